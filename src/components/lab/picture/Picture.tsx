@@ -52,7 +52,9 @@ export default function Picture({ session }: { session: LabSession }) {
   return (
     <section class={classOf(layout, isCluster)} aria-label="The cluster">
       {isCluster && (
-        <div class="q-shelf">{Shelf && <Shelf wishes={seen!.wishes!} chosen={chosen} />}</div>
+        <div class="q-shelf">
+          {Shelf && seen?.wishes && <Shelf wishes={seen.wishes} chosen={chosen} />}
+        </div>
       )}
       <div class="q-frame" ref={frame}>
         {scene !== undefined && (
