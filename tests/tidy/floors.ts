@@ -53,6 +53,7 @@ const offline: [folder: RegExp, file: string] = [
 /** Packages that the labs may bring along, by the folder that may. Everything else is ours. */
 const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/shell\//, /^unbash$/],
+  [/^labs\/shell\/regex\//, /^re2js$/],
   [/^labs\/lessons\/team\.ts$/, /^#team\//],
   [/^labs\/host\/(?:node|webcontainer)[\w-]*\.ts$/, /^node:/],
   [/^labs\/host\/serve\//, /^(?:node:.*|node-forge|ws)$/],
