@@ -23,7 +23,10 @@ export const parts: readonly Part[] = [
     pages: ['quorum', 'leases', 'balancer', 'stacked', 'external', 'backup'],
   },
   { label: 'Try', pages: ['playground'] },
-  { label: 'Look up', pages: ['glossary', 'not-modelled', 'hosting', 'webcontainer', 'print'] },
+  {
+    label: 'Look up',
+    pages: ['glossary', 'not-modelled', 'limits', 'hosting', 'webcontainer', 'print'],
+  },
 ];
 
 /** Other pages of the course, which nobody reads from their first line to their last. */
