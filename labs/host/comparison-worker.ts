@@ -2,6 +2,8 @@
 import { playgrounds } from '../lessons/playground/lesson.ts';
 import { outfit } from '../topology/outfits/kubernetes-outfit.ts';
 import { undergo } from './comparison/comparison.ts';
+import { kubernetesModules } from './modules/kubernetes.ts';
+import { runLoading } from './modules/index.ts';
 import { layouts, type ComparisonReply, type Layout, type Trial } from './protocol-comparison.ts';
 
 /** The little of a worker's scope that is used here; the project's types are those of a page. */
@@ -16,13 +18,16 @@ const names: Readonly<Record<Layout, string>> = {
 };
 
 const scope = globalThis as unknown as WorkerScope;
-scope.onmessage = ({ data: trial }) => {
+scope.onmessage = ({ data: trial }) => void compare(trial);
+
+async function compare(trial: Trial): Promise<void> {
   try {
     for (const layout of layouts) {
       const lesson = playgrounds.find(({ topology }) => topology.name === names[layout])!;
-      scope.postMessage({ type: 'fate', fate: undergo(lesson, outfit, layout, trial) });
+      const fate = await runLoading(kubernetesModules, undergo(lesson, outfit, layout, trial));
+      scope.postMessage({ type: 'fate', fate });
     }
   } catch (error) {
     scope.postMessage({ type: 'failed', message: String(error) });
   }
-};
+}

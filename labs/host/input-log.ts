@@ -61,6 +61,10 @@ export class InputLog {
     this.#openPrompt = undefined;
   }
 
+  get hasNews(): boolean {
+    return this.#told < this.inputs.length;
+  }
+
   /** From which input on there is news since this was last asked; undefined where there is none. */
   takeNews(): number | undefined {
     const since = this.#told;

@@ -1,3 +1,5 @@
+import type { HostTask } from '../cluster/kernel/index.ts';
+import { DownloadError, runLoading, supplyModule } from './modules/index.ts';
 import type { HostClock } from './pacer.ts';
 import type { Parts } from './parts.ts';
 import { PROTOCOL_VERSION, type LabReply, type LabRequest, type OpenRequest } from './protocol.ts';
@@ -12,14 +14,15 @@ const PICTURE_AFTER_MS = 30;
  * Serves one lab over the protocol, for any host that can carry messages and has a clock.
  *
  * Errors:  a request that makes no sense, and a bug of ours, both answer with 'crash'
- * Keeps:   what is asked while a lab is still opening is done once it is open, in order
+ * Keeps:   requests that arrive while the lab is opening or loading a module are queued in order
  */
 export class LabServer {
   readonly #clock: HostClock;
   readonly #reply: (reply: LabReply) => void;
   readonly #parts: Parts;
-  readonly #early: LabRequest[] = [];
-  #isOpening = false;
+  readonly #queue: LabRequest[] = [];
+  #isLoading = false;
+  #session: Session | undefined;
   #running: RunningLab | undefined;
 
   constructor(clock: HostClock, reply: (reply: LabReply) => void, parts: Parts) {
@@ -32,28 +35,29 @@ export class LabServer {
   /** Carries a request out. Never throws. */
   receive(request: LabRequest): void {
     if (request.type === 'open') {
-      this.#isOpening = true;
+      this.#isLoading = true;
       this.#open(request).catch((error: unknown) => this.#fail(error));
-    } else if (this.#isOpening) {
-      this.#early.push(request);
+    } else if (this.#isLoading) {
+      this.#queue.push(request);
       // A sign of life, or the page would give it up: on a slow line programs take their time.
-      if (request.type === 'ask-record') this.#reply({ type: 'boot', state: 'booting' });
+      if (request.type === 'ask-record') this.#reply({ type: 'loading' });
     } else {
       this.#guarded(() => {
         if (!this.#running) throw new Error(`'${request.type}' came before 'open'`);
-        this.#running.carryOut(request);
+        this.#run(this.#running.carryOut(request));
       });
     }
   }
 
   close(): void {
     this.#running?.stop();
+    this.#running = this.#session = undefined;
   }
 
   /** The cluster boots while the programs are on their way: its prompt does not wait for them. */
   async #open(request: OpenRequest): Promise<void> {
     this.close();
-    const { labs } = this.#parts;
+    const { labs, modules } = this.#parts;
     const lesson = labs.find(({ words }) => words.id === request.lesson);
     if (!lesson) {
       const known = labs.map(({ words }) => words.id).join(', ');
@@ -67,24 +71,49 @@ export class LabServer {
     const { seed, passed } = request;
     const given = { ...(seed !== undefined && { seed }), ...(passed && { passed }) };
     const session = new Session({ lesson, outfit, ...given });
+    this.#session = session;
     this.#sayOpened(session);
     this.#reply({ type: 'boot', state: 'booting' });
     const reporter = new Reporter(session, () => this.#clock.now(), this.#reply);
     // The workstation has its prompt long before the cluster is up.
-    session.boot(() => reporter.reportOutput());
+    await runLoading(
+      modules,
+      session.boot(() => reporter.reportOutput()),
+    );
     await Promise.race([rest, this.#pause(PICTURE_AFTER_MS)]);
     reporter.report(undefined);
     const [toolbox, { RunningLab: Lab }] = await rest;
     const guarded = (run: () => void): void => this.#guarded(run);
     const around = { session, reporter, clock: this.#clock, reply: this.#reply, guarded };
-    const running = new Lab(around, toolbox);
+    const running = new Lab(around);
+    await runLoading(modules, running.complete(toolbox));
     reporter.wishes = (await wishes)?.(session.cluster);
-    running.prepare(request);
+    await runLoading(modules, running.prepare(request));
     this.#reply({ type: 'boot', state: 'ready' });
     running.start(request.speed ?? 1);
     this.#running = running;
-    this.#isOpening = false;
-    for (const early of this.#early.splice(0)) this.receive(early);
+    this.#drainQueue();
+  }
+
+  /** Runs a task synchronously unless it needs a module. */
+  #run(task: HostTask): void {
+    const step = task.next();
+    if (step.done) return;
+    this.#isLoading = true;
+    this.#resume(task, step.value).catch((error: unknown) => this.#fail(error));
+  }
+
+  async #resume(task: HostTask, module: string): Promise<void> {
+    const running = this.#running;
+    await supplyModule(this.#parts.modules, module);
+    await runLoading(this.#parts.modules, task);
+    // The lab may have been closed or replaced during the download.
+    if (this.#running === running) this.#drainQueue();
+  }
+
+  #drainQueue(): void {
+    this.#isLoading = false;
+    for (const request of this.#queue.splice(0)) this.receive(request);
   }
 
   #pause(ms: number): Promise<void> {
@@ -100,6 +129,9 @@ export class LabServer {
   #guarded(run: () => void): void {
     try {
       run();
+      if (this.#session?.isStalled && !this.#isLoading) {
+        this.#run(this.#session.cluster.kernel.finishStall());
+      }
     } catch (error) {
       this.#fail(error);
     }
@@ -108,7 +140,7 @@ export class LabServer {
   #fail(error: unknown): void {
     this.close();
     const message = error instanceof Error ? error.message : String(error);
-    this.#running = undefined;
-    this.#reply({ type: 'crash', message });
+    const isDownload = error instanceof DownloadError;
+    this.#reply({ type: 'crash', message, ...(isDownload && { cause: 'no-network' }) });
   }
 }

@@ -1,3 +1,5 @@
+import './modules/preload.ts';
+import { runPreloaded } from '../cluster/kernel/index.ts';
 import { Controls } from './controls.ts';
 import { parts } from './parts.ts';
 import { Session, type SessionOptions } from './session.ts';
@@ -9,7 +11,7 @@ export async function openSession(options: Omit<SessionOptions, 'outfit'>): Prom
   const { outfit: name } = options.lesson.topology;
   const outfit = await parts.outfit(name);
   const session = new Session({ ...options, outfit });
-  session.boot();
-  session.complete(await parts.toolbox(name), Controls);
+  runPreloaded(session.boot());
+  runPreloaded(session.complete(await parts.toolbox(name), Controls));
   return session;
 }

@@ -147,7 +147,8 @@ export class Pacer {
     this.#afterSlice();
     if (this.#isStopped) return;
     const isTyping = this.#clock.now() - this.#typedMs < TYPING_MS;
-    if (this.isBusy) this.#arm(0);
+    if (this.#session.isStalled) this.#arm(BUSY_TICK_MS);
+    else if (this.isBusy) this.#arm(0);
     else if (this.#speed > 0 && !this.#isAsleep) this.#arm(isTyping ? BUSY_TICK_MS : IDLE_TICK_MS);
     // Paused, but somebody just did something: what is reported at intervals is still to come.
     else if (isTyping) this.#arm(IDLE_TICK_MS);
@@ -178,7 +179,7 @@ export class Pacer {
       return;
     }
     const untilUs = this.#untilUs;
-    while (!this.#session.advance(untilUs, STEPS_PER_LOOK)) {
+    while (!this.#session.isStalled && !this.#session.advance(untilUs, STEPS_PER_LOOK)) {
       if (this.#clock.now() >= endMs) return;
     }
   }
@@ -187,6 +188,7 @@ export class Pacer {
   #walk(guide: Guide, endMs: number): void {
     let isThere = false;
     while (!isThere && this.guide === guide && !guide.isHolding && this.#clock.now() < endMs) {
+      if (this.#session.isStalled) return;
       isThere = this.#session.advance(this.#untilUs, 1);
       guide.look();
     }

@@ -5,10 +5,13 @@ import type { Cluster } from '../topology/cluster.ts';
 import type { Outfit } from '../topology/outfits/outfits.ts';
 import type { SeenWish } from '../topology/scene-shape.ts';
 import type { OutfitName } from '../topology/spec.ts';
+import { kubernetesModules } from './modules/kubernetes.ts';
+import type { ModuleTable } from './modules/index.ts';
 
 /** The parts of a lab that a host brings along: a lab loads what its topology names. */
 export interface Parts {
   readonly labs: readonly Lesson[];
+  readonly modules: ModuleTable;
   readonly outfit: (name: OutfitName) => Promise<Outfit>;
   readonly toolbox: (name: OutfitName) => Promise<Toolbox>;
   /** What reads for the picture who owns which pods; only a cluster with an API has any. */
@@ -20,6 +23,7 @@ export type WishReader = (cluster: Cluster) => () => readonly SeenWish[];
 /** All parts, each read when a lab wants it: for Node, where nothing is far away. */
 export const parts: Parts = {
   labs,
+  modules: kubernetesModules,
   outfit: async (name) => {
     switch (name) {
       case 'etcd':

@@ -1,4 +1,4 @@
-import { SECOND } from '../cluster/kernel/index.ts';
+import { runPreloaded, SECOND, type HostTask } from '../cluster/kernel/index.ts';
 import type { Session } from './session.ts';
 
 /** No step takes longer, from whatever state. Units: virtual time. */
@@ -10,16 +10,18 @@ const PATIENCE_US = 900 * SECOND;
  * Errors:  throws where it does not end in a quarter of an hour of virtual time, which is a bug of
  *          the lesson
  */
-export function playStep(
+function* stepTask(
   session: Session,
   step: string,
   between: () => void = () => undefined,
-): void {
+): HostTask {
+  const { kernel } = session.cluster;
   const endUs = session.nowUs + PATIENCE_US;
   session.solve(step);
+  yield* kernel.finishStall();
   while (session.isSolving) {
     if (session.nowUs > endUs) throw new Error(`${session.lesson.words.id}: ${step} does not end`);
-    session.advance(session.nowUs + SECOND / 100, Number.MAX_SAFE_INTEGER);
+    yield* kernel.runTask(session.nowUs + SECOND / 100);
     between();
   }
 }
@@ -29,11 +31,25 @@ export function playStep(
  *
  * Shape:   `between` hears which share is done, from 0 to 1
  */
-export function playUpTo(session: Session, step: string, between: (share: number) => void): void {
+export function* stepsBeforeTask(
+  session: Session,
+  step: string,
+  between: (share: number) => void,
+): HostTask {
   const ids = session.lesson.words.steps.map(({ id }) => id);
   const before = ids.slice(0, Math.max(0, ids.indexOf(step)));
   for (const [at, id] of before.entries()) {
-    playStep(session, id, () => between(at / before.length));
+    yield* stepTask(session, id, () => between(at / before.length));
     session.checkSteps();
   }
+}
+
+/** `stepTask` for Node, where modules are preloaded. */
+export function playStep(session: Session, step: string): void {
+  runPreloaded(stepTask(session, step));
+}
+
+/** `stepsBeforeTask` for Node, where modules are preloaded. */
+export function playUpTo(session: Session, step: string, between: (share: number) => void): void {
+  runPreloaded(stepsBeforeTask(session, step, between));
 }

@@ -184,6 +184,8 @@ export interface ClockState {
 export type LabReply =
   | { readonly type: 'hello'; readonly version: number }
   | { readonly type: 'boot'; readonly state: BootState }
+  /** A sign of life: 'ask-record' was queued because the lab is waiting for a download. */
+  | { readonly type: 'loading' }
   /** The lesson is known: which terminals there are, and which one is shown first. */
   | {
       readonly type: 'opened';

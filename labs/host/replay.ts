@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../cluster/kernel/index.ts';
+import { MILLISECOND, SECOND, runPreloaded, type HostTask } from '../cluster/kernel/index.ts';
 import type { Replay } from './protocol.ts';
 import type { Session } from './session.ts';
 
@@ -15,30 +15,39 @@ const PATIENCE_US = 120 * SECOND;
  *
  * Shape:   `between` is called every so many steps: whoever waits can be told how far it is
  */
-export function playRecord(
+export function* replayTask(
   session: Session,
   { endUs, isOfOtherBuild = false, record }: Replay,
   between?: () => void,
-): void {
+): HostTask {
   let lateUs = 0;
   let terminal = '';
   for (const recorded of record) {
     if (recorded.input.type === 'type') terminal = recorded.input.terminal;
     if (isOfOtherBuild && recorded.isAtPrompt) {
-      session.runTo(recorded.atUs, between);
-      awaitPrompt(session, terminal, between);
+      yield* session.cluster.kernel.runTask(recorded.atUs, between);
+      yield* awaitPrompt(session, terminal, between);
       lateUs = Math.max(0, session.nowUs - recorded.atUs);
     }
     const atUs = Math.max(session.nowUs, recorded.atUs + lateUs);
-    session.repeat({ ...recorded, atUs }, between);
+    yield* session.repeat({ ...recorded, atUs }, between);
   }
-  session.runTo(endUs, between);
+  yield* session.cluster.kernel.runTask(endUs, between);
+}
+
+/** `replayTask` for Node, where modules are preloaded. */
+export function playRecord(session: Session, replay: Replay): void {
+  runPreloaded(replayTask(session, replay));
 }
 
 /** Runs until a terminal has a prompt, if it ever has. */
-function awaitPrompt(session: Session, terminal: string, between: (() => void) | undefined): void {
+function* awaitPrompt(
+  session: Session,
+  terminal: string,
+  between: (() => void) | undefined,
+): HostTask {
   const endUs = session.nowUs + PATIENCE_US;
   while (!session.hasPrompt(terminal) && session.nowUs < endUs) {
-    session.runTo(session.nowUs + LOOK_US, between);
+    yield* session.cluster.kernel.runTask(session.nowUs + LOOK_US, between);
   }
 }

@@ -52,6 +52,8 @@ export class Reporter {
     const recorded = pacer && session.takeRecorded();
     if (recorded) this.#reply({ type: 'recorded', ...recorded });
     this.reportOutput();
+    // Checks and scenes must not see a half-finished turn.
+    if (session.isStalled) return;
     for (const piece of session.takeHttp()) this.#reply({ type: 'http', piece });
     if (this.areEntrancesWatched) {
       const entrances = session.seeEntrances();

@@ -1,10 +1,11 @@
+import type { HostTask } from '../cluster/kernel/index.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import { WireTape } from '../topology/wire/tape.ts';
 import { Controls } from './controls.ts';
 import { Pacer, type HostClock } from './pacer.ts';
-import { playUpTo } from './play-step.ts';
+import { stepsBeforeTask } from './play-step.ts';
 import type { LabReply, LabRequest, OpenRequest, Replay } from './protocol.ts';
-import { playRecord } from './replay.ts';
+import { replayTask } from './replay.ts';
 import type { Reporter } from './reporter.ts';
 import type { Session } from './session.ts';
 import type { WireReport } from './wire-report.ts';
@@ -30,16 +31,19 @@ export class RunningLab {
   /** There once somebody has looked at the wire. */
   #wire: Promise<WireReport> | undefined;
 
-  constructor(around: Surroundings, toolbox: Toolbox) {
+  constructor(around: Surroundings) {
     this.#around = around;
     this.#tape = new WireTape(around.session.cluster.kernel);
-    around.session.complete(toolbox, Controls);
+  }
+
+  complete(toolbox: Toolbox): HostTask {
+    return this.#around.session.complete(toolbox, Controls);
   }
 
   /** Brings the lab to where its page wants it to begin. */
-  prepare({ replay, step }: OpenRequest): void {
-    if (replay) this.#comeBack(replay);
-    else if (step !== undefined) this.#leadTo(step);
+  *prepare({ replay, step }: OpenRequest): HostTask {
+    if (replay) yield* this.#comeBack(replay);
+    else if (step !== undefined) yield* this.#leadTo(step);
   }
 
   /** Lets time pass. */
@@ -53,7 +57,7 @@ export class RunningLab {
     this.#pacer?.stop();
   }
 
-  carryOut(request: Exclude<LabRequest, OpenRequest>): void {
+  *carryOut(request: Exclude<LabRequest, OpenRequest>): HostTask {
     const { reporter, session } = this.#around;
     const pacer = this.#pacer!;
     switch (request.type) {
@@ -91,12 +95,13 @@ export class RunningLab {
         reporter.report(pacer);
         break;
       case 'ask-record':
+        yield* session.cluster.kernel.runTask(session.nowUs);
         // Whoever goes on elsewhere has seen what was printed up to here.
         reporter.report(pacer);
         this.#sayRecord(pacer, request.since ?? 0);
         break;
       case 'replay':
-        playRecord(session, request.recording, () => reporter.report(undefined));
+        yield* replayTask(session, request.recording, () => reporter.report(undefined));
         session.goOn(request.recording);
         reporter.report(pacer);
         this.#sayRecord(pacer, session.record.length);
@@ -106,11 +111,11 @@ export class RunningLab {
   }
 
   /** Brings back what a lab was before: its reader watches it happen. */
-  #comeBack(replay: Replay): void {
+  *#comeBack(replay: Replay): HostTask {
     const { reply, reporter, session } = this.#around;
     reply({ type: 'boot', state: 'replaying' });
     try {
-      playRecord(session, replay, () => reporter.reportReplay(replay.endUs));
+      yield* replayTask(session, replay, () => reporter.reportReplay(replay.endUs));
     } finally {
       // Where an input ends the lab, this tells which one.
       reporter.sayReplay(replay.endUs);
@@ -119,10 +124,10 @@ export class RunningLab {
   }
 
   /** Has the steps before one done. */
-  #leadTo(step: string): void {
+  *#leadTo(step: string): HostTask {
     const { reply, reporter, session } = this.#around;
     reply({ type: 'boot', state: 'preparing' });
-    playUpTo(session, step, (share) =>
+    yield* stepsBeforeTask(session, step, (share) =>
       reporter.reportReplay(session.nowUs / Math.max(share, 0.01)),
     );
   }

@@ -8,7 +8,14 @@
  * Time alone places an input: all that is due at its microsecond runs before it. So the same inputs
  * at the same times give the same run in every host, however it slices time.
  */
-import { Cause, SECOND, withCause, type TraceEvent } from '../cluster/kernel/index.ts';
+import {
+  Cause,
+  runPreloaded,
+  SECOND,
+  withCause,
+  type HostTask,
+  type TraceEvent,
+} from '../cluster/kernel/index.ts';
 import { COMMANDS_KEPT, type CommandRecord, type LabView, type Lesson } from '../lessons/lesson.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import { Cluster } from '../topology/cluster.ts';
@@ -71,6 +78,11 @@ export class Session {
     return this.cluster.kernel.nowUs;
   }
 
+  /** True while the kernel waits for a module. */
+  get isStalled(): boolean {
+    return this.cluster.kernel.isStalled;
+  }
+
   /** What came in, oldest first. */
   get record(): readonly RecordedInput[] {
     return this.#log.inputs;
@@ -97,13 +109,13 @@ export class Session {
    *
    * Shape:   `between` is called every tenth of a virtual second
    */
-  boot(between: () => void = () => undefined): void {
+  *boot(between: () => void = () => undefined): HostTask {
     const { kernel, machines, topology } = this.cluster;
     const isUp = (): boolean =>
       [...machines.values()].every(({ systemd }) => systemd.isBooted) &&
       topology.machines.every((spec) => isServing(seeMachine(this.cluster, spec)));
     for (let tenths = 1; tenths <= 600 && !isUp(); tenths++) {
-      kernel.run((tenths * SECOND) / 10);
+      yield* kernel.runTask((tenths * SECOND) / 10);
       between();
     }
   }
@@ -112,10 +124,10 @@ export class Session {
    * Completes a lab that has booted: from now on it takes inputs. Every host does both, in this
    * order.
    */
-  complete(toolbox: Toolbox, controls: typeof Controls): void {
+  *complete(toolbox: Toolbox, controls: typeof Controls): HostTask {
     this.#controls = new controls(this);
     this.cluster.addToolbox(toolbox);
-    this.cluster.finish();
+    yield* this.cluster.finish();
   }
 
   /**
@@ -124,7 +136,7 @@ export class Session {
    */
   input(input: Input): void {
     const { kernel } = this.cluster;
-    kernel.settle();
+    if (kernel.isStalled || !kernel.settle()) return kernel.afterStall(() => this.input(input));
     if (input.type === 'resize' && this.#hasSize(input)) return;
     if (input.type === 'type') this.#typedInto = input.terminal;
     const hasPlace = input.type === 'type' || input.type === 'fault';
@@ -132,16 +144,17 @@ export class Session {
     this.#apply(input);
   }
 
-  /** Repeats an input of a record, at its own time. `between`: see `runTo` */
-  repeat(recorded: RecordedInput, between?: () => void): void {
-    this.runTo(recorded.atUs, between);
+  /** Repeats an input of a record, at its own time. `between`: see `Kernel.runTask` */
+  *repeat(recorded: RecordedInput, between?: () => void): HostTask {
+    yield* this.cluster.kernel.runTask(recorded.atUs, between);
     this.#log.repeat(recorded);
     this.#apply(recorded.input);
+    yield* this.cluster.kernel.finishStall();
   }
 
-  /** Runs until a time, all that is due then included. `between` is called every so many steps. */
-  runTo(atUs: number, between: () => void = () => undefined): void {
-    while (!this.cluster.kernel.run(atUs, STEPS_BETWEEN)) between();
+  /** Runs until a time, all that is due then included. Modules must be preloaded. */
+  runTo(atUs: number): void {
+    runPreloaded(this.cluster.kernel.runTask(atUs));
   }
 
   /** All that another host needs to go on from here: inputs from number `since` on. */
@@ -152,6 +165,7 @@ export class Session {
 
   /** What was recorded since it was last asked; undefined where nothing was. */
   takeRecorded(): Omit<Recording, 'skipUs'> | undefined {
+    if (!this.#log.hasNews || this.isStalled || !this.cluster.kernel.settle()) return undefined;
     const since = this.#log.takeNews();
     return since === undefined ? undefined : this.#recordingFrom(since);
   }
@@ -350,9 +364,6 @@ function isServing({ units, pods }: SeenMachine): boolean {
     ) && pods.every(({ state }) => state === 'running')
   );
 }
-
-/** How far a replay runs before it says so. Units: kernel steps. */
-const STEPS_BETWEEN = 2_000;
 
 function isShell(argv: readonly string[]): boolean {
   return /(^|[-/])(ba)?sh$/.test(argv[0] ?? '');

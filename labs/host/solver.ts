@@ -102,7 +102,14 @@ export class Solver {
     // An input runs what follows at once: the end of a command may be heard while it is typed.
     if (this.#isLooking) return;
     this.#isLooking = true;
-    while (this.isAtWork && this.#act());
+    this.#keepActing(true);
+  }
+
+  /** Each action must see the full effect of the previous one, so a stall suspends the loop. */
+  #keepActing(canAct: boolean): void {
+    const { kernel } = this.#session.cluster;
+    while (canAct && this.isAtWork && !kernel.isStalled) canAct = this.#act();
+    if (kernel.isStalled) return kernel.afterStall(() => this.#keepActing(canAct));
     this.#isLooking = false;
     this.#arm();
   }

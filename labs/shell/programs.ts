@@ -17,7 +17,7 @@ import type { Program } from '../cluster/kernel/index.ts';
 import type { ProgramTable } from '../cluster/machine/index.ts';
 import { language, type Language } from './bash/language.ts';
 import type { Completion } from './completion.ts';
-import { awkPrograms } from './awk/index.ts';
+import type * as awk from './awk/index.ts';
 import { bindPrograms } from './bind9/index.ts';
 import { coreutilsPrograms } from './coreutils/index.ts';
 import { curlPrograms } from './curl/index.ts';
@@ -32,6 +32,7 @@ import { jqPrograms } from './jq/index.ts';
 import { manCompletions, manPrograms } from './man/index.ts';
 import { nanoPrograms } from './nano/index.ts';
 import { netcatPrograms } from './netcat/index.ts';
+import { lazyPrograms } from './on-demand.ts';
 import { opensslPrograms } from './openssl/index.ts';
 import { procpsPrograms } from './procps/index.ts';
 import { psmiscPrograms } from './psmisc/index.ts';
@@ -68,7 +69,10 @@ export const toolbox: Toolbox = {
     ...iptablesPrograms,
     ...utilLinuxPrograms,
     ...tarPrograms,
-    ...awkPrograms,
+    ...lazyPrograms<typeof awk>('awk', (exports) => exports.awkPrograms, [
+      '/usr/bin/awk',
+      '/usr/bin/mawk',
+    ]),
     ...jqPrograms,
     ...nanoPrograms,
     ...vimPrograms,

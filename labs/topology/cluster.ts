@@ -17,6 +17,7 @@ import {
   SECOND,
   Stream,
   type Environment,
+  type HostTask,
   type Process,
   type Task,
 } from '../cluster/kernel/index.ts';
@@ -114,38 +115,38 @@ export class Cluster {
    * Units:   at most `LAST_LINE_US` of virtual time for each
    * Errors:  throws where a lesson's line fails, which it does for every reader or for none
    */
-  finish(): void {
+  *finish(): HostTask {
     for (const { machine: name, line } of this.#outfit.lastLines?.(this.topology) ?? []) {
       const process = this.runLine(this.machine(name), line);
-      if (process) this.#await(process, LAST_LINE_US);
+      if (process) yield* this.#await(process, LAST_LINE_US);
     }
-    this.#settle();
+    yield* this.#settle();
     const { past = [] } = this.topology;
-    for (const line of past) this.#repeatPast(line);
-    if (past.length > 0) this.#settle();
+    for (const line of past) yield* this.#repeatPast(line);
+    if (past.length > 0) yield* this.#settle();
   }
 
-  #settle(): void {
-    this.kernel.run(this.kernel.nowUs + (this.#outfit.settleUs ?? 0));
+  *#settle(): HostTask {
+    yield* this.kernel.runTask(this.kernel.nowUs + (this.#outfit.settleUs ?? 0));
   }
 
-  #repeatPast(line: string): void {
+  *#repeatPast(line: string): HostTask {
     const [{ name }] = machinesOf(this.topology, 'workstation') as [MachineSpec];
     const workstation = this.machine(name);
     const heard = new Heard();
     // Whoever has typed it had logged in.
     const argv = [...LOGIN_ARGV, '-c', `cd\n${line}`];
     const process = this.#spawn(workstation, argv, loginEnvironment(workstation, 'dumb'), heard);
-    if (process) this.#await(process, PAST_LINE_US);
+    if (process) yield* this.#await(process, PAST_LINE_US);
     if (process?.exit?.code === 0) return;
     const what = process?.exit ? `ended with ${process.exit.code}` : 'has not ended in two minutes';
     throw new Error(`\`${line}\`, of the lab's past, ${what}. It said: ${heard.text.trim()}`);
   }
 
-  #await(process: Process, patienceUs: number): void {
+  *#await(process: Process, patienceUs: number): HostTask {
     const endUs = this.kernel.nowUs + patienceUs;
     while (process.state !== 'exited' && this.kernel.nowUs < endUs) {
-      this.kernel.run(this.kernel.nowUs + 10 * MILLISECOND);
+      yield* this.kernel.runTask(this.kernel.nowUs + 10 * MILLISECOND);
     }
   }
 

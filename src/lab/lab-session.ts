@@ -339,6 +339,7 @@ export class LabSession {
       case 'replaying':
         this.replayed.value = Math.min(1, reply.nowUs / reply.endUs);
         return;
+      case 'loading':
       case 'record':
       case 'recorded':
         return;
@@ -371,7 +372,9 @@ export class LabSession {
   #fail(failure: Failure): void {
     this.close();
     const { value: boot } = this.boot;
-    if (boot === 'ready' || boot === 'replaying') this.keeper?.cutLast();
+    // A failed download isn't caused by the last input, so the record stays whole.
+    const isDownload = Object.values(unloaded).includes(failure);
+    if (!isDownload && (boot === 'ready' || boot === 'replaying')) this.keeper?.cutLast();
     this.failure.value = failure;
   }
 }

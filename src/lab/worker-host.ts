@@ -54,8 +54,9 @@ export const workerHost = (outfit: OutfitName, first?: OpenRequest): LabHost => 
     let isReady = false;
     let isClosed = false;
     const fail = async (crash: Crash): Promise<void> => {
-      // Until it is ready a lab loads its parts.
-      const cause = isReady ? undefined : await findCause(addresses[outfit]);
+      // The worker reports any failed download as 'no-network', even if the site was updated.
+      const wasLoading = !isReady || crash.cause !== undefined;
+      const cause = wasLoading ? await findCause(addresses[outfit]) : undefined;
       if (!isClosed) receive({ ...crash, ...(cause && { cause }) });
     };
     worker.onmessage = ({ data }: MessageEvent<LabReply>) => {

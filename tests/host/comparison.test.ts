@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
 import { undergo } from '../../labs/host/comparison/comparison.ts';
 import { playgrounds } from '../../labs/lessons/playground/lesson.ts';
 import { outfit } from '../../labs/topology/outfits/kubernetes-outfit.ts';
@@ -8,7 +9,7 @@ const clusters: Record<Layout, string> = { stacked: 'stacked-3-2', external: 'ex
 
 function lose(loss: Loss, layout: Layout, checkSeconds = 2) {
   const lesson = playgrounds.find(({ topology }) => topology.name === clusters[layout])!;
-  return undergo(lesson, outfit, layout, { losses: [loss], checkSeconds });
+  return runPreloaded(undergo(lesson, outfit, layout, { losses: [loss], checkSeconds }));
 }
 
 test('two control-plane machines end a stacked cluster, and not one with external etcd', () => {

@@ -39,7 +39,7 @@ describe('a lab that opens', () => {
     await vi.waitFor(() => expect(desk.output()).toContain(PROMPT));
     const before = desk.replies.length;
     desk.send({ type: 'ask-record' });
-    expect(desk.replies.slice(before)).toEqual([{ type: 'boot', state: 'booting' }]);
+    expect(desk.replies.slice(before)).toEqual([{ type: 'loading' }]);
   });
 
   it('names the labs there are, where it is asked for another', async () => {

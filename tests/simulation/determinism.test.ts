@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../labs/cluster/kernel/index.ts';
+import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
 import { Controls } from '../../labs/host/controls.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import { Session } from '../../labs/host/session.ts';
@@ -17,8 +18,8 @@ const ALL = Number.MAX_SAFE_INTEGER;
 
 function open(seed = scriptSeed): Session {
   const session = new Session({ lesson: findLesson(scriptLesson)!, outfit, seed });
-  session.boot();
-  session.complete(toolbox, Controls);
+  runPreloaded(session.boot());
+  runPreloaded(session.complete(toolbox, Controls));
   return session;
 }
 

@@ -16,6 +16,8 @@
  *     ! cluster                   prints one line for each machine of the control plane
  */
 import { findLesson } from '../../labs/lessons/index.ts';
+import '../../labs/host/modules/preload.ts';
+import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
 import { Controls } from '../../labs/host/controls.ts';
 import type { Fault } from '../../labs/host/protocol.ts';
 import { toolbox as kubernetesToolbox } from '../../labs/shell/kubernetes-programs.ts';
@@ -78,8 +80,8 @@ export class LabDriver {
     if (lesson === undefined) throw new Error(`there is no lesson named '${id}'`);
     const { outfit, toolbox } = parts[lesson.topology.outfit];
     this.#session = new Session({ lesson, outfit, ...(seed !== undefined && { seed }) });
-    this.#session.boot();
-    this.#session.complete(toolbox, Controls);
+    runPreloaded(this.#session.boot());
+    runPreloaded(this.#session.complete(toolbox, Controls));
     this.#output();
     return [];
   }

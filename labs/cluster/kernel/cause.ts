@@ -63,6 +63,12 @@ export function enterCause(cause: Cause | undefined, ofThread: Cause | undefined
   current = ofThread ?? cause;
 }
 
+/** For the kernel: returns a function that restores the current cause after a stall. */
+export function saveCause(): () => void {
+  const saved = [current, own] as const;
+  return () => void ([current, own] = saved);
+}
+
 /** Does something as caused by this alone; by nothing where it is left out. */
 export function withCause<T>(cause: Cause | undefined, run: () => T): T {
   const before = [current, own] as const;

@@ -26,6 +26,7 @@ export { Host, type PodRange, type SpawnOptions } from './host.ts';
 export { Kernel, type Panic } from './kernel.ts';
 export { LAN, LOOPBACK, type Link, type Netem } from './link.ts';
 export { Listener } from './listener.ts';
+export { loadedModules, loadModule, runPreloaded, type HostTask } from './modules.ts';
 export { Network } from './network.ts';
 export { NetworkNamespace } from './network-namespace.ts';
 export { makePipe } from './pipe.ts';

@@ -17,7 +17,8 @@
  * What it leaves out: processors (work costs no virtual time unless a program sleeps), memory,
  * users, and threads that interrupt one another.
  */
-import { causeNow, enterCause, type Cause } from './cause.ts';
+import { causeNow, enterCause, saveCause, type Cause } from './cause.ts';
+import { notLoaded, type HostTask } from './modules.ts';
 import { EventQueue } from './queue.ts';
 import { Network } from './network.ts';
 import type { Host } from './host.ts';
@@ -37,11 +38,22 @@ export interface Panic {
 /** Units: panics. */
 const PANICS_KEPT = 100;
 
+/** How often a long run reports progress. Units: kernel steps. */
+const STEPS_BETWEEN = 2_000;
+
 /** A thread that can go on, and why. */
 interface Runnable {
   readonly thread: Thread;
   readonly value: unknown;
   readonly cause: Cause | undefined;
+}
+
+/** A turn that was suspended because a thread needs a module: see modules.ts. */
+interface Stall {
+  readonly module: string;
+  readonly thread: Thread;
+  readonly restoreCause: () => void;
+  readonly restOfTurn: Runnable[];
 }
 
 export class Kernel implements Timers {
@@ -54,6 +66,8 @@ export class Kernel implements Timers {
   readonly #queue = new EventQueue();
   #runnable: Runnable[] = [];
   #atRest: (() => void)[] = [];
+  #stall: Stall | undefined;
+  readonly #afterStall: (() => void)[] = [];
   #nowUs = 0;
   #steps = 0;
 
@@ -97,13 +111,15 @@ export class Kernel implements Timers {
   }
 
   /**
-   * Runs until the clock stands at `untilUs`, or until `maxSteps` steps have run.
+   * Runs until the clock stands at `untilUs`, or until `maxSteps` steps have run, or it stalls.
    *
+   * Errors:  throws if the kernel is already stalled
    * Shape:   true where it got there; false where steps are left to do before that time
    * Units:   microseconds of virtual time
    */
   run(untilUs: number, maxSteps = Number.MAX_SAFE_INTEGER): boolean {
-    for (let left = maxSteps; left > 0; left--) {
+    if (this.#stall) throw notLoaded(this.#stall.module);
+    for (let left = maxSteps; left > 0 && !this.isStalled; left--) {
       if (!this.#step(untilUs)) {
         this.#nowUs = Math.max(this.#nowUs, untilUs);
         enterCause(undefined, undefined);
@@ -119,6 +135,40 @@ export class Kernel implements Timers {
     return this.run(this.#nowUs, maxSteps);
   }
 
+  /** Like `run`, but continues through stalls. Calls `between` every few thousand steps. */
+  *runTask(untilUs: number, between?: () => void): HostTask {
+    yield* this.finishStall();
+    while (!this.run(untilUs, STEPS_BETWEEN)) {
+      yield* this.finishStall();
+      between?.();
+    }
+  }
+
+  get isStalled(): boolean {
+    return this.#stall !== undefined;
+  }
+
+  /** Calls back now or, during a stall, once the interrupted instant has settled. Keeps order. */
+  afterStall(run: () => void): void {
+    if (this.#stall) this.#afterStall.push(run);
+    else run();
+  }
+
+  /** If stalled, asks the host for the module and finishes the interrupted instant. */
+  *finishStall(): HostTask {
+    while (this.#stall) {
+      const { module, thread, restoreCause, restOfTurn } = this.#stall;
+      yield module;
+      this.#stall = undefined;
+      restoreCause();
+      this.#advance(thread, undefined);
+      this.#runThreads(restOfTurn);
+      if (this.isStalled) enterCause(undefined, undefined);
+      else this.settle();
+      for (const run of this.#afterStall.splice(0)) this.afterStall(run);
+    }
+  }
+
   #step(untilUs: number): boolean {
     if (this.#runnable.length > 0) {
       this.#runTurn();
@@ -126,7 +176,7 @@ export class Kernel implements Timers {
     }
     if (this.#atRest.length > 0 && this.#isSettled) {
       enterCause(undefined, undefined);
-      for (const run of this.#atRest.splice(0)) run();
+      for (const run of this.#atRest.splice(0)) this.afterStall(run);
       return true;
     }
     const event = this.#queue.takeUntil(untilUs);
@@ -149,7 +199,16 @@ export class Kernel implements Timers {
     const turn = this.#runnable;
     this.#runnable = [];
     this.#steps++;
-    for (const { thread, value, cause } of turn) {
+    this.#runThreads(turn);
+  }
+
+  #runThreads(turn: readonly Runnable[]): void {
+    for (const runnable of turn) {
+      if (this.#stall) {
+        this.#stall.restOfTurn.push(runnable);
+        continue;
+      }
+      const { thread, value, cause } = runnable;
       if (thread.isDone) continue;
       const { process } = thread;
       enterCause(this.#lasting(cause), thread.cause);
@@ -165,7 +224,9 @@ export class Kernel implements Timers {
 
   #advance(thread: Thread, value: unknown): void {
     try {
-      thread.advance(value);
+      const request = thread.advance(value);
+      if (request === undefined) return;
+      this.#stall = { module: request.name, thread, restoreCause: saveCause(), restOfTurn: [] };
     } catch (error) {
       this.#panic(thread.process, error);
     }

@@ -1,5 +1,6 @@
 import type { Cause } from './cause.ts';
 import { Condition } from './condition.ts';
+import { ModuleRequest } from './modules.ts';
 import type { Process } from './process.ts';
 import type { Disarm, Task, Wait } from './wait.ts';
 
@@ -41,14 +42,16 @@ export class Thread {
   /**
    * Gives the generator what it waited for, and arms what it waits for next.
    *
+   * Shape:   returns the request if it stopped for a module; the thread still counts as running
    * Errors:  throws what the generator throws, which has ended then
    */
-  advance(value: unknown): void {
-    if (this.isDone) return;
+  advance(value: unknown): ModuleRequest | undefined {
+    if (this.isDone && !this.#isRunning) return undefined;
     this.#disarm = undefined;
     this.#isRunning = true;
     try {
       const step = this.#task.next(value);
+      if (step.value instanceof ModuleRequest) return step.value;
       this.#isRunning = false;
       if (this.isDone) {
         this.#task.return(undefined);
@@ -58,6 +61,7 @@ export class Thread {
         this.#isWaiting = true;
         this.#disarm = step.value.arm(this.#wake, this.process.kernel);
       }
+      return undefined;
     } catch (error) {
       this.#isRunning = false;
       if (!this.isDone) this.#finish();

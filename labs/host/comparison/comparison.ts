@@ -10,7 +10,13 @@
  */
 import { restConfigOf } from '../../cluster/client/kubeconfig.ts';
 import { RestClient, type RestConfig } from '../../cluster/client/rest.ts';
-import { MILLISECOND, NullStream, SECOND, type Program } from '../../cluster/kernel/index.ts';
+import {
+  MILLISECOND,
+  NullStream,
+  SECOND,
+  type HostTask,
+  type Program,
+} from '../../cluster/kernel/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { applyFault } from '../../topology/apply-fault.ts';
 import type { Fault } from '../../topology/fault.ts';
@@ -42,10 +48,15 @@ const SETTLE_US = 15 * SECOND;
  *
  * Shape:   `lesson` gives the topology, of which machines are lost by their names
  */
-export function undergo(lesson: Lesson, outfit: Outfit, layout: Layout, trial: Trial): Fate {
+export function* undergo(
+  lesson: Lesson,
+  outfit: Outfit,
+  layout: Layout,
+  trial: Trial,
+): HostTask<Fate> {
   const session = new Session({ lesson, outfit });
-  session.boot();
-  const run = (us: number): void => void session.advance(session.nowUs + us, Infinity);
+  yield* session.boot();
+  const run = (us: number): HostTask => session.cluster.kernel.runTask(session.nowUs + us);
   const { cluster } = session;
   const balancer = cluster.machine('lb');
   const settings = balancer.files.read(CONFIGURATION)!;
@@ -54,7 +65,7 @@ export function undergo(lesson: Lesson, outfit: Outfit, layout: Layout, trial: T
     settings.replace(/inter \d+s/, `inter ${trial.checkSeconds}s`),
   );
   applyFault(cluster, { kind: 'restart', machine: 'lb', unit: 'haproxy' });
-  run(SETTLE_US);
+  yield* run(SETTLE_US);
 
   const workstation = cluster.machine('workstation');
   // The roles of other administrators are bound by kubectl, which nobody runs here.
@@ -68,18 +79,18 @@ export function undergo(lesson: Lesson, outfit: Outfit, layout: Layout, trial: T
     yield* new RestClient(process, config).request('POST', CONFIG_MAPS, { body });
     return 0;
   });
-  run(SECOND);
+  yield* run(SECOND);
   const samples = { read: [] as Sample[], write: [] as Sample[] };
   for (const probe of probesAt(balancer.addresses[0]!)) {
     spawn(probeProgram(probe, config, samples[probe.method === 'GET' ? 'read' : 'write']));
   }
-  run(BEFORE_S * SECOND);
+  yield* run(BEFORE_S * SECOND);
   const lostUs = session.nowUs;
   for (const loss of trial.losses) {
     for (const fault of faultsOf(loss, layout)) applyFault(cluster, fault);
   }
   // Requests that began in the last second of the watch have their whole patience.
-  run(AFTER_S * SECOND + LIMIT_US + SECOND);
+  yield* run(AFTER_S * SECOND + LIMIT_US + SECOND);
   return sumUp(layout, samples, lostUs);
 }
 

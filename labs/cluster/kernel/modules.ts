@@ -1,0 +1,41 @@
+/*
+ * Code that is loaded on demand. When a program asks for a module that isn't loaded, the kernel
+ * stalls at that exact point until the host supplies it. No virtual time passes and no other thread
+ * runs, so the trace doesn't depend on what was loaded when.
+ */
+import type { Task, Wait } from './wait.ts';
+
+/** Filled by the host. Modules hold no state, so every kernel in a process shares them. */
+export const loadedModules = new Map<string, unknown>();
+
+export class ModuleRequest implements Wait<void> {
+  readonly name: string;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+
+  arm(): never {
+    throw new Error(`The request for module '${this.name}' must be yielded to the kernel.`);
+  }
+}
+
+/** Returns the exports of a module listed in `labs/host/modules/`. */
+export function* loadModule<T>(name: string): Task<T> {
+  while (!loadedModules.has(name)) yield new ModuleRequest(name);
+  return loadedModules.get(name) as T;
+}
+
+/** Host code that runs the kernel. It yields the name of each module it needs to continue. */
+export type HostTask<T = void> = Generator<string, T, void>;
+
+/** Runs a host task to its end. Every module it needs must be loaded already. */
+export function runPreloaded<T>(task: HostTask<T>): T {
+  const step = task.next();
+  if (!step.done) throw notLoaded(step.value);
+  return step.value;
+}
+
+export function notLoaded(name: string): Error {
+  return new Error(`Module '${name}' isn't loaded. In Node, import labs/host/modules/preload.ts.`);
+}

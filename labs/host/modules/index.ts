@@ -1,0 +1,30 @@
+/*
+ * The host's side of on-demand code. The engine can't wait for a promise, so programs ask for a
+ * module by name (cluster/kernel/modules.ts) and the host imports it. shell.ts and kubernetes.ts
+ * list the modules; the bundler splits each one into its own chunk.
+ */
+import { loadedModules, type HostTask } from '../../cluster/kernel/index.ts';
+
+/** How to import each module, by the name that programs pass to `loadModule`. */
+export type ModuleTable = Readonly<Record<string, () => Promise<unknown>>>;
+
+export class DownloadError extends Error {}
+
+export async function supplyModule(table: ModuleTable, name: string): Promise<void> {
+  const load = table[name];
+  if (load === undefined) throw new Error(`Module '${name}' isn't listed in labs/host/modules.`);
+  try {
+    loadedModules.set(name, await load());
+  } catch (cause) {
+    throw new DownloadError(`Could not load module '${name}': ${String(cause)}`, { cause });
+  }
+}
+
+/** Runs a host task to its end, importing the modules it asks for. */
+export async function runLoading<T>(table: ModuleTable, task: HostTask<T>): Promise<T> {
+  for (;;) {
+    const step = task.next();
+    if (step.done) return step.value;
+    await supplyModule(table, step.value);
+  }
+}

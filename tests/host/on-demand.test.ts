@@ -1,0 +1,131 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { loadedModules, loadModule, SECOND } from '../../labs/cluster/kernel/index.ts';
+import { runLoading, type ModuleTable } from '../../labs/host/modules/index.ts';
+import { parts } from '../../labs/host/parts.ts';
+import type { OpenRequest, Recording } from '../../labs/host/protocol.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import type { Lesson } from '../../labs/lessons/lesson.ts';
+import { makeHosts, spawn } from '../kernel/bare-lab.ts';
+import { LabDesk } from './lab-desk.ts';
+
+const preloaded = new Map(loadedModules);
+afterEach(() => {
+  loadedModules.clear();
+  for (const [name, exports] of preloaded) loadedModules.set(name, exports);
+});
+
+const AWK = "awk 'BEGIN { print 6 * 7 }'";
+const quorum = findLesson('quorum')!;
+
+async function open(
+  lesson: Lesson,
+  request: Partial<OpenRequest> = {},
+  modules: ModuleTable = {},
+): Promise<LabDesk> {
+  const desk = new LabDesk({ ...parts, labs: [lesson], modules: { ...parts.modules, ...modules } });
+  await desk.open({ lesson: lesson.words.id, speed: 0, ...request });
+  return desk;
+}
+
+function enter(desk: LabDesk, line: string): void {
+  desk.send({ type: 'type', terminal: 'workstation', text: `${line}\r` });
+}
+
+async function recordOf(desk: LabDesk): Promise<Recording> {
+  const count = desk.all('record').length;
+  desk.send({ type: 'ask-record' });
+  return vi.waitUntil(() => desk.all('record')[count], { interval: 1, timeout: 60_000 });
+}
+
+/** Plays a scenario with every module preloaded, then with none, and expects the same run. */
+async function expectSameRun(play: () => Promise<LabDesk>): Promise<void> {
+  const warm = await play();
+  const expected = await recordOf(warm);
+  loadedModules.clear();
+  const cold = await play();
+  expect(await recordOf(cold)).toEqual(expected);
+  expect(cold.output()).toBe(warm.output());
+  expect(loadedModules.has('awk')).toBe(true);
+}
+
+describe('a missing module', () => {
+  it('stops the clock and every other thread until it is supplied', async () => {
+    const { kernel, hosts } = makeHosts(1);
+    const order: string[] = [];
+    spawn(hosts[0], function* () {
+      order.push(yield* loadModule<string>('a'), yield* loadModule<string>('b'));
+    });
+    spawn(hosts[0], function* () {
+      order.push('other thread');
+    });
+    expect(kernel.run(SECOND)).toBe(false);
+    kernel.afterStall(() => order.push('input'));
+    expect([kernel.nowUs, order]).toEqual([0, []]);
+    expect(() => kernel.run(SECOND)).toThrow("Module 'a' isn't loaded");
+    const table = { a: () => Promise.resolve('a'), b: () => Promise.resolve('b') };
+    await runLoading(table, kernel.runTask(SECOND));
+    expect([kernel.nowUs, order]).toEqual([SECOND, ['a', 'b', 'other thread', 'input']]);
+  });
+
+  it('leaves the lab answering the watchdog during a slow download', async () => {
+    loadedModules.delete('awk');
+    const desk = await open(quorum, { speed: 1 }, { awk: () => new Promise(() => undefined) });
+    enter(desk, AWK);
+    desk.pass(20_000);
+    desk.send({ type: 'ask-record' });
+    expect(desk.replies.at(-1)).toEqual({ type: 'loading' });
+    expect(desk.all('crash')).toEqual([]);
+  });
+
+  it('is reported as a network failure if the download fails', async () => {
+    loadedModules.delete('awk');
+    const desk = await open(quorum, {}, { awk: () => Promise.reject(new Error('offline')) });
+    enter(desk, AWK);
+    desk.send({ type: 'skip', byUs: SECOND });
+    desk.pass(100);
+    await expect.poll(() => desk.all('crash')).toMatchObject([{ cause: 'no-network' }]);
+  });
+});
+
+describe('loading on demand gives the same run as preloading', () => {
+  async function typeAndWait(line: string): Promise<LabDesk> {
+    const desk = await open(quorum);
+    enter(desk, line);
+    enter(desk, 'etcdctl put a b');
+    desk.send({ type: 'skip', byUs: 3 * SECOND });
+    while ((await recordOf(desk)).skipUs > 0) desk.pass(50);
+    expect(desk.output()).toMatch(/42[^]*OK/);
+    return desk;
+  }
+
+  it.each([AWK, `sleep 1; ${AWK}`])('for %s and the input behind it', (line) =>
+    expectSameRun(() => typeAndWait(line)),
+  );
+
+  it("in a lesson's past", () =>
+    expectSameRun(() => open({ ...quorum, topology: { ...quorum.topology, past: [AWK] } })));
+
+  it.each([false, true])('in a replay (of another build: %s)', async (isOfOtherBuild) => {
+    const replay = { ...(await recordOf(await typeAndWait(AWK))), isOfOtherBuild };
+    await expectSameRun(() => open(quorum, { replay }));
+  });
+
+  it('when taking over from another host', async () => {
+    const recording = await recordOf(await typeAndWait(AWK));
+    await expectSameRun(async () => {
+      const desk = await open(quorum);
+      desk.send({ type: 'replay', recording });
+      await vi.waitUntil(() => desk.all('record')[0], { timeout: 60_000 });
+      return desk;
+    });
+  });
+
+  it('for a step link', () => {
+    const steps = quorum.words.steps.map((step) => ({
+      ...step,
+      solution: ['sleep 1', AWK, ...step.solution],
+    }));
+    const lesson = { ...quorum, words: { ...quorum.words, steps } };
+    return expectSameRun(() => open(lesson, { step: steps[1]!.id }));
+  });
+});
