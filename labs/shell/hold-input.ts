@@ -1,10 +1,9 @@
-import { never, type Process, type Task } from '../cluster/kernel/index.ts';
+import { recordMemory } from './memory.ts';
+import { MIB, never, type Process, type Task } from '../cluster/kernel/index.ts';
 import { baseName, takeMemory } from '../cluster/machine/index.ts';
 
-const MIB = 1_048_576;
-
 /** All programs of a lab share the memory of one page in a browser. */
-const HELD_MAX_MIB = 16;
+export const HELD_MAX_MIB = 16;
 
 /** The most that each process has held so far. */
 const takenMib = new WeakMap<Process, number>();
@@ -20,8 +19,10 @@ export function* holdInput(process: Process, length: number): Task<void> {
   const moreMib = heldMib - (takenMib.get(process) ?? 0);
   if (moreMib <= 0) return;
   takenMib.set(process, heldMib);
-  if (heldMib <= HELD_MAX_MIB) takeMemory(process, moreMib * MIB);
-  else {
+  if (heldMib <= HELD_MAX_MIB) {
+    recordMemory(process, 'input', length);
+    takeMemory(process, moreMib * MIB);
+  } else {
     const why = `a program of this lab holds no more than ${HELD_MAX_MIB} MiB of input`;
     yield* process.warn(`${baseName(process.argv[0] ?? '')}: out of memory: ${why}\n`);
     takeMemory(process, Number.MAX_SAFE_INTEGER);

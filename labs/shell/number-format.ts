@@ -1,3 +1,5 @@
+import { LimitError, limitLength } from '../cluster/kernel/index.ts';
+
 /**
  * A number as C's `printf` writes it, without its sign.
  *
@@ -10,7 +12,13 @@ export function formatNumber(
   hasPrefix = false,
 ): string {
   if (!Number.isFinite(size)) return Number.isNaN(size) ? 'nan' : 'inf';
-  const text = formatPlain(kind, size, digits, hasPrefix);
+  limitLength(digits ?? 0);
+  const text = formatPlain(
+    kind,
+    size,
+    digits !== undefined && digits >= 0 ? Math.trunc(digits) : undefined,
+    hasPrefix,
+  );
   return /[EGX]/.test(kind) ? text.toUpperCase() : text;
 }
 
@@ -44,13 +52,13 @@ function padWhole(text: string, digits = 0): string {
 function fixed(size: number, digits: number): string {
   const scaled = size * Number(`1e${digits}`);
   const isMiddle = digits < 29 && scaled % 1 === 0.5 && Number.isInteger(size * (2 << digits));
-  if (!isMiddle) return size.toFixed(Math.min(digits, 100));
+  if (!isMiddle) return size.toFixed(limitPrecision(digits));
   const even = Math.floor(scaled) + (Math.floor(scaled) % 2);
   return (even / Number(`1e${digits}`)).toFixed(digits);
 }
 
 function exponential(size: number, digits: number): string {
-  return size.toExponential(Math.min(digits, 100)).replace(/e([+-])(\d)$/, 'e$10$2');
+  return size.toExponential(limitPrecision(digits)).replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
 /** The shorter of the two forms, without zeros at its end. */
@@ -62,4 +70,12 @@ function general(size: number, digits: number, keepsZeros: boolean): string {
   }
   const text = fixed(size, digits - 1 - exponent);
   return keepsZeros || !text.includes('.') ? text : text.replace(/\.?0+$/, '');
+}
+
+/** The most that JavaScript can format. Units: decimal places */
+export const PRECISION_MAX = 100;
+
+export function limitPrecision(digits: number): number {
+  if (digits > PRECISION_MAX) throw new LimitError('precision too large', PRECISION_MAX, 'digits');
+  return digits;
 }

@@ -1,5 +1,9 @@
 import {
+  charge,
+  COST,
+  MIB,
   NullStream,
+  pace,
   sleep,
   Stream,
   type Process,
@@ -15,6 +19,9 @@ import { resolvePath } from '../cluster/machine/path.ts';
 /** How many characters one `read` of a file gives at most, as a program's own buffer would. */
 export const READ_SIZE = 65_536;
 
+/** Per process, like Linux's default `ulimit -n`. */
+export const OPEN_FILES_MAX = 1_024;
+
 /** A file opened for reading. It sees what others append while it is open. */
 export class FileReader extends Stream {
   readonly #files: Files;
@@ -28,14 +35,13 @@ export class FileReader extends Stream {
   }
 
   override *read(): Task<string> {
+    yield* pace(1);
     const text = (this.#files.read(this.#path) ?? '').slice(this.#at, this.#at + READ_SIZE);
+    charge(text.length * COST.copy);
     this.#at += text.length;
     return text;
   }
 }
-
-/** A file is read as one text, so endless output must not grow it for ever. Units: characters */
-const WRITTEN_MAX = 64 * 1_024 * 1_024;
 
 /** A file opened for writing: all goes to its end. */
 class FileWriter extends Stream {
@@ -49,7 +55,6 @@ class FileWriter extends Stream {
   }
 
   override *write(text: string): Task<StreamError | undefined> {
-    if (this.#files.size(this.#path) >= WRITTEN_MAX) return 'ENOSPC';
     const error = this.#files.append(this.#path, text);
     if (error === undefined || error === 'ENOSPC') return error;
     return 'EIO';
@@ -66,8 +71,9 @@ export class TextReader extends Stream {
   }
 
   override *read(): Task<string> {
-    const text = this.#rest;
-    this.#rest = '';
+    yield* pace(1);
+    const text = this.#rest.slice(0, MIB);
+    this.#rest = this.#rest.slice(MIB);
     return text;
   }
 }
@@ -160,6 +166,7 @@ class ZeroStream extends Stream {
 
   override *read(): Task<string> {
     yield* sleep(this.#reads++ < QUICK_READS ? ZEROS_US : SLOW_ZEROS_US);
+    yield* pace(READ_SIZE * COST.copy);
     return '\0'.repeat(READ_SIZE);
   }
 }

@@ -1,3 +1,4 @@
+import { COST } from './cpu.ts';
 import { Condition } from './condition.ts';
 import type { Kernel } from './kernel.ts';
 import type { Listener } from './listener.ts';
@@ -191,6 +192,7 @@ export class Connection {
   send(message: Message): boolean {
     if (this.#isClosed || this.#end === 'ECONNRESET' || this.#end === 'ETIMEDOUT') return false;
     const { network } = this.#kernel;
+    this.process.account?.add(COST.message);
     const arrivesAtUs = this.#transmit(() => this.#peer!.#deliver(message));
     network.noteSent(this.netns, this.remote.netns, message.kind, arrivesAtUs);
     network.tap?.sent(this, this.#peer!, message, arrivesAtUs);
@@ -238,6 +240,7 @@ export class Connection {
       this.#answerReset();
       return;
     }
+    this.process.account?.add(COST.message);
     this.#inbox.push(message);
     this.#hasNews();
   }

@@ -1,3 +1,5 @@
+import { MIB } from './limits.ts';
+import { charge, COST, isMetered } from './cpu.ts';
 import { MILLISECOND, SECOND } from './time.ts';
 import { sleep, type Task, type Timers } from './wait.ts';
 
@@ -8,6 +10,9 @@ const WRITEBACK_US = 30 * SECOND;
 
 /** How long one fsync takes on a healthy SSD; etcd wants less than 10 ms. */
 export const HEALTHY_SYNC_US = 2 * MILLISECOND;
+
+/** Tiny appends take many times their size, so a command's are merged after this many. */
+const CHUNKS_MAX = 65_536;
 
 interface DiskFile {
   /** Appended pieces. A rewrite starts a new array, so that `durable` can keep the old one. */
@@ -35,6 +40,8 @@ export class Disk {
   #busyUntilUs = 0;
   readonly #timers: Timers;
   readonly #files = new Map<string, DiskFile>();
+  /** Space from `allocate`, which takes no memory. */
+  readonly #reserved = new Map<DiskFile, number>();
 
   constructor(timers: Timers) {
     this.#timers = timers;
@@ -42,6 +49,13 @@ export class Disk {
 
   get used(): number {
     return this.#used;
+  }
+
+  /** How much text the disk holds in memory. */
+  get stored(): number {
+    let stored = this.#used;
+    for (const length of this.#reserved.values()) stored -= length;
+    return stored;
   }
 
   has(path: string): boolean {
@@ -61,7 +75,10 @@ export class Disk {
   read(path: string): string | undefined {
     const file = this.#files.get(path);
     if (file === undefined) return undefined;
-    if (file.chunks.length > 1 && file.durable?.chunks !== file.chunks) {
+    if (file.chunks.length > 1) charge((this.#textLength(file) * COST.copy) / 16);
+    // Commands read block by block, and must not join a large file again for each block.
+    const isLarge = file.length > MIB && isMetered();
+    if (file.chunks.length > 1 && (isLarge || file.durable?.chunks !== file.chunks)) {
       file.chunks = [file.chunks.join('')];
     }
     return file.chunks.length === 1 ? file.chunks[0] : file.chunks.join('');
@@ -87,6 +104,7 @@ export class Disk {
     this.#used += content.length - file.length;
     file.chunks = content === '' ? [] : [content];
     file.length = content.length;
+    this.#reserved.delete(file);
     file.dirtySinceUs ??= this.#timers.nowUs;
     return undefined;
   }
@@ -98,6 +116,7 @@ export class Disk {
     this.#settle(file);
     this.#used += content.length;
     file.chunks.push(content);
+    if (file.chunks.length > CHUNKS_MAX && isMetered()) file.chunks = [file.chunks.join('')];
     file.length += content.length;
     file.dirtySinceUs ??= this.#timers.nowUs;
     return undefined;
@@ -115,11 +134,15 @@ export class Disk {
     this.#settle(file);
     this.#used += more;
     file.length += more;
+    this.#reserved.set(file, (this.#reserved.get(file) ?? 0) + more);
     return undefined;
   }
 
   remove(path: string): void {
-    this.#used -= this.size(path);
+    const file = this.#files.get(path);
+    if (file === undefined) return;
+    this.#used -= file.length;
+    this.#reserved.delete(file);
     this.#files.delete(path);
   }
 
@@ -167,8 +190,13 @@ export class Disk {
       const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
       this.#used += length - file.length;
       Object.assign(file, { chunks, length });
+      this.#reserved.delete(file);
       makeDurable(file);
     }
+  }
+
+  #textLength(file: DiskFile): number {
+    return file.length - (this.#reserved.get(file) ?? 0);
   }
 
   #settle(file: DiskFile): void {

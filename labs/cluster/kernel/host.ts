@@ -1,3 +1,5 @@
+import { LimitError, PROCESSES_MAX } from './limits.ts';
+import { COST, pace } from './cpu.ts';
 import type { AddressRange } from './address-range.ts';
 import { Disk } from './disk.ts';
 import type { Kernel } from './kernel.ts';
@@ -75,6 +77,10 @@ export class Host {
 
   /** Starts a program as a process of this host. */
   spawn(options: SpawnOptions): Process {
+    const account = options.parent?.account;
+    if (account && this.processes.size >= PROCESSES_MAX) {
+      throw new LimitError('fork: Resource temporarily unavailable', PROCESSES_MAX, 'processes');
+    }
     const pid = this.nextPid++;
     const env = { ...options.env };
     const process = new Process({
@@ -89,6 +95,7 @@ export class Host {
       streams: options.streams,
       isTyped: options.parent?.isTyped ?? false,
     });
+    process.account = account;
     this.processes.set(pid, process);
     this.#trace('spawn', process);
     process.go(runMain(process, options.program, env));
@@ -139,6 +146,7 @@ export class Host {
 }
 
 function* runMain(process: Process, program: Program, env: Environment) {
+  yield* pace(COST.spawn + process.argv.length);
   const code = yield* program(process, process.argv, env);
   process.end({ code });
 }

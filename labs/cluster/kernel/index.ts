@@ -19,11 +19,13 @@ export {
 export { Channel } from './channel.ts';
 export { Condition } from './condition.ts';
 export { Connection, type ConnectionEnd, type Message } from './connection.ts';
+export { charge, COST, CpuAccount, isMetered, pace, unmetered } from './cpu.ts';
 export { DatagramSocket, type Datagram } from './datagram-socket.ts';
 export { Disk, HEALTHY_SYNC_US, type DiskError } from './disk.ts';
 export type { DialError } from './handshake.ts';
 export { Host, type PodRange, type SpawnOptions } from './host.ts';
 export { Kernel, type Panic } from './kernel.ts';
+export * from './limits.ts';
 export { LAN, LOOPBACK, type Link, type Netem } from './link.ts';
 export { Listener } from './listener.ts';
 export { loadedModules, loadModule, runPreloaded, type HostTask } from './modules.ts';

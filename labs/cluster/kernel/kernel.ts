@@ -14,11 +14,14 @@
  * An exception in a program ends its process, as a panic ends one of Go's, and nothing else.
  * Process 1 loses the thread alone: a machine without it would be no machine.
  *
- * What it leaves out: processors (work costs no virtual time unless a program sleeps), memory,
- * users, and threads that interrupt one another.
+ * Ordinary work costs no virtual time; cpu.ts slows down commands that do a lot of it.
+ *
+ * What it leaves out: memory, users, and threads that interrupt one another.
  */
 import { causeNow, enterCause, saveCause, type Cause } from './cause.ts';
 import { notLoaded, type HostTask } from './modules.ts';
+import { limitMessage } from './limits.ts';
+import { Cpu, enterPayer, unmetered } from './cpu.ts';
 import { EventQueue } from './queue.ts';
 import { Network } from './network.ts';
 import type { Host } from './host.ts';
@@ -40,6 +43,8 @@ const PANICS_KEPT = 100;
 
 /** How often a long run reports progress. Units: kernel steps. */
 const STEPS_BETWEEN = 2_000;
+/** Heavy steps use up more of `maxSteps`, so the host gets control back soon. Units: work */
+const WORK_PER_STEP = 50;
 
 /** A thread that can go on, and why. */
 interface Runnable {
@@ -59,6 +64,7 @@ interface Stall {
 export class Kernel implements Timers {
   readonly random: Random;
   readonly trace = new Trace();
+  readonly cpu: Cpu = new Cpu(this);
   readonly network: Network;
   readonly hosts: Host[] = [];
   /** The first that there were. Tests assert that there are none. */
@@ -120,11 +126,13 @@ export class Kernel implements Timers {
   run(untilUs: number, maxSteps = Number.MAX_SAFE_INTEGER): boolean {
     if (this.#stall) throw notLoaded(this.#stall.module);
     for (let left = maxSteps; left > 0 && !this.isStalled; left--) {
+      const { work } = this.cpu;
       if (!this.#step(untilUs)) {
         this.#nowUs = Math.max(this.#nowUs, untilUs);
         enterCause(undefined, undefined);
         return true;
       }
+      left -= Math.floor((this.cpu.work - work) / WORK_PER_STEP);
     }
     enterCause(undefined, undefined);
     return false;
@@ -223,19 +231,23 @@ export class Kernel implements Timers {
   }
 
   #advance(thread: Thread, value: unknown): void {
+    enterPayer(thread.process);
     try {
       const request = thread.advance(value);
       if (request === undefined) return;
       this.#stall = { module: request.name, thread, restoreCause: saveCause(), restOfTurn: [] };
     } catch (error) {
+      enterPayer(undefined);
       this.#panic(thread.process, error);
+    } finally {
+      enterPayer(undefined);
     }
   }
 
   /** Runs what others must not suffer from: an exception is noted, and ends there. */
   guard(owner: Process | undefined, run: () => void): void {
     try {
-      run();
+      unmetered(run);
     } catch (error) {
       this.notePanic(owner, error);
     }
@@ -244,7 +256,7 @@ export class Kernel implements Timers {
   /** For what a program does outside its threads: an exception ends its process all the same. */
   runAs(process: Process, run: () => void): void {
     try {
-      run();
+      unmetered(run);
     } catch (error) {
       this.#panic(process, error);
     }
@@ -265,6 +277,8 @@ export class Kernel implements Timers {
   }
 
   #panic(process: Process, error: unknown): void {
+    const message = process.account && limitMessage(error);
+    if (message !== undefined) return process.abort(message);
     this.notePanic(process, error);
     process.crash(error);
   }

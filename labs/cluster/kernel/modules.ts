@@ -3,6 +3,7 @@
  * stalls at that exact point until the host supplies it. No virtual time passes and no other thread
  * runs, so the trace doesn't depend on what was loaded when.
  */
+import { startOperation } from './cpu.ts';
 import type { Task, Wait } from './wait.ts';
 
 /** Filled by the host. Modules hold no state, so every kernel in a process shares them. */
@@ -23,6 +24,8 @@ export class ModuleRequest implements Wait<void> {
 /** Returns the exports of a module listed in `labs/host/modules/`. */
 export function* loadModule<T>(name: string): Task<T> {
   while (!loadedModules.has(name)) yield new ModuleRequest(name);
+  // Resuming from a stall does this too, and limits must not depend on whether there was one.
+  startOperation();
   return loadedModules.get(name) as T;
 }
 

@@ -1,3 +1,4 @@
+import { charge, COST, pace } from './cpu.ts';
 import { Condition } from './condition.ts';
 import { Stream, type StreamError } from './stream.ts';
 import { wait, type Task } from './wait.ts';
@@ -34,8 +35,11 @@ class PipeReader extends Stream {
 
   override *read(): Task<string> {
     const pipe = this.#pipe;
+    // Pauses before taking data, so a cancelled read loses nothing.
+    yield* pace(1);
     while (pipe.length === 0 && pipe.hasWriter) yield* wait(pipe.changed.changed);
     const text = pipe.chunks.join('');
+    charge(text.length * COST.copy);
     pipe.chunks.length = 0;
     pipe.length = 0;
     pipe.changed.notify();

@@ -1,3 +1,6 @@
+import { PIPE_CAPACITY } from './pipe.ts';
+import { MIB } from './limits.ts';
+import { COST, CpuAccount, pace } from './cpu.ts';
 import { causeNow, type Cause } from './cause.ts';
 import { Condition } from './condition.ts';
 import type { Host } from './host.ts';
@@ -71,6 +74,8 @@ export class Process {
   isTyped: boolean;
   /** The input that has started it: the cause of all that it does. */
   readonly cause: Cause | undefined;
+  /** Pays for the work of a command and its children. Cluster components have none. */
+  account: CpuAccount | undefined;
   /** What `ps` shows beside the command. */
   state: 'running' | 'stopped' | 'exited' = 'running';
   exit: Exit | undefined;
@@ -165,6 +170,11 @@ export class Process {
     return thread;
   }
 
+  /** Puts this process and its future children under the CPU and size limits for commands. */
+  meter(): void {
+    this.account ??= new CpuAccount(this.kernel.cpu);
+  }
+
   /** Ties something to the life of the process. */
   hold(resource: Resource): void {
     this.#resources.add(resource);
@@ -193,6 +203,10 @@ export class Process {
   /** Writes to any descriptor. Shape: true where all was written. */
   *writeTo(descriptor: number, text: string): Task<boolean> {
     if (text === '') return true;
+    if (this.account !== undefined) {
+      if (text.length > MIB) return yield* this.#writeInChunks(descriptor, text);
+      yield* pace(COST.write + text.length * COST.copy);
+    }
     const error = yield* this.streams[descriptor]?.write(text) ?? noStream();
     if (error === 'EPIPE') {
       this.signal('SIGPIPE');
@@ -200,6 +214,17 @@ export class Process {
     }
     if (error !== undefined) this.writeError = error;
     return error === undefined;
+  }
+
+  *#writeInChunks(descriptor: number, text: string): Task<boolean> {
+    for (let at = 0; at < text.length;) {
+      let end = at + PIPE_CAPACITY;
+      // Keeps a surrogate pair together.
+      if ((text.codePointAt(end - 1) ?? 0) > 0xffff) end++;
+      if (!(yield* this.writeTo(descriptor, text.slice(at, end)))) return false;
+      at = end;
+    }
+    return true;
   }
 
   /**
@@ -258,15 +283,26 @@ export class Process {
    * on standard error and exit code 2. Process 1 goes on.
    */
   crash(error: unknown): void {
+    const whose = `This is a bug in the lab's ${this.#name}, which has ended.`;
+    this.#endWith(`panic: ${String(error)}\n\n${whose}\n`, 2);
+  }
+
+  /** Ends a process that has reached one of the lab's limits. */
+  abort(message: string): void {
+    this.#endWith(`${this.#name}: ${message}\n`, 1);
+  }
+
+  get #name(): string {
+    return (this.argv[0] ?? '').replace(/^.*\//, '');
+  }
+
+  #endWith(what: string, code: number): void {
     if (this.isInit || this.state === 'exited') return;
-    const name = (this.argv[0] ?? '').replace(/^.*\//, '');
-    const whose = `This is a bug in the lab's ${name}, which has ended.`;
-    const what = `panic: ${String(error)}\n\n${whose}\n`;
     // Nobody waits for a process that is dead: what finds no room at once is lost.
     const writing = this.streams[2]?.write(what);
     writing?.next();
     writing?.return(undefined);
-    this.end({ code: 2 });
+    this.end({ code });
   }
 
   /** What an onlooker may see of the program now. Errors: undefined where looking fails */

@@ -1,4 +1,13 @@
-import { Condition, type Disk, type Task, type Timers, type Wait } from '../kernel/index.ts';
+import { limitNewFile, limitWrite } from './file-limits.ts';
+import {
+  charge,
+  Condition,
+  COST,
+  type Disk,
+  type Task,
+  type Timers,
+  type Wait,
+} from '../kernel/index.ts';
 import { baseName, parentPath } from './path.ts';
 
 /** Linux's own names, for the programs to put into words. */
@@ -47,6 +56,7 @@ interface Node {
  */
 export class FileSystem {
   readonly #disk: Disk;
+  readonly #storedInLab: () => number;
   readonly #timers: Pick<Timers, 'nowUs'>;
   readonly #nodes = new Map<string, Node>();
   readonly #watches = new Map<string, Condition>();
@@ -54,13 +64,15 @@ export class FileSystem {
   /** The names in folders, in any order; those of a folder that was moved are looked for anew. */
   readonly #lists = new Map<string, string[]>();
 
-  constructor(disk: Disk, timers: Pick<Timers, 'nowUs'>) {
+  constructor(disk: Disk, timers: Pick<Timers, 'nowUs'>, storedInLab = (): number => disk.stored) {
+    this.#storedInLab = storedInLab;
     this.#disk = disk;
     this.#timers = timers;
     this.#add('/', 'directory', 0o755);
   }
 
   stat(path: string): FileStatus | undefined {
+    charge(1 + path.length * COST.copy);
     const node = this.#node(path);
     return node && { ...node, size: node.kind === 'file' ? this.#disk.size(path) : 4_096 };
   }
@@ -88,6 +100,7 @@ export class FileSystem {
 
   /** Replaces a file's text, or makes the file. */
   write(path: string, text: string, mode = 0o644): FileError | undefined {
+    limitWrite(text.length, text.length - this.size(path), this.#storedInLab);
     const isNew = !this.isFile(path);
     const error = this.#open(path, mode) ?? this.#disk.write(path, text);
     if (isNew) this.#notify(path, 'CREATE');
@@ -96,6 +109,7 @@ export class FileSystem {
   }
 
   append(path: string, text: string): FileError | undefined {
+    limitWrite(this.size(path) + text.length, text.length, this.#storedInLab);
     const error = this.#open(path, 0o644) ?? this.#disk.append(path, text);
     this.#notify(path, 'WRITE');
     return error;
@@ -136,6 +150,7 @@ export class FileSystem {
   list(path: string): string[] | undefined {
     if (!this.isDirectory(path)) return undefined;
     const known = this.#lists.get(path);
+    charge(known ? 1 + known.length / 2 : this.#nodes.size * COST.copy);
     if (known) return known.toSorted();
     const prefix = path === '/' ? '/' : `${path}/`;
     const names: string[] = [];
@@ -153,6 +168,7 @@ export class FileSystem {
   makeDirectory(path: string, parents = false): FileError | undefined {
     const existing = this.#node(path);
     if (existing) return parents && existing.kind === 'directory' ? undefined : 'EEXIST';
+    limitNewFile(path, this.#nodes.size);
     if (parents && this.#node(parentPath(path)) === undefined) {
       const error = this.makeDirectory(parentPath(path), true);
       if (error) return error;
@@ -196,6 +212,7 @@ export class FileSystem {
     if (this.isDirectory(to)) return node.kind === 'file' ? 'EISDIR' : 'ENOTEMPTY';
     if (node.kind === 'directory' && this.isFile(to)) return 'ENOTDIR';
     if (to.startsWith(`${from}/`)) return 'EBUSY';
+    charge(this.#nodes.size * COST.scan);
     this.#lists.clear();
     for (const [path, moved] of [...this.#nodes]) {
       if (path !== from && !path.startsWith(`${from}/`)) continue;
@@ -244,6 +261,7 @@ export class FileSystem {
     const node = this.#node(path);
     if (node?.kind === 'directory') return 'EISDIR';
     if (node === undefined && !this.isDirectory(parentPath(path))) return this.#missing(path);
+    if (node === undefined) limitNewFile(path, this.#nodes.size);
     if (node === undefined) this.#add(path, 'file', mode);
     else node.modifiedAtUs = this.#timers.nowUs;
     return undefined;

@@ -1,4 +1,4 @@
-import { Stream, type StreamError, type Task } from '../kernel/index.ts';
+import { charge, Stream, type StreamError, type Task } from '../kernel/index.ts';
 import type { Journal } from './journal.ts';
 
 /** Longest line that is kept in one piece (journald's `LineMax`). Units: characters. */
@@ -28,6 +28,7 @@ export class JournalStream extends Stream {
   override *write(text: string): Task<StreamError | undefined> {
     const lines = (this.#partial + text).split('\n');
     this.#partial = lines.pop()!;
+    charge(lines.length);
     for (const line of lines) this.#write(line);
     if (this.#partial.length >= LINE_MAX) this.closed();
     return undefined;

@@ -49,7 +49,9 @@ export class Machine extends Host {
 
   constructor(kernel: Kernel, options: MachineOptions) {
     super(kernel, options.name, options.addresses);
-    this.files = new FileSystem(this.disk, kernel);
+    this.files = new FileSystem(this.disk, kernel, () =>
+      kernel.hosts.reduce((sum, host) => sum + host.disk.stored, 0),
+    );
     this.journal = new Journal(this);
     this.systemd = new Systemd(this);
     for (const folder of folders) {

@@ -1,5 +1,7 @@
 import {
+  charge,
   Condition,
+  COST,
   Stream,
   wait,
   type Host,
@@ -90,6 +92,7 @@ export class Tty extends Stream implements Terminal {
 
   override *write(text: string): Task<StreamError | undefined> {
     while (!this.#isHungUp && !this.hasRoom) yield* wait(this.#room.changed);
+    charge(COST.write + text.length * COST.scan);
     if (this.#isHungUp) return 'EIO';
     this.#show(text);
     return undefined;

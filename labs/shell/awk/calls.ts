@@ -1,4 +1,4 @@
-import type { Task } from '../../cluster/kernel/index.ts';
+import { charge, COST, limitCount, type Task } from '../../cluster/kernel/index.ts';
 import { evaluate, locate, patternText, type AwkRun } from './evaluate.ts';
 import { missingFunction, missingFunctions, simpleFunctions, substitute } from './functions.ts';
 import { splitFields } from './record.ts';
@@ -24,6 +24,8 @@ const special: Readonly<
     const array = variables.array(into.name);
     array.clear();
     const fields = splitFields(text, separator);
+    limitCount(fields.length, 'fields');
+    charge(fields.length / 2);
     for (const [at, field] of fields.entries()) array.set(String(at + 1), fromOutside(field));
     return fields.length;
   },
@@ -61,6 +63,8 @@ export function* callFunction(
   if (Object.hasOwn(special, name)) return yield* special[name]!(run, given, name);
   const values: Value[] = [];
   for (const one of given) values.push(yield* evaluate(run, one));
+  // Programs walk over long strings with substr, which doesn't read all of its argument.
+  if (name !== 'substr') charge(1 + run.variables.asText(values[0]).length * COST.scan);
   return simpleFunctions[name]!(values, callerOf(run));
 }
 

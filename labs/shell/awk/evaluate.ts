@@ -1,4 +1,13 @@
-import { sleep, type Process, type Task } from '../../cluster/kernel/index.ts';
+import {
+  charge,
+  COST,
+  joinLimited,
+  limitLength,
+  pace,
+  sleep,
+  type Process,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { callFunction } from './calls.ts';
 import type { AwkInput } from './input.ts';
 import { findPattern } from './record.ts';
@@ -17,6 +26,7 @@ export interface AwkRun {
   readonly input: AwkInput;
   /** Runs a function's body. Shape: what it returns */
   readonly call: (name: string, given: readonly Expression[]) => Task<Value>;
+  readonly checkMemory: () => void;
   steps: number;
 }
 
@@ -26,6 +36,8 @@ const BREATH_US = 1_000;
 
 export function* evaluate(run: AwkRun, of: Expression): Task<Value> {
   if (++run.steps % STEPS_PER_INSTANT === 0) yield* sleep(BREATH_US);
+  yield* pace(0.5);
+  run.checkMemory();
   const { variables } = run;
   switch (of.kind) {
     case 'number':
@@ -69,7 +81,9 @@ export function* evaluate(run: AwkRun, of: Expression): Task<Value> {
 export function* keyOf(run: AwkRun, keys: readonly Expression[]): Task<string> {
   const texts: string[] = [];
   for (const key of keys) texts.push(run.variables.asText(yield* evaluate(run, key)));
-  return texts.join(run.variables.text('SUBSEP'));
+  const key = joinLimited(texts, run.variables.text('SUBSEP'));
+  charge(key.length * COST.copy);
+  return key;
 }
 
 /** A pattern may stand as itself, or as any text. */
@@ -123,13 +137,15 @@ function* combine(run: AwkRun, of: Extract<Expression, { kind: 'binary' }>): Tas
     return (found !== undefined) === (op === '~') ? 1 : 0;
   }
   const right = yield* evaluate(run, of.right);
-  if (op === ' ') return variables.asText(left) + variables.asText(right);
+  if (op === ' ') {
+    const text = variables.asText(left) + variables.asText(right);
+    limitLength(text.length);
+    return text;
+  }
   if (!/^[<>=!]/.test(op)) return calculate(op, toNumber(left), toNumber(right));
   const order = compare(left, right, (number) => variables.asText(number));
-  const isSo = {
-    ...{ '<': order < 0, '<=': order <= 0, '==': order === 0 },
-    ...{ '!=': order !== 0, '>': order > 0, '>=': order >= 0 },
-  }[op];
+  if (op === '!=') return order === 0 ? 0 : 1;
+  const isSo = order < 0 ? op[0] === '<' : order > 0 ? op[0] === '>' : order === 0 && op[1] === '=';
   return isSo ? 1 : 0;
 }
 
@@ -153,9 +169,14 @@ function calculate(op: string, left: number, right: number): number {
 /** Whole exponents alone: engines compute the others differently. */
 function power(base: number, exponent: number): number {
   if (exponent === 0.5) return Math.sqrt(base);
-  const count = Math.min(Math.abs(Math.trunc(exponent)), 2_000);
+  const count = Math.abs(Math.trunc(exponent));
+  if (Math.abs(base) === 1) return count % 2 === 1 ? base : 1;
   let result = 1;
-  for (let step = 0; step < count; step++) result *= base;
+  for (let step = 0; step < count && result !== 0 && Number.isFinite(result); step++) {
+    charge(COST.copy);
+    result *= Math.abs(base);
+  }
+  if (base < 0 && count % 2 === 1) result = -result;
   return exponent < 0 ? 1 / result : result;
 }
 

@@ -1,3 +1,4 @@
+import { charge, COST, limitLength } from '../../cluster/kernel/index.ts';
 import { formatNumber } from '../number-format.ts';
 import { AwkFault } from './token.ts';
 import { toNumber, type Value } from './value.ts';
@@ -19,6 +20,8 @@ export function formatAwk(
     (_whole, flags: string, width: string, precision: string | undefined, kind: string) => {
       if (kind === '%') return '%';
       const size = width === '*' ? toNumber(take()) : Number(width);
+      limitLength(size);
+      charge(1 + size * COST.copy);
       const digits =
         precision === undefined
           ? undefined

@@ -1,3 +1,4 @@
+import { charge, COST } from '../../cluster/kernel/index.ts';
 import { formatAwk } from './format.ts';
 import { findPattern, patternOf } from './record.ts';
 import { AwkFault } from './token.ts';
@@ -65,6 +66,7 @@ export function substitute(
     const at = more.findLast((one) => typeof one === 'number') as number;
     if ((count > 0 && !isEverywhere) || (found === '' && at === end)) return found;
     count++;
+    charge(0.5 + by.length * (1 + (by.includes('&') ? found.length : 0)) * COST.scan);
     end = at + found.length;
     return by.replace(/\\\\&|\\&|&/g, (mark) => {
       if (mark === '&') return found;

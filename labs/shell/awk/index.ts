@@ -11,7 +11,15 @@
  *
  * Source: mawk 1.3.4 20200120, whose words were recorded
  */
-import type { Environment, Process, Program, Task } from '../../cluster/kernel/index.ts';
+import { watchMemory } from '../memory.ts';
+import {
+  COST,
+  pace,
+  type Environment,
+  type Process,
+  type Program,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { surroundingsOf, resolvePath } from '../../cluster/machine/index.ts';
 import { checkCalls } from './check.ts';
 import type { AwkRun } from './evaluate.ts';
@@ -29,6 +37,7 @@ import { AwkVariables } from './variables.ts';
 const FAILED = 2;
 
 const awk: Program = function* (process, argv, env) {
+  process.meter();
   const options = readAwkOptions(argv.slice(1), (name) =>
     surroundingsOf(process).files.read(resolvePath(process.cwd, name)),
   );
@@ -76,6 +85,7 @@ function* runProgram(
   const streams = new AwkStreams(process, env);
   const run: AwkRun = {
     ...{ process, program, variables, streams, input, steps: 0 },
+    checkMemory: watchMemory(process, () => variables.bytes),
     call: (name, given) => call(run, exit, name, given),
   };
   try {
@@ -115,6 +125,7 @@ function* runRecords(run: AwkRun, rules: readonly Rule[], exit: Exit): Task<void
   for (;;) {
     const text = yield* run.input.next();
     if (text === undefined) return;
+    yield* pace(1 + text.length * COST.copy);
     run.variables.record.text = text;
     try {
       for (const rule of rules) {

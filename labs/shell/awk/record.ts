@@ -1,3 +1,4 @@
+import { charge, COST, joinLimited, limitCount } from '../../cluster/kernel/index.ts';
 import { compileRegex } from '../coreutils/regex.ts';
 import { AwkFault } from './token.ts';
 import { fromOutside, type Value } from './value.ts';
@@ -33,6 +34,7 @@ export function findPattern(source: string, text: string): RegExpExecArray | und
 
 /** Cuts a text into fields. Shape: as FS says, ' ' for whatever is between words */
 export function splitFields(text: string, separator: string): string[] {
+  charge(text.length / 4);
   if (separator === ' ') return text.split(/[ \t\n]+/).filter((word) => word !== '');
   if (text === '') return [];
   if (separator === '') return [...text];
@@ -63,7 +65,10 @@ export class AwkRecord {
   }
 
   get text(): string {
-    if (this.#isTextOld) this.#text = this.#fields!.map(this.#format).join(this.#joint());
+    if (this.#isTextOld) {
+      charge(this.#fields!.length * COST.scan);
+      this.#text = joinLimited(this.#fields!.map(this.#format), this.#joint());
+    }
     this.#isTextOld = false;
     return this.#text;
   }
@@ -79,9 +84,11 @@ export class AwkRecord {
   }
 
   set count(count: number) {
+    limitCount(count, 'fields');
     const fields = this.#split();
+    charge((count - fields.length) * COST.scan);
     while (fields.length < count) fields.push('');
-    fields.length = count;
+    fields.length = count || 0;
     this.#isTextOld = true;
   }
 

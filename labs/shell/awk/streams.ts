@@ -1,6 +1,9 @@
 import {
+  COST,
   exitStatus,
+  LimitError,
   makePipe,
+  pace,
   Stream,
   wait,
   type Environment,
@@ -8,7 +11,7 @@ import {
   type Task,
 } from '../../cluster/kernel/index.ts';
 import { surroundingsOf } from '../../cluster/machine/index.ts';
-import { errorText, openFile } from '../open.ts';
+import { errorText, OPEN_FILES_MAX, openFile } from '../open.ts';
 import { findPattern } from './record.ts';
 import { AwkFault } from './token.ts';
 import { holdInput } from '../hold-input.ts';
@@ -94,6 +97,7 @@ export class AwkStreams {
   *write(kind: '>' | '>>' | '|', name: string, text: string): Task<void> {
     let output = this.#outputs.get(name);
     if (output === undefined) this.#outputs.set(name, (output = this.#open(kind, name)));
+    yield* pace(COST.write + text.length * COST.copy);
     yield* output.stream.write(text);
   }
 
@@ -101,6 +105,7 @@ export class AwkStreams {
   reader(from: 'file' | 'command', name: string): RecordReader | undefined {
     const known = this.#inputs.get(name);
     if (known !== undefined) return known;
+    this.#limitOpenFiles();
     const stream = from === 'file' ? openFile(this.#process, name, 'read') : this.#readFrom(name);
     if (!(stream instanceof Stream)) return undefined;
     const reader = new RecordReader(stream, this.#process);
@@ -130,6 +135,7 @@ export class AwkStreams {
   }
 
   #open(kind: '>' | '>>' | '|', name: string): Output {
+    this.#limitOpenFiles();
     if (kind === '|') {
       const { reader, writer } = makePipe();
       const [, out, err] = this.#process.streams;
@@ -139,6 +145,11 @@ export class AwkStreams {
     const stream = openFile(this.#process, name, kind === '>' ? 'write' : 'append');
     if (stream instanceof Stream) return { stream: stream.retain() };
     throw new AwkFault(`cannot open ${JSON.stringify(name)} for output (${errorText(stream)})`);
+  }
+
+  #limitOpenFiles(): void {
+    if (this.#inputs.size + this.#outputs.size < OPEN_FILES_MAX) return;
+    throw new LimitError('Too many open files', OPEN_FILES_MAX, 'open files');
   }
 
   #readFrom(command: string): Stream {

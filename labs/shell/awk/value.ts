@@ -1,3 +1,5 @@
+import { charge, COST } from '../../cluster/kernel/index.ts';
+
 /** A text that came from outside and looks like a number: it compares as one. */
 export interface Numeral {
   readonly text: string;
@@ -45,12 +47,14 @@ export function isTrue(value: Value): boolean {
 export function compare(a: Value, b: Value, format: (value: number) => string): number {
   if (typeof a !== 'string' && typeof b !== 'string') return toNumber(a) - toNumber(b);
   const [left, right] = [toText(a, format), toText(b, format)];
+  charge((left.length + right.length) * COST.copy);
   return left === right ? 0 : left < right ? -1 : 1;
 }
 
 /** An array; what goes through it meets its keys in the order of mawk's table. */
 export class AwkArray extends Map<string, Value> {
   get ordered(): string[] {
+    charge(this.size * 1.5);
     const keys = [...this.keys()].toReversed();
     const places = new Map(keys.map((key) => [key, placeOf(key)]));
     return keys.sort((a, b) => places.get(a)! - places.get(b)!);

@@ -1,3 +1,5 @@
+import { ENTRY_BYTES } from '../memory.ts';
+import { limitDepth } from '../../cluster/kernel/index.ts';
 import { formatAwk } from './format.ts';
 import { AwkRecord } from './record.ts';
 import { AwkFault } from './token.ts';
@@ -25,9 +27,27 @@ export class AwkVariables {
   );
   readonly #globals = new Map<string, Cell>();
   #locals: ReadonlyMap<string, Cell> = new Map();
+  /** The locals of the functions further up the call stack. */
+  readonly #callers: ReadonlyMap<string, Cell>[] = [];
 
   constructor() {
     for (const [name, value] of Object.entries(initial)) this.#globals.set(name, { value });
+  }
+
+  /** An estimate of the memory in use. */
+  get bytes(): number {
+    const sizeOf = (value: Value): number => ENTRY_BYTES + toText(value, () => '').length;
+    const arrays = new Set<AwkArray>();
+    let bytes = 0;
+    for (const scope of [this.#globals, this.#locals, ...this.#callers]) {
+      for (const { array, value } of scope.values()) {
+        bytes += sizeOf(value);
+        if (array) arrays.add(array);
+      }
+    }
+    for (const array of arrays)
+      for (const [key, value] of array) bytes += key.length + sizeOf(value);
+    return bytes;
   }
 
   get(name: string): Value {
@@ -73,6 +93,7 @@ export class AwkVariables {
   /** Makes the variables of a function. Shape: returns what brings the former ones back */
   enter(parameters: readonly string[], given: readonly (Value | { readonly name: string })[]) {
     const before = this.#locals;
+    limitDepth(this.#callers.push(before));
     const cells = parameters.map((parameter, at): [string, Cell] => {
       const value = given[at];
       const isName = typeof value === 'object' && 'name' in value;
@@ -81,6 +102,7 @@ export class AwkVariables {
     this.#locals = new Map(cells);
     return () => {
       this.#locals = before;
+      this.#callers.pop();
     };
   }
 

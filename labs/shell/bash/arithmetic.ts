@@ -1,5 +1,5 @@
 import { parse, type ArithmeticExpression } from 'unbash';
-import type { Task } from '../../cluster/kernel/index.ts';
+import { charge, pace, type Task } from '../../cluster/kernel/index.ts';
 import { assignElement, keyOf } from './arrays.ts';
 import { expandArithmeticWord, substitute } from './expand.ts';
 import type { Shell } from './shell.ts';
@@ -10,6 +10,7 @@ const RECURSION_MAX = 32;
 
 /** Evaluates `$((…))` in 64-bit integers. Errors: prints why, and leaves the line. */
 export function* evaluate(shell: Shell, node: ArithmeticExpression, depth = 0): Task<bigint> {
+  yield* pace(1.5);
   switch (node.type) {
     case 'ArithmeticWord':
       return yield* valueOf(shell, yield* expandArithmeticWord(shell, node), depth);
@@ -30,11 +31,13 @@ export function* evaluate(shell: Shell, node: ArithmeticExpression, depth = 0): 
 
 /** Evaluates text, as `let`, `[[ a -lt b ]]` and `${x:1}` need it. */
 export function* evaluateText(shell: Shell, text: string, depth = 0): Task<bigint> {
+  charge(text.length);
   const trimmed = text.trim();
   if (trimmed === '') return 0n;
   if (/^\d+$/.test(trimmed) && (trimmed === '0' || trimmed[0] !== '0')) {
     return BigInt.asIntN(64, BigInt(trimmed));
   }
+  charge(3);
   const { commands, errors } = parse(`((${trimmed}))`);
   const command = commands[0]?.command;
   const expression = command?.type === 'ArithmeticCommand' ? command.expression : undefined;
@@ -53,6 +56,7 @@ export function* evaluateText(shell: Shell, text: string, depth = 0): Task<bigin
 }
 
 function* valueOf(shell: Shell, text: string, depth: number): Task<bigint> {
+  charge(text.length);
   const number = parseNumber(text.trim());
   if (number !== undefined) return BigInt.asIntN(64, number);
   if (depth >= RECURSION_MAX) {
@@ -98,7 +102,9 @@ function parseNumber(text: string): bigint | undefined {
   if (based === null) return undefined;
   const base = BigInt(based[1]!);
   let value = 0n;
-  for (const digit of based[2]!.toLowerCase()) value = value * base + BigInt(parseInt(digit, 36));
+  for (const digit of based[2]!.toLowerCase()) {
+    value = BigInt.asIntN(64, value * base + BigInt(parseInt(digit, 36)));
+  }
   return value;
 }
 
@@ -157,8 +163,12 @@ function* binary(
   return value;
 }
 
-/** The highest power that is worked out exactly; beyond it bash's own result is an overflow too. */
-const EXPONENT_MAX = 4_096n;
+/** Exponentiation by squaring, wrapping at 64 bits as bash does. */
+function power(base: bigint, exponent: bigint): bigint {
+  if (exponent === 0n) return 1n;
+  const half = power(base, exponent / 2n);
+  return BigInt.asIntN(64, half * half * (exponent % 2n === 1n ? base : 1n));
+}
 
 function apply(operator: string, left: bigint, right: bigint): bigint {
   const truth = (isTrue: boolean): bigint => (isTrue ? 1n : 0n);
@@ -174,7 +184,7 @@ function apply(operator: string, left: bigint, right: bigint): bigint {
     case '%':
       return left % right;
     case '**':
-      return right < 0n || right > EXPONENT_MAX ? 0n : left ** right;
+      return right < 0n ? 0n : power(left, right);
     case '<<':
       return left << (right & 63n);
     case '>>':

@@ -1,5 +1,5 @@
 import type { Assignment, ParameterExpansionPart, Word } from 'unbash';
-import type { Task } from '../../cluster/kernel/index.ts';
+import { charge, limitCount, limitLength, type Task } from '../../cluster/kernel/index.ts';
 import { evaluateText } from './arithmetic.ts';
 import { assign } from './assign.ts';
 import { expandAssigned, expandText, expandWords } from './expand.ts';
@@ -47,6 +47,8 @@ export function* assignElement(
 ): Task<void> {
   const elements = yield* arrayFor(shell, name);
   const key = yield* keyOf(shell, name, index);
+  limitLength(value.length);
+  if (!elements.has(key)) limitCount(elements.size + 1, 'elements');
   if (key !== '') elements.set(key, value);
 }
 
@@ -64,11 +66,16 @@ export function* assignArray(shell: Shell, assignment: Assignment): Task<void> {
   const given: (string | { readonly key: string; readonly value: string })[] = [];
   for (const word of value.elements) {
     const [, key, rest] = /^\[((?:[^\]"']|"[^"]*"|'[^']*')+)\]=([^]*)$/.exec(word.text) ?? [];
-    if (key === undefined) given.push(...(yield* expandWords(shell, [word])));
-    else given.push({ key: yield* textOf(shell, key), value: yield* textOf(shell, rest!) });
+    if (key === undefined) {
+      for (const text of yield* expandWords(shell, [word])) {
+        limitCount(given.push(text), 'elements');
+      }
+    } else given.push({ key: yield* textOf(shell, key), value: yield* textOf(shell, rest!) });
   }
   const elements = yield* arrayFor(shell, name);
   if (!append) elements.clear();
+  limitCount(elements.size + given.length, 'elements');
+  charge(given.length / 2);
   let next = Number(shell.variables.keys(name).at(-1) ?? -1) + 1;
   for (const one of given) {
     const key = typeof one === 'string' ? String(next) : yield* keyOf(shell, name, one.key);
@@ -79,6 +86,8 @@ export function* assignArray(shell: Shell, assignment: Assignment): Task<void> {
 
 /** Sets all elements at once. */
 export function* assignList(shell: Shell, name: string, values: readonly string[]): Task<void> {
+  limitCount(values.length, 'elements');
+  charge(values.length / 2);
   const elements = yield* arrayFor(shell, name);
   elements.clear();
   for (const [at, value] of values.entries()) elements.set(String(at), value);

@@ -1,27 +1,34 @@
+import { charge, COST, limitCount, limitDepth } from '../../cluster/kernel/index.ts';
 import { parseWord } from './syntax.ts';
 import type { Word } from 'unbash';
 
-/** How many words one brace expansion may give. Units: words. */
-const WORDS_MAX = 10_000;
-
-/** Expands `{a,b}` and `{1..3}`, before anything else is expanded. */
-export function expandBraces(word: Word): readonly Word[] {
-  const braces = word.parts?.filter((part) => part.type === 'BraceExpansion');
-  if (braces === undefined || braces.length === 0) return [word];
+/** Expands `{a,b}` and `{1..3}`, before anything else. Strings need no further expansion. */
+export function* expandBraces(word: Word, depth = 0): Generator<Word | string> {
+  const braces = word.parts?.filter((part) => part.type === 'BraceExpansion') ?? [];
+  if (braces.length === 0) {
+    yield word;
+    return;
+  }
+  limitDepth(depth);
   let texts = [''];
   let at = word.pos;
   for (const brace of braces) {
     const before = word.text.slice(at - word.pos, brace.pos - word.pos);
     const choices = braceChoices(brace.text);
+    limitCount(texts.length * choices.length, 'words');
+    charge((texts.length * choices.length) / 3);
     texts = texts.flatMap((text) => choices.map((choice) => text + before + choice));
-    texts.length = Math.min(texts.length, WORDS_MAX);
     at = brace.end;
   }
   const rest = word.text.slice(at - word.pos);
-  return texts.flatMap((text) => {
-    const made = parseWord(text + rest);
-    return made ? expandBraces(made) : [];
-  });
+  for (const start of texts) {
+    const text = start + rest;
+    if (/^[\w./-]+$/.test(text)) yield text;
+    else {
+      const made = parseWord(text);
+      if (made) yield* expandBraces(made, depth + 1);
+    }
+  }
 }
 
 function braceChoices(text: string): string[] {
@@ -42,8 +49,11 @@ function rangeChoices(body: string): string[] | undefined {
   const width = isPadded ? Math.max(from.length, to.length) : 0;
   const step = (Math.abs(Number(by)) || 1) * (first <= last ? 1 : -1);
   const choices: string[] = [];
-  for (let at = first; step > 0 ? at <= last : at >= last; at += step) {
-    if (choices.length >= WORDS_MAX) break;
+  const count = Math.floor((last - first) / step) + 1;
+  limitCount(count, 'words');
+  charge(count * width * COST.copy);
+  for (let index = 0; index < count; index++) {
+    const at = first + index * step;
     choices.push(isNumber ? padNumber(at, width) : String.fromCharCode(at));
   }
   return choices;

@@ -1,3 +1,4 @@
+import { WordList } from './word-list.ts';
 import type { Assignment, Command } from 'unbash';
 import type { Process, Program, Stream, Task } from '../../cluster/kernel/index.ts';
 import { interpreterWords } from '../../cluster/machine/index.ts';
@@ -56,14 +57,15 @@ function* declare(shell: Shell, { argv, arrays }: Prepared, builtin: Builtin): T
 }
 
 function* prepare(shell: Shell, node: Command): Task<Prepared> {
-  const argv: string[] = node.name ? yield* expandWords(shell, [node.name]) : [];
+  const words = new WordList();
+  const argv = node.name ? yield* expandWords(shell, [node.name], words) : words.all;
   const arrays: Assignment[] = [];
   for (const argument of node.args) {
-    if (argument.type === 'Word') argv.push(...(yield* expandWords(shell, [argument])));
+    if (argument.type === 'Word') yield* expandWords(shell, [argument], words);
     else if (argument.value.type === 'Word' && argument.index === undefined) {
-      argv.push(yield* declarationWord(shell, argument));
+      words.add(yield* declarationWord(shell, argument));
     } else {
-      argv.push(argument.name);
+      words.add(argument.name);
       arrays.push(argument);
     }
   }
@@ -142,7 +144,7 @@ export function* callFunction(
   shell.source = called.source;
   shell.loopDepth = 0;
   shell.callDepth++;
-  shell.variables.enterScope();
+  shell.variables.enterScope(argv);
   try {
     return yield* runNode(shell, called.body);
   } catch (error) {

@@ -4,7 +4,7 @@ import { evaluate } from './arithmetic.ts';
 import { assign } from './assign.ts';
 import { runCondition, runList } from './execute.ts';
 import { expandPattern, expandText, expandWords } from './expand.ts';
-import { matchesPattern } from './pattern.ts';
+import { matchesPattern } from './pattern-match.ts';
 import type { Shell } from './shell.ts';
 import { isName } from './variables.ts';
 import { Unwind, unwind } from './unwind.ts';

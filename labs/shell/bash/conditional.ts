@@ -1,9 +1,10 @@
+import { matchesPattern } from './pattern-match.ts';
 import type { TestExpression } from 'unbash';
 import type { Task } from '../../cluster/kernel/index.ts';
 import { evaluateText } from './arithmetic.ts';
 import { expandPattern, expandRegex, expandText } from './expand.ts';
 import { testFile } from './file-test.ts';
-import { matchesPattern, unescapePattern } from './pattern.ts';
+import { unescapePattern } from './pattern.ts';
 import type { Shell } from './shell.ts';
 
 /** `[[ … ]]`. Shape: 0 where it holds, 1 where not */

@@ -1,5 +1,13 @@
+import { WordList } from './word-list.ts';
 import type { ArithmeticExpression, Script, Word, WordPart } from 'unbash';
-import { makePipe, wait, exitStatus, type Task } from '../../cluster/kernel/index.ts';
+import {
+  exitStatus,
+  limitLength,
+  makePipe,
+  pace,
+  wait,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { evaluate } from './arithmetic.ts';
 import { expandBraces } from './brace.ts';
 import { Fields, type Field } from './fields.ts';
@@ -12,16 +20,25 @@ import { addPositional, parameterValue } from './special.ts';
 import { holdInput } from '../hold-input.ts';
 
 /** Expands the words of a command: braces, variables, `$(…)`, splitting, file names, quotes. */
-export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[]> {
-  const result: string[] = [];
+export function* expandWords(
+  shell: Shell,
+  words: readonly Word[],
+  into = new WordList(),
+): Task<string[]> {
   for (const word of words) {
     for (const single of expandBraces(word)) {
+      yield* pace(0.5);
+      if (typeof single === 'string') {
+        into.add(single);
+        continue;
+      }
       for (const field of yield* expandFields(shell, single, true)) {
-        result.push(...expandPathname(shell, field));
+        yield* pace(0.5);
+        for (const text of expandPathname(shell, field)) into.add(text);
       }
     }
   }
-  return result;
+  return into.all;
 }
 
 /** Expands to one text: no splitting, no file names. For assignments, redirects, `case`. */
@@ -198,11 +215,15 @@ export function* substitute(shell: Shell, script: Script | undefined): Task<stri
       const chunk = yield* reader.read();
       if (chunk === '') break;
       text += chunk;
+      // Running out of memory would kill the reader's login shell.
+      if (shell.terminal) limitLength(text.length);
       yield* holdInput(shell.process, text.length);
     }
     shell.status = exitStatus(yield* wait(child.exited));
     shell.substitutionStatus = shell.status;
-    return text.replace(/\n+$/, '');
+    let end = text.length;
+    while (text[end - 1] === '\n') end--;
+    return text.slice(0, end);
   } finally {
     reader.release();
     shell.nesting--;

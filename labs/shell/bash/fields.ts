@@ -1,3 +1,4 @@
+import { charge, COST, limitCount, limitLength } from '../../cluster/kernel/index.ts';
 import { escapePattern } from './pattern.ts';
 
 /** One word after expansion: the text, and the pattern in which quoted characters are escaped. */
@@ -35,22 +36,30 @@ export class Fields {
   /** Adds the value of an unquoted expansion. */
   addValue(value: string): void {
     if (!this.#isSplitting) {
-      if (value !== '') this.#add(value, value.replace(/\\/g, '\\\\'));
+      if (value !== '') this.#addUnquoted(value);
       return;
     }
+    charge((value.length * COST.scan) / 2);
+    let start = 0;
+    let at = 0;
     for (const char of value) {
-      if (!this.#ifs.includes(char)) this.#add(char, char === '\\' ? '\\\\' : char);
-      else if (/\s/.test(char)) this.endField();
-      else {
-        this.#add('', '');
+      if (this.#ifs.includes(char)) {
+        if (at > start || !/\s/.test(char)) this.#addUnquoted(value.slice(start, at));
         this.endField();
+        start = at + char.length;
       }
+      at += char.length;
     }
+    if (at > start) this.#addUnquoted(value.slice(start));
+  }
+
+  #addUnquoted(text: string): void {
+    this.#add(text, text.replaceAll('\\', '\\\\'));
   }
 
   /** Ends the present field, where one is open. */
   endField(): void {
-    if (this.#open !== undefined) this.#done.push(this.#open);
+    if (this.#open !== undefined) limitCount(this.#done.push(this.#open), 'words');
     this.#open = undefined;
   }
 
@@ -63,6 +72,8 @@ export class Fields {
 
   #add(text: string, pattern: string): void {
     this.#open ??= { text: '', pattern: '' };
+    limitLength(this.#open.text.length + text.length);
+    charge(0.5 + pattern.length * COST.copy);
     this.#open.text += text;
     this.#open.pattern += pattern;
   }

@@ -1,6 +1,8 @@
+import { charge } from '../../cluster/kernel/index.ts';
+import { matchesPattern } from './pattern-match.ts';
 import { resolvePath } from '../../cluster/machine/path.ts';
 import type { Field } from './fields.ts';
-import { isPattern, patternSource, unescapePattern } from './pattern.ts';
+import { isPattern, unescapePattern } from './pattern.ts';
 import type { Shell } from './shell.ts';
 
 /** The files that a word names; the word itself where there are none, as bash has it. */
@@ -20,6 +22,7 @@ function matchPath(shell: Shell, pattern: string): string[] {
     for (const path of paths) {
       const folder = resolvePath(shell.process.cwd, path === '' ? '.' : path);
       for (const name of namesIn(files.list(folder) ?? [], part)) {
+        charge(3);
         const found = path + name;
         const target = resolvePath(shell.process.cwd, found);
         if (files.stat(target) === undefined) continue;
@@ -37,7 +40,6 @@ function matchPath(shell: Shell, pattern: string): string[] {
 
 function namesIn(names: readonly string[], pattern: string): readonly string[] {
   if (!isPattern(pattern)) return [unescapePattern(pattern)];
-  const expression = new RegExp(`^(?:${patternSource(pattern, true)})$`, 'u');
   const isHidden = /^\\?\./.test(pattern);
-  return names.filter((name) => name.startsWith('.') === isHidden && expression.test(name));
+  return names.filter((name) => name.startsWith('.') === isHidden && matchesPattern(name, pattern));
 }

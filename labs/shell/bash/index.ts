@@ -29,6 +29,7 @@ import { holdInput } from '../hold-input.ts';
 /** Makes the shell's program. */
 export function makeBash(parts: BashParts): Program {
   return function* bash(process, argv, env) {
+    process.meter();
     const shell = new Shell(process, parts, argv[0] ?? 'bash');
     for (const [name, value] of Object.entries(env)) {
       shell.variables.set(name, value);

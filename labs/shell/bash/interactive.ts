@@ -1,6 +1,7 @@
 import {
   after,
   Condition,
+  limitMessage,
   MILLISECOND,
   select,
   type Task,
@@ -36,6 +37,8 @@ export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> 
     complete: (before) => shell.language.completeLine(shell, before),
   });
   for (;;) {
+    // Editing is free: a replay types a line at once, and must count the same work.
+    process.account = undefined;
     yield* notifyJobs(shell);
     const command = yield* readCommand(shell, editor);
     if (command.kind === 'interrupt') {
@@ -44,6 +47,8 @@ export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> 
     }
     const text = command.kind === 'end' ? 'exit' : command.text;
     if (text.trim() === '') continue;
+    process.kernel.cpu.resetIfIdle();
+    process.meter();
     const exit = yield* runLine(shell, text, interrupted);
     if (command.kind === 'line') traceLine(shell, text);
     if (exit !== undefined) return exit;
@@ -107,6 +112,7 @@ function* runLine(shell: Shell, text: string, interrupted: Condition): Task<numb
   }
   if (first.which === 'interrupted') {
     run.cancel();
+    process.account = undefined;
     shell.status = 130;
     yield* process.warn('\n');
   }
@@ -125,6 +131,13 @@ function* runGuarded(shell: Shell, text: string): Task<number | undefined> {
   try {
     shell.status = yield* runScript(shell, text, whole.script);
   } catch (error) {
+    const limit = limitMessage(error);
+    if (limit !== undefined) {
+      shell.process.account = undefined;
+      yield* shell.complain(limit);
+      shell.status = 1;
+      return undefined;
+    }
     if (!(error instanceof Unwind)) throw error;
     if (error.kind === 'exit') return error.value;
     shell.status = error.value;

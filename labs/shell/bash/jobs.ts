@@ -1,4 +1,12 @@
-import { exitStatus, type Exit, type Process, type Signal } from '../../cluster/kernel/index.ts';
+import {
+  charge,
+  COST,
+  exitStatus,
+  PROCESSES_MAX,
+  type Exit,
+  type Process,
+  type Signal,
+} from '../../cluster/kernel/index.ts';
 import { pidOf } from '../../cluster/machine/surroundings.ts';
 
 /** A pipeline that the shell started: its processes, and what was typed for it. */
@@ -42,6 +50,12 @@ export class Jobs {
   #order: number[] = [];
 
   add(processes: readonly Process[], text: string): Job {
+    charge(this.#jobs.size * COST.scan);
+    // A loop that starts jobs never reaches the prompt, where finished ones are dropped.
+    if (this.#jobs.size >= 2 * PROCESSES_MAX) {
+      const done = this.all().find((job) => job.processes.every(({ exit }) => exit));
+      if (done) this.remove(done);
+    }
     const number = Math.max(0, ...this.#jobs.keys()) + 1;
     const job: Job = { number, processes, text, toldState: 'Running' };
     this.#jobs.set(number, job);

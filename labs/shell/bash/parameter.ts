@@ -1,10 +1,10 @@
 import type { ParameterExpansionPart, ParameterOperation, Word } from 'unbash';
-import type { Task } from '../../cluster/kernel/index.ts';
+import { charge, COST, type Task } from '../../cluster/kernel/index.ts';
 import { evaluateText } from './arithmetic.ts';
 import { isWhole, readElement } from './arrays.ts';
 import { addWord, expandPattern, expandText } from './expand.ts';
 import type { Fields } from './fields.ts';
-import { matchesPattern, patternSource } from './pattern.ts';
+import { matchesPattern, removeMatch, replaceMatch } from './pattern-match.ts';
 import { quoteWord } from './quote.ts';
 import { addAll, addPositional, parameterValue, readParameter } from './special.ts';
 import type { Shell } from './shell.ts';
@@ -29,6 +29,7 @@ export function* addParameter(
   if (prefix === '#') {
     const isList = name === '@' || name === '*';
     const value = yield* valueOf(shell, part, name);
+    charge(value.length * COST.copy);
     return add(String(isList ? shell.positional.length : [...value].length));
   }
   if (prefix === '!' && operation?.type === 'Names') {
@@ -66,6 +67,7 @@ function* addElements(
   if (prefix === '#') return fields.addQuoted(String(keys.length));
   if (prefix === '!') return add(keys);
   const values = keys.map((key) => variables.elements(name)!.get(key)!);
+  charge(values.length * COST.scan);
   if (operation === undefined) return add(values);
   if (operation.type === 'Slice') return add(yield* cut(shell, values, operation));
   if (operation.type === 'Default') {
@@ -142,15 +144,16 @@ function* transform(
   value: string,
   operation: ParameterOperation,
 ): Task<string> {
+  charge(1 + value.length * COST.copy);
   switch (operation.type) {
     case 'Remove': {
-      const pattern = patternSource(yield* expandPattern(shell, operation.operand));
-      return removeEnd(value, pattern, operation.operator);
+      const pattern = yield* expandPattern(shell, operation.operand);
+      return removeMatch(value, pattern, operation.operator);
     }
     case 'Replace': {
-      const pattern = patternSource(yield* expandPattern(shell, operation.pattern));
+      const pattern = yield* expandPattern(shell, operation.pattern);
       const replacement = yield* expandText(shell, operation.replacement);
-      return replaceIn(value, pattern, replacement, operation.operator);
+      return replaceMatch(value, pattern, replacement, operation.operator);
     }
     case 'Slice':
       return yield* slice(shell, name, value, operation);
@@ -171,28 +174,6 @@ function* transform(
     default:
       return value;
   }
-}
-
-function removeEnd(value: string, pattern: string, operator: string): string {
-  const expression = new RegExp(`^(?:${pattern})$`, 'u');
-  const isPrefix = operator.startsWith('#');
-  const isLongest = operator.length === 2;
-  for (let step = 0; step <= value.length; step++) {
-    const length = isLongest ? value.length - step : step;
-    const piece = isPrefix ? value.slice(0, length) : value.slice(value.length - length);
-    if (expression.test(piece)) {
-      return isPrefix ? value.slice(length) : value.slice(0, value.length - length);
-    }
-  }
-  return value;
-}
-
-function replaceIn(value: string, pattern: string, text: string, operator: string): string {
-  if (pattern === '') return value;
-  const source =
-    operator === '/#' ? `^(?:${pattern})` : operator === '/%' ? `(?:${pattern})$` : pattern;
-  const expression = new RegExp(source, operator === '//' ? 'gu' : 'u');
-  return value.replace(expression, () => text);
 }
 
 function* slice(

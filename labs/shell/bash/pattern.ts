@@ -3,38 +3,59 @@
  * the meaning away from the character after it: that is how quoted text enters one.
  */
 
-/**
- * Turns a pattern into the source of a regular expression. `isPath` keeps `*` from crossing a
- * `/`.
- */
-export function patternSource(pattern: string, isPath = false): string {
-  const any = isPath ? '[^/]' : '[^]';
-  let source = '';
-  for (let at = 0; at < pattern.length; at++) {
-    const char = pattern[at]!;
-    if (/[?*+@!]/.test(char) && pattern[at + 1] === '(') {
-      const end = closingParenthesis(pattern, at + 1);
-      if (end > 0) {
-        source += extended(char, pattern.slice(at + 2, end), isPath, any);
-        at = end;
-        continue;
-      }
-    }
-    if (char === '*') source += `${any}*`;
-    else if (char === '?') source += any;
-    else if (char === '[') {
-      const set = bracket(pattern, at);
-      source += set?.source ?? '\\[';
-      at = set?.end ?? at;
-    } else if (char === '\\' && at + 1 < pattern.length) source += literal(pattern[++at]!);
-    else source += literal(char);
-  }
-  return source;
+import { charge, COST, limitDepth } from '../../cluster/kernel/index.ts';
+
+export interface PatternGroup {
+  readonly kind: 'group';
+  /** One of `?*+@!`. */
+  readonly operator: string;
+  readonly choices: readonly (readonly PatternPart[])[];
 }
 
-/** True where the whole text fits the pattern. */
-export function matchesPattern(text: string, pattern: string): boolean {
-  return new RegExp(`^(?:${patternSource(pattern)})$`, 'u').test(text);
+export type PatternPart =
+  | { readonly kind: 'star' }
+  | { readonly kind: 'character'; accepts(char: string): boolean }
+  | PatternGroup;
+
+export function parsePattern(pattern: string, depth = 0): PatternPart[] {
+  limitDepth(depth);
+  charge(1 + pattern.length / 2);
+  const parts: PatternPart[] = [];
+  for (let at = 0; at < pattern.length; at++) {
+    const char = pattern[at]!;
+    const isGroup = '?*+@!'.includes(char) && pattern[at + 1] === '(';
+    if (isGroup || char === '[') charge((pattern.length - at) * COST.scan);
+    const end = isGroup ? closingParenthesis(pattern, at + 1) : -1;
+    const set = char === '[' ? bracket(pattern, at) : undefined;
+    if (end > 0) {
+      const choices = splitChoices(pattern.slice(at + 2, end)).map((choice) =>
+        parsePattern(choice, depth + 1),
+      );
+      parts.push({ kind: 'group', operator: char, choices });
+      at = end;
+    } else if (set) {
+      parts.push({ kind: 'character', accepts: compileSet(set.source) });
+      at = set.end;
+    } else if (char === '*') parts.push({ kind: 'star' });
+    else if (char === '?') parts.push({ kind: 'character', accepts: () => true });
+    else {
+      if (char === '\\' && at + 1 < pattern.length) at++;
+      const literal = String.fromCodePoint(pattern.codePointAt(at)!);
+      parts.push({ kind: 'character', accepts: (other) => other === literal });
+      at += literal.length - 1;
+    }
+  }
+  return parts;
+}
+
+function compileSet(source: string): (char: string) => boolean {
+  try {
+    const set = new RegExp(source, 'u');
+    return (char) => set.test(char);
+  } catch {
+    // A reversed range such as [z-a] is empty.
+    return () => source.startsWith('[^');
+  }
 }
 
 /** True where a pattern has a character that is not to be taken literally. */
@@ -49,18 +70,6 @@ export function escapePattern(text: string): string {
 
 export function unescapePattern(pattern: string): string {
   return pattern.replace(/\\([^])/g, '$1');
-}
-
-function literal(char: string): string {
-  return /[\\^$.*+?()[\]{}|/]/.test(char) ? `\\${char}` : char;
-}
-
-function extended(kind: string, body: string, isPath: boolean, any: string): string {
-  const choices = splitChoices(body).map((choice) => patternSource(choice, isPath));
-  const group = `(?:${choices.join('|')})`;
-  if (kind === '@') return group;
-  if (kind === '!') return `(?:(?!${group}$)${any}*)`;
-  return group + kind;
 }
 
 function closingParenthesis(text: string, from: number): number {

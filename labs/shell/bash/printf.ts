@@ -1,3 +1,4 @@
+import { charge, COST, limitLength } from '../../cluster/kernel/index.ts';
 import { backslashWord } from './quote.ts';
 import { formatNumber } from '../number-format.ts';
 import { unescape } from './escape.ts';
@@ -8,21 +9,20 @@ export interface PrintfProblem {
   readonly word: string;
 }
 
-/** How often a format is used again for the arguments that are left. Units: rounds. */
-const ROUNDS_MAX = 10_000;
-
 /** Formats as printf(1) does: the format is used again until no argument is left. */
 export function formatPrintf(
   format: string,
   values: readonly string[],
 ): { text: string; problems: readonly PrintfProblem[] } {
   const problems: PrintfProblem[] = [];
-  const rest = [...values];
+  const rest = values.toReversed();
   let text = '';
-  for (let round = 0; round < ROUNDS_MAX; round++) {
+  for (;;) {
     const before = rest.length;
     const piece = formatOnce(format, rest, problems);
     text += piece.text;
+    limitLength(text.length);
+    charge((format.length + piece.text.length) * COST.copy);
     if (piece.isStopped || rest.length === 0 || rest.length === before) break;
   }
   return { text, problems };
@@ -54,10 +54,12 @@ function formatOnce(
       text += '%';
       continue;
     }
-    const number = (word: string): number => Number(word === '*' ? (rest.shift() ?? '0') : word);
+    const number = (word: string): number => Number(word === '*' ? (rest.pop() ?? '0') : word);
     const size = number(width);
     const digits = precision === undefined ? undefined : number(precision);
-    const value = rest.shift() ?? '';
+    limitLength(text.length + size);
+    charge(1);
+    const value = rest.pop() ?? '';
     if (kind === 'b') {
       const escaped = unescape(value, '0');
       text += pad(escaped.text, flags, size);

@@ -1,6 +1,6 @@
 import type { Redirection } from 'unbash';
-import { Stream, type Task } from '../../cluster/kernel/index.ts';
-import { errorText, openFile, TextReader } from '../open.ts';
+import { LimitError, Stream, type Task } from '../../cluster/kernel/index.ts';
+import { errorText, OPEN_FILES_MAX, openFile, TextReader } from '../open.ts';
 import { expandHereDocument, expandText, expandWords } from './expand.ts';
 import type { Shell } from './shell.ts';
 
@@ -51,6 +51,9 @@ function* openOne(
   const isInput = operator.startsWith('<') && operator !== '<>';
   const named = redirect.descriptor;
   const descriptor = named?.type === 'FileDescriptor' ? named.value : isInput ? 0 : 1;
+  if (descriptor >= OPEN_FILES_MAX) {
+    throw new LimitError(`${descriptor}: Bad file descriptor`, OPEN_FILES_MAX, 'open files');
+  }
   const put = (stream: Stream, ...descriptors: number[]): undefined => {
     opened.push(stream.retain());
     for (const each of descriptors) streams[each] = stream;

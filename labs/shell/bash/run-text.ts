@@ -23,6 +23,7 @@ export function formatSyntaxError(
   parsed: Exclude<Parsed, { kind: 'script' }>,
   from: string,
 ): string {
+  if (parsed.kind === 'limit') return `${shell.name}: ${parsed.message}\n`;
   const where = (position: number): string =>
     shell.isInteractive && from === ''
       ? `${shell.name}: `

@@ -1,6 +1,10 @@
+import { ENTRY_BYTES, watchMemory } from '../memory.ts';
 import {
-  sleep,
+  charge,
+  COST,
   MILLISECOND,
+  pace,
+  sleep,
   type Process,
   type Program,
   type Task,
@@ -35,11 +39,8 @@ const BREATH_US = 10 * MILLISECOND;
 /** How deep functions, subshells and `eval` may nest. */
 export const NESTING_MAX = 100;
 
-/**
- * How many processes a machine runs before the shell says that it can't fork. The 110 pods that a
- * node takes have three each.
- */
-export const PROCESSES_MAX = 1_000;
+/** The cost of running one command, not counting its words. Units: work */
+const COMMAND_WORK = 6;
 
 /** What one shell process knows: everything that a subshell gets a copy of. */
 export class Shell {
@@ -84,6 +85,7 @@ export class Shell {
   /** True for `bash -c`, where messages from within a function name the environment. */
   isCommandText = false;
   #commands = 0;
+  readonly #checkMemory: () => void;
 
   readonly #parts: BashParts;
 
@@ -94,6 +96,7 @@ export class Shell {
     this.#surroundings = surroundingsOf(process);
     this.name = name;
     this.pid = pid;
+    this.#checkMemory = watchMemory(process, () => this.#bytes);
   }
 
   get files(): Files {
@@ -145,6 +148,7 @@ export class Shell {
 
   messagePrefix(): string {
     if (this.isInteractive) return `${this.name}: `;
+    charge(this.position * COST.copy);
     const line = this.source.slice(0, this.position).split('\n').length;
     const isFunction = this.callDepth > 0 && this.isCommandText;
     return `${isFunction ? 'environment' : this.name}: line ${line}: `;
@@ -154,6 +158,17 @@ export class Shell {
   *breathe(): Task<void> {
     this.#commands++;
     if (this.#commands % COMMANDS_PER_INSTANT === 0) yield* sleep(BREATH_US);
+    yield* pace(COMMAND_WORK + this.nesting);
+    this.#checkMemory();
+  }
+
+  get #bytes(): number {
+    let { bytes } = this.variables;
+    const sources = new Set([...this.functions.values()].map(({ source }) => source));
+    // A function keeps its syntax tree, which is much larger than its source.
+    for (const source of sources) bytes += source.length * ENTRY_BYTES;
+    for (const [name, text] of this.aliases) bytes += ENTRY_BYTES + name.length + text.length;
+    return bytes;
   }
 
   /** For deep nesting, which bash bounds by memory and we by a number. */

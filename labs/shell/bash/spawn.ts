@@ -1,5 +1,7 @@
 import {
   exitStatus,
+  LimitError,
+  PROCESSES_MAX,
   SECOND,
   select,
   sleep,
@@ -10,7 +12,7 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { pidOf } from '../../cluster/machine/surroundings.ts';
 import { jobState, signalTexts, type Job } from './jobs.ts';
-import { PROCESSES_MAX, type Shell } from './shell.ts';
+import type { Shell } from './shell.ts';
 import { Unwind, unwind } from './unwind.ts';
 
 /** What a subshell does. Shape: gets a copy of the shell, returns its status */
@@ -26,7 +28,8 @@ export function* spawnProcess(
   env = shell.variables.exported(),
 ): Task<Process | undefined> {
   if (shell.machine.processes.size >= PROCESSES_MAX) {
-    yield* shell.complain('fork: retry: Resource temporarily unavailable');
+    const problem = 'fork: retry: Resource temporarily unavailable';
+    yield* shell.complain(new LimitError(problem, PROCESSES_MAX, 'processes').message);
     yield* sleep(SECOND);
     unwind('abort', 254);
   }
@@ -43,7 +46,10 @@ export function* spawnSubshell(
   body: SubshellBody,
 ): Task<Process | undefined> {
   let inner: Shell | undefined;
-  const program: Program = () => runToEnd(inner!, body);
+  const program: Program = function* () {
+    // Copying the shell can hit a limit, which the parent reports.
+    return inner === undefined ? 1 : yield* runToEnd(inner, body);
+  };
   const child = yield* spawnProcess(shell, program, shell.process.argv, streams, group);
   // It runs when the present turn is over: by then this shell may be at another command.
   if (child) inner = shell.fork(child);

@@ -1,3 +1,4 @@
+import { charge, limitMessage } from '../../cluster/kernel/index.ts';
 import { parse, type ParseError, type Script, type Statement, type Word } from 'unbash';
 
 export type CommandNode = Statement['command'];
@@ -7,10 +8,22 @@ export type Parsed =
   | { readonly kind: 'script'; readonly script: Script }
   /** The reader is in the middle of something: bash prompts with `> `. */
   | { readonly kind: 'incomplete'; readonly messages: readonly string[]; readonly position: number }
+  | { readonly kind: 'limit'; readonly message: string }
   | { readonly kind: 'error'; readonly token: string; readonly position: number };
 
 /** Reads a text as bash does. Shape: the text ends where a line ends. */
 export function parseScript(text: string): Parsed {
+  try {
+    charge(10 + text.length);
+    return parseWhole(text);
+  } catch (error) {
+    const message = limitMessage(error);
+    if (message === undefined) throw error;
+    return { kind: 'limit', message };
+  }
+}
+
+function parseWhole(text: string): Parsed {
   if (/(^|[^\\])(\\\\)*\\$/.test(text)) {
     return {
       kind: 'incomplete',
@@ -79,6 +92,7 @@ function forEachNode(
   visit: (node: { type: string; [key: string]: unknown }) => void,
 ): void {
   JSON.stringify(script, (_, value) => {
+    charge(0.25);
     if (typeof value?.type === 'string') visit(value);
     return value;
   });
@@ -86,6 +100,7 @@ function forEachNode(
 
 /** Reads a text as one word, as brace expansion makes new ones. */
 export function parseWord(text: string): Word | undefined {
+  charge(3 + text.length / 4);
   const command = parse(`: ${text}`).commands[0]?.command;
   const word = command?.type === 'Command' ? command.suffix[0] : undefined;
   return word?.type === 'Word' ? word : undefined;

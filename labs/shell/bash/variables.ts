@@ -1,4 +1,5 @@
-import type { Environment } from '../../cluster/kernel/index.ts';
+import { ENTRY_BYTES } from '../memory.ts';
+import { charge, COST, limitLength, type Environment } from '../../cluster/kernel/index.ts';
 
 /** A shell variable. It has no value where it was only marked, as by `export X`. */
 export interface Variable {
@@ -19,16 +20,32 @@ export class Variables {
   readonly #variables = new Map<string, Variable>();
   /** One map per function call in progress: what each local name stood for before. */
   readonly #hidden: Map<string, Variable | undefined>[] = [];
+  readonly #argumentBytes: number[] = [];
 
   /** A copy for a subshell: from then on the two know nothing of one another. */
   copy(): Variables {
     const copy = new Variables();
     for (const [name, variable] of this.#variables) {
+      charge((1 + (variable.elements?.size ?? 0)) / 4);
       const elements = variable.elements && { elements: new Map(variable.elements) };
       copy.#variables.set(name, { ...variable, ...elements });
     }
     for (const scope of this.#hidden) copy.#hidden.push(new Map(scope));
     return copy;
+  }
+
+  /** An estimate of the memory in use, including shadowed variables and function arguments. */
+  get bytes(): number {
+    let bytes = this.#argumentBytes.reduce((sum, size) => sum + size, 0);
+    for (const scope of [this.#variables, ...this.#hidden]) {
+      for (const [name, variable] of scope) {
+        bytes += ENTRY_BYTES + name.length + (variable?.value?.length ?? 0);
+        for (const [key, value] of variable?.elements ?? []) {
+          bytes += ENTRY_BYTES + key.length + value.length;
+        }
+      }
+    }
+    return bytes;
   }
 
   get(name: string): string | undefined {
@@ -42,6 +59,7 @@ export class Variables {
 
   /** Errors: false where the variable is read-only. */
   set(name: string, value: string): boolean {
+    limitLength(value.length);
     const variable = this.#variables.get(name);
     if (variable?.isReadonly) return false;
     if (variable?.elements) variable.elements.set('0', value);
@@ -60,6 +78,7 @@ export class Variables {
   /** The keys of an array, in bash's order. */
   keys(name: string): string[] {
     const keys = [...(this.elements(name)?.keys() ?? [])];
+    charge(keys.length * COST.scan);
     if (!this.#variables.get(name)?.isAssociative)
       return keys.sort((a, b) => Number(a) - Number(b));
     return keys.sort((a, b) => placeOf(a) - placeOf(b));
@@ -103,11 +122,13 @@ export class Variables {
     return this.#hidden.length > 0;
   }
 
-  enterScope(): void {
+  enterScope(args: readonly string[]): void {
+    this.#argumentBytes.push(args.reduce((sum, arg) => sum + ENTRY_BYTES + arg.length, 0));
     this.#hidden.push(new Map());
   }
 
   leaveScope(): void {
+    this.#argumentBytes.pop();
     for (const [name, variable] of this.#hidden.pop() ?? []) this.restore(name, variable);
   }
 
@@ -129,6 +150,7 @@ export class Variables {
   /** What a program started now gets as its environment. */
   exported(): Environment {
     const env: Environment = {};
+    charge(this.#variables.size * COST.scan);
     for (const [name, { elements, value, isExported }] of this.#variables) {
       if (isExported && !elements && value !== undefined) env[name] = value;
     }

@@ -1,3 +1,4 @@
+import { limitCount } from '../../cluster/kernel/index.ts';
 import { decodeBase64, encodeBase64 } from '../../cluster/api/base64.ts';
 import { eachInput, readAll } from './input.ts';
 import { makeTool } from './tool.ts';
@@ -34,6 +35,8 @@ export const base64 = makeTool(
 /** Shape: with 0 all in one line, and no end of it */
 function wrapLines(text: string, width: number): string {
   if (width === 0) return text;
-  const lines = text.match(new RegExp(`.{1,${width}}`, 'g')) ?? [];
-  return lines.map((line) => `${line}\n`).join('');
+  limitCount(text.length / width, 'lines');
+  let wrapped = '';
+  for (let at = 0; at < text.length; at += width) wrapped += `${text.slice(at, at + width)}\n`;
+  return wrapped;
 }

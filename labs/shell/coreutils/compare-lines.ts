@@ -1,3 +1,5 @@
+import { charge, COST } from '../../cluster/kernel/index.ts';
+
 /** A stretch where two texts differ. Lines are counted from 0, and the end is the line after. */
 export interface Change {
   readonly oldStart: number;
@@ -46,6 +48,7 @@ function matchLines(old: readonly string[], next: readonly string[]): Match[] {
   const steps: ReadonlyMap<number, number>[] = [];
   for (let edits = 0; edits <= EDITS_MAX; edits++) {
     steps.push(new Map(reached));
+    charge(reached.size * 2 * COST.scan);
     for (let diagonal = -edits; diagonal <= edits; diagonal += 2) {
       const from = previous(reached, diagonal, edits);
       let x = reached.get(from)! + (from < diagonal ? 1 : 0);

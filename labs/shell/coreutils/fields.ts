@@ -1,4 +1,4 @@
-import type { Task } from '../../cluster/kernel/index.ts';
+import { charge, COST, joinLimited, type Task } from '../../cluster/kernel/index.ts';
 import { eachInput, eachLine } from './input.ts';
 import { makeTool, type Tool } from './tool.ts';
 
@@ -43,8 +43,9 @@ export const cut = makeTool(
         }
         const parts = isFields ? line.split(delimiter) : [...line];
         const joiner = tool.value('output-delimiter') ?? (isFields ? delimiter : '');
+        charge(parts.length * ranges.length * COST.scan);
         const kept = parts.filter((_, index) => isSelected(index + 1));
-        yield* tool.process.print(`${kept.join(joiner)}\n`);
+        yield* tool.process.print(`${joinLimited(kept, joiner)}\n`);
       }),
     );
   },
@@ -75,9 +76,13 @@ export const uniq = makeTool(
     options: { count: 'c', repeated: 'd', unique: 'u', 'ignore-case': 'i', 'skip-fields': 'f:' },
   },
   function* (tool) {
-    const skipped = Number(tool.value('skip-fields') ?? '0');
+    const skipped = tool.value('skip-fields') ?? '0';
+    if (!/^\d+$/.test(skipped)) {
+      return yield* tool.complain(`${skipped}: invalid number of fields to skip`);
+    }
+    const leading = new RegExp(`^(?:\\s*\\S+){0,${skipped}}`, 'u');
     const keyOf = (line: string): string => {
-      const rest = line.replace(new RegExp(`^(\\s*\\S+){0,${skipped}}`, 'u'), '');
+      const rest = line.replace(leading, '');
       return tool.has('ignore-case') ? rest.toLowerCase() : rest;
     };
     let [line, count]: [string | undefined, number] = [undefined, 0];

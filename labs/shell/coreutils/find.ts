@@ -1,13 +1,16 @@
 import {
+  charge,
+  COST,
   exitStatus,
+  limitCount,
   wait,
-  type Program,
   type Process,
+  type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
 import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
 import { baseName, resolvePath } from '../../cluster/machine/path.ts';
-import { matchesPattern } from '../bash/pattern.ts';
+import { matchesPattern } from '../bash/pattern-match.ts';
 import { spawnChild } from '../procps/spawn-child.ts';
 import { measures, readMeasure } from './find-measure.ts';
 import { makeTool } from './tool.ts';
@@ -179,12 +182,17 @@ export const xargs = makeTool(
   },
   function* (tool) {
     const { process } = tool;
+    const most = tool.value('max-args') ?? '5000';
+    if (!/^-?\d+$/.test(most)) return yield* tool.refuse(`invalid number "${most}" for -n option`);
+    if (Number(most) < 1) return yield* tool.refuse(`value ${most} for -n option should be >= 1`);
     const text = yield* readAll(process.streams[0]!, process);
     const replace = tool.value('replace');
+    charge(text.length * COST.scan * 2);
     const items = splitItems(text, tool.has('null'), replace !== undefined);
+    limitCount(items.length, 'words');
     const command = tool.operands.length === 0 ? ['echo'] : tool.operands;
     const batches: string[][] = [];
-    const size = replace === undefined ? Number(tool.value('max-args') ?? 5_000) : 1;
+    const size = replace === undefined ? Number(most) : 1;
     for (let at = 0; at < items.length; at += size) batches.push(items.slice(at, at + size));
     if (items.length === 0 && !tool.has('no-run-if-empty') && replace === undefined)
       batches.push([]);

@@ -1,5 +1,15 @@
-import { NullStream, sleep, SECOND, type Stream, type Task } from '../../cluster/kernel/index.ts';
-import { byteLength, eachInput, eachLine, readAll, splitLines, takeBytes } from './input.ts';
+import { holdInput } from '../hold-input.ts';
+import {
+  charge,
+  COST,
+  MIB,
+  NullStream,
+  SECOND,
+  sleep,
+  type Stream,
+  type Task,
+} from '../../cluster/kernel/index.ts';
+import { byteLength, eachInput, eachLine, readAll, takeBytes } from './input.ts';
 import { makeTool, quoteName, type Tool } from './tool.ts';
 import { FileReader } from '../open.ts';
 
@@ -21,13 +31,20 @@ interface Amount {
   readonly count: number;
 }
 
-const multipliers: Record<string, number> = { '': 1, b: 512, k: 1_024, K: 1_024, M: 1_048_576 };
+const multipliers: Record<string, number> = {
+  '': 1,
+  b: 512,
+  k: 1_024,
+  K: 1_024,
+  M: MIB,
+  G: 1_024 * MIB,
+};
 
 /** Errors: undefined after a complaint. */
 function* readAmount(tool: Tool): Task<Amount | undefined> {
   const given = tool.parsed.options.findLast(([name]) => name === 'bytes' || name === 'lines');
   const [unit, text] = given ?? ['lines', '10'];
-  const match = /^([-+]?)(\d+)([bkKM]?)$/.exec(text);
+  const match = /^([-+]?)(\d+)([bkKMG]?)$/.exec(text);
   if (match === null) {
     yield* tool.complain(`invalid number of ${unit}: ‘${text}’`);
     return undefined;
@@ -81,10 +98,7 @@ function* printHead(tool: Tool, stream: Stream, amount: Amount): Task<void> {
   if (sign === '-') {
     const text = yield* readAll(stream, tool.process);
     if (unit === 'bytes') yield* process.print(takeBytes(text, byteLength(text) - count));
-    else {
-      const lines = text.split(/(?<=\n)/);
-      yield* process.print(lines.slice(0, Math.max(0, lines.length - count)).join(''));
-    }
+    else yield* process.print(text.slice(0, startOfLastLines(text, count)));
     return;
   }
   let left = count;
@@ -125,19 +139,41 @@ export const tail = makeTool(
   },
 );
 
-function* printTail(tool: Tool, stream: Stream, amount: Amount): Task<void> {
-  const { unit, sign, count } = amount;
-  const text = yield* readAll(stream, tool.process);
-  let shown: string;
+function* printTail({ process }: Tool, stream: Stream, amount: Amount): Task<void> {
+  let text = '';
+  let trimAt = MIB;
+  for (let chunk = yield* stream.read(); chunk !== ''; chunk = yield* stream.read()) {
+    text += chunk;
+    if (amount.sign !== '+' && text.length >= trimAt) {
+      text = tailOf(text, amount);
+      trimAt = 2 * text.length + MIB / 2;
+    }
+    yield* holdInput(process, text.length);
+  }
+  yield* process.print(tailOf(text, amount));
+}
+
+function tailOf(text: string, { unit, sign, count }: Amount): string {
+  charge(text.length * COST.copy);
   if (unit === 'bytes') {
     const skipped = sign === '+' ? count - 1 : byteLength(text) - count;
-    shown = text.slice(takeBytes(text, Math.max(0, skipped)).length);
-  } else {
-    const lines = splitLines(text).length === 0 ? [] : text.replace(/\n$/, '').split('\n');
-    const from = sign === '+' ? Math.max(0, count - 1) : Math.max(0, lines.length - count);
-    shown = lines.slice(from).join('\n') + (text.endsWith('\n') && from < lines.length ? '\n' : '');
+    return text.slice(takeBytes(text, Math.max(0, skipped)).length);
   }
-  yield* tool.process.print(shown);
+  if (sign !== '+') return text.slice(startOfLastLines(text, count));
+  let start = 0;
+  for (let line = 1; line < count; line++) {
+    start = text.indexOf('\n', start) + 1;
+    if (start === 0) return '';
+  }
+  return text.slice(start);
+}
+
+function startOfLastLines(text: string, count: number): number {
+  let start = text.length;
+  for (let line = 0; line < count && start > 0; line++) {
+    start = start === 1 ? 0 : text.lastIndexOf('\n', start - 2) + 1;
+  }
+  return start;
 }
 
 /** Prints what is added, looking once a second as GNU's does where it can't be told. */

@@ -1,4 +1,13 @@
-import type { Process, Stream, Task } from '../../cluster/kernel/index.ts';
+import {
+  charge,
+  COST,
+  ITEMS_MAX,
+  limitCount,
+  pace,
+  type Process,
+  type Stream,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { errorText, openFile } from '../open.ts';
 import type { Tool } from './tool.ts';
 import { holdInput } from '../hold-input.ts';
@@ -67,7 +76,10 @@ export function* eachLine(
     lines[0] = rest + lines[0]!;
     rest = lines.pop()!;
     yield* holdInput(reader, rest.length);
-    for (const line of lines) if (yield* work(line, '\n')) return;
+    for (const line of lines) {
+      yield* pace(0.5 + line.length * COST.scan);
+      if (yield* work(line, '\n')) return;
+    }
   }
   if (rest !== '') yield* work(rest, '');
 }
@@ -85,13 +97,18 @@ export function* readAll(stream: Stream, reader: Process): Task<string> {
 
 /** All lines of a text. */
 export function splitLines(text: string): string[] {
-  const lines = text.split('\n');
+  const lines = text.split('\n', ITEMS_MAX + 2);
   if (lines.at(-1) === '') lines.pop();
+  limitCount(lines.length, 'lines');
+  charge(lines.length * COST.scan);
   return lines;
 }
 
+const NON_ASCII = /[\u0080-\uffff]/;
+
 /** Units: bytes of UTF-8. */
 export function byteLength(text: string): number {
+  if (!NON_ASCII.test(text)) return text.length;
   let bytes = 0;
   for (const char of text) {
     const code = char.codePointAt(0)!;
@@ -102,12 +119,14 @@ export function byteLength(text: string): number {
 
 /** The first `bytes` bytes of a text, in whole characters. */
 export function takeBytes(text: string, bytes: number): string {
-  let taken = '';
+  if (!NON_ASCII.test(text)) return text.slice(0, Math.max(0, bytes));
+  charge(Math.min(text.length, bytes) * COST.scan);
+  let end = 0;
   let left = bytes;
   for (const char of text) {
     left -= byteLength(char);
     if (left < 0) break;
-    taken += char;
+    end += char.length;
   }
-  return taken;
+  return text.slice(0, end);
 }

@@ -1,3 +1,4 @@
+import { charge, COST } from '../../cluster/kernel/index.ts';
 import { textWidth } from '../editor/width.ts';
 
 const GAP = 2;
@@ -7,7 +8,10 @@ export function layColumns(names: readonly string[], columns: number): string {
   if (names.length === 0) return '';
   const widths = names.map(textWidth);
   let rows = names.length;
-  for (let tried = 1; tried < names.length; tried++) {
+  // Every column takes at least the gap, so fewer rows than this cannot fit.
+  const fewest = Math.ceil((names.length * GAP) / (columns + GAP));
+  for (let tried = fewest; tried < names.length; tried++) {
+    charge(names.length * COST.copy);
     const total = columnWidths(widths, tried).reduce((sum, width) => sum + width + GAP, 0);
     if (total - GAP > columns - 1) continue;
     rows = tried;

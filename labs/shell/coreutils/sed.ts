@@ -1,4 +1,4 @@
-import type { Task } from '../../cluster/kernel/index.ts';
+import { charge, COST, limitLength, pace, type Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts } from '../../cluster/machine/files.ts';
 import { eachLine, openInput } from './input.ts';
 import {
@@ -9,9 +9,6 @@ import {
   type Substitution,
 } from './sed-script.ts';
 import { makeTool, type Tool } from './tool.ts';
-
-/** How many commands a script may run for one line, should it jump in circles. */
-const JUMPS_MAX = 100_000;
 
 export const sed = makeTool(
   {
@@ -96,6 +93,8 @@ function* editFiles(
     let output = '';
     const run = new SedRun(tool, commands, function* (piece) {
       output += piece;
+      limitLength(output.length);
+      yield* pace(COST.write);
     });
     for (const [whole, line, end] of text.matchAll(/([^\n]*)(\n|$)/g)) {
       if (whole !== '' && (yield* run.push(line!, end as '\n' | ''))) break;
@@ -168,9 +167,11 @@ class SedRun {
       const isJoined = this.#commands[at - 1]!.name === 'N';
       this.#space = isJoined ? `${this.#space}\n${this.#take()}` : this.#take();
     }
-    for (let step = 0; at < this.#commands.length; step++) {
-      if (step > JUMPS_MAX) break;
+    while (at < this.#commands.length) {
+      limitLength(Math.max(this.#space.length, this.#hold.length, this.#appended.length));
       const command = this.#commands[at]!;
+      const scans = 'sypPD'.includes(command.name) || command.from?.kind === 'match';
+      yield* pace(0.5 + (scans ? this.#space.length * COST.copy : 0));
       at++;
       if (this.#selects(command) === command.isNegated) {
         if (command.name === '{') at = command.end!;
@@ -320,6 +321,7 @@ class SedRun {
     else if (name === 'x') [this.#space, this.#hold] = [this.#hold, this.#space];
     else if (name === 'z') this.#space = '';
     else if (name === 'y') {
+      charge(this.#space.length * COST.scan * 2);
       this.#space = [...this.#space].map((char) => translation!.get(char) ?? char).join('');
     } else if ('btT'.includes(name)) {
       const isTaken = name === 'b' || this.#hasSubstituted === (name === 't');
@@ -364,6 +366,7 @@ function fill(replacement: string, found: readonly string[]): string {
       : piece === '&'
         ? found[0]!
         : (named[piece] ?? piece.replace(/^\\/, ''));
+    charge(1 + value.length * COST.scan);
     text += mode === 'U' ? value.toUpperCase() : mode === 'L' ? value.toLowerCase() : value;
   }
   return text;

@@ -1,4 +1,12 @@
-import { sleep as sleepFor, type Program, type Stream } from '../../cluster/kernel/index.ts';
+import { limitPrecision } from '../number-format.ts';
+import {
+  COST,
+  MIB,
+  pace,
+  sleep as sleepFor,
+  type Program,
+  type Stream,
+} from '../../cluster/kernel/index.ts';
 import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
 import { DEFAULT_PATH, resolvePath } from '../../cluster/machine/path.ts';
 import { LINUX_RELEASE, LINUX_VERSION } from '../../cluster/machine/linux.ts';
@@ -74,7 +82,7 @@ const YES_BATCH = 512;
 
 export const yes = makeTool({ usage: '[STRING]...' }, function* (tool) {
   const line = `${tool.operands.join(' ') || 'y'}\n`;
-  const batch = line.repeat(YES_BATCH);
+  const batch = line.repeat(Math.min(YES_BATCH, Math.ceil(MIB / line.length)));
   for (;;) {
     if (!(yield* tool.process.writeTo(1, batch))) return 1;
     // A terminal never gets full: time must go on for somebody to stop it.
@@ -96,7 +104,10 @@ export const tee = makeTool(
     }
     if (tool.has('ignore-interrupts')) process.onSignal('SIGINT', 'ignore');
     for (let text = yield* process.read(); text !== ''; text = yield* process.read()) {
-      for (const output of outputs) yield* output.write(text);
+      for (const output of outputs) {
+        yield* pace(COST.write + text.length * COST.copy);
+        yield* output.write(text);
+      }
       yield* process.print(text);
     }
     return status;
@@ -117,18 +128,19 @@ export const seq = makeTool(
     const { operands } = tool;
     if (operands.length === 0) return yield* tool.refuse('missing operand');
     if (operands.length > 3) return yield* tool.refuse(`extra operand ‘${operands[3]}’`);
-    const wrong = operands.find((word) => !/^[-+]?(\d+\.?\d*|\.\d+)$/.test(word));
+    const wrong = operands.find((word) => Number.isNaN(parseNumber(word)));
     if (wrong !== undefined) {
       return yield* tool.refuse(`invalid floating point argument: ‘${wrong}’`);
     }
     const digits = Math.max(...operands.slice(0, 2).concat(operands.at(-1)!).map(fractionDigits));
-    const scale = Number(`1e${digits}`);
-    const scaled = operands.map((word) => Math.round(Number(word) * scale));
+    const scale = Number(`1e${limitPrecision(digits)}`);
+    const scaled = operands.map((word) => Math.round(parseNumber(word) * scale));
     const last = scaled.at(-1)!;
     const first = scaled.length > 1 ? scaled[0]! : scale;
     const step = scaled.length > 2 ? scaled[1]! : scale;
     if (step === 0) return yield* tool.refuse(`invalid Zero increment value: ‘${operands[1]}’`);
-    const format = (value: number): string => (value / scale).toFixed(digits);
+    const format = (value: number): string =>
+      digits === 0 ? String(value) : (value / scale).toFixed(digits);
     const width = tool.has('equal-width') ? Math.max(format(first).length, format(last).length) : 0;
     const separator = tool.value('separator') ?? '\n';
     const pattern = tool.value('format');
@@ -137,7 +149,7 @@ export const seq = makeTool(
       const text = pattern ? formatPrintf(pattern, [format(at)]).text : format(at);
       const sign = text.startsWith('-') ? '-' : '';
       const shown = sign + text.slice(sign.length).padStart(width - sign.length, '0');
-      yield* tool.process.print((isFirst ? '' : separator) + shown);
+      if (!(yield* tool.process.writeTo(1, (isFirst ? '' : separator) + shown))) return 1;
       isFirst = false;
     }
     if (!isFirst) yield* tool.process.print('\n');
@@ -145,8 +157,14 @@ export const seq = makeTool(
   },
 );
 
+function parseNumber(word: string): number {
+  if (/^[-+]?inf(inity)?$/i.test(word)) return word.startsWith('-') ? -Infinity : Infinity;
+  return /^[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(word) ? Number(word) : NaN;
+}
+
 function fractionDigits(word: string): number {
-  return /\.(\d*)$/.exec(word)?.[1]!.length ?? 0;
+  const [mantissa = '', exponent = '0'] = word.split(/e/i);
+  return Math.max(0, (mantissa.split('.')[1]?.length ?? 0) - Number(exponent));
 }
 
 export const basename = makeTool(

@@ -1,4 +1,6 @@
-import type { Task } from '../../cluster/kernel/index.ts';
+import { holdInput } from '../hold-input.ts';
+import { sortPaced } from '../merge-sort.ts';
+import { COST, limitCount, pace, type Task } from '../../cluster/kernel/index.ts';
 import { eachInput, readAll, splitLines } from './input.ts';
 import { makeTool, type Tool } from './tool.ts';
 
@@ -47,20 +49,33 @@ export const sort = makeTool(
     const lines = yield* readLines(tool);
     if (lines === undefined) return 2;
     const compare = comparer(tool, keys, separator);
-    if (tool.has('check')) return yield* check(tool, lines, compare);
-    const sorted = [...lines].sort(
+    const cost = comparisonCost(tool, lines, keys.length);
+    if (tool.has('check')) return yield* check(tool, lines, compare, cost);
+    const sorted = yield* sortPaced(
+      lines,
       (one, other) => compare(one, other) || lastResort(tool, one, other),
+      cost,
     );
-    const kept = tool.has('unique')
-      ? sorted.filter((line, index) => index === 0 || compare(sorted[index - 1]!, line) !== 0)
-      : sorted;
-    const text = kept.map((line) => `${line}\n`).join('');
+    const isUnique = tool.has('unique');
+    const kept: string[] = [];
+    for (const line of sorted) {
+      yield* pace(cost);
+      if (!isUnique || kept.length === 0 || compare(kept.at(-1)!, line) !== 0) kept.push(line);
+    }
+    const text = kept.length === 0 ? '' : `${kept.join('\n')}\n`;
     const output = tool.value('output');
     if (output === undefined) yield* tool.process.print(text);
     else tool.files.write(tool.resolve(output), text);
     return 0;
   },
 );
+
+/** Keys and versions are split out of both lines for every comparison. Units: work */
+function comparisonCost(tool: Tool, lines: readonly string[], keys: number): number {
+  const meanLength = lines.reduce((sum, line) => sum + line.length, 0) / (lines.length || 1);
+  const splits = keys + (tool.has('version-sort') ? 1 : 0);
+  return 0.15 + meanLength * COST.copy + splits * (0.5 + meanLength * COST.scan);
+}
 
 function* readLines(tool: Tool): Task<string[] | undefined> {
   const lines: string[] = [];
@@ -69,11 +84,15 @@ function* readLines(tool: Tool): Task<string[] | undefined> {
     yield* tool.complain(`read failed: ${name}: Is a directory`);
     return undefined;
   }
+  let length = 0;
   const failed = yield* eachInput(
     tool,
     tool.operands,
     function* ({ stream }) {
-      for (const line of splitLines(yield* readAll(stream, tool.process))) lines.push(line);
+      const text = yield* readAll(stream, tool.process);
+      length += text.length;
+      yield* holdInput(tool.process, length);
+      for (const line of splitLines(text)) limitCount(lines.push(line), 'lines');
     },
     (name, error) => `cannot read: ${name}: ${error}`,
   );
@@ -84,8 +103,10 @@ function* check(
   tool: Tool,
   lines: readonly string[],
   compare: (one: string, other: string) => number,
+  cost: number,
 ): Task<number> {
   for (const [index, line] of lines.entries()) {
+    yield* pace(cost);
     if (index === 0 || compare(lines[index - 1]!, line) <= 0) continue;
     return yield* tool.complain(`${tool.operands[0] ?? '-'}:${index + 1}: disorder: ${line}`);
   }

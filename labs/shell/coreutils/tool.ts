@@ -95,6 +95,7 @@ export class Tool {
  */
 export function makeTool(spec: ToolSpec, run: (tool: Tool) => Task<number>): Program {
   return function* (process, argv) {
+    process.meter();
     const [name = '', ...args] = argv;
     const table = { ...spec.options, help: '', version: '' };
     const rules = { stopsAtOperand: spec.stopsAtOperand ?? false };

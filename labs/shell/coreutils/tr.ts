@@ -1,3 +1,4 @@
+import { COST, pace, limitCount } from '../../cluster/kernel/index.ts';
 import { unescape } from '../bash/escape.ts';
 import { makeTool } from './tool.ts';
 
@@ -38,6 +39,7 @@ function readSet(text: string): string[] | { readonly error: string } {
     if (high < low) {
       return { error: `range-endpoints of '${whole}' are in reverse collating sequence order` };
     }
+    limitCount(chars.length + high - low, 'characters');
     for (let code = low; code <= high; code++) chars.push(String.fromCodePoint(code));
   }
   return chars;
@@ -69,27 +71,29 @@ export const tr = makeTool(
     const to = second === undefined ? [] : readSet(second);
     if ('error' in from) return yield* tool.complain(from.error);
     if ('error' in to) return yield* tool.complain(to.error);
+    const isComplement = tool.has('complement');
     const members = new Set(from);
-    const isMember = (char: string): boolean => members.has(char) !== tool.has('complement');
+    const isMember = (char: string): boolean => members.has(char) !== isComplement;
     const map = new Map(from.map((char, index) => [char, to[index] ?? to.at(-1) ?? char]));
     const change = (char: string): string => {
       if (isDeleting || to.length === 0 || !isMember(char)) return char;
-      return tool.has('complement') ? to.at(-1)! : map.get(char)!;
+      return isComplement ? to.at(-1)! : map.get(char)!;
     };
     const squeezed = new Set(to);
     const isSqueezed = (char: string): boolean =>
       isSqueezing && (second === undefined ? isMember(char) : squeezed.has(char));
     let last = '';
     for (let text = yield* process.read(); text !== ''; text = yield* process.read()) {
-      let output = '';
+      yield* pace(text.length * COST.scan);
+      const output: string[] = [];
       for (const char of text) {
         if (isDeleting && isMember(char)) continue;
         const changed = change(char);
         if (changed === last && isSqueezed(changed)) continue;
-        output += changed;
+        output.push(changed);
         last = changed;
       }
-      yield* process.print(output);
+      yield* process.print(output.join(''));
     }
     return 0;
   },

@@ -53,7 +53,8 @@ function* count(counts: Counts, read: () => Task<string>): Task<void> {
       if (char === '\n') counts.lines++;
       length = char === '\n' ? 0 : length + 1;
       counts['max-line-length'] = Math.max(counts['max-line-length'], length);
-      const isBlank = /\s/.test(char);
+      const code = char.charCodeAt(0);
+      const isBlank = code < 0x80 ? code === 32 || (code >= 9 && code <= 13) : /\s/.test(char);
       if (!isBlank && !isInWord) counts.words++;
       isInWord = !isBlank;
     }

@@ -1,7 +1,9 @@
+import { chargeValue } from './cost.ts';
+import { charge, limitCount } from '../../cluster/kernel/index.ts';
 import { combine } from './operators.ts';
 import { each, failed, one, type Outcome } from './outcome.ts';
 import type { Filter } from './syntax.ts';
-import { isObject, isTrue, typeOf, type Json } from './value.ts';
+import { fieldOf, isObject, isTrue, typeOf, type Json } from './value.ts';
 
 export const assignments: ReadonlySet<string> = new Set([
   ...['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='],
@@ -40,6 +42,7 @@ export function remove(path: Filter, input: Json, run: Run): Outcome {
 
 /** The input with another value wherever a filter points to. */
 function change(path: Filter, input: Json, to: Change, run: Run): Outcome {
+  charge(0.25);
   switch (path.kind) {
     case 'identity':
       return to(input);
@@ -78,11 +81,14 @@ function change(path: Filter, input: Json, to: Change, run: Run): Outcome {
 }
 
 function changeAt(value: Json, key: Json, to: Change): Outcome {
+  chargeValue(value);
   if (typeof key === 'string' && (value === null || isObject(value))) {
-    const { [key]: before = null, ...others } = value ?? {};
-    const { error, values } = to(before);
+    const { error, values } = to(fieldOf(value ?? {}, key));
     if (error !== undefined) return failed(error);
-    return one(values.length === 0 ? others : { ...value, [key]: values[0]! });
+    if (values.length > 0) return one({ ...value, [key]: values[0]! });
+    const others = { ...value };
+    delete others[key];
+    return one(others);
   }
   if (typeof key === 'number' && (value === null || Array.isArray(value))) {
     const items = [...(value ?? [])];
@@ -90,8 +96,10 @@ function changeAt(value: Json, key: Json, to: Change): Outcome {
     if (at < 0) return failed('Out of bounds negative array index');
     const { error, values } = to(items[at] ?? null);
     if (error !== undefined) return failed(error);
+    if (values.length > 0) limitCount(at + 1, 'elements');
     while (values.length > 0 && items.length < at) items.push(null);
     items.splice(at, 1, ...values.slice(0, 1));
+    chargeValue(items);
     return one(items);
   }
   const what = typeof key === 'string' ? `string "${key}"` : typeOf(key);

@@ -1,10 +1,20 @@
+import { chargeValue } from './cost.ts';
+import { charge, COST, limitCount, limitDepth } from '../../cluster/kernel/index.ts';
 import { assign, assignments, remove } from './assign.ts';
 import { functions } from './functions.ts';
-import { formats } from './formats.ts';
+import { applyFormat } from './formats.ts';
 import { add, combine } from './operators.ts';
 import type { Filter } from './syntax.ts';
 import { asText, collect, each, failed, iterate, one, type Outcome } from './outcome.ts';
-import { describe, isObject, isTrue, typeOf, type Json, type JsonObject } from './value.ts';
+import {
+  describe,
+  fieldOf,
+  isObject,
+  isTrue,
+  typeOf,
+  type Json,
+  type JsonObject,
+} from './value.ts';
 
 export type Scope = Readonly<Record<string, Json>>;
 
@@ -14,6 +24,7 @@ export type Scope = Readonly<Record<string, Json>>;
  * Differs: all outputs are made at once, so a filter without an end would not end
  */
 export function evaluate(filter: Filter, input: Json, scope: Scope): Outcome {
+  charge(0.25);
   const run = (inner: Filter, value = input): Outcome => evaluate(inner, value, scope);
   switch (filter.kind) {
     case 'identity':
@@ -70,7 +81,7 @@ function runOther(
     case 'string':
       return runString(filter.pieces, filter.format, input, scope);
     case 'format':
-      return formats[filter.name]!(input);
+      return applyFormat(filter.name, input);
     case 'reduce': {
       const start = evaluate(filter.start, input, scope);
       const items = evaluate(filter.of, input, scope);
@@ -90,19 +101,26 @@ function runOther(
         return remove(filter.args[0]!, input, (inner, value) => evaluate(inner, value, scope));
       }
       const args = filter.args.map((arg) => (value: Json) => evaluate(arg, value, scope));
+      // `length` is often called in a loop, and doesn't scan an array.
+      if (filter.name !== 'length' || !Array.isArray(input)) chargeValue(input);
       return functions[`${filter.name}/${args.length}`]!(input, ...args);
     }
   }
 }
 
-function descendants(value: Json): Json[] {
-  if (typeof value !== 'object' || value === null) return [value];
-  return [value, ...Object.values(value).flatMap(descendants)];
+function descendants(value: Json, found: Json[] = [], depth = 0): Json[] {
+  limitDepth(depth);
+  limitCount(found.push(value), 'values');
+  charge(COST.scan * 2);
+  if (typeof value === 'object' && value !== null) {
+    for (const inner of Object.values(value)) descendants(inner, found, depth + 1);
+  }
+  return found;
 }
 
 function index(of: Json, by: Json): Outcome {
   if (of === null && (typeof by === 'string' || typeof by === 'number')) return one(null);
-  if (isObject(of) && typeof by === 'string') return one(of[by] ?? null);
+  if (isObject(of) && typeof by === 'string') return one(fieldOf(of, by));
   if (Array.isArray(of) && typeof by === 'number') return one(of.at(Math.floor(by)) ?? null);
   const what = typeof by === 'string' ? `string "${by}"` : typeOf(by);
   return failed(`Cannot index ${typeOf(of)} with ${what}`);
@@ -120,7 +138,9 @@ function runSlice(
         if (typeof of !== 'string' && !Array.isArray(of)) {
           return failed(`Cannot index ${typeOf(of)} with object`);
         }
-        return one(of.slice(Number(from ?? 0), to === null ? undefined : Number(to)));
+        const slice = of.slice(Number(from ?? 0), to === null ? undefined : Number(to));
+        chargeValue(slice);
+        return one(slice);
       }),
     ),
   );
@@ -139,6 +159,7 @@ function runBinary(sign: string, left: Filter, right: Filter, input: Json, scope
       const first = runLeft();
       if (first.error !== undefined) return first;
       const second = runRight();
+      charge((first.values.length + second.values.length) * COST.scan);
       return { ...second, values: [...first.values, ...second.values] };
     }
     case '//': {
@@ -189,7 +210,7 @@ function runString(
     made = each(made, (text) => {
       if (typeof piece === 'string') return add(text, piece);
       return each(evaluate(piece, input, scope), (value) => {
-        const shown = name === 'text' ? one(asText(value)) : formats[name]!(value);
+        const shown = name === 'text' ? one(asText(value)) : applyFormat(name, value);
         return each(shown, (said) => add(text, said));
       });
     });

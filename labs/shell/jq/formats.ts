@@ -1,3 +1,4 @@
+import { charge, COST } from '../../cluster/kernel/index.ts';
 import { decodeBase64, encodeBase64, escapeUrl } from '../../cluster/api/index.ts';
 import { asText, failed, one, type Outcome } from './outcome.ts';
 import { describe, format, typeOf, type Json } from './value.ts';
@@ -42,3 +43,9 @@ export const formats: Readonly<Record<string, Format>> = {
     );
   },
 };
+
+export function applyFormat(name: string, value: Json): Outcome {
+  if (!Object.hasOwn(formats, name)) return failed(`${name} is not a valid format`);
+  charge(asText(value).length * COST.scan);
+  return formats[name]!(value);
+}

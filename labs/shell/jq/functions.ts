@@ -1,3 +1,5 @@
+import { chargeValue } from './cost.ts';
+import { charge, COST, limitCount } from '../../cluster/kernel/index.ts';
 import { collect, each, failed, iterate, one, asText, type Outcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { listFunctions } from './list-functions.ts';
@@ -20,7 +22,7 @@ function lengthOf(value: Json): Outcome {
   if (typeof value === 'string') return one([...value].length);
   if (typeof value === 'number') return one(Math.abs(value));
   if (typeof value === 'boolean') return failed(`${describe(value)} has no length`);
-  return one(Object.keys(value).length);
+  return one((Array.isArray(value) ? value : Object.keys(value)).length);
 }
 
 function keysOf(value: Json, isSorted: boolean): Outcome {
@@ -30,7 +32,7 @@ function keysOf(value: Json, isSorted: boolean): Outcome {
 }
 
 function hasKey(value: Json, key: Json): Outcome {
-  if (isObject(value) && typeof key === 'string') return one(key in value);
+  if (isObject(value) && typeof key === 'string') return one(Object.hasOwn(value, key));
   if (Array.isArray(value) && typeof key === 'number') return one(key >= 0 && key < value.length);
   return failed(`Cannot check whether ${typeOf(value)} has a ${typeOf(key)} key`);
 }
@@ -43,14 +45,15 @@ function contains(a: Json, b: Json): Outcome {
 }
 
 function holds(a: Json, b: Json): boolean {
+  chargeValue(a);
   if (typeof a === 'string' && typeof b === 'string') return a.includes(b);
   if (Array.isArray(a) && Array.isArray(b)) {
-    return b.every((wanted) =>
-      a.some((item) => typeOf(item) === typeOf(wanted) && holds(item, wanted)),
-    );
+    return b.every((wanted) => a.some((item) => holds(item, wanted)));
   }
   if (isObject(a) && isObject(b)) {
-    return Object.entries(b).every(([key, wanted]) => key in a && holds(a[key]!, wanted));
+    return Object.entries(b).every(
+      ([key, wanted]) => Object.hasOwn(a, key) && holds(a[key]!, wanted),
+    );
   }
   return compare(a, b) === 0;
 }
@@ -63,7 +66,8 @@ function toEntries(value: Json): Outcome {
 function fromEntries(value: Json): Outcome {
   return each(collect(iterate(value)), (entries) => {
     const object: JsonObject = {};
-    for (const entry of entries as JsonObject[]) {
+    for (const entry of entries as Json[]) {
+      if (!isObject(entry)) return failed(`Cannot index ${typeOf(entry)} with string "key"`);
       const key = entry['key'] ?? entry['k'] ?? entry['name'] ?? entry['Name'] ?? null;
       object[key === null ? 'null' : asText(key)] = entry['value'] ?? entry['v'] ?? null;
     }
@@ -122,5 +126,7 @@ export const functions: Readonly<Record<string, JqFunction>> = {
 };
 
 function numbers(from: number, to: number): number[] {
+  limitCount(to - from, 'values');
+  charge((to - from) * COST.scan);
   return Array.from({ length: Math.max(0, Math.ceil(to - from)) }, (_, at) => from + at);
 }

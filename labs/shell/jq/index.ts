@@ -13,7 +13,14 @@
  *
  * Source: jq 1.6, whose words were recorded
  */
-import { Stream, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
+import {
+  limitCount,
+  pace,
+  Stream,
+  type Process,
+  type Program,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { errorText, openFile } from '../open.ts';
 import { check } from './check.ts';
 import { evaluate, type Scope } from './evaluate.ts';
@@ -35,6 +42,7 @@ const FAILED = 5;
 const UNREADABLE = 4;
 
 export const jq: Program = function* (process, argv, env) {
+  process.meter();
   const options = readOptions(argv.slice(1));
   if (typeof options === 'string') {
     yield* process.warn(`${options}\n${HELP}`);
@@ -109,10 +117,11 @@ class Run {
     const slurped: Json[] = [];
     let raw = '';
     let length = 0;
+    const keepsAll = flags.has('slurp') || flags.has('raw-input');
     for (const [at, stream] of streams.entries()) {
       for (let chunk = yield* stream.read(); ; chunk = yield* stream.read()) {
         length += chunk.length;
-        yield* holdInput(this.#process, length);
+        yield* holdInput(this.#process, keepsAll ? length : reader.buffered);
         const isEnd = chunk === '' && at === streams.length - 1;
         if (flags.has('raw-input')) raw += chunk;
         else {
@@ -136,18 +145,20 @@ class Run {
   /** Takes what is whole. Shape: false where the input can't be read any further */
   *#drain(reader: JsonReader, isEnd: boolean, name: string, slurped: Json[]): Task<boolean> {
     for (let read = reader.next(isEnd); read !== undefined; read = reader.next(isEnd)) {
+      yield* pace(1);
       if ('error' in read) {
         yield* this.#process.warn(`parse error: ${read.error}\n`);
         this.#status = UNREADABLE;
         return false;
       }
-      if (this.#options.flags.has('slurp')) slurped.push(read.value);
+      if (this.#options.flags.has('slurp')) limitCount(slurped.push(read.value), 'elements');
       else yield* this.#apply(read.value, `${name}:${reader.line}`);
     }
     return true;
   }
 
   *#apply(input: Json, place: string): Task<void> {
+    yield* pace(3);
     const { error, values } = evaluate(this.#filter, input, this.#scope);
     for (const value of values) yield* this.#print(value);
     if (error === undefined) return;

@@ -1,3 +1,5 @@
+import { sortStable } from '../merge-sort.ts';
+import { charge, limitDepth } from '../../cluster/kernel/index.ts';
 import { collect, each, failed, iterate, one, type Outcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { compare, describe, isTrue, type Json } from './value.ts';
@@ -5,7 +7,7 @@ import { compare, describe, isTrue, type Json } from './value.ts';
 function sorted(input: Json): Outcome {
   if (!Array.isArray(input))
     return failed(`${describe(input)} cannot be sorted, as it is not an array`);
-  return one([...input].sort(compare));
+  return one(sortStable(input, compare));
 }
 
 /** The items with what a filter makes of each, in the order of that. */
@@ -18,7 +20,7 @@ function keyed(input: Json, by: Argument): { item: Json; key: Json }[] | Outcome
     if (error !== undefined) return failed(error);
     pairs.push({ item, key: [...values] });
   }
-  return pairs.sort((a, b) => compare(a.key, b.key));
+  return sortStable(pairs, (a, b) => compare(a.key, b.key));
 }
 
 function withKeys(
@@ -43,9 +45,10 @@ function groups(pairs: readonly { item: Json; key: Json }[]): Json[][] {
 const itself: Argument = (value) => one(value);
 
 function flatten(items: readonly Json[], depth: number): Json[] {
-  return items.flatMap((item) =>
-    Array.isArray(item) && depth > 0 ? flatten(item, depth - 1) : [item],
-  );
+  limitDepth(depth);
+  const flat = items.flatMap((item) => (Array.isArray(item) ? flatten(item, depth + 1) : [item]));
+  charge(1 + flat.length / 4);
+  return flat;
 }
 
 function test(input: Json, by: Argument, isAny: boolean): Outcome {
@@ -63,7 +66,7 @@ export const listFunctions: Readonly<Record<string, JqFunction>> = {
   'any/1': (input, by) => test(input, by!, true),
   'first/0': (input) => one(Array.isArray(input) ? (input[0] ?? null) : null),
   'first/1': (input, of) => ({ values: of!(input).values.slice(0, 1) }),
-  'flatten/0': (input) => (Array.isArray(input) ? one(flatten(input, 1_000)) : iterate(input)),
+  'flatten/0': (input) => (Array.isArray(input) ? one(flatten(input, 0)) : iterate(input)),
   'group_by/1': (input, by) => withKeys(input, by!, groups),
   'last/0': (input) => one(Array.isArray(input) ? (input.at(-1) ?? null) : null),
   'last/1': (input, of) => ({ values: of!(input).values.slice(-1) }),

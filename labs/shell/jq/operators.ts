@@ -1,4 +1,6 @@
-import { failed, one, type Outcome } from './outcome.ts';
+import { chargeValue } from './cost.ts';
+import { limitLength } from '../../cluster/kernel/index.ts';
+import { built, failed, one, type Outcome } from './outcome.ts';
 import { compare, describe, isObject, type Json, type JsonObject } from './value.ts';
 
 /** What a sign makes of two values. Errors: jq's sentence where they do not go together */
@@ -31,9 +33,12 @@ export function add(a: Json, b: Json): Outcome {
   if (a === null) return one(b);
   if (b === null) return one(a);
   if (typeof a === 'number' && typeof b === 'number') return one(a + b);
-  if (typeof a === 'string' && typeof b === 'string') return one(a + b);
-  if (Array.isArray(a) && Array.isArray(b)) return one([...a, ...b]);
-  if (isObject(a) && isObject(b)) return one({ ...a, ...b });
+  if (typeof a === 'string' && typeof b === 'string') {
+    limitLength(a.length + b.length);
+    return one(a + b);
+  }
+  if (Array.isArray(a) && Array.isArray(b)) return built(a.concat(b));
+  if (isObject(a) && isObject(b)) return built({ ...a, ...b });
   return failed(`${describe(a)} and ${describe(b)} cannot be added`);
 }
 
@@ -48,13 +53,16 @@ function subtract(a: Json, b: Json): Outcome {
 function multiply(a: Json, b: Json): Outcome {
   if (typeof a === 'number' && typeof b === 'number') return one(a * b);
   if (typeof a === 'string' && typeof b === 'number') {
-    return one(b > 0 ? a.repeat(Math.ceil(b)) : null);
+    limitLength(Math.max(1, a.length) * b);
+    return built(b > 0 ? a.repeat(Math.ceil(b)) : null);
   }
   if (isObject(a) && isObject(b)) return one(merge(a, b));
   return failed(`${describe(a)} and ${describe(b)} cannot be multiplied`);
 }
 
 function merge(a: JsonObject, b: JsonObject): JsonObject {
+  chargeValue(a);
+  chargeValue(b);
   const merged: JsonObject = { ...a };
   for (const [key, value] of Object.entries(b)) {
     const inner = merged[key];
@@ -65,7 +73,7 @@ function merge(a: JsonObject, b: JsonObject): JsonObject {
 }
 
 function divide(sign: string, a: Json, b: Json): Outcome {
-  if (typeof a === 'string' && typeof b === 'string' && sign === '/') return one(a.split(b));
+  if (typeof a === 'string' && typeof b === 'string' && sign === '/') return built(a.split(b));
   if (typeof a !== 'number' || typeof b !== 'number') {
     return failed(`${describe(a)} and ${describe(b)} cannot be divided`);
   }

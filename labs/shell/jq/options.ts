@@ -35,8 +35,11 @@ export function readOptions(args: readonly string[]): JqOptions | string {
     const word = args[at]!;
     if (!word.startsWith('-') || word === '-') words.push(word);
     else if (word === '--tab') indent = '\t';
-    else if (word === '--indent') indent = ' '.repeat(Number(args[++at] ?? 2));
-    else if (word === '--arg' || word === '--argjson') {
+    else if (word === '--indent') {
+      const width = Number(args[++at] ?? 2);
+      if (width < -1 || width > 7) return 'jq: --indent takes a number between -1 and 7';
+      indent = width < 0 ? '\t' : ' '.repeat(width);
+    } else if (word === '--arg' || word === '--argjson') {
       const wrong = bind(variables, word, args[at + 1], args[at + 2]);
       if (wrong !== undefined) return wrong;
       at += 2;

@@ -1,3 +1,5 @@
+import { chargeValue } from './cost.ts';
+import { charge, COST, limitCount } from '../../cluster/kernel/index.ts';
 import { describe, format, isObject, type Json } from './value.ts';
 
 /** What a filter made of one input: values, and where it then failed, why. */
@@ -15,6 +17,12 @@ export function one(value: Json): Outcome {
   return { values: [value] };
 }
 
+/** Like `one`, for a value that was just allocated. */
+export function built(value: Json): Outcome {
+  chargeValue(value);
+  return one(value);
+}
+
 export function failed(error: Json): Outcome {
   return { values: [], error };
 }
@@ -24,7 +32,9 @@ export function each(outcome: Outcome, next: (value: Json) => Outcome): Outcome 
   const values: Json[] = [];
   for (const value of outcome.values) {
     const result = next(value);
-    values.push(...result.values);
+    charge((1 + result.values.length) * COST.scan);
+    limitCount(values.length + result.values.length, 'values');
+    for (const made of result.values) values.push(made);
     if (result.error !== undefined) return { values, error: result.error };
   }
   return outcome.error === undefined ? { values } : { values, error: outcome.error };
@@ -35,6 +45,7 @@ export function collect({ error, values }: Outcome): Outcome {
 }
 
 export function iterate(value: Json): Outcome {
+  chargeValue(value);
   if (Array.isArray(value)) return { values: value };
   if (isObject(value)) return { values: Object.values(value) };
   return failed(`Cannot iterate over ${value === null ? 'null' : describe(value)}`);

@@ -1,3 +1,4 @@
+import { charge, COST, limitDepth } from '../../cluster/kernel/index.ts';
 import type { Json } from './value.ts';
 
 /** A value that came in, or what is wrong with the text. */
@@ -9,23 +10,34 @@ export type Read = { readonly value: Json } | { readonly error: string };
  */
 export class JsonReader {
   #text = '';
+  /** How far an unfinished value has been scanned, so each chunk is scanned once. */
+  #scan: Scan | undefined;
   /** How many lines have been taken, for errors. */
   line = 0;
 
   push(chunk: string): void {
     this.#text += chunk;
+    if (this.#scan && findEnd(chunk, this.#scan) !== undefined) this.#scan = undefined;
+  }
+
+  get buffered(): number {
+    return this.#text.length;
   }
 
   /** The next value. Errors: undefined where none is whole yet */
   next(isEnd: boolean): Read | undefined {
+    if (this.#scan && !isEnd) return undefined;
     this.#drop(/^\s*/.exec(this.#text)![0].length);
     if (this.#text === '') return undefined;
-    const end = endOfValue(this.#text);
+    const scan: Scan = { depth: 0, isInString: false, isEscaped: false };
+    const end = endOfValue(this.#text, scan);
+    this.#scan = end === undefined ? scan : undefined;
     if (end === undefined && !isEnd) return undefined;
     if (end === undefined) return this.#unfinished();
     // A number or a word may go on in the next chunk.
     if (end === this.#text.length && !isEnd && /[\w.+-]$/.test(this.#text)) return undefined;
     const text = this.#text.slice(0, end);
+    charge(text.length * COST.copy);
     const value = parse(text);
     if (value !== undefined) {
       this.#drop(end);
@@ -68,26 +80,27 @@ function parse(text: string): Json | undefined {
 }
 
 /** Where the value at the beginning ends; undefined where the text ends first. */
-function endOfValue(text: string): number | undefined {
-  if (text.startsWith('"')) return endOfString(text, 0);
-  if (!/^[[{]/.test(text)) return /^[^\s[\]{}",:]+|^./.exec(text)![0].length;
-  let depth = 0;
-  for (let at = 0; at < text.length; at++) {
-    const char = text[at]!;
-    if (char === '"') {
-      const end = endOfString(text, at);
-      if (end === undefined) return undefined;
-      at = end - 1;
-    } else if (char === '[' || char === '{') depth++;
-    else if ((char === ']' || char === '}') && --depth === 0) return at + 1;
-  }
-  return undefined;
+function endOfValue(text: string, scan: Scan): number | undefined {
+  if (/^[[{"]/.test(text)) return findEnd(text, scan);
+  return /^[^\s[\]{}",:]+|^./.exec(text)![0].length;
 }
 
-function endOfString(text: string, start: number): number | undefined {
-  for (let at = start + 1; at < text.length; at++) {
-    if (text[at] === '\\') at++;
-    else if (text[at] === '"') return at + 1;
+interface Scan {
+  depth: number;
+  isInString: boolean;
+  isEscaped: boolean;
+}
+
+/** Continues scanning a string, array or object. Returns its end, if that is in this text. */
+function findEnd(text: string, scan: Scan): number | undefined {
+  for (let at = 0; at < text.length; at++) {
+    const char = text[at]!;
+    if (scan.isEscaped) scan.isEscaped = false;
+    else if (char === '"') scan.isInString = !scan.isInString;
+    else if (scan.isInString) scan.isEscaped = char === '\\';
+    else if (char === '[' || char === '{') limitDepth(++scan.depth);
+    else if (char === ']' || char === '}') scan.depth--;
+    if (scan.depth === 0 && !scan.isInString) return at + 1;
   }
   return undefined;
 }

@@ -1,3 +1,4 @@
+import { charge, limitDepth } from '../../cluster/kernel/index.ts';
 import { tokenize, type Token } from './token.ts';
 
 /** A filter, taken apart. */
@@ -65,6 +66,7 @@ const levels: readonly (readonly string[])[] = [
 
 /** Reads a filter. Errors: jq's words for what is wrong */
 export function parseFilter(source: string): Filter | SyntaxFault {
+  charge(source.length);
   const tokens = tokenize(source);
   if (!Array.isArray(tokens)) {
     const message = 'syntax error, unexpected INVALID_CHARACTER (Unix shell quoting issues?)';
@@ -81,6 +83,7 @@ class Parser {
   fault: SyntaxFault | undefined;
   readonly #tokens: readonly Token[];
   #at = 0;
+  #depth = 0;
 
   constructor(tokens: readonly Token[]) {
     this.#tokens = tokens;
@@ -127,6 +130,7 @@ class Parser {
   }
 
   #postfix(): Filter {
+    limitDepth(++this.#depth);
     let of = this.#term();
     while (!this.fault) {
       const { kind, text } = this.#next;
@@ -141,6 +145,7 @@ class Parser {
         of = { kind: 'index', of, by: this.#string('text') };
       } else break;
     }
+    this.#depth--;
     return of;
   }
 

@@ -1,4 +1,5 @@
-import { asText, each, failed, iterate, one, type Outcome } from './outcome.ts';
+import { joinLimited } from '../../cluster/kernel/index.ts';
+import { asText, built, each, failed, iterate, one, type Outcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { describe, type Json } from './value.ts';
 
@@ -61,7 +62,12 @@ function join(input: Json, separator: Json): Outcome {
     const before = describe(asText(separator));
     return failed(`${before} and ${describe(wrong)} cannot be added`);
   }
-  return one(input.map((item) => (item === null ? '' : asText(item))).join(asText(separator)));
+  return built(
+    joinLimited(
+      input.map((item) => (item === null ? '' : asText(item))),
+      asText(separator),
+    ),
+  );
 }
 
 function toNumber(input: Json): Outcome {
@@ -113,7 +119,7 @@ export const textFunctions: Readonly<Record<string, JqFunction>> = {
   'split/1': (input, separator) =>
     each(separator!(input), (value) =>
       typeof input === 'string' && typeof value === 'string'
-        ? one(input === '' ? [] : input.split(value))
+        ? built(input === '' ? [] : input.split(value))
         : failed('split input and separator must be strings'),
     ),
   'startswith/1': (input, part) =>

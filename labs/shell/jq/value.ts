@@ -1,3 +1,5 @@
+import { charge, COST, joinLimited, limitDepth } from '../../cluster/kernel/index.ts';
+
 /** A JSON value. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 
@@ -5,6 +7,11 @@ export type JsonObject = { [key: string]: Json };
 
 export function isObject(value: Json): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** Ignores inherited properties such as `constructor`. */
+export function fieldOf(object: JsonObject, key: string): Json {
+  return Object.hasOwn(object, key) ? object[key]! : null;
 }
 
 export function typeOf(value: Json): string {
@@ -25,6 +32,7 @@ function rank(value: Json): number {
 
 /** jq's order of all values: by type, then by content. Shape: negative, 0 or positive */
 export function compare(a: Json, b: Json): number {
+  charge(COST.scan + (typeof a === 'string' ? a.length * COST.copy : 0));
   if (rank(a) !== rank(b)) return rank(a) - rank(b);
   if (typeof a === 'number') return a - (b as number);
   if (typeof a === 'string') return a === b ? 0 : a < (b as string) ? -1 : 1;
@@ -48,7 +56,9 @@ function compareObjects(a: JsonObject, b: JsonObject): number {
 }
 
 export function sortedKeys(object: JsonObject): string[] {
-  return Object.keys(object).sort();
+  const keys = Object.keys(object);
+  charge(keys.length / 4);
+  return keys.sort();
 }
 
 /** How a value is printed. */
@@ -61,20 +71,23 @@ export interface Style {
 const compact: Style = { indent: '', isSorted: false };
 
 /** A value as jq prints it. */
-export function format(value: Json, style: Style = compact, before = ''): string {
+export function format(value: Json, style: Style = compact, depth = 0): string {
+  limitDepth(depth);
+  charge(0.5 + (typeof value === 'string' ? value.length : 0) * COST.copy);
   if (typeof value === 'number') return formatNumber(value);
   if (typeof value === 'string') return JSON.stringify(value).replaceAll('\u007f', '\\u007f');
   if (typeof value !== 'object' || value === null) return String(value);
+  const before = style.indent.repeat(depth);
   const inner = before + style.indent;
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const parts = Array.isArray(value)
-    ? value.map((item) => format(item, style, inner))
+    ? value.map((item) => format(item, style, depth + 1))
     : (style.isSorted ? sortedKeys(value) : Object.keys(value)).map((key) => {
         const gap = style.indent === '' ? '' : ' ';
-        return `${JSON.stringify(key)}:${gap}${format(value[key]!, style, inner)}`;
+        return `${JSON.stringify(key)}:${gap}${format(value[key]!, style, depth + 1)}`;
       });
-  if (parts.length === 0 || style.indent === '') return `${open}${parts.join(',')}${close}`;
-  return `${open}\n${inner}${parts.join(`,\n${inner}`)}\n${before}${close}`;
+  if (parts.length === 0 || style.indent === '') return `${open}${joinLimited(parts, ',')}${close}`;
+  return `${open}\n${inner}${joinLimited(parts, `,\n${inner}`)}\n${before}${close}`;
 }
 
 /** Large numbers have an exponent from 1e17 on, as C's `%.17g` writes them. */

@@ -7,6 +7,7 @@
  * Source:  client-go util/jsonpath
  * Differs: no unions (`['a','b']`); a failing template does not dump the object
  */
+import { charge, COST, limitCount, limitLength } from '../../cluster/kernel/index.ts';
 import {
   isPathError,
   parseTemplate,
@@ -31,6 +32,7 @@ export function runTemplate(template: string, data: unknown): string | PathError
 function runNodes(nodes: readonly TemplateNode[], data: unknown): string | PathError {
   let out = '';
   for (const node of nodes) {
+    limitLength(out.length);
     if ('text' in node) {
       out += node.text;
       continue;
@@ -45,6 +47,7 @@ function runNodes(nodes: readonly TemplateNode[], data: unknown): string | PathE
       const piece = runNodes(node.body, item);
       if (isPathError(piece)) return piece;
       out += piece;
+      limitLength(out.length);
     }
   }
   return out;
@@ -57,6 +60,7 @@ export function formatValue(value: unknown): string {
 
 /** The same value with the keys of all its objects in order. */
 export function sortKeys(value: unknown): unknown {
+  charge(1 + (typeof value === 'string' ? value.length * COST.copy : 0));
   if (Array.isArray(value)) return value.map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
@@ -71,7 +75,8 @@ export function walk(path: Path, data: unknown): unknown[] | PathError {
     for (const value of values) {
       const found = take(step, value);
       if (isPathError(found)) return found;
-      next.push(...found);
+      charge((1 + found.length) / 4);
+      for (const one of found) limitCount(next.push(one), 'values');
     }
     values = next;
   }
@@ -82,9 +87,11 @@ function take(step: Step, value: unknown): unknown[] | PathError {
   const items = Array.isArray(value) ? (value as unknown[]) : [];
   switch (step.kind) {
     case 'field':
-      return isObject(value) && step.name in value ? [value[step.name]] : [];
+      return isObject(value) && Object.hasOwn(value, step.name) ? [value[step.name]] : [];
     case 'recursive':
-      return descendants(value).flatMap((one) => (step.name in one ? [one[step.name]] : []));
+      return descendants(value).flatMap((one) =>
+        Object.hasOwn(one, step.name) ? [one[step.name]] : [],
+      );
     case 'all':
       return isObject(value) ? Object.values(value) : items;
     case 'slice':
@@ -106,6 +113,7 @@ function isObject(value: unknown): value is Record<string, unknown> {
 function descendants(value: unknown): Record<string, unknown>[] {
   if (typeof value !== 'object' || value === null) return [];
   const below = Object.values(value).flatMap(descendants);
+  charge(1 + below.length * COST.scan);
   return isObject(value) ? [value, ...below] : below;
 }
 

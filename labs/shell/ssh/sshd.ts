@@ -12,6 +12,7 @@
  * Source:  RFC 4253, RFC 4254, OpenSSH 9.2 as it logs and behaves on Debian 12
  */
 import {
+  CpuAccount,
   Listener,
   type Connection,
   type Process,
@@ -39,10 +40,11 @@ export const sshd: Program = function* (process) {
   });
   log(`Server listening on 0.0.0.0 port ${SSH_PORT}.`);
   machine.systemd.notifyReady(process);
+  const account = new CpuAccount(process.kernel.cpu);
   for (;;) {
     const connection = yield* listener.accept();
     if (connection === undefined) return 0;
-    fork(process, connection);
+    fork(process, connection, account);
   }
 };
 
@@ -54,7 +56,7 @@ export function logger(process: Process): (message: string) => void {
   };
 }
 
-function fork(process: Process, connection: Connection): void {
+function fork(process: Process, connection: Connection, account: CpuAccount): void {
   // The title changes as the login goes on, as setproctitle(3) has it.
   const title = ['sshd: [accepted]'];
   const child = machineOf(process).spawn({
@@ -65,6 +67,8 @@ function fork(process: Process, connection: Connection): void {
     parent: process,
   });
   connection.handTo(child);
+  // Sessions share an account, or a loop around ssh would get a new allowance every time.
+  child.account = account;
 }
 
 /** Stands apart from the client: a machine needs it before anybody types. */

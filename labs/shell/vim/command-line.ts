@@ -1,3 +1,4 @@
+import { charge, COST } from '../../cluster/kernel/index.ts';
 import { compilePattern } from './search.ts';
 import type { VimText } from './text.ts';
 
@@ -117,6 +118,7 @@ function substitute(
     return line.replace(compiled, (found: string, ...groups: unknown[]) => {
       if (here++ > 0 && !flags.includes('g')) return found;
       count++;
+      charge(0.5 + by.length * (1 + found.length) * COST.scan);
       places.add(at);
       return by.replace(/\\(.)|&/g, (whole, char: string | undefined) => {
         if (whole === '&') return found;

@@ -57,7 +57,7 @@ function* readCount(desk: Desk, key: string) {
     digits += first;
     first = (yield* desk.next()) ?? '\u001b';
   }
-  return { count: digits === '' ? undefined : Math.min(Number(digits), 10_000), first };
+  return { count: digits === '' ? undefined : Number(digits), first };
 }
 
 /** `i`, `a`, `o` and the like: begins to take text. Shape: false where the key is none of them */

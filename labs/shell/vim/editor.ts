@@ -1,4 +1,4 @@
-import type { Process, Task } from '../../cluster/kernel/index.ts';
+import { LimitError, type Process, type Task } from '../../cluster/kernel/index.ts';
 import {
   fileErrorTexts,
   parentPath,
@@ -52,10 +52,16 @@ export class VimEditor {
       if (key === undefined) return 1;
       if (key === RESIZED) continue;
       this.#message = '';
-      if (key === ':') yield* this.#command();
-      else if (key === 'Z') yield* this.#leave();
-      else if (yield* runCommand(desk, key, this.#searched)) {
-        this.#lastChange = this.#keys.pressed;
+      try {
+        if (key === ':') yield* this.#command();
+        else if (key === 'Z') yield* this.#leave();
+        else if (yield* runCommand(desk, key, this.#searched)) {
+          this.#lastChange = this.#keys.pressed;
+        }
+      } catch (error) {
+        // Exiting would lose the reader's edits.
+        if (!(error instanceof LimitError)) throw error;
+        this.#message = error.message;
       }
     }
     return this.#status;

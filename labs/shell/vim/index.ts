@@ -39,6 +39,9 @@ const vim: Program = function* (process, argv) {
   try {
     const keys = new VimKeys(process, terminal);
     status = yield* new VimEditor(process, keys, screen, name).run(line);
+  } catch (error) {
+    yield* screen.close();
+    throw error;
   } finally {
     terminal.mode = 'cooked';
   }

@@ -1,3 +1,4 @@
+import { charge } from '../../cluster/kernel/index.ts';
 import { indentOf, type Spot, type VimText } from './text.ts';
 
 /** Where a key leads. */
@@ -77,6 +78,7 @@ export function moveBy(
 function overWords(key: string, { column, line, lines }: VimText, count: number): Motion {
   const word = key === key.toUpperCase() ? /\S+/g : /\w+|[^\w\s]+/g;
   const isEnd = key.toLowerCase() === 'e';
+  charge(lines.reduce((sum, text) => sum + 1 + text.length / 4, 0));
   const starts: Spot[] = lines.flatMap((text, at) =>
     text === '' && !isEnd
       ? [{ line: at, column: 0 }]

@@ -1,3 +1,12 @@
+import {
+  charge,
+  COST,
+  ITEMS_MAX,
+  limitCount,
+  limitLength,
+  STRING_MAX,
+} from '../../cluster/kernel/index.ts';
+
 export interface Spot {
   readonly line: number;
   readonly column: number;
@@ -33,7 +42,9 @@ export class VimText {
   #future: Moment[] = [];
 
   load(text: string): void {
-    this.lines = text.replace(/\n$/, '').split('\n');
+    limitLength(text.length);
+    this.lines = text.replace(/\n$/, '').split('\n', ITEMS_MAX + 1);
+    limitCount(this.lines.length, 'lines');
     this.moveTo(0, 0);
   }
 
@@ -53,7 +64,10 @@ export class VimText {
   /** Remembers the text as it is, before a change. */
   begin(): void {
     this.#past.push(this.#moment());
-    if (this.#past.length > PAST_MAX) this.#past.shift();
+    charge(this.lines.length * COST.copy);
+    // Each undo step copies the buffer, so a huge one gets fewer steps.
+    const fitting = Math.ceil((2 * STRING_MAX) / (lengthOf(this.lines) + 8 * this.lines.length));
+    while (this.#past.length > Math.min(PAST_MAX, fitting)) this.#past.shift();
     this.#future = [];
     this.isModified = true;
   }
@@ -74,7 +88,8 @@ export class VimText {
     const pieces = (current.slice(0, column) + text).split('\n');
     const last = pieces.at(-1)!;
     pieces[pieces.length - 1] = last + current.slice(column);
-    this.lines.splice(this.line, 1, ...pieces);
+    if (pieces.length === 1) this.lines[this.line] = pieces[0]!;
+    else this.#replaceLines(this.line, 1, pieces);
     this.moveTo(this.line + pieces.length - 1, last.length);
   }
 
@@ -109,16 +124,22 @@ export class VimText {
 
   paste(isBefore: boolean, count: number): void {
     const { isWhole, text } = this.register;
+    limitLength(lengthOf(this.lines) + Math.max(1, text.length) * count);
+    limitCount(this.lines.length + (text.split('\n').length - (isWhole ? 0 : 1)) * count, 'lines');
     if (isWhole) {
-      const lines = Array.from({ length: count }, () => text.split('\n')).flat();
+      const lines = `${text}\n`.repeat(count).slice(0, -1).split('\n');
       const at = this.line + (isBefore ? 0 : 1);
-      this.lines.splice(at, 0, ...lines);
+      this.#replaceLines(at, 0, lines);
       this.moveTo(at, indentOf(this.lines[at]!));
       return;
     }
     if (!isBefore) this.moveTo(this.line, this.column + 1);
     this.insert(text.repeat(count));
     this.moveTo(this.line, this.column - 1);
+  }
+
+  #replaceLines(at: number, count: number, lines: readonly string[]): void {
+    this.lines = this.lines.slice(0, at).concat(lines, this.lines.slice(at + count));
   }
 
   #moment(): Moment {
@@ -130,4 +151,8 @@ export class VimText {
 /** Where the first word of a line begins. */
 export function indentOf(line: string): number {
   return /^\s*/.exec(line)![0].length;
+}
+
+function lengthOf(lines: readonly string[]): number {
+  return lines.reduce((sum, line) => sum + line.length, 0);
 }

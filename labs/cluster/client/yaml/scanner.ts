@@ -32,7 +32,7 @@ interface PossibleKey {
 /** Units: characters. */
 const KEY_MAX = 1_024;
 /** How deep brackets and indentation may go: so much no stack is too small for. */
-const DEPTH_MAX = 100;
+export const DEPTH_MAX = 100;
 
 /** What a tag may consist of, and an anchor. */
 const TAG = /^[\w\-;/?:@&=+$,.!~*'()[\]%]$/;

@@ -1,3 +1,4 @@
+import { charge, COST, DEPTH_MAX, LimitError, MIB, STRING_MAX } from '../../kernel/index.ts';
 import type { Json, JsonFields } from '../../api/json.ts';
 import { YamlFault } from './cursor.ts';
 import { describeValue } from './describe-value.ts';
@@ -5,7 +6,7 @@ import type { YamlNode } from './parser.ts';
 import { resolveScalar, resolveTagged } from './scalar.ts';
 
 /** How many values a text may stand for, once its aliases are written out. */
-const VALUES_MAX = 400_000;
+export const VALUES_MAX = 400_000;
 
 /**
  * What a document says, as JSON can say it.
@@ -21,14 +22,28 @@ class Reader {
   /** The aliases that are being written out. */
   readonly #open = new Set<YamlNode>();
   #left = VALUES_MAX;
+  #length = 0;
 
   read(node: YamlNode): Json {
-    if (--this.#left < 0) throw new YamlFault('document contains excessive aliasing');
+    this.#count(node);
     if (node.kind === 'alias') return this.#readAlias(node, () => this.read(node.target!));
     if (node.kind === 'list') return node.items.map((item) => this.read(item));
     if (node.kind === 'map') return sortFields(this.#fill({}, node));
     if (node.tag !== '') return resolveTagged(node.text, node.tag);
     return node.isPlain ? checkNumber(resolveScalar(node.text)) : node.text;
+  }
+
+  #count({ text }: YamlNode): void {
+    this.#length += text.length;
+    charge(0.5 + text.length * COST.copy);
+    if (--this.#left < 0) this.#refuse(VALUES_MAX, 'values');
+    if (this.#length > STRING_MAX) this.#refuse(STRING_MAX / MIB, 'MiB');
+    if (this.#open.size > DEPTH_MAX) this.#refuse(DEPTH_MAX, 'levels');
+  }
+
+  #refuse(limit: number, unit: string): never {
+    if (this.#open.size > 0) throw new YamlFault('document contains excessive aliasing');
+    throw new YamlFault(new LimitError('document too large', limit, unit).message);
   }
 
   #readAlias<T>({ target, text }: YamlNode, read: () => T): T {
@@ -53,6 +68,7 @@ class Reader {
   #merge(fields: JsonFields, from: YamlNode): void {
     const maps = from.kind === 'list' ? from.items.toReversed() : [from];
     for (const map of maps) {
+      this.#count(map);
       const meant = map.target ?? map;
       if (meant.kind !== 'map') {
         throw new YamlFault('map merge requires map or sequence of maps as the value');

@@ -11,6 +11,7 @@
  * Truth:   sigs.k8s.io/yaml, go.yaml.in/yaml/v2, apimachinery pkg/util/yaml/decoder.go
  * Differs: no tags of a document's own (%TAG)
  */
+import { charge } from '../../kernel/index.ts';
 import { END, passJson, skipSpace } from '../../api/json-fault.ts';
 import type { Json } from '../../api/json.ts';
 import { YamlFault } from './cursor.ts';
@@ -73,6 +74,7 @@ function parseYaml(text: string, before: readonly Json[]): Documents {
  * Errors: the sentence of go-yaml
  */
 export function parseOneYaml(text: string): { readonly value: Json } | string {
+  charge(5 + text.length / 4);
   if (CONTROL.test(text)) return 'yaml: control characters are not allowed';
   try {
     const root = parseDocument(text.replace(/^\ufeff/, ''));

@@ -1,4 +1,12 @@
-import { formatRfc3339, Stream, type StreamError, type Task } from '../../kernel/index.ts';
+import {
+  charge,
+  COST,
+  formatRfc3339,
+  Stream,
+  unmetered,
+  type StreamError,
+  type Task,
+} from '../../kernel/index.ts';
 import { parentPath, type Machine } from '../../machine/index.ts';
 import type { Follower } from './container-io.ts';
 
@@ -53,9 +61,11 @@ export class CriLogStream extends Stream {
     const { files, kernel } = this.#machine;
     const time = formatRfc3339(kernel.nowUs, 6).replace('Z', '000Z');
     const text = lines.map((line) => `${time} ${this.#name} ${tag} ${line}\n`).join('');
-    if ((files.stat(this.#path)?.size ?? 0) > LOG_MAX) {
-      files.rename(this.#path, `${this.#path}.1`);
-    }
-    files.append(this.#path, text);
+    // Logs rotate, so the file limits for commands don't apply.
+    unmetered(() => {
+      if (files.size(this.#path) > LOG_MAX) files.rename(this.#path, `${this.#path}.1`);
+      files.append(this.#path, text);
+    });
+    charge(3 + text.length * COST.copy);
   }
 }

@@ -1,4 +1,11 @@
-import { after, select, type Process, type Task } from '../../../cluster/kernel/index.ts';
+import {
+  after,
+  charge,
+  COST,
+  limitLength,
+  select,
+  type Task,
+} from '../../../cluster/kernel/index.ts';
 import { rewindable, type Rewindable } from '../../open.ts';
 import { assignList } from '../arrays.ts';
 import { assign } from '../assign.ts';
@@ -42,7 +49,7 @@ export const read: Builtin = function* (shell, argv) {
   const delimiter = values['d'] === undefined ? '\n' : values['d'].slice(0, 1) || '\0';
   const line = yield* readTimed(
     shell,
-    () => readRecord(shell.process, input, delimiter, limit, isRaw),
+    () => readRecord(shell, input, delimiter, limit, isRaw),
     values['t'],
   );
   if (line === undefined) return 142;
@@ -70,8 +77,10 @@ export const mapfile: Builtin = function* (shell, argv) {
   let text = '';
   for (let chunk = yield* shell.process.read(); chunk !== ''; chunk = yield* shell.process.read()) {
     text += chunk;
+    if (shell.terminal) limitLength(text.length);
     yield* holdInput(shell.process, text.length);
   }
+  charge(text.length * COST.scan);
   const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
   const values = isTrimmed ? lines.map((line) => line.replace(/\n$/, '')) : lines;
   yield* assignList(shell, words[0] ?? 'MAPFILE', values);
@@ -107,7 +116,7 @@ function* readTimed(
 
 /** Reads up to the delimiter and puts back what came after it. A backslash may hide a newline. */
 function* readRecord(
-  process: Process,
+  shell: Shell,
   input: Rewindable,
   delimiter: string,
   limit: number | undefined,
@@ -118,13 +127,15 @@ function* readRecord(
   for (;;) {
     const chunk = yield* input.read();
     if (chunk === '') return { text, isEnded: false };
-    yield* holdInput(process, text.length);
+    if (shell.terminal) limitLength(text.length);
+    yield* holdInput(shell.process, text.length);
     // A long text that grows letter by letter takes many times its size.
     if (limit === undefined && !isEscaped && !chunk.includes(delimiter) && !chunk.includes('\\')) {
       text += chunk;
       continue;
     }
     for (let at = 0; at < chunk.length; at++) {
+      charge(COST.scan);
       const char = chunk[at]!;
       const isEnd = char === delimiter && !isEscaped;
       if (isEscaped && char === '\n') text = text.slice(0, -1);

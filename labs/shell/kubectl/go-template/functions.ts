@@ -1,9 +1,11 @@
+import { charge, COST, limitLength } from '../../../cluster/kernel/index.ts';
 import { decodeBase64 } from '../../../cluster/api/index.ts';
 import { formatNumber } from '../../number-format.ts';
 import { TemplateFault } from './syntax.ts';
 
 /** A value as Go's `%v` shows it. Shape: numbers are floats, as JSON has no others */
 export function formatValue(value: unknown): string {
+  charge(0.5 + (typeof value === 'string' ? value.length * COST.copy : 0));
   if (value === undefined || value === null) return '<no value>';
   if (typeof value === 'number') return formatFloat(value);
   if (Array.isArray(value)) return `[${value.map(formatValue).join(' ')}]`;
@@ -82,6 +84,8 @@ function formatAll(format: string, given: readonly unknown[]): string {
     (_whole, flags: string, width: string, digits: string | undefined, verb: string) => {
       if (verb === '%') return '%';
       if (rest.length === 0) return `%!${verb}(MISSING)`;
+      limitLength(Number(width));
+      charge(Number(width) * COST.copy);
       const value = rest.shift();
       const isFloat = 'feg'.includes(verb) && typeof value === 'number';
       const text = isFloat

@@ -9,6 +9,7 @@
  *
  * Source: Go text/template; k8s.io/cli-runtime pkg/printers/template.go
  */
+import { charge, COST, joinLimited, limitLength } from '../../../cluster/kernel/index.ts';
 import { formatValue, functions, isTrue, type Fields } from './functions.ts';
 import {
   parseTemplate,
@@ -45,7 +46,12 @@ class Filling {
   }
 
   fill(parts: readonly Part[], dot: unknown): string {
-    return parts.map((part) => this.#show(part, dot)).join('');
+    const text = joinLimited(
+      parts.map((part) => this.#show(part, dot)),
+      '',
+    );
+    charge(0.5 + parts.length + text.length * COST.copy);
+    return text;
   }
 
   #show(part: Part, dot: unknown): string {
@@ -119,8 +125,13 @@ class Filling {
 }
 
 function call(name: string, given: readonly unknown[]): unknown {
-  if (Object.hasOwn(functions, name)) return functions[name]!(...given);
-  throw new TemplateFault(`function "${name}" not defined`);
+  if (!Object.hasOwn(functions, name)) throw new TemplateFault(`function "${name}" not defined`);
+  const result = functions[name]!(...given);
+  if (typeof result === 'string') {
+    limitLength(result.length);
+    charge(result.length * COST.copy);
+  }
+  return result;
 }
 
 /** Shape: a map's keys are in their order */

@@ -1,0 +1,185 @@
+/**
+ * CPU accounting: makes heavy commands take virtual time.
+ *
+ * Keys are only delivered between virtual instants, so a command that computes without waiting
+ * could never be interrupted. Programs therefore count their work, in units of roughly a
+ * microsecond on a laptop, and pause once they have done a lot. Counting instead of timing keeps
+ * replays exact.
+ *
+ * A command line and all its child processes share one account. Light accounts never wait. Heavy
+ * ones share two lab-wide leaky buckets: the first holds them to about real time, and the second
+ * slows a runaway much further so that replaying it is cheap. Cluster components have no account.
+ */
+import { LimitError } from './limits.ts';
+import type { Task, Timers, Wait } from './wait.ts';
+
+/** Work that can be done at one virtual instant. */
+export const BURST_WORK = 200_000;
+/** Work that runs at full speed before throttling starts. */
+export const FULL_SPEED_WORK = 4_000_000;
+/** How many times slower throttled commands run. */
+export const SLOWDOWN = 40;
+/** The most work between two points at which a program can pause. */
+export const OPERATION_WORK_MAX = 2_000_000;
+
+/** An account is light until it has done this much, and earns a unit back every `LIGHT_US`. */
+const LIGHT_WORK = 20_000;
+const LIGHT_US = 500;
+/** Work is settled in batches of this size, to keep timers rare. */
+const BATCH_WORK = 1_000;
+
+/** Costs that many programs share. Units: work */
+export const COST = {
+  /** Per character handled in bulk: copied, joined or searched. */
+  copy: 1 / 64,
+  /** Per character or element handled one at a time. */
+  scan: 1 / 12,
+  write: 0.5,
+  message: 40,
+  spawn: 100,
+} as const;
+
+/** The processor that all heavy commands of a lab share. */
+export class Cpu {
+  /** All work counted so far. */
+  work = 0;
+  readonly timers: Timers;
+  #fastEmptyAtUs = 0;
+  #slowEmptyAtUs = 0;
+  #waiting = 0;
+
+  constructor(timers: Timers) {
+    this.timers = timers;
+  }
+
+  /** Lets a new command start at full speed, unless another one is still being held back. */
+  resetIfIdle(): void {
+    if (this.#waiting === 0) this.#fastEmptyAtUs = this.#slowEmptyAtUs = 0;
+  }
+
+  /** Adds work to the buckets, and returns the pause it requires, if any. */
+  schedule(work: number): Wait<void> | undefined {
+    const { nowUs } = this.timers;
+    this.#fastEmptyAtUs = Math.max(this.#fastEmptyAtUs, nowUs) + work;
+    this.#slowEmptyAtUs = Math.max(this.#slowEmptyAtUs, nowUs) + work * SLOWDOWN;
+    const readyAtUs = Math.max(
+      this.#fastEmptyAtUs - BURST_WORK,
+      this.#slowEmptyAtUs - FULL_SPEED_WORK * SLOWDOWN,
+    );
+    return readyAtUs > nowUs ? this.#pause(Math.ceil(readyAtUs - nowUs)) : undefined;
+  }
+
+  #pause(delayUs: number): Wait<void> {
+    return {
+      arm: (wake, timers) => {
+        let isWaiting = true;
+        const leave = (): void => {
+          if (isWaiting) this.#waiting--;
+          isWaiting = false;
+        };
+        this.#waiting++;
+        const disarm = timers.after(delayUs, () => {
+          leave();
+          wake();
+        });
+        return () => {
+          leave();
+          disarm();
+        };
+      },
+    };
+  }
+}
+
+export class CpuAccount {
+  readonly #cpu: Cpu;
+  #unsettled = 0;
+  #allowance = LIGHT_WORK;
+  #settledAtUs = 0;
+
+  constructor(cpu: Cpu) {
+    this.#cpu = cpu;
+  }
+
+  add(work: number): void {
+    this.#unsettled += work;
+    this.#cpu.work += work;
+  }
+
+  get isDue(): boolean {
+    return this.#unsettled >= BATCH_WORK;
+  }
+
+  *settle(): Task<void> {
+    const { timers } = this.#cpu;
+    const earned = (timers.nowUs - this.#settledAtUs) / LIGHT_US;
+    const left = Math.min(LIGHT_WORK, this.#allowance + earned) - this.#unsettled;
+    this.#allowance = Math.max(0, left);
+    this.#unsettled = 0;
+    this.#settledAtUs = timers.nowUs;
+    const pause = left < 0 ? this.#cpu.schedule(-left) : undefined;
+    if (pause === undefined) return;
+    yield pause;
+    // Waiting earns no allowance, or many runaways together would get around the shared buckets.
+    this.#settledAtUs = timers.nowUs;
+  }
+}
+
+interface Payer {
+  readonly account: CpuAccount | undefined;
+}
+
+/** The running process. It is ambient so that pure functions can count work too. */
+let payer: Payer | undefined;
+let operationWork = 0;
+
+/** For the kernel: sets the process that pays for work from now on. */
+export function enterPayer(process: Payer | undefined): void {
+  payer = process;
+  operationWork = 0;
+}
+
+/** Restarts the count towards `OPERATION_WORK_MAX`. */
+export function startOperation(): void {
+  operationWork = 0;
+}
+
+/** True while a process with an account is running. */
+export function isMetered(): boolean {
+  return payer?.account !== undefined;
+}
+
+/** Runs code that acts for the system, so the running command's limits must not abort it. */
+export function unmetered(run: () => void): void {
+  const before = payer;
+  payer = undefined;
+  try {
+    run();
+  } finally {
+    payer = before;
+  }
+}
+
+/** Counts work in code that cannot pause. Errors: a LimitError if that goes on for too long */
+export function charge(work: number): void {
+  const account = payer?.account;
+  // Sizes come from the reader, and a NaN would disable the account.
+  if (account === undefined || !(work > 0)) return;
+  operationWork += work;
+  if (operationWork > OPERATION_WORK_MAX) {
+    operationWork = 0;
+    throw new LimitError('too much work in one operation', OPERATION_WORK_MAX, 'steps');
+  }
+  account.add(work);
+}
+
+const NO_PAUSE: readonly never[] = [];
+
+/** Counts work and pauses if the command has done a lot. Shape: `yield* pace(1)` */
+export function pace(work: number): Iterable<Wait<unknown>, void, unknown> {
+  const account = payer?.account;
+  if (account === undefined) return NO_PAUSE;
+  operationWork = 0;
+  account.add(work);
+  return account.isDue ? account.settle() : NO_PAUSE;
+}

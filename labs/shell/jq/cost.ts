@@ -1,0 +1,13 @@
+import { charge, COST, limitCount, limitLength } from '../../cluster/kernel/index.ts';
+import type { Json } from './value.ts';
+
+/** Counts the work of building or scanning the top level of a value, and checks its size. */
+export function chargeValue(value: Json): void {
+  if (typeof value === 'string') {
+    limitLength(value.length);
+    charge(value.length * COST.copy);
+  } else if (Array.isArray(value)) {
+    limitCount(value.length, 'elements');
+    charge(value.length * COST.scan);
+  } else if (typeof value === 'object' && value !== null) charge(Object.keys(value).length / 2);
+}
