@@ -1,5 +1,5 @@
 // A lab comes back: after a reload, after the lab or its program ended, and in two tabs.
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('is after a reload what it was', { tag: '@firefox' }, async ({ page }) => {

@@ -2,10 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { expect, test, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import type { Fault, LabReply, OutfitName } from '../../labs/host/protocol.ts';
 import { lessons } from '../../labs/lessons/index.ts';
 import { scriptLesson } from '../simulation/determinism-script.ts';
+import { expect, test } from './fixtures.ts';
 import type { Played, Run } from './play-in-node.ts';
 
 /*

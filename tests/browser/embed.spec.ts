@@ -2,8 +2,8 @@
 // far its reader has come.
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, test } from '@playwright/test';
 import { isolation } from '../../scripts/isolation.mjs';
+import { expect, test } from './fixtures.ts';
 
 /** Listens to all messages, as a page would that counts who has done a lab. */
 const wiki = (address: string): string => `<!doctype html><title>A wiki</title>

@@ -1,6 +1,6 @@
 // The step, the picture and the terminal are in view together: on a common laptop, and in a browser
 // that keeps a part of it for its bars. One lab of each shape.
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 const addresses = [

@@ -1,5 +1,5 @@
-import { expect, test } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('a link opens the same cluster for somebody else, who is asked first', async ({

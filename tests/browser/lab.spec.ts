@@ -1,7 +1,7 @@
 // The lab beside the chapter, as readers use it: by typing, without a mouse, on a phone, from the
 // text, and after something of ours broke.
-import { expect, test } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('is done by typing', { tag: '@firefox' }, async ({ page }) => {
@@ -310,7 +310,6 @@ test('asks nobody else, and keeps a quiet console while messages move', async ({
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
   });
-  page.on('pageerror', (error) => errors.push(error.message));
   const lab = new LabPage(page);
   await lab.open();
   await lab.steps.getByRole('button', { name: 'Solve this step' }).click();

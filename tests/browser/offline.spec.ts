@@ -1,5 +1,5 @@
 // A reader keeps the course, and the network goes away.
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('a course that is kept works without a network, labs and all', async ({ context, page }) => {

@@ -1,10 +1,11 @@
 // Every page of the built site, whatever it is about, in one visit: it answers, says what it is,
 // keeps to its own origin and to a quiet console, fits a phone, has figures that can be read, and
 // reads well with assistive technology in both themes, its lab included.
-import { expect, test, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { readPages } from '../../scripts/built-site.mjs';
 import { findViolations } from './accessibility.ts';
 import { findFigureFlaws } from './figure-flaws.ts';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 // The page for what is not found answers 404, as it should. A team has its own rules for its pages.
@@ -90,7 +91,6 @@ function listen(page: Page, baseURL: string | undefined): string[] {
   page.on('console', (message) => {
     if (message.type() === 'error') noise.push(message.text());
   });
-  page.on('pageerror', (error) => noise.push(error.message));
   page.on('request', (request) => {
     const url = new URL(request.url());
     const isInside = ['data:', 'blob:'].includes(url.protocol) || url.origin === baseURL;

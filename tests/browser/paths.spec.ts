@@ -1,6 +1,6 @@
 // What the pages around the chapters do in a browser: a reader's progress on a path, a prediction
 // that was wrong, and a question that opens its cluster.
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('a path says how far its reader has come', async ({ page }) => {

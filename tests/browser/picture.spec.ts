@@ -1,6 +1,6 @@
 // The picture takes the room that the page gives it: cards where they fit, else rows.
-import { expect, test } from '@playwright/test';
 import type { Locator } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 const machines = ['lb', 'cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2', 'etcd-1', 'etcd-3'];

@@ -1,6 +1,6 @@
 // The playground: a cluster by its link, commands, another cluster, and an address that names none.
-import { expect, test } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 const address = '/playground/';

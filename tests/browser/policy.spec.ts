@@ -1,7 +1,7 @@
 // The content policy that dist/nginx.conf sends: a lab, the search and the themes work under it.
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { dist } from '../../scripts/built-site.mjs';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('nothing that a page needs is against its content policy', async ({ page }) => {

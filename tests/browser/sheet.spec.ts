@@ -1,7 +1,7 @@
 // Where the lab has no room beside the text it fills the window, and gives the text back as it was.
-import { expect, test } from '@playwright/test';
 import type { CDPSession } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 
 const phone = { width: 390, height: 844 };

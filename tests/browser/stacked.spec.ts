@@ -1,6 +1,6 @@
 // The picture of a stacked cluster: menus by process, cables that are not drawn, and a phone.
-import { expect, test } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 const address = '/stacked/';

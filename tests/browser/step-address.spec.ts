@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('the address of a step opens a lab there, beside the one that the reader has', async ({

@@ -1,6 +1,6 @@
 // Back in time: what was done stands on a line, by which a reader goes back, and returns.
-import { expect, test } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('goes back before a fault and returns, by keyboard', async ({ page }) => {

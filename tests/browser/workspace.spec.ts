@@ -1,5 +1,5 @@
 // The room that a lab takes on its page: beside the text, below it, and without it.
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 
 test('takes the whole page and gives it back, by keyboard', async ({ page }) => {

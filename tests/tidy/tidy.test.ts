@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { checkBrowserFixture } from './browser-tests.ts';
 import { checkDeterminism } from './determinism.ts';
 import { checkEssays } from './essays.ts';
 import { checkNames } from './names.ts';
@@ -153,6 +154,19 @@ const examples: Example[] = [
     bad: [
       ['src/styles/site.css', '.quiz:has(input) {'],
       ['src/components/Quiz.astro', '  :root:has(#quiz) p {'],
+    ],
+  },
+  {
+    rule: checkBrowserFixture,
+    about: 'browser tests use the fixture that fails on page errors',
+    good: [
+      ['tests/browser/a.spec.ts', "import { expect, test } from './fixtures.ts';"],
+      ['tests/browser/a.spec.ts', "import { expect, type Page } from '@playwright/test';"],
+    ],
+    bad: [
+      ['tests/browser/a.spec.ts', "import { expect, test } from '@playwright/test';"],
+      ['tests/browser/a.spec.ts', "import test from '@playwright/test';"],
+      ['tests/browser/webkit/a.ts', "import { test as base } from '@playwright/test';"],
     ],
   },
 ];

@@ -1,5 +1,5 @@
-import { expect, test as base } from '@playwright/test';
 import { findViolations } from '../accessibility.ts';
+import { expect, test as base } from '../fixtures.ts';
 import { LabPage } from '../lab-page.ts';
 import { Double, type Manner } from './double.ts';
 

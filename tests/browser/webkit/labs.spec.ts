@@ -1,29 +1,9 @@
 // A lab of each shape, solved in WebKit with what a reader sees: Safari's engine has ways of its
 // own to load a worker, which no other engine shows.
-import { expect, test as base } from '@playwright/test';
 import { words as quorum } from '../../../labs/lessons/quorum/words.ts';
 import { words as stacked } from '../../../labs/lessons/stacked/words.ts';
-import { startDriver, Window, type Driver } from './web-driver.ts';
-
-let driver: Driver;
-
-const test = base.extend<{ window: Window }>({
-  window: async ({ baseURL }, use, testInfo) => {
-    const window = await Window.open(driver, baseURL ?? '');
-    await use(window);
-    if (testInfo.status !== testInfo.expectedStatus) {
-      const body = await window.picture();
-      await testInfo.attach('page', { body, contentType: 'image/png' });
-    }
-    await window.close();
-  },
-});
-
-test.beforeAll(async () => {
-  driver = await startDriver();
-});
-
-test.afterAll(() => driver.stop());
+import { expect, test } from './fixtures.ts';
+import type { Window } from './web-driver.ts';
 
 const SCREEN = '[role=tabpanel] .xterm-rows';
 const TERMINAL = '//*[@role="tabpanel"]//*[contains(@class, "xterm-screen")]';

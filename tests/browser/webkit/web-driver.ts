@@ -50,10 +50,17 @@ const SCREEN = '1400x900x24';
 /** How the protocol names the reference of an element. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 
+/** WebDriver has no error events or init scripts, so errors before the load event are missed. */
+const COLLECT_ERRORS = `
+  window.pageErrors ??= [];
+  addEventListener('error', (event) => pageErrors.push(event.message + ' in ' + event.filename));
+  addEventListener('unhandledrejection', (event) => pageErrors.push(String(event.reason)));`;
+
 /** One window of the browser, with nothing stored. */
 export class Window {
   readonly #address: string;
   readonly #site: string;
+  readonly #errors: string[] = [];
 
   private constructor(address: string, site: string) {
     this.#address = address;
@@ -75,7 +82,16 @@ export class Window {
 
   /** Shape: an address of the site, `/quorum/`. */
   async visit(address: string): Promise<void> {
-    await this.#post('url', { url: this.#site + address });
+    await this.pageErrors();
+    await this.#post('url', { url: new URL(address, this.#site).href });
+    await this.#post('execute/sync', { script: COLLECT_ERRORS, args: [] });
+  }
+
+  /** Uncaught exceptions and unhandled rejections from every page visited so far. */
+  async pageErrors(): Promise<readonly string[]> {
+    const script = 'return window.pageErrors?.splice(0) ?? []';
+    this.#errors.push(...((await this.#post('execute/sync', { script, args: [] })) as string[]));
+    return this.#errors;
   }
 
   /** Clicks what an XPath finds, in its middle, as a mouse does. */

@@ -1,0 +1,72 @@
+// Records which controls a lab renders, hidden ones included, and which of them receive input.
+import type { Page } from '@playwright/test';
+
+export interface ControlUsage {
+  readonly rendered: Set<string>;
+  readonly used: Set<string>;
+}
+
+/** Call before the first navigation. The sets keep growing across reloads. */
+export async function trackControls(page: Page): Promise<ControlUsage> {
+  const usage: ControlUsage = { rendered: new Set(), used: new Set() };
+  await page.exposeFunction('reportControl', (set: keyof ControlUsage, name: string) => {
+    usage[set].add(name);
+  });
+  await page.addInitScript(observeControls);
+  return usage;
+}
+
+declare function reportControl(set: keyof ControlUsage, name: string): Promise<void>;
+
+/** Runs in the page, so it can't refer to anything else in this file. */
+function observeControls(): void {
+  const controls = `[data-lab] :is(a[href], button, input, select, summary, textarea, [role=button],
+    [role=checkbox], [role^=menuitem], [role=option], [role=radio], [role=separator][tabindex],
+    [role=slider], [role=switch], [role=tab])`;
+  // Rendered once per machine, step or request: using one instance covers the rest.
+  const repeated = Object.entries({
+    'step marker': '.q-step-mark',
+    terminal: '.xterm textarea',
+    'terminal tab': '[role=tab]',
+    'network link': '[data-opens][aria-label^=Cable]',
+    machine: '[data-opens]',
+    submenu: '[data-group]',
+    'submenu back button': '[data-back]',
+    'pod owner': '.q-shelf li > button',
+    'request row': '.q-wire-row',
+    'request cause filter': '.q-wire-only input',
+    'timeline marker': '.q-deed',
+    'timeline menu item': '.q-timeline [role=menuitem]',
+  });
+  const describe = (control: Element): string => {
+    const kind = repeated.find(([, selector]) => control.matches(selector));
+    if (kind) return kind[0];
+    const label = control.querySelector('.q-menu-label') ?? control.closest('label') ?? control;
+    const text = (control.getAttribute('aria-label') ?? label.textContent).replace('✓', '').trim();
+    const name = text
+      .replace(/\b(cp-\d|worker-\d|lb|workstation)\b/g, 'HOST')
+      .replace(/\b(etcd|kubelet)$/, 'PROCESS');
+    return control.closest('dialog') ? `dialog: ${name}` : name;
+  };
+
+  // A toggle changes its label, so a control counts as used under every label it has had.
+  const names = new WeakMap<Element, Set<string>>();
+  new MutationObserver(() => {
+    for (const control of document.querySelectorAll(controls)) {
+      if (names.has(control)) continue;
+      names.set(control, new Set([describe(control)]));
+      void reportControl('rendered', describe(control));
+    }
+  }).observe(document, { childList: true, subtree: true });
+
+  const onInput = (event: Event): void => {
+    const control = (event.target as Element).closest(controls);
+    if (control === null) return;
+    // Escape or an arrow key on a focused button doesn't activate it.
+    if (event.type === 'keydown' && !control.matches('textarea, [role=separator]')) return;
+    for (const name of names.get(control)?.add(describe(control)) ?? []) {
+      void reportControl('used', name);
+    }
+  };
+  for (const type of ['click', 'input', 'keydown']) addEventListener(type, onInput, true);
+}

@@ -1,0 +1,267 @@
+// Uses every control of a Kubernetes lab in one visit, so that each runs against the state the
+// others left behind. A new control fails this test until one of the steps below uses it.
+import type { Locator } from '@playwright/test';
+import { trackControls } from './control-tracker.ts';
+import { expect } from './fixtures.ts';
+import { ContainerPage, test } from './webcontainer/container-page.ts';
+
+test.use({
+  manner: 'refuses',
+  permissions: ['clipboard-read', 'clipboard-write'],
+  actionTimeout: 30_000,
+});
+
+test('every control of a Kubernetes lab works', { tag: '@smoke' }, async ({ double, page }) => {
+  test.slow();
+  const { rendered, used } = await trackControls(page);
+  const lab = new ContainerPage(page);
+  await lab.open('/stacked/');
+  await expectDiagram(lab);
+
+  await test.step('steps and hints', () => useSteps(lab));
+  await test.step('rewind', () => useTimeline(lab));
+  await test.step('requests', () => useRequests(lab));
+  await test.step('layout', () => useLayout(lab));
+  await test.step('clock', () => useClock(lab));
+  await test.step('faults', () => useFaults(lab));
+  await test.step('start over', () => startOver(lab));
+  await test.step('sharing', () => useSharing(lab));
+  await test.step('phone layout', () => usePhoneLayout(lab));
+  await test.step('WebContainer', () => useContainerDialog(lab));
+  expect(double.running).toEqual([]);
+
+  expect(rendered).toContain('dialog: Start over');
+  const unused = [...rendered].filter((name) => !used.has(name) && !transient.includes(name));
+  expect(unused, 'controls that this test never used').toEqual([]);
+});
+
+/** Gone before it can be clicked unless a replay is long. comeback.spec.ts sets one up. */
+const transient = ['Begin anew'];
+
+function button({ lab }: ContainerPage, name: string | RegExp): Locator {
+  return lab.getByRole('button', { name, exact: true });
+}
+
+async function toggleOn(control: Locator): Promise<void> {
+  await control.click();
+  await expect(control).toHaveAttribute('aria-pressed', 'true');
+}
+
+function readClipboard({ page }: ContainerPage): Promise<string> {
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+async function expectDiagram(lab: ContainerPage): Promise<void> {
+  for (const name of ['lb', 'cp-1', 'worker-2']) await expect(lab.machine(name)).toBeVisible();
+  await expect(lab.machine('lb')).toHaveAccessibleName(/cp-2 up/);
+  await expect(lab.picture.getByRole('list', { name: 'Pods by owner' })).toBeVisible();
+}
+
+async function useSteps(lab: ContainerPage): Promise<void> {
+  for (const hint of [/1 of 3/, /2 of 3/, /3 of 3/]) await button(lab, hint).click();
+  await expect(lab.steps.getByRole('listitem')).toHaveCount(3);
+  await button(lab, 'Close the hints').click();
+  await expect(lab.steps.getByRole('listitem')).toHaveCount(0);
+  await button(lab, 'Solve this step').click();
+  await lab.expectDone(1);
+  await lab.expectLastLine(/root@workstation:~#$/);
+  await toggleOn(button(lab, /^Step 1,/));
+  await lab.goOn();
+  await expect(lab.steps.getByRole('heading')).toHaveText(/^2\./);
+}
+
+async function useTimeline(lab: ContainerPage): Promise<void> {
+  await button(lab, 'Skip 10 s').click();
+  await lab.runHere('echo rewound');
+  const rewind = async (): Promise<void> => {
+    const marker = lab.lab
+      .getByRole('toolbar', { name: 'Back in time' })
+      .getByRole('button')
+      .last();
+    const hasMenu = (await marker.getAttribute('aria-haspopup')) !== null;
+    await marker.click();
+    if (hasMenu) await lab.lab.getByRole('menuitem', { name: 'echo rewound' }).click();
+  };
+  // A rewind replays in a new worker. Stalling its download leaves time to cancel.
+  await lab.page.route(/worker[^/]*\.js$/, () => undefined, { times: 1 });
+  await rewind();
+  await button(lab, 'Stay here').click();
+  await expect(lab.screen).toContainText('rewound');
+  await lab.page.unrouteAll();
+
+  await rewind();
+  await expect(button(lab, 'Other ways')).toBeVisible({ timeout: 60_000 });
+  await expect(lab.screen).not.toContainText('rewound');
+  await lab.expectPrompt();
+  await expectDiagram(lab);
+
+  await button(lab, 'Other ways').click();
+  await lab.lab.getByRole('menuitem').click();
+  await expect(lab.screen).toContainText('rewound', { timeout: 60_000 });
+  await expectDiagram(lab);
+}
+
+async function useRequests(lab: ContainerPage): Promise<void> {
+  await button(lab, /^Follow/).click();
+  await button(lab, 'Stop following').click();
+  const pane = lab.lab.getByRole('region', { name: 'The wire' });
+  const rows = pane.locator('.q-wire-row');
+  await toggleOn(button(lab, 'Wire'));
+  await expect(pane).toBeVisible();
+  await lab.runHere('kubectl create cm a');
+  await toggleOn(button(lab, 'Wire'));
+  await pane.getByRole('searchbox').fill('configmaps');
+  await expect(rows.first()).toContainText('configmaps');
+  await toggleOn(button(lab, 'Hold'));
+  const causeFilter = pane.getByRole('checkbox', { name: 'Only what' });
+  await causeFilter.uncheck();
+  await rows.filter({ hasText: 'POST' }).first().click();
+  await button(lab, 'Show only what this caused').click();
+  await expect(causeFilter).toBeChecked();
+  await button(lab, 'Copy').click();
+  await expect.poll(() => readClipboard(lab)).toContain('configmaps');
+  await button(lab, 'Clear').click();
+  await expect(rows).toHaveCount(0);
+  await pane.getByRole('checkbox', { name: 'Raft' }).check();
+  await lab.lab.getByRole('tab', { name: 'cp-1' }).click();
+  await lab.expectPrompt('cp-1');
+  await lab.lab.getByRole('tab', { name: 'workstation' }).click();
+}
+
+async function useLayout(lab: ContainerPage): Promise<void> {
+  for (const separator of await lab.lab.getByRole('separator').all()) {
+    const before = await separator.getAttribute('aria-valuenow');
+    await separator.press('Home');
+    await expect(separator).not.toHaveAttribute('aria-valuenow', before!);
+    await separator.press('Enter');
+  }
+  await lab.picture.getByRole('button', { name: /^kube-system/ }).click();
+  await expect(lab.picture.locator('.q-pod-card')).toContainText('kube-proxy');
+  await lab.page.keyboard.press('Escape');
+}
+
+async function useClock(lab: ContainerPage): Promise<void> {
+  for (const speed of [60, 10, 1]) await toggleOn(button(lab, `Speed times ${speed}`));
+  await lab.pause();
+  const clock = lab.lab.locator('.q-clock');
+  const before = await clock.innerText();
+  await button(lab, 'Skip 10 s').click();
+  await expect(clock).not.toHaveText(before);
+  await button(lab, 'Resume').click();
+}
+
+async function useFaults(lab: ContainerPage): Promise<void> {
+  // The compact diagram doesn't draw healthy links.
+  await lab.page.setViewportSize({ width: 1800, height: 1400 });
+  await toggleOn(button(lab, 'Full width'));
+  const link = lab.picture.getByRole('button', { name: 'Cable cp-1 to cp-2' });
+  const [worker, controlPlane] = [lab.machine('worker-1'), lab.machine('cp-3')];
+  const faults: [target: Locator, menuPath: string[], notice: string][] = [
+    [worker, ['Cables', 'Cut the cable to cp-1'], 'worker-1 cut'],
+    [link, ['Slow down by'], '100 ms more'],
+    [link, ['Lose 30'], 'three are lost'],
+    [link, ['Cut cp-1 →'], 'lost from now on'],
+    [link, ['Cut both ways'], 'cp-2 cut'],
+    [link, ['Mend'], 'mended'],
+    [controlPlane, ['etcd', 'Freeze'], 'frozen'],
+    [controlPlane, ['etcd', 'Thaw'], 'thawed'],
+    [controlPlane, ['etcd', 'Kill'], 'killed'],
+    [lab.machine('cp-2'), ['etcd', 'Remove the member'], 'asked to remove'],
+    [controlPlane, ['etcd', 'Stop'], 'Manifest moved away'],
+    [controlPlane, ['etcd', 'Start'], 'Manifest put back'],
+    [worker, ['Disk', 'Fill'], 'Nothing more fits'],
+    [worker, ['Disk', 'Slow down'], 'An fsync'],
+    [worker, ['Disk', 'Repair'], 'fast again'],
+    [worker, ['Disk', 'worker-1', 'Power off'], 'powered off'],
+    [worker, ['Power on'], 'powered on'],
+    [worker, ['Restart'], 'restarts'],
+  ];
+  for (const [target, menuPath, notice] of faults) {
+    await target.click();
+    for (const label of menuPath) {
+      await lab.picture.getByRole('menuitem', { name: new RegExp(`^${label}`) }).click();
+    }
+    await expect(lab.lab.locator('.q-under')).toContainText(notice);
+  }
+  await button(lab, 'Full width').click();
+  await lab.page.setViewportSize({ width: 1400, height: 900 });
+}
+
+async function startOver(lab: ContainerPage): Promise<void> {
+  const answer = async (name: string): Promise<void> => {
+    await lab.openMore();
+    await button(lab, 'Start over').click();
+    await lab.lab.getByRole('dialog').getByRole('button', { name }).click();
+    await expect(button(lab, 'More')).toHaveAttribute('aria-expanded', 'false');
+  };
+  await answer('Keep going');
+  await lab.expectDone(1);
+  await answer('Start over');
+  await expect(button(lab, /^Step 1, to do now/)).toBeVisible();
+  await expect(lab.screen).not.toContainText('kubectl create');
+  await lab.expectPrompt();
+  await expectDiagram(lab);
+}
+
+async function useSharing(lab: ContainerPage): Promise<void> {
+  await lab.runHere('echo shared');
+  await lab.openMore();
+  const readerMode = lab.lab.getByRole('checkbox', { name: 'Screen reader mode' });
+  await readerMode.check();
+  await expect(lab.lab.getByRole('tabpanel').locator('.xterm-accessibility')).toBeAttached();
+  await readerMode.uncheck();
+  await button(lab, /^Copy the code/).click();
+  await expect.poll(() => readClipboard(lab)).toMatch(/^<iframe/);
+  await button(lab, /^Copy a link/).click();
+  await expect.poll(() => readClipboard(lab)).toContain('#lab=');
+  const buffer = Buffer.from(await readClipboard(lab));
+  await lab.lab
+    .getByLabel('Open a file')
+    .setInputFiles({ name: 'stacked.lab.txt', mimeType: 'text/plain', buffer });
+  await button(lab, 'Open it').click();
+  await expect(lab.screen).toContainText('echo shared', { timeout: 60_000 });
+  await expectDiagram(lab);
+  await button(lab, 'Close').click();
+  await expect(lab.lab.locator('.q-record')).toHaveCount(0);
+  await lab.page.goto('/stacked/#lab=damaged');
+  await expect(lab.lab.getByRole('alert')).toContainText('damaged');
+  await lab.lab.getByRole('link', { name: 'Back to my lab' }).click();
+  await lab.expectPrompt();
+}
+
+async function usePhoneLayout(lab: ContainerPage): Promise<void> {
+  await lab.page.setViewportSize({ width: 390, height: 844 });
+  await button(lab, 'Open the lab').click();
+  await lab.show('Step');
+  await expect(lab.steps).toBeVisible();
+  await lab.show('Picture');
+  await expectDiagram(lab);
+  await lab.show('Terminal');
+  await button(lab, 'Arrow up').click();
+  await lab.expectLastLine(/# echo shared$/);
+  for (const key of ['Arrow down', 'Hyphen', 'Slash', 'Pipe']) await button(lab, key).click();
+  await lab.expectLastLine(/# -\/\|$/);
+  await button(lab, 'Control C').click();
+  await lab.expectLastLine(/#$/);
+  await lab.terminal('workstation').pressSequentially('kubect');
+  await button(lab, 'Tab').click();
+  await lab.expectLastLine(/# kubectl$/);
+  await toggleOn(button(lab, 'Ctrl'));
+  await button(lab, 'Esc key').click();
+  await expect(button(lab, 'Ctrl')).toHaveAttribute('aria-pressed', 'false');
+  await button(lab, 'Back to the text').click();
+  await expect(lab.screen).toBeHidden();
+  await lab.page.setViewportSize({ width: 1400, height: 900 });
+}
+
+async function useContainerDialog(lab: ContainerPage): Promise<void> {
+  await lab.press();
+  await button(lab, 'Stay in the page').click();
+  await expect(button(lab, 'More')).toHaveAttribute('aria-expanded', 'false');
+  await lab.press();
+  const opened = lab.page.context().waitForEvent('page');
+  await lab.lab.getByRole('link', { name: 'What it adds' }).click({ modifiers: ['ControlOrMeta'] });
+  await expect(await opened).toHaveURL('/webcontainer/');
+  await lab.agree();
+  await expect(lab.state).toContainText('The WebContainer boots');
+}
