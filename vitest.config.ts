@@ -1,5 +1,10 @@
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { teamAlias } from './scripts/team.mjs';
+import { SlowestFirst } from './tests/sequencer.ts';
+
+const labs = fileURLToPath(new URL('labs/', import.meta.url)).replaceAll('\\', '/');
+const engine = new RegExp(labs.replace(/[$()*+.?[\]^{|}]/g, '\\$&'));
 
 export default defineConfig({
   resolve: { alias: teamAlias },
@@ -11,6 +16,10 @@ export default defineConfig({
     // The engine keeps nothing between two clusters. So files may share a process, which then reads
     // and compiles it once: that was two thirds of the work.
     isolate: false,
+    // Node loads the engine itself: Vitest's module runner turns each cross-module call into a
+    // getter lookup.
+    server: { deps: { external: process.features.typescript ? [engine] : [] } },
+    sequence: { sequencer: SlowestFirst },
     // Without this, one core is left idle: on a machine with two, half of them.
     maxWorkers: '100%',
     // Patient, for machines with much else to do: a test that passes does not wait.

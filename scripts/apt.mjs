@@ -14,14 +14,3 @@ export function installWithApt(...names) {
   };
   return apt('update') && apt('install', '-y', '--no-install-recommends', ...names);
 }
-
-/**
- * The first of some programs that is there, along PATH and where Debian and snap put programs.
- * @param {string[]} names @param {string[]} [elsewhere] whole paths, tried last
- * @returns {string | undefined}
- */
-export function findProgram(names, elsewhere = []) {
-  const folders = (process.env.PATH ?? '').split(':').concat('/usr/bin', '/snap/bin');
-  const places = names.flatMap((name) => folders.map((folder) => `${folder}/${name}`));
-  return [...places, ...elsewhere].find((path) => existsSync(path));
-}

@@ -3,24 +3,30 @@
 //
 // Debian's headless shell is Chromium without a window: the same engine, at half the work.
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { findProgram, installWithApt } from './apt.mjs';
+import { installWithApt } from './apt.mjs';
+import { applicationPaths, findProgram } from './find-program.mjs';
 
 const names = [
   'chromium-headless-shell',
   'chromium',
-  'chromium-browser',
   'google-chrome-stable',
   'google-chrome',
+  // Last, because on Ubuntu it can be a stub that only says to install the snap.
+  'chromium-browser',
 ];
 const elsewhere = [
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
-];
+  {
+    macOS: 'Google Chrome.app/Contents/MacOS/Google Chrome',
+    windows: 'Google/Chrome/Application/chrome.exe',
+  },
+  { macOS: 'Chromium.app/Contents/MacOS/Chromium', windows: 'Chromium/Application/chrome.exe' },
+].flatMap(applicationPaths);
 
 export const howToInstall =
-  'No Chromium found: install one (Debian, Ubuntu: `apt-get install chromium`), or name it in' +
-  ' QUORATE_CHROMIUM.';
+  'No Chrome or Chromium found. Run `npx playwright install chromium` (on Debian, `sudo apt-get' +
+  ' install chromium`), or set QUORATE_CHROMIUM to its path.';
 
 /** What every start of the browser gets: no sandbox for root, and no errand of its own. */
 export const chromiumArgs = [
@@ -37,7 +43,15 @@ export const chromiumArgs = [
 export function findChromium() {
   const named = process.env.QUORATE_CHROMIUM;
   if (named !== undefined) return existsSync(named) ? named : undefined;
-  return findProgram(names, elsewhere);
+  return findProgram(names, elsewhere) ?? findPlaywrightDownload();
+}
+
+/** @returns {string | undefined} */
+function findPlaywrightDownload() {
+  // CI looks for browsers before it installs the packages.
+  if (!existsSync(new URL('../node_modules/playwright-core', import.meta.url))) return undefined;
+  const path = createRequire(import.meta.url)('playwright-core').chromium.executablePath();
+  return existsSync(path) ? path : undefined;
 }
 
 /** @returns {string | undefined} the path of a browser, after an installation if need be */

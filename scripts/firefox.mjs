@@ -7,13 +7,20 @@ import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { findProgram, installWithApt } from './apt.mjs';
+import { installWithApt } from './apt.mjs';
+import { applicationPaths, findProgram } from './find-program.mjs';
 
-const elsewhere = ['/Applications/Firefox.app/Contents/MacOS/firefox'];
+const elsewhere = applicationPaths({
+  macOS: 'Firefox.app/Contents/MacOS/firefox',
+  windows: 'Mozilla Firefox/firefox.exe',
+});
 
-export const howToInstall =
-  'No Firefox found: install one (Debian: `apt-get install firefox-esr`, Ubuntu: `snap install' +
-  ' firefox`), or name it in QUORATE_FIREFOX.';
+const installCommand =
+  { darwin: '`brew install --cask firefox`', win32: '`winget install Mozilla.Firefox`' }[
+    process.platform
+  ] ?? '`sudo apt-get install firefox-esr` (on Ubuntu, `sudo snap install firefox`)';
+
+export const howToInstall = `No Firefox found. Run ${installCommand}, or set QUORATE_FIREFOX.`;
 
 /** @returns {string | undefined} the path of a browser */
 export function findFirefox() {
@@ -23,7 +30,7 @@ export function findFirefox() {
 }
 
 /** @returns {string | undefined} the path of a browser, after an installation if need be */
-export function ensureFirefox() {
+function ensureFirefox() {
   return findFirefox() ?? (installWithApt('firefox-esr') ? findFirefox() : undefined);
 }
 

@@ -1,119 +1,112 @@
-// The one test command: builds the site, runs vitest, then Playwright on the build, and closes with
-// `N passed, N failed`, summed from the two runners' own reports. `--deep` raises the counts: the
-// tests read DEEP.
-import { spawnSync } from 'node:child_process';
+// Builds the site, runs Vitest and Playwright, and ends with `N passed, N failed`.
+// docs/testing.md describes the test sets and the flags.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { ensureChromium, howToInstall as howToInstallChromium } from './chromium.mjs';
-import { ensureFirefox, howToInstall as howToInstallFirefox } from './firefox.mjs';
+import { fileURLToPath } from 'node:url';
 import { freePort } from './free-port.mjs';
-import { ensureWebkit, howToInstall as howToInstallWebkit } from './webkit.mjs';
+import { checkBrowsers } from './test-browsers.mjs';
+import { countPlaywright, countVitest, settle } from './test-counts.mjs';
+import { listNodeTests, needsSite, quickBrowserTests } from './test-sets.mjs';
+
+/** @typedef {import('./test-counts.mjs').Count} Count */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
+const flags = process.argv.slice(2);
+const unknown = flags.find((flag) => !['--full', '--deep', '--no-build'].includes(flag));
+if (unknown !== undefined) {
+  console.warn(`Ignoring '${unknown}'. To run a single file, use \`npx vitest run FILE\`.`);
+}
+const isDeep = flags.includes('--deep');
+const sets = isDeep ? ['quick', 'full'] : [flags.includes('--full') ? 'full' : 'quick'];
 
-/** @typedef {{passed: number, failed: number}} Count */
+if (isDeep) process.env.DEEP = '1';
+// Saves every worker and child process from stripping the engine's types again.
+process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules/.cache/node');
+if (!process.features.typescript) {
+  // Node 22 needs a flag for TypeScript before 22.18.
+  const options = '--experimental-strip-types --disable-warning=ExperimentalWarning';
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} ${options}`;
+}
+
+const browsers = checkBrowsers(
+  sets.includes('full') ? ['chromium', 'firefox', 'webkit'] : ['chromium'],
+);
+for (const notice of browsers.notices) console.log(notice);
+
+const reports = mkdtempSync(join(tmpdir(), 'quorate-test-'));
+const timings = [];
+const counts = await timed('total', runAll).finally(() => rmSync(reports, { recursive: true }));
+const passed = counts.reduce((sum, count) => sum + count.passed, 0);
+const failed = counts.reduce((sum, count) => sum + count.failed, browsers.failed);
+console.log(['', timings.join(', '), ...browsers.notices].join('\n'));
+console.log(`${passed} passed, ${failed} failed`);
+process.exitCode = failed === 0 ? 0 : 1;
+
+/** @returns {Promise<Count[]>} */
+async function runAll() {
+  const files = sets.flatMap(listNodeTests);
+  const siteFiles = files.filter(needsSite);
+  const engineFiles = files.filter((file) => !siteFiles.includes(file));
+  // A test that `needsSite` overlooks should always fail, rather than race with the build.
+  const withoutSite = { QUORATE_DIST: join(reports, 'no-site') };
+  const [buildError, engine] = await Promise.all([
+    flags.includes('--no-build') ? undefined : timed('build', buildSite),
+    timed('Node', () => runVitest('engine', engineFiles, withoutSite)),
+  ]);
+  if (buildError !== undefined) {
+    console.log(`\nThe site failed to build, so its tests did not run:\n${buildError}`);
+    return [engine, { passed: 0, failed: 1 }];
+  }
+  const results = [engine];
+  if (siteFiles.length > 0) results.push(await timed('site', () => runVitest('site', siteFiles)));
+  if (browsers.projects.length > 0) results.push(await timed('browsers', runPlaywright));
+  return results;
+}
+
+/** @returns {Promise<string | undefined>} the build's output if it failed */
+async function buildSite() {
+  const child = spawn(process.execPath, ['scripts/astro.mjs', 'build'], { cwd: root });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+  const [exitCode] = await once(child, 'close');
+  return exitCode === 0 ? undefined : output;
+}
 
 /**
- * What vitest's JSON report says. A file that could not be loaded has no test to count: one failed.
- * @returns {Count}
+ * @param {string} name @param {string[]} files @param {Record<string, string>} [env]
+ * @returns {Promise<Count>}
  */
-export function countVitest(report) {
-  const unloaded = report.testResults.filter((file) => {
-    const failed = file.assertionResults.some((test) => test.status === 'failed');
-    return file.status === 'failed' && !failed;
-  });
-  return { passed: report.numPassedTests, failed: report.numFailedTests + unloaded.length };
+async function runVitest(name, files, env = {}) {
+  const report = join(reports, `${name}.json`);
+  const options = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const exitCode = await node(['node_modules/vitest/vitest.mjs', 'run', ...options, ...files], env);
+  return settle(readCount(report, countVitest), exitCode);
+}
+
+/** @returns {Promise<Count>} */
+async function runPlaywright() {
+  const report = join(reports, 'playwright.json');
+  const options = ['--reporter=list,json', ...browsers.projects.map((name) => `--project=${name}`)];
+  if (!isDeep) options.push(sets.includes('quick') ? '--grep' : '--grep-invert', quickBrowserTests);
+  const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: report, QUORATE_TEST_PORT: String(await freePort()) };
+  const exitCode = await node(['node_modules/@playwright/test/cli.js', 'test', ...options], env);
+  return settle(readCount(report, countPlaywright), exitCode);
 }
 
 /**
- * What Playwright's JSON report says. A test that passed only when tried again is no pass.
- * @returns {Count}
+ * @param {string[]} args @param {Record<string, string>} env
+ * @returns {Promise<number | null>} the exit code
  */
-export function countPlaywright({ stats }) {
-  return { passed: stats.expected, failed: stats.unexpected + stats.flaky };
+async function node(args, env) {
+  const options = { cwd: root, env: { ...process.env, ...env }, stdio: 'inherit' };
+  const [exitCode] = await once(spawn(process.execPath, args, options), 'close');
+  return exitCode;
 }
 
-/**
- * A runner that failed without naming a failure counts as one, and so does one that ran nothing.
- * @param {Count | undefined} count @param {number | null} exitCode
- * @returns {Count}
- */
-export function settle(count, exitCode) {
-  const { passed, failed } = count ?? { passed: 0, failed: 0 };
-  const silent = failed === 0 && (exitCode !== 0 || passed === 0);
-  return { passed, failed: silent ? failed + 1 : failed };
-}
-
-async function main() {
-  const deep = process.argv.includes('--deep');
-  const reports = mkdtempSync(join(tmpdir(), 'quorate-test-'));
-  const env = { ...process.env, QUORATE_TEST_PORT: String(await freePort()) };
-  if (deep) env.DEEP = '1';
-
-  const counts = [];
-  const parts = [];
-  if (timed('build', () => node(['scripts/astro.mjs', 'build'], env, 'ignore')) !== 0) {
-    // Once more with its words, so that the reason stands right above the closing line.
-    node(['scripts/astro.mjs', 'build'], env, 'inherit');
-    counts.push({ passed: 0, failed: 1 });
-  } else {
-    counts.push(timed('in Node', () => runVitest(reports, env)));
-    counts.push(timed('in browsers', () => runPlaywright(reports, env)));
-  }
-  rmSync(reports, { recursive: true });
-
-  const passed = counts.reduce((sum, count) => sum + count.passed, 0);
-  const failed = counts.reduce((sum, count) => sum + count.failed, 0);
-  console.log(`\n${parts.join(', ')}\n${passed} passed, ${failed} failed`);
-  process.exitCode = failed === 0 ? 0 : 1;
-
-  /** Runs a part of the whole, and notes how long it took. */
-  function timed(part, run) {
-    const startMs = performance.now();
-    const result = run();
-    parts.push(`${part} ${Math.round((performance.now() - startMs) / 1_000)} s`);
-    return result;
-  }
-}
-
-function runVitest(reports, env) {
-  const file = join(reports, 'vitest.json');
-  const flags = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  const exitCode = node(['node_modules/vitest/vitest.mjs', 'run', ...flags], env, 'inherit');
-  return settle(readCount(file, countVitest), exitCode);
-}
-
-/** Runs the tests of every browser that there is; each that is missing is one failure. */
-function runPlaywright(reports, env) {
-  const browsers = [
-    { project: 'chromium', path: ensureChromium(), advice: howToInstallChromium },
-    { project: 'firefox', path: ensureFirefox(), advice: howToInstallFirefox },
-    { project: 'webkit', path: ensureWebkit(), advice: howToInstallWebkit },
-  ];
-  const missing = browsers.filter(({ path }) => path === undefined);
-  for (const { advice } of missing) {
-    console.log(`\n${advice} Its tests did not run, which counts as one failure.`);
-  }
-  const present = browsers.filter(({ path }) => path !== undefined);
-  if (present.length === 0) return { passed: 0, failed: missing.length };
-
-  const file = join(reports, 'playwright.json');
-  const cli = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json'];
-  const projects = present.map(({ project }) => `--project=${project}`);
-  const own = { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
-  for (const { project, path } of present) own[`QUORATE_${project.toUpperCase()}`] = path;
-  const exitCode = node([...cli, ...projects], own, 'inherit');
-  const { passed, failed } = settle(readCount(file, countPlaywright), exitCode);
-  return { passed, failed: failed + missing.length };
-}
-
-/** @returns {number | null} the exit code */
-function node(args, env, stdio) {
-  return spawnSync(process.execPath, args, { cwd: root, env, stdio }).status;
-}
-
+/** @param {string} file @param {(report: object) => Count} count @returns {Count | undefined} */
 function readCount(file, count) {
   try {
     return count(JSON.parse(readFileSync(file, 'utf8')));
@@ -123,4 +116,10 @@ function readCount(file, count) {
   }
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await main();
+/** @template T @param {string} name @param {() => Promise<T>} run @returns {Promise<T>} */
+async function timed(name, run) {
+  const startMs = performance.now();
+  const result = await run();
+  timings.push(`${name} ${Math.round((performance.now() - startMs) / 1_000)} s`);
+  return result;
+}

@@ -2,13 +2,15 @@
 // the engine of Safari, and of every browser on an iPhone. As a command: makes sure that they are
 // there and prints the driver's path.
 import { pathToFileURL } from 'node:url';
-import { findProgram, installWithApt } from './apt.mjs';
+import { installWithApt } from './apt.mjs';
+import { findProgram } from './find-program.mjs';
 
 const packages = ['webkit2gtk-driver', 'xvfb', 'dbus-x11'];
 
 export const howToInstall =
-  `No WebKitGTK found: install it (Debian, Ubuntu: \`apt-get install ${packages.join(' ')}\`).` +
-  ' There is none outside Linux.';
+  process.platform === 'linux'
+    ? `No WebKitGTK found. On Debian or Ubuntu, run \`sudo apt-get install ${packages.join(' ')}\`.`
+    : 'WebKitGTK is only available on Linux.';
 
 /** @returns {string | undefined} the path of its driver, if all that it needs is there */
 export function findWebkit() {
@@ -17,7 +19,7 @@ export function findWebkit() {
 }
 
 /** @returns {string | undefined} the same, after an installation if need be */
-export function ensureWebkit() {
+function ensureWebkit() {
   return findWebkit() ?? (installWithApt(...packages) ? findWebkit() : undefined);
 }
 

@@ -2,7 +2,7 @@
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('is after a reload what it was', { tag: '@firefox' }, async ({ page }) => {
+test('is after a reload what it was', { tag: ['@firefox', '@smoke'] }, async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();

@@ -11,7 +11,7 @@ test.use({
   actionTimeout: 30_000,
 });
 
-test('every control of a Kubernetes lab works', { tag: '@smoke' }, async ({ double, page }) => {
+test('every control of a Kubernetes lab works', async ({ double, page }) => {
   test.slow();
   const { rendered, used } = await trackControls(page);
   const lab = new ContainerPage(page);

@@ -183,7 +183,7 @@ test('starts over with the first step, and stays so after a reload', async ({ pa
   await expect(first).toBeVisible();
 });
 
-test('runs the commands of the text', async ({ page }) => {
+test('runs the commands of the text', { tag: '@smoke' }, async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const run = page.locator('q-run[data-command^="etcdctl put"]').first();
@@ -333,22 +333,24 @@ test('passes axe with the lab open', async ({ page }) => {
   expect(await findViolations(page, '#lab [role=menu]')).toEqual([]);
 });
 
-test('lives on the landing page too: it writes, breaks, and says what that means', async ({
-  page,
-}) => {
-  await page.goto('/');
-  const live = page.locator('[data-live]');
-  const caption = live.getByRole('status').first();
-  await expect(caption).toHaveText('Three of three: writes go on', { timeout: 15_000 });
-  const breakMember = async (name: string, item: RegExp): Promise<void> => {
-    await live.getByRole('button', { name: new RegExp(`^${name} `) }).click();
-    await live.getByRole('menuitem', { name: item }).click();
-  };
-  await live.getByRole('button', { name: 'Write a key' }).click();
-  await expect(live.locator('pre')).toContainText('OK');
-  await breakMember('etcd-3', /^Stop etcd/);
-  await expect(caption).toHaveText('Two of three: a majority, so writes go on');
-  await breakMember('etcd-2', /^Power off/);
-  await expect(caption).toHaveText('One of three: no majority, no writes');
-  expect(await findViolations(page, '[data-live]')).toEqual([]);
-});
+test(
+  'lives on the landing page too: it writes, breaks, and says what that means',
+  { tag: '@smoke' },
+  async ({ page }) => {
+    await page.goto('/');
+    const live = page.locator('[data-live]');
+    const caption = live.getByRole('status').first();
+    await expect(caption).toHaveText('Three of three: writes go on', { timeout: 15_000 });
+    const breakMember = async (name: string, item: RegExp): Promise<void> => {
+      await live.getByRole('button', { name: new RegExp(`^${name} `) }).click();
+      await live.getByRole('menuitem', { name: item }).click();
+    };
+    await live.getByRole('button', { name: 'Write a key' }).click();
+    await expect(live.locator('pre')).toContainText('OK');
+    await breakMember('etcd-3', /^Stop etcd/);
+    await expect(caption).toHaveText('Two of three: a majority, so writes go on');
+    await breakMember('etcd-2', /^Power off/);
+    await expect(caption).toHaveText('One of three: no majority, no writes');
+    expect(await findViolations(page, '[data-live]')).toEqual([]);
+  },
+);

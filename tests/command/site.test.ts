@@ -109,15 +109,28 @@ test('an export says at once what to do where nothing can be written', () => {
   chmodSync(folder, 0o755);
   mkdirSync(`${folder}closed`, { mode: 0o555 });
   mkdirSync(`${folder}deleted`);
-  const places = ['packed/a.js', 'packed/a.js/site', 'closed', 'closed/site', 'n'.repeat(300)];
+  const inTheWay = 'a file is in the way. Name a new folder.';
+  const denied = 'you have no right to write there. Name a folder of yours.';
+  // Windows ignores a folder's mode and can't delete a process's working directory.
+  const isPosix = process.platform !== 'win32';
+  const expected = {
+    [`${folder}packed/a.js`]: inTheWay,
+    ...(isPosix && {
+      [`${folder}packed/a.js/site`]: inTheWay,
+      [`${folder}closed`]: denied,
+      [`${folder}closed/site`]: denied,
+      [folder + 'n'.repeat(300)]: expect.stringMatching(/^ENAMETOOLONG: .* Name another folder\.$/),
+      './site': 'nothing can be made there. Name a folder somewhere else.',
+    }),
+  };
   // In a process of its own: it gives up the rights of root, and is ended if it hangs.
   const script = `
     import { rmdirSync } from 'node:fs';
     import { exportSite } from '${new URL('../../command/export.mjs', import.meta.url).href}';
     process.chdir('deleted');
-    rmdirSync('../deleted');
-    if (process.getuid() === 0) process.seteuid(65534);
-    for (const place of ${JSON.stringify([...places.map((at) => folder + at), './site'])}) {
+    if (${isPosix}) rmdirSync('../deleted');
+    if (process.getuid?.() === 0) process.seteuid(65534);
+    for (const place of ${JSON.stringify(Object.keys(expected))}) {
       try {
         exportSite(new Map([['index.html', () => Buffer.from('home')]]), place);
       } catch (error) {
@@ -128,14 +141,7 @@ test('an export says at once what to do where nothing can be written', () => {
   const child = spawnSync(process.execPath, args, { cwd: folder, timeout: 10_000 });
   const lines = child.stdout.toString().replaceAll(folder, '').trimEnd().split('\n');
   const advice = lines.map((line) => line.replace(/^The site cannot be written into \S+: /, ''));
-  expect(advice).toEqual([
-    'a file is in the way. Name a new folder.',
-    'a file is in the way. Name a new folder.',
-    'you have no right to write there. Name a folder of yours.',
-    'you have no right to write there. Name a folder of yours.',
-    expect.stringMatching(/^ENAMETOOLONG: .* Name another folder\.$/),
-    'nothing can be made there. Name a folder somewhere else.',
-  ]);
+  expect(advice).toEqual(Object.values(expected));
 });
 
 test('the server sends what _headers asks for, and leaves a taken port alone', async () => {

@@ -23,7 +23,7 @@ export interface Facts {
   readonly servesAgainWithinS: number;
 }
 
-/** In `npm test` a few seeds and what is always so; in `npm run test:deep` the distributions. */
+/** Normally a few seeds check the invariants. `npm run test:deep` also checks distributions. */
 const IS_DEEP = process.env['DEEP'] === '1';
 const SEEDS = IS_DEEP ? 200 : 8;
 /** How long before the repair trouble has to be over where a cluster serves on. */

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
 /** A recorded command of a real program; without output where that is withheld. */
 export interface RecordedCase {
@@ -18,7 +19,7 @@ export interface RecordedCase {
 
 /** The cases of a folder by file name, in the order in which they were recorded. */
 export function readCases(folder: string | URL): ReadonlyMap<string, RecordedCase> {
-  const base = folder instanceof URL ? folder.pathname : folder;
+  const base = folder instanceof URL ? fileURLToPath(folder) : folder;
   const files = readdirSync(base).filter((name) => name.endsWith('.json'));
   return new Map(
     files.sort().map((name) => {

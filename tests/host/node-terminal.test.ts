@@ -11,7 +11,7 @@ class TerminalLab {
   #text = '';
 
   constructor(lesson: string) {
-    this.#process = spawn('node', ['labs/host/node.ts', lesson]);
+    this.#process = spawn(process.execPath, ['labs/host/node.ts', lesson]);
     this.#process.stdout.on('data', (data: Buffer) => (this.#text += data.toString()));
     this.code = new Promise((resolve) => this.#process.on('exit', resolve));
   }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { playStep } from '../../labs/host/play-step.ts';
 import { openSession } from '../../labs/host/open-session.ts';
+import type { Session } from '../../labs/host/session.ts';
 import { chosenLessons, findLack } from './chosen.ts';
 
 /*
@@ -30,8 +31,12 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
     expect(lesson.words.outfit).toBe(lesson.topology.outfit);
   });
 
+  // Booting is slow and the first test changes nothing, so it hands its cluster to the second.
+  let untouched: Session | undefined;
+
   test('opens with every step still to do', async () => {
     const session = await openSession({ lesson });
+    untouched = session;
     const view = { scene: session.takeScene(), commands: session.commands };
     const done = steps.filter(({ id }) => lesson.checks[id]?.(view) === undefined);
     const faults = done.map(({ id }) => `The check of step '${id}' finds nothing to do.`);
@@ -39,7 +44,8 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
   });
 
   test('is passed by its printed solution, step by step, and says what is missing', async () => {
-    const session = await openSession({ lesson });
+    const session = untouched ?? (await openSession({ lesson }));
+    untouched = undefined;
     for (const [at, { id }] of steps.entries()) {
       const current = session.checkSteps().find(({ state }) => state === 'current');
       expect(current?.id).toBe(id);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatFailure } from './failure.ts';
 import { simulate } from './simulation.ts';
 
-/** Both sizes together: 300 seeds in `npm test`, 4,000 in `npm run test:deep`. */
+/** Both sizes together: 300 seeds in `npm run test:full`, 4,000 in `npm run test:deep`. */
 const SEEDS = process.env['DEEP'] === '1' ? 4_000 : 300;
 const SEEDS_PER_TEST = 20;
 

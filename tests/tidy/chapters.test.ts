@@ -8,7 +8,7 @@ const outside = ['index', '404'];
 test('every page has a line in src/chapters.ts, and no slug has two', () => {
   const listed = parts.flatMap(({ pages }) => pages);
   const written = readdirSync('content', { recursive: true })
-    .map(String)
+    .map((file) => String(file).replaceAll('\\', '/'))
     .filter((file) => /\.mdx?$/.test(file))
     .map((file) => file.replace(/\.mdx?$/, ''));
   expect(written.filter((slug) => !listed.includes(slug) && !outside.includes(slug))).toEqual([]);

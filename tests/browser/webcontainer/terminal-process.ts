@@ -34,12 +34,20 @@ export class TerminalProcess {
   constructor(options: TerminalOptions) {
     this.#options = options;
     const { command, args, cwd, env } = options;
+    const { NODE_COMPILE_CACHE, NODE_OPTIONS } = process.env;
     const isShell = command === 'jsh';
     const program = isShell ? ['/bin/sh', '-i'] : [process.execPath, '--import', preload, ...args];
     // The shell between makes one stream of two, as a terminal is one.
     this.#child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" 2>&1', ...program], {
       cwd,
-      env: { PATH: `${dirname(process.execPath)}:/usr/bin:/bin`, HOME: cwd, PS1: '$ ', ...env },
+      env: {
+        PATH: `${dirname(process.execPath)}:/usr/bin:/bin`,
+        HOME: cwd,
+        PS1: '$ ',
+        NODE_COMPILE_CACHE,
+        NODE_OPTIONS,
+        ...env,
+      },
       stdio: ['pipe', 'pipe', 'inherit', 'ipc'],
     });
     this.#child.stdout!.on('data', (data: Buffer) => this.#print(data));

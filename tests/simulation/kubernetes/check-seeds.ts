@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatFailure } from '../failure.ts';
 import { simulate, type Outcome } from './simulation.ts';
 
-/** Both halves together: 14 seeds in `npm test`, 180 in `npm run test:deep`. */
+/** Both halves together: 14 seeds in `npm run test:full`, 180 in `npm run test:deep`. */
 const SEEDS = process.env['DEEP'] === '1' ? 180 : 14;
 const SEEDS_PER_TEST = 4;
 /** A node that is lost for so long that it becomes unknown: one seed in ten sees it. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatFailure } from '../failure.ts';
 import { simulate } from './simulation.ts';
 
-/** Three seeds in `npm test`, 500 in `npm run test:deep`. */
+/** Three seeds in `npm run test:full`, 500 in `npm run test:deep`. */
 const SEEDS = process.env['DEEP'] === '1' ? 500 : 3;
 const SEEDS_PER_TEST = 5;
 /** What a quiet cluster writes in the time of a run. */

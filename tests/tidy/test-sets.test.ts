@@ -1,0 +1,64 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import {
+  fullBrowserSpecs,
+  fullNodeTests,
+  listNodeTests,
+  quickBrowserTests,
+  setOf,
+} from '../../scripts/test-sets.mjs';
+import { chosenLessons } from '../lessons/chosen.ts';
+
+const quick = listNodeTests('quick');
+
+function foldersOf(path: string): string[] {
+  const entries = readdirSync(path, { withFileTypes: true });
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+}
+
+test('every Node test file is in exactly one set', () => {
+  const all = readdirSync('tests', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.test\.\w+$/.test(file))
+    .map((file) => `tests/${file.replaceAll('\\', '/')}`);
+  expect([...quick, ...listNodeTests('full')].sort()).toEqual(all.sort());
+});
+
+test('the full set lists only files that exist', () => {
+  const specs = fullBrowserSpecs.map((name) => `tests/browser/${name}.spec.ts`);
+  expect([...fullNodeTests, ...specs].filter((file) => !existsSync(file))).toEqual([]);
+});
+
+test('a new file is quick unless its name says otherwise', () => {
+  expect(setOf('tests/host/new.test.ts')).toBe('quick');
+  expect(setOf('tests/host/new.full.test.ts')).toBe('full');
+});
+
+test.each([
+  ['chromium every-control.spec.ts title', true],
+  ['chromium lab-new.spec.ts title', true],
+  ['chromium lab.spec.ts title @smoke', true],
+  ['chromium lab.spec.ts title', false],
+  ['chromium new.full.spec.ts title', false],
+  ['chromium webcontainer\\moves.spec.ts title', false],
+  ['firefox new.spec.ts title @smoke @firefox', false],
+])('browser test "%s" is quick: %s', (title, isQuick) => {
+  expect(new RegExp(quickBrowserTests).test(title)).toBe(isQuick);
+});
+
+describe('the quick set', () => {
+  test('has tests for every component', () => {
+    const testedIn: Record<string, string> = { client: 'api' };
+    const components = [...foldersOf('labs/cluster'), 'host', 'kubectl', 'shell', 'topology'];
+    const untested = components.filter(
+      (name) => !quick.some((file) => file.startsWith(`tests/${testedIn[name] ?? name}/`)),
+    );
+    expect(untested).toEqual([]);
+  });
+
+  test('solves every lesson and opens the playground', () => {
+    expect(quick).toContain('tests/lessons/lessons.test.ts');
+    expect(quick).toContain('tests/lessons/playground.test.ts');
+    const tested = ['playground', ...chosenLessons.map(({ words }) => words.id)];
+    expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual([]);
+  });
+});
