@@ -39,3 +39,14 @@ test('of one object 25 events are told, and then one in five minutes', () => {
   expect(burst.filter(Boolean)).toHaveLength(25);
   expect([told(4 * MINUTE), told(5 * MINUTE), told(6 * MINUTE)]).toEqual([false, true, false]);
 });
+
+test('a new Job every minute retains no more entries after a day than after three hours', () => {
+  const correlator = new EventCorrelator();
+  const sizes = Array.from({ length: 1_440 }, (_, minute) => {
+    const involvedObject = { kind: 'Job', name: `tick-${minute}` };
+    correlator.correlate({ ...notice('Job completed'), involvedObject }, minute * MINUTE);
+    return correlator.size;
+  });
+  expect(sizes[59]).toBe(3 * 60);
+  expect(sizes.at(-1)).toBe(sizes[180]);
+});

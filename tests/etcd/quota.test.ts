@@ -60,3 +60,19 @@ describe('a cluster out of space', () => {
     expect(run(cluster, health)).toBe('{"health":"true","reason":""}');
   });
 });
+
+it("stays within the lab's memory, and accepts large writes again after a compaction", () => {
+  const cluster = started('lab-limit', '0');
+  const value = 'x'.repeat(1_400_000);
+  const etcdctl = shellPrograms.get('/usr/bin/etcdctl')!;
+  const put = (): string =>
+    cluster.run(etcdctl, ['etcdctl', '--endpoints=127.0.0.1:23791', 'put', 'k', value]).stderr;
+  for (let count = 0; count < 49; count++) expect(put()).toBe('');
+  expect(put()).toContain('(lab limit: 66 MiB)');
+  for (const { log } of cluster.members) expect(log).toContain('compacted Raft logs');
+  expect(run(cluster, 'etcdctl put small 1; etcdctl compact 50')).toBe(
+    'OK\ncompacted revision 50\n',
+  );
+  cluster.runFor(1);
+  expect(put()).toBe('');
+});

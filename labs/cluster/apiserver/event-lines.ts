@@ -2,6 +2,8 @@ import { encodeJson, inGoOrder, type KubeObject, type WatchEvent } from '../api/
 
 /** Units: lines. As many changes as may be under way to all who watch. */
 const KEPT_MAX = 128;
+/** Longer lines are encoded again each time. Units: characters */
+const LINE_MAX = 32_768;
 
 /**
  * The latest lines that watches have sent: what several clients hear of one change is written once.
@@ -16,6 +18,7 @@ export class EventLines {
     const known = this.#lines.get(object);
     if (known?.type === type) return known.line;
     const line = formatEvent(type, inGoOrder(object));
+    if (line.length > LINE_MAX) return line;
     this.#lines.set(object, { type, line });
     if (this.#lines.size > KEPT_MAX) this.#lines.delete(this.#lines.keys().next().value!);
     return line;

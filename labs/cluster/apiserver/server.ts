@@ -119,7 +119,7 @@ export class ApiServer {
       cacheOf(kind)
         .list('')
         .map(({ object }) => object as never);
-    this.#reviews = { authorizer, find, listKnown, tokens };
+    this.#reviews = { authorizer, find, listKnown, tokens, usageOf: cacheOf };
     this.#tunnel = { ...files.kubelets, cacheOf, find };
     this.registries = new Map(
       [...caches].map(([kind, cache]) => [

@@ -24,6 +24,8 @@ import { parseStored } from './parse-json.ts';
 export interface Stored {
   readonly object: KubeObject;
   readonly revision: number;
+  /** The length of the value in etcd. */
+  readonly bytes: number;
 }
 
 export interface StoredList {
@@ -171,7 +173,7 @@ export class Storage {
     const success = guard ? [{ put }, { put: { key: guard.key, value: GUARD } }] : [{ put }];
     const reply = yield* this.#attempt(key, revision, success, deadlineUs, guard);
     if (reply === undefined || isStatus(reply)) return reply;
-    return withRevision(stored, reply.header.revision);
+    return withRevision(stored, reply.header.revision, put.value.length);
   }
 
   *#attempt(
@@ -205,7 +207,7 @@ export function decodeStored({ value, mod_revision }: KeyValue): Stored | undefi
   const json = parseStored(value);
   const object = 'error' in json ? undefined : (json.value as Partial<KubeObject> | null);
   if (typeof object?.metadata?.name !== 'string') return undefined;
-  return withRevision(object as KubeObject, mod_revision);
+  return withRevision(object as KubeObject, mod_revision, value.length);
 }
 
 function describeGarbage({ value }: KeyValue): string {
@@ -215,9 +217,9 @@ function describeGarbage({ value }: KeyValue): string {
 }
 
 /** The object as it is shown: with its revision as the resourceVersion. */
-export function withRevision(object: KubeObject, revision: number): Stored {
+export function withRevision(object: KubeObject, revision: number, bytes: number): Stored {
   const metadata = { ...object.metadata, resourceVersion: String(revision) };
-  return { object: { ...object, metadata }, revision };
+  return { object: { ...object, metadata }, revision, bytes };
 }
 
 /** True where etcd has forgotten the revision that was asked for. */

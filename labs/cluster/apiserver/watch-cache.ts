@@ -27,6 +27,7 @@ import {
 } from '../kernel/index.ts';
 import { EventLines } from './event-lines.ts';
 import { decodeStored, storageKey, withRevision, type Storage, type Stored } from './storage.ts';
+import { WatchHistory } from './watch-history.ts';
 import { Watchers } from './watchers.ts';
 
 /** One change, with what was there before. */
@@ -38,8 +39,6 @@ export interface Change {
   readonly revision: number;
 }
 
-/** How many changes are kept for watches that begin in the past. */
-const HISTORY_MAX = 1_024;
 /** Source: cacher/watch_cache.go `blockTimeout`. Units: microseconds. */
 const FRESH_TIMEOUT_US = 3 * SECOND;
 /** Source: cacher/progress `progressRequestPeriod`. */
@@ -69,7 +68,7 @@ export class WatchCache {
   readonly #log: Klog;
   readonly #prefix: string;
   readonly #objects = new Map<string, Stored>();
-  readonly #history: Change[] = [];
+  #history = new WatchHistory<Change>();
   readonly #changed = new Condition();
   #watch: Watch | undefined;
   #revision = 0;
@@ -77,7 +76,7 @@ export class WatchCache {
   /** The revision of the list that the history begins after. */
   #listRevision = 0;
   #isReady = false;
-  #hasDropped = false;
+  #bytes = 0;
   #notReadySinceUs = 0;
 
   constructor(process: Process, storage: Storage, kind: Kind, log: Klog) {
@@ -100,6 +99,15 @@ export class WatchCache {
   /** How often something here has changed: who keeps what he made of it compares this. */
   get changes(): number {
     return this.#changes;
+  }
+
+  get count(): number {
+    return this.#objects.size;
+  }
+
+  /** The stored size of all objects. */
+  get bytes(): number {
+    return this.#bytes;
   }
 
   get(key: string): Stored | undefined {
@@ -163,12 +171,13 @@ export class WatchCache {
    * Errors: 410 where they are not all known any more
    */
   since(revision: number): readonly Change[] | Status {
-    const first = this.#history[0]?.revision ?? this.#revision + 1;
-    const oldest = this.#hasDropped ? first : this.#listRevision + 1;
+    const { changes, hasDropped } = this.#history;
+    const first = changes[0]?.revision ?? this.#revision + 1;
+    const oldest = hasDropped ? first : this.#listRevision + 1;
     if (revision < oldest - 1) {
       return expired(`too old resource version: ${revision} (${oldest - 1})`);
     }
-    return this.#history.filter((change) => change.revision > revision);
+    return changes.filter((change) => change.revision > revision);
   }
 
   *#run(): Task<void> {
@@ -229,8 +238,8 @@ export class WatchCache {
     this.#changes++;
     this.#objects.clear();
     for (const stored of items) this.#objects.set(this.#keyOf(stored.object), stored);
-    this.#history.length = 0;
-    this.#hasDropped = false;
+    this.#bytes = items.reduce((sum, { bytes }) => sum + bytes, 0);
+    this.#history = new WatchHistory();
     this.#listRevision = revision;
     this.#revision = revision;
   }
@@ -249,7 +258,8 @@ export class WatchCache {
     const { key, mod_revision: revision } = kv;
     const before = this.#objects.get(key);
     if (type === 'DELETE' && !before) return;
-    const stored = type === 'DELETE' ? withRevision(before!.object, revision) : decodeStored(kv);
+    const stored =
+      type === 'DELETE' ? withRevision(before!.object, revision, before!.bytes) : decodeStored(kv);
     if (!stored) return;
     this.#changes++;
     const change: Change = {
@@ -262,11 +272,8 @@ export class WatchCache {
     if (type === 'DELETE') this.#objects.delete(key);
     else this.#objects.set(key, stored);
     this.#revision = revision;
-    this.#history.push(change);
-    if (this.#history.length > HISTORY_MAX) {
-      this.#history.splice(0, HISTORY_MAX / 4);
-      this.#hasDropped = true;
-    }
+    this.#bytes += (type === 'DELETE' ? 0 : stored.bytes) - (before?.bytes ?? 0);
+    this.#history.add(change, Math.max(stored.bytes, before?.bytes ?? 0), this.#process.nowUs);
     this.watchers.tell(change);
   }
 

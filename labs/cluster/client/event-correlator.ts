@@ -9,6 +9,8 @@ const SIMILAR_US = 600 * SECOND;
 /** What may be said of one object at once, and how soon once more. Source: `defaultSpamBurst` */
 const BURST_MAX = 25;
 const REFILL_US = 300 * SECOND;
+/** After this long, the rate limit has refilled and the event itself has expired from etcd. */
+const IDLE_MAX_US = BURST_MAX * REFILL_US;
 
 /**
  * Keeps a component from flooding the API with events. What repeats is counted in the event that
@@ -16,12 +18,18 @@ const REFILL_US = 300 * SECOND;
  * is always wrong, one event in five minutes is enough.
  *
  * Source: client-go tools/record/events_cache.go
- * Differs: of ten similar messages the oldest is forgotten first, there it is luck
+ * Differs: of ten similar messages the oldest is forgotten first, there it is luck; idle entries
+ *          expire, so that short-lived objects don't use more and more memory
  */
 export class EventCorrelator {
   readonly #known = new Recent<Event>();
   readonly #similar = new Recent<{ readonly messages: Set<string>; lastUs: number }>();
   readonly #budgets = new Recent<{ left: number; atUs: number }>();
+
+  /** The number of entries in all three caches. */
+  get size(): number {
+    return this.#known.size + this.#similar.size + this.#budgets.size;
+  }
 
   /** Shape: the event to write, a `count` above 1 for one that is there; undefined for none */
   correlate(event: Event, nowUs: number): Event | undefined {
@@ -34,8 +42,9 @@ export class EventCorrelator {
       ? this.#count(
           { ...event, message: `(combined from similar events): ${event.message}` },
           similar,
+          nowUs,
         )
-      : this.#count(event, JSON.stringify([similar, fieldPath, event.message]));
+      : this.#count(event, JSON.stringify([similar, fieldPath, event.message]), nowUs);
     return this.#mayTell(JSON.stringify(subject), nowUs) ? observed : undefined;
   }
 
@@ -45,7 +54,7 @@ export class EventCorrelator {
     const group = isOld ? { messages: new Set<string>(), lastUs: nowUs } : known;
     group.messages.add(message);
     group.lastUs = nowUs;
-    this.#similar.set(key, group);
+    this.#similar.set(key, group, nowUs);
     if (group.messages.size < SIMILAR_MAX) return false;
     for (const oldest of group.messages) {
       group.messages.delete(oldest);
@@ -54,11 +63,11 @@ export class EventCorrelator {
     return true;
   }
 
-  #count(event: Event, key: string): Event {
+  #count(event: Event, key: string, nowUs: number): Event {
     const last = this.#known.get(key);
     const { firstTimestamp = null, metadata } = last ?? event;
     const observed = { ...event, metadata, firstTimestamp, count: (last?.count ?? 0) + 1 };
-    this.#known.set(key, observed);
+    this.#known.set(key, observed, nowUs);
     return observed;
   }
 
@@ -66,26 +75,29 @@ export class EventCorrelator {
     const { atUs, left } = this.#budgets.get(key) ?? { atUs: nowUs, left: BURST_MAX };
     const now = Math.min(BURST_MAX, left + (nowUs - atUs) / REFILL_US);
     const isAllowed = now >= 1;
-    this.#budgets.set(key, { atUs: nowUs, left: isAllowed ? now - 1 : now });
+    this.#budgets.set(key, { atUs: nowUs, left: isAllowed ? now - 1 : now }, nowUs);
     return isAllowed;
   }
 }
 
 /** What was used last; what was not for longest goes first. */
 class Recent<T> {
-  readonly #entries = new Map<string, T>();
+  readonly #entries = new Map<string, { readonly value: T; readonly atUs: number }>();
 
-  get(key: string): T | undefined {
-    return this.#entries.get(key);
+  get size(): number {
+    return this.#entries.size;
   }
 
-  set(key: string, value: T): void {
+  get(key: string): T | undefined {
+    return this.#entries.get(key)?.value;
+  }
+
+  set(key: string, value: T, nowUs: number): void {
     this.#entries.delete(key);
-    this.#entries.set(key, value);
-    if (this.#entries.size <= REMEMBERED_MAX) return;
-    for (const oldest of this.#entries.keys()) {
+    this.#entries.set(key, { value, atUs: nowUs });
+    for (const [oldest, { atUs }] of this.#entries) {
+      if (this.#entries.size <= REMEMBERED_MAX && nowUs - atUs <= IDLE_MAX_US) break;
       this.#entries.delete(oldest);
-      break;
     }
   }
 }

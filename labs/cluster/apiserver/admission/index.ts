@@ -19,8 +19,10 @@ import { escalation } from './escalation.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
 import { defaultTolerationSeconds } from './pod-defaults.ts';
+import { podLimit } from './pod-limit.ts';
 import { priority } from './priority.ts';
 import { serviceAccount } from './service-account.ts';
+import { storageLimit } from './storage-limit.ts';
 
 export type { Admission, Surroundings } from './plugin.ts';
 
@@ -32,6 +34,8 @@ const plugins: readonly Plugin[] = [
   priority,
   defaultTolerationSeconds,
   escalation,
+  podLimit,
+  storageLimit,
 ];
 
 /** Asks every plugin. Errors: the first refusal. */

@@ -19,6 +19,8 @@ export interface Surroundings {
   ): Task<T | Status | undefined>;
   /** All objects of a kind that the server knows at the moment. */
   listKnown<T extends KubeObject>(kind: Kind<T>): readonly T[];
+  /** The number and stored size of a kind's objects, according to the watch cache. */
+  usageOf(kind: Kind): { readonly count: number; readonly bytes: number };
 }
 
 /** What is about to happen to an object. */

@@ -15,6 +15,7 @@ import { checkRequest, type AuthInfo } from '../auth/index.ts';
 import { applyRange, applyTxn, type Body } from '../mvcc/index.ts';
 import type { InternalRequest } from '../apply/requests.ts';
 import type { EtcdServer } from '../server.ts';
+import { checkLabLimit } from './lab-limit.ts';
 
 /** Serves a range from this member's store. Also asked by the health checks. */
 export function* range(server: EtcdServer, request: RangeRequest, who?: AuthInfo): Task<unknown> {
@@ -89,7 +90,7 @@ export function* checkQuota(
   server: EtcdServer,
   request: InternalRequest,
 ): Task<RpcError | undefined> {
-  if (server.quota.hasRoom(request)) return undefined;
+  if (server.quota.hasRoom(request)) return checkLabLimit(server, request);
   const memberID = server.membership.localId;
   yield* server.propose({ alarm: { action: 'ACTIVATE', memberID, alarm: 'NOSPACE' } });
   return etcdError('noSpace');

@@ -17,10 +17,15 @@ import type { EtcdServer } from '../server.ts';
  *         snapshot_merge.go
  */
 
+/** Differs: etcd only counts entries, but a log of large values would not fit in a browser tab. */
+const LOG_BYTES_MAX = 48 * 1_048_576;
+const LARGE_LOG_CATCH_UP_ENTRIES = 16;
+
 /** Takes a snapshot where enough entries have been applied since the last one. */
 export function maybeSnapshot(server: EtcdServer): void {
   const { appliedIndex, config, log, membership, storage, process } = server;
-  if (appliedIndex - server.snapshotIndex <= config.snapshotCount) return;
+  const isLarge = storage.bytesSinceSnapshot > LOG_BYTES_MAX;
+  if (!isLarge && appliedIndex - server.snapshotIndex <= config.snapshotCount) return;
   log.info('etcdserver/server.go:1492', 'triggering snapshot', {
     'local-member-id': membership.localId,
     'local-member-applied-index': appliedIndex,
@@ -28,14 +33,15 @@ export function maybeSnapshot(server: EtcdServer): void {
     'local-member-snapshot-count': config.snapshotCount,
   });
   server.snapshotIndex = appliedIndex;
+  const kept = isLarge ? LARGE_LOG_CATCH_UP_ENTRIES : config.snapshotCatchUpEntries;
   const error = storage.saveSnapshot(snapshotOf(server));
   if (error) failDisk(server, error);
-  else process.go(compactLog(server, appliedIndex));
+  else process.go(compactLog(server, appliedIndex, kept));
 }
 
 /** Entries are kept in memory for followers that are a little behind. */
-function* compactLog(server: EtcdServer, index: number): Task<void> {
-  const { storage, log, config, node, transport } = server;
+function* compactLog(server: EtcdServer, index: number, kept: number): Task<void> {
+  const { storage, log, node, transport } = server;
   const error = yield* storage.sync();
   if (error) failDisk(server, error);
   log.info('etcdserver/server.go:2575', 'saved snapshot', { 'snapshot-index': index });
@@ -43,7 +49,7 @@ function* compactLog(server: EtcdServer, index: number): Task<void> {
     log.info('etcdserver/server.go:2586', 'skip compaction since there is an inflight snapshot');
     return;
   }
-  const compactIndex = Math.max(1, index - config.snapshotCatchUpEntries);
+  const compactIndex = Math.max(1, index - kept);
   if (!node.raft.compact(compactIndex)) return;
   const fields = { 'compact-index': compactIndex };
   log.info('etcdserver/server.go:2605', 'compacted Raft logs', fields);

@@ -69,6 +69,7 @@ export class Storage {
   #place = NO_PLACE;
   /** The entries of the log's newest file. */
   #entries: Entry[] = [];
+  #bytesSinceSnapshot = 0;
   #sequence = 0;
   #walName = walName(0, 0);
   /** The snapshot that is not known to be on the disk yet. */
@@ -87,6 +88,10 @@ export class Storage {
   /** The index up to which a snapshot stands for the log; 0 where there is none. */
   get snapshotIndex(): number {
     return this.#place.index;
+  }
+
+  get bytesSinceSnapshot(): number {
+    return this.#bytesSinceSnapshot;
   }
 
   /** Makes the folders and an empty log. Errors: what the disk says. */
@@ -135,6 +140,7 @@ export class Storage {
     if (error) return error;
     this.#place = { index: snapshot.index, term: snapshot.term };
     this.#entries = this.#entries.filter(({ index }) => index > snapshot.index);
+    this.#bytesSinceSnapshot = 0;
     this.#walName = walName(++this.#sequence, snapshot.index);
     const records: WalRecord[] = [
       { metadata: this.#metadata },
@@ -202,6 +208,7 @@ export class Storage {
     const place = Math.max(0, entry.index - this.#place.index - 1);
     this.#entries.length = Math.min(this.#entries.length, place);
     this.#entries.push(entry);
+    this.#bytesSinceSnapshot += entry.data.length;
   }
 
   #read(path: string): void {

@@ -1,0 +1,28 @@
+import { RpcError } from '../../client/grpc.ts';
+import { costOf } from '../apply/quota.ts';
+import type { InternalRequest } from '../apply/requests.ts';
+import type { EtcdServer } from '../server.ts';
+
+/** Every member has its own copy of the data, and all of them share one browser tab. */
+const CLUSTER_MIB_MAX = 200;
+const MEMBER_MIB_MAX = 100;
+
+/** Small writes get extra room, so leases are still renewed and the API server can compact. */
+const SMALL_WRITE_BYTES = 2_048;
+const SMALL_WRITE_HEADROOM = 1.25;
+
+/**
+ * Refuses a write that would exhaust the browser's memory, long before etcd's 2 GiB quota would.
+ * It raises no alarm, so writes succeed again as soon as a compaction frees space.
+ */
+export function checkLabLimit(
+  { membership, store }: EtcdServer,
+  request: InternalRequest,
+): RpcError | undefined {
+  const cost = costOf(request);
+  const mib = Math.min(MEMBER_MIB_MAX, Math.floor(CLUSTER_MIB_MAX / membership.members.length));
+  const max = mib * 1_048_576 * (cost <= SMALL_WRITE_BYTES ? SMALL_WRITE_HEADROOM : 1);
+  if (cost === 0 || store.sizeInUse + cost <= max) return undefined;
+  const problem = 'too much data in etcd; deleted keys and old revisions count until compacted';
+  return new RpcError('ResourceExhausted', `${problem} (lab limit: ${mib} MiB)`);
+}
