@@ -85,7 +85,7 @@ export default defineConfig({
   vite: {
     resolve: { alias: teamAlias },
     // Found only once a lab runs, it would have the served page load again.
-    optimizeDeps: { include: ['unbash'] },
+    optimizeDeps: { include: ['re2js', 'unbash'] },
     plugins: [labProgram()],
     worker: {
       format: 'es',

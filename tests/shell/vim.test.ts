@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { vimPrograms } from '../../labs/shell/vim/index.ts';
 import { Seat } from './terminal.ts';
 
@@ -56,4 +57,15 @@ it.each([
 it('saves with ZZ', () => {
   const seat = open().type('ihello').type(ESC).type('ZZ');
   expect(seat.machine.files.read('/etc/a.txt')).toBe('hello\n');
+});
+
+it('keeps unsaved edits when a search reaches the step limit', () => {
+  const seat = open(`x${'a'.repeat(60)}\n`)
+    .type('x')
+    .type('/\\(a*\\)*\\1b\n');
+  const { kernel } = seat.machine;
+  kernel.run(kernel.nowUs + SECOND);
+  expect(seat.type('').text).toContain('regular expression too complex');
+  seat.type(':wq\n');
+  expect(seat.machine.files.read('/etc/a.txt')).toBe(`${'a'.repeat(60)}\n`);
 });

@@ -144,6 +144,10 @@ export function startOperation(): void {
   operationWork = 0;
 }
 
+export function currentAccount(): CpuAccount | undefined {
+  return payer?.account;
+}
+
 /** True while a process with an account is running. */
 export function isMetered(): boolean {
   return payer?.account !== undefined;

@@ -19,7 +19,7 @@ export {
 export { Channel } from './channel.ts';
 export { Condition } from './condition.ts';
 export { Connection, type ConnectionEnd, type Message } from './connection.ts';
-export { charge, COST, CpuAccount, isMetered, pace, unmetered } from './cpu.ts';
+export { charge, COST, CpuAccount, currentAccount, isMetered, pace, unmetered } from './cpu.ts';
 export { DatagramSocket, type Datagram } from './datagram-socket.ts';
 export { Disk, HEALTHY_SYNC_US, type DiskError } from './disk.ts';
 export type { DialError } from './handshake.ts';

@@ -1,4 +1,5 @@
 import { charge, COST } from '../../cluster/kernel/index.ts';
+import type { Match } from '../regex/index.ts';
 import { formatAwk } from './format.ts';
 import { findPattern, patternOf } from './record.ts';
 import { AwkFault } from './token.ts';
@@ -25,7 +26,7 @@ export const simpleFunctions: Readonly<Record<string, AwkBuiltin>> = {
   match: ([text, pattern], { asText, set }) => {
     const found = findPattern(asText(pattern), asText(text));
     set('RSTART', found ? found.index + 1 : 0);
-    set('RLENGTH', found ? found[0].length : -1);
+    set('RLENGTH', found ? found.text.length : -1);
     return found ? found.index + 1 : 0;
   },
   sprintf: ([format, ...values], { asText }) =>
@@ -60,11 +61,8 @@ export function substitute(
 ): { readonly text: string; readonly count: number } {
   let count = 0;
   let end = -1;
-  const compiled = patternOf(pattern);
-  compiled.lastIndex = 0;
-  const changed = text.replace(compiled, (found: string, ...more: unknown[]) => {
-    const at = more.findLast((one) => typeof one === 'number') as number;
-    if ((count > 0 && !isEverywhere) || (found === '' && at === end)) return found;
+  const replacer = ({ index: at, text: found }: Match): string => {
+    if (found === '' && at === end) return found;
     count++;
     charge(0.5 + by.length * (1 + (by.includes('&') ? found.length : 0)) * COST.scan);
     end = at + found.length;
@@ -72,7 +70,8 @@ export function substitute(
       if (mark === '&') return found;
       return mark === '\\&' ? '&' : `\\${found}`;
     });
-  });
+  };
+  const changed = patternOf(pattern).replace(text, replacer, isEverywhere ? Infinity : 1);
   return { text: changed, count };
 }
 

@@ -21,6 +21,7 @@ import {
   type Task,
 } from '../../cluster/kernel/index.ts';
 import { surroundingsOf, resolvePath } from '../../cluster/machine/index.ts';
+import { loadRegexEngine } from '../regex/index.ts';
 import { checkCalls } from './check.ts';
 import type { AwkRun } from './evaluate.ts';
 import { evaluate } from './evaluate.ts';
@@ -45,6 +46,7 @@ const awk: Program = function* (process, argv, env) {
     yield* options.code === 0 ? process.print(options.said) : process.warn(options.said);
     return options.code;
   }
+  yield* loadRegexEngine();
   try {
     const program = parseAwk(options.source);
     checkCalls(program);

@@ -1,35 +1,24 @@
 import { charge, COST, joinLimited, limitCount } from '../../cluster/kernel/index.ts';
-import { compileRegex } from '../coreutils/regex.ts';
+import { compileRegex, type Match, type Regex } from '../regex/index.ts';
 import { AwkFault } from './token.ts';
 import { fromOutside, type Value } from './value.ts';
 
-const patterns = new Map<string, RegExp>();
-
 /** Errors: throws where it is no pattern. Differs: `{` stands for itself, as in mawk 1.3.4 */
-export function patternOf(source: string): RegExp {
-  const known = patterns.get(source);
-  if (known !== undefined) return known;
-  const compiled = compileRegex(source.replace(/(\\.)|([{}])/g, literal), 'extended', 'g');
-  if (!(compiled instanceof RegExp)) {
+export function patternOf(source: string): Regex {
+  const compiled = compileRegex(source.replace(/(\\.)|([{}])/g, literal), 'extended');
+  if ('error' in compiled) {
     throw new AwkFault(`regular expression compile failed (${compiled.error})\n${source}`);
   }
-  if (patterns.size > PATTERNS_MAX) patterns.clear();
-  patterns.set(source, compiled);
   return compiled;
 }
-
-/** How many compiled patterns are kept. */
-const PATTERNS_MAX = 200;
 
 function literal(whole: string, _escaped: string | undefined, brace: string | undefined): string {
   return brace === undefined ? whole : `\\${brace}`;
 }
 
 /** Where a pattern is found first. Errors: undefined where it is not */
-export function findPattern(source: string, text: string): RegExpExecArray | undefined {
-  const pattern = patternOf(source);
-  pattern.lastIndex = 0;
-  return pattern.exec(text) ?? undefined;
+export function findPattern(source: string, text: string): Match | undefined {
+  return patternOf(source).find(text);
 }
 
 /** Cuts a text into fields. Shape: as FS says, ' ' for whatever is between words */
@@ -41,10 +30,10 @@ export function splitFields(text: string, separator: string): string[] {
   if (separator.length === 1 && separator !== '\\') return text.split(separator);
   const fields: string[] = [];
   let from = 0;
-  for (const found of text.matchAll(patternOf(separator))) {
-    if (found[0] === '') continue;
+  for (const found of patternOf(separator).findAll(text)) {
+    if (found.text === '') continue;
     fields.push(text.slice(from, found.index));
-    from = found.index + found[0].length;
+    from = found.index + found.text.length;
   }
   return [...fields, text.slice(from)];
 }

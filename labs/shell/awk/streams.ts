@@ -69,8 +69,8 @@ export class RecordReader {
       return at < 0 ? undefined : { at, length: 1 };
     }
     const found = findPattern(separator === '' ? '\n\n+' : separator, this.#rest);
-    if (found === undefined || found[0] === '') return undefined;
-    const length = found[0].length;
+    if (found === undefined || found.text === '') return undefined;
+    const length = found.text.length;
     // More of it may still come.
     if (!this.#isOver && found.index + length === this.#rest.length) return undefined;
     return { at: found.index, length };

@@ -1,6 +1,7 @@
 import { matchesPattern } from './pattern-match.ts';
 import type { TestExpression } from 'unbash';
 import type { Task } from '../../cluster/kernel/index.ts';
+import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 import { evaluateText } from './arithmetic.ts';
 import { expandPattern, expandRegex, expandText } from './expand.ts';
 import { testFile } from './file-test.ts';
@@ -57,7 +58,7 @@ function* binary(
   const { operator } = node;
   const left = yield* expandText(shell, node.left);
   if (operator === '=~') {
-    return matchRegularExpression(left, yield* expandRegex(shell, node.right));
+    return yield* matchRegularExpression(left, yield* expandRegex(shell, node.right));
   }
   const pattern = yield* expandPattern(shell, node.right);
   switch (operator) {
@@ -90,10 +91,8 @@ export function testFilePair(shell: Shell, operator: string, left: string, right
 }
 
 /** An invalid expression matches nothing. */
-function matchRegularExpression(text: string, source: string): boolean {
-  try {
-    return new RegExp(source, 'u').test(text);
-  } catch {
-    return false;
-  }
+function* matchRegularExpression(text: string, source: string): Task<boolean> {
+  yield* loadRegexEngine();
+  const regex = compileRegex(source, 'perl');
+  return !('error' in regex) && regex.test(text);
 }

@@ -1,5 +1,5 @@
 import type { Program } from '../../cluster/kernel/index.ts';
-import { compileRegex } from './regex.ts';
+import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 
 /** Why an expression has no value. */
 class ExprFault extends Error {}
@@ -20,6 +20,7 @@ export const expr: Program = function* (process, argv) {
     yield* process.warn("expr: missing operand\nTry 'expr --help' for more information.\n");
     return 2;
   }
+  if (words.includes(':') || words.includes('match')) yield* loadRegexEngine();
   try {
     const reader = new ExprReader(words);
     const value = reader.read();
@@ -120,8 +121,8 @@ function combine(op: string, left: string, right: string): string {
 /** Shape: what the first brackets found, or how long it is. The pattern begins at the start */
 function match(text: string, pattern: string): string {
   const compiled = compileRegex(`^${pattern.replace(/^\^/, '')}`, 'basic');
-  if (!(compiled instanceof RegExp)) throw new ExprFault(compiled.error);
-  const found = compiled.exec(text);
+  if ('error' in compiled) throw new ExprFault(compiled.error);
+  const found = compiled.find(text);
   const hasBrackets = /\\\(/.test(pattern);
-  return hasBrackets ? (found?.[1] ?? '') : String(found ? [...found[0]].length : 0);
+  return hasBrackets ? (found?.groups[1] ?? '') : String(found ? [...found.text].length : 0);
 }

@@ -1,4 +1,5 @@
 import type { Task } from '../../cluster/kernel/index.ts';
+import type { Regex } from '../regex/index.ts';
 import type { Tool } from './tool.ts';
 
 export interface ScanOptions {
@@ -14,7 +15,7 @@ export class Scan {
   /** How many lines were selected. */
   count = 0;
   readonly #tool: Tool;
-  readonly #expression: RegExp;
+  readonly #expression: Regex;
   readonly #options: ScanOptions;
   readonly #limit: number;
   readonly #isSilent: boolean;
@@ -26,7 +27,7 @@ export class Scan {
   #following = 0;
   #lastShown = 0;
 
-  constructor(tool: Tool, expression: RegExp, options: ScanOptions) {
+  constructor(tool: Tool, expression: Regex, options: ScanOptions) {
     this.#tool = tool;
     this.#expression = expression;
     this.#options = options;
@@ -44,7 +45,6 @@ export class Scan {
   /** Takes the next line. Shape: true where no more are needed */
   *line(text: string): Task<boolean> {
     this.#number++;
-    this.#expression.lastIndex = 0;
     const isSelected = this.#expression.test(text) !== this.#isInverted;
     if (this.#isSilent) {
       if (isSelected) this.count++;
@@ -95,14 +95,13 @@ export class Scan {
     if (!this.#tool.has('only-matching')) {
       const isPainted = this.#options.isColoured && mark === ':' && !this.#isInverted;
       const shown = isPainted
-        ? text.replace(this.#expression, (found) => this.#paint(found, '01;31'))
+        ? this.#expression.replace(text, (found) => this.#paint(found.text, '01;31'))
         : text;
       yield* process.print(`${head}${shown}\n`);
       return;
     }
     if (mark === '-' || this.#isInverted) return;
-    this.#expression.lastIndex = 0;
-    for (const [found] of text.matchAll(this.#expression)) {
+    for (const { text: found } of this.#expression.findAll(text)) {
       if (found !== '') yield* process.print(`${head}${this.#paint(found, '01;31')}\n`);
     }
   }

@@ -1,7 +1,8 @@
-import type { Stream, Task } from '../../cluster/kernel/index.ts';
+import { LimitError, type Stream, type Task } from '../../cluster/kernel/index.ts';
+import { matchesPattern } from '../bash/pattern-match.ts';
+import { compileRegex, loadRegexEngine, type Regex } from '../regex/index.ts';
 import { eachLine, openInput } from './input.ts';
 import { Scan } from './grep-scan.ts';
-import { compileRegex } from './regex.ts';
 import { makeTool, type Tool } from './tool.ts';
 
 const spec = {
@@ -43,11 +44,23 @@ const spec = {
 };
 
 export const grep = makeTool(spec, function* (tool) {
+  try {
+    return yield* runGrep(tool);
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    // The usual status for a limit is 1, which a script would read as "no match".
+    yield* tool.complain(error.message);
+    return 2;
+  }
+});
+
+function* runGrep(tool: Tool): Task<number> {
   const given = tool.values('regexp');
   const [first, ...rest] = tool.operands;
   if (given.length === 0 && first === undefined) return yield* tool.refuse('');
   const patterns = given.length > 0 ? given : [first!];
   const names = given.length > 0 ? tool.operands : rest;
+  yield* loadRegexEngine();
   const expression = compile(tool, patterns.join('\n').split('\n'));
   if ('error' in expression) {
     yield* tool.complain(expression.error);
@@ -60,9 +73,9 @@ export const grep = makeTool(spec, function* (tool) {
     return 2;
   }
   return yield* new Search(tool, expression).run(names);
-});
+}
 
-function compile(tool: Tool, patterns: readonly string[]): RegExp | { readonly error: string } {
+function compile(tool: Tool, patterns: readonly string[]): Regex | { readonly error: string } {
   const kind = tool.has('perl-regexp')
     ? 'perl'
     : tool.has('fixed-strings')
@@ -78,16 +91,17 @@ function compile(tool: Tool, patterns: readonly string[]): RegExp | { readonly e
   }
   const any = sources.map((source) => `(?:${source})`).join('|');
   const whole = tool.has('line-regexp') ? `^(?:${any})$` : any;
-  return new RegExp(
+  return compileRegex(
     sources.length === 1 && whole === any ? sources[0]! : whole,
-    tool.has('ignore-case') ? 'giu' : 'gu',
+    'perl',
+    tool.has('ignore-case') ? 'i' : '',
   );
 }
 
 /** One run of grep over its inputs. */
 class Search {
   readonly #tool: Tool;
-  readonly #expression: RegExp;
+  readonly #expression: Regex;
   readonly #before: number;
   readonly #after: number;
   readonly #isColoured: boolean;
@@ -96,7 +110,7 @@ class Search {
   #hasNames = false;
   #isQuiet: boolean;
 
-  constructor(tool: Tool, expression: RegExp) {
+  constructor(tool: Tool, expression: Regex) {
     this.#tool = tool;
     this.#expression = expression;
     const context = Number(tool.value('context') ?? 0);
@@ -134,7 +148,7 @@ class Search {
         const shown = isImplied && name === '.' ? inner : `${name.replace(/\/$/, '')}/${inner}`;
         const include = tool.value('include');
         const isFile = tool.files.isFile(tool.resolve(shown));
-        if (isFile && include !== undefined && !fitsGlob(inner, include)) continue;
+        if (isFile && include !== undefined && !matchesPattern(inner, include)) continue;
         yield* this.#visit(shown, true);
       }
       return;
@@ -164,12 +178,4 @@ class Search {
     const isListed = this.#tool.has('files-without-match') ? scan.count === 0 : scan.count > 0;
     if (isListed) this.#isMatch = true;
   }
-}
-
-function fitsGlob(name: string, glob: string): boolean {
-  const source = glob
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replace(/\*/g, '.*')
-    .replace(/\?/g, '.');
-  return new RegExp(`^${source}$`, 'u').test(name);
 }

@@ -1,4 +1,4 @@
-import { compileRegex } from './regex.ts';
+import { compileRegex, type Regex } from '../regex/index.ts';
 
 export type Address =
   | { readonly kind: 'line'; readonly line: number }
@@ -6,7 +6,7 @@ export type Address =
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
   | { readonly kind: 'count'; readonly count: number }
   /** undefined stands for the empty expression, which is the last one used. */
-  | { readonly kind: 'match'; readonly expression: RegExp | undefined };
+  | { readonly kind: 'match'; readonly expression: Regex | undefined };
 
 export interface SedCommand {
   readonly from: Address | undefined;
@@ -22,7 +22,7 @@ export interface SedCommand {
 }
 
 export interface Substitution {
-  readonly expression: RegExp | undefined;
+  readonly expression: Regex | undefined;
   readonly replacement: string;
   readonly isGlobal: boolean;
   readonly prints: boolean;
@@ -184,11 +184,11 @@ class Parser {
     return body;
   }
 
-  #compile(body: string, flags: string): RegExp | undefined {
+  #compile(body: string, flags: string): Regex | undefined {
     if (body === '') return undefined;
     const letters =
       (flags.includes('I') || flags.includes('i') ? 'i' : '') + (/m/i.test(flags) ? 'm' : '');
-    const expression = compileRegex(body, this.#kind, `g${letters}`);
+    const expression = compileRegex(body, this.#kind, letters);
     if (!('error' in expression)) return expression;
     this.#fail(expression.error);
     return undefined;

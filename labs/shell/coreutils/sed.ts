@@ -1,5 +1,6 @@
 import { charge, COST, limitLength, pace, type Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts } from '../../cluster/machine/files.ts';
+import { loadRegexEngine, type Match, type Regex } from '../regex/index.ts';
 import { eachLine, openInput } from './input.ts';
 import {
   parseSed,
@@ -32,6 +33,7 @@ export const sed = makeTool(
     }
     const text = given.length > 0 ? given.join('\n') : first!;
     const names = given.length > 0 ? tool.operands : rest;
+    yield* loadRegexEngine();
     const commands = parseSed(text, tool.has('regexp-extended'));
     if (commands instanceof SedError) {
       const { at, message } = commands;
@@ -123,7 +125,7 @@ class SedRun {
   #end: '\n' | '' = '\n';
   #isEnding = false;
   #appended = '';
-  #lastExpression: RegExp | undefined;
+  #lastExpression: Regex | undefined;
   /** Where the script goes on for `N`, once another line has come. */
   #resumeAt: number | undefined;
   #hasSubstituted = false;
@@ -232,17 +234,15 @@ class SedRun {
           ? this.#number === address.first
           : this.#number >= address.first && (this.#number - address.first) % address.step === 0;
       case 'match':
-        return this.#expression(address.expression).test(this.#space);
+        return this.#expression(address.expression)?.test(this.#space) ?? false;
       case 'count':
         return false;
     }
   }
 
-  #expression(expression: RegExp | undefined): RegExp {
-    const used = expression ?? this.#lastExpression ?? /(?!)/g;
-    this.#lastExpression = used;
-    used.lastIndex = 0;
-    return used;
+  #expression(expression: Regex | undefined): Regex | undefined {
+    this.#lastExpression = expression ?? this.#lastExpression;
+    return this.#lastExpression;
   }
 
   /** Runs a command. Shape: where to go on, 'end' of the cycle, or 'stop' without printing */
@@ -336,14 +336,14 @@ class SedRun {
   *#substitute(substitution: Substitution): Task<undefined> {
     const { isGlobal, number, replacement, prints } = substitution;
     let count = 0;
-    let isChanged = false;
-    this.#space = this.#space.replace(this.#expression(substitution.expression), (...found) => {
-      count++;
-      if (count < number || (!isGlobal && count > number)) return found[0] as string;
-      isChanged = true;
-      return fill(replacement, found as readonly string[]);
-    });
-    if (!isChanged) return undefined;
+    const expression = this.#expression(substitution.expression);
+    if (expression === undefined || (number === 0 && !isGlobal)) return undefined;
+    this.#space = expression.replace(
+      this.#space,
+      ({ groups, text }) => (++count < number ? text : fill(replacement, groups)),
+      isGlobal ? Infinity : number,
+    );
+    if (count === 0 || count < number) return undefined;
     this.#hasSubstituted = true;
     if (prints) yield* this.#write(`${this.#space}\n`);
     return undefined;
@@ -351,7 +351,7 @@ class SedRun {
 }
 
 /** Puts a match into a replacement: `&`, `\1`, `\n`, `\U`, `\L`, `\E`. */
-function fill(replacement: string, found: readonly string[]): string {
+function fill(replacement: string, found: Match['groups']): string {
   let mode = '';
   let text = '';
   for (const [piece] of replacement.matchAll(/\\[^]|&|[^\\&]+/g)) {

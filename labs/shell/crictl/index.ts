@@ -13,6 +13,7 @@ import type { Program, Task } from '../../cluster/kernel/index.ts';
 import type { Container, ContainerRuntime } from '../../cluster/kubelet/runtime/index.ts';
 import type { Completion } from '../completion.ts';
 import { flag, parseFlags, type Flag } from '../../cluster/flags/index.ts';
+import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 import { connect, fail, type Call } from './call.ts';
 import { execFlags, execute } from './exec.ts';
 import { formatInspect } from './inspect.ts';
@@ -107,13 +108,22 @@ export const crictl: Program = function* (process, argv) {
   return yield* command.run({ process, runtime, flags });
 };
 
+/** An invalid pattern matches nothing. */
+function* nameFilter(pattern: string): Task<(name: string) => boolean> {
+  if (pattern === '') return () => true;
+  yield* loadRegexEngine();
+  const regex = compileRegex(pattern, 'lenient');
+  return (name) => !('error' in regex) && regex.test(name);
+}
+
 function* listContainers({ flags, process, runtime }: Call): Task<number> {
   const value = (name: string): string => flags.values.get(name) ?? '';
   const isAll = value('all') === 'true' || value('state') !== '';
+  const matchesName = yield* nameFilter(value('name'));
   const wanted = [...runtime.store.containers.values()]
     .filter(({ state }) => isAll || state === 'running')
     .filter(({ state }) => value('state') === '' || state === value('state').toLowerCase())
-    .filter(({ name }) => new RegExp(value('name')).test(name))
+    .filter(({ name }) => matchesName(name))
     .filter(({ sandbox }) => sandbox.id.startsWith(value('pod')))
     .sort((a, b) => b.createdAtUs - a.createdAtUs);
   const isQuiet = value('quiet') === 'true';
@@ -123,8 +133,9 @@ function* listContainers({ flags, process, runtime }: Call): Task<number> {
 }
 
 function* listPods({ flags, process, runtime }: Call): Task<number> {
+  const matchesName = yield* nameFilter(flags.values.get('name') ?? '');
   const wanted = [...runtime.store.sandboxes.values()]
-    .filter(({ name }) => new RegExp(flags.values.get('name') ?? '').test(name))
+    .filter(({ name }) => matchesName(name))
     .sort((a, b) => b.createdAtUs - a.createdAtUs);
   const isQuiet = flags.values.get('quiet') === 'true';
   const ids = wanted.map(({ id }) => `${id}\n`).join('');

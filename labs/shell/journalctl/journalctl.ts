@@ -23,6 +23,7 @@ import {
   type OptionTable,
   type ParsedOptions,
 } from '../getopt.ts';
+import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 import { absentFormats, entryFormats, type EntryFormat } from './format.ts';
 import { parseMoment } from './time.ts';
 
@@ -94,6 +95,7 @@ export const journalctl: Program = function* (process, argv) {
   }
   const machine = machineOf(process);
   if (hasOption(parsed, 'list-boots')) return yield* listBoots(process, machine);
+  if (hasOption(parsed, 'grep')) yield* loadRegexEngine();
   const query = makeQuery(machine, parsed);
   if (typeof query === 'string') {
     yield* process.warn(`${query}\n`);
@@ -186,24 +188,18 @@ function matcherOf(parsed: ParsedOptions): ((entry: JournalEntry) => boolean) | 
     parsed.options.filter(([other]) => other === name).map(([, value]) => value);
   const units = valuesOf('unit').map(unitName);
   const identifiers = valuesOf('identifier');
-  const grep = compile(lastOption(parsed, 'grep') ?? '');
-  if (grep === undefined) return undefined;
+  const pattern = lastOption(parsed, 'grep');
+  // As in systemd, an all-lowercase pattern ignores case.
+  const flags = pattern === pattern?.toLowerCase() ? 'i' : '';
+  const grep = pattern === undefined ? undefined : compileRegex(pattern, 'lenient', flags);
+  if (grep && 'error' in grep) return undefined;
   const isOfKernel = hasOption(parsed, 'dmesg');
   return ({ identifier, message, unit }) =>
     (units.length === 0 || (unit !== undefined && units.includes(unit))) &&
     // There is no kernel that says anything.
     !isOfKernel &&
     (identifiers.length === 0 || identifiers.includes(identifier)) &&
-    grep.test(message);
-}
-
-/** Like the real one: a pattern without capitals matches them too. */
-function compile(pattern: string): RegExp | undefined {
-  try {
-    return new RegExp(pattern, pattern === pattern.toLowerCase() ? 'i' : '');
-  } catch {
-    return undefined;
-  }
+    (grep?.test(message) ?? true);
 }
 
 function* printOnce(process: Process, query: Query): Task<number> {

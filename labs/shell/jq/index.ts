@@ -27,8 +27,10 @@ import { evaluate, type Scope } from './evaluate.ts';
 import { readOptions, type JqOptions } from './options.ts';
 import { JsonReader } from './reader.ts';
 import { parseFilter, SyntaxFault, type Filter } from './syntax.ts';
+import { mayUseRegex } from './text-functions.ts';
 import { describe, format, isTrue, type Json } from './value.ts';
 import { holdInput } from '../hold-input.ts';
+import { loadRegexEngine } from '../regex/index.ts';
 
 const HELP =
   'Use jq --help for help with command-line options,\n' +
@@ -58,6 +60,7 @@ export const jq: Program = function* (process, argv, env) {
     yield* process.warn(filter);
     return 3;
   }
+  if (mayUseRegex(options.filter)) yield* loadRegexEngine();
   return yield* new Run(process, options, filter, scope).run();
 };
 

@@ -1,4 +1,5 @@
 import { joinLimited } from '../../cluster/kernel/index.ts';
+import { compileRegex, type Match, type Regex } from '../regex/index.ts';
 import { asText, built, each, failed, iterate, one, type Outcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { describe, type Json } from './value.ts';
@@ -14,22 +15,18 @@ function withPattern(
   input: Json,
   pattern: Json,
   flags: string,
-  use: (re: RegExp) => Outcome,
+  use: (regex: Regex) => Outcome,
 ): Outcome {
   return onText(input, UNMATCHED, () => {
     if (typeof pattern !== 'string') return failed(`${describe(pattern)} ${UNMATCHED}`);
-    const wanted = flags.replace(/[^gimsx]/g, '').replace('x', '');
-    const regex = compile(pattern, wanted);
-    return regex ? use(regex) : failed(`${pattern} (at offset 0) is not a valid regex`);
+    const regex = compileRegex(pattern, 'perl', flags.replace(/[^ims]/g, ''));
+    return 'error' in regex ? failed(`${pattern} (at offset 0) is not a valid regex`) : use(regex);
   });
 }
 
-function compile(pattern: string, flags: string): RegExp | undefined {
-  try {
-    return new RegExp(pattern, `${flags}u`);
-  } catch {
-    return undefined;
-  }
+/** True if a filter mentions a function that takes a regular expression. */
+export function mayUseRegex(filter: string): boolean {
+  return /\b(?:test|g?sub)\b/.test(filter);
 }
 
 function test(input: Json, pattern: Argument, flags = ''): Outcome {
@@ -43,13 +40,12 @@ function replace(input: Json, pattern: Argument, by: Argument, flags: string): O
   return each(pattern(input), (value) =>
     withPattern(input, value, flags, (regex) => {
       let error: Json | undefined;
-      const text = (input as string).replace(regex, (...found: unknown[]) => {
-        const groups = found.at(-1);
-        const names = typeof groups === 'object' ? { ...(groups as Record<string, Json>) } : {};
-        const made = by(names);
+      const replacer = (match: Match): string => {
+        const made = by(regex.namedGroups(match));
         error ??= made.error;
         return asText(made.values[0] ?? '');
-      });
+      };
+      const text = regex.replace(input as string, replacer, flags.includes('g') ? Infinity : 1);
       return error === undefined ? one(text) : failed(error);
     }),
   );

@@ -11,7 +11,7 @@
 import type { Process, Program } from '../../cluster/kernel/index.ts';
 import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
 import type { Completion } from '../completion.ts';
-import { compileRegex } from '../coreutils/regex.ts';
+import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 import { pages, type Page } from './page-table.ts';
 
 const WIDTH = 78;
@@ -27,6 +27,7 @@ export const man: Program = function* (process, argv) {
     yield* process.warn(`${what}\n${isSearch ? '' : "For example, try 'man man'.\n"}`);
     return 1;
   }
+  if (isSearch) yield* loadRegexEngine();
   let status = 0;
   for (const name of names) {
     const found = isSearch ? search(process, name) : format(process, name);

@@ -1,6 +1,7 @@
-import { parseSignal, type Process, type Program } from '../../cluster/kernel/index.ts';
+import { parseSignal, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
 import { pidOf, processName, surroundingsOf } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, parseOptions, type ParsedOptions } from '../getopt.ts';
+import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 
 const matching = { full: 'f', exact: 'x', newest: 'n', oldest: 'o', inverse: 'v', count: 'c' };
 const pgrepOptions = { ...matching, 'list-name': 'l', 'list-full': 'a', delimiter: 'd:' };
@@ -17,7 +18,7 @@ export const pgrep: Program = function* (process, argv) {
     yield* process.warn(`pgrep: ${parsed.error}\n`);
     return USAGE;
   }
-  const found = find(process, parsed);
+  const found = yield* find(process, parsed);
   if (typeof found === 'string') {
     yield* process.warn(`pgrep: ${found}\nTry \`pgrep --help' for more information.\n`);
     return USAGE;
@@ -52,7 +53,7 @@ export const pkill: Program = function* (process, argv) {
     yield* process.warn(`pkill: Unknown signal "${text}".\n`);
     return USAGE;
   }
-  const found = find(process, parsed);
+  const found = yield* find(process, parsed);
   if (typeof found === 'string') {
     yield* process.warn(`pkill: ${found}\nTry \`pkill --help' for more information.\n`);
     return USAGE;
@@ -81,12 +82,16 @@ export const pidof: Program = function* (process, argv) {
 };
 
 /** Errors: what pgrep says where there is no pattern to match. */
-function find(process: Process, parsed: ParsedOptions): Process[] | string {
+function* find(process: Process, parsed: ParsedOptions): Task<Process[] | string> {
   const [pattern, extra] = parsed.operands;
   if (extra !== undefined) return 'only one pattern can be provided';
   if (pattern === undefined) return 'no matching criteria specified';
-  const matcher = compile(hasOption(parsed, 'exact') ? `^(?:${pattern})$` : pattern);
-  if (matcher === undefined) return `regex error: ${pattern}`;
+  yield* loadRegexEngine();
+  const matcher = compileRegex(
+    hasOption(parsed, 'exact') ? `^(?:${pattern})$` : pattern,
+    'lenient',
+  );
+  if ('error' in matcher) return `regex error: ${pattern}`;
   const isFull = hasOption(parsed, 'full');
   const isInverse = hasOption(parsed, 'inverse');
   const found = [...surroundingsOf(process).processes.values()].filter((other) => {
@@ -95,12 +100,4 @@ function find(process: Process, parsed: ParsedOptions): Process[] | string {
   });
   if (hasOption(parsed, 'newest')) return found.slice(-1);
   return hasOption(parsed, 'oldest') ? found.slice(0, 1) : found;
-}
-
-function compile(pattern: string): RegExp | undefined {
-  try {
-    return new RegExp(pattern);
-  } catch {
-    return undefined;
-  }
 }

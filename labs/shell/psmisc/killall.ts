@@ -1,6 +1,7 @@
 import { parseSignal, signalNumbers, wait, type Program } from '../../cluster/kernel/index.ts';
 import { pidOf, processName, surroundingsOf } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, parseOptions, type ParsedOptions } from '../getopt.ts';
+import { compileRegex, loadRegexEngine, type Regex } from '../regex/index.ts';
 
 const table = {
   exact: 'e',
@@ -47,6 +48,7 @@ export const killall: Program = function* (process, argv) {
     yield* process.warn(`${text}: unknown signal; killall -l lists signals.\n`);
     return 1;
   }
+  yield* loadRegexEngine();
   let code = 0;
   for (const name of parsed.operands) {
     const pattern = compile(name, parsed);
@@ -73,12 +75,9 @@ export const killall: Program = function* (process, argv) {
   return code;
 };
 
-function compile(name: string, parsed: ParsedOptions): RegExp | undefined {
+function compile(name: string, parsed: ParsedOptions): Regex | undefined {
   const literal = name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const source = hasOption(parsed, 'regexp') ? name : `^${literal}$`;
-  try {
-    return new RegExp(source, hasOption(parsed, 'ignore-case') ? 'i' : '');
-  } catch {
-    return undefined;
-  }
+  const regex = compileRegex(source, 'lenient', hasOption(parsed, 'ignore-case') ? 'i' : '');
+  return 'error' in regex ? undefined : regex;
 }

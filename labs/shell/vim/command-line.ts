@@ -108,21 +108,21 @@ function substitute(
   }
   const [given = '', by = '', flags = ''] = parts;
   const pattern = given === '' ? lastSearch : given;
-  const compiled = compilePattern(pattern, flags.includes('i') ? 'gi' : 'g');
+  const compiled = compilePattern(pattern, flags.includes('i') ? 'i' : '');
   if (compiled === undefined) return { message: `E486: Pattern not found: ${pattern}` };
   let count = 0;
   const places = new Set<number>();
   const changed = text.lines.map((line, at) => {
     if (at < first || at > last) return line;
     let here = 0;
-    return line.replace(compiled, (found: string, ...groups: unknown[]) => {
+    return compiled.replace(line, ({ groups, text: found }) => {
       if (here++ > 0 && !flags.includes('g')) return found;
       count++;
       charge(0.5 + by.length * (1 + found.length) * COST.scan);
       places.add(at);
       return by.replace(/\\(.)|&/g, (whole, char: string | undefined) => {
         if (whole === '&') return found;
-        if (/\d/.test(char!)) return char === '0' ? found : String(groups[Number(char) - 1] ?? '');
+        if (/\d/.test(char!)) return groups[Number(char)] ?? '';
         return char === 'n' || char === 'r' ? '\n' : char!;
       });
     });

@@ -13,6 +13,7 @@
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { FullScreen } from '../full-screen.ts';
+import { loadRegexEngine } from '../regex/index.ts';
 import { VimEditor } from './editor.ts';
 import { VimKeys } from './keys.ts';
 
@@ -32,6 +33,7 @@ const vim: Program = function* (process, argv) {
     yield* process.warn('Vim: Warning: Input is not from a terminal\n');
     return 1;
   }
+  yield* loadRegexEngine();
   const screen = new FullScreen(process);
   terminal.mode = 'raw';
   yield* screen.open();

@@ -1,11 +1,11 @@
-import { compileRegex } from '../coreutils/regex.ts';
+import { compileRegex, type Regex } from '../regex/index.ts';
 import type { Motion } from './motions.ts';
 import type { VimText } from './text.ts';
 
 /** Errors: undefined where it is no pattern */
-export function compilePattern(pattern: string, flags = 'g'): RegExp | undefined {
+export function compilePattern(pattern: string, flags = ''): Regex | undefined {
   const compiled = compileRegex(pattern, 'basic', flags);
-  return compiled instanceof RegExp ? compiled : undefined;
+  return 'error' in compiled ? undefined : compiled;
 }
 
 /** The next place that fits, and from the other end again. Errors: undefined where there is none */
@@ -13,7 +13,7 @@ export function search(pattern: string, text: VimText, isBack: boolean): Motion 
   const compiled = compilePattern(pattern);
   if (compiled === undefined) return undefined;
   const all = text.lines.flatMap((line, at) =>
-    [...line.matchAll(compiled)].map((found) => ({ line: at, column: found.index })),
+    [...compiled.findAll(line)].map((found) => ({ line: at, column: found.index })),
   );
   const { column, line } = text;
   if (isBack) {

@@ -16,6 +16,7 @@ import { dryRunFlag, fileFlags, make, managerFlag, printFlags, type Flag } from 
 import { withCause } from '../record.ts';
 import type { Session } from '../session.ts';
 import { targetPath } from '../target.ts';
+import { matchesPattern } from '../../bash/pattern-match.ts';
 
 export const commonFlags: readonly Flag[] = [
   ...printFlags,
@@ -112,9 +113,6 @@ function containersOf({ spec = {} }: KubeObject): Container[] {
 
 /** The containers that `-c` means. Shape: a star in it stands for any letters */
 export function chooseContainers(session: Session, { containers }: Draft): Container[] {
-  const pattern = session
-    .text('containers')
-    .replace(/[^\w*]/g, '\\$&')
-    .replace(/\*+/g, '.*');
-  return containers.filter(({ name }) => new RegExp(`^${pattern}$`).test(name));
+  const pattern = session.text('containers').replace(/[^\w*]/g, '\\$&');
+  return containers.filter(({ name }) => matchesPattern(name, pattern));
 }

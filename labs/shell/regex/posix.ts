@@ -1,28 +1,8 @@
-/**
- * Turns a POSIX regular expression into JavaScript's: basic as `grep` and `sed` take it, extended
- * as with `-E`.
- *
- * Differs: of several alternatives the first that fits is taken, not the longest
- */
-export function compileRegex(
-  pattern: string,
-  kind: 'basic' | 'extended' | 'fixed' | 'perl',
-  flags = '',
-): RegExp | { readonly error: string } {
-  try {
-    if (kind === 'fixed') return new RegExp(escapeRegex(pattern), `u${flags}`);
-    const source = kind === 'perl' ? pattern : translate(pattern, kind === 'extended');
-    return new RegExp(source, `u${flags}`);
-  } catch {
-    return { error: describeProblem(pattern, kind === 'basic') };
-  }
-}
-
 export function escapeRegex(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }
 
-function describeProblem(pattern: string, isBasic: boolean): string {
+export function describeProblem(pattern: string, isBasic: boolean): string {
   const [open, close] = isBasic ? [/\\\(/g, /\\\)/g] : [/(?<!\\)\(/g, /(?<!\\)\)/g];
   const opened = (pattern.match(open) ?? []).length;
   const closed = (pattern.match(close) ?? []).length;
@@ -32,10 +12,16 @@ function describeProblem(pattern: string, isBasic: boolean): string {
   return 'Invalid regular expression';
 }
 
-function translate(pattern: string, isExtended: boolean): string {
+/**
+ * Translates a basic or extended POSIX pattern to JavaScript's syntax.
+ *
+ * Differs: the first alternative that matches wins, not the longest
+ */
+export function translatePosix(pattern: string, isExtended: boolean): string {
   let source = '';
   /** True where a `*` would stand for itself, and a `^` for the start. */
   let isStart = true;
+  let isInInterval = false;
   for (let at = 0; at < pattern.length; at++) {
     const char = pattern[at]!;
     const wasStart = isStart;
@@ -57,8 +43,10 @@ function translate(pattern: string, isExtended: boolean): string {
       const isEnd = at === pattern.length - 1 || /^\\[)|]/.test(pattern.slice(at + 1));
       source += isExtended || isEnd ? '$' : '\\$';
     } else if ('+?(){}|'.includes(char)) {
-      const isLiteral = !isExtended || (char === '{' && !/^\{\d*,?\d*\}/.test(pattern.slice(at)));
-      source += isLiteral || (char === '}' && !/\{\d*,?\d*$/.test(source)) ? `\\${char}` : char;
+      const isLiteral =
+        !isExtended || (char === '{' && !/^\{\d*(?:,\d*)?\}/.test(pattern.slice(at)));
+      source += isLiteral || (char === '}' && !isInInterval) ? `\\${char}` : char;
+      isInInterval = char === '{' && !isLiteral;
       isStart = isExtended && (char === '(' || char === '|');
     } else source += char === ']' || char === '/' ? `\\${char}` : char;
   }
