@@ -2,6 +2,7 @@
 // tests/bench/ is one figure: it exports `name`, `unit`, perhaps a limit, and `measure`. A figure
 // beyond its limit, or one that cannot be measured, is named on stderr and the exit code is 1.
 // `npm run bench -- WORD` measures only the figures whose file name holds the word.
+// `npm run bench -- --against CHECKOUT` compares the first answer with another built checkout.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +18,10 @@ if (!built) console.error('bench: the site does not build, so its figures are mi
 const figures = readdirSync(new URL('../tests/bench/', import.meta.url))
   .filter((file) => file.endsWith('.ts') && file.includes(word))
   .sort();
-const measured = figures.map((file) => run('inherit', 'scripts/figure.mjs', file));
+const measured =
+  word === '--against'
+    ? [run('inherit', 'tests/bench/measures/compare-builds.ts', ...process.argv.slice(3))]
+    : figures.map((file) => run('inherit', 'scripts/figure.mjs', file));
 if (!built || measured.includes(false)) process.exitCode = 1;
 
 function run(stdout, ...args) {

@@ -1,12 +1,15 @@
 // A chapter with its lab in a real browser, on the built site, for the figures that need one.
-import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type CDPSession, type Page } from '@playwright/test';
+import { preview } from 'vite';
 import { chromiumArgs, ensureChromium, howToInstall } from '../../../scripts/chromium.mjs';
 import { freePort } from '../../../scripts/free-port.mjs';
+import { isolation } from '../../../scripts/isolation.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const PROMPT = 'root@workstation:~#';
+export const PROMPT = 'root@workstation:~#';
 /** With a window Chromium loads a page of its own, whose work is not the lab's. */
 const WINDOW_SETTLES_MS = 1_000;
 
@@ -19,28 +22,46 @@ export interface Place {
 export async function withChromium<T>(measure: (place: Place) => Promise<T>): Promise<T> {
   const executablePath = ensureChromium();
   if (executablePath === undefined) throw new Error(howToInstall);
-  const port = await freePort();
-  const origin = `http://127.0.0.1:${port}`;
-  const server = spawn(process.execPath, ['scripts/astro.mjs', 'preview', '--port', `${port}`], {
-    cwd: root,
-    stdio: 'ignore',
-  });
   const browser = await chromium.launch({ executablePath, args: chromiumArgs });
   try {
-    await answers(origin);
-    return await measure({ browser, origin });
+    return await withSite(root, (origin) => measure({ browser, origin }));
   } finally {
     await browser.close();
-    server.kill();
   }
 }
 
-/** Opens a chapter, whose lab opens by itself, and waits for its prompt. */
-export async function openLab({ browser, origin }: Place, lesson: string): Promise<Page> {
+/** Serves the built site of a checkout while `use` runs. */
+export async function withSite<T>(
+  checkout: string,
+  use: (origin: string) => Promise<T>,
+): Promise<T> {
+  const site = join(checkout, 'dist');
+  if (!existsSync(site)) throw new Error(`${site} is missing: run npm run build there first.`);
+  const server = await preview({
+    configFile: false,
+    root: checkout,
+    appType: 'mpa',
+    preview: { host: '127.0.0.1', port: await freePort(), headers: isolation },
+  });
+  try {
+    return await use(new URL(server.resolvedUrls!.local[0]!).origin);
+  } finally {
+    await server.close();
+  }
+}
+
+/** A desktop window with an empty cache. */
+export async function newWindow({ browser }: Place): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
-  await page.addInitScript(watchLab, PROMPT);
   await page.waitForTimeout(WINDOW_SETTLES_MS);
-  await page.goto(`${origin}/${lesson}/`);
+  return page;
+}
+
+/** Opens a chapter, whose lab opens by itself, and waits for its prompt. */
+export async function openLab(place: Place, lesson: string): Promise<Page> {
+  const page = await newWindow(place);
+  await page.addInitScript(watchLab, PROMPT);
+  await page.goto(`${place.origin}/${lesson}/`);
   await page.waitForFunction(() => 'promptMs' in globalThis, undefined, { polling: 20 });
   return page;
 }
@@ -92,13 +113,4 @@ function watchLab(prompt: string): void {
     state.promptMs = performance.now();
     observer.disconnect();
   }).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });
-}
-
-async function answers(origin: string): Promise<void> {
-  for (let tries = 0; tries < 100; tries++) {
-    const response = await fetch(origin).catch(() => undefined);
-    if (response?.ok) return;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  throw new Error('the preview of the built site does not answer');
 }
