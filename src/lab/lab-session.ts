@@ -199,8 +199,11 @@ export class LabSession {
     const isWaiting = [...this.#prompts.values()].some((prompt) => prompt.isWaiting);
     if (text.includes('\r') && !isWaiting) this.said.value = '';
     const guest = this.#guests.get(terminal);
-    if (guest === undefined) this.#send({ type: 'type', terminal, text });
-    else guest.type(text);
+    const send = (): void => this.#send({ type: 'type', terminal, text });
+    if (guest !== undefined) guest.type(text);
+    // A Run command that waits for the boot clears the line first, so later keys queue behind it.
+    else if (this.#waitingForPrompt.length > 0) this.#whenReady(send);
+    else send();
   }
 
   /** Types a whole command line, as soon as there is a prompt to type it at. */

@@ -19,7 +19,7 @@ export default function RecordNote({ session }: { session: LabSession }) {
         </p>
         <progress max={100} value={percent} aria-label="How much is repeated" />
         {session.boot.value === 'replaying' && (
-          <button type="button" onClick={() => void startOver(session)}>
+          <button type="button" onClick={() => startOver(session)}>
             Begin anew
           </button>
         )}

@@ -7,7 +7,7 @@ export default function ResetDialog({ session }: { session: LabSession }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const reset = (): void => {
     dialog.current?.close();
-    void startOver(session);
+    startOver(session);
   };
   return (
     <>

@@ -1,15 +1,12 @@
 import type { LabSession } from '../lab-session.ts';
+import { waysOf } from './ways.ts';
 
-/** Starts a lab from its beginning. What was done in it stays within reach, as after going back. */
-export async function startOver(session: LabSession): Promise<void> {
+/**
+ * Starts a lab from its beginning, and keeps the old run under “Other ways”. It's synchronous so
+ * that the next key goes to the new lab.
+ */
+export function startOver(session: LabSession): void {
   const { keeper } = session;
-  let word = '';
-  try {
-    const { waysOf } = await import('./ways.ts');
-    if (keeper !== undefined) waysOf(keeper).leave(keeper.record);
-  } catch {
-    word = 'What you had done could not be kept: the site does not answer.';
-  }
+  if (keeper !== undefined) waysOf(keeper).leave(keeper.record);
   session.startOver();
-  session.said.value = word;
 }

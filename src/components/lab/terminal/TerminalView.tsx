@@ -2,6 +2,7 @@ import type { Signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import { withControl } from './control.ts';
+import { captureEarlyInput } from './early-input.ts';
 import { panelId, tabId } from './ids.ts';
 import { isReaderMode } from './reader-mode.ts';
 import type { Screen } from './screen.ts';
@@ -30,6 +31,7 @@ export default function TerminalView(props: Props) {
       session.type(name, isControl.peek() ? withControl(text) : text);
       isControl.value = false;
     };
+    const handOver = captureEarlyInput(element, name, onType);
     const open = async (): Promise<void> => {
       const { openScreen } = await import('./screen.ts');
       const opened = await openScreen(element, {
@@ -39,6 +41,7 @@ export default function TerminalView(props: Props) {
         onType,
         onResize: (columns, rows) => session.resize(name, columns, rows),
       });
+      handOver();
       if (isGone.current) opened.close();
       else screen.current = opened;
     };

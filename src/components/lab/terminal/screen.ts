@@ -51,13 +51,13 @@ export async function openScreen(element: HTMLElement, options: ScreenOptions): 
   element.append(paper);
   terminal.open(paper);
   terminal.textarea?.setAttribute('aria-label', `Terminal of ${options.name}`);
+  terminal.onData(options.onType);
   letKeysOut(terminal);
   readScreenKeyboard(terminal, paper);
   scrollByTouch(paper, terminal);
   await nextTask();
   const stopFitting = keepFitting(element, terminal, fit);
   options.onResize(terminal.cols, terminal.rows);
-  terminal.onData(options.onType);
   terminal.onResize(({ cols, rows }) => options.onResize(cols, rows));
   const detach = options.feed.attach((text, done) => terminal.write(text, done));
   const stopThemes = onThemeChange(() => {

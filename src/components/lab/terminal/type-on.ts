@@ -1,10 +1,10 @@
 /** The parts of a page whose buttons are pressed between two commands. */
-const BETWEEN_COMMANDS = 'q-run, .q-steps';
+const BETWEEN_COMMANDS = 'q-run, .q-steps, .q-dialog, .q-failure, .q-record, .q-timeline';
 
 /**
- * Who presses Run or Go on with a mouse types the next command at once. Its first letter moves the
- * focus to the terminal; without that, the line would be lost, and its spaces and its Enter would
- * press Run again.
+ * After clicking Run, Go on or Start over, readers type the next command right away. Its first
+ * letter moves the focus to the terminal. Otherwise the line would be lost, and its spaces and
+ * Enter would click the button again.
  */
 export function typeOn(lab: HTMLElement): void {
   // The keyboard of a phone appears for a text field only.
