@@ -92,10 +92,10 @@ export default defineConfig({
       rolldownOptions: {
         output: {
           // A worker's own file only imports: Safari runs it again for whoever imports from it, and
-          // the programs, which come later, share much with what a prompt waits for.
+          // the programs, which come later, share much with the engine.
           codeSplitting: {
             groups: [
-              { name: 'prompt', tags: ['$initial'], test: (id) => !id.endsWith('-worker.ts') },
+              { name: 'engine', tags: ['$initial'], test: (id) => !id.endsWith('-worker.ts') },
             ],
           },
         },

@@ -4,11 +4,8 @@ import type { HostClock } from './pacer.ts';
 import type { Parts } from './parts.ts';
 import { PROTOCOL_VERSION, type LabReply, type LabRequest, type OpenRequest } from './protocol.ts';
 import { Reporter } from './reporter.ts';
-import type { RunningLab } from './running-lab.ts';
+import { RunningLab } from './running-lab.ts';
 import { Session } from './session.ts';
-
-/** The prompt is drawn first: the picture, with much more to draw, lets it pass. */
-const PICTURE_AFTER_MS = 30;
 
 /**
  * Serves one lab over the protocol, for any host that can carry messages and has a clock.
@@ -54,17 +51,18 @@ export class LabServer {
     this.#running = this.#session = undefined;
   }
 
-  /** The cluster boots while the programs are on their way: its prompt does not wait for them. */
   async #open(request: OpenRequest): Promise<void> {
     this.close();
     const { labs, modules } = this.#parts;
-    const lesson = labs.find(({ words }) => words.id === request.lesson);
+    const lesson =
+      labs.find(({ words }) => words.id === request.lesson) ??
+      (await this.#parts.loadLesson?.(request.lesson));
     if (!lesson) {
       const known = labs.map(({ words }) => words.id).join(', ');
       throw new Error(`There is no lab named '${request.lesson}'. Labs: ${known}.`);
     }
     const { outfit: name } = lesson.topology;
-    const rest = Promise.all([this.#parts.toolbox(name), import('./running-lab.ts')]);
+    const toolbox = this.#parts.toolbox(name);
     const wishes = this.#parts.wishes?.(name);
     const outfit = await this.#parts.outfit(name);
     this.#reply({ type: 'boot', state: 'building' });
@@ -80,13 +78,11 @@ export class LabServer {
       modules,
       session.boot(() => reporter.reportOutput()),
     );
-    await Promise.race([rest, this.#pause(PICTURE_AFTER_MS)]);
     reporter.report(undefined);
-    const [toolbox, { RunningLab: Lab }] = await rest;
     const guarded = (run: () => void): void => this.#guarded(run);
     const around = { session, reporter, clock: this.#clock, reply: this.#reply, guarded };
-    const running = new Lab(around);
-    await runLoading(modules, running.complete(toolbox));
+    const running = new RunningLab(around);
+    await runLoading(modules, running.complete(await toolbox));
     reporter.wishes = (await wishes)?.(session.cluster);
     await runLoading(modules, running.prepare(request));
     this.#reply({ type: 'boot', state: 'ready' });
@@ -114,10 +110,6 @@ export class LabServer {
   #drainQueue(): void {
     this.#isLoading = false;
     for (const request of this.#queue.splice(0)) this.receive(request);
-  }
-
-  #pause(ms: number): Promise<void> {
-    return new Promise((resolve) => this.#clock.later(resolve, ms));
   }
 
   #sayOpened({ lesson, seed, cluster }: Session): void {

@@ -11,6 +11,8 @@ import type { ModuleTable } from './modules/index.ts';
 /** The parts of a lab that a host brings along: a lab loads what its topology names. */
 export interface Parts {
   readonly labs: readonly Lesson[];
+  /** Downloads a lesson that isn't in `labs`. Returns undefined for an unknown id. */
+  readonly loadLesson?: (id: string) => Promise<Lesson> | undefined;
   readonly modules: ModuleTable;
   readonly outfit: (name: OutfitName) => Promise<Outfit>;
   readonly toolbox: (name: OutfitName) => Promise<Toolbox>;

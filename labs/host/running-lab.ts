@@ -20,10 +20,7 @@ export interface Surroundings {
   readonly guarded: (run: () => void) => void;
 }
 
-/**
- * A lab that is complete, and does what a page asks of it. It comes with the programs: no prompt
- * waits for it.
- */
+/** A booted lab that carries out the page's requests. */
 export class RunningLab {
   readonly #around: Surroundings;
   readonly #tape: WireTape;

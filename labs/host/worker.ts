@@ -2,12 +2,16 @@
  * The worker host: a lab in a Web Worker of the reader's browser. The default, because it boots in
  * any current browser and needs no network, no account and no special headers.
  *
- * There is one for each outfit, `etcd-worker.ts` and so on: each comes as one file with all that a
- * prompt waits for, and loads its programs beside.
+ * There is one for each outfit, `etcd-worker.ts` and so on: each comes as one file with all that
+ * the first command needs, and loads the rest afterwards.
  */
 import { LabServer } from './lab-server.ts';
+import { prefetchModules } from './modules/index.ts';
 import type { Parts } from './parts.ts';
 import type { LabReply, LabRequest } from './protocol.ts';
+
+/** Lets a command that was typed during boot finish before the prefetch competes with it. */
+const PREFETCH_AFTER_MS = 3_000;
 
 /** The little of a worker's scope that is used here; the project's types are those of a page. */
 interface WorkerScope {
@@ -29,7 +33,12 @@ export function serveInWorker(parts: Parts): void {
       now: () => performance.now(),
       later: (run, ms) => void setTimeout(run, ms),
     },
-    (reply) => scope.postMessage(reply),
+    (reply) => {
+      scope.postMessage(reply);
+      if (reply.type === 'boot' && reply.state === 'ready') {
+        setTimeout(() => void prefetchModules(parts.modules), PREFETCH_AFTER_MS);
+      }
+    },
     parts,
   );
   scope.onmessage = ({ data }) => server.receive(data);

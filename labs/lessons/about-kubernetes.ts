@@ -9,12 +9,10 @@ import { lesson as kubelet } from './kubelet/lesson.ts';
 import { lesson as leases } from './leases/lesson.ts';
 import type { Lesson } from './lesson.ts';
 import { lesson as names } from './names/lesson.ts';
-import { playgrounds } from './playground/lesson.ts';
 import { lesson as proxy } from './proxy/lesson.ts';
 import { lesson as runtime } from './runtime/lesson.ts';
 import { lesson as scheduler } from './scheduler/lesson.ts';
 import { lesson as stacked } from './stacked/lesson.ts';
-import { teamLessons } from './team.ts';
 import { lesson as tunnel } from './tunnel/lesson.ts';
 import { lesson as wish } from './wish/lesson.ts';
 
@@ -36,10 +34,4 @@ export const kubernetesLessons: readonly Lesson[] = [
   stacked,
   external,
   backup,
-];
-
-/** All that a lab of a whole cluster may open. */
-export const kubernetesLabs: readonly Lesson[] = [
-  ...kubernetesLessons,
-  ...[...playgrounds, ...teamLessons].filter(({ topology }) => topology.outfit !== 'etcd'),
 ];

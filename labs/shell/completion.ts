@@ -1,3 +1,4 @@
+import type { Task } from '../cluster/kernel/index.ts';
 import type { Machine } from '../cluster/machine/machine.ts';
 
 /**
@@ -20,3 +21,6 @@ export type Completion = (
   words: readonly string[],
   machine: Machine,
 ) => readonly string[] | Question;
+
+/** A completion, or a way to load it on the first Tab. */
+export type CompletionSource = Completion | { load(): Task<Completion> };

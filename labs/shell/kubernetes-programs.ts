@@ -1,16 +1,23 @@
 import type { Program } from '../cluster/kernel/index.ts';
-import type { Completion } from './completion.ts';
-import { crictlCompletions, crictlPrograms } from './crictl/index.ts';
-import { kubectlCompletions, kubectlPrograms } from './kubectl/index.ts';
+import type * as crictl from './crictl/index.ts';
+import type * as kubectl from './kubectl/complete.ts';
+import { kubectlPrograms } from './kubectl/index.ts';
+import { lazyCompletions, lazyPrograms } from './on-demand.ts';
 import { toolbox as base, type Toolbox } from './programs.ts';
 
 /** The toolbox of a Kubernetes cluster's machines: the common one, and what speaks Kubernetes. */
 export const toolbox: Toolbox = {
   ...base,
-  programs: new Map<string, Program>([...base.programs, ...kubectlPrograms, ...crictlPrograms]),
-  completions: new Map<string, Completion>([
+  programs: new Map<string, Program>([
+    ...base.programs,
+    ...kubectlPrograms,
+    ...lazyPrograms<typeof crictl>('crictl', (code) => code.crictlPrograms, ['/usr/bin/crictl']),
+  ]),
+  completions: new Map([
     ...base.completions,
-    ...kubectlCompletions,
-    ...crictlCompletions,
+    ...lazyCompletions<typeof kubectl>('kubectl-complete', (code) => code.kubectlCompletions, [
+      'kubectl',
+    ]),
+    ...lazyCompletions<typeof crictl>('crictl', (code) => code.crictlCompletions, ['crictl']),
   ]),
 };

@@ -1,4 +1,5 @@
 import { loadModule, type Program } from '../cluster/kernel/index.ts';
+import type { Completion, CompletionSource } from './completion.ts';
 
 /** Table entries that stand in for a module's programs, and load it when one of them first runs. */
 export function lazyPrograms<T>(
@@ -10,6 +11,22 @@ export function lazyPrograms<T>(
     path,
     function* (...args) {
       return yield* tableOf(yield* loadModule<T>(module)).get(path)!(...args);
+    },
+  ]);
+}
+
+/** The same for a module's Tab completions. */
+export function lazyCompletions<T>(
+  module: string,
+  tableOf: (exports: T) => ReadonlyMap<string, Completion>,
+  commands: readonly string[],
+): [string, CompletionSource][] {
+  return commands.map((command) => [
+    command,
+    {
+      *load() {
+        return tableOf(yield* loadModule<T>(module)).get(command)!;
+      },
     },
   ]);
 }

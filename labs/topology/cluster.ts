@@ -31,7 +31,7 @@ import {
 } from '../cluster/machine/index.ts';
 import { makeBashPrograms } from '../shell/bash/index.ts';
 import type { Language } from '../shell/bash/language.ts';
-import type { Completion } from '../shell/completion.ts';
+import type { CompletionSource } from '../shell/completion.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import { sshdPrograms } from '../shell/ssh/sshd.ts';
 import { commonFiles } from './outfits/common-files.ts';
@@ -65,7 +65,7 @@ export class Cluster {
   /** One terminal for each machine, by its name. */
   readonly consoles = new Map<string, Console>();
   readonly #outfit: Outfit;
-  readonly #completions = new Map<string, Completion>();
+  readonly #completions = new Map<string, CompletionSource>();
   #language: Language | undefined;
 
   constructor(topology: TopologySpec, seed: string, outfit: Outfit) {

@@ -64,7 +64,11 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
     );
   });
   markInView(root);
-  whenBeside(() => whenSeen(root, openQuietly));
+  whenBeside(() => {
+    // Booting takes longest, so start before the first paint. A frame may be scrolled out of view.
+    if (window === top && !document.hidden) openQuietly();
+    else whenSeen(root, openQuietly);
+  });
   if (isAddressed()) openSheet();
   if (embedding() === 'lab') whenSeen(root, openQuietly);
   else if (isSheetOpen()) openQuietly();

@@ -27,7 +27,7 @@ export function buildOf(outfit: OutfitName): string {
 export async function fetchAhead(outfit: OutfitName): Promise<void> {
   try {
     const entry = new URL(addresses[outfit], location.href);
-    // A worker's own file imports all that a prompt waits for, and does little else.
+    // A worker's own file imports the engine, and does little else.
     const [, program] = /\bfrom\s*["'`](\.\/[^"'`]+)/.exec(await load(entry)) ?? [];
     if (program !== undefined) await load(new URL(program, entry));
   } catch {

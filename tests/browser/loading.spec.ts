@@ -1,6 +1,6 @@
 // A lab whose code is still downloading, or fails to download.
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 
 const XTERM = '**/_astro/screen.*.js';

@@ -26,8 +26,8 @@ describe("a worker's own file", () => {
     expect(imported).not.toContain(own[0]);
   });
 
-  it('is not the only one: what a prompt waits for is imported', () => {
-    const parts = [...imported].filter((path) => path.startsWith('_astro/prompt-'));
+  it('is not the only one: the engine is imported', () => {
+    const parts = [...imported].filter((path) => path.startsWith('_astro/engine-'));
     expect(parts).toHaveLength(workers.length);
   });
 });

@@ -129,3 +129,12 @@ describe('loading on demand gives the same run as preloading', () => {
     return expectSameRun(() => open(lesson, { step: steps[1]!.id }));
   });
 });
+
+it('boots a Kubernetes lab and answers kubectl get without loading any module', async () => {
+  loadedModules.clear();
+  const desk = await open(findLesson('wish')!, { speed: 1 });
+  enter(desk, 'kubectl get nodes');
+  desk.pass(500);
+  expect(desk.output()).toContain('control-plane');
+  expect([...loadedModules.keys()]).toEqual([]);
+});

@@ -12,9 +12,8 @@ describe('a lab that opens', () => {
     while (!desk.output().includes(PROMPT)) {
       await new Promise((resolve) => setTimeout(resolve, 1));
     }
-    expect(desk.all('scene')).toEqual([]);
-    desk.pass(50);
-    await new Promise((resolve) => setTimeout(resolve, 1));
+    const types = desk.replies.map(({ type }) => type);
+    expect(types.indexOf('output')).toBeLessThan(types.indexOf('scene'));
     expect(desk.all('scene')).toHaveLength(1);
     expect(desk.all('boot').map(({ state }) => state)).not.toContain('ready');
   });

@@ -1,6 +1,9 @@
 import { build } from 'esbuild';
 import { describe, expect, it } from 'vitest';
+import { kubernetesParts } from '../../labs/host/kubernetes-parts.ts';
+import { kubernetesLessons } from '../../labs/lessons/about-kubernetes.ts';
 import { lessons } from '../../labs/lessons/index.ts';
+import { outfit } from '../../labs/topology/outfits/kubernetes-outfit.ts';
 
 /** The sources that come with a worker at once; what it imports later is not among them. */
 async function sourcesOf(worker: string): Promise<readonly string[]> {
@@ -26,35 +29,28 @@ async function sourcesOf(worker: string): Promise<readonly string[]> {
 
 const workers = ['etcd-worker', 'kubernetes-worker', 'kubernetes-vip-worker'];
 
-const later = [
-  /^node_modules\/unbash\//,
-  /^labs\/shell\/bash\/(execute|expand|builtins)/,
-  /^labs\/host\/(running-lab|way-back)/,
-  /^labs\/shell\/(etcdctl|kubectl|coreutils|jq)\//,
+const onDemand = [
+  /^node_modules\/re2js\//,
+  /^labs\/shell\/(awk|jq|vim|nano|etcdutl|crictl|coreutils)\/index/,
+  /^labs\/shell\/kubectl\/(explain|describe|rollout)\//,
 ];
 
-describe('what a prompt waits for', () => {
-  // keepalived's script is run by bash, and asks by curl: the third worker brings both.
-  it.each(['etcd-worker', 'kubernetes-worker'])(
-    '%s comes without what is typed later',
-    async (of) => {
-      const sources = await sourcesOf(of);
-      expect(sources).toContain('labs/shell/bash/interactive.ts');
-      for (const pattern of later) {
-        expect(sources.filter((source) => pattern.test(source))).toEqual([]);
-      }
-    },
-  );
-
-  it.each(workers)('%s brings the lessons of its outfit, and no others', async (worker) => {
+describe("a worker's first download", () => {
+  it.each(workers)('%s has bash, but no on-demand code or other lessons', async (worker) => {
     const sources = await sourcesOf(worker);
-    const brought = lessons.filter(({ words: { id } }) =>
-      sources.includes(`labs/lessons/${id}/lesson.ts`),
-    );
-    const own = lessons.filter(({ topology: { outfit } }) => {
-      return (outfit === 'etcd') === (worker === 'etcd-worker');
-    });
-    expect(brought).toEqual(own);
+    expect(sources).toContain('labs/shell/bash/interactive.ts');
+    for (const pattern of onDemand) {
+      expect(sources.filter((source) => pattern.test(source))).toEqual([]);
+    }
+    const brought = lessons
+      .map(({ words }) => words.id)
+      .filter((id) => sources.includes(`labs/lessons/${id}/lesson.ts`));
+    expect(brought).toEqual(worker === 'etcd-worker' ? ['quorum'] : []);
+  });
+
+  it('leaves each Kubernetes lesson to be loaded by its id', async () => {
+    const { loadLesson } = kubernetesParts(outfit);
+    for (const lesson of kubernetesLessons) expect(await loadLesson!(lesson.words.id)).toBe(lesson);
   });
 
   it('comes without Kubernetes where there is only etcd', async () => {

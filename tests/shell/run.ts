@@ -1,3 +1,4 @@
+import '../../labs/host/modules/preload.ts';
 import {
   Kernel,
   makePipe,

@@ -28,3 +28,15 @@ export async function runLoading<T>(table: ModuleTable, task: HostTask<T>): Prom
     await supplyModule(table, step.value);
   }
 }
+
+/**
+ * Loads every module in the background, so that an open lab keeps working if the network drops or
+ * the site is updated. One at a time, to leave bandwidth for a module that a command waits for.
+ */
+export async function prefetchModules(table: ModuleTable): Promise<void> {
+  try {
+    for (const name of Object.keys(table)) await supplyModule(table, name);
+  } catch {
+    // The failure is reported if a program ever needs the module.
+  }
+}

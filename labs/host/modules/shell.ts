@@ -1,7 +1,9 @@
 import type { ModuleTable } from './index.ts';
 
-/** On-demand modules that any lab may ask for. */
+/** On-demand modules that any lab may ask for, in the order they are prefetched. */
 export const shellModules: ModuleTable = {
+  'linux-tools': () => import('../../shell/linux-tools.ts'),
   awk: () => import('../../shell/awk/index.ts'),
   regex: () => import('../../shell/regex/compile.ts'),
+  etcdutl: () => import('../../shell/etcdutl/index.ts'),
 };

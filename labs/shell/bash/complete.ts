@@ -73,7 +73,8 @@ function* argumentCandidates(
   const words = last.trim().split(/\s+/);
   const offered = isRedirect ? undefined : shell.completions.get(words[0] ?? '');
   if (offered !== undefined) {
-    const names = offered([...words, word], shell.machine);
+    const complete = 'load' in offered ? yield* offered.load() : offered;
+    const names = complete([...words, word], shell.machine);
     if ('line' in names) return plainCandidates(yield* ask(shell, names), word);
     const fitting = plainCandidates(names, word);
     if (fitting.length > 0) return fitting;

@@ -1,5 +1,5 @@
 import type { Task } from '../../cluster/kernel/index.ts';
-import type { Completion } from '../completion.ts';
+import type { CompletionSource } from '../completion.ts';
 import type { Proposal } from '../editor/index.ts';
 import type { Builtin } from './builtins/builtin.ts';
 import { sourceFile } from './builtins/flow.ts';
@@ -38,5 +38,5 @@ export const language: Language = {
 export interface BashParts {
   readonly language: () => Language;
   /** What Tab offers behind a command's name. */
-  readonly completions: ReadonlyMap<string, Completion>;
+  readonly completions: ReadonlyMap<string, CompletionSource>;
 }

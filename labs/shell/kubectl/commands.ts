@@ -1,18 +1,13 @@
 import { apiResources, apiResourcesFlags, apiVersions } from './api-resources.ts';
-import { apply, applyFlags } from './apply.ts';
 import { autoscale, autoscaleFlags } from './autoscale.ts';
 import { canI, canIFlags, whoAmI, whoAmIFlags } from './auth.ts';
+import { bootCommands } from './boot-commands.ts';
 import { clusterInfo } from './cluster-info.ts';
 import type { Command } from './command.ts';
 import { configCommands } from './config.ts';
 import { serviceCommands } from './create-service.ts';
 import { create, createFlags, generatorFlags } from './create.ts';
-import {
-  clusterRoleBindingFlags,
-  createClusterRoleBinding,
-  createRoleBinding,
-  roleBindingFlags,
-} from './create-binding.ts';
+import { createRoleBinding, roleBindingFlags } from './create-binding.ts';
 import { budgetFlags, createBudget } from './create-budget.ts';
 import { createPriorityClass, priorityClassFlags } from './create-priority-class.ts';
 import { clusterRoleFlags, createClusterRole, createRole, roleFlags } from './create-role.ts';
@@ -36,13 +31,11 @@ import { drain, drainFlags } from './drain/index.ts';
 import { edit, editFlags } from './edit.ts';
 import { events, eventsFlags } from './events.ts';
 import { explain, explainFlags } from './explain/index.ts';
-import { get, getFlags } from './get.ts';
-import { annotate, annotateFlags, label, labelFlags } from './label.ts';
+import { annotate, annotateFlags } from './label.ts';
 import { patch, patchFlags } from './patch.ts';
 import { podCommands } from './pods/index.ts';
 import { proxy, proxyFlags } from './proxy.ts';
 import { rolloutCommands } from './rollout/index.ts';
-import { absentCommands, commandGroups } from './root-help-table.ts';
 import { run, runFlags } from './run.ts';
 import { scale, scaleFlags } from './scale.ts';
 import { setCommands } from './set/index.ts';
@@ -50,7 +43,6 @@ import { replace, replaceFlags } from './replace.ts';
 import { taint, taintFlags } from './taint.ts';
 import { topCommands } from './top.ts';
 import { version, versionFlags } from './version.ts';
-import { viewLastApplied, viewLastAppliedFlags } from './view-last-applied.ts';
 import { waitCommand, waitFlags } from './wait.ts';
 
 /** Every command that can be run. */
@@ -58,21 +50,15 @@ export const commands: readonly Command[] = [
   { name: 'annotate', flags: annotateFlags, run: annotate },
   { name: 'api-resources', flags: apiResourcesFlags, run: apiResources },
   { name: 'api-versions', flags: [], run: apiVersions },
-  { name: 'apply', flags: applyFlags, run: apply },
   { name: 'auth can-i', flags: canIFlags, run: canI },
   { name: 'auth whoami', flags: whoAmIFlags, run: whoAmI },
-  { name: 'apply view-last-applied', flags: viewLastAppliedFlags, run: viewLastApplied },
   { name: 'autoscale', flags: autoscaleFlags, run: autoscale },
   { name: 'cluster-info', flags: [], run: clusterInfo },
   ...configCommands,
   { name: 'cordon', flags: cordonFlags, run: cordon },
   { name: 'create', flags: createFlags, run: create },
+  ...bootCommands,
   { name: 'create clusterrole', flags: clusterRoleFlags, run: createClusterRole },
-  {
-    name: 'create clusterrolebinding',
-    flags: clusterRoleBindingFlags,
-    run: createClusterRoleBinding,
-  },
   {
     name: 'create configmap',
     aliases: ['create cm'],
@@ -131,8 +117,6 @@ export const commands: readonly Command[] = [
   { name: 'events', flags: eventsFlags, run: events },
   { name: 'explain', flags: explainFlags, run: explain },
   { name: 'expose', flags: exposeFlags, run: expose },
-  { name: 'get', flags: getFlags, run: get },
-  { name: 'label', flags: labelFlags, run: label },
   { name: 'patch', flags: patchFlags, run: patch },
   ...podCommands,
   { name: 'proxy', flags: proxyFlags, run: proxy },
@@ -147,39 +131,3 @@ export const commands: readonly Command[] = [
   { name: 'version', flags: versionFlags, run: version },
   { name: 'wait', flags: waitFlags, run: waitCommand },
 ];
-
-/** True for words that name a command below another, which the lab has not. */
-export function isAbsent(name: string): boolean {
-  return absentCommands.some((names) => names.includes(name));
-}
-
-/** The full name of words that have commands below them: `create service` for `create svc`. */
-export function findParent(words: string): string | undefined {
-  const child = commands.find(({ aliases = [], name }) =>
-    [name, ...aliases].some((one) => one.startsWith(`${words} `)),
-  );
-  return child?.name.split(' ', words.split(' ').length).join(' ');
-}
-
-/** True for a command that kubectl has, whether the lab has it or not. */
-export function isKnown(name: string): boolean {
-  return commandGroups.some(([, group]) => name in group);
-}
-
-/** What `kubectl` alone prints. Source: kubectl pkg/util/templates/templates.go */
-export function rootHelp(): string {
-  const groups = commandGroups.map(([title, group]) => {
-    const width = Math.max(...Object.keys(group).map((name) => name.length));
-    const lines = Object.entries(group).map(
-      ([name, short]) => `  ${name.padEnd(width)}   ${short}\n`,
-    );
-    return `${title}\n${lines.join('')}\n`;
-  });
-  return (
-    'kubectl controls the Kubernetes cluster manager.\n\n' +
-    ' Find more information at: https://kubernetes.io/docs/reference/kubectl/\n\n' +
-    `${groups.join('')}Usage:\n  kubectl [flags] [options]\n\n` +
-    'Use "kubectl <command> --help" for more information about a given command.\n' +
-    'Use "kubectl options" for a list of global command-line options (applies to all commands).\n'
-  );
-}

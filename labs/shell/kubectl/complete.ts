@@ -120,3 +120,7 @@ function splitWords(words: readonly string[]): Words {
   }
   return { args, flags, open: undefined };
 }
+
+export const kubectlCompletions: ReadonlyMap<string, Completion> = new Map([
+  ['kubectl', completeKubectl],
+]);

@@ -15,15 +15,15 @@
  *
  * Source: k8s.io/kubectl, k8s.io/cli-runtime v1.36; golden recordings of the real program
  */
-import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
+import { loadModule, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
 import { formatKlogLine } from '../../cluster/client/klog.ts';
-import type { Completion } from '../completion.ts';
 import { parseFlags } from '../../cluster/flags/index.ts';
 import { absentFlagsOf, absentGlobalFlags } from './absent-flags.ts';
+import { bootCommands } from './boot-commands.ts';
 import { usageFailure } from './change.ts';
 import type { Command } from './command.ts';
-import { commands, findParent, isAbsent, isKnown, rootHelp } from './commands.ts';
-import { completeKubectl } from './complete.ts';
+import { findParent, isAbsent, isKnown, rootHelp } from './command-names.ts';
+import type * as commandTable from './commands.ts';
 import type { Failure } from './failure.ts';
 import { globalFlags } from './flags.ts';
 import { formatHelp, formatOptions } from './help.ts';
@@ -32,7 +32,8 @@ import { Session } from './session.ts';
 
 export const kubectl: Program = function* (process, argv, env) {
   const line = argv[1] === 'help' ? [...argv.slice(2), '--help'] : argv.slice(1);
-  const { command, words } = findCommand(line);
+  const found = findCommand(bootCommands, line);
+  const { command, words } = found.command ? found : findCommand(yield* loadCommands(), line);
   if (command === undefined) {
     return yield* explain(process, words, line.includes('--help') || line.includes('-h'));
   }
@@ -46,7 +47,7 @@ export const kubectl: Program = function* (process, argv, env) {
     return 1;
   }
   if (flags.values.get('help') === 'true') {
-    yield* process.print(formatHelp(command.name, commands));
+    yield* process.print(formatHelp(command.name, yield* loadCommands()));
     return 0;
   }
   const asked = absent.find(({ initial, name }) => flags.values.get(name) !== initial);
@@ -62,6 +63,10 @@ export const kubectl: Program = function* (process, argv, env) {
   return result.code;
 };
 
+function* loadCommands(): Task<readonly Command[]> {
+  return (yield* loadModule<typeof commandTable>('kubectl-commands')).commands;
+}
+
 function* complain(process: Process, session: Session, failed: Failure): Task<void> {
   if (session.verbosity >= 4 && failed.status) {
     const text = `server response object: %s[${JSON.stringify(failed.status, undefined, 2)}]`;
@@ -71,7 +76,10 @@ function* complain(process: Process, session: Session, failed: Failure): Task<vo
 }
 
 /** Finds the command whose words come first; flags may stand between them. */
-function findCommand(argv: readonly string[]): {
+function findCommand(
+  commands: readonly Command[],
+  argv: readonly string[],
+): {
   readonly command: Command | undefined;
   readonly words: readonly string[];
 } {
@@ -90,7 +98,7 @@ function findCommand(argv: readonly string[]): {
         ? commands.find((one) => one.name === name || one.aliases?.includes(name))
         : undefined;
     if (command) return { command, words: argv.filter((_, index) => !chosen.includes(index)) };
-    if (chosen.length === count && findParent(name) !== undefined) break;
+    if (chosen.length === count && findParent(commands, name) !== undefined) break;
   }
   return { command: undefined, words: argv.filter((_, index) => at.includes(index)) };
 }
@@ -115,7 +123,9 @@ function* explain(process: Process, words: readonly string[], wantsHelp: boolean
     return 1;
   }
   const starts = [3, 2, 1].map((count) => words.slice(0, count).join(' '));
-  const [absent, parent] = [starts.find(isAbsent), starts.map(findParent).find(Boolean)];
+  const commands = yield* loadCommands();
+  const absent = starts.find(isAbsent);
+  const parent = starts.map((start) => findParent(commands, start)).find(Boolean);
   if (absent !== undefined || parent === undefined) {
     yield* process.warn(`error: kubectl ${absent ?? name} is not part of this lab\n`);
     return 1;
@@ -133,8 +143,4 @@ function* explain(process: Process, words: readonly string[], wantsHelp: boolean
 
 export const kubectlPrograms: ReadonlyMap<string, Program> = new Map([
   ['/usr/bin/kubectl', kubectl],
-]);
-
-export const kubectlCompletions: ReadonlyMap<string, Completion> = new Map([
-  ['kubectl', completeKubectl],
 ]);

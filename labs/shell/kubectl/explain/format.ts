@@ -1,5 +1,6 @@
 import { shapeOf } from '../../../cluster/api/index.ts';
 import { descriptionOf, isNeeded, wordsOf } from './descriptions.ts';
+import { fieldsOf, structWithin } from './fields.ts';
 
 /** How wide a page is. Source: kubectl pkg/explain/v2/templates/plaintext.tmpl */
 const WIDTH = 78;
@@ -7,7 +8,7 @@ const WIDTH = 78;
 const WORDS_MAX = 4;
 
 /** Shape: `<[]Container>` without its brackets, as OpenAPI calls a type */
-export function nameOfType(type: string): string {
+function nameOfType(type: string): string {
   const shape = shapeOf(type);
   if (shape.is === 'list') return `[]${nameOfType(shape.of)}`;
   if (shape.is === 'map') return `map[string]${nameOfType(shape.of)}`;
@@ -18,21 +19,7 @@ export function nameOfType(type: string): string {
   return 'string';
 }
 
-/** The struct that a list or a map is made of; undefined for plain values. */
-export function structWithin(type: string): string | undefined {
-  const shape = shapeOf(type);
-  if (shape.is === 'struct') return type;
-  return shape.is === 'list' || shape.is === 'map' ? structWithin(shape.of) : undefined;
-}
-
-/** Each field with its type. Shape: in the order of the alphabet */
-export function fieldsOf(struct: string): readonly (readonly [name: string, type: string])[] {
-  const shape = shapeOf(struct);
-  if (shape.is !== 'struct') return [];
-  return [...shape.fields].sort(([a], [b]) => (a < b ? -1 : 1));
-}
-
-export function wrap(text: string, width: number): string {
+function wrap(text: string, width: number): string {
   return text
     .split('\n')
     .map((paragraph) => {
@@ -47,12 +34,12 @@ export function wrap(text: string, width: number): string {
     .join('\n');
 }
 
-export function indent(text: string, by: number): string {
+function indent(text: string, by: number): string {
   return text.replace(/^/gm, ' '.repeat(by));
 }
 
 /** One field, with what is said of it. */
-export function formatField(struct: string, name: string, type: string): string {
+function formatField(struct: string, name: string, type: string): string {
   const said = descriptionOf(struct, name) ?? '<no description>';
   return `${formatLine(struct, name, type, 1)}${indent(wrap(said, WIDTH - 2), 4)}\n\n`;
 }
@@ -67,7 +54,7 @@ function formatLine(struct: string, name: string, type: string, level: number): 
 }
 
 /** All fields below a type, each on its line. A type within itself is not opened again. */
-export function formatTree(
+function formatTree(
   struct: string,
   depthMax: number,
   level = 1,
@@ -81,4 +68,36 @@ export function formatTree(
     return line + formatTree(inner, depthMax, level + 1, [...above, struct]);
   });
   return lines.join('');
+}
+
+/** Shape: `depthMax` for all fields below, 0 for no end. Errors: undefined for no such field */
+export function formatPage(
+  kind: string,
+  path: readonly string[],
+  depthMax: number | undefined,
+): string | undefined {
+  let [type, said, head] = [kind, [descriptionOf(kind)], ''];
+  for (const name of path) {
+    const struct = structWithin(type) ?? '';
+    const field = fieldsOf(struct).find(([other]) => other === name);
+    if (field === undefined) return undefined;
+    type = field[1];
+    const inner = structWithin(type);
+    said = [descriptionOf(struct, name), inner === undefined ? undefined : descriptionOf(inner)];
+    const words = wordsOf(type).map((word) => `\n    ${word === '' ? '""' : word}`);
+    const listed = words.length > 0 ? `ENUM:${words.join('')}` : '';
+    head = `FIELD: ${name} <${nameOfType(type)}>\n${listed}\n\n`;
+  }
+  const texts = said.filter((text) => text !== undefined).map((text) => `${text}\n`);
+  const description = indent(wrap(texts.join('') || '<empty>', 76), 4);
+  const struct = structWithin(type);
+  const fields =
+    struct === undefined
+      ? ''
+      : depthMax === undefined
+        ? fieldsOf(struct)
+            .map(([name, of]) => formatField(struct, name, of))
+            .join('')
+        : formatTree(struct, depthMax);
+  return `${head}DESCRIPTION:\n${description}\n${fields === '' ? '' : `FIELDS:\n${fields}`}\n`;
 }

@@ -10,21 +10,13 @@
  *
  * Source: kubectl pkg/cmd/explain/explain.go, pkg/explain/v2
  */
-import type { Task } from '../../../cluster/kernel/index.ts';
+import { loadModule, type Task } from '../../../cluster/kernel/index.ts';
 import type { Resource } from '../discovery.ts';
 import { Failure } from '../failure.ts';
 import { make, type Flag } from '../flags.ts';
 import type { Session } from '../session.ts';
-import { descriptionOf, wordsOf } from './descriptions.ts';
-import {
-  fieldsOf,
-  formatField,
-  formatTree,
-  indent,
-  nameOfType,
-  structWithin,
-  wrap,
-} from './format.ts';
+import { fieldsOf, structWithin } from './fields.ts';
+import type * as format from './format.ts';
 
 export const explainFlags: readonly Flag[] = [
   make.choice('recursive', 'R'),
@@ -54,6 +46,7 @@ export function* explain(session: Session): Task<number | Failure> {
   if (resource instanceof Failure) return new Failure(resource.text, resource.text);
   const path = readPath(asked, resource);
   yield* session.process.print(formatHead(resource));
+  const { formatPage } = yield* loadModule<typeof format>('kubectl-explain');
   const page = formatPage(resource.kind, path, isRecursive ? depthMax : undefined);
   if (page === undefined) return new Failure(`field "${path.at(-1)}" does not exist`);
   yield* session.process.print(page);
@@ -69,38 +62,6 @@ function readPath(asked: string, { group, name }: Resource): readonly string[] {
 function formatHead({ group, kind, version }: Resource): string {
   const first = group === '' ? '' : `GROUP:      ${group}\n`;
   return `${first}KIND:       ${kind}\nVERSION:    ${version}\n\n`;
-}
-
-/** Shape: `depthMax` for all fields below, 0 for no end. Errors: undefined for no such field */
-function formatPage(
-  kind: string,
-  path: readonly string[],
-  depthMax: number | undefined,
-): string | undefined {
-  let [type, said, head] = [kind, [descriptionOf(kind)], ''];
-  for (const name of path) {
-    const struct = structWithin(type) ?? '';
-    const field = fieldsOf(struct).find(([other]) => other === name);
-    if (field === undefined) return undefined;
-    type = field[1];
-    const inner = structWithin(type);
-    said = [descriptionOf(struct, name), inner === undefined ? undefined : descriptionOf(inner)];
-    const words = wordsOf(type).map((word) => `\n    ${word === '' ? '""' : word}`);
-    const listed = words.length > 0 ? `ENUM:${words.join('')}` : '';
-    head = `FIELD: ${name} <${nameOfType(type)}>\n${listed}\n\n`;
-  }
-  const texts = said.filter((text) => text !== undefined).map((text) => `${text}\n`);
-  const description = indent(wrap(texts.join('') || '<empty>', 76), 4);
-  const struct = structWithin(type);
-  const fields =
-    struct === undefined
-      ? ''
-      : depthMax === undefined
-        ? fieldsOf(struct)
-            .map(([name, of]) => formatField(struct, name, of))
-            .join('')
-        : formatTree(struct, depthMax);
-  return `${head}DESCRIPTION:\n${description}\n${fields === '' ? '' : `FIELDS:\n${fields}`}\n`;
 }
 
 /** Names that may go on a word like `pod.spec.con`. */

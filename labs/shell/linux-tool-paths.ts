@@ -1,0 +1,27 @@
+/** In both /usr/bin and /bin. */
+const BIN = `
+  base64 basename cat chmod clear cp cut df diff dirname du echo egrep expr false find grep head
+  id install kill ls mkdir mv nl printf pwd realpath rm rmdir sed seq sleep sort stat tac tail tee
+  test touch tr true uname uniq wc which whoami xargs yes`;
+
+const USR_BIN = `
+  curl date dig editor env fallocate hostname ip journalctl jq killall man nano nc netcat nslookup
+  openssl pgrep pidof ping pkill ps service socat ss ssh sudo systemctl tar timeout tty uptime vi
+  vim watch`;
+
+const USR_SBIN = `
+  chroot halt ip iptables iptables-save poweroff reboot service shutdown tc`;
+
+/** The paths of linux-tools.ts. Machines install these files before that code is loaded. */
+export const linuxToolPaths: readonly string[] = [
+  ...pathsIn('/usr/bin', BIN + USR_BIN),
+  ...pathsIn('/bin', BIN),
+  ...pathsIn('/usr/sbin', USR_SBIN),
+];
+
+function pathsIn(folder: string, names: string): string[] {
+  return names
+    .trim()
+    .split(/\s+/)
+    .map((name) => `${folder}/${name}`);
+}
