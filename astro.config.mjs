@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { defineConfig } from 'astro/config';
 import preact from '@astrojs/preact';
 import starlight from '@astrojs/starlight';
+import { earlyWorker } from './scripts/early-worker.mjs';
 import { isolation } from './scripts/isolation.mjs';
 import { labProgram } from './scripts/lab-program.mjs';
 import { useOwnSettings } from './scripts/own-settings.mjs';
@@ -79,6 +80,7 @@ export default defineConfig({
     pageFaults(),
     own.integration,
     teamLabs(),
+    earlyWorker(),
     webServerFiles(),
     teamLinks(),
   ],

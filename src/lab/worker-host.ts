@@ -9,6 +9,7 @@ import type {
 import etcdWorker from '../../labs/host/etcd-worker.ts?worker&url';
 import vipWorker from '../../labs/host/kubernetes-vip-worker.ts?worker&url';
 import kubernetesWorker from '../../labs/host/kubernetes-worker.ts?worker&url';
+import { takeWorker } from './early-worker.ts';
 
 const addresses: Readonly<Record<OutfitName, string>> = {
   etcd: etcdWorker,
@@ -49,7 +50,7 @@ async function load(address: URL): Promise<string> {
 export const workerHost = (outfit: OutfitName, first?: OpenRequest): LabHost => {
   let name = first === undefined ? '' : JSON.stringify(first);
   return (receive) => {
-    const worker = new Worker(addresses[outfit], { type: 'module', name });
+    const { worker, replies } = takeWorker(addresses[outfit], name);
     name = '';
     let isReady = false;
     let isClosed = false;
@@ -59,11 +60,16 @@ export const workerHost = (outfit: OutfitName, first?: OpenRequest): LabHost => 
       const cause = wasLoading ? await findCause(addresses[outfit]) : undefined;
       if (!isClosed) receive({ ...crash, ...(cause && { cause }) });
     };
-    worker.onmessage = ({ data }: MessageEvent<LabReply>) => {
+    const hear = (data: LabReply): void => {
       if (data.type === 'boot' && data.state === 'ready') isReady = true;
       if (data.type === 'crash') void fail(data);
       else receive(data);
     };
+    // Not synchronously: the caller doesn't hold the connection yet.
+    queueMicrotask(() => {
+      for (const reply of replies) if (!isClosed) hear(reply);
+    });
+    worker.onmessage = ({ data }: MessageEvent<LabReply>) => hear(data);
     worker.onerror = (event) => {
       event.preventDefault();
       void fail({ type: 'crash', message: event.message || 'The browser gave no reason.' });

@@ -15,6 +15,28 @@ async function hold(page: Page, pattern: string): Promise<() => void> {
   return release;
 }
 
+test("the worker starts before the page's scripts, which then take it over", async ({ page }) => {
+  let workers = 0;
+  page.on('worker', () => workers++);
+  const release = await hold(page, '**/_astro/loader.*.js');
+  await page.goto(chapter, { waitUntil: 'commit' });
+  await expect.poll(() => workers).toBe(1);
+  release();
+  await new LabPage(page).expectPrompt();
+  expect(workers).toBe(1);
+});
+
+test('an open lab fetches its remaining code, and then needs no network', async ({ page }) => {
+  const lab = new LabPage(page);
+  const fetched = page.waitForEvent('requestfinished', (one) => one.url().includes('/etcdutl-'));
+  await lab.open();
+  await fetched;
+  await page.context().route('**/_astro/{awk,linux-tools}-*.js', (route) => route.abort());
+  await lab.terminal('workstation').focus();
+  await lab.type(`seq 42 | awk 'END{print NR*NR}'`);
+  await expect(lab.screen).toContainText('1764');
+});
+
 test('keys typed before xterm.js has loaded and during boot arrive in order', async ({ page }) => {
   const lab = new LabPage(page);
   const releaseXterm = await hold(page, XTERM);

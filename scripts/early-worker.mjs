@@ -1,0 +1,61 @@
+// Starts a chapter's lab worker from the top of the page's head. Module scripts run only after the
+// page is parsed and its styles have loaded, and the cluster can boot on another core meanwhile.
+// The script is added after the build, when the worker's file name is known.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { listFiles } from '../command/site.mjs';
+
+/**
+ * It covers only a plain visit in a wide window, and leaves a saved or linked lab for the page to
+ * open. src/lab/early-worker.ts takes the worker over, or discards it if it's the wrong one.
+ */
+const SCRIPT = `try {
+  const { worker: address, opens: lesson } = document.currentScript.dataset;
+  const isWide = matchMedia('(width >= 64rem)').matches;
+  if (isWide && window === top && !document.hidden && !location.search) {
+    const isNew = !location.hash && !localStorage.getItem('quorate:record:' + lesson);
+    const name = isNew ? JSON.stringify({ type: 'open', lesson, passed: [] }) : '';
+    const worker = new Worker(address, { type: 'module', name });
+    const early = (window.quorateEarlyWorker = { address, name, worker, replies: [] });
+    worker.onmessage = ({ data }) => early.replies.push(data);
+    worker.onerror = (event) => {
+      event.preventDefault();
+      early.hasFailed = true;
+    };
+  }
+} catch {}`;
+
+const CHAPTER_LAB = /<div (?![^>]*data-live)[^>]*data-lesson="([^"]+)" data-outfit="([^"]+)"/;
+/** The window's width isn't known before this tag. */
+const VIEWPORT = /<meta name="viewport"[^>]*>/;
+
+/** @returns {import('astro').AstroIntegration} */
+export function earlyWorker() {
+  let base = '/';
+  return {
+    name: 'quorate:early-worker',
+    hooks: {
+      'astro:config:done': ({ config }) => {
+        base = config.base;
+      },
+      'astro:build:done': ({ dir }) => addScripts(fileURLToPath(dir), base),
+    },
+  };
+}
+
+/** @param {string} folder @param {string} base */
+function addScripts(folder, base) {
+  const files = listFiles(folder);
+  for (const page of files.filter((file) => file.endsWith('.html'))) {
+    const html = readFileSync(folder + page, 'utf8');
+    const [, lesson, outfit] = CHAPTER_LAB.exec(html) ?? [];
+    // The playground picks its cluster in the browser.
+    if (lesson === undefined || lesson === 'playground') continue;
+    const worker = files.find((file) => file.startsWith(`_astro/${outfit}-worker-`));
+    const tag = `<script data-worker="${base}${worker}" data-opens="${lesson}">${SCRIPT}</script>`;
+    writeFileSync(
+      folder + page,
+      html.replace(VIEWPORT, (viewport) => viewport + tag),
+    );
+  }
+}
