@@ -28,12 +28,13 @@ export function parseOptions(
 ): ParsedOptions | { readonly error: string } {
   const options: [string, string][] = [];
   const operands: string[] = [];
-  const rest = [...args];
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word === '--') return { options, operands: [...operands, ...rest] };
+  // Reversed, because shift() is slow on a very long argument list.
+  const rest = args.toReversed();
+  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
+    if (word === '--') return { options, operands: [...operands, ...rest.toReversed()] };
     const isOption = word.startsWith('-') && word !== '-';
     if (!isOption && rules.stopsAtOperand) {
-      return { options, operands: [word, ...rest] };
+      return { options, operands: [word, ...rest.toReversed()] };
     }
     if (!isOption) {
       operands.push(word);
@@ -75,7 +76,7 @@ function takeLong(
   if (needs === 'none' && at >= 0) return `option '--${name}' doesn't allow an argument`;
   let value = at < 0 ? '' : text.slice(at + 1);
   if (needs === 'required' && at < 0) {
-    const next = rest.shift();
+    const next = rest.pop();
     if (next === undefined) return `option '--${name}' requires an argument`;
     value = next;
   }
@@ -101,7 +102,7 @@ function takeLetters(
       continue;
     }
     const attached = letters.slice(at + 1);
-    const value = attached !== '' || needs === 'optional' ? attached : rest.shift();
+    const value = attached !== '' || needs === 'optional' ? attached : rest.pop();
     if (value === undefined) return `option requires an argument -- '${letter}'`;
     options.push([name, value]);
     return undefined;

@@ -16,6 +16,9 @@ export interface Operation {
 /** Source: apiserver endpoints/handlers/patch.go `maxJSONPatchOperations` */
 const OPERATIONS_MAX = 10_000;
 
+/** Each copy can double the document. Source: apiserver `JSONPatchMaxCopyBytes`. Units: bytes */
+export const COPIED_MAX = 3 * 1_024 * 1_024;
+
 /** Errors: 400 and 413, in the words of evanphx/json-patch and of the server */
 export function readOperations(patch: Json): readonly Operation[] | Status {
   const cannot = 'json: cannot unmarshal';
@@ -44,13 +47,22 @@ export function findUnknown(operations: readonly Operation[]): string[] {
   );
 }
 
-/** Changes a document. Errors: undefined where an operation does not apply to it */
+/** Changes a document. Errors: undefined if an operation doesn't apply; an Error at the limit */
 export function applyOperations(
   document: Json,
   operations: readonly Operation[],
-): Json | undefined {
+): Json | Error | undefined {
   const root: Place = { '': document };
-  return operations.every((operation) => applyOperation(root, operation)) ? root[''] : undefined;
+  let copied = 0;
+  for (const operation of operations) {
+    const source = operation.op === 'copy' ? find(root, operation.from) : undefined;
+    if (source) copied += JSON.stringify(read(source) ?? null).length;
+    if (copied > COPIED_MAX) {
+      return new Error(`the patch copies ${copied} bytes, exceeding the limit ${COPIED_MAX}`);
+    }
+    if (!applyOperation(root, operation)) return undefined;
+  }
+  return root[''];
 }
 
 function applyOperation(root: Place, { op, path, from, value = null }: Operation): boolean {

@@ -61,6 +61,7 @@ export function readPatch(
     const faults = [...duplicates, ...findUnknown(operations)].map((said) => `json patch ${said}`);
     return (current) => {
       const patched = applyOperations(copyOf(current) as unknown as Json, operations);
+      if (patched instanceof Error) return failure(422, '', patched.message);
       return patched === undefined ? DOES_NOT_APPLY : decode(patched, kind, complain, faults);
     };
   }

@@ -208,6 +208,11 @@ export class Connection {
     process.hold(this);
   }
 
+  /** How many messages the other end has received but not read. */
+  get backlog(): number {
+    return this.#peer!.#isClosed ? 0 : this.#peer!.#inbox.length;
+  }
+
   /** Closes this end; the peer reads what was sent before, then 'EOF'. */
   close(): void {
     this.process.letGo(this);

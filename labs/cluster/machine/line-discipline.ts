@@ -7,9 +7,9 @@ export interface KeyEffect {
 }
 
 /** Longest line that can be edited (Linux's `MAX_CANON`). Units: characters. */
-const LINE_CAPACITY = 4_095;
+export const LINE_CAPACITY = 4_095;
 /** How much typed text may wait for a reader. Units: characters. */
-const INPUT_CAPACITY = 1_048_576;
+export const INPUT_CAPACITY = 1_048_576;
 
 const signalKeys: Readonly<Record<string, Signal>> = {
   '\u0003': 'SIGINT',
@@ -47,6 +47,10 @@ export class LineDiscipline {
     }
     this.#readyLength = 0;
     return all;
+  }
+
+  hasRoomFor(text: string): boolean {
+    return this.#readyLength + text.length <= INPUT_CAPACITY;
   }
 
   /** Keys that no line discipline touches. */
@@ -101,7 +105,7 @@ export class LineDiscipline {
   }
 
   #push(text: string): void {
-    if (this.#readyLength + text.length > INPUT_CAPACITY) return;
+    if (!this.hasRoomFor(text)) return;
     this.#ready.push(text);
     this.#readyLength += text.length;
   }

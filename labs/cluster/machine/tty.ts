@@ -2,6 +2,8 @@ import {
   charge,
   Condition,
   COST,
+  LimitError,
+  MIB,
   Stream,
   wait,
   type Host,
@@ -11,7 +13,7 @@ import {
   type Wait,
   type WindowSize,
 } from '../kernel/index.ts';
-import { LineDiscipline } from './line-discipline.ts';
+import { INPUT_CAPACITY, LineDiscipline } from './line-discipline.ts';
 
 /** How much output may wait to be shown; then writers wait. Units: characters. */
 export const TTY_OUTPUT_CAPACITY = 1_048_576;
@@ -101,6 +103,12 @@ export class Tty extends Stream implements Terminal {
   /** Keys that were pressed, as a terminal sends them: `\r` for Enter, `\u0003` for ^C. */
   input(text: string): void {
     if (this.#isHungUp || text === '') return;
+    // A single key still gets through, because it may be Ctrl-C.
+    if (text.length > 1 && !this.#keys.hasRoomFor(text)) {
+      const { message } = new LimitError('input discarded', INPUT_CAPACITY / MIB, 'MiB unread');
+      this.#show(`\n${message}\n`);
+      return;
+    }
     if (this.#mode === 'raw') {
       this.#keys.pressRaw(text);
       this.#keysChanged.notify();

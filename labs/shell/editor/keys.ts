@@ -28,7 +28,7 @@ const sequences: Readonly<Record<string, string>> = {
 const PASTE_START = '\u001b[200~';
 const PASTE_END = '\u001b[201~';
 
-/** How long an unfinished paste or sequence may grow. Units: characters. */
+/** An unfinished paste is handed over once it is this long. Units: characters. */
 const PENDING_MAX = 1_048_576;
 
 /** Turns what a terminal sends into keys, across the borders of chunks. */
@@ -37,7 +37,7 @@ export class KeyReader {
 
   /** Adds what was typed. */
   push(chunk: string): void {
-    this.#pending = (this.#pending + chunk).slice(0, PENDING_MAX);
+    this.#pending += chunk;
   }
 
   /** What was typed and not yet taken: goes back to the terminal when a line is done. */
@@ -65,7 +65,12 @@ export class KeyReader {
 
   #takePaste(): Key | undefined {
     const end = this.#pending.indexOf(PASTE_END);
-    if (end < 0) return undefined;
+    if (end < 0) {
+      const isInterrupted = this.#pending.endsWith('\u0003');
+      if (this.#pending.length < PENDING_MAX && !isInterrupted) return undefined;
+      this.#pending = isInterrupted ? '\u0003' : this.#pending + PASTE_END + PASTE_START;
+      return this.next();
+    }
     const text = this.#pending.slice(PASTE_START.length, end);
     this.#drop(end + PASTE_END.length);
     return { kind: 'text', text: text.replace(/\r\n?/g, '\n') };
@@ -73,7 +78,13 @@ export class KeyReader {
 
   #takeSequence(): Key | undefined {
     const match = /^\u001b(\[[\d;]*[A-Za-z~]|O[A-Za-z]|[^[O])/u.exec(this.#pending);
-    if (match === null) return undefined;
+    if (match === null) {
+      const { length } = /^\u001b(\[[\d;]*|O)?/.exec(this.#pending)![0];
+      if (length === this.#pending.length) return undefined;
+      // No later key can complete this sequence, and waiting would block all of them.
+      this.#drop(length);
+      return { kind: 'key', name: 'unknown' };
+    }
     this.#drop(match[0].length);
     const body = match[1]!;
     const name = sequences[body] ?? sequences[body.replace(/^O/, '[')];

@@ -43,11 +43,12 @@ export function patchHere(object: KubeObject, type: PatchType, text: string): Ku
   if (fault) return new Failure(fault.text);
   const body = JSON.parse(text) as Json;
   const before = object as unknown as JsonFields;
-  let patched: Json | undefined;
+  let patched: Json | Error | undefined;
   if (type === 'json') {
     const operations = readOperations(body);
     if (isStatus(operations)) return new Failure(operations.message ?? '');
     patched = applyOperations(copyOf(before), operations);
+    if (patched instanceof Error) return new Failure(patched.message);
     if (patched === undefined) return new Failure('the patch does not apply to the object');
   } else if (!isFields(body)) return new Failure('Invalid JSON Patch');
   else if (type === 'merge') patched = applyMergePatch(before, body);

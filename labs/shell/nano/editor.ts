@@ -1,4 +1,10 @@
-import type { Process, Task } from '../../cluster/kernel/index.ts';
+import {
+  ITEMS_MAX,
+  limitCount,
+  limitLength,
+  type Process,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { fileErrorTexts, machineOf, parentPath, resolvePath } from '../../cluster/machine/index.ts';
 import type { Key } from '../editor/keys.ts';
 import type { FullScreen } from '../full-screen.ts';
@@ -57,6 +63,8 @@ export class NanoEditor {
     const path = this.#path(this.#name);
     const text = files.read(path);
     if (text !== undefined) {
+      limitLength(text.length);
+      limitCount(text.split('\n', ITEMS_MAX + 2).length - 1, 'lines');
       this.#buffer = new TextBuffer(text);
       this.#message = text === '' ? '' : `Read ${countLines(this.#buffer)}`;
     } else if (files.isDirectory(path)) {

@@ -46,6 +46,9 @@ export const nano: Program = function* (process, argv) {
     for (const name of names.length === 0 ? [''] : names) {
       yield* new NanoEditor(process, keys, screen, name).run(line);
     }
+  } catch (error) {
+    yield* screen.close();
+    throw error;
   } finally {
     terminal.mode = 'cooked';
   }

@@ -11,6 +11,8 @@
 import { lookUpHost } from '../../cluster/client/dns/index.ts';
 import {
   Listener,
+  MILLISECOND,
+  sleep,
   type Connection,
   type Process,
   type Program,
@@ -143,9 +145,13 @@ function* talk(process: Process, connection: Connection, closesAtEnd: boolean): 
   sending.cancel();
 }
 
+/** Stands in for TCP flow control when the receiver stops reading. Units: messages */
+const BACKLOG_MAX = 256;
+
 function* send(process: Process, connection: Connection, closesAtEnd: boolean): Task<void> {
   for (let text = yield* process.read(); text !== ''; text = yield* process.read()) {
     connection.send({ kind: KIND, body: text });
+    while (connection.backlog > BACKLOG_MAX) yield* sleep(100 * MILLISECOND);
   }
   if (closesAtEnd) connection.close();
 }
