@@ -1,3 +1,5 @@
+import { charge } from '../cluster/kernel/index.ts';
+
 /** How wide columns are, and what came before. */
 export interface TabStyle {
   readonly minWidth: number;
@@ -20,6 +22,7 @@ export const textStyle: TabStyle = { minWidth: 0, padding: 2 };
 export function alignTabs(text: string, style: TabStyle): string {
   const isClosed = text.endsWith('\n');
   const lines = (isClosed ? text.slice(0, -1) : text).split('\n').map((line) => line.split('\t'));
+  charge(lines.length * 20);
   const out: string[] = [];
   format(lines, 0, lines.length, [], style, out);
   return out.join('\n') + (isClosed ? '\n' : '');

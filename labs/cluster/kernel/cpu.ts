@@ -35,7 +35,7 @@ export const COST = {
   /** Per character or element handled one at a time. */
   scan: 1 / 12,
   write: 0.5,
-  message: 40,
+  message: 80,
   spawn: 100,
 } as const;
 

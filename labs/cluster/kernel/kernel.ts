@@ -92,7 +92,8 @@ export class Kernel implements Timers {
   }
 
   after(delayUs: number, run: () => void): Disarm {
-    const event = this.#queue.add(this.#nowUs + Math.max(0, Math.round(delayUs)), run);
+    // A NaN, say from `read -t x`, counts as no delay: it would corrupt the queue and the clock.
+    const event = this.#queue.add(this.#nowUs + (delayUs > 0 ? Math.round(delayUs) : 0), run);
     return () => {
       event.run = undefined;
     };

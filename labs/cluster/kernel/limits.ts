@@ -6,7 +6,7 @@ export const MIB = 1_048_576;
 export const STRING_MAX = 16 * MIB;
 
 /** The most words, lines, fields or elements in one list. */
-export const ITEMS_MAX = 1_000_000;
+export const ITEMS_MAX = 1_048_576;
 
 /** Per host. The 110 pods of a full node need three each. */
 export const PROCESSES_MAX = 1_000;

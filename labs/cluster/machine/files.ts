@@ -61,8 +61,8 @@ export class FileSystem {
   readonly #nodes = new Map<string, Node>();
   readonly #watches = new Map<string, Condition>();
   readonly #listeners = new Map<string, (event: FileEvent) => void>();
-  /** The names in folders, in any order; those of a folder that was moved are looked for anew. */
-  readonly #lists = new Map<string, string[]>();
+  /** The names in folders, in any order. */
+  readonly #lists = new Map<string, Set<string>>();
 
   constructor(disk: Disk, timers: Pick<Timers, 'nowUs'>, storedInLab = (): number => disk.stored) {
     this.#storedInLab = storedInLab;
@@ -148,20 +148,10 @@ export class FileSystem {
 
   /** The names in a folder, in byte order. */
   list(path: string): string[] | undefined {
-    if (!this.isDirectory(path)) return undefined;
-    const known = this.#lists.get(path);
-    charge(known ? 1 + known.length / 2 : this.#nodes.size * COST.copy);
-    if (known) return known.toSorted();
-    const prefix = path === '/' ? '/' : `${path}/`;
-    const names: string[] = [];
-    for (const other of this.#nodes.keys()) {
-      if (other.length > prefix.length && other.startsWith(prefix)) {
-        const name = other.slice(prefix.length);
-        if (!name.includes('/')) names.push(name);
-      }
-    }
-    this.#lists.set(path, names);
-    return names.toSorted();
+    const names = this.#lists.get(path);
+    if (names === undefined) return undefined;
+    charge(1 + names.size);
+    return [...names].sort();
   }
 
   /** Makes a folder; its parents too where `parents` is set, and then an existing one is fine. */
@@ -188,8 +178,7 @@ export class FileSystem {
     if (node.kind === 'directory' && this.list(path)!.length > 0) return 'ENOTEMPTY';
     this.#nodes.delete(path);
     this.#lists.delete(path);
-    const siblings = this.#lists.get(parentPath(path));
-    siblings?.splice(siblings.indexOf(baseName(path)), 1);
+    this.#unlink(path);
     this.#disk.remove(path);
     this.#notify(path, 'REMOVE');
     return undefined;
@@ -212,15 +201,19 @@ export class FileSystem {
     if (this.isDirectory(to)) return node.kind === 'file' ? 'EISDIR' : 'ENOTEMPTY';
     if (node.kind === 'directory' && this.isFile(to)) return 'ENOTDIR';
     if (to.startsWith(`${from}/`)) return 'EBUSY';
-    charge(this.#nodes.size * COST.scan);
-    this.#lists.clear();
+    charge(this.#nodes.size / 4);
     for (const [path, moved] of [...this.#nodes]) {
       if (path !== from && !path.startsWith(`${from}/`)) continue;
       const target = to + path.slice(from.length);
       this.#nodes.delete(path);
       this.#nodes.set(target, moved);
+      const names = this.#lists.get(path);
+      this.#lists.delete(path);
+      if (names) this.#lists.set(target, names);
       this.#disk.rename(path, target);
     }
+    this.#unlink(from);
+    this.#lists.get(parentPath(to))?.add(baseName(to));
     this.#notify(from, 'RENAME');
     this.#notify(to, 'CREATE');
     return undefined;
@@ -242,10 +235,15 @@ export class FileSystem {
 
   /** After a loss of power: forgets the files whose text never reached the disk. */
   recover(): void {
-    this.#lists.clear();
     for (const [path, node] of [...this.#nodes]) {
-      if (node.kind === 'file' && !this.#disk.has(path)) this.#nodes.delete(path);
+      if (node.kind !== 'file' || this.#disk.has(path)) continue;
+      this.#nodes.delete(path);
+      this.#unlink(path);
     }
+  }
+
+  #unlink(path: string): void {
+    this.#lists.get(parentPath(path))?.delete(baseName(path));
   }
 
   #notify(path: string, kind: FileEvent['kind']): void {
@@ -269,8 +267,8 @@ export class FileSystem {
 
   #add(path: string, kind: Node['kind'], mode: number): void {
     this.#nodes.set(path, { kind, modifiedAtUs: this.#timers.nowUs, mode });
-    this.#lists.get(parentPath(path))?.push(baseName(path));
-    if (kind === 'directory') this.#lists.set(path, []);
+    this.#lists.get(parentPath(path))?.add(baseName(path));
+    if (kind === 'directory') this.#lists.set(path, new Set());
     if (kind === 'file') this.#disk.write(path, '');
   }
 
@@ -278,6 +276,8 @@ export class FileSystem {
   #missing(path: string): FileError {
     for (let at = parentPath(path); at !== '/'; at = parentPath(at)) {
       if (this.isFile(at)) return 'ENOTDIR';
+      if (this.isDirectory(at)) break;
+      charge(at.length * COST.copy);
     }
     return 'ENOENT';
   }

@@ -2,14 +2,22 @@ import { isBuiltin } from './calls.ts';
 import { AwkFault } from './token.ts';
 import type { AwkProgram } from './tree.ts';
 
+/** The fewest arguments that these functions need. */
+const arities = new Map(
+  Object.entries({ split: 2, sub: 2, gsub: 2, match: 2, system: 1, close: 1 }),
+);
+
 /** Errors: throws where any part of a program calls what there is not */
 export function checkCalls({ functions, rules }: AwkProgram): void {
   const bodies = [...functions.values()].map(({ body }) => body);
   const look = (part: unknown): void => {
     if (typeof part !== 'object' || part === null) return;
-    const { kind, name } = part as { readonly kind?: unknown; readonly name?: unknown };
+    const { kind, name, given } = part as { kind?: unknown; name?: string; given?: unknown[] };
     if (kind === 'call' && typeof name === 'string' && !functions.has(name) && !isBuiltin(name)) {
       throw new AwkFault(`line 2: function ${name} never defined`);
+    }
+    if (kind === 'call' && given!.length < (arities.get(name!) ?? 0)) {
+      throw new AwkFault(`line 1: not enough arguments in call to ${name}`);
     }
     for (const inner of Object.values(part)) look(inner);
   };

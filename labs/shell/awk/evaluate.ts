@@ -82,7 +82,7 @@ export function* keyOf(run: AwkRun, keys: readonly Expression[]): Task<string> {
   const texts: string[] = [];
   for (const key of keys) texts.push(run.variables.asText(yield* evaluate(run, key)));
   const key = joinLimited(texts, run.variables.text('SUBSEP'));
-  charge(key.length * COST.copy);
+  charge(2 + key.length * COST.copy);
   return key;
 }
 

@@ -1,16 +1,21 @@
-import type { Task } from '../../cluster/kernel/index.ts';
+import { charge, type Task } from '../../cluster/kernel/index.ts';
 import { evaluate, keyOf, type AwkRun } from './evaluate.ts';
 import { formatAwk } from './format.ts';
 import type { Expression, Rule, Statement } from './tree.ts';
 import { isTrue, toNumber, type Value } from './value.ts';
 
-/** What leaves everything that is under way. */
-export class AwkJump extends Error {
+/** What leaves everything that is under way. Not an Error: a stack trace per record is slow. */
+export class AwkJump {
   readonly kind: 'next' | 'nextfile' | 'exit';
   constructor(kind: 'next' | 'nextfile' | 'exit') {
-    super(kind);
     this.kind = kind;
   }
+}
+
+function jump(kind: AwkJump['kind']): never {
+  charge(10);
+  // oxlint-disable-next-line typescript/only-throw-error -- control flow
+  throw new AwkJump(kind);
 }
 
 /** How a statement ended. Shape: undefined where the next one follows */
@@ -60,10 +65,10 @@ export function* execute(run: AwkRun, of: Statement, exit: Exit): Task<Flow> {
       return { returned: of.value && (yield* evaluate(run, of.value)) };
     case 'exit':
       if (of.value) exit.code = toNumber(yield* evaluate(run, of.value)) & 0xff;
-      throw new AwkJump('exit');
+      return jump('exit');
     case 'next':
     case 'nextfile':
-      throw new AwkJump(of.kind);
+      return jump(of.kind);
     case 'break':
     case 'continue':
       return of.kind;

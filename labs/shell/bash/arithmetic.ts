@@ -71,7 +71,7 @@ function* valueOf(shell: Shell, text: string, depth: number): Task<bigint> {
   }
   const element = ELEMENT.exec(text);
   if (element) {
-    const key = yield* keyOf(shell, element[1]!, element[2]!);
+    const key = yield* keyOf(shell, element[1]!, element[2]!, depth + 1);
     const value = shell.variables.elements(element[1]!)?.get(key) ?? '';
     return yield* evaluateText(shell, value, depth + 1);
   }

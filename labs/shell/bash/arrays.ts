@@ -16,10 +16,10 @@ export function isWhole(index: Word | undefined): index is Word {
  *
  * Errors: '', after a message, where it counts back beyond the first element
  */
-export function* keyOf(shell: Shell, name: string, index: string): Task<string> {
+export function* keyOf(shell: Shell, name: string, index: string, depth = 0): Task<string> {
   const { variables } = shell;
   if (variables.find(name)?.isAssociative) return index;
-  const number = Number(yield* evaluateText(shell, index));
+  const number = Number(yield* evaluateText(shell, index, depth));
   if (number >= 0) return String(number);
   const last = Number(variables.keys(name).at(-1) ?? -1);
   if (last + 1 + number < 0) {

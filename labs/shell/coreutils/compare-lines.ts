@@ -9,7 +9,7 @@ export interface Change {
 }
 
 /** Texts with less in common count as different from the first difference to the last. */
-const EDITS_MAX = 2_000;
+export const EDITS_MAX = 2_000;
 
 /**
  * Finds the fewest lines that must go or come to make one text the other.

@@ -1,5 +1,6 @@
 import { limitPrecision } from '../number-format.ts';
 import {
+  charge,
   COST,
   MIB,
   pace,
@@ -114,6 +115,11 @@ export const tee = makeTool(
   },
 );
 
+/** Saved labs depend on short sequences being written one number at a time. */
+const SEQ_UNBUFFERED = 10_000;
+/** Units: characters */
+const SEQ_BUFFER = 4_096;
+
 export const seq = makeTool(
   {
     usage: '[OPTION]... LAST',
@@ -144,18 +150,25 @@ export const seq = makeTool(
     const width = tool.has('equal-width') ? Math.max(format(first).length, format(last).length) : 0;
     const separator = tool.value('separator') ?? '\n';
     const pattern = tool.value('format');
-    let isFirst = true;
+    let count = 0;
+    let batch = '';
     for (let at = first; step > 0 ? at <= last : at >= last; at += step) {
       const text = pattern ? formatPrintf(pattern, [format(at)]).text : format(at);
-      const sign = text.startsWith('-') ? '-' : '';
-      const shown = sign + text.slice(sign.length).padStart(width - sign.length, '0');
-      if (!(yield* tool.process.writeTo(1, (isFirst ? '' : separator) + shown))) return 1;
-      isFirst = false;
+      batch += (count++ === 0 ? '' : separator) + (width === 0 ? text : padZeros(text, width));
+      charge(0.25);
+      if (count > SEQ_UNBUFFERED && batch.length < SEQ_BUFFER) continue;
+      if (!(yield* tool.process.writeTo(1, batch))) return 1;
+      batch = '';
     }
-    if (!isFirst) yield* tool.process.print('\n');
+    if (count > 0) yield* tool.process.print(`${batch}\n`);
     return 0;
   },
 );
+
+function padZeros(text: string, width: number): string {
+  const sign = text.startsWith('-') ? '-' : '';
+  return sign + text.slice(sign.length).padStart(width - sign.length, '0');
+}
 
 function parseNumber(word: string): number {
   if (/^[-+]?inf(inity)?$/i.test(word)) return word.startsWith('-') ? -Infinity : Infinity;

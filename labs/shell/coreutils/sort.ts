@@ -51,9 +51,11 @@ export const sort = makeTool(
     const compare = comparer(tool, keys, separator);
     const cost = comparisonCost(tool, lines, keys.length);
     if (tool.has('check')) return yield* check(tool, lines, compare, cost);
+    // Lines that compare equal go in byte order, except with -s and -u.
+    const tieOrder = tool.has('stable', 'unique') ? 0 : tool.has('reverse') ? -1 : 1;
     const sorted = yield* sortPaced(
       lines,
-      (one, other) => compare(one, other) || lastResort(tool, one, other),
+      (one, other) => compare(one, other) || tieOrder * compareText(one, other),
       cost,
     );
     const isUnique = tool.has('unique');
@@ -74,7 +76,7 @@ export const sort = makeTool(
 function comparisonCost(tool: Tool, lines: readonly string[], keys: number): number {
   const meanLength = lines.reduce((sum, line) => sum + line.length, 0) / (lines.length || 1);
   const splits = keys + (tool.has('version-sort') ? 1 : 0);
-  return 0.15 + meanLength * COST.copy + splits * (0.5 + meanLength * COST.scan);
+  return 0.25 + meanLength * COST.copy + splits * (0.5 + meanLength * COST.scan);
 }
 
 function* readLines(tool: Tool): Task<string[] | undefined> {
@@ -154,13 +156,6 @@ function comparer(
   };
 }
 
-/** Lines that compare equal are put in byte order, but for `-s` and `-u`. */
-function lastResort(tool: Tool, one: string, other: string): number {
-  if (tool.has('stable', 'unique')) return 0;
-  const order = compareText(one, other);
-  return tool.has('reverse') ? -order : order;
-}
-
 /** Without a separator a field begins with the blanks before it. */
 function keyOf(line: string, { from, to }: SortKey, separator: string | undefined): string {
   const fields =
@@ -176,9 +171,11 @@ function keyOf(line: string, { from, to }: SortKey, separator: string | undefine
 
 function compareBy(flags: string, one: string, other: string): number {
   const sign = flags.includes('r') ? -1 : 1;
-  if (/[nh]/.test(flags)) return sign * (numberOf(one, flags) - numberOf(other, flags));
-  const trim = (text: string): string => (/b/.test(flags) ? text.trimStart() : text);
-  const fold = (text: string): string => (/f/.test(flags) ? trim(text).toUpperCase() : trim(text));
+  if (flags.includes('n') || flags.includes('h'))
+    return sign * (numberOf(one, flags) - numberOf(other, flags));
+  const trim = (text: string): string => (flags.includes('b') ? text.trimStart() : text);
+  const fold = (text: string): string =>
+    flags.includes('f') ? trim(text).toUpperCase() : trim(text);
   if (flags.includes('V')) return sign * compareVersions(fold(one), fold(other));
   return sign * compareText(fold(one), fold(other));
 }

@@ -2,6 +2,8 @@ import { lookUpHost } from '../../cluster/client/dns/index.ts';
 import {
   after,
   Condition,
+  COST,
+  pace,
   SECOND,
   select,
   type Process,
@@ -21,6 +23,7 @@ const options = {
 const LINGER_US = 10 * SECOND;
 
 export const ping: Program = function* (process, argv) {
+  process.meter();
   const parsed = parseOptions(argv.slice(1), options);
   if ('error' in parsed) {
     yield* process.warn(`ping: ${parsed.error}\n`);
@@ -45,6 +48,11 @@ export const ping: Program = function* (process, argv) {
   const count = lastOption(parsed, 'count');
   if (count !== undefined && !/^[1-9]\d*$/.test(count)) {
     yield* process.warn(`ping: invalid argument: '${count}'\n`);
+    return 1;
+  }
+  for (const option of ['interval', 'timeout', 'deadline']) {
+    if ((seconds(option) ?? 0) >= 0) continue;
+    yield* process.warn(`ping: invalid argument: '${lastOption(parsed, option)}'\n`);
     return 1;
   }
   const run = new PingRun(process, name, found[0]!, {
@@ -101,6 +109,7 @@ class PingRun {
     const endUs = startUs + deadlineUs;
     let lastUs = startUs;
     while (this.#tally.sent < count && !this.#isStopped && process.nowUs < endUs) {
+      yield* pace(COST.message);
       lastUs = process.nowUs;
       this.#send();
       const isLast = this.#tally.sent === count;

@@ -26,7 +26,12 @@ export function formatSummary(name: string, { errors, sent, timesUs }: Tally, to
   const mean = timesUs.reduce((sum, time) => sum + time, 0) / timesUs.length;
   const squares = timesUs.reduce((sum, time) => sum + time * time, 0) / timesUs.length;
   const deviation = Math.sqrt(Math.max(0, squares - mean * mean));
-  const figures = [Math.min(...timesUs), mean, Math.max(...timesUs), deviation];
+  const figures = [
+    timesUs.reduce((a, b) => Math.min(a, b)),
+    mean,
+    timesUs.reduce((a, b) => Math.max(a, b)),
+    deviation,
+  ];
   const text = figures.map((us) => (Math.floor(us) / 1_000).toFixed(3)).join('/');
   return `${head}rtt min/avg/max/mdev = ${text} ms\n`;
 }

@@ -9,5 +9,5 @@ export function chargeValue(value: Json): void {
   } else if (Array.isArray(value)) {
     limitCount(value.length, 'elements');
     charge(value.length * COST.scan);
-  } else if (typeof value === 'object' && value !== null) charge(Object.keys(value).length / 2);
+  } else if (typeof value === 'object' && value !== null) charge(Object.keys(value).length * 0.75);
 }

@@ -101,11 +101,16 @@ function runOther(
         return remove(filter.args[0]!, input, (inner, value) => evaluate(inner, value, scope));
       }
       const args = filter.args.map((arg) => (value: Json) => evaluate(arg, value, scope));
-      // `length` is often called in a loop, and doesn't scan an array.
-      if (filter.name !== 'length' || !Array.isArray(input)) chargeValue(input);
+      if (scansInput(filter.name, input)) chargeValue(input);
       return functions[`${filter.name}/${args.length}`]!(input, ...args);
     }
   }
+}
+
+/** Lookups are often called in a loop on one large value, and must stay cheap. */
+function scansInput(name: string, input: Json): boolean {
+  if (name === 'length') return !Array.isArray(input);
+  return name !== 'has' && name !== 'select' && name !== 'type';
 }
 
 function descendants(value: Json, found: Json[] = [], depth = 0): Json[] {
@@ -138,7 +143,11 @@ function runSlice(
         if (typeof of !== 'string' && !Array.isArray(of)) {
           return failed(`Cannot index ${typeOf(of)} with object`);
         }
-        const slice = of.slice(Number(from ?? 0), to === null ? undefined : Number(to));
+        const [start, end] = [from ?? 0, to ?? of.length];
+        if (typeof start !== 'number' || typeof end !== 'number') {
+          return failed(`Start and end indices of an ${typeOf(of)} slice must be numbers`);
+        }
+        const slice = of.slice(start, end);
         chargeValue(slice);
         return one(slice);
       }),

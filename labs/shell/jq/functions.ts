@@ -107,11 +107,9 @@ export const functions: Readonly<Record<string, JqFunction>> = {
   'map/1': (input, body) => collect(each(iterate(input), body!)),
   'map_values/1': (input, body) => mapValues(input, body!),
   'not/0': (input) => one(!isTrue(input)),
-  'range/1': (input, end) => each(end!(input), (to) => ({ values: numbers(0, Number(to)) })),
+  'range/1': (input, end) => each(end!(input), (to) => range(0, to)),
   'range/2': (input, start, end) =>
-    each(start!(input), (from) =>
-      each(end!(input), (to) => ({ values: numbers(Number(from), Number(to)) })),
-    ),
+    each(start!(input), (from) => each(end!(input), (to) => range(from, to))),
   'select/1': (input, test) =>
     each(test!(input), (value) => (isTrue(value) ? one(input) : { values: [] })),
   'to_entries/0': toEntries,
@@ -125,8 +123,13 @@ export const functions: Readonly<Record<string, JqFunction>> = {
     ),
 };
 
-function numbers(from: number, to: number): number[] {
+function range(from: Json, to: Json): Outcome {
+  if (typeof from !== 'number' || typeof to !== 'number') {
+    return failed('Range bounds must be numeric');
+  }
   limitCount(to - from, 'values');
   charge((to - from) * COST.scan);
-  return Array.from({ length: Math.max(0, Math.ceil(to - from)) }, (_, at) => from + at);
+  const values: number[] = [];
+  for (let at = 0; at < to - from; at++) values.push(from + at);
+  return { values };
 }

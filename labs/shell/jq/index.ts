@@ -13,6 +13,7 @@
  *
  * Source: jq 1.6, whose words were recorded
  */
+import { streamFilter } from './stream.ts';
 import {
   limitCount,
   pace,
@@ -23,7 +24,7 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { errorText, openFile } from '../open.ts';
 import { check } from './check.ts';
-import { evaluate, type Scope } from './evaluate.ts';
+import type { Scope } from './evaluate.ts';
 import { readOptions, type JqOptions } from './options.ts';
 import { JsonReader } from './reader.ts';
 import { parseFilter, SyntaxFault, type Filter } from './syntax.ts';
@@ -162,15 +163,16 @@ class Run {
 
   *#apply(input: Json, place: string): Task<void> {
     yield* pace(3);
-    const { error, values } = evaluate(this.#filter, input, this.#scope);
-    for (const value of values) yield* this.#print(value);
+    const error = yield* streamFilter(this.#filter, input, this.#scope, (value) =>
+      this.#print(value),
+    );
     if (error === undefined) return;
     this.#status = FAILED;
     const said = typeof error === 'string' ? error : `${describe(error)} (not a string)`;
     yield* this.#process.warn(`jq: error (at ${place}): ${said}\n`);
   }
 
-  *#print(value: Json): Task<void> {
+  *#print(value: Json): Task<undefined> {
     const { flags, indent } = this.#options;
     this.#last = value;
     const isRaw = flags.has('raw-output') || flags.has('join-output');

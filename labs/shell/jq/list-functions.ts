@@ -71,7 +71,11 @@ export const listFunctions: Readonly<Record<string, JqFunction>> = {
   'last/0': (input) => one(Array.isArray(input) ? (input.at(-1) ?? null) : null),
   'last/1': (input, of) => ({ values: of!(input).values.slice(-1) }),
   'limit/2': (input, count, of) =>
-    each(count!(input), (most) => ({ values: of!(input).values.slice(0, Number(most)) })),
+    each(count!(input), (most) =>
+      typeof most === 'number'
+        ? { values: of!(input).values.slice(0, most) }
+        : failed(`${describe(most)} is not a valid limit`),
+    ),
   'max/0': (input) => withKeys(input, itself, (pairs) => pairs.at(-1)?.item ?? null),
   'max_by/1': (input, by) => withKeys(input, by!, (pairs) => pairs.at(-1)?.item ?? null),
   'min/0': (input) => withKeys(input, itself, (pairs) => pairs[0]?.item ?? null),

@@ -32,7 +32,7 @@ export function each(outcome: Outcome, next: (value: Json) => Outcome): Outcome 
   const values: Json[] = [];
   for (const value of outcome.values) {
     const result = next(value);
-    charge((1 + result.values.length) * COST.scan);
+    charge((2 + result.values.length) * COST.scan);
     limitCount(values.length + result.values.length, 'values');
     for (const made of result.values) values.push(made);
     if (result.error !== undefined) return { values, error: result.error };

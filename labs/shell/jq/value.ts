@@ -86,6 +86,7 @@ export function format(value: Json, style: Style = compact, depth = 0): string {
         const gap = style.indent === '' ? '' : ' ';
         return `${JSON.stringify(key)}:${gap}${format(value[key]!, style, depth + 1)}`;
       });
+  charge((parts.reduce((sum, part) => sum + part.length, 0) * COST.copy) / 4);
   if (parts.length === 0 || style.indent === '') return `${open}${joinLimited(parts, ',')}${close}`;
   return `${open}\n${inner}${joinLimited(parts, `,\n${inner}`)}\n${before}${close}`;
 }

@@ -15,7 +15,13 @@
  *
  * Source: k8s.io/kubectl, k8s.io/cli-runtime v1.36; golden recordings of the real program
  */
-import { loadModule, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
+import {
+  loadModule,
+  pace,
+  type Process,
+  type Program,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { formatKlogLine } from '../../cluster/client/klog.ts';
 import { parseFlags } from '../../cluster/flags/index.ts';
 import { absentFlagsOf, absentGlobalFlags } from './absent-flags.ts';
@@ -30,7 +36,11 @@ import { formatHelp, formatOptions } from './help.ts';
 import { RECORD_WARNING } from './record.ts';
 import { Session } from './session.ts';
 
+/** Stands for the API server's work on a typical command, which isn't metered. */
+const START_WORK = 500;
+
 export const kubectl: Program = function* (process, argv, env) {
+  yield* pace(START_WORK);
   const line = argv[1] === 'help' ? [...argv.slice(2), '--help'] : argv.slice(1);
   const found = findCommand(bootCommands, line);
   const { command, words } = found.command ? found : findCommand(yield* loadCommands(), line);

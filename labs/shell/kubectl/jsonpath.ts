@@ -122,6 +122,7 @@ function passes({ path, sign, value }: Extract<Step, { kind: 'filter' }>, item: 
   if (isPathError(found) || found.length === 0) return false;
   const [left] = found as (string | number | boolean)[];
   const right = value as string | number | boolean;
+  if (typeof found[0] === 'object' && found[0] !== null) return sign === '' || sign === '!=';
   switch (sign) {
     case '':
       return true;

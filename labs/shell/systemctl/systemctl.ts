@@ -50,7 +50,7 @@ export const systemctl: Program = function* (process, argv) {
     return 0;
   }
   const name = parsed.operands[0] ?? 'list-units';
-  const verb = verbs[name];
+  const verb = Object.hasOwn(verbs, name) ? verbs[name] : undefined;
   if (verb === undefined) {
     const why = absentVerbs.has(name)
       ? `systemctl: "${name}" is not modelled in this lab`

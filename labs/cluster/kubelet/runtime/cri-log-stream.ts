@@ -11,7 +11,7 @@ import { parentPath, type Machine } from '../../machine/index.ts';
 import type { Follower } from './container-io.ts';
 
 /** The kubelet's `containerLogMaxSize`. Units: characters. */
-const LOG_MAX = 10 * 1_024 * 1_024;
+export const LOG_MAX = 10 * 1_024 * 1_024;
 
 /** containerd's `max_container_log_line_size`. Units: characters. */
 const LINE_MAX = 16_384;

@@ -60,12 +60,15 @@ export const functions: Readonly<Record<string, TemplateFunction>> = {
   ge: compare((order) => order >= 0),
   print: (...given) => given.map(formatValue).join(''),
   println: (...given) => `${given.map(formatValue).join(' ')}\n`,
-  printf: (format, ...given) => formatAll(String(format), given),
+  printf: (format, ...given) => formatAll(formatValue(format), given),
   exists: (value, ...keys) => keys.reduce<unknown>(maybePick, value) !== undefined,
-  base64decode: (text) => decodeBase64(String(text)),
+  base64decode: (text) => decodeBase64(formatValue(text)),
 };
 
 function pick(value: unknown, key: unknown): unknown {
+  if (typeof key === 'object' && key !== null) {
+    throw new TemplateFault('error calling index: the key must be a string or a number');
+  }
   if (Array.isArray(value) && (Number(key) < 0 || Number(key) >= value.length)) {
     throw new TemplateFault(`error calling index: reflect: slice index out of range`);
   }
@@ -73,7 +76,7 @@ function pick(value: unknown, key: unknown): unknown {
 }
 
 function maybePick(value: unknown, key: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return undefined;
+  if (typeof value !== 'object' || value === null || typeof key === 'object') return undefined;
   return Object.hasOwn(value, String(key)) ? (value as Fields)[String(key)] : undefined;
 }
 
@@ -92,7 +95,7 @@ function formatAll(format: string, given: readonly unknown[]): string {
         ? (value < 0 ? '-' : '') +
           formatNumber(verb, Math.abs(value), digits === undefined ? undefined : Number(digits))
         : verb === 'q'
-          ? JSON.stringify(value)
+          ? (JSON.stringify(value) ?? '%!q(<nil>)')
           : verb === 'd' && typeof value === 'number'
             ? `%!d(float64=${formatValue(value)})`
             : formatValue(value);

@@ -139,7 +139,7 @@ function readTerm(state: { rest: string }): Term | undefined {
   if (whole.trim() === '') return undefined;
   state.rest = state.rest.slice(whole.length);
   if (text !== undefined) {
-    const value = text.startsWith('`') ? text.slice(1, -1) : (JSON.parse(text) as string);
+    const value = text.startsWith('`') ? text.slice(1, -1) : unquote(text);
     return { kind: 'value', value };
   }
   if (number !== undefined) return { kind: 'value', value: Number(number) };
@@ -147,4 +147,12 @@ function readTerm(state: { rest: string }): Term | undefined {
   if (name !== undefined) return { kind: 'function', name };
   const fields = path === undefined || path === '.' ? [] : path.split('.').slice(1);
   return { kind: 'path', root: variable ?? '.', fields };
+}
+
+function unquote(text: string): string {
+  try {
+    return JSON.parse(text) as string;
+  } catch {
+    throw new TemplateFault(`invalid or unsupported string ${text}`);
+  }
 }

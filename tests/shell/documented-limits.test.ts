@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { COPIED_MAX } from '../../labs/cluster/api/json-patch.ts';
+import { DEPTH_MAX as YAML_DEPTH_MAX } from '../../labs/cluster/client/yaml/scanner.ts';
+import { VALUES_MAX } from '../../labs/cluster/client/yaml/value.ts';
+import * as cpu from '../../labs/cluster/kernel/cpu.ts';
+import * as sizes from '../../labs/cluster/kernel/limits.ts';
+import { LOG_MAX } from '../../labs/cluster/kubelet/runtime/cri-log-stream.ts';
+import * as files from '../../labs/cluster/machine/file-limits.ts';
+import { JOURNAL_CAPACITY } from '../../labs/cluster/machine/journal.ts';
+import { INPUT_CAPACITY, LINE_CAPACITY } from '../../labs/cluster/machine/line-discipline.ts';
+import { NESTING_MAX } from '../../labs/shell/bash/shell.ts';
+import { EDITS_MAX } from '../../labs/shell/coreutils/compare-lines.ts';
+import { HELD_MAX_MIB } from '../../labs/shell/hold-input.ts';
+import { LAB_MEMORY_MAX, VARIABLES_MAX } from '../../labs/shell/memory.ts';
+import { PRECISION_MAX } from '../../labs/shell/number-format.ts';
+import { OPEN_FILES_MAX } from '../../labs/shell/open.ts';
+
+const page = readFileSync(new URL('../../content/limits.mdx', import.meta.url), 'utf8');
+
+/** By the start of their row. */
+const limits = {
+  'Work that takes no time': cpu.BURST_WORK,
+  'Work at full speed': cpu.FULL_SPEED_WORK,
+  'Work in one operation': cpu.OPERATION_WORK_MAX,
+  'One string': sizes.STRING_MAX,
+  'Input that one program': HELD_MAX_MIB * sizes.MIB,
+  'Variables of one': VARIABLES_MAX,
+  'Variables and input': LAB_MEMORY_MAX,
+  'Words, lines': sizes.ITEMS_MAX,
+  'Processes on': sizes.PROCESSES_MAX,
+  'Open files': OPEN_FILES_MAX,
+  'Nested shell': NESTING_MAX,
+  'Nesting in `jq`': sizes.DEPTH_MAX,
+  'Decimal places': PRECISION_MAX,
+  'One file': files.FILE_MAX,
+  'All files': files.STORED_MAX,
+  'Files and directories': files.FILES_MAX,
+  'Characters in a path': files.PATH_MAX,
+  'Changed lines': EDITS_MAX,
+  'Nesting in YAML': YAML_DEPTH_MAX,
+  'Values in a YAML': VALUES_MAX,
+  'Data copied': COPIED_MAX,
+  'One paste': INPUT_CAPACITY,
+  'Characters in a line': LINE_CAPACITY,
+  'One container log': LOG_MAX,
+  'Journal, per host': JOURNAL_CAPACITY,
+};
+
+test.each(Object.entries(limits))('the limits page matches the code: %s', (label, limit) => {
+  const row = page.split('\n').find((line) => line.startsWith(`| ${label}`));
+  const cell = row?.split('|')[2] ?? '';
+  expect(parseInt(cell.replaceAll(',', '')) * (cell.includes('MiB') ? sizes.MIB : 1)).toBe(limit);
+});
+
+test('the limits page states the slowdown', () => {
+  expect(page).toContain(`${cpu.SLOWDOWN} times slower`);
+});
