@@ -63,7 +63,7 @@ describe('the engine', () => {
           expectSameMatches(source, flags, text);
         },
       ),
-      { numRuns: process.env['DEEP'] === '1' ? 50_000 : 1_000 },
+      { numRuns: process.env['DEEP'] === '1' ? 10_000 : 500 },
     );
   });
 

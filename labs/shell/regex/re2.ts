@@ -74,6 +74,8 @@ function formatCharacter({ flags, source }: Atom): string {
   if (source === '\\S') return `[^${SPACES}]`;
   // Without the `u` flag, an atom can be half of a surrogate pair.
   if (source === '[]' || /\p{Cs}/u.test(source)) throw new Unsupported();
+  // RE2 folds the case of a range one character at a time, which is slow for wide ranges.
+  if (flags.includes('i') && /-\P{ASCII}/u.test(source)) throw new Unsupported();
   const members = source.startsWith('[') ? source.slice(1, -1) : source;
   const translated = members.replace(/\\(?:p\{\w+\}|x[\da-fA-F]{2}|[^])|[[\]:]/g, (token) => {
     if (token.length === 1) return `\\${token}`;
