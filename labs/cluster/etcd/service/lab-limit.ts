@@ -7,9 +7,13 @@ import type { EtcdServer } from '../server.ts';
 const CLUSTER_MIB_MAX = 200;
 const MEMBER_MIB_MAX = 100;
 
-/** Small writes get extra room, so leases are still renewed and the API server can compact. */
-const SMALL_WRITE_BYTES = 2_048;
-const SMALL_WRITE_HEADROOM = 1.25;
+/** Smaller writes get more room, so that a full cluster can recover by itself. */
+function headroomFor(cost: number): number {
+  // The marker that the API server writes before it compacts is smaller than any object.
+  if (cost <= 300) return 1.3;
+  // Enough for a lease renewal.
+  return cost <= 2_048 ? 1.25 : 1;
+}
 
 /**
  * Refuses a write that would exhaust the browser's memory, long before etcd's 2 GiB quota would.
@@ -21,7 +25,7 @@ export function checkLabLimit(
 ): RpcError | undefined {
   const cost = costOf(request);
   const mib = Math.min(MEMBER_MIB_MAX, Math.floor(CLUSTER_MIB_MAX / membership.members.length));
-  const max = mib * 1_048_576 * (cost <= SMALL_WRITE_BYTES ? SMALL_WRITE_HEADROOM : 1);
+  const max = mib * 1_048_576 * headroomFor(cost);
   if (cost === 0 || store.sizeInUse + cost <= max) return undefined;
   const problem = 'too much data in etcd; deleted keys and old revisions count until compacted';
   return new RpcError('ResourceExhausted', `${problem} (lab limit: ${mib} MiB)`);
