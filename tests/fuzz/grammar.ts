@@ -2,7 +2,7 @@ import { runInNewContext } from 'node:vm';
 import { expect } from 'vitest';
 import { Random } from '../../labs/cluster/kernel/index.ts';
 
-/** Alternatives by rule name. `‹name›` refers to a rule, and a rule's first alternative must end. */
+/** Alternatives by rule name. `‹name›` refers to a rule. A rule's first alternative must end. */
 export type Grammar = Readonly<Record<string, readonly string[]>>;
 
 const IS_DEEP = process.env['DEEP'] === '1';

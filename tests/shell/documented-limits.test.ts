@@ -1,3 +1,4 @@
+import { PROMPT_MAX } from '../../labs/shell/bash/prompt.ts';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { COPIED_MAX } from '../../labs/cluster/api/json-patch.ts';
@@ -41,6 +42,7 @@ const limits = {
   'Nesting in YAML': YAML_DEPTH_MAX,
   'Values in a YAML': VALUES_MAX,
   'Data copied': COPIED_MAX,
+  'Characters in the prompt': PROMPT_MAX,
   'One paste': INPUT_CAPACITY,
   'Characters in a line': LINE_CAPACITY,
   'One container log': LOG_MAX,

@@ -15,6 +15,7 @@ test.each([
   'seq 1e5 | xargs -n1 true',
   "jq -n 'range(1e4) | range(1e4) | empty'",
   'echo a > f; cat f >> f',
+  'set -- {1..50000}; while shift; do :; done',
   'ping -q -i 0 10.0.0.1',
   'f() { f | f; }; f 2> /dev/null',
 ])('Ctrl-C stops %s', (line) => {
@@ -32,6 +33,8 @@ test.each([
   ['x=a; while :; do x=$x$x; done', '16 MiB'],
   ['x=$(cat /dev/zero)', '16 MiB'],
   ['read x < /dev/zero', '16 MiB'],
+  ["printf -v PS1 '%9000s'", '8,192 characters'],
+  ['x=9; while x=$(expr $x \\* $x); do :; done', '2,000,000 steps'],
   ['echo 999999999> f', '1,024 open files'],
   ["printf -v x '%1000000s'; while :; do a[i++]=$x; done", '128 MiB of variables'],
   ["printf '%9000000s' > f; while cp f f$((i++)); do :; done", '256 MiB for all files'],
@@ -55,6 +58,7 @@ test.each([
 test.each([
   ['echo {1..20000} | wc -w', '20000'],
   ["printf '%s\\n' {1..20000} | tail -1", '20000'],
+  ['seq 9 | grep -B2 7', '5\n6\n7'],
   ['seq 1e3 | tail -1', '1000'],
   ['seq 3e5 | tail -2', '299999\n300000'],
   ['seq 5000 | sort -r | sort -n | sed -n 1234p', '1234'],
@@ -69,10 +73,10 @@ test.each([
 });
 
 test('vi honours a large count, and refuses a huge one without losing the buffer', () => {
-  const seat = openTerminal().type('echo a > f; vi f\n').type('yy20000p').type('999999999p');
+  const seat = openTerminal().type('echo a > /f; vi /f\n').type('yy20000p').type('999999999p');
   expect(seat.text).toContain('lab limit: 16 MiB');
   seat.type(':wq\n').wait(1);
-  expect(seat.machine.files.size('/root/f')).toBe(2 * 20_001);
+  expect(seat.machine.files.size('/f')).toBe(2 * 20_001);
 });
 
 test('an oversized paste is refused with a message', () => {

@@ -102,11 +102,12 @@ function advanceGroup(
     }
     return ascending(reached);
   }
+  const repeats = operator === '*' || operator === '+';
   let fresh = starts;
   do {
     fresh = ascending(once(fresh)).filter((end) => !reached.has(end));
     for (const end of fresh) reached.add(end);
-  } while (fresh.length > 0 && (operator === '*' || operator === '+'));
+  } while (fresh.length > 0 && repeats);
   return ascending(reached);
 }
 

@@ -1,9 +1,12 @@
-import { formatRfc3339 } from '../../cluster/kernel/index.ts';
+import { formatRfc3339, LimitError } from '../../cluster/kernel/index.ts';
 import { baseName } from '../../cluster/machine/path.ts';
 import type { Shell } from './shell.ts';
 
 /** What Debian's bash prompts with. */
 export const DEFAULT_PROMPT = '\\u@\\h:\\w\\$ ';
+
+/** The prompt is redrawn as the reader types. Units: characters */
+export const PROMPT_MAX = 8_192;
 
 /** Turns PS1 into the text to show. */
 export function expandPrompt(shell: Shell, format: string): string {
@@ -30,7 +33,12 @@ export function expandPrompt(shell: Shell, format: string): string {
     '!': String(shell.history.firstNumber + shell.history.lines.length),
     j: String(shell.jobs.all().length),
   };
-  return format.replace(/\\(033|[^])/g, (whole, key: string) =>
-    key === '033' ? '\u001b' : (values[key] ?? whole),
-  );
+  const prompt =
+    format.length > PROMPT_MAX
+      ? format
+      : format.replace(/\\(033|[^])/g, (whole, key: string) =>
+          key === '033' ? '\u001b' : (values[key] ?? whole),
+        );
+  if (prompt.length <= PROMPT_MAX) return prompt;
+  return `${new LimitError('prompt too long', PROMPT_MAX, 'characters').message}\n# `;
 }

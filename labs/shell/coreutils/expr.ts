@@ -1,4 +1,4 @@
-import type { Program } from '../../cluster/kernel/index.ts';
+import { charge, type Program } from '../../cluster/kernel/index.ts';
 import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 
 /** Why an expression has no value. */
@@ -104,7 +104,7 @@ function combine(op: string, left: string, right: string): string {
   if (op === ':') return match(left, right);
   const areNumbers = [left, right].every((text) => /^-?\d+$/.test(text));
   if (/[<=>]/.test(op)) {
-    const [a, b] = areNumbers ? [BigInt(left), BigInt(right)] : [left, right];
+    const [a, b] = areNumbers ? [parseInteger(left), parseInteger(right)] : [left, right];
     const isSo = {
       ...{ '<': a < b, '<=': a <= b, '=': a === b, '==': a === b },
       ...{ '!=': a !== b, '>=': a >= b, '>': a > b },
@@ -112,7 +112,7 @@ function combine(op: string, left: string, right: string): string {
     return isSo ? '1' : '0';
   }
   if (!areNumbers) throw new ExprFault('non-integer argument');
-  const [a, b] = [BigInt(left), BigInt(right)];
+  const [a, b] = [parseInteger(left), parseInteger(right)];
   if ('/%'.includes(op) && b === 0n) throw new ExprFault('division by zero');
   const results = { '+': () => a + b, '-': () => a - b, '*': () => a * b, '/': () => a / b };
   return String(op === '%' ? a % b : results[op as keyof typeof results]());
@@ -125,4 +125,10 @@ function match(text: string, pattern: string): string {
   const found = compiled.find(text);
   const hasBrackets = /\\\(/.test(pattern);
   return hasBrackets ? (found?.groups[1] ?? '') : String(found ? [...found.text].length : 0);
+}
+
+function parseInteger(text: string): bigint {
+  // Arithmetic on big integers is up to quadratic in their length.
+  charge((text.length * text.length) / 10_000);
+  return BigInt(text);
 }

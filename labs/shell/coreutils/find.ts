@@ -89,6 +89,7 @@ function parse(words: readonly string[], env: Record<string, string>): Plan | st
   };
   const rest = [...words];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    charge(rest.length * COST.copy);
     if (word === '!' || word === '-not') {
       isNegated = true;
       continue;

@@ -1,4 +1,4 @@
-import type { Task } from '../../cluster/kernel/index.ts';
+import { limitCount, limitLength, type Task } from '../../cluster/kernel/index.ts';
 import type { Regex } from '../regex/index.ts';
 import type { Tool } from './tool.ts';
 
@@ -21,7 +21,8 @@ export class Scan {
   readonly #isSilent: boolean;
   readonly #isInverted: boolean;
   /** Lines that may become context before a match: numbers and texts. */
-  readonly #earlier: (readonly [number, string])[] = [];
+  readonly #earlier = new Map<number, string>();
+  #earlierLength = 0;
   #number = 0;
   /** How many lines of context after a match are left to print. */
   #following = 0;
@@ -59,8 +60,7 @@ export class Scan {
       this.#following--;
       yield* this.#show(this.#number, text, '-');
     } else {
-      this.#earlier.push([this.#number, text]);
-      if (this.#earlier.length > this.#options.before) this.#earlier.shift();
+      this.#remember(text);
     }
     return this.count >= this.#limit && this.#following === 0;
   }
@@ -78,8 +78,21 @@ export class Scan {
     }
   }
 
+  /** Keeps a line as context for -B. */
+  #remember(text: string): void {
+    if (this.#options.before === 0) return;
+    const dropped = this.#number - Math.floor(this.#options.before);
+    this.#earlier.set(this.#number, text);
+    this.#earlierLength += text.length - (this.#earlier.get(dropped)?.length ?? 0);
+    this.#earlier.delete(dropped);
+    limitCount(this.#earlier.size, 'lines');
+    limitLength(this.#earlierLength);
+  }
+
   *#showEarlier(): Task<void> {
-    const lines = this.#earlier.splice(0);
+    const lines = [...this.#earlier];
+    if (lines.length > 0) this.#earlier.clear();
+    this.#earlierLength = 0;
     const first = lines[0]?.[0] ?? this.#number;
     const hasContext = this.#options.before + this.#options.after > 0;
     if (hasContext && this.#lastShown > 0 && first > this.#lastShown + 1) {

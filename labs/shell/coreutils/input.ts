@@ -119,7 +119,8 @@ export function byteLength(text: string): number {
 
 /** The first `bytes` bytes of a text, in whole characters. */
 export function takeBytes(text: string, bytes: number): string {
-  if (!NON_ASCII.test(text)) return text.slice(0, Math.max(0, bytes));
+  const start = text.slice(0, Math.max(0, bytes));
+  if (!NON_ASCII.test(start)) return start;
   charge(Math.min(text.length, bytes) * COST.scan);
   let end = 0;
   let left = bytes;

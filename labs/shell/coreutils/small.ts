@@ -180,6 +180,13 @@ function fractionDigits(word: string): number {
   return Math.max(0, (mantissa.split('.')[1]?.length ?? 0) - Number(exponent));
 }
 
+/** Removes trailing slashes, except the one that is the root. */
+function trimSlashes(path: string): string {
+  let end = path.length;
+  while (end > 1 && path[end - 1] === '/') end--;
+  return path.slice(0, end);
+}
+
 export const basename = makeTool(
   { usage: 'NAME [SUFFIX]', options: { multiple: 'a', suffix: 's:' } },
   function* (tool) {
@@ -189,7 +196,7 @@ export const basename = makeTool(
     if (!isMany && extra !== undefined) return yield* tool.refuse(`extra operand ‘${extra}’`);
     const end = tool.value('suffix') ?? (isMany ? '' : (suffix ?? ''));
     for (const each of isMany ? tool.operands : [name]) {
-      const base = each.replace(/(?<=.)\/+$/, '').replace(/^.*\/(?=.)/, '');
+      const base = trimSlashes(each).replace(/^.*\/(?=.)/, '');
       const hasEnd = end !== '' && base.endsWith(end) && base !== end;
       yield* tool.process.print(`${hasEnd ? base.slice(0, -end.length) : base}\n`);
     }
@@ -200,8 +207,8 @@ export const basename = makeTool(
 export const dirname = makeTool({ usage: '[OPTION] NAME...' }, function* (tool) {
   if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
   for (const name of tool.operands) {
-    const folder = name.replace(/(?<=.)\/+$/, '').replace(/\/*[^/]*$/, '');
-    yield* tool.process.print(`${folder || (name.startsWith('/') ? '/' : '.')}\n`);
+    const folder = trimSlashes(name.slice(0, trimSlashes(name).lastIndexOf('/') + 1));
+    yield* tool.process.print(`${folder || '.'}\n`);
   }
   return 0;
 });

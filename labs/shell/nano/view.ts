@@ -1,3 +1,4 @@
+import { charge, COST } from '../../cluster/kernel/index.ts';
 import { charWidth, textWidth } from '../editor/width.ts';
 import type { TextBuffer } from './buffer.ts';
 
@@ -42,15 +43,17 @@ function startOf(cursor: number, columns: number): number {
   return Math.floor((cursor - TAB) / step) * step;
 }
 
+/** Drawing shorter lines is ordinary editing, which takes no virtual time. Units: characters */
+const LONG_LINE = 65_536;
+
 /** Tabs as blanks, control characters as `^X`. */
 function expand(line: string): string {
-  let out = '';
-  for (const char of line) {
-    if (char === '\t') out += ' '.repeat(TAB - (textWidth(out) % TAB));
-    else if (char < ' ') out += `^${String.fromCharCode(char.charCodeAt(0) + 64)}`;
-    else out += char;
-  }
-  return out;
+  if (line.length > LONG_LINE) charge(line.length * COST.copy);
+  const cells = line
+    .replace(/[\0-\b\n-\u001f]/g, (char) => `^${String.fromCharCode(char.charCodeAt(0) + 64)}`)
+    .split('\t');
+  const last = cells.pop()!;
+  return cells.map((cell) => cell + ' '.repeat(TAB - (textWidth(cell) % TAB))).join('') + last;
 }
 
 function part(line: string, from: number, columns: number): string {
@@ -60,6 +63,7 @@ function part(line: string, from: number, columns: number): string {
     const width = charWidth(char);
     if (at >= from && at + width <= from + columns) out += char;
     at += width;
+    if (at > from + columns) break;
   }
   if (from > 0) out = `<${out.slice(1)}`;
   return at > from + columns ? `${out.slice(0, -1)}>` : out;

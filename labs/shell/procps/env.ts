@@ -15,8 +15,8 @@ export const env: Program = function* (process, argv, environment) {
   const changed = isEmpty || parsed.operands[0] === '-' ? {} : { ...environment };
   for (const [name, value] of parsed.options) if (name === 'unset') delete changed[value];
   const words = parsed.operands.slice(parsed.operands[0] === '-' ? 1 : 0);
-  while (words[0]?.includes('=')) {
-    const word = words.shift()!;
+  const command = words.findIndex((word) => !word.includes('='));
+  for (const word of words.splice(0, command < 0 ? words.length : command)) {
     const at = word.indexOf('=');
     changed[word.slice(0, at)] = word.slice(at + 1);
   }

@@ -1,4 +1,4 @@
-import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import { charge, COST, EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
 import { utf8 } from '../../cluster/client/utf8.ts';
 import { byteLength, takeBytes } from '../coreutils/input.ts';
 
@@ -27,6 +27,7 @@ export function writeArchive(members: readonly Member[]): string {
 
 function writeMember(member: Member): string {
   const { name } = member;
+  charge(30 + member.text.length * COST.copy);
   const kind = name.endsWith('/') ? '5' : '0';
   if (byteLength(name) <= NAME_MAX) return writeEntry(member, kind);
   const long = { name: '././@LongLink', mode: 0o644, modifiedAtUs: -EPOCH_SECONDS * SECOND };
@@ -55,6 +56,7 @@ export function readArchive(archive: string): Member[] | undefined {
     const size = Number.parseInt(field(124, 136), 8);
     if (sum !== sumOf(`${head.slice(0, 148)}${' '.repeat(8)}${head.slice(156)}`)) return undefined;
     const text = takeBytes(rest.slice(head.length), size);
+    charge(30 + text.length * COST.copy);
     rest = rest.slice(head.length + text.length + ((BLOCK - (size % BLOCK)) % BLOCK));
     const kind = head[156];
     // A name that does not fit stands before its file.

@@ -18,8 +18,8 @@ export function drawRun(
   before: string | undefined,
 ): string[] {
   const title = style.hasTitle ? [formatTitle(process, style, size.columns), ''] : [];
-  const now = fold(text, size.columns);
-  const then = style.hasMarks && before !== undefined ? fold(before, size.columns) : now;
+  const now = fold(text, size);
+  const then = style.hasMarks && before !== undefined ? fold(before, size) : now;
   const lines = now.map((line, at) => (then === now ? line : markChanges(line, then[at] ?? '')));
   return [...title, ...lines].slice(0, size.rows);
 }
@@ -50,16 +50,16 @@ function formatTime(atUs: number): string {
 }
 
 /** Long lines go on below; tabs become blanks, other control characters go. */
-function fold(text: string, columns: number): string[] {
+function fold(text: string, { columns, rows }: WindowSize): string[] {
   const folded: string[] = [];
-  for (const line of text.replace(/\n$/, '').split('\n')) {
+  for (const line of text.replace(/\n$/, '').split('\n', rows)) {
     let row = '';
     let width = 0;
     for (const char of line.replace(/\u001b\[[\d;]*[A-Za-z]/g, '')) {
       const shown = char === '\t' ? ' '.repeat(8 - (width % 8)) : char < ' ' ? '' : char;
       const step = char === '\t' || shown === '' ? shown.length : charWidth(char);
       if (width + step > columns) {
-        folded.push(row);
+        if (folded.push(row) >= rows) return folded;
         [row, width] = ['', 0];
       }
       row += shown;

@@ -1,4 +1,4 @@
-import type { Task } from '../../../cluster/kernel/index.ts';
+import { charge, COST, type Task } from '../../../cluster/kernel/index.ts';
 import { keyOf } from '../arrays.ts';
 import { assign } from '../assign.ts';
 import { doubleQuote, quoteWord } from '../quote.ts';
@@ -199,6 +199,7 @@ export const shift: Builtin = function* (shell, argv) {
   }
   const count = Number(word);
   if (count > shell.positional.length) return 1;
+  charge(shell.positional.length * COST.copy);
   shell.positional = shell.positional.slice(count);
   return 0;
 };
