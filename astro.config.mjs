@@ -22,6 +22,19 @@ const site = process.env.QUORATE_SITE;
 
 const own = useOwnSettings();
 
+/**
+ * The engine chunk holds what a worker imports statically. It also takes the helpers that lessons
+ * share, which would otherwise cost a round trip after the lesson has arrived.
+ * @param {string} id
+ * @param {import('vite').Rolldown.ChunkingContext} graph
+ */
+function engineChunk(id, graph) {
+  const isImported = graph
+    .getModuleInfo(id)
+    ?.importers.some((by) => /host\/[\w-]+-worker\.ts$/.test(by));
+  return isImported || /lessons\/(?:checks|starts)\.ts$/.test(id) ? 'engine' : null;
+}
+
 export default defineConfig({
   ...(site && { site }),
   base: readBase(),
@@ -96,9 +109,7 @@ export default defineConfig({
           // A worker's own file only imports: Safari runs it again for whoever imports from it, and
           // the programs, which come later, share much with the engine.
           codeSplitting: {
-            groups: [
-              { name: 'engine', tags: ['$initial'], test: (id) => !id.endsWith('-worker.ts') },
-            ],
+            groups: [{ name: engineChunk }],
           },
         },
       },
