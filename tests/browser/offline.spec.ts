@@ -30,7 +30,9 @@ test('a course that is kept works without a network, labs and all', async ({ con
 
 test('a phone without a network sees why its lab does not open', async ({ context, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/quorum/', { waitUntil: 'networkidle' });
+  await page.goto('/quorum/');
+  // Search loads last. On a busy machine the network looks idle before the scripts have arrived.
+  await expect(page.locator('.pagefind-ui')).toBeAttached();
   await context.setOffline(true);
   await page.getByRole('link', { name: 'Open the lab' }).click();
   await expect(page.getByText('The lab could not be loaded')).toBeInViewport();
