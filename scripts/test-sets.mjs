@@ -55,6 +55,7 @@ export const fullBrowserSpecs = [
   'in-view',
   'lab',
   'lab-link',
+  'loading',
   'offline',
   'pages',
   'picture',

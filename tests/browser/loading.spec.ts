@@ -37,20 +37,24 @@ test('an open lab fetches its remaining code, and then needs no network', async 
   await expect(lab.screen).toContainText('1764');
 });
 
-test('keys typed before xterm.js has loaded and during boot arrive in order', async ({ page }) => {
-  const lab = new LabPage(page);
-  const releaseXterm = await hold(page, XTERM);
-  const releaseWorker = await hold(page, WORKER);
-  await page.goto(chapter, { waitUntil: 'commit' });
-  await lab.lab.getByRole('tabpanel').click();
-  await page.keyboard.type('x=6\necho is$((xy');
-  await page.keyboard.press('Backspace');
-  releaseXterm();
-  await expect(lab.terminal('workstation')).toBeFocused();
-  await page.keyboard.type('*7))\n');
-  releaseWorker();
-  await expect(lab.screen).toContainText('is42');
-});
+test(
+  'keys typed before xterm.js has loaded and during boot arrive in order',
+  { tag: '@smoke' },
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const releaseXterm = await hold(page, XTERM);
+    const releaseWorker = await hold(page, WORKER);
+    await page.goto(chapter, { waitUntil: 'commit' });
+    await lab.lab.getByRole('tabpanel').click();
+    await page.keyboard.type('x=6\necho is$((xy');
+    await page.keyboard.press('Backspace');
+    releaseXterm();
+    await expect(lab.terminal('workstation')).toBeFocused();
+    await page.keyboard.type('*7))\n');
+    releaseWorker();
+    await expect(lab.screen).toContainText('is42');
+  },
+);
 
 test('a Run command that waits for the boot keeps the keys typed after it', async ({ page }) => {
   const lab = new LabPage(page);

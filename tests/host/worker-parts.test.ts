@@ -1,9 +1,7 @@
 import { build } from 'esbuild';
 import { describe, expect, it } from 'vitest';
-import { kubernetesParts } from '../../labs/host/kubernetes-parts.ts';
 import { kubernetesLessons } from '../../labs/lessons/about-kubernetes.ts';
 import { lessons } from '../../labs/lessons/index.ts';
-import { outfit } from '../../labs/topology/outfits/kubernetes-outfit.ts';
 
 /** The sources that come with a worker at once; what it imports later is not among them. */
 async function sourcesOf(worker: string): Promise<readonly string[]> {
@@ -48,9 +46,13 @@ describe("a worker's first download", () => {
     expect(brought).toEqual(worker === 'etcd-worker' ? ['quorum'] : []);
   });
 
-  it('leaves each Kubernetes lesson to be loaded by its id', async () => {
-    const { loadLesson } = kubernetesParts(outfit);
-    for (const lesson of kubernetesLessons) expect(await loadLesson!(lesson.words.id)).toBe(lesson);
+  it("can leave lessons out, because each one's id names its folder", async () => {
+    for (const lesson of kubernetesLessons) {
+      const file = (await import(`../../labs/lessons/${lesson.words.id}/lesson.ts`)) as {
+        lesson: unknown;
+      };
+      expect(file.lesson).toBe(lesson);
+    }
   });
 
   it('comes without Kubernetes where there is only etcd', async () => {
