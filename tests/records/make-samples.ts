@@ -1,0 +1,62 @@
+// Saves a record of each lesson as a permanent sample. See docs/compatibility.md.
+//
+//     npx node tests/records/make-samples.ts FOLDER [LESSON...]
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { openSession } from '../../labs/host/open-session.ts';
+import { playStep } from '../../labs/host/play-step.ts';
+import type { Session } from '../../labs/host/session.ts';
+import { lessons } from '../../labs/lessons/index.ts';
+import type { Lesson } from '../../labs/lessons/lesson.ts';
+import { writeLink } from '../../src/lab/lab-link.ts';
+import { RECORD_FORMAT } from '../../src/lab/record-format.ts';
+import { run, wait } from './terminal.ts';
+
+export interface Sample {
+  readonly build: string;
+  readonly lesson: string;
+  readonly link: string;
+  readonly commands: readonly { readonly line: string; readonly code: number }[];
+  /** Commands to run after the replay, with the output they had in the original lab. */
+  readonly answers: readonly { readonly ask: string; readonly answer: string }[];
+}
+
+/** Types a pod name and a ClusterIP as they appear on the screen. Returns what to ask later. */
+function typeGeneratedValues(session: Session): string[] {
+  run(session, 'kubectl create deployment sample --image=nginx --replicas=2');
+  run(session, 'kubectl expose deployment sample --port=80');
+  run(session, 'sleep 20');
+  const [pod] = /sample-\S+/.exec(run(session, 'kubectl get pods')) ?? [];
+  const [ip] = /10\.[\d.]+/.exec(run(session, 'kubectl get service sample')) ?? [];
+  if (pod) run(session, `kubectl label pod ${pod} typed=yes`);
+  if (ip) run(session, `ssh worker-2 curl -sSf -m 3 -o /dev/null ${ip}`);
+  return ['kubectl get pods -l typed=yes -o name 2>/dev/null | wc -l'];
+}
+
+async function makeSample(lesson: Lesson, build: string): Promise<Sample> {
+  const { id, outfit, steps } = lesson.words;
+  const session = await openSession({ lesson });
+  for (const step of steps) {
+    wait(session, 2.3);
+    playStep(session, step.id);
+    session.checkSteps();
+  }
+  const questions = outfit === 'etcd' ? ['etcdctl get "" --prefix'] : typeGeneratedValues(session);
+  const { record: inputs, ...rest } = session.recording(0);
+  const head = { ...rest, format: RECORD_FORMAT, build, stamp: '', count: inputs.length } as const;
+  const link = await writeLink(`/${id}/`, id, { head, inputs });
+  const commands = session.commands.map(({ line, code }) => ({ line, code }));
+  const answers = questions.map((ask) => ({ ask, answer: run(session, ask) }));
+  return { build, lesson: id, link, commands, answers };
+}
+
+const [folder, ...chosen] = process.argv.slice(2);
+if (folder === undefined) throw new Error('Usage: make-samples.ts FOLDER [LESSON...]');
+const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
+mkdirSync(folder, { recursive: true });
+for (const lesson of lessons) {
+  if (chosen.length > 0 && !chosen.includes(lesson.words.id)) continue;
+  const text = JSON.stringify(await makeSample(lesson, commit), null, 2);
+  // Samples are permanent, so an existing one is never overwritten.
+  writeFileSync(`${folder}/${lesson.words.id}.json`, `${text}\n`, { flag: 'wx' });
+}
