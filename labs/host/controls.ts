@@ -23,7 +23,7 @@ export class Controls {
     const { cluster, lesson } = session;
     const fault = findFault(lesson);
     if (fault !== '') throw new Error(`The lab ${lesson.words.id} has a fault. ${fault}`);
-    const [workstation] = machinesOf(lesson.topology, 'workstation');
+    const [workstation] = machinesOf(cluster.topology, 'workstation');
     this.gateway = new Gateway(() => workstation && cluster.machine(workstation.name));
     this.solver = new Solver(session);
     this.#session = session;

@@ -1,10 +1,15 @@
-import { INPUTS_KEPT, type Input, type RecordedInput } from './protocol.ts';
+import { INPUTS_KEPT, type CommandResult, type Input, type RecordedInput } from './protocol.ts';
 
 /**
  * Keys that end a line, or ask for a completion, whose answer depends on the moment. All others
  * mean the same whenever they are typed.
  */
 const CLOSING = /[\r\n\t\u0003\u0004]/;
+
+/** Enough of a command line to recognize it. */
+const LINE_LENGTH_MAX = 120;
+/** Bounds a pasted script, or a program that feeds an interactive shell. */
+const RESULTS_PER_INPUT_MAX = 1_000;
 
 /** Where something is typed: see ScreenTty. */
 export interface PromptPlace {
@@ -26,8 +31,8 @@ export class InputLog {
   /** The prompt at which the last input was typed, while keys may still join it. */
   #openPrompt: number | undefined;
 
-  /** Adds an input that falls now. `prompt` is that of its terminal, where there is one. */
-  add(atUs: number, input: Input, prompt: PromptPlace | undefined): void {
+  /** Adds an input, given its terminal's prompt. Returns false if the log is full. */
+  add(atUs: number, input: Input, prompt: PromptPlace | undefined): boolean {
     const last = this.inputs.at(-1);
     const recorded = { atUs, input, ...(prompt !== undefined && { isAtPrompt: true as const }) };
     if (
@@ -38,20 +43,32 @@ export class InputLog {
       prompt.number === this.#openPrompt
     ) {
       const text = last.input.text + input.text;
-      this.inputs[this.inputs.length - 1] = { ...recorded, input: { ...input, text } };
+      this.inputs[this.inputs.length - 1] = { ...last, ...recorded, input: { ...input, text } };
       this.#told = Math.min(this.#told, this.inputs.length - 1);
     } else if (this.inputs.length < INPUTS_KEPT) {
       this.inputs.push(recorded);
     } else {
       this.seal();
-      return;
+      return false;
     }
     const isOpen = input.type === 'type' && prompt?.isLocal === true && !CLOSING.test(input.text);
     this.#openPrompt = isOpen ? prompt.number : undefined;
+    return true;
   }
 
-  /** Adds what was recorded before, as it is. */
-  repeat(recorded: RecordedInput): void {
+  /** Stores a command's exit status with the latest input. */
+  addResult({ code, line, machine }: CommandResult): void {
+    const last = this.inputs.at(-1);
+    const { results = [] } = last ?? {};
+    if (last === undefined || results.length >= RESULTS_PER_INPUT_MAX) return;
+    const short = line.length > LINE_LENGTH_MAX ? `${line.slice(0, LINE_LENGTH_MAX)}…` : line;
+    const index = this.inputs.length - 1;
+    this.inputs[index] = { ...last, results: [...results, { machine, line: short, code }] };
+    this.#told = Math.min(this.#told, index);
+  }
+
+  /** Adds a saved input. Its results are recorded again as the commands end. */
+  repeat({ results: _, ...recorded }: RecordedInput): void {
     this.inputs.push(recorded);
     this.#openPrompt = undefined;
   }
@@ -59,6 +76,11 @@ export class InputLog {
   /** Ends the line that is being typed: somebody goes on from here who knows only its beginning. */
   seal(): void {
     this.#openPrompt = undefined;
+  }
+
+  /** The index of the first input that hasn't been reported. */
+  get firstUnreported(): number {
+    return this.#told;
   }
 
   get hasNews(): boolean {

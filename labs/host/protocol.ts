@@ -71,6 +71,30 @@ export interface RecordedInput {
    * was typed into last.
    */
   readonly isAtPrompt?: true;
+  /** The commands that ended between this input and the next. Format 1 has none. */
+  readonly results?: readonly CommandResult[];
+}
+
+export interface CommandResult {
+  readonly machine: string;
+  /** The command line, shortened if it is long. */
+  readonly line: string;
+  readonly code: number;
+}
+
+/** A saved command that replayed differently. `code` is missing if it didn't finish. */
+export interface Divergence {
+  readonly saved: CommandResult;
+  readonly code?: number;
+}
+
+/** How a replay compares with its record. */
+export interface ReplayReport {
+  readonly divergence?: Divergence;
+  /** The first host or zone that a fault named and this cluster lacks. Such faults are skipped. */
+  readonly missingTarget?: string;
+  /** Generated values that were rewritten: see records/value-translator.ts. */
+  readonly replacements: readonly (readonly [typed: string, used: string])[];
 }
 
 /** A step that is being solved: see solver.ts. */
@@ -103,6 +127,8 @@ export interface Recording {
   readonly passed: readonly string[];
   readonly solving: Solving;
   readonly traceHash: string;
+  /** The lab has had more than `INPUTS_KEPT` inputs. This describes it just before that. */
+  readonly isIncomplete?: true;
 }
 
 /** What a lab has become before, for one that comes back. */
@@ -110,6 +136,7 @@ export interface Replay extends Pick<Recording, 'record' | 'endUs'> {
   readonly solving?: Solving;
   /** Another build of the lab recorded it, in which the same may take longer: see replay.ts */
   readonly isOfOtherBuild?: boolean;
+  readonly build?: string;
 }
 
 /** Must come first. `passed` names the steps that the reader has done before. */
@@ -215,6 +242,7 @@ export type LabReply =
       readonly nowUs: number;
       readonly endUs: number;
     }
+  | ({ readonly type: 'replayed' } & ReplayReport)
   /** Rows that are new, or have news, and the inputs that they name. */
   | {
       readonly type: 'wire';

@@ -1,53 +1,96 @@
 import { MILLISECOND, SECOND, runPreloaded, type HostTask } from '../cluster/kernel/index.ts';
-import type { Replay } from './protocol.ts';
+import { parseSeed } from './protocol-seed.ts';
+import type { CommandResult, Divergence, Replay, ReplayReport } from './protocol.ts';
+import { findDivergence, findMissingTarget, resultsOf } from './records/divergence.ts';
+import { ValueTranslator } from './records/value-translator.ts';
 import type { Session } from './session.ts';
 
-/** How often a prompt is looked for, and how long. Units: virtual time */
-const LOOK_US = 10 * MILLISECOND;
-const PATIENCE_US = 120 * SECOND;
+/** How often and how long to wait for a command that takes longer than it did. */
+const POLL_US = 10 * MILLISECOND;
+const TIMEOUT_US = 120 * SECOND;
 
 /**
- * Plays a record in a session that has come to where it begins: each input at its own time, which
- * gives the same run to the last message.
+ * The release whose sequential values this simulator still reproduces, by commit and by the names
+ * of its workers. An unknown value in one of its records was wrong back then too, so it isn't
+ * translated. Empty this list when an engine change makes that release's samples fail.
+ */
+const EXACT_BUILDS: readonly (string | undefined)[] = [
+  '49e033c',
+  'kubernetes-worker-CR_jo2nu.js',
+  'kubernetes-vip-worker-BSYwgRPg.js',
+];
+
+/**
+ * Replays each input at its recorded time, which in the same build gives an identical run.
  *
- * In another build that would lose commands. There what was done at a prompt is done at its time or
- * when the prompt is back, whichever is later; and what came after something late is as late.
+ * In another build a command may take longer. There, whatever was done at a prompt waits for that
+ * prompt, and the inputs after it are delayed by the same amount.
  *
- * Shape:   `between` is called every so many steps: whoever waits can be told how far it is
+ * `between` is called regularly, to report progress.
  */
 export function* replayTask(
   session: Session,
-  { endUs, isOfOtherBuild = false, record }: Replay,
+  { build, endUs, isOfOtherBuild = false, record }: Replay,
   between?: () => void,
-): HostTask {
+): HostTask<ReplayReport> {
+  const { cluster } = session;
+  const mayDiffer =
+    isOfOtherBuild && parseSeed(session.seed).isSequential && !EXACT_BUILDS.includes(build);
+  const translator = mayDiffer ? new ValueTranslator(cluster, record) : undefined;
+  let missingTarget: string | undefined;
   let lateUs = 0;
   let terminal = '';
-  for (const recorded of record) {
+  for (const [index, recorded] of record.entries()) {
+    const missing = findMissingTarget(cluster.topology, recorded.input);
+    missingTarget ??= missing;
+    if (missing !== undefined) continue;
     if (recorded.input.type === 'type') terminal = recorded.input.terminal;
     if (isOfOtherBuild && recorded.isAtPrompt) {
-      yield* session.cluster.kernel.runTask(recorded.atUs, between);
-      yield* awaitPrompt(session, terminal, between);
+      yield* cluster.kernel.runTask(recorded.atUs, between);
+      yield* runUntil(session, () => session.hasPrompt(terminal), between);
       lateUs = Math.max(0, session.nowUs - recorded.atUs);
     }
     const atUs = Math.max(session.nowUs, recorded.atUs + lateUs);
-    yield* session.repeat({ ...recorded, atUs }, between);
+    yield* cluster.kernel.runTask(atUs, between);
+    yield* session.repeat({ ...(translator?.translate(recorded, index) ?? recorded), atUs });
   }
-  yield* session.cluster.kernel.runTask(endUs, between);
+  yield* cluster.kernel.runTask(endUs, between);
+  const replacements = [...(translator?.replacements ?? [])];
+  if (missingTarget !== undefined) return { replacements, missingTarget };
+  if (!isOfOtherBuild) return { replacements };
+  const saved = resultsOf(record).map((result) => ({
+    ...result,
+    line: replacements.reduce((line, [typed, used]) => line.replaceAll(typed, used), result.line),
+  }));
+  const divergence = yield* compareResults(session, saved, between);
+  return { replacements, ...(divergence && { divergence }) };
 }
 
 /** `replayTask` for Node, where modules are preloaded. */
-export function playRecord(session: Session, replay: Replay): void {
-  runPreloaded(replayTask(session, replay));
+export function playRecord(session: Session, replay: Replay): ReplayReport {
+  return runPreloaded(replayTask(session, replay));
 }
 
-/** Runs until a terminal has a prompt, if it ever has. */
-function* awaitPrompt(
+/** A command that is merely slower in this build gets time to finish before it is judged. */
+function* compareResults(
   session: Session,
-  terminal: string,
-  between: (() => void) | undefined,
-): HostTask {
-  const endUs = session.nowUs + PATIENCE_US;
-  while (!session.hasPrompt(terminal) && session.nowUs < endUs) {
-    yield* session.cluster.kernel.runTask(session.nowUs + LOOK_US, between);
+  saved: readonly CommandResult[],
+  between?: () => void,
+): HostTask<Divergence | undefined> {
+  const compare = (): Divergence | undefined => findDivergence(saved, resultsOf(session.record));
+  const first = compare();
+  if (first === undefined || first.code !== undefined) return first;
+  const busy = [...session.cluster.consoles.keys()].filter(
+    (name) => session.foreground(name) !== undefined && !session.hasPrompt(name),
+  );
+  yield* runUntil(session, () => busy.every((name) => session.hasPrompt(name)), between);
+  return compare();
+}
+
+function* runUntil(session: Session, isDone: () => boolean, between?: () => void): HostTask {
+  const deadlineUs = session.nowUs + TIMEOUT_US;
+  while (!isDone() && session.nowUs < deadlineUs) {
+    yield* session.cluster.kernel.runTask(session.nowUs + POLL_US, between);
+    between?.();
   }
 }

@@ -4,7 +4,7 @@ import { WireTape } from '../topology/wire/tape.ts';
 import { Controls } from './controls.ts';
 import { Pacer, type HostClock } from './pacer.ts';
 import { stepsBeforeTask } from './play-step.ts';
-import type { LabReply, LabRequest, OpenRequest, Replay } from './protocol.ts';
+import type { Input, LabReply, LabRequest, OpenRequest, Replay } from './protocol.ts';
 import { replayTask } from './replay.ts';
 import type { Reporter } from './reporter.ts';
 import type { Session } from './session.ts';
@@ -48,6 +48,7 @@ export class RunningLab {
     const { clock, guarded, reporter, session } = this.#around;
     const pacer = new Pacer(session, clock, speed, () => guarded(() => reporter.report(pacer)));
     this.#pacer = pacer;
+    session.beforeInput = (input) => this.#announce(input);
   }
 
   stop(): void {
@@ -98,7 +99,10 @@ export class RunningLab {
         this.#sayRecord(pacer, request.since ?? 0);
         break;
       case 'replay':
+        // The page already has these inputs.
+        session.beforeInput = undefined;
         yield* replayTask(session, request.recording, () => reporter.report(undefined));
+        session.beforeInput = (input) => this.#announce(input);
         session.goOn(request.recording);
         reporter.report(pacer);
         this.#sayRecord(pacer, session.record.length);
@@ -107,16 +111,21 @@ export class RunningLab {
     }
   }
 
+  /** Reports a command or fault before it runs. Plain keys can wait for the next report. */
+  #announce(input: Input): void {
+    const { reply, session } = this.#around;
+    const startsWork = input.type === 'type' ? /[\r\n\t]/.test(input.text) : input.type === 'fault';
+    if (startsWork) reply({ type: 'recorded', ...session.peekRecorded() });
+  }
+
   /** Brings back what a lab was before: its reader watches it happen. */
   *#comeBack(replay: Replay): HostTask {
     const { reply, reporter, session } = this.#around;
     reply({ type: 'boot', state: 'replaying' });
-    try {
-      yield* replayTask(session, replay, () => reporter.reportReplay(replay.endUs));
-    } finally {
-      // Where an input ends the lab, this tells which one.
-      reporter.sayReplay(replay.endUs);
-    }
+    session.beforeInput = () => reporter.sayReplay(replay.endUs);
+    const report = yield* replayTask(session, replay, () => reporter.reportReplay(replay.endUs));
+    reporter.sayReplay(replay.endUs);
+    reply({ type: 'replayed', ...report });
     if (replay.solving) session.goOn({ passed: [], solving: replay.solving });
   }
 

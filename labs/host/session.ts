@@ -33,6 +33,8 @@ import type {
   RecordedInput,
   StepResult,
 } from './protocol.ts';
+import { formatSeed } from './protocol-seed.ts';
+import { startingCluster } from './records/starting-cluster.ts';
 import { askCheck, StepList } from './step-list.ts';
 import type { Situation } from './way-back/situation.ts';
 
@@ -52,7 +54,11 @@ export class Session {
   readonly cluster: Cluster;
   readonly lesson: Lesson;
   readonly seed: string;
+  /** Called before an input takes effect, so that it is known even if it hangs the lab. */
+  beforeInput: ((input: Input) => void) | undefined;
   readonly #log = new InputLog();
+  /** Where the record ends, once an input didn't fit. */
+  #overflow: Pick<Recording, 'endUs' | 'isIncomplete' | 'traceHash'> | undefined;
   /** What the latest input causes. */
   #cause: Cause | undefined;
   /** The terminal in which something was typed last. */
@@ -65,10 +71,11 @@ export class Session {
   #controls: Controls | undefined;
   #messages: TraceEvent[] = [];
 
-  constructor({ lesson, outfit, seed = lesson.seed, passed = [] }: SessionOptions) {
+  constructor({ lesson, outfit, seed, passed = [] }: SessionOptions) {
     this.lesson = lesson;
-    this.seed = seed;
-    this.cluster = new Cluster(lesson.topology, seed, outfit);
+    const start = startingCluster(lesson, seed);
+    this.seed = formatSeed(start);
+    this.cluster = new Cluster(start.topology, start.base, outfit, start.isSequential);
     this.#steps = new StepList(lesson, passed);
     this.cluster.kernel.trace.observe((event) => this.#observe(event));
     this.cluster.boot();
@@ -140,14 +147,17 @@ export class Session {
     if (input.type === 'resize' && this.#hasSize(input)) return;
     if (input.type === 'type') this.#typedInto = input.terminal;
     const hasPlace = input.type === 'type' || input.type === 'fault';
-    this.#log.add(kernel.nowUs, input, hasPlace ? this.#promptOf(this.#typedInto) : undefined);
+    const prompt = hasPlace ? this.#promptOf(this.#typedInto) : undefined;
+    if (this.#log.add(kernel.nowUs, input, prompt)) this.beforeInput?.(input);
+    else
+      this.#overflow ??= { endUs: kernel.nowUs, traceHash: kernel.trace.hash, isIncomplete: true };
     this.#apply(input);
   }
 
-  /** Repeats an input of a record, at its own time. `between`: see `Kernel.runTask` */
-  *repeat(recorded: RecordedInput, between?: () => void): HostTask {
-    yield* this.cluster.kernel.runTask(recorded.atUs, between);
+  /** Repeats a saved input. The cluster must have run up to its time. */
+  *repeat(recorded: RecordedInput): HostTask {
     this.#log.repeat(recorded);
+    this.beforeInput?.(recorded.input);
     this.#apply(recorded.input);
     yield* this.cluster.kernel.finishStall();
   }
@@ -170,6 +180,11 @@ export class Session {
     return since === undefined ? undefined : this.#recordingFrom(since);
   }
 
+  /** Like `takeRecorded`, but leaves the inputs to be reported again. */
+  peekRecorded(): Omit<Recording, 'skipUs'> {
+    return this.#recordingFrom(this.#log.firstUnreported);
+  }
+
   #recordingFrom(since: number): Omit<Recording, 'skipUs'> {
     const { kernel } = this.cluster;
     kernel.settle();
@@ -181,6 +196,7 @@ export class Session {
       passed: this.#steps.passed,
       solving: this.#reach.solver.solving,
       traceHash: kernel.trace.hash,
+      ...this.#overflow,
     };
   }
 
@@ -347,6 +363,7 @@ export class Session {
     const { atUs, from: machine, what: line, code = 0 } = event;
     this.#ended.set(machine, this.endedCommands(machine) + 1);
     this.#halfTyped.delete(machine);
+    if (!this.#overflow) this.#log.addResult({ machine, line, code });
     this.#commands.push({ atUs, machine, line, code, scene: this.takeScene() });
     if (this.#commands.length > COMMANDS_KEPT) this.#commands.shift();
     this.#controls?.solver.hearEnd();

@@ -41,6 +41,8 @@ export interface Lesson {
   readonly words: LessonWords;
   readonly seed: string;
   readonly topology: TopologySpec;
+  /** The clusters this lesson started with in earlier releases, oldest first, for saved labs. */
+  readonly earlierRevisions?: readonly Pick<Lesson, 'seed' | 'topology'>[];
   /** By step id. */
   readonly checks: Readonly<Record<string, Check>>;
   /** By step id, for each step that does not begin with a whole cluster: what is not whole. */

@@ -68,8 +68,8 @@ export class Cluster {
   readonly #completions = new Map<string, CompletionSource>();
   #language: Language | undefined;
 
-  constructor(topology: TopologySpec, seed: string, outfit: Outfit) {
-    this.kernel = new Kernel(seed);
+  constructor(topology: TopologySpec, seed: string, outfit: Outfit, isSequential = false) {
+    this.kernel = new Kernel(seed, isSequential);
     this.topology = topology;
     this.#outfit = outfit;
     this.#language = outfit.language;

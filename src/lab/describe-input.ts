@@ -20,6 +20,6 @@ export function describeInput(input: Input): string {
     case 'http':
     case 'http-word':
     case 'http-cancel':
-      return 'a request from outside';
+      return 'an external API request';
   }
 }

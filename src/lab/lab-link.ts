@@ -5,8 +5,9 @@
  * Whoever opens such an address is asked first. Their own lab stays as it is: the other one opens
  * beside it.
  */
-import { headKey, parseRecord, pieceKey, RECORD_FORMAT } from './record-format.ts';
+import { readRecord, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord } from './record-format.ts';
+import { isObject } from './record-input.ts';
 
 const MARK = '#lab=';
 
@@ -45,21 +46,18 @@ export async function writeLink(page: string, lesson: string, record: LabRecord)
 export async function readLink(lesson: string, packed: string): Promise<LabRecord | string> {
   const value = await unpack(packed);
   if (value === undefined) return problems.damaged;
-  const { head = {}, inputs = [] } = value;
+  const { head, inputs = [] } = value;
+  if (!isObject(head)) return problems.damaged;
   if (typeof head['format'] === 'number' && head['format'] > RECORD_FORMAT) return problems.newer;
   if (value.lesson !== lesson) return problems.other;
   const count = Array.isArray(inputs) ? inputs.length : 0;
-  const texts = new Map([
-    [headKey(lesson), JSON.stringify({ ...head, count, stamp: '' })],
-    [pieceKey(lesson, 0), JSON.stringify(inputs)],
-  ]);
-  const record = parseRecord(lesson, (key) => texts.get(key));
+  const record = readRecord({ ...head, count, stamp: '' }, () => inputs);
   return typeof record === 'object' && count > 0 ? record : problems.damaged;
 }
 
 interface Packed {
   readonly lesson?: unknown;
-  readonly head?: Readonly<Record<string, unknown>>;
+  readonly head?: unknown;
   readonly inputs?: unknown;
 }
 

@@ -9,7 +9,6 @@ import { PROTOCOL_VERSION } from '../../labs/host/protocol.ts';
 import type {
   BootState,
   ClockState,
-  CrashCause,
   Fault,
   FollowState,
   LabConnection,
@@ -21,22 +20,16 @@ import type {
   Traffic,
 } from '../../labs/host/protocol.ts';
 import type { LessonWords } from '../../labs/lessons/words.ts';
+import { waysOf } from './back-in-time/ways.ts';
 import { addProgress } from './progress.ts';
 import { PromptWatch } from './prompt-watch.ts';
+import { crashed, otherVersion, unloaded, unresponsive, type Failure } from './lab-failure.ts';
 import { readLink } from './lab-link.ts';
 import type { LabRecord } from './record-format.ts';
 import { RecordKeeper, type Addressed } from './record-keeper.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { Watchdog } from './watchdog.ts';
 import { buildOf, workerHost } from './worker-host.ts';
-
-/** Why a lab is gone, and what a reader can do. */
-export interface Failure {
-  readonly what: string;
-  readonly advice: string;
-  /** For a report: what the program said. */
-  readonly detail?: string;
-}
 
 /** Where a window has room for one part of a lab at a time: which one. */
 export type LabPart = 'step' | 'picture' | 'terminal';
@@ -62,7 +55,8 @@ export interface GuestTerminal {
 /** The clock of a lab that has not begun. */
 const STOPPED: ClockState = { nowUs: 0, speed: 1, isBusy: false, isAsleep: false };
 
-const advice = 'Start it again: it comes back as it was before your last input.';
+/** How often a saved lab that fails is reopened one command earlier without asking. */
+const RECOVERIES_MAX = 3;
 
 export class LabSession {
   readonly words: LessonWords;
@@ -107,6 +101,7 @@ export class LabSession {
   #sceneKey = '';
   #isWatching = true;
   #resumeSpeed = 1;
+  #recoveries = 0;
 
   constructor(words: LessonWords, options: SessionOptions = {}) {
     this.words = words;
@@ -118,8 +113,8 @@ export class LabSession {
     this.isBeside = addressed.step !== undefined || addressed.link !== undefined;
     this.keeper = isKept ? new RecordKeeper(words.id, buildOf(words.outfit), addressed) : undefined;
     this.#watchdog = new Watchdog(
-      () => this.#connection?.send({ type: 'ask-record' }),
-      () => this.#fail({ what: 'The lab has not answered for ten seconds.', advice }),
+      () => this.#connection?.send({ type: 'ask-record', since: Number.MAX_SAFE_INTEGER }),
+      () => this.#fail(unresponsive),
     );
   }
 
@@ -158,7 +153,7 @@ export class LabSession {
   /** Opens the lab that came with the link. */
   accept(record: LabRecord): void {
     this.invitation.value = undefined;
-    this.keeper?.adopt(record);
+    this.keeper?.exchange(record);
     this.open();
   }
 
@@ -343,15 +338,12 @@ export class LabSession {
         this.replayed.value = Math.min(1, reply.nowUs / reply.endUs);
         return;
       case 'loading':
+      case 'replayed':
       case 'record':
       case 'recorded':
         return;
       case 'crash':
-        this.#fail(
-          reply.cause === undefined
-            ? { what: 'The lab has stopped: a fault of ours.', advice, detail: reply.message }
-            : unloaded[reply.cause],
-        );
+        this.#fail(reply.cause === undefined ? crashed(reply.message) : unloaded[reply.cause]);
     }
   }
 
@@ -377,7 +369,11 @@ export class LabSession {
     const { value: boot } = this.boot;
     // A failed download isn't caused by the last input, so the record stays whole.
     const isDownload = Object.values(unloaded).includes(failure);
-    if (!isDownload && (boot === 'ready' || boot === 'replaying')) this.keeper?.cutLast();
+    const { keeper } = this;
+    if (keeper && !isDownload && (boot === 'ready' || boot === 'replaying')) {
+      waysOf(keeper).leave(keeper.record);
+      if (keeper.cutLast() && this.#recoveries++ < RECOVERIES_MAX) return this.open();
+    }
     this.failure.value = failure;
   }
 }
@@ -387,16 +383,3 @@ function placesOf(fault: Fault): readonly string[] {
   if ('machine' in fault) return [fault.machine];
   return 'from' in fault ? [fault.from, fault.to] : [];
 }
-
-const otherVersion: Failure = {
-  what: 'The page and the lab are of different versions.',
-  advice: 'Reload the page: the site was updated while it was open.',
-};
-
-const unloaded: Readonly<Record<CrashCause, Failure>> = {
-  'no-network': {
-    what: 'The network is gone: this site does not answer, so the lab could not be loaded.',
-    advice: 'Check your connection, then start the lab again. Steps that you have done stay done.',
-  },
-  'other-version': otherVersion,
-};

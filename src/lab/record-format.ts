@@ -2,17 +2,28 @@
  * The form in which a browser keeps a record: a head, and beside it the inputs in pieces, so that a
  * key writes a few kilobytes at the most.
  *
- *     quorate:record:quorum      {"format":1,"build":…,"seed":…,"count":70,"endUs":…, …}
+ *     quorate:record:quorum      {"format":2,"build":…,"seed":…,"count":70,"endUs":…, …}
  *     quorate:record:quorum:0    the first inputs, as JSON
  *     quorate:record:quorum:1    those after them
  *
  * Whatever a release has written opens in every later one: tests/host/stored/ has a sample of each
  * format.
  */
-import type { RecordedInput, Solving } from '../../labs/host/protocol.ts';
+import { formatSeed } from '../../labs/host/protocol-seed.ts';
+import { INPUTS_KEPT, type RecordedInput, type Solving } from '../../labs/host/protocol.ts';
+import {
+  isCount,
+  isFault,
+  isObject,
+  isRecordedInput,
+  isText,
+  listOf,
+  optional,
+  shape,
+} from './record-input.ts';
 
 /** Raised with every change that an older page would misread. */
-export const RECORD_FORMAT = 1;
+export const RECORD_FORMAT = 2;
 
 /** How many inputs a piece has. */
 export const PIECE = 64;
@@ -22,7 +33,7 @@ export interface RecordHead {
   readonly format: typeof RECORD_FORMAT;
   /** The build of the lab: another one may need longer for the same. */
   readonly build: string;
-  /** Missing where the lesson's own was never changed. */
+  /** Names the starting cluster and the lesson's revision. Missing before the lab has run. */
   readonly seed?: string;
   /** Another one with each input that is added: two tabs may keep one lab. */
   readonly stamp: string;
@@ -59,17 +70,31 @@ export type ReadText = (key: string) => string | undefined;
 export function parseRecord(lesson: string, read: ReadText): LabRecord | string | undefined {
   const text = read(headKey(lesson));
   if (text === undefined) return undefined;
-  const head = parse(text);
+  return readRecord(parse(text), (piece) => parse(read(pieceKey(lesson, piece)) ?? ''));
+}
+
+/** Validates and migrates a parsed record. Returns a message for the reader if it can't be read. */
+export function readRecord(
+  head: unknown,
+  readPiece: (piece: number) => unknown,
+): LabRecord | string {
   if (!isObject(head) || typeof head['format'] !== 'number') return DAMAGED;
   if (head['format'] > RECORD_FORMAT) return NEWER;
+  const isFormat1 = head['format'] === 1;
   if (!isHead(head)) return DAMAGED;
   const inputs: RecordedInput[] = [];
   for (let piece = 0; inputs.length < head.count; piece++) {
-    const part = parse(read(pieceKey(lesson, piece)) ?? '');
+    const part = readPiece(piece);
     if (!Array.isArray(part) || part.length === 0 || !part.every(isRecordedInput)) return DAMAGED;
-    inputs.push(...part);
+    inputs.push(...part.slice(0, head.count - inputs.length));
   }
-  return { head, inputs: inputs.slice(0, head.count) };
+  return { head: isFormat1 ? migrateFormat1(head) : head, inputs };
+}
+
+/** Format 1 predates lesson revisions and keyed values. An empty record can start afresh. */
+function migrateFormat1({ seed = '', ...head }: RecordHead): RecordHead {
+  const tagged = formatSeed({ base: seed, revision: 1, isSequential: true });
+  return { ...head, format: RECORD_FORMAT, ...(head.count > 0 && { seed: tagged }) };
 }
 
 const DAMAGED = 'What your browser has kept of this lab is damaged.';
@@ -83,49 +108,21 @@ function parse(text: string): unknown {
   }
 }
 
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+const isSolving = shape({
+  step: optional(isText),
+  busy: optional(isText),
+  lines: listOf((line) => isText(line) || isFault(line)),
+  tries: listOf(Array.isArray),
+});
 
-/** Three years: no lab comes this far. Units: microseconds */
-const TIME_MAX = 1e14;
-
-function isTime(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) < TIME_MAX;
-}
-
-function isHead(head: Readonly<Record<string, unknown>>): head is RecordHead & typeof head {
-  const { build, count, endUs, passed, seed, stamp } = head;
-  return (
-    typeof build === 'string' &&
-    (seed === undefined || typeof seed === 'string') &&
-    typeof stamp === 'string' &&
-    isTime(count) &&
-    isTime(endUs) &&
-    Array.isArray(passed) &&
-    passed.every((id) => typeof id === 'string')
-  );
-}
-
-function isRecordedInput(value: unknown): value is RecordedInput {
-  return isObject(value) && isTime(value['atUs']) && isInput(value['input']);
-}
-
-function isInput(input: unknown): boolean {
-  if (!isObject(input)) return false;
-  const { columns, fault, id, rows, terminal, text } = input;
-  switch (input['type']) {
-    case 'type':
-      return typeof terminal === 'string' && typeof text === 'string';
-    case 'resize':
-      return typeof terminal === 'string' && isTime(columns) && isTime(rows);
-    case 'fault':
-      return isObject(fault) && typeof fault['kind'] === 'string';
-    case 'http':
-    case 'http-word':
-    case 'http-cancel':
-      return Number.isSafeInteger(id);
-    default:
-      return false;
-  }
-}
+const isHead = shape({
+  format: (format) => format === 1 || format === RECORD_FORMAT,
+  build: isText,
+  seed: optional(isText),
+  stamp: isText,
+  count: (count) => isCount(count) && (count as number) <= INPUTS_KEPT,
+  endUs: isCount,
+  passed: listOf(isText),
+  solving: optional(isSolving),
+  endedBy: optional(isText),
+}) as (value: unknown) => value is RecordHead;

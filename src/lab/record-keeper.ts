@@ -9,10 +9,11 @@
 import { signal } from '@preact/signals';
 import { INPUTS_KEPT } from '../../labs/host/protocol.ts';
 import type { LabReply, OpenRequest, RecordedInput } from '../../labs/host/protocol.ts';
-import { describeInput } from './describe-input.ts';
 import { readProgress } from './progress.ts';
+import { listActions } from './record-actions.ts';
 import { headKey, parseRecord, PIECE, pieceKey, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord, RecordHead } from './record-format.ts';
+import { formatOverflow, formatRecovery, formatReplay, notes } from './record-notes.ts';
 import { readStored, readText, writeText } from './stored.ts';
 
 /** How often the clock alone is worth a write. Units: milliseconds */
@@ -20,21 +21,6 @@ const CLOCK_MS = 5_000;
 
 /** So much of a link tells it from others. Units: characters */
 const LINK_END = 16;
-
-const notes = {
-  beside: 'This lab begins with the step that you followed a link to. Your own is kept as it is.',
-  sent: 'This lab came with a link. Your own is kept as it is.',
-  rebuilt:
-    'This site was updated since you were here. The lab has repeated what you did; details may' +
-    ' differ.',
-  unreadable: 'It opens anew, and nothing of it is kept until you choose “Start over”.',
-  elsewhere:
-    'Another tab has gone on with this lab, and that one is kept. Reload this page to join it.',
-  refused:
-    'Your browser stores nothing more for this site: what you do from here on is lost with a' +
-    ' reload.',
-  many: 'This lab has had more inputs than are kept: after a reload it comes back as it is here.',
-};
 
 /** What a page's address has of a lab: a step to begin with, or all that was done elsewhere. */
 export interface Addressed {
@@ -57,8 +43,13 @@ export class RecordKeeper {
   #head: Omit<RecordHead, 'format' | 'count' | 'stamp'> | undefined;
   /** The stamp of what is stored, as this tab knows it. */
   #stamp: string | undefined;
-  /** How many inputs are stored as they are. */
+  /** How many inputs are in storage, and how many of those haven't changed since. */
   #stored = 0;
+  #unchanged = 0;
+  /** How many inputs the running lab was opened with. */
+  #restored = 0;
+  /** The reader has used the lab in this tab. */
+  #isUsed = false;
   #writtenMs = 0;
   #isKeeping = true;
   /**
@@ -74,7 +65,7 @@ export class RecordKeeper {
   constructor(lesson: string, build: string, { link, step }: Addressed = {}) {
     this.#lesson = lesson;
     this.#step = step;
-    this.#beside = link !== undefined ? notes.sent : step !== undefined ? notes.beside : '';
+    this.#beside = link !== undefined ? notes.link : step !== undefined ? notes.step : '';
     const part = link !== undefined ? `lab-${link.slice(-LINK_END)}` : `step-${step}`;
     this.name = this.#beside === '' ? lesson : `${lesson}#${part}`;
     this.#build = build;
@@ -108,7 +99,7 @@ export class RecordKeeper {
     // One that had too many inputs to be kept may have fewer now.
     this.#isKeeping ||= this.#stored > 0 && this.#readStamp() === this.#stamp;
     this.adopt(record);
-    this.#stored = 0;
+    this.#unchanged = 0;
     this.#played = undefined;
     this.#write();
   }
@@ -126,19 +117,25 @@ export class RecordKeeper {
     }
     const { build, endedBy, endUs, passed, seed, solving } = head;
     const request = { type: 'open', lesson, passed, ...(seed !== undefined && { seed }) } as const;
+    if (endedBy !== undefined) this.note.value = formatRecovery(endedBy);
+    this.#restored = this.inputs.value.length;
+    this.#hasComeBack = this.#restored > 0;
     if (this.inputs.value.length === 0) return step === undefined ? request : { ...request, step };
     const isOfOtherBuild = build !== this.#build;
     if (isOfOtherBuild) {
       this.#isWaiting = true;
-      this.note.value = notes.rebuilt;
-    }
-    if (endedBy !== undefined) {
-      this.note.value = `The lab ended after ${endedBy}. It is back as it was before that.`;
+      const hasResults = this.inputs.value.some(({ results }) => results !== undefined);
+      if (!hasResults && endedBy === undefined) this.note.value = notes.unverified;
     }
     this.#played = 0;
-    this.#hasComeBack = true;
     const goesOn = solving !== undefined && !isOfOtherBuild && endedBy === undefined;
-    const replay = { record: this.inputs.value, endUs, isOfOtherBuild, ...(goesOn && { solving }) };
+    const replay = {
+      record: this.inputs.value,
+      endUs,
+      build,
+      isOfOtherBuild,
+      ...(goesOn && { solving }),
+    };
     return { ...request, replay };
   }
 
@@ -146,18 +143,12 @@ export class RecordKeeper {
   hear(reply: LabReply): void {
     if (reply.type === 'replaying') this.#played = reply.inputs;
     if (reply.type === 'boot' && reply.state === 'ready') this.#played = undefined;
-    if (reply.type === 'recorded') {
-      const { endUs, passed, record, seed, since, solving } = reply;
-      const isMore = since + record.length > this.inputs.value.length;
-      const isNews = !this.#hasComeBack || since > 0 || isMore;
-      this.#hasComeBack = false;
-      this.inputs.value = [...this.inputs.value.slice(0, since), ...record];
-      if (isNews || this.#isWaiting) this.#stored = Math.min(this.#stored, since);
-      this.#head = { build: this.#build, seed, endUs, passed, solving };
-      // A page of another size is no reason to take the lab from another tab.
-      if (isNews && record.some(({ input }) => input.type !== 'resize')) this.#write();
-      if (this.inputs.value.length >= INPUTS_KEPT) this.#stop(notes.many);
+    if (reply.type === 'replayed' && this.#head?.endedBy === undefined) {
+      this.note.value = formatReplay(reply) || this.note.value;
     }
+    if (reply.type === 'recorded') this.#hearInputs(reply);
+    // A full record ends where it filled up, however long the lab keeps running.
+    if (this.inputs.value.length >= INPUTS_KEPT) return;
     if (this.#head === undefined || this.#played !== undefined) return;
     if (reply.type === 'steps') {
       const passed = reply.steps.filter(({ state }) => state === 'passed').map(({ id }) => id);
@@ -176,29 +167,55 @@ export class RecordKeeper {
     if (this.#head !== undefined && this.#played === undefined) this.#writeHead();
   }
 
-  /** The lab has ended by itself: it will open as it was before its last input. */
-  cutLast(): void {
-    const at = (this.#played ?? this.inputs.value.length) - 1;
-    const last = this.inputs.value[at];
-    if (last === undefined || this.#head === undefined) return;
-    this.#isWaiting ||= this.#played !== undefined;
+  /**
+   * The lab has crashed or hung: cuts the record just before the last thing the reader started.
+   * Returns true if that came from the saved record, false if the reader did it just now.
+   */
+  cutLast(): boolean {
+    const inputs = this.inputs.value;
+    const last = listActions(inputs.slice(0, this.#played)).findLast((one) => one.startsWork);
+    if (last === undefined || this.#head === undefined) return false;
+    // Later commands once worked, so the stored record stays whole until the reader moves on.
+    this.#isWaiting ||= listActions(inputs.slice(this.#played ?? inputs.length)).some(
+      (one) => one.startsWork,
+    );
     this.#played = undefined;
-    this.inputs.value = this.inputs.value.slice(0, at);
-    this.#stored = Math.min(this.#stored, at);
-    this.#head = { ...this.#head, endUs: last.atUs, endedBy: describeInput(last.input) };
+    this.inputs.value = inputs.slice(0, last.index);
+    this.#unchanged = Math.min(this.#unchanged, last.index);
+    this.#head = { ...this.#head, endUs: inputs[last.index]!.atUs, endedBy: last.name };
     if (!this.#isWaiting) this.#write();
+    return last.index < this.#restored;
   }
 
   /** Forgets the run and which steps are done in it. The chapter stays done: see progress.ts */
   startOver(): void {
     this.inputs.value = [];
-    this.#stored = 0;
+    this.#unchanged = 0;
     this.#head = { build: this.#build, endUs: 0, passed: [] };
     this.#isKeeping = true;
     this.#played = undefined;
     this.note.value = '';
     this.#stamp = this.#readStamp();
     this.#write();
+  }
+
+  #hearInputs(reply: Extract<LabReply, { type: 'recorded' }>): void {
+    const { endUs, passed, record, seed, since, solving } = reply;
+    const known = this.inputs.value;
+    const isEcho = this.#hasComeBack && since === 0;
+    this.#hasComeBack = false;
+    // Merely opening or resizing the page is no reason to take the lab from another tab.
+    const isNew = record.some(
+      ({ input }, at) => input.type !== 'resize' && since + at >= known.length,
+    );
+    this.#isUsed ||= isNew;
+    this.inputs.value = [...known.slice(0, since), ...record];
+    this.#unchanged = Math.min(this.#unchanged, since);
+    this.#head = { build: this.#build, seed, endUs, passed, solving };
+    const isUpdate =
+      !isEcho && record.some(({ input, results }) => results || input.type !== 'resize');
+    if (isNew || (isUpdate && this.#isUsed && !this.#isWaiting)) this.#write();
+    if (this.inputs.value.length >= INPUTS_KEPT) this.#stop(formatOverflow(this.inputs.value));
   }
 
   #read(): void {
@@ -211,7 +228,7 @@ export class RecordKeeper {
   #take({ head, inputs }: LabRecord): void {
     this.#head = head;
     this.inputs.value = inputs;
-    this.#stored = inputs.length;
+    this.#stored = this.#unchanged = inputs.length;
     this.#stamp = head.stamp;
   }
 
@@ -223,7 +240,7 @@ export class RecordKeeper {
   /** Stores the inputs that are not stored yet, a piece or two as a rule. */
   #write(): void {
     if (!this.#isHere()) return;
-    const first = Math.floor(this.#stored / PIECE);
+    const first = Math.floor(this.#unchanged / PIECE);
     const last = Math.ceil(this.inputs.value.length / PIECE);
     for (let piece = first; piece < last; piece++) {
       const inputs = this.inputs.value.slice(piece * PIECE, (piece + 1) * PIECE);
@@ -233,7 +250,7 @@ export class RecordKeeper {
     for (let piece = last; readText(pieceKey(this.name, piece)) !== undefined; piece++) {
       writeText(pieceKey(this.name, piece), undefined);
     }
-    this.#stored = this.inputs.value.length;
+    this.#stored = this.#unchanged = this.inputs.value.length;
     this.#isWaiting = false;
     this.#stamp = Math.random().toString(36).slice(2);
     this.#storeHead();
@@ -245,7 +262,7 @@ export class RecordKeeper {
 
   /** Whether this tab is the one that keeps the lab. */
   #isHere(): boolean {
-    if (this.#isKeeping && this.#readStamp() !== this.#stamp) this.#stop(notes.elsewhere);
+    if (this.#isKeeping && this.#readStamp() !== this.#stamp) this.#stop(notes.otherTab);
     return this.#isKeeping;
   }
 
@@ -264,7 +281,7 @@ export class RecordKeeper {
 
   #store(key: string, value: unknown): boolean {
     const isStored = writeText(key, JSON.stringify(value));
-    if (!isStored) this.#stop(notes.refused);
+    if (!isStored) this.#stop(notes.storageFull);
     return isStored;
   }
 

@@ -1,3 +1,5 @@
+/** A lab can hang long after the last request, so this much silence counts as a request too. */
+const IDLE_SECONDS = 5;
 /** After so many silent seconds the lab is asked for a sign of life. */
 const PROBE_AFTER_SECONDS = 5;
 /** And after so many it is given up. */
@@ -12,6 +14,7 @@ export class Watchdog {
   readonly #giveUp: () => void;
   #timer: ReturnType<typeof setInterval> | undefined;
   #silentSeconds = 0;
+  #idleSeconds = 0;
   #isWaiting = false;
 
   constructor(probe: () => void, giveUp: () => void) {
@@ -25,10 +28,10 @@ export class Watchdog {
     this.#timer ??= setInterval(() => this.#tick(), 1_000);
   }
 
-  /** Something was heard: all is well until the next question. */
+  /** The lab has sent something, so it is alive. */
   heard(): void {
     this.#isWaiting = false;
-    this.#silentSeconds = 0;
+    this.#silentSeconds = this.#idleSeconds = 0;
   }
 
   stop(): void {
@@ -38,7 +41,7 @@ export class Watchdog {
   }
 
   #tick(): void {
-    if (!this.#isWaiting) return;
+    if (!this.#isWaiting && this.#idleSeconds++ < IDLE_SECONDS) return;
     this.#silentSeconds++;
     if (this.#silentSeconds === PROBE_AFTER_SECONDS) this.#probe();
     if (this.#silentSeconds < GIVE_UP_AFTER_SECONDS) return;

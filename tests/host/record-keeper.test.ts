@@ -159,7 +159,7 @@ describe('what a browser keeps of a lab', () => {
     const [one, two] = [open().keeper, open().keeper];
     two.hear(recorded(1, typed(2, 'two\r')));
     one.hear(recorded(1, typed(3, 'one\r')));
-    expect(one.note.value).toContain('Another tab');
+    expect(one.note.value).toContain('another tab');
     expect(two.note.value).toBe('');
     expect(open().request.replay?.record.at(-1)?.atUs).toBe(2);
   });
@@ -169,7 +169,7 @@ describe('what a browser keeps of a lab', () => {
     keeper.hear(recorded(0, ...lines(60)));
     storage.room = 1 + [...storage.texts.values()].join('').length;
     for (const at of [60, 61, 62]) keeper.hear(recorded(at, typed(100 + at, 'more\r')));
-    expect(keeper.note.value).toContain('stores nothing more');
+    expect(keeper.note.value).toContain('won’t store any more');
     storage.room = Number.MAX_SAFE_INTEGER;
     expect(open().request.replay?.record).toHaveLength(60);
   });
@@ -177,10 +177,11 @@ describe('what a browser keeps of a lab', () => {
   it('ends where there are more inputs than are kept', () => {
     const { keeper } = open();
     keeper.hear(recorded(0, ...lines(10_000)));
-    expect(keeper.note.value).toContain('more inputs than are kept');
+    expect(keeper.note.value).toContain('limit of 10,000 saved inputs at 00:00.0');
     keeper.hear({ type: 'clock', clock: { nowUs: 1e9, speed: 1, isBusy: false, isAsleep: false } });
     keeper.leave();
     expect(open().request.replay).toMatchObject({ endUs: 10_000 });
+    expect(keeper.record?.head.endUs).toBe(10_000);
   });
 });
 
@@ -260,7 +261,7 @@ describe('the format', () => {
   });
 
   it('names a newer one', () => {
-    const read = (key: string) => (key === KEY ? '{"format":2,"inputs":"elsewhere"}' : undefined);
+    const read = (key: string) => (key === KEY ? '{"format":3,"inputs":"elsewhere"}' : undefined);
     expect(parseRecord('quorum', read)).toBe('A newer version of this site has kept this lab.');
   });
 });

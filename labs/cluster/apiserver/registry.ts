@@ -15,7 +15,7 @@ import {
   type KubeObject,
   type Status,
 } from '../api/index.ts';
-import { formatRfc3339, type Process, type Task } from '../kernel/index.ts';
+import { formatRfc3339, type Process, type Random, type Task } from '../kernel/index.ts';
 import { admit, type Admission, type Surroundings } from './admission/index.ts';
 import {
   checkPreconditions,
@@ -28,7 +28,7 @@ import {
 } from './deletion.ts';
 import { readLedger, type Guard, type Ledger } from './ledger.ts';
 import type { User } from './request.ts';
-import { makeName, makeUuid } from './identity.ts';
+import { GeneratedMetadata } from './generated-metadata.ts';
 import { storageKey, TIMED_OUT, type Storage, type Stored } from './storage.ts';
 import type { WatchCache } from './watch-cache.ts';
 
@@ -89,18 +89,29 @@ export class Registry {
   }
 
   *create(draft: KubeObject, context: CallContext): Task<KubeObject | Status> {
+    const generated = new GeneratedMetadata(this.#process, this.kind, draft);
+    const result = yield* this.#create(draft, generated, context);
+    if (isStatus(result)) generated.release(result.code);
+    else if (context.isDryRun) generated.release();
+    return result;
+  }
+
+  *#create(
+    draft: KubeObject,
+    generated: GeneratedMetadata,
+    context: CallContext,
+  ): Task<KubeObject | Status> {
     const { kind } = this;
     const { metadata } = draft;
     const { generateName } = metadata;
-    if (!metadata.name && generateName)
-      metadata.name = makeName(this.#process.random, generateName);
+    if (!metadata.name && generateName) metadata.name = generated.name(generateName);
     kind.setDefaults(draft);
     // What the server itself fills in from here on belongs to nobody.
     this.#track(undefined, draft, '', context);
     const refusal = yield* this.#admit('create', '', draft, undefined, context);
     if (refusal) return refusal;
     Object.assign(metadata, {
-      uid: makeUuid(this.#process.random),
+      uid: generated.uid(),
       creationTimestamp: formatRfc3339(this.#process.nowUs),
       ...(kind.hasGeneration && { generation: 1 }),
     });
@@ -244,7 +255,12 @@ export class Registry {
     const { kind } = this;
     if (!kind.allocate || !ledger) return [];
     const others = ledger.others.filter(({ metadata }) => metadata.uid !== draft.metadata.uid);
-    return kind.allocate(draft, others, (below) => this.#process.random.int(0, below));
+    const random = this.#randomFor(`addresses/${draft.metadata.uid}`);
+    return kind.allocate(draft, others, (below) => random.int(0, below));
+  }
+
+  #randomFor(key: string): Random {
+    return this.#process.kernel.keyed.of(key, this.#process.random);
   }
 
   /** Reads, changes and writes until nobody came in between. */
@@ -341,7 +357,7 @@ export class Registry {
   ): Task<Status | undefined> {
     const { namespace = '', name = '' } = object.metadata;
     const about = { kind: this.kind, operation, subresource, user, namespace, name, object, old };
-    const { random } = this.#process;
+    const random = (): Random => this.#randomFor(`admission/${namespace}/${name}`);
     const surroundings = this.#surroundings;
     return admit({ ...about, deadlineUs, random, surroundings }, this.#plugins);
   }

@@ -26,6 +26,7 @@ import { EventQueue } from './queue.ts';
 import { Network } from './network.ts';
 import type { Host } from './host.ts';
 import type { Process } from './process.ts';
+import { KeyedRandom } from './keyed-random.ts';
 import { Random } from './random.ts';
 import type { Thread } from './thread.ts';
 import { Trace } from './trace.ts';
@@ -63,6 +64,7 @@ interface Stall {
 
 export class Kernel implements Timers {
   readonly random: Random;
+  readonly keyed: KeyedRandom;
   readonly trace = new Trace();
   readonly cpu: Cpu = new Cpu(this);
   readonly network: Network;
@@ -77,8 +79,9 @@ export class Kernel implements Timers {
   #nowUs = 0;
   #steps = 0;
 
-  constructor(seed: string) {
+  constructor(seed: string, isSequential = false) {
     this.random = new Random(seed);
+    this.keyed = new KeyedRandom(this.random, isSequential);
     this.network = new Network(this);
   }
 

@@ -237,7 +237,9 @@ export class Scheduler {
       }
     }
     const best = Math.max(...totals);
-    return { node: this.#process.random.pick(fitting.filter((_, at) => totals[at] === best)).name };
+    const { kernel, random } = this.#process;
+    const tieBreaker = kernel.keyed.of(`node/${cycle.pod.metadata.uid}`, random);
+    return { node: tieBreaker.pick(fitting.filter((_, at) => totals[at] === best)).name };
   }
 
   #fits(cycle: Cycle, node: NodeInfo): boolean {

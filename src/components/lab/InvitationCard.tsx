@@ -1,6 +1,5 @@
-import { describeInput } from '../../lab/describe-input.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
-import type { LabRecord } from '../../lab/record-format.ts';
+import { previewActions } from '../../lab/record-actions.ts';
 import { ownAddress } from '../../lab/step-address.ts';
 import CodeText from './CodeText.tsx';
 
@@ -17,15 +16,15 @@ export default function InvitationCard({ session }: { session: LabSession }) {
       </div>
     );
   }
-  const deeds = deedsOf(invitation);
+  const actions = previewActions(invitation.inputs);
   return (
     <section class="q-invitation" aria-label="A cluster from somebody else">
       <h3>Somebody has sent you this cluster</h3>
       <p>If you open it, a new lab repeats what was done in theirs. Your own lab stays as it is.</p>
       <ol tabIndex={0} aria-label="What was done">
-        {deeds.map((deed, at) => (
+        {actions.map((action, at) => (
           <li key={at}>
-            <CodeText text={deed} />
+            <CodeText text={action} />
           </li>
         ))}
       </ol>
@@ -37,11 +36,4 @@ export default function InvitationCard({ session }: { session: LabSession }) {
       </div>
     </section>
   );
-}
-
-/** A window's new size is nobody's deed. */
-function deedsOf({ inputs }: LabRecord): string[] {
-  return inputs
-    .filter(({ input }) => input.type !== 'resize')
-    .map(({ input }) => describeInput(input));
 }

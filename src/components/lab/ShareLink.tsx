@@ -2,6 +2,7 @@ import { useSignal } from '@preact/signals';
 import { pageAddress } from '../../lab/embedding.ts';
 import { ADDRESS_MAX, readMark, writeLink } from '../../lab/lab-link.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
+import { formatOverflow } from '../../lab/record-notes.ts';
 
 const said = {
   nothing: 'Nothing was done in this lab yet, so the address of this page is the link.',
@@ -23,16 +24,19 @@ export default function ShareLink({ session }: { session: LabSession }) {
       return;
     }
     const text = await writeLink(pageAddress(), session.words.id, record);
+    const say = (message: string): void => {
+      note.value = `${formatOverflow(record.inputs)} ${message}`.trim();
+    };
     if (text.length > ADDRESS_MAX) {
       save(`${session.words.id.replace('/', '-')}.lab.txt`, text);
-      note.value = said.saved;
+      say(said.saved);
       return;
     }
     try {
       await navigator.clipboard.writeText(text);
-      note.value = said.copied;
+      say(said.copied);
     } catch {
-      note.value = said.refused;
+      say(said.refused);
       link.value = text;
     }
   };

@@ -8,7 +8,7 @@
  */
 import { signal, type Signal } from '@preact/signals';
 import type { LabRecord } from '../record-format.ts';
-import { headKey, parseRecord, pieceKey } from '../record-format.ts';
+import { readRecord } from '../record-format.ts';
 import type { RecordKeeper } from '../record-keeper.ts';
 import { readStored, writeText } from '../stored.ts';
 import { isWithin, type Run } from './deeds.ts';
@@ -30,11 +30,7 @@ function readWays(lab: string): LabRecord[] {
 
 function readWay(way: unknown): LabRecord | undefined {
   const { head, inputs } = (way ?? {}) as Partial<Record<string, unknown>>;
-  const texts = new Map([
-    [headKey(''), JSON.stringify(head)],
-    [pieceKey('', 0), JSON.stringify(inputs)],
-  ]);
-  const found = parseRecord('', (key) => texts.get(key));
+  const found = readRecord(head, (piece) => (piece === 0 ? inputs : undefined));
   return typeof found === 'object' && found.inputs.length > 0 ? found : undefined;
 }
 

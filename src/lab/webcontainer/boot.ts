@@ -4,7 +4,7 @@
  */
 import { configureAPIKey, WebContainer } from '@webcontainer/api';
 import { settings } from '../../settings.ts';
-import type { Failure } from '../lab-session.ts';
+import type { Failure } from '../lab-failure.ts';
 
 const BOOT_LIMIT_MS = 10_000;
 /** How long one waits to learn whether the vendor's host answers at all. */

@@ -7,7 +7,9 @@ import type { Signal } from '@preact/signals';
 import type { WebContainer } from '@webcontainer/api';
 import program from 'virtual:lab-program';
 import type { LabHost, Recording } from '../../../labs/host/protocol.ts';
-import type { Failure, LabSession } from '../lab-session.ts';
+import type { Failure } from '../lab-failure.ts';
+import type { LabSession } from '../lab-session.ts';
+import { formatOverflow } from '../record-notes.ts';
 import type { Relay } from '../relay.ts';
 import { workerHost } from '../worker-host.ts';
 import { bootContainer, BootError } from './boot.ts';
@@ -121,11 +123,15 @@ export class ContainerRun {
     this.#notes = (this.#notes + text).slice(-NOTES_MAX);
   }
 
+  get #overflow(): string {
+    return formatOverflow(this.#session.keeper?.inputs.value ?? []);
+  }
+
   #failureOf(error: unknown): Failure {
     if (error instanceof BootError) return error.failure;
     return {
       what: 'The lab did not start in the WebContainer.',
-      advice: 'Reload the page to try again.',
+      advice: this.#overflow || 'Reload the page to try again.',
       detail: `${describe(error)}\n${this.#notes}`.trim(),
     };
   }
@@ -133,7 +139,7 @@ export class ContainerRun {
   #lost(why: string): Failure {
     return {
       what: 'The WebContainer has ended.',
-      advice: 'All that you had done is there.',
+      advice: this.#overflow || 'All that you had done is there.',
       detail: `${why}\n${this.#notes}`.trim(),
     };
   }

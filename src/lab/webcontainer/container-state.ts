@@ -1,4 +1,4 @@
-import type { Failure } from '../lab-session.ts';
+import type { Failure } from '../lab-failure.ts';
 
 /** Where a lab runs, and how far it is on its way elsewhere. */
 export type ContainerState =

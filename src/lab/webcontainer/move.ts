@@ -25,6 +25,7 @@ export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
     if (relay.run !== run) throw new Error('The lab was started over meanwhile.');
     relay.hold();
     const rest = await relay.record(known);
+    if (rest.isIncomplete) throw new Error('The lab has had more inputs than a record holds.');
     await arrival.replay(rest);
     relay.exchange(arrival.connection, host);
     arrival.handOver((reply) => relay.hear(reply));
@@ -63,7 +64,7 @@ export async function reviveLab(
   relay.exchange(arrival.connection, host);
   for (const screen of arrival.screens) relay.hear(screen);
   arrival.handOver((reply) => relay.hear(reply));
-  for (const request of recent) arrival.connection.send(request);
+  for (const request of recording.isIncomplete ? [] : recent) arrival.connection.send(request);
   await letSolve(relay);
   relay.release();
 }

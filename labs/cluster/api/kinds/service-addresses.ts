@@ -37,6 +37,11 @@ export function allocateAddresses(
   const ports = new Set(
     others.flatMap((other) => other.spec.ports?.map(({ nodePort }) => nodePort)),
   );
+  const taken = new Set(
+    [...ports, ...(spec.ports ?? []).map(({ nodePort }) => nodePort)].filter(
+      (port) => port !== undefined && isNodePort(port),
+    ),
+  );
   for (const [at, port] of (spec.ports ?? []).entries()) {
     if (port.nodePort) {
       const why = isNodePort(port.nodePort)
@@ -46,9 +51,13 @@ export function allocateAddresses(
       if (why !== false) errors.push(invalidValue(path, port.nodePort, why));
       continue;
     }
+    if (taken.size === NODE_PORTS.count) {
+      const why = 'failed to allocate a nodePort: range is full';
+      return [...errors, invalidValue(`spec.ports[${at}].nodePort`, 0, why)];
+    }
     do port.nodePort = NODE_PORTS.first + pick(NODE_PORTS.count);
-    while (ports.has(port.nodePort));
-    ports.add(port.nodePort);
+    while (taken.has(port.nodePort));
+    taken.add(port.nodePort);
   }
   return errors;
 }

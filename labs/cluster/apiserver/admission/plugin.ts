@@ -39,7 +39,7 @@ export interface Admission {
   readonly deadlineUs: number;
   readonly surroundings: Surroundings;
   /** For names that a plugin makes up. */
-  readonly random: Random;
+  readonly random: () => Random;
 }
 
 /** A plugin changes the draft, or says why not. */

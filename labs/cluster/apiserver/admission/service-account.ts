@@ -39,7 +39,7 @@ export const serviceAccount: Plugin = {
     const account = yield* waitForAccount(admission, name);
     if (isStatus(account)) return account;
     const pod = admission.object as Pod;
-    if (wantsToken(pod, account)) mountToken(pod, admission.random);
+    if (wantsToken(pod, account)) mountToken(pod, admission.random());
     const { imagePullSecrets = [] } = account;
     if (!spec.imagePullSecrets?.length && imagePullSecrets.length > 0) {
       spec.imagePullSecrets = copyOf(imagePullSecrets);

@@ -7,7 +7,7 @@ import {
   type RoleBinding,
 } from '../../api/index.ts';
 import { formatRfc3339, SECOND, sleep, type Process, type Task } from '../../kernel/index.ts';
-import { makeUuid } from '../identity.ts';
+import { GeneratedMetadata } from '../generated-metadata.ts';
 import type { CallContext, Registry } from '../registry.ts';
 import { AUTO_UPDATE, readDefaults } from './default-policy.ts';
 import { findMissing } from './rules.ts';
@@ -52,7 +52,8 @@ function* ensureAll(
     const known = registry.cache.get(key)?.object;
     if (known === undefined) {
       const creationTimestamp = formatRfc3339(process.nowUs);
-      const metadata = { ...object.metadata, uid: makeUuid(process.random), creationTimestamp };
+      const uid = new GeneratedMetadata(process, registry.kind, object).uid();
+      const metadata = { ...object.metadata, uid, creationTimestamp };
       missing.set(key, { ...object, metadata });
     } else if (mend(known, object) !== known) {
       const change = (current: KubeObject): KubeObject => mend(current, object);

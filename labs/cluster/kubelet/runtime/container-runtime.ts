@@ -93,11 +93,14 @@ export class ContainerRuntime {
 
   /** Makes a pod's room. Errors: gRPC's sentence where it gets no network, or too little memory. */
   *runSandbox(spec: SandboxSpec): Task<Sandbox | string> {
-    yield* this.#work(120, 260);
+    // The order in which sandboxes finish decides which pod gets which IP address.
+    const { kernel, random } = this.#process;
+    const delay = spec.hasHostNetwork ? random : kernel.keyed.of(`sandbox/${spec.podUid}`, random);
+    yield* this.#work(120, 260, delay);
     const tooLow = checkMemoryLimit(spec.memoryLimit);
     if (tooLow) return `rpc error: code = Unknown desc = ${tooLow}`;
     const { machine } = this.store;
-    const id = this.store.newId();
+    const id = this.store.newId(`${spec.namespace}/${spec.name}`);
     const netns = spec.hasHostNetwork
       ? machine.netns
       : this.store.network.add(id, spec.portMappings);
@@ -129,7 +132,7 @@ export class ContainerRuntime {
     yield* this.#work(20, 60);
     const container: Container = {
       ...spec,
-      id: this.store.newId(),
+      id: this.store.newId(`${sandbox.namespace}/${sandbox.name}/${spec.name}`),
       sandbox,
       logPath: `${sandbox.logFolder}/${spec.name}/${spec.attempt}.log`,
       createdAtUs: this.#process.nowUs,
@@ -196,7 +199,7 @@ export class ContainerRuntime {
   ): Process | string {
     const process =
       container.state === 'running' ? this.#spawn(container, command, streams) : undefined;
-    return process ?? notExecuted(command[0] ?? '', this.store.newId());
+    return process ?? notExecuted(command[0] ?? '', this.store.newId('exec'));
   }
 
   /**
@@ -274,8 +277,8 @@ export class ContainerRuntime {
   }
 
   /** Containers take their time. Units: milliseconds */
-  *#work(least: number, most: number): Task<void> {
-    yield* sleep(this.#process.random.int(least * MILLISECOND, most * MILLISECOND));
+  *#work(least: number, most: number, random = this.#process.random): Task<void> {
+    yield* sleep(random.int(least * MILLISECOND, most * MILLISECOND));
   }
 }
 

@@ -36,10 +36,11 @@ export class ContainerStore {
   }
 
   /** Shape: 64 hexadecimal digits. */
-  newId(): string {
+  newId(key: string): string {
     const { bootCount, kernel, name } = this.machine;
     const count = this.containers.size + this.sandboxes.size;
-    return kernel.random.fork(`${name}/cri/${bootCount}/${kernel.nowUs}/${count}`).hex(64);
+    const sequential = kernel.random.fork(`${name}/cri/${bootCount}/${kernel.nowUs}/${count}`);
+    return kernel.keyed.claim(`cri/${name}/${key}`, sequential).random.hex(64);
   }
 
   addSandbox(sandbox: Sandbox): void {

@@ -51,7 +51,8 @@ export function* chooseName(session: Session, { spec }: Pod, { isQuiet }: Wish):
 }
 
 /** Source: apimachinery util/rand `String` */
-export function makeSuffix({ random }: Process): string {
+export function makeSuffix(process: Process): string {
+  const { random } = process.kernel.keyed.claim('kubectl debug', process.random);
   const letter = (): string => nameAlphabet[random.int(0, nameAlphabet.length)]!;
   return Array.from({ length: 5 }, letter).join('');
 }

@@ -1,0 +1,67 @@
+import type { Random } from './random.ts';
+
+/** Past this many keys, counting restarts in a new epoch, which keeps values unique. */
+export const KEYS_MAX = 20_000;
+
+/** One numbered use of a key. */
+export interface Claim {
+  readonly random: Random;
+  /** Gives the number back, so that a rejected request doesn't shift later values. */
+  readonly release: () => void;
+}
+
+interface Counter {
+  next: number;
+  readonly released: number[];
+}
+
+/**
+ * Randomness for values that readers copy into commands: names, UIDs, IP addresses and ports.
+ *
+ * A value depends only on the seed and the object it is for, so an unrelated change to the
+ * simulator doesn't break saved labs. That makes the keys part of the record format.
+ *
+ * Labs first saved in record format 1 drew these values in sequence from each process's generator.
+ * Callers pass that generator as `sequential`, and those labs keep using it.
+ */
+export class KeyedRandom {
+  readonly #root: Random;
+  readonly #isSequential: boolean;
+  readonly #counters = new Map<string, Counter>();
+  #epoch = 0;
+
+  constructor(root: Random, isSequential: boolean) {
+    this.#root = root;
+    this.#isSequential = isSequential;
+  }
+
+  /** Returns the same numbers every time for the same key. */
+  of(key: string, sequential: Random): Random {
+    return this.#isSequential ? sequential : this.#root.fork(`keyed/${key}`);
+  }
+
+  /** Returns different numbers for the first, second and each later use of a key. */
+  claim(key: string, sequential: Random): Claim {
+    const counter = this.#counterOf(key);
+    const number = counter.released.shift() ?? counter.next++;
+    return {
+      random: this.of(`${key}/${this.#epoch}/${number}`, sequential),
+      release: () => {
+        counter.released.push(number);
+        counter.released.sort((a, b) => a - b);
+      },
+    };
+  }
+
+  #counterOf(key: string): Counter {
+    const known = this.#counters.get(key);
+    if (known) return known;
+    if (this.#counters.size === KEYS_MAX) {
+      this.#counters.clear();
+      this.#epoch++;
+    }
+    const counter = { next: 0, released: [] };
+    this.#counters.set(key, counter);
+    return counter;
+  }
+}

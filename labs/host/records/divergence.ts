@@ -1,0 +1,41 @@
+import type { TopologySpec } from '../../topology/spec.ts';
+import type { CommandResult, Divergence, Input, RecordedInput } from '../protocol.ts';
+
+export function resultsOf(inputs: readonly RecordedInput[]): CommandResult[] {
+  return inputs.flatMap(({ results = [] }) => results);
+}
+
+/**
+ * Finds the first saved command that ended differently in a replay, or didn't end. Commands are
+ * matched by host and text, because two terminals may finish in either order.
+ */
+export function findDivergence(
+  saved: readonly CommandResult[],
+  replayed: readonly CommandResult[],
+): Divergence | undefined {
+  const codes = new Map<string, number[]>();
+  for (const result of replayed) {
+    const key = keyOf(result);
+    if (!codes.has(key)) codes.set(key, []);
+    codes.get(key)!.push(result.code);
+  }
+  for (const result of saved) {
+    const code = codes.get(keyOf(result))?.shift();
+    if (code !== result.code) return { saved: result, ...(code !== undefined && { code }) };
+  }
+  return undefined;
+}
+
+/** A lab whose author removed a host without adding a revision can't replay faults on it. */
+export function findMissingTarget({ machines }: TopologySpec, input: Input): string | undefined {
+  if (input.type !== 'fault') return undefined;
+  const { fault } = input;
+  if ('zone' in fault)
+    return machines.some(({ zone }) => zone === fault.zone) ? undefined : fault.zone;
+  const targets = 'machine' in fault ? [fault.machine] : [fault.from, fault.to];
+  return targets.find((target) => !machines.some(({ name }) => name === target));
+}
+
+function keyOf({ line, machine }: CommandResult): string {
+  return `${machine} ${line}`;
+}

@@ -1,0 +1,25 @@
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { TopologySpec } from '../../topology/spec.ts';
+import { parseSeed, type Seed } from '../protocol-seed.ts';
+
+export interface StartingCluster extends Seed {
+  readonly topology: TopologySpec;
+}
+
+/**
+ * Finds the cluster that a record's seed names, or the lesson's current one. A revision this build
+ * doesn't have yet also gets the current one; the replay then reports what differs.
+ */
+export function startingCluster(lesson: Lesson, seed = ''): StartingCluster {
+  const revisions = [...(lesson.earlierRevisions ?? []), lesson];
+  const asked = parseSeed(seed);
+  const revision = Math.min(asked.revision ?? Infinity, revisions.length);
+  const start = revisions[revision - 1]!;
+  const own = parseSeed(start.seed);
+  return {
+    topology: start.topology,
+    revision,
+    base: asked.base || own.base,
+    isSequential: seed === '' ? own.isSequential : asked.isSequential,
+  };
+}

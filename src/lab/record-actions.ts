@@ -1,0 +1,60 @@
+import type { RecordedInput } from '../../labs/host/protocol.ts';
+import { TypedLine } from './back-in-time/typed-line.ts';
+import { describeInput } from './describe-input.ts';
+
+/** Something the reader did: a whole line however it was typed, a fault or an API request. */
+export interface Action {
+  /** The index of its first input. */
+  readonly index: number;
+  readonly name: string;
+  /** False for keys that start nothing: Ctrl-C, or half a line typed ahead. */
+  readonly startsWork: boolean;
+}
+
+interface OpenLine {
+  readonly line: TypedLine;
+  index: number;
+}
+
+/** Unlike the timeline's marks, this includes lines that were typed while a program ran. */
+export function listActions(inputs: readonly RecordedInput[]): Action[] {
+  const actions: Action[] = [];
+  const terminals = new Map<string, OpenLine>();
+  for (const [index, { input, isAtPrompt }] of inputs.entries()) {
+    if (input.type === 'fault' || input.type === 'http') {
+      actions.push({ index, name: describeInput(input), startsWork: true });
+    }
+    if (input.type !== 'type') continue;
+    const { terminal, text } = input;
+    const open = terminals.get(terminal) ?? { line: new TypedLine(), index };
+    terminals.set(terminal, open);
+    if (open.line.isEmpty) open.index = index;
+    for (const line of open.line.type(text)) {
+      actions.push({ index: open.index, name: `\`${line}\` on ${terminal}`, startsWork: true });
+      open.index = index;
+    }
+    if (text.includes('\x03') && !isAtPrompt) {
+      actions.push({ index, name: `Ctrl-C on ${terminal}`, startsWork: false });
+    }
+  }
+  for (const [terminal, { index, line }] of terminals) {
+    const [text] = line.type('\r');
+    if (text === undefined) continue;
+    const name = `\`${text}\` on ${terminal} (not entered)`;
+    const next = actions.findIndex((action) => action.index > index);
+    const action = { index, name, startsWork: inputs[index]!.isAtPrompt === true };
+    actions.splice(next < 0 ? actions.length : next, 0, action);
+  }
+  return actions;
+}
+
+/** One line per action for a link's preview, with repeats counted instead of listed. */
+export function previewActions(inputs: readonly RecordedInput[]): string[] {
+  const runs: { readonly name: string; count: number }[] = [];
+  for (const { name } of listActions(inputs)) {
+    const last = runs.at(-1);
+    if (last?.name === name) last.count++;
+    else runs.push({ name, count: 1 });
+  }
+  return runs.map(({ count, name }) => (count === 1 ? name : `${name} (${count} times)`));
+}

@@ -1,0 +1,55 @@
+// What the page tells the reader about a saved lab.
+import { INPUTS_KEPT, type RecordedInput, type ReplayReport } from '../../labs/host/protocol.ts';
+import { formatClock } from '../components/lab/clock.ts';
+
+export const notes = {
+  step: 'This lab starts at the step in the link. Your own lab is unchanged.',
+  link: 'This lab came from a link. Your own lab is unchanged.',
+  unverified: 'This lab was saved by another version of the site, so details may differ.',
+  unreadable: 'A new lab has opened, but it won’t be saved until you choose “Start over”.',
+  otherTab: 'This lab continued in another tab, and only that tab is saved. Reload to join it.',
+  storageFull:
+    'Your browser won’t store any more for this site. A reload will lose what you do next.',
+};
+
+/** Long enough to recognize a command, short enough to leave the terminal in view. */
+const NAME_MAX = 160;
+
+export function formatRecovery(action: string): string {
+  const name =
+    action.length > NAME_MAX ? `${action.slice(0, NAME_MAX - 50)}…${action.slice(-40)}` : action;
+  return `The lab stopped responding after ${name}. It has been restored to just before that.`;
+}
+
+/** Returns '' while the record has room. */
+export function formatOverflow(inputs: readonly RecordedInput[]): string {
+  const last = inputs[INPUTS_KEPT - 1];
+  if (last === undefined) return '';
+  const limit = `${INPUTS_KEPT.toLocaleString('en')} saved inputs`;
+  return (
+    `This lab reached the limit of ${limit} at ${formatClock(last.atUs)}. Later commands, faults` +
+    ' and API requests aren’t saved, so a reload or a link restores the lab only up to that time.'
+  );
+}
+
+/** Returns '' if the replay matched the record. */
+export function formatReplay({ divergence, missingTarget, replacements }: ReplayReport): string {
+  if (missingTarget !== undefined) {
+    return `This lab replayed differently: it has no \`${missingTarget}\`, so faults on it were skipped.`;
+  }
+  if (divergence !== undefined) {
+    const { code, saved } = divergence;
+    const now = code === undefined ? 'didn’t finish' : `exited with status ${code}`;
+    return (
+      `This lab replayed differently, starting with \`${saved.line}\` on ${saved.machine}.` +
+      ` That command originally exited with status ${saved.code}; this time it ${now}.`
+    );
+  }
+  const [first, ...others] = replacements;
+  if (first === undefined) return '';
+  const more = others.length > 0 ? `, and ${others.length} more changed too` : '';
+  return (
+    'This lab was saved by a version of the site that generated different names and addresses.' +
+    ` Its commands now use \`${first[1]}\` instead of \`${first[0]}\`${more}.`
+  );
+}

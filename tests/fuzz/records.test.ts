@@ -1,0 +1,64 @@
+// Whatever a link holds, it is either refused with a message or safe to preview and replay.
+import { deflateRawSync } from 'node:zlib';
+import * as fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { playRecord } from '../../labs/host/replay.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { deedsOf } from '../../src/lab/back-in-time/deeds.ts';
+import { readLink } from '../../src/lab/lab-link.ts';
+import { previewActions } from '../../src/lab/record-actions.ts';
+
+const terminal = 'workstation';
+const results = [{ machine: terminal, line: 'ls', code: 0 }];
+const valid = {
+  lesson: 'playground/etcd-1',
+  head: { format: 2, build: 'b', seed: 's;revision=1;sequential', endUs: 4e6, passed: ['a'] },
+  inputs: [
+    { atUs: 3e6, input: { type: 'resize', terminal, columns: 90, rows: 20 } },
+    { atUs: 3e6, input: { type: 'type', terminal, text: 'ls\r' }, isAtPrompt: true, results },
+    {
+      atUs: 3e6,
+      input: { type: 'fault', fault: { kind: 'stop', machine: 'etcd-1', unit: 'etcd' } },
+    },
+    {
+      atUs: 3e6,
+      input: { type: 'fault', fault: { kind: 'slow', from: terminal, to: 'etcd-1', delayMs: 5 } },
+    },
+    { atUs: 3e6, input: { type: 'http', id: 1, method: 'GET', path: '/', headers: { a: 'b' } } },
+  ],
+};
+
+/** Replaces the value with this number, counted in the order JSON.stringify visits them. */
+function mutate(target: number, replacement: unknown): string {
+  let count = 0;
+  const text = JSON.stringify(valid, (_, value: unknown) =>
+    count++ === target ? replacement : value,
+  );
+  return deflateRawSync(text ?? '').toString('base64url');
+}
+
+const odd = fc.oneof(
+  fc.constantFrom<unknown>(undefined, null, -1, 0, 1, 0.5, 1e300, '', 'constructor', [], {}, [
+    null,
+  ]),
+  fc.string({ unit: 'binary' }),
+  fc.array(fc.jsonValue({ maxDepth: 1 })),
+);
+
+it('refuses or replays a link with any one value changed', async () => {
+  const outcomes = new Set<string>();
+  const property = fc.asyncProperty(fc.nat(60), odd, async (target, replacement) => {
+    const record = await readLink(valid.lesson, mutate(target, replacement));
+    outcomes.add(typeof record);
+    if (typeof record === 'string') return void expect(record).toMatch(/^This link /);
+    const { head, inputs } = record;
+    const names = [...previewActions(inputs), ...deedsOf(inputs).map(({ name }) => name)];
+    expect(names.map(String).join()).not.toMatch(/undefined|\[object/);
+    const session = await openSession({ lesson: findLesson(valid.lesson)!, seed: head.seed ?? '' });
+    playRecord(session, { ...head, record: inputs, isOfOtherBuild: true });
+    expect(session.cluster.kernel.panics).toEqual([]);
+  });
+  await fc.assert(property, { seed: 1, numRuns: process.env['DEEP'] === '1' ? 5_000 : 300 });
+  expect(outcomes).toEqual(new Set(['string', 'object']));
+});

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { lessons } from '../../labs/lessons/index.ts';
+import { expectSampleOpens, quickSamples, samples } from './replay-sample.ts';
+
+it.each(quickSamples)('the saved lab %s opens whole', expectSampleOpens);
+
+it('has a sample of every lesson', () => {
+  const ids = lessons.map(({ words }) => words.id);
+  expect(ids.filter((id) => !samples.some((name) => name.endsWith(`/${id}`)))).toEqual([]);
+});
