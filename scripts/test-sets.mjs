@@ -58,6 +58,7 @@ export const fullBrowserSpecs = [
   'loading',
   'offline',
   'pages',
+  'paths',
   'picture',
   'playground',
   'policy',

@@ -71,16 +71,15 @@ async function useSteps(lab: ContainerPage): Promise<void> {
 }
 
 async function useTimeline(lab: ContainerPage): Promise<void> {
-  await button(lab, 'Skip 10 s').click();
   await lab.runHere('echo rewound');
   const rewind = async (): Promise<void> => {
     const marker = lab.lab
       .getByRole('toolbar', { name: 'Back in time' })
       .getByRole('button')
-      .last();
+      .first();
     const hasMenu = (await marker.getAttribute('aria-haspopup')) !== null;
     await marker.click();
-    if (hasMenu) await lab.lab.getByRole('menuitem', { name: 'echo rewound' }).click();
+    if (hasMenu) await lab.lab.getByRole('menuitem', { name: 'kubectl get nodes' }).click();
   };
   // A rewind replays in a new worker. Stalling its download leaves time to cancel.
   await lab.page.route(/worker[^/]*\.js$/, () => undefined, { times: 1 });
