@@ -35,8 +35,8 @@ test('every control of a Kubernetes lab works', async ({ double, page }) => {
   expect(unused, 'controls that this test never used').toEqual([]);
 });
 
-/** Gone before it can be clicked unless a replay is long. comeback.spec.ts sets one up. */
-const transient = ['Begin anew'];
+/** Shown while a lab loads. comeback.spec.ts and loading.spec.ts slow it down to use them. */
+const transient = ['Begin anew', 'Input for HOST (loading)'];
 
 function button({ lab }: ContainerPage, name: string | RegExp): Locator {
   return lab.getByRole('button', { name, exact: true });
