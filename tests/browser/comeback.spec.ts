@@ -1,4 +1,5 @@
 // A lab comes back: after a reload, after the lab or its program ended, and in two tabs.
+import { readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -68,4 +69,21 @@ test('a lab that has much to repeat says how far it is, and can begin anew', asy
   await lab.lab.getByRole('button', { name: 'Begin anew' }).click();
   await lab.expectPrompt();
   await expect(lab.lab.getByRole('button', { name: 'Step 1, to do now' })).toBeVisible();
+});
+
+test('names the first saved command that replays differently', async ({ page }) => {
+  const lab = new LabPage(page);
+  const sample = readFileSync('tests/host/stored/record-2.json', 'utf8');
+  await page.addInitScript(
+    (stored) => {
+      for (const [key, text] of Object.entries(stored)) {
+        localStorage.setItem(key, text.replace('"code":0', '"code":7'));
+      }
+    },
+    JSON.parse(sample) as Record<string, string>,
+  );
+  await lab.open();
+  await expect(lab.lab.getByText('This lab replayed differently')).toContainText(
+    /etcdctl endpoint status.*status 7; this time it exited with status 0/,
+  );
 });
