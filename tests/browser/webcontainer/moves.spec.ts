@@ -53,6 +53,8 @@ test('has the shell of the machine around it, and the API on plain HTTP', async 
   await lab.lab.getByRole('menuitem', { name: 'Power off' }).click();
   await lab.lab.getByRole('button', { name: 'Speed times 60' }).click();
   await expect(lab.screen).toContainText('worker-1 is Unknown', { timeout: 30_000 });
+  // At full speed, redrawing starves axe on a busy machine.
+  await lab.lab.getByRole('button', { name: 'Speed times 1', exact: true }).click();
   await lab.expectAccessible();
 
   // Started over, it is in the container still.
