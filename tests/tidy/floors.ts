@@ -127,8 +127,9 @@ function isWithin(from: Place, to: Place): boolean {
   );
 }
 
+/** regex/ is a library that programs and the interpreter share. */
 function isProgram(target: string): boolean {
-  return /^labs\/shell\/[^/]+\//.test(target) && !interpreter.test(target);
+  return /^labs\/shell\/(?!regex\/)[^/]+\//.test(target) && !interpreter.test(target);
 }
 
 function locate(path: string): Place | undefined {
@@ -150,7 +151,8 @@ function locate(path: string): Place | undefined {
 
 /** Undefined for a package. */
 function resolve(path: string, specifier: string): string | undefined {
-  const plain = specifier.replace(/\?.*$/, '');
+  // A glob may exclude a path with a leading '!'.
+  const plain = specifier.replace(/^!|\?.*$/g, '');
   if (plain.startsWith('/')) return plain.slice(1);
   if (!plain.startsWith('.')) return undefined;
   return posix.join(posix.dirname(path), plain);

@@ -7,7 +7,8 @@ import type { Rule } from './source.ts';
 /** These rules and their tests have to spell out what they refuse. */
 const own = /^tests\/tidy\//;
 /** A lab's machines have a /tmp and a /root of their own. */
-const aboutMachines = /^(labs|content|tests\/(transcripts|fidelity|lessons|browser|simulation))\//;
+const aboutMachines =
+  /^(labs|content|tests\/(transcripts|fidelity|lessons|records|browser|simulation))\//;
 
 export const checkUnfinished: Rule = (source) =>
   scan(source, /\b(TODO|FIXME)\b/, 'finish it, or file an issue and leave the note there');
