@@ -1,8 +1,7 @@
 import { MILLISECOND, SECOND, runPreloaded, type HostTask } from '../cluster/kernel/index.ts';
 import { parseSeed } from './protocol-seed.ts';
 import type { CommandResult, Divergence, Replay, ReplayReport } from './protocol.ts';
-import { findDivergence, findMissingTarget, resultsOf } from './records/divergence.ts';
-import { ValueTranslator } from './records/value-translator.ts';
+import { findDivergence, findMissingTarget, resultsOf, ValueTranslator } from './records/index.ts';
 import type { Session } from './session.ts';
 
 /** How often and how long to wait for a command that takes longer than it did. */

@@ -24,7 +24,6 @@ import { seeMachine, takeScene } from '../topology/scene.ts';
 import type { Outfit } from '../topology/outfits/outfits.ts';
 import type { SeenMachine, Scene, Traffic } from '../topology/scene-shape.ts';
 import type { Controls } from './controls.ts';
-import { InputLog, type PromptPlace } from './input-log.ts';
 import type {
   Entrance,
   HttpPiece,
@@ -34,7 +33,7 @@ import type {
   StepResult,
 } from './protocol.ts';
 import { formatSeed } from './protocol-seed.ts';
-import { startingCluster } from './records/starting-cluster.ts';
+import { InputLog, startingCluster, type PromptPlace } from './records/index.ts';
 import { askCheck, StepList } from './step-list.ts';
 import type { Situation } from './way-back/situation.ts';
 

@@ -48,7 +48,7 @@ it('skips a fault on a host that the lab no longer has, and says so', async () =
   const input = { type: 'fault', fault: { kind: 'power-off', machine: 'etcd-9' } } as const;
   const session = await openSession({ lesson: quorum });
   const report = playRecord(session, { record: [{ atUs: 0, input }], endUs: 0 });
-  expect(formatReplay(report)).toContain('it has no `etcd-9`');
+  expect(formatReplay(report)).toContain('no longer has `etcd-9`');
 });
 
 it('replays a full record exactly, up to the first input that didn’t fit', async () => {
