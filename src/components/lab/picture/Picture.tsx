@@ -85,7 +85,11 @@ function useShelf(isWanted: boolean): typeof PodShelf | undefined {
   const shelf = useSignal<{ readonly part: typeof PodShelf } | undefined>(undefined);
   useEffect(() => {
     if (!isWanted) return;
-    void import('./pods/PodShelf.tsx').then((module) => (shelf.value = { part: module.default }));
+    import('./pods/PodShelf.tsx').then(
+      (module) => (shelf.value = { part: module.default }),
+      // Offline, the diagram still works without the shelf.
+      () => undefined,
+    );
   }, [isWanted]);
   return shelf.value?.part;
 }

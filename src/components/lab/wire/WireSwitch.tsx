@@ -38,9 +38,16 @@ export function LazyWire({ session }: Props) {
   const isShown = session.isWireShown.value;
   useEffect(() => {
     if (!isShown || pane.value !== undefined) return;
-    void import('./WirePane.tsx').then(({ default: Pane }) => {
-      pane.value = { Pane };
-    });
+    void import('./WirePane.tsx').then(
+      ({ default: Pane }) => {
+        pane.value = { Pane };
+      },
+      () => {
+        session.isWireShown.value = false;
+        session.said.value =
+          'The request list couldn’t be loaded. Check your connection and reload.';
+      },
+    );
   }, [isShown]);
   if (pane.value === undefined) return null;
   const { Pane } = pane.value;
