@@ -4,7 +4,8 @@ import { teamAlias } from './scripts/team.mjs';
 import { SlowestFirst } from './tests/sequencer.ts';
 
 const labs = fileURLToPath(new URL('labs/', import.meta.url)).replaceAll('\\', '/');
-const engine = new RegExp(labs.replace(/[$()*+.?[\]^{|}]/g, '\\$&'));
+// Imports with a query, such as `?worker&url`, still need Vite.
+const engine = new RegExp(labs.replace(/[$()*+.?[\]^{|}]/g, '\\$&') + '[^?]*$');
 
 export default defineConfig({
   resolve: { alias: teamAlias },
@@ -24,5 +25,6 @@ export default defineConfig({
     maxWorkers: '100%',
     // Patient, for machines with much else to do: a test that passes does not wait.
     testTimeout: process.env['DEEP'] === '1' ? 1_200_000 : 240_000,
+    hookTimeout: 240_000,
   },
 });
