@@ -25,15 +25,19 @@ function generatedValues(extraRequests: number): string[] {
   run(session, 'kubectl create deployment shop --image=nginx --replicas=5');
   run(session, 'kubectl expose deployment shop --port=80 --type=NodePort');
   run(session, 'kubectl rollout status deployment shop');
-  const fields = [
-    ...['metadata.name', 'metadata.uid', 'spec.nodeName', 'spec.clusterIP', 'status.podIP'],
-    ...['spec.ports[*].nodePort', 'status.containerStatuses[*].containerID'],
+  const list = (what: string, fields: readonly string[]): string[] => {
+    const columns = ['metadata.name', ...fields].map((field) => `A:.${field}`).join();
+    return run(session, `kubectl get ${what} -o 'custom-columns=${columns}'`).split('\n');
+  };
+  return [
+    ...list('pods,svc,endpointslices -A', [
+      'metadata.uid',
+      'spec.clusterIP',
+      'spec.ports[*].nodePort',
+    ]),
+    // Not kube-system: add-ons are created together, so their node scores depend on timing.
+    ...list('pods', ['spec.nodeName', 'status.podIP', 'status.containerStatuses[*].containerID']),
   ];
-  const columns = fields.map((field) => `A:.${field}`).join();
-  return run(
-    session,
-    `kubectl get pods,services,endpointslices -A -o 'custom-columns=${columns}'`,
-  ).split('\n');
 }
 
 it('generates the same names, UIDs, addresses and placement after an extra request', () => {

@@ -21,6 +21,7 @@ beforeAll(async () => {
   run(original, `kubectl delete pod ${first.slice(0, -1)}${first.endsWith('b') ? 'c' : 'b'}`);
   run(original, `kubectl delete pod/${first}`);
   run(original, `kubectl get pod ${first}`);
+  run(original, 'kubectl create svc nodeport unused --tcp=80');
   run(original, 'kubectl expose deploy shop --port=80 --type=NodePort; sleep 5');
   const [, ip, port] = /(10\.\S+).*:(\d+)/.exec(run(original, 'kubectl get svc shop'))!;
   run(original, 'kubectl create svc clusterip own --tcp=80 --clusterip=10.99.1.1');

@@ -68,8 +68,8 @@ export class InputLog {
   }
 
   /** Adds a saved input. Its results are recorded again as the commands end. */
-  repeat({ results: _, ...recorded }: RecordedInput): void {
-    this.inputs.push(recorded);
+  repeat({ atUs, input, isAtPrompt }: RecordedInput): void {
+    this.inputs.push({ atUs, input, ...(isAtPrompt && { isAtPrompt }) });
     this.#openPrompt = undefined;
   }
 

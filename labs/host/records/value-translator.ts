@@ -29,7 +29,7 @@ export class ValueTranslator {
     this.#cluster = cluster;
     this.#assigned = assigned;
     this.#typed = new Set(typed.map(({ text }) => text));
-    this.#pending = typed.toSorted((a, b) => startOf(a) - startOf(b)).reverse();
+    this.#pending = typed.toSorted((a, b) => startOf(a) - startOf(b)).toReversed();
   }
 
   /** Call with each input in order, once the cluster has reached its time. */
@@ -76,14 +76,14 @@ export class ValueTranslator {
     const etcd = newestMember(this.#cluster);
     const list = (resource: string) =>
       (etcd?.under(`/registry/${resource}/`) ?? []).toSorted(
-        (a, b) => a.createRevision - b.createRevision,
+        (a, b) => a.create_revision - b.create_revision,
       );
     const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
     const pods = list('pods');
     const addresses = list('services/specs').flatMap(({ value }) => {
       const { clusterIP = '', ports = [] } =
         (parseObject(value) as Service | undefined)?.spec ?? {};
-      return [clusterIP, ...ports.map(({ nodePort }) => String(nodePort)).reverse()];
+      return [clusterIP, ...ports.map(({ nodePort }) => String(nodePort)).toReversed()];
     });
     for (const address of addresses) this.#seen.add(address);
     for (const { key } of pods) this.#seen.add(nameOf(key));

@@ -107,7 +107,8 @@ function advanceGroup(
   do {
     fresh = ascending(once(fresh)).filter((end) => !reached.has(end));
     for (const end of fresh) reached.add(end);
-  } while (fresh.length > 0 && repeats);
+    if (!repeats) break;
+  } while (fresh.length > 0);
   return ascending(reached);
 }
 
