@@ -33,9 +33,10 @@ export function* replayTask(
   between?: () => void,
 ): HostTask<ReplayReport> {
   const { cluster } = session;
-  const mayDiffer =
-    isOfOtherBuild && parseSeed(session.seed).isSequential && !EXACT_BUILDS.includes(build);
-  const translator = mayDiffer ? new ValueTranslator(cluster, record) : undefined;
+  // That release didn't throttle heavy commands, so a pause shifts everything after it.
+  const isExact = (): boolean => EXACT_BUILDS.includes(build) && !cluster.kernel.cpu.hasThrottled;
+  const mayDiffer = isOfOtherBuild && parseSeed(session.seed).isSequential;
+  const translator = mayDiffer ? new ValueTranslator(cluster, record, isExact) : undefined;
   let missingTarget: string | undefined;
   let lateUs = 0;
   let terminal = '';

@@ -43,6 +43,8 @@ export const COST = {
 export class Cpu {
   /** All work counted so far. */
   work = 0;
+  /** True once any command has had to pause. */
+  hasThrottled = false;
   readonly timers: Timers;
   #fastEmptyAtUs = 0;
   #slowEmptyAtUs = 0;
@@ -70,6 +72,7 @@ export class Cpu {
   }
 
   #pause(delayUs: number): Wait<void> {
+    this.hasThrottled = true;
     return {
       arm: (wake, timers) => {
         let isWaiting = true;
