@@ -13,7 +13,7 @@ const TIMEOUT_US = 120 * SECOND;
  * of its workers. An unknown value in one of its records was wrong back then too, so it isn't
  * translated. Empty this list when an engine change makes that release's samples fail.
  */
-const EXACT_BUILDS: readonly (string | undefined)[] = [
+export const EXACT_BUILDS: readonly (string | undefined)[] = [
   '49e033c',
   'kubernetes-worker-CR_jo2nu.js',
   'kubernetes-vip-worker-BSYwgRPg.js',

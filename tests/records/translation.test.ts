@@ -58,6 +58,6 @@ it('rewrites a 49e033c record only once throttling has shifted the run', async (
   const recording = { ...original.recording(0), isOfOtherBuild: true, build: '49e033c' };
   expect(playRecord(await open('new'), recording).replacements).toEqual([]);
   const throttled = await open('new');
-  run(throttled, 'seq 300000 | wc -l');
+  run(throttled, 'timeout 0.1 bash -c "while :; do :; done"');
   expect(playRecord(throttled, recording).replacements).not.toEqual([]);
 });

@@ -15,6 +15,8 @@ import type { Task, Timers, Wait } from './wait.ts';
 
 /** Work that can be done at one virtual instant. */
 export const BURST_WORK = 200_000;
+/** Format 1 labs were recorded without pauses, so they get more room to replay unchanged. */
+export const FORMAT_1_BURST_WORK = 1_000_000;
 /** Work that runs at full speed before throttling starts. */
 export const FULL_SPEED_WORK = 4_000_000;
 /** How many times slower throttled commands run. */
@@ -46,11 +48,13 @@ export class Cpu {
   /** True once any command has had to pause. */
   hasThrottled = false;
   readonly timers: Timers;
+  readonly #burstWork: number;
   #fastEmptyAtUs = 0;
   #slowEmptyAtUs = 0;
   #waiting = 0;
 
-  constructor(timers: Timers) {
+  constructor(timers: Timers, burstWork = BURST_WORK) {
+    this.#burstWork = burstWork;
     this.timers = timers;
   }
 
@@ -65,7 +69,7 @@ export class Cpu {
     this.#fastEmptyAtUs = Math.max(this.#fastEmptyAtUs, nowUs) + work;
     this.#slowEmptyAtUs = Math.max(this.#slowEmptyAtUs, nowUs) + work * SLOWDOWN;
     const readyAtUs = Math.max(
-      this.#fastEmptyAtUs - BURST_WORK,
+      this.#fastEmptyAtUs - this.#burstWork,
       this.#slowEmptyAtUs - FULL_SPEED_WORK * SLOWDOWN,
     );
     return readyAtUs > nowUs ? this.#pause(Math.ceil(readyAtUs - nowUs)) : undefined;

@@ -21,7 +21,7 @@
 import { causeNow, enterCause, saveCause, type Cause } from './cause.ts';
 import { notLoaded, type HostTask } from './modules.ts';
 import { limitMessage } from './limits.ts';
-import { Cpu, enterPayer, unmetered } from './cpu.ts';
+import { Cpu, enterPayer, unmetered, FORMAT_1_BURST_WORK } from './cpu.ts';
 import { EventQueue } from './queue.ts';
 import { Network } from './network.ts';
 import type { Host } from './host.ts';
@@ -66,7 +66,7 @@ export class Kernel implements Timers {
   readonly random: Random;
   readonly keyed: KeyedRandom;
   readonly trace = new Trace();
-  readonly cpu: Cpu = new Cpu(this);
+  readonly cpu: Cpu;
   readonly network: Network;
   readonly hosts: Host[] = [];
   /** The first that there were. Tests assert that there are none. */
@@ -81,6 +81,7 @@ export class Kernel implements Timers {
 
   constructor(seed: string, isSequential = false) {
     this.random = new Random(seed);
+    this.cpu = new Cpu(this, isSequential ? FORMAT_1_BURST_WORK : undefined);
     this.keyed = new KeyedRandom(this.random, isSequential);
     this.network = new Network(this);
   }
