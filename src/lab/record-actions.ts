@@ -1,5 +1,6 @@
 import type { RecordedInput } from '../../labs/host/protocol.ts';
 import { TypedLine } from './back-in-time/typed-line.ts';
+import { codeSpan } from './code-span.ts';
 import { describeInput } from './describe-input.ts';
 
 /** Something the reader did: a whole line however it was typed, a fault or an API request. */
@@ -7,7 +8,7 @@ export interface Action {
   /** The index of its first input. */
   readonly index: number;
   readonly name: string;
-  /** False for keys that start nothing: Ctrl-C, or half a line typed ahead. */
+  /** False for keys typed while a program ran, which it may never have read. */
   readonly startsWork: boolean;
 }
 
@@ -30,7 +31,9 @@ export function listActions(inputs: readonly RecordedInput[]): Action[] {
     terminals.set(terminal, open);
     if (open.line.isEmpty) open.index = index;
     for (const line of open.line.type(text)) {
-      actions.push({ index: open.index, name: `\`${line}\` on ${terminal}`, startsWork: true });
+      const when = isAtPrompt ? '' : ' (typed while a program ran)';
+      const name = `${codeSpan(line)} on ${terminal}${when}`;
+      actions.push({ index: open.index, name, startsWork: isAtPrompt === true });
       open.index = index;
     }
     if (text.includes('\x03') && !isAtPrompt) {
@@ -40,12 +43,21 @@ export function listActions(inputs: readonly RecordedInput[]): Action[] {
   for (const [terminal, { index, line }] of terminals) {
     const [text] = line.type('\r');
     if (text === undefined) continue;
-    const name = `\`${text}\` on ${terminal} (not entered)`;
+    const name = `${codeSpan(text)} on ${terminal} (not entered)`;
     const next = actions.findIndex((action) => action.index > index);
     const action = { index, name, startsWork: inputs[index]!.isAtPrompt === true };
     actions.splice(next < 0 ? actions.length : next, 0, action);
   }
   return actions;
+}
+
+/** The most likely cause of a hang: the last thing that was started, with all typed after it. */
+export function findSuspect(inputs: readonly RecordedInput[]): Action | undefined {
+  const actions = listActions(inputs);
+  const last = actions.at(-1);
+  const started = actions.findLast(({ startsWork }) => startsWork) ?? last;
+  if (started === undefined || started === last) return started;
+  return { ...started, name: `${started.name}, or what you typed next` };
 }
 
 /** One line per action for a link's preview, with repeats counted instead of listed. */

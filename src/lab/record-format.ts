@@ -97,8 +97,8 @@ function migrateFormat1({ seed = '', ...head }: RecordHead): RecordHead {
   return { ...head, format: RECORD_FORMAT, ...(head.count > 0 && { seed: tagged }) };
 }
 
-const DAMAGED = 'What your browser has kept of this lab is damaged.';
-const NEWER = 'A newer version of this site has kept this lab.';
+const DAMAGED = 'This lab’s saved data is damaged.';
+const NEWER = 'This lab was saved by a newer version of the site.';
 
 function parse(text: string): unknown {
   try {

@@ -10,7 +10,7 @@ import { signal } from '@preact/signals';
 import { INPUTS_KEPT } from '../../labs/host/protocol.ts';
 import type { LabReply, OpenRequest, RecordedInput } from '../../labs/host/protocol.ts';
 import { readProgress } from './progress.ts';
-import { listActions } from './record-actions.ts';
+import { findSuspect, listActions } from './record-actions.ts';
 import { headKey, parseRecord, PIECE, pieceKey, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord, RecordHead } from './record-format.ts';
 import { formatOverflow, formatRecovery, formatReplay, notes } from './record-notes.ts';
@@ -173,7 +173,9 @@ export class RecordKeeper {
    */
   cutLast(): boolean {
     const inputs = this.inputs.value;
-    const last = listActions(inputs.slice(0, this.#played)).findLast((one) => one.startsWork);
+    // Once the record is full, whatever hung the lab isn't in it.
+    if (inputs.length >= INPUTS_KEPT && this.#restored < INPUTS_KEPT) return false;
+    const last = findSuspect(inputs.slice(0, this.#played));
     if (last === undefined || this.#head === undefined) return false;
     // Later commands once worked, so the stored record stays whole until the reader moves on.
     this.#isWaiting ||= listActions(inputs.slice(this.#played ?? inputs.length)).some(

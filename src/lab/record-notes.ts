@@ -1,6 +1,7 @@
 // What the page tells the reader about a saved lab.
 import { INPUTS_KEPT, type RecordedInput, type ReplayReport } from '../../labs/host/protocol.ts';
 import { formatClock } from '../components/lab/clock.ts';
+import { codeSpan } from './code-span.ts';
 
 export const notes = {
   step: 'This lab starts at the step in the link. Your own lab is unchanged.',
@@ -8,8 +9,7 @@ export const notes = {
   unverified: 'This lab was saved by another version of the site, so details may differ.',
   unreadable: 'A new lab has opened, but it won’t be saved until you choose “Start over”.',
   otherTab: 'This lab continued in another tab, and only that tab is saved. Reload to join it.',
-  storageFull:
-    'Your browser won’t store any more for this site. A reload will lose what you do next.',
+  storageFull: 'Browser storage is full or blocked. Further changes won’t be saved.',
 };
 
 /** Long enough to recognize a command, short enough to leave the terminal in view. */
@@ -17,7 +17,7 @@ const NAME_MAX = 160;
 
 export function formatRecovery(action: string): string {
   const name =
-    action.length > NAME_MAX ? `${action.slice(0, NAME_MAX - 50)}…${action.slice(-40)}` : action;
+    action.length > NAME_MAX ? `${action.slice(0, NAME_MAX - 80)}…${action.slice(-70)}` : action;
   return `The lab stopped responding after ${name}. It has been restored to just before that.`;
 }
 
@@ -41,13 +41,13 @@ export function formatReplay({ divergence, missingTarget, replacements }: Replay
     const { code, saved } = divergence;
     const now = code === undefined ? 'didn’t finish' : `exited with status ${code}`;
     return (
-      `This lab replayed differently, starting with \`${saved.line}\` on ${saved.machine}.` +
+      `This lab replayed differently, starting with ${codeSpan(saved.line)} on ${saved.machine}.` +
       ` That command originally exited with status ${saved.code}; this time it ${now}.`
     );
   }
   const [first, ...others] = replacements;
   if (first === undefined) return '';
-  const more = others.length > 0 ? `, and ${others.length} more changed too` : '';
+  const more = others.length > 0 ? ` (${replacements.length} values changed in all)` : '';
   return (
     'This lab was saved by a version of the site that generated different names and addresses.' +
     ` Its commands now use \`${first[1]}\` instead of \`${first[0]}\`${more}.`

@@ -169,7 +169,7 @@ describe('what a browser keeps of a lab', () => {
     keeper.hear(recorded(0, ...lines(60)));
     storage.room = 1 + [...storage.texts.values()].join('').length;
     for (const at of [60, 61, 62]) keeper.hear(recorded(at, typed(100 + at, 'more\r')));
-    expect(keeper.note.value).toContain('won’t store any more');
+    expect(keeper.note.value).toContain('storage is full');
     storage.room = Number.MAX_SAFE_INTEGER;
     expect(open().request.replay?.record).toHaveLength(60);
   });
@@ -181,6 +181,8 @@ describe('what a browser keeps of a lab', () => {
     keeper.hear({ type: 'clock', clock: { nowUs: 1e9, speed: 1, isBusy: false, isAsleep: false } });
     keeper.leave();
     expect(open().request.replay).toMatchObject({ endUs: 10_000 });
+    keeper.cutLast();
+    expect(keeper.record?.inputs).toHaveLength(10_000);
     expect(keeper.record?.head.endUs).toBe(10_000);
   });
 });
@@ -248,7 +250,7 @@ describe('the format', () => {
         if (request.replay !== undefined) return;
         expect(request).toMatchObject({ type: 'open', lesson: 'quorum' });
         expect(keeper.note.value).toMatch(
-          /^(What your browser has kept|A newer version).*Start over/,
+          /^(This lab’s saved data|This lab was saved by a newer).*Start over/,
         );
         keeper.hear(recorded(0, typed(1, 'a\r')));
         keeper.leave();
@@ -262,6 +264,6 @@ describe('the format', () => {
 
   it('names a newer one', () => {
     const read = (key: string) => (key === KEY ? '{"format":3,"inputs":"elsewhere"}' : undefined);
-    expect(parseRecord('quorum', read)).toBe('A newer version of this site has kept this lab.');
+    expect(parseRecord('quorum', read)).toBe('This lab was saved by a newer version of the site.');
   });
 });

@@ -5,6 +5,7 @@ import { parts } from '../../labs/host/parts.ts';
 import type { LabHost } from '../../labs/host/protocol.ts';
 import { words } from '../../labs/lessons/quorum/words.ts';
 import { waysOf } from '../../src/lab/back-in-time/ways.ts';
+import { splitCodeSpans } from '../../src/lab/code-span.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';
 import { previewActions } from '../../src/lab/record-actions.ts';
 import { Storage } from '../back-in-time/storage.ts';
@@ -82,6 +83,14 @@ it('notices a hang without a key press, even in the first command', async () => 
   expect(session.keeper!.note.value).toContain('`sleep 2; hang`');
 });
 
+it('blames the running command, quoted exactly, and not one typed ahead', async () => {
+  const session = await load(80, 'sleep `echo 3`; hang', 'echo innocent');
+  await pass(20);
+  session.open();
+  expect(splitCodeSpans(session.keeper!.note.value)[1]).toBe('sleep `echo 3`; hang');
+  expect(saved(session)).toEqual([]);
+});
+
 it('doesn’t mistake a paused lab for a hung one', async () => {
   const session = await load(80, 'echo kept');
   session.togglePause();
@@ -95,8 +104,8 @@ it('previews what was typed ahead as whole commands', async () => {
   await pass(1);
   expect(saved(session)).toEqual([
     '`sleep 8` on workstation',
-    '`echo ahead` on workstation',
-    '`ls` on workstation (2 times)',
+    '`echo ahead` on workstation (typed while a program ran)',
+    '`ls` on workstation (typed while a program ran) (2 times)',
     'Ctrl-C on workstation',
     '`rm` on workstation (not entered)',
   ]);

@@ -41,7 +41,7 @@ it('rewrites generated values, even typed key by key, but not typos or chosen va
   expect(codesOf(original).filter((code) => code !== 0)).toEqual([1, 1]);
   expect(codesOf(session)).toEqual(codesOf(original));
   expect(report.replacements).toHaveLength(4);
-  expect(formatReplay(report)).toMatch(/use `shop-\S+` instead of `shop-\S+`, and 3 more/);
+  expect(formatReplay(report)).toMatch(/use `shop-\S+` instead of `shop-\S+` \(4 values/);
 });
 
 it('rewrites nothing if the values still match, not even the name of a replaced pod', async () => {
@@ -58,6 +58,6 @@ it('rewrites a 49e033c record only once throttling has shifted the run', async (
   const recording = { ...original.recording(0), isOfOtherBuild: true, build: '49e033c' };
   expect(playRecord(await open('new'), recording).replacements).toEqual([]);
   const throttled = await open('new');
-  run(throttled, 'timeout 0.1 bash -c "while :; do :; done"');
+  run(throttled, 'timeout 0.1 seq 1e9 >/dev/null');
   expect(playRecord(throttled, recording).replacements).not.toEqual([]);
 });

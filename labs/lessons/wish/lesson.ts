@@ -127,7 +127,8 @@ function checkUnnoticed(view: LabView): string | undefined {
   const isSo = (scene: Scene): boolean => isGone(scene, 'kube-controller-manager');
   if (hasFollowed(view, [DELETE_PODS, GET_PODS], isSo)) return undefined;
   return isSo(view.scene)
-    ? 'The controller manager is gone. Delete a pod that runs, and list the others.'
+    ? 'The controller manager is gone. Delete a running pod, using a name from ' +
+        '`kubectl get pods`, then list the pods again.'
     : 'The controller manager runs. Move its file away on `cp-1`.';
 }
 
