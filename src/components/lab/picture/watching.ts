@@ -3,6 +3,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Layout } from './layout/layout.ts';
+import { onResize } from '../on-resize.ts';
 
 /** What the page leaves the picture. Units: pixels. */
 export interface Room {
@@ -44,13 +45,10 @@ export function useRoom(
   useLayoutEffect(measure, [cardsAt]);
   useEffect(() => {
     if (frame.current === null) return undefined;
-    const observer = new ResizeObserver(() => latest.current());
     // Rows leave room over, so a page that grows is seen only in the parts around the picture.
     const picture = frame.current.parentElement!;
-    for (const part of [frame.current, picture, ...picture.parentElement!.children]) {
-      observer.observe(part);
-    }
-    return () => observer.disconnect();
+    const parts = [frame.current, picture, ...picture.parentElement!.children];
+    return onResize(parts, () => latest.current());
   }, []);
   return room.value;
 }

@@ -5,6 +5,7 @@
  */
 import type { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
+import { onResize } from '../on-resize.ts';
 
 /** `crictl ps` needs 188, `etcdctl endpoint status -w table` 145. */
 const PROMPT_COLUMNS = 190;
@@ -18,7 +19,6 @@ const MARGIN_COLUMNS = 8;
  * Shape: a function that ends it
  */
 export function keepFitting(place: HTMLElement, terminal: Terminal, fit: FitAddon): () => void {
-  let frame = 0;
   let columnsInView = terminal.cols;
   // Output that comes while a terminal is shown again and is smaller now can leave its end out of
   // view: xterm.js still scrolls by the old height, and takes that for the reader's wish.
@@ -33,12 +33,8 @@ export function keepFitting(place: HTMLElement, terminal: Terminal, fit: FitAddo
     terminal.resize(isFilled ? room.cols : Math.max(room.cols, PROMPT_COLUMNS), room.rows);
     widen(terminal, columnsInView);
   };
-  const observer = new ResizeObserver(() => {
-    cancelAnimationFrame(frame);
-    frame = requestAnimationFrame(refit);
-  });
   refit();
-  observer.observe(place);
+  const stopResizing = onResize([place], refit);
   const mark = (): void => markCut(place);
   place.addEventListener('scroll', mark, { passive: true });
   let hasMoved = false;
@@ -55,8 +51,7 @@ export function keepFitting(place: HTMLElement, terminal: Terminal, fit: FitAddo
     }),
   ];
   return () => {
-    cancelAnimationFrame(frame);
-    observer.disconnect();
+    stopResizing();
     place.removeEventListener('scroll', mark);
     for (const listener of listeners) listener.dispose();
   };

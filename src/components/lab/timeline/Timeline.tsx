@@ -14,6 +14,7 @@ import MomentMenu, { type Moment } from './MomentMenu.tsx';
 import { placeDeeds } from './scale.ts';
 import UnderWay from './UnderWay.tsx';
 import { momentsOf, waysOf } from './words.ts';
+import { onResize } from '../on-resize.ts';
 
 interface Props {
   session: LabSession;
@@ -91,10 +92,6 @@ function useWidth(place: RefObject<HTMLElement>): number {
     width.value = place.current?.clientWidth || width.peek();
   };
   useLayoutEffect(measure, []);
-  useEffect(() => {
-    const observer = new ResizeObserver(measure);
-    observer.observe(place.current!);
-    return () => observer.disconnect();
-  }, []);
+  useEffect(() => onResize([place.current!], measure), []);
   return width.value;
 }
