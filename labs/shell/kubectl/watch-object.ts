@@ -1,4 +1,4 @@
-import { isStatus, type KubeObject } from '../../cluster/api/index.ts';
+import { isStatus, type KubeObject, type WatchEvent } from '../../cluster/api/index.ts';
 import { after, select, type Task } from '../../cluster/kernel/index.ts';
 import type { Client } from './client.ts';
 import { Failure } from './failure.ts';
@@ -62,4 +62,44 @@ function* follow(
       if (isEnough !== false) return done(isEnough instanceof Failure ? isEnough : undefined);
     }
   }
+}
+
+/**
+ * Watches for changes to an object that was already read. After an ERROR event, such as for an
+ * expired resource version, it lists again and reports what it missed.
+ *
+ * Source: client-go tools/watch/until.go `UntilWithSync`
+ */
+export function* watchWithRelist(
+  client: Client,
+  path: string,
+  object: KubeObject,
+): Task<(() => Task<WatchEvent | Failure | undefined>) | Failure> {
+  const collection = path.slice(0, path.lastIndexOf('/'));
+  const only = { fieldSelector: `metadata.name=${object.metadata.name}` };
+  const watchFrom = ({ resourceVersion = '' }: List['metadata']): ReturnType<Client['watch']> =>
+    client.watch(collection, { ...only, resourceVersion });
+  let known = object;
+  let next = yield* watchFrom(known.metadata);
+  if (next instanceof Failure) return next;
+  return function* () {
+    while (!(next instanceof Failure)) {
+      const event = yield* next();
+      if (event === undefined) return undefined;
+      if (!isStatus(event.object)) {
+        known = event.object;
+        return event;
+      }
+      const list = yield* client.get<List>(collection, only);
+      if (list instanceof Failure) return list;
+      const [current] = list.items;
+      if (current === undefined) return { type: 'DELETED', object: known };
+      next = yield* watchFrom(list.metadata);
+      if (current.metadata.resourceVersion === known.metadata.resourceVersion) continue;
+      // List items have no kind of their own.
+      known = { ...current, apiVersion: object.apiVersion, kind: object.kind };
+      return { type: 'MODIFIED', object: known };
+    }
+    return next;
+  };
 }

@@ -4,6 +4,7 @@ import type { Client } from '../client.ts';
 import { Failure } from '../failure.ts';
 import { parseDuration } from '../flags.ts';
 import type { Session } from '../session.ts';
+import { watchWithRelist } from '../watch-object.ts';
 import { findRollouts, isDeployment, type Named, type Rollout } from './find-rollouts.ts';
 import { revisionOf } from './versions.ts';
 
@@ -31,10 +32,7 @@ function* follow(
   if (first instanceof Failure) return first;
   yield* process.print(`${first.text}\n`);
   if (first.isDone || !session.isOn('watch')) return undefined;
-  const { name = '', resourceVersion = '' } = object.metadata;
-  const collection = path.slice(0, path.lastIndexOf('/'));
-  const query = { fieldSelector: `metadata.name=${name}`, resourceVersion };
-  const next = yield* client.watch(collection, query);
+  const next = yield* watchWithRelist(client, path, object);
   if (next instanceof Failure) return next;
   let result: Failure | undefined;
   const watching = process.go(
@@ -42,6 +40,10 @@ function* follow(
       for (;;) {
         const event = yield* next();
         if (event === undefined) return;
+        if (event instanceof Failure) {
+          result = event;
+          return;
+        }
         if (event.type === 'DELETED') {
           result = new Failure('object has been deleted');
           return;
