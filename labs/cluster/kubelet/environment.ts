@@ -1,9 +1,16 @@
 import type { Container as ContainerSpec, EnvVar, Pod } from '../api/index.ts';
-import type { Environment, Task } from '../kernel/index.ts';
+import { MIB, type Environment, type Task } from '../kernel/index.ts';
 import type { ApiObjects } from './api-objects.ts';
 import { readPodField } from './pod-field.ts';
 import { readResourceField } from './resource-field.ts';
 import { valuesOf } from './volumes/payload.ts';
+
+/** Linux's usual ARG_MAX. It applies to the environment, the command and the arguments each. */
+export const EXPANDED_MAX = 2 * MIB;
+
+function tooLong(what: string): string {
+  return `${what} too long (lab limit: ${EXPANDED_MAX / MIB} MiB)`;
+}
 
 /**
  * The variables of a container: whole ConfigMaps and Secrets first, then those named one by one, in
@@ -31,10 +38,15 @@ export function* environmentOf(
       variables[`${prefix}${key}`] = value;
     }
   }
+  let room = EXPANDED_MAX;
   for (const variable of env) {
     const value = yield* valueOf(objects, pod, container, variable);
     if (typeof value === 'object') return value.error;
-    if (value !== undefined) variables[variable.name] = expand(value, variables);
+    if (value === undefined) continue;
+    const expanded = expand(value, variables, room);
+    if (expanded === undefined) return tooLong('environment');
+    room -= expanded.length;
+    variables[variable.name] = expanded;
   }
   return variables;
 }
@@ -69,13 +81,31 @@ function* valueOf(
   return { error: `couldn't find key ${key} in ${title} ${namespace}/${name}` };
 }
 
+/** Expands a container's command or arguments. Errors: a message if the result is too long */
+export function expandWords(words: readonly string[], variables: Environment): string[] | string {
+  const result: string[] = [];
+  let room = EXPANDED_MAX;
+  for (const word of words) {
+    const expanded = expand(word, variables, room);
+    if (expanded === undefined) return tooLong('argument list');
+    room -= expanded.length;
+    result.push(expanded);
+  }
+  return result;
+}
+
 /**
  * Shape:  `$(NAME)` becomes the variable's value, if there is one; `$$(NAME)` stays `$(NAME)`
+ * Errors: undefined if the result is longer than `room`
  * Source: third_party/forked/golang/expansion
  */
-export function expand(text: string, variables: Environment): string {
-  return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => {
+function expand(text: string, variables: Environment, room: number): string | undefined {
+  let inserted = 0;
+  const expanded = text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => {
     if (name === undefined) return '$';
-    return variables[name] ?? whole;
+    const value = Object.hasOwn(variables, name) ? variables[name]! : whole;
+    inserted += value.length;
+    return inserted > room ? '' : value;
   });
+  return Math.max(inserted, expanded.length) > room ? undefined : expanded;
 }

@@ -1,7 +1,7 @@
 import type { Container as ContainerSpec, EphemeralContainer, Pod } from '../api/index.ts';
 import { hash32, type Task } from '../kernel/index.ts';
 import { machineOf } from '../machine/index.ts';
-import { environmentOf, expand } from './environment.ts';
+import { environmentOf, expandWords } from './environment.ts';
 import { runHook } from './lifecycle-hook.ts';
 import { memoryLimitOf } from './memory-limit.ts';
 import { nameMounts } from './name-files.ts';
@@ -48,6 +48,10 @@ export function* startContainer(
   const own = yield* environmentOf(context.objects, withAddresses(sync, sandbox), spec);
   if (typeof own === 'string') return misfit(own);
   const env = { ...services, ...own };
+  const command = expandWords(spec.command ?? [], env);
+  if (typeof command === 'string') return misfit(command);
+  const args = expandWords(spec.args ?? [], env);
+  if (typeof args === 'string') return misfit(args);
   const root = whyNotAsRoot(pod, spec);
   if (root !== undefined) return misfit(root);
   const target = targetOf(sync, spec);
@@ -59,8 +63,8 @@ export function* startContainer(
   const container = yield* runtime.createContainer(sandbox, {
     name: spec.name,
     image,
-    command: (spec.command ?? []).map((word) => expand(word, env)),
-    args: (spec.args ?? []).map((word) => expand(word, env)),
+    command,
+    args,
     ...(spec.workingDir && { workingDir: spec.workingDir }),
     hasInput: spec.stdin ?? false,
     hasTerminal: spec.tty ?? false,
