@@ -9,7 +9,7 @@ export const assignments: ReadonlySet<string> = new Set([
   ...['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='],
 ]);
 
-type Run = (filter: Filter, value: Json) => Outcome;
+export type Run = (filter: Filter, value: Json) => Outcome;
 /** What comes in a value's place. Nothing: it is taken away. */
 type Change = (value: Json) => Outcome;
 

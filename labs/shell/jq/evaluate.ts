@@ -1,9 +1,11 @@
 import { chargeValue } from './cost.ts';
 import { charge, COST, limitCount, limitDepth } from '../../cluster/kernel/index.ts';
+import { Accumulator } from './accumulator.ts';
 import { assign, assignments, remove } from './assign.ts';
 import { functions } from './functions.ts';
 import { applyFormat } from './formats.ts';
 import { add, combine } from './operators.ts';
+import { reduceStep } from './reduce.ts';
 import type { Filter } from './syntax.ts';
 import { asText, collect, each, failed, iterate, one, type Outcome } from './outcome.ts';
 import {
@@ -88,13 +90,14 @@ function runOther(
       if (start.error !== undefined || items.error !== undefined) {
         return failed(start.error ?? items.error!);
       }
-      let state: Json = start.values.at(-1) ?? null;
+      const state = new Accumulator();
+      state.replace(start);
       for (const item of items.values) {
-        const next = evaluate(filter.step, state, { ...scope, [filter.name]: item });
-        if (next.error !== undefined) return failed(next.error);
-        state = next.values.at(-1) ?? null;
+        const bound = { ...scope, [filter.name]: item };
+        const error = reduceStep(filter.step, state, (step, value) => evaluate(step, value, bound));
+        if (error !== undefined) return failed(error);
       }
-      return one(state);
+      return one(state.value);
     }
     default: {
       if (filter.name === 'del') {

@@ -3,7 +3,7 @@ import { charge, COST, limitCount } from '../../cluster/kernel/index.ts';
 import { collect, each, failed, iterate, one, asText, type Outcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { listFunctions } from './list-functions.ts';
-import { add } from './operators.ts';
+import { Accumulator } from './accumulator.ts';
 import { textFunctions } from './text-functions.ts';
 import {
   compare,
@@ -91,10 +91,7 @@ function mapValues(input: Json, body: Argument): Outcome {
 export const functions: Readonly<Record<string, JqFunction>> = {
   ...listFunctions,
   ...textFunctions,
-  'add/0': (input) =>
-    each(collect(iterate(input)), (items) =>
-      (items as Json[]).reduce<Outcome>((sum, item) => each(sum, (so) => add(so, item)), one(null)),
-    ),
+  'add/0': addAll,
   'contains/1': (input, wanted) => each(wanted!(input), (value) => contains(input, value)),
   'empty/0': () => ({ values: [] }),
   'error/0': (input) => failed(input),
@@ -132,4 +129,15 @@ function range(from: Json, to: Json): Outcome {
   const values: number[] = [];
   for (let at = 0; at < to - from; at++) values.push(from + at);
   return { values };
+}
+
+function addAll(input: Json): Outcome {
+  const items = iterate(input);
+  if (items.error !== undefined) return items;
+  const sum = new Accumulator();
+  for (const item of items.values) {
+    const error = sum.add(item);
+    if (error !== undefined) return failed(error);
+  }
+  return one(sum.value);
 }

@@ -1,10 +1,11 @@
 import { charge, limitDepth } from '../../cluster/kernel/index.ts';
 import { tokenize, type Token } from './token.ts';
+import type { Json } from './value.ts';
 
 /** A filter, taken apart. */
 export type Filter =
   | { readonly kind: 'identity' | 'recurse' }
-  | { readonly kind: 'literal'; readonly value: null | boolean | number | string }
+  | { readonly kind: 'literal'; readonly value: Json }
   | {
       readonly kind: 'string';
       readonly pieces: readonly (string | Filter)[];

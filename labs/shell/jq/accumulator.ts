@@ -1,0 +1,39 @@
+import { charge, limitCount } from '../../cluster/kernel/index.ts';
+import { chargeValue } from './cost.ts';
+import { add } from './operators.ts';
+import type { Outcome } from './outcome.ts';
+import { isObject, type Json } from './value.ts';
+
+/** A running sum. An array or object is copied once and then grows in place, in linear time. */
+export class Accumulator {
+  value: Json = null;
+  #isOwned = false;
+
+  /** Takes the last value of an outcome. Returns its error, if any. */
+  replace({ error, values }: Outcome): Json | undefined {
+    this.value = values.at(-1) ?? null;
+    this.#isOwned = false;
+    return error;
+  }
+
+  /** The item must not contain the sum itself. Returns the error, if any. */
+  add(item: Json): Json | undefined {
+    const sum = this.value;
+    charge(0.25);
+    if (item === null) return undefined;
+    if (this.#isOwned && Array.isArray(sum) && Array.isArray(item)) {
+      chargeValue(item);
+      limitCount(sum.length + item.length, 'elements');
+      for (const element of item) sum.push(element);
+    } else if (this.#isOwned && isObject(sum) && isObject(item)) {
+      chargeValue(item);
+      // Unlike assignment, this treats `__proto__` as an ordinary key.
+      Object.defineProperties(sum, Object.getOwnPropertyDescriptors({ ...item }));
+    } else {
+      const error = this.replace(add(sum, item));
+      this.#isOwned = sum !== null;
+      return error;
+    }
+    return undefined;
+  }
+}
