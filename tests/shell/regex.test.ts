@@ -79,11 +79,16 @@ describe('the engine', () => {
   });
 
   it.each(['(a*)*b', '(?<!\\w)(a+)+b(?!\\w)'])('backtracks over %s in linear time', (source) => {
-    const budget = new StepBudget();
+    const budget = new StepBudget(0);
     const program = new RegexProgram(parseRegex(source, 'u'));
     const spans = new Backtracker(program, `${'a'.repeat(2_000)} ab`, true, budget).find(0);
     expect(spans?.slice(0, 2)).toEqual([2_001, 2_003]);
     expect(budget.spent).toBeLessThan(2_000 * 40);
+  });
+
+  it('scans a very long line with a simple pattern', () => {
+    const line = `${'1'.repeat(2_100_000)}Evicted`;
+    expect(new Regex('oomkilled|evicted|crashloop', 'iu').test(line)).toBe(true);
   });
 
   it('bounds a series of matches that each read to the end', () => {
@@ -154,7 +159,10 @@ describe('programs', () => {
   });
 
   it.each([
-    ['(a+)+\\1$', 'regular expression too complex for this input (lab limit: 10,000,000 steps)'],
+    [
+      '(a+)+\\1$',
+      'regular expression too complex (lab limit: 10,000,000 steps plus 32 per character)',
+    ],
     ['((a{999}){999}){999}', 'regular expression too big (lab limit: 100,000 elements)'],
   ])('refuse %s with an error', (pattern, message) => {
     expect(runBash(`echo ${TEXT} | grep -E '${pattern}'`)).toEqual({

@@ -1,4 +1,4 @@
-import type { StepBudget } from './limits.ts';
+import { limitSavedStates, type StepBudget } from './limits.ts';
 import type { Look, Reference, RegexProgram } from './program.ts';
 
 /** A failed match, or a slot that has no position. */
@@ -70,6 +70,7 @@ export class Backtracker {
           at = this.#test(step.test, at);
           break;
         case 'split':
+          limitSavedStates(stack.length / 2);
           // Inside a look-around, an earlier visit may have succeeded.
           if (!look && this.#revisits(step.id, at)) at = NONE;
           else stack.push(step.second, at);

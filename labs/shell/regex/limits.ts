@@ -5,6 +5,13 @@ const PATTERN_SIZE_MAX = 100_000;
 
 /** For all the matches in one line or string. Units: backtracker steps */
 const STEPS_MAX = 10_000_000;
+/** Added to that, so that a simple pattern can scan a very long line. */
+const STEPS_PER_CHARACTER = 32;
+
+/** Bounds the backtracker's memory, which a long line's step budget does not. */
+const SAVED_STATES_MAX = 10_000_000;
+
+const TOO_COMPLEX = 'regular expression too complex';
 
 /** What one step costs the command. Units: work */
 export const STEP_WORK = 1 / 32;
@@ -14,15 +21,24 @@ export function limitPatternSize(size: number): void {
   throw new LimitError('regular expression too big', PATTERN_SIZE_MAX, 'elements');
 }
 
+export function limitSavedStates(count: number): void {
+  if (count > SAVED_STATES_MAX) throw new LimitError(TOO_COMPLEX, SAVED_STATES_MAX, 'saved states');
+}
+
 /** The work done on one text. Counting instead of timing keeps replays exact. */
 export class StepBudget {
   spent = 0;
   searches = 0;
+  readonly #max: number;
+
+  constructor(textLength: number) {
+    this.#max = STEPS_MAX + textLength * STEPS_PER_CHARACTER;
+  }
 
   spend(steps: number): void {
     this.spent += steps;
     charge(steps * STEP_WORK);
-    if (this.spent <= STEPS_MAX) return;
-    throw new LimitError('regular expression too complex for this input', STEPS_MAX, 'steps');
+    if (this.spent <= this.#max) return;
+    throw new LimitError(TOO_COMPLEX, STEPS_MAX, `steps plus ${STEPS_PER_CHARACTER} per character`);
   }
 }

@@ -48,11 +48,11 @@ export class Regex {
   }
 
   test(text: string): boolean {
-    return this.#search(text, 0, new StepBudget()) !== undefined;
+    return this.#search(text, 0, new StepBudget(text.length)) !== undefined;
   }
 
   find(text: string): Match | undefined {
-    return this.#find(text, 0, new StepBudget());
+    return this.#find(text, 0, new StepBudget(text.length));
   }
 
   #find(text: string, from: number, budget: StepBudget): Match | undefined {
@@ -67,7 +67,7 @@ export class Regex {
 
   /** The searches share a budget: each is linear, but together they can be quadratic. */
   *findAll(text: string): Generator<Match, void> {
-    const budget = new StepBudget();
+    const budget = new StepBudget(text.length);
     for (let from = 0; from <= text.length;) {
       const match = this.#find(text, from, budget);
       if (match === undefined) return;
