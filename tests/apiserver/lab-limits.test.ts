@@ -43,8 +43,8 @@ describe('through the API', () => {
 
   test('every way to ask for too many pods is refused', () => {
     expect(deploy('big', 100_000)).toBe(
-      'deployments.apps "big" is forbidden: too many pods: 100,000 requested, ' +
-        '25,000 more during a rollout (lab limit: 3,000 pods)',
+      'deployments.apps "big" is forbidden: too many pods:\n100,000 requested, ' +
+        '25,000 more during a rollout\n(lab limit: 3,000 pods)',
     );
     expect(deploy('web', 2_400)).toBe('ok');
     const web = `${apps}/deployments/web`;

@@ -36,7 +36,8 @@ export const podLimit: Plugin = {
     if (surge > 0) parts.push(`${formatCount(surge)} more during a rollout`);
     if (others > 0) parts.push(`${formatCount(others)} in other workloads`);
     const limit = `lab limit: ${formatCount(PODS_MAX)} pods`;
-    return refuse(admission, `too many pods: ${parts.join(', ')} (${limit})`);
+    // After kubectl's long prefix, the rest of the line is beyond the terminal's right edge.
+    return refuse(admission, `too many pods:\n${parts.join(', ')}\n(${limit})`);
   },
 };
 

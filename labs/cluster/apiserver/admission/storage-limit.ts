@@ -46,7 +46,7 @@ function checkCount({ kind, operation, surroundings }: Admission): string | unde
   const max = OBJECTS_MAX_BY_KIND[kind.kind] ?? OBJECTS_MAX;
   if (operation !== 'create' || surroundings.usageOf(kind).count < max) return undefined;
   const limit = `lab limit: ${formatCount(max)} ${kind.plural}`;
-  return `too many ${kind.plural}; delete some first (${limit})`;
+  return `too many ${kind.plural}; delete some first\n(${limit})`;
 }
 
 const objectKinds: readonly Kind[] = kinds.filter((one) => one.isStored && one.kind !== 'Event');
@@ -57,5 +57,5 @@ function checkBytes({ kind, object, old, surroundings }: Admission): string | un
   if (bytes < STORED_MIB_MAX * 1_048_576) return undefined;
   const growth = old ? JSON.stringify(object).length - JSON.stringify(old).length : Infinity;
   if (growth <= SMALL_GROWTH) return undefined;
-  return `too much stored data; delete some objects first (lab limit: ${STORED_MIB_MAX} MiB)`;
+  return `too much stored data; delete some objects first\n(lab limit: ${STORED_MIB_MAX} MiB)`;
 }
