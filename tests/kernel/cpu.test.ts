@@ -15,9 +15,10 @@ function makeHost(): Host {
   return host;
 }
 
-function compute(host: Host, work: number): Process {
+function compute(host: Host, work: number, inContainer = false): Process {
   const process = host.spawn({
     argv: ['compute'],
+    ...(inContainer && { isolation: { netns: host.netns, mounts: [] } }),
     streams: [],
     *program() {
       for (let done = 0; done < work; done += 1_000) yield* pace(1_000);
@@ -49,14 +50,22 @@ test.each([1, 20])('%i runaways share one budget and leave small commands alone'
   expect(endsAtOnce(host, 10_000)).toBe(true);
 });
 
+test('a runaway container is throttled without slowing commands on hosts', () => {
+  const host = makeHost();
+  compute(host, 1e8, true);
+  host.kernel.run(MINUTE);
+  expect(host.kernel.cpu.hasThrottled).toBe(true);
+  expect(endsAtOnce(host, BURST_WORK)).toBe(true);
+});
+
 test('full speed returns only once the runaway is gone', () => {
   const host = makeHost();
   compute(host, 1e8);
   host.kernel.run(MINUTE);
-  host.kernel.cpu.resetIfIdle();
+  host.kernel.cpu.hosts.resetIfIdle();
   expect(endsAtOnce(host, BURST_WORK)).toBe(false);
   for (const process of host.processes.values()) process.signal('SIGINT');
-  host.kernel.cpu.resetIfIdle();
+  host.kernel.cpu.hosts.resetIfIdle();
   expect(endsAtOnce(host, BURST_WORK)).toBe(true);
 });
 

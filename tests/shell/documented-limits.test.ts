@@ -6,6 +6,7 @@ import { DEPTH_MAX as YAML_DEPTH_MAX } from '../../labs/cluster/client/yaml/scan
 import { VALUES_MAX } from '../../labs/cluster/client/yaml/value.ts';
 import * as cpu from '../../labs/cluster/kernel/cpu.ts';
 import * as sizes from '../../labs/cluster/kernel/limits.ts';
+import { EXPANDED_MAX } from '../../labs/cluster/kubelet/environment.ts';
 import { LOG_MAX } from '../../labs/cluster/kubelet/runtime/cri-log-stream.ts';
 import * as files from '../../labs/cluster/machine/file-limits.ts';
 import { JOURNAL_CAPACITY } from '../../labs/cluster/machine/journal.ts';
@@ -24,7 +25,7 @@ const page = readFileSync(new URL('../../content/limits.mdx', import.meta.url), 
 
 /** By the start of their row. */
 const limits = {
-  'Work that takes no time': cpu.BURST_WORK,
+  'Work before the clock advances': cpu.BURST_WORK,
   'Work at full speed': cpu.FULL_SPEED_WORK,
   'Work in one operation': cpu.OPERATION_WORK_MAX,
   'One string': sizes.STRING_MAX,
@@ -46,6 +47,7 @@ const limits = {
   'Values in a YAML': VALUES_MAX,
   'Data copied': COPIED_MAX,
   'Characters in the prompt': PROMPT_MAX,
+  "A container's": EXPANDED_MAX,
   'One paste': INPUT_CAPACITY,
   'Characters in a line': LINE_CAPACITY,
   'One container log': LOG_MAX,

@@ -7,8 +7,9 @@
  * replays exact.
  *
  * A command line and all its child processes share one account. Light accounts never wait. Heavy
- * ones share two lab-wide leaky buckets: the first holds them to about real time, and the second
+ * ones share two leaky buckets: the first holds them to about real time, and the second
  * slows a runaway much further so that replaying it is cheap. Cluster components have no account.
+ * Containers have their own pair of buckets, so a busy pod does not slow the reader's commands.
  */
 import { LimitError } from './limits.ts';
 import type { Task, Timers, Wait } from './wait.ts';
@@ -48,14 +49,25 @@ export class Cpu {
   /** True once any command has had to pause. */
   hasThrottled = false;
   readonly timers: Timers;
-  readonly #burstWork: number;
+  readonly burstWork: number;
+  readonly hosts: CpuPool = new CpuPool(this);
+  readonly containers: CpuPool = new CpuPool(this);
+
+  constructor(timers: Timers, burstWork = BURST_WORK) {
+    this.burstWork = burstWork;
+    this.timers = timers;
+  }
+}
+
+/** One pair of leaky buckets. */
+export class CpuPool {
+  readonly cpu: Cpu;
   #fastEmptyAtUs = 0;
   #slowEmptyAtUs = 0;
   #waiting = 0;
 
-  constructor(timers: Timers, burstWork = BURST_WORK) {
-    this.#burstWork = burstWork;
-    this.timers = timers;
+  constructor(cpu: Cpu) {
+    this.cpu = cpu;
   }
 
   /** Lets a new command start at full speed, unless another one is still being held back. */
@@ -65,18 +77,18 @@ export class Cpu {
 
   /** Adds work to the buckets, and returns the pause it requires, if any. */
   schedule(work: number): Wait<void> | undefined {
-    const { nowUs } = this.timers;
+    const { nowUs } = this.cpu.timers;
     this.#fastEmptyAtUs = Math.max(this.#fastEmptyAtUs, nowUs) + work;
     this.#slowEmptyAtUs = Math.max(this.#slowEmptyAtUs, nowUs) + work * SLOWDOWN;
     const readyAtUs = Math.max(
-      this.#fastEmptyAtUs - this.#burstWork,
+      this.#fastEmptyAtUs - this.cpu.burstWork,
       this.#slowEmptyAtUs - FULL_SPEED_WORK * SLOWDOWN,
     );
     return readyAtUs > nowUs ? this.#pause(Math.ceil(readyAtUs - nowUs)) : undefined;
   }
 
   #pause(delayUs: number): Wait<void> {
-    this.hasThrottled = true;
+    this.cpu.hasThrottled = true;
     return {
       arm: (wake, timers) => {
         let isWaiting = true;
@@ -99,18 +111,18 @@ export class Cpu {
 }
 
 export class CpuAccount {
-  readonly #cpu: Cpu;
+  readonly #pool: CpuPool;
   #unsettled = 0;
   #allowance = LIGHT_WORK;
   #settledAtUs = 0;
 
-  constructor(cpu: Cpu) {
-    this.#cpu = cpu;
+  constructor(pool: CpuPool) {
+    this.#pool = pool;
   }
 
   add(work: number): void {
     this.#unsettled += work;
-    this.#cpu.work += work;
+    this.#pool.cpu.work += work;
   }
 
   get isDue(): boolean {
@@ -118,13 +130,13 @@ export class CpuAccount {
   }
 
   *settle(): Task<void> {
-    const { timers } = this.#cpu;
+    const { timers } = this.#pool.cpu;
     const earned = (timers.nowUs - this.#settledAtUs) / LIGHT_US;
     const left = Math.min(LIGHT_WORK, this.#allowance + earned) - this.#unsettled;
     this.#allowance = Math.max(0, left);
     this.#unsettled = 0;
     this.#settledAtUs = timers.nowUs;
-    const pause = left < 0 ? this.#cpu.schedule(-left) : undefined;
+    const pause = left < 0 ? this.#pool.schedule(-left) : undefined;
     if (pause === undefined) return;
     yield pause;
     // Waiting earns no allowance, or many runaways together would get around the shared buckets.
@@ -179,7 +191,7 @@ export function charge(work: number): void {
   operationWork += work;
   if (operationWork > OPERATION_WORK_MAX) {
     operationWork = 0;
-    throw new LimitError('too much work in one operation', OPERATION_WORK_MAX, 'steps');
+    throw new LimitError('too much work in one operation', OPERATION_WORK_MAX, 'work units');
   }
   account.add(work);
 }

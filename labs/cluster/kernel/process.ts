@@ -1,6 +1,6 @@
 import { PIPE_CAPACITY } from './pipe.ts';
 import { MIB } from './limits.ts';
-import { COST, CpuAccount, pace } from './cpu.ts';
+import { COST, CpuAccount, pace, type CpuPool } from './cpu.ts';
 import { causeNow, type Cause } from './cause.ts';
 import { Condition } from './condition.ts';
 import type { Host } from './host.ts';
@@ -124,6 +124,10 @@ export class Process {
     return this.host.kernel;
   }
 
+  get cpuPool(): CpuPool {
+    return this.isolation ? this.kernel.cpu.containers : this.kernel.cpu.hosts;
+  }
+
   /** Where its sockets are. */
   get netns(): NetworkNamespace {
     return this.isolation?.netns ?? this.host.netns;
@@ -172,7 +176,7 @@ export class Process {
 
   /** Puts this process and its future children under the CPU and size limits for commands. */
   meter(): void {
-    this.account ??= new CpuAccount(this.kernel.cpu);
+    this.account ??= new CpuAccount(this.cpuPool);
   }
 
   /** Ties something to the life of the process. */

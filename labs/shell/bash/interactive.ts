@@ -47,7 +47,7 @@ export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> 
     }
     const text = command.kind === 'end' ? 'exit' : command.text;
     if (text.trim() === '') continue;
-    process.kernel.cpu.resetIfIdle();
+    process.cpuPool.resetIfIdle();
     process.meter();
     const exit = yield* runLine(shell, text, interrupted);
     if (command.kind === 'line') traceLine(shell, text);

@@ -40,7 +40,7 @@ export const sshd: Program = function* (process) {
   });
   log(`Server listening on 0.0.0.0 port ${SSH_PORT}.`);
   machine.systemd.notifyReady(process);
-  const account = new CpuAccount(process.kernel.cpu);
+  const account = new CpuAccount(process.cpuPool);
   for (;;) {
     const connection = yield* listener.accept();
     if (connection === undefined) return 0;
