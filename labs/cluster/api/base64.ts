@@ -1,11 +1,17 @@
 /** Texts that are the same bytes in UTF-8: nearly all that is encoded here. */
 const ASCII = /^[\0-\x7f]*$/;
 
+/** Few enough to pass as the arguments of one call. */
+const CHUNK_BYTES = 4_096;
+
 /** Encodes text, as UTF-8. */
 export function encodeBase64(text: string): string {
   if (ASCII.test(text)) return btoa(text);
   let bytes = '';
-  for (const byte of new TextEncoder().encode(text)) bytes += String.fromCharCode(byte);
+  const encoded = new TextEncoder().encode(text);
+  for (let at = 0; at < encoded.length; at += CHUNK_BYTES) {
+    bytes += Reflect.apply(String.fromCharCode, undefined, encoded.subarray(at, at + CHUNK_BYTES));
+  }
   return btoa(bytes);
 }
 

@@ -6,7 +6,12 @@ export function textField(field: number, text: string): number[] {
 }
 
 export function bytesField(field: number, bytes: readonly number[]): number[] {
-  return bytes.length === 0 ? [] : [(field << 3) | 2, ...varint(BigInt(bytes.length)), ...bytes];
+  return [...lengthPrefix(field, bytes.length), ...bytes];
+}
+
+/** The tag and length that precede a field's bytes. */
+export function lengthPrefix(field: number, length: number): number[] {
+  return length === 0 ? [] : [(field << 3) | 2, ...varint(BigInt(length))];
 }
 
 export function numberField(field: number, value: number): number[] {

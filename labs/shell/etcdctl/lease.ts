@@ -10,7 +10,7 @@ import {
   type LeaseTimeToLiveResponse,
 } from '../../cluster/client/etcd/index.ts';
 import { RpcError } from '../../cluster/client/grpc.ts';
-import { base64 } from '../../cluster/client/utf8.ts';
+import { base64 } from './encode-bytes.ts';
 import { show, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { flag, parseDuration } from './flags.ts';

@@ -1,4 +1,5 @@
 import type * as pb from '../../cluster/client/etcd/index.ts';
+import { charge, COST } from '../../cluster/kernel/index.ts';
 import type {
   EndpointHash,
   EndpointHealth,
@@ -103,6 +104,7 @@ function head(header: pb.ResponseHeader): string {
 }
 
 function pair(prefix: string, kv: pb.KeyValue): string {
+  charge(3);
   const fields: [string, string | number][] = [
     ['Key', quote(kv.key)],
     ['CreateRevision', kv.create_revision],
@@ -121,5 +123,7 @@ export function decimal(id: string): string {
 
 /** Go's `%q`. */
 export function quote(text: string): string {
-  return JSON.stringify(text).replace(/\\u00([01][0-9a-f])/g, '\\x$1');
+  const quoted = JSON.stringify(text);
+  charge((text.length + quoted.length) * COST.copy);
+  return quoted.replace(/\\u00([01][0-9a-f])/g, '\\x$1');
 }

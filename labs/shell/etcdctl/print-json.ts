@@ -1,5 +1,6 @@
 import type * as pb from '../../cluster/client/etcd/index.ts';
-import { base64 } from '../../cluster/client/utf8.ts';
+import { charge } from '../../cluster/kernel/index.ts';
+import { base64 } from './encode-bytes.ts';
 import { decimal } from './print-fields.ts';
 import type {
   EndpointHash,
@@ -134,6 +135,7 @@ export function headOf(header: pb.ResponseHeader): Json {
 }
 
 function pair(kv: pb.KeyValue): Json {
+  charge(10);
   return sparse({
     key: base64(kv.key),
     create_revision: kv.create_revision,

@@ -1,5 +1,6 @@
 import type * as pb from '../../cluster/client/etcd/index.ts';
-import { utf8 } from '../../cluster/client/utf8.ts';
+import { charge, COST } from '../../cluster/kernel/index.ts';
+import { hex } from './encode-bytes.ts';
 import type {
   EndpointHash,
   EndpointHealth,
@@ -84,15 +85,10 @@ export class SimplePrinter implements Printer {
   }
 
   #pair({ key, value }: pb.KeyValue): string {
+    charge(1 + (key.length + value.length) * COST.copy);
     const [k, v] = this.#isHex ? [hex(key), hex(value)] : [key, value];
     return this.isValueOnly ? `${v}\n` : `${k}\n${v}\n`;
   }
-}
-
-function hex(text: string): string {
-  return utf8(text)
-    .map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`)
-    .join('');
 }
 
 function joinRows({ rows }: Rows): string {

@@ -7,7 +7,7 @@ import {
   type Permission,
   type PermissionType,
 } from '../../cluster/client/etcd/index.ts';
-import { base64 } from '../../cluster/client/utf8.ts';
+import { base64 } from './encode-bytes.ts';
 import { invokeAndShow, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { flag } from './flags.ts';

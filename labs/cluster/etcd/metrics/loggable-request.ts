@@ -7,7 +7,7 @@ import type {
 } from '../../client/etcd/index.ts';
 import { utf8 } from '../../client/utf8.ts';
 import { encodeKeyValue, type Body } from '../mvcc/index.ts';
-import { bytesField, idField, numberField } from '../protobuf.ts';
+import { bytesField, idField, lengthPrefix, numberField } from '../protobuf.ts';
 import type { InternalRequest, Proposal } from '../apply/requests.ts';
 
 /*
@@ -103,7 +103,7 @@ export function sizeOfResponse(
 ): number {
   const { cluster_id, member_id, revision, raft_term } = header;
   if (!('lease_grant' in request || 'lease_revoke' in request)) {
-    return bytesOf(result, revision).length;
+    return encodedSize(result, revision);
   }
   const whole = [
     ...idField(1, cluster_id),
@@ -115,8 +115,8 @@ export function sizeOfResponse(
   return [...bytesField(1, whole), ...idField(2, ID), ...numberField(3, TTL)].length;
 }
 
-/** A response as protobuf, by the fields that it has. */
-function bytesOf(result: Body, revision: number): number[] {
+/** A response's size as protobuf, computed without building it. Units: bytes */
+export function encodedSize(result: object, revision: number): number {
   const { prev_kv, deleted, prev_kvs, kvs, more, count, succeeded, responses } = result as {
     readonly prev_kv?: KeyValue;
     readonly deleted?: number;
@@ -127,19 +127,23 @@ function bytesOf(result: Body, revision: number): number[] {
     readonly succeeded?: boolean;
     readonly responses?: readonly Body[];
   };
-  return [
+  let size = [
     ...bytesField(1, numberField(3, revision)),
-    ...(prev_kv ? bytesField(2, encodeKeyValue(prev_kv)) : []),
     ...numberField(2, deleted ?? 0),
-    ...(prev_kvs ?? []).flatMap((kv) => bytesField(3, encodeKeyValue(kv))),
-    ...(kvs ?? []).flatMap((kv) => bytesField(2, encodeKeyValue(kv))),
     ...numberField(3, more ? 1 : 0),
     ...numberField(4, count ?? 0),
     ...numberField(2, succeeded ? 1 : 0),
-    ...(responses ?? []).flatMap((response) => {
-      const [kind = '', inner] = Object.entries(response)[0]!;
-      const field = ['range', 'put', 'delete_range', 'txn'].indexOf(kind) + 1;
-      return bytesField(3, bytesField(field, bytesOf(inner as Body, revision)));
-    }),
-  ];
+  ].length;
+  for (const kv of [prev_kv ?? [], prev_kvs ?? [], kvs ?? []].flat()) {
+    size += fieldSize(encodeKeyValue(kv).length);
+  }
+  for (const response of responses ?? []) {
+    size += fieldSize(fieldSize(encodedSize(Object.values(response)[0] as Body, revision)));
+  }
+  return size;
+}
+
+/** Every tag here takes one byte, so the field number makes no difference. */
+function fieldSize(length: number): number {
+  return lengthPrefix(1, length).length + length;
 }

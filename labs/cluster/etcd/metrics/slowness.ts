@@ -5,9 +5,8 @@ import { formatRfc3339, SECOND } from '../../kernel/index.ts';
 import type { Counters } from './counters.ts';
 import { diskBoundsUs, Histogram } from './histogram.ts';
 import type { EtcdLog } from '../log.ts';
-import { formatProposal, sizeOfResponse } from './loggable-request.ts';
-import { encodeKeyValue, type Body } from '../mvcc/index.ts';
-import { bytesField, numberField } from '../protobuf.ts';
+import { encodedSize, formatProposal, sizeOfResponse } from './loggable-request.ts';
+import type { Body } from '../mvcc/index.ts';
 import type { Id, Message } from '../raft/index.ts';
 import type { Proposal } from '../apply/requests.ts';
 
@@ -159,12 +158,7 @@ function formatRange({ key, limit, range_end, revision, serializable }: RangeReq
 }
 
 /** Of the header only the revision is there yet. */
-function formatResponse({ count, header, kvs, more }: RangeResponse): string {
-  const size = [
-    ...bytesField(1, numberField(3, header.revision)),
-    ...kvs.flatMap((kv) => bytesField(2, encodeKeyValue(kv))),
-    ...(more ? numberField(3, 1) : []),
-    ...numberField(4, count),
-  ].length;
-  return `range_response_count:${kvs.length} size:${size}`;
+function formatResponse(response: RangeResponse): string {
+  const size = encodedSize(response, response.header.revision);
+  return `range_response_count:${response.kvs.length} size:${size}`;
 }

@@ -1,5 +1,5 @@
 import type { KeyValue } from '../../client/etcd/index.ts';
-import { idField, numberField, textField, uint64 } from '../protobuf.ts';
+import { idField, lengthPrefix, numberField, textField, uint64 } from '../protobuf.ts';
 import type { Version } from './key-index.ts';
 
 /**
@@ -12,18 +12,25 @@ export function encodeRevision({ main, sub, kv }: Version): number[] {
 }
 
 /** What stands there: of a tombstone the key alone. */
-export function encodeVersion(key: string, { kv }: Version): number[] {
+export function encodeVersion(key: string, { kv }: Version): ArrayLike<number> {
   return kv === undefined ? textField(1, key) : encodeKeyValue(kv);
 }
 
 /** Source: api/mvccpb/kv.proto */
-export function encodeKeyValue(kv: KeyValue): number[] {
-  return [
+export function encodeKeyValue(kv: KeyValue): Uint8Array {
+  // Values can be megabytes long, which is too slow for a plain array.
+  const value = new TextEncoder().encode(kv.value);
+  const head = [
     ...textField(1, kv.key),
     ...numberField(2, kv.create_revision),
     ...numberField(3, kv.mod_revision),
     ...numberField(4, kv.version),
-    ...textField(5, kv.value),
-    ...idField(6, kv.lease),
+    ...lengthPrefix(5, value.length),
   ];
+  const tail = idField(6, kv.lease);
+  const bytes = new Uint8Array(head.length + value.length + tail.length);
+  bytes.set(head);
+  bytes.set(value, head.length);
+  bytes.set(tail, head.length + value.length);
+  return bytes;
 }

@@ -11,9 +11,9 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
 export class Crc32c {
   #state = 0xffffffff;
 
-  feed(bytes: readonly number[]): void {
+  feed(bytes: ArrayLike<number>): void {
     let crc = this.#state;
-    for (const byte of bytes) crc = (crc >>> 8) ^ table[(crc ^ byte) & 0xff]!;
+    for (let at = 0; at < bytes.length; at++) crc = (crc >>> 8) ^ table[(crc ^ bytes[at]!) & 0xff]!;
     this.#state = crc;
   }
 

@@ -6,7 +6,7 @@ import type { Database } from './database.ts';
 import { encodeRevision, encodeVersion } from '../mvcc/index.ts';
 import { bytesField, idField, numberField, textField, uint64 } from '../protobuf.ts';
 
-type Record = readonly [key: readonly number[], value: readonly number[]];
+type Record = readonly [key: readonly number[], value: ArrayLike<number>];
 
 /** What `snapshot status` says of a database. */
 export interface DatabaseStatus {
