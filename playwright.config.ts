@@ -11,7 +11,8 @@ const paths = { chromium: findChromium(), firefox: findFirefox() };
 export default defineConfig({
   testDir: 'tests/browser',
   outputDir: 'test-results',
-  workers: 2,
+  // One more than the cores we plan for, because tests often wait for a lab's clock.
+  workers: 3,
   fullyParallel: true,
   forbidOnly: true,
   // Patient, for machines with much else to do: a test that passes does not wait.
@@ -24,7 +25,7 @@ export default defineConfig({
     url: origin,
     reuseExistingServer: false,
   },
-  // The slowest first, so that both workers have something to do until the end.
+  // The slowest first, so that all workers have something to do until the end.
   projects: [
     // Safari's engine, over WebDriver: its tests start it themselves.
     {

@@ -20,6 +20,8 @@ export default defineConfig({
     // Node loads the engine itself: Vitest's module runner turns each cross-module call into a
     // getter lookup.
     server: { deps: { external: process.features.typescript ? [engine] : [] } },
+    // The simulator creates many short-lived objects, so a larger young generation saves time.
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128'],
     sequence: { sequencer: SlowestFirst },
     // Without this, one core is left idle: on a machine with two, half of them.
     maxWorkers: '100%',

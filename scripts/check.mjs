@@ -16,15 +16,20 @@ import { teamFolder } from './team.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** One of them takes as long as all others together: each half has a core where there are two. */
+/** Fewer garbage collections in tools that parse the whole project. */
+const LARGE_HEAP = '--min-semi-space-size=64';
+
 const types = { name: 'types', args: ['scripts/astro.mjs', 'check'] };
-const others = [
+/** These need no build, so they use the second core while the site is packed. */
+const onSource = [
   { name: 'lint', args: ['node_modules/oxlint/bin/oxlint', '--deny-warnings'] },
   {
     name: 'format',
     args: ['node_modules/prettier/bin/prettier.cjs', '--check', '--log-level=warn', '.'],
     advice: '`npm run format` mends it',
   },
+];
+const onBuild = [
   { name: 'floors and tidy', args: ['node_modules/vitest/vitest.mjs', 'run', 'tests/tidy'] },
   { name: 'links', args: ['scripts/links.mjs'] },
 ];
@@ -37,11 +42,16 @@ const ownEnv = {
   QUORATE_TEAM: existsSync(`${teamFolder}/pages`) ? teamFolder : 'tests/team/kept',
 };
 
+const sourceResults = runAll(onSource);
 const build = await run({ name: 'pack', args: ['scripts/pack.mjs'] });
 const exporting = ['command/quorate.mjs', 'export', site, '--base', ownEnv.QUORATE_BASE];
 const exported = await run({ name: 'export', args: exporting });
 // The floors' test and the links read what the build left behind; without it they say so.
-const results = [build, exported, ...(await Promise.all([runAll([types]), runAll(others)])).flat()];
+const results = [
+  build,
+  exported,
+  ...(await Promise.all([runAll([types]), sourceResults, runAll(onBuild)])).flat(),
+];
 for (const folder of [site, packed]) rmSync(folder, { recursive: true, force: true });
 
 const failed = results.filter((result) => result.exitCode !== 0);
@@ -66,7 +76,11 @@ function run(check) {
   const started = performance.now();
   const env = process.stdout.isTTY ? { ...ownEnv, FORCE_COLOR: '1' } : ownEnv;
   return new Promise((resolve) => {
-    const child = spawn(process.execPath, check.args, { cwd: root, env, stdio: 'pipe' });
+    const child = spawn(process.execPath, [LARGE_HEAP, ...check.args], {
+      cwd: root,
+      env,
+      stdio: 'pipe',
+    });
     let output = '';
     const take = (chunk) => (output += chunk);
     child.stdout.on('data', take);
