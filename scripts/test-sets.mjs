@@ -41,6 +41,11 @@ export const fullNodeTests = [
   'topology/application',
   'host/gateway',
   'host/wire',
+  'host/worker-parts',
+  'host/pacer',
+  'host/relay',
+  'kubelet/pod-spec',
+  'controllers/switches',
   // `npm run check` runs these too.
   'tidy/tidy',
   'tidy/floors',
