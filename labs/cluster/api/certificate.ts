@@ -31,16 +31,41 @@ export interface PrivateKey {
   readonly keyId: string;
 }
 
+/** A PKCS #10 request: asks a CA to certify that a key belongs to a subject. */
+export interface CertificateRequest {
+  readonly subject: Subject;
+  /** DNS names and IP addresses. */
+  readonly sans: readonly string[];
+  readonly keyId: string;
+}
+
 const CERTIFICATE = 'CERTIFICATE';
+const REQUEST = 'CERTIFICATE REQUEST';
 const KEY = 'RSA PRIVATE KEY';
+/** OpenSSL 3 writes keys as PKCS #8, where kubeadm writes PKCS #1. */
+const PKCS8_KEY = 'PRIVATE KEY';
 const PUBLIC_KEY = 'PUBLIC KEY';
 
 export function encodeCertificate(certificate: Certificate): string {
   return encodePem(CERTIFICATE, certificate);
 }
 
-export function encodeKey(key: PrivateKey): string {
-  return encodePem(KEY, key);
+export function encodeCertificateRequest({ subject, sans, keyId }: CertificateRequest): string {
+  return encodePem(REQUEST, { subject, sans, keyId });
+}
+
+/** Errors: undefined if the text has no well-formed CERTIFICATE REQUEST block. */
+export function decodeCertificateRequest(pem: string): CertificateRequest | undefined {
+  const [request] = decodePem(REQUEST, pem) as Partial<CertificateRequest>[];
+  const isWellFormed =
+    typeof request?.subject?.commonName === 'string' &&
+    Array.isArray(request.subject.organizations) &&
+    Array.isArray(request.sans);
+  return isWellFormed ? (request as CertificateRequest) : undefined;
+}
+
+export function encodeKey(key: PrivateKey, format: 'pkcs1' | 'pkcs8' = 'pkcs1'): string {
+  return encodePem(format === 'pkcs1' ? KEY : PKCS8_KEY, key);
 }
 
 /** The half that others may have. Differs: it says the same as the private one */
@@ -64,7 +89,7 @@ export function decodeKey(pem: string): PrivateKey | undefined {
 }
 
 export function decodeKeys(pem: string): PrivateKey[] {
-  return [KEY, PUBLIC_KEY].flatMap((label) => decodePem(label, pem)) as PrivateKey[];
+  return [KEY, PKCS8_KEY, PUBLIC_KEY].flatMap((label) => decodePem(label, pem)) as PrivateKey[];
 }
 
 function decodePem(label: string, pem: string): unknown[] {
