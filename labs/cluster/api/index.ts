@@ -15,6 +15,7 @@
  * Source:  Kubernetes v1.36
  */
 export { decodeBase64, encodeBase64, sizeOfBase64 } from './base64.ts';
+export * from './bootstrap-token.ts';
 export { escapeUrl } from './escape.ts';
 export * from './certificate.ts';
 export { complete, decodeObject, describeUnknown, type Complain } from './decode-object.ts';

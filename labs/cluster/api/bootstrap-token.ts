@@ -1,0 +1,46 @@
+// Bootstrap token Secrets. Source: k8s.io/cluster-bootstrap token/api/types.go, util/secrets
+import { decodeBase64 } from './base64.ts';
+import type { Secret } from './kinds/secret.ts';
+import { parseTimestamp } from './timestamp.ts';
+
+export const BOOTSTRAP_SECRET_TYPE = 'bootstrap.kubernetes.io/token';
+/** Followed by the token ID. The Secrets are in kube-system. */
+export const BOOTSTRAP_SECRET_PREFIX = 'bootstrap-token-';
+/** Captures the ID and the secret. */
+export const BOOTSTRAP_TOKEN_PATTERN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
+export const BOOTSTRAP_GROUP_PATTERN = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
+
+export type BootstrapTokenField =
+  | 'token-id'
+  | 'token-secret'
+  | 'expiration'
+  | 'description'
+  | 'auth-extra-groups'
+  | 'usage-bootstrap-authentication'
+  | 'usage-bootstrap-signing';
+
+/** Returns a field's decoded value, or '' if the Secret doesn't have it. */
+export function readTokenField({ data }: Secret, field: BootstrapTokenField): string {
+  return decodeBase64(data?.[field] ?? '') ?? '';
+}
+
+/** Seconds since 1970: Infinity without an expiration, and 0 if it can't be parsed. */
+export function tokenExpiresAt(secret: Secret): number {
+  const text = readTokenField(secret, 'expiration');
+  return text === '' ? Infinity : (parseTimestamp(text) ?? 0);
+}
+
+/** Returns `id.secret` if the Secret is a well-formed bootstrap token that allows this usage. */
+export function readBootstrapToken(
+  secret: Secret,
+  usage: 'authentication' | 'signing',
+): string | undefined {
+  const id = readTokenField(secret, 'token-id');
+  const password = readTokenField(secret, 'token-secret');
+  const isUsable =
+    secret.type === BOOTSTRAP_SECRET_TYPE &&
+    secret.metadata.name === BOOTSTRAP_SECRET_PREFIX + id &&
+    password !== '' &&
+    readTokenField(secret, `usage-bootstrap-${usage}`) === 'true';
+  return isUsable ? `${id}.${password}` : undefined;
+}
