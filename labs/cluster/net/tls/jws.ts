@@ -25,7 +25,7 @@ function hmac(key: Uint8Array, message: Uint8Array): Uint8Array {
 }
 
 function digest(bytes: Uint8Array): Uint8Array {
-  return Uint8Array.from(sha256(bytes).match(/../g)!, (pair) => parseInt(pair, 16));
+  return Uint8Array.from(sha256(bytes), (byte) => byte.charCodeAt(0));
 }
 
 function toUrl(base64: string): string {
