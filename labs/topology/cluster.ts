@@ -91,6 +91,7 @@ export class Cluster {
         name: spec.name,
         addresses: [spec.address],
         programs: this.#programsOf(spec, profile),
+        binaries: profile.binariesOf?.(spec, topology),
         files: this.deliveredFiles(spec.name),
       });
       this.machines.set(spec.name, machine);

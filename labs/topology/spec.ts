@@ -21,6 +21,10 @@ export interface TopologySpec {
   readonly virtual?: VirtualAddress;
   /** True where Services have names: CoreDNS runs, and the machines know a name server. */
   readonly hasNames?: true;
+  /** The Kubernetes release, such as `v1.35.7`. The default is the latest that the lab has. */
+  readonly version?: string;
+  /** True if Kubernetes isn't installed yet, and the reader builds the cluster. */
+  readonly isEmpty?: true;
   /** What lies on the workstation besides, by path. */
   readonly files?: Readonly<Record<string, string>>;
   /** What was typed at the workstation before a reader comes. */
@@ -131,6 +135,11 @@ export function zonedTopology(zones: 2 | 3): TopologySpec {
 /** The same cluster with CoreDNS. */
 export function withNames(topology: TopologySpec): TopologySpec {
   return { ...topology, hasNames: true };
+}
+
+/** The same cluster at one of `KUBERNETES_VERSIONS`. */
+export function withVersion(topology: TopologySpec, version: string): TopologySpec {
+  return { ...topology, version };
 }
 
 /** The same with files on its workstation. Shape: `shop.yaml` lies where the reader works */

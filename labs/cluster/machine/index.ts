@@ -16,10 +16,24 @@ export { JournalStream } from './journal-stream.ts';
 export { LINUX_RELEASE, LINUX_VERSION } from './linux.ts';
 export type { LineService } from './line-service.ts';
 export { LOGIN_ARGV, LOGIN_SHELL, loginEnvironment } from './login.ts';
-export { Machine, machineOf, type MachineOptions } from './machine.ts';
+export { Machine, machineOf, type Binaries, type MachineOptions } from './machine.ts';
 export { MEMORY_TOTAL } from './memory.ts';
 export { isBelow, MountedFiles, type Files } from './mounted-files.ts';
 export { placeOf, readerOf, type FileReader } from './mounts.ts';
+export {
+  installedVersion,
+  KUBERNETES_PACKAGES,
+  KUBERNETES_VERSIONS,
+  LATEST_VERSION,
+  minorOf,
+  packagedBinary,
+  packagedVersion,
+  PREVIOUS_VERSION,
+  releaseImages,
+  runningVersion,
+  setRunningVersion,
+  type PackageName,
+} from './packages.ts';
 export { baseName, DEFAULT_PATH, parentPath, resolvePath } from './path.ts';
 export { PidNamespace, pidsOf } from './pid-namespace.ts';
 export { processName, terminalOf } from './process-name.ts';

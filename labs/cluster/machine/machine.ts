@@ -6,7 +6,7 @@
  * at. When the power comes on, `boot` starts process 1, `/sbin/init`, which is systemd; systemd
  * reads the unit files and starts what is enabled. Nothing else ever starts by itself.
  *
- * What it leaves out: users (everyone is root), a package manager, kernel modules, cgroups.
+ * What it leaves out: users (everyone is root), kernel modules, cgroups.
  */
 import {
   Condition,
@@ -21,18 +21,22 @@ import { findProgram, type FoundProgram, type ProgramTable } from './find-progra
 import { resolveHostName } from './hosts-file.ts';
 import { Journal } from './journal.ts';
 import { Memory } from './memory.ts';
+import { BINARY } from './packages.ts';
 import { baseName, parentPath, resolvePath } from './path.ts';
 import { Systemd } from './systemd.ts';
 import { UnixSockets } from './unix-sockets.ts';
 
-/** The contents of every program's file. */
-const BINARY = '\u007fELF\n';
+/** The contents of some programs' files, by path. Undefined for one that isn't installed yet. */
+export type Binaries = Readonly<Record<string, string | undefined>>;
+
+const BINARY_MAX_BYTES = 32;
 
 export interface MachineOptions {
   readonly name: string;
   /** The first is the one that other machines know by name. */
   readonly addresses: readonly string[];
   readonly programs: ProgramTable;
+  readonly binaries?: Binaries | undefined;
   /** Text files that are there before the first boot: unit files, configuration, scripts. */
   readonly files?: Readonly<Record<string, string>>;
 }
@@ -50,6 +54,7 @@ export class Machine extends Host {
   readonly memory = new Memory();
   readonly sockets = new UnixSockets();
   readonly #programs = new Map<string, Program>();
+  readonly #binaries: Binaries;
   readonly #powerChanged = new Condition();
 
   constructor(kernel: Kernel, options: MachineOptions) {
@@ -62,6 +67,7 @@ export class Machine extends Host {
     for (const folder of folders) {
       this.files.makeDirectory(folder, true);
     }
+    this.#binaries = options.binaries ?? {};
     this.addPrograms(options.programs);
     this.install('/etc/hostname', `${options.name}\n`);
     for (const [path, text] of Object.entries(options.files ?? {})) {
@@ -85,7 +91,8 @@ export class Machine extends Host {
   addPrograms(programs: ProgramTable): void {
     for (const [path, program] of programs) {
       this.#programs.set(path, program);
-      this.install(path, BINARY, 0o755);
+      const text = path in this.#binaries ? this.#binaries[path] : BINARY;
+      if (text !== undefined) this.install(path, text, 0o755);
     }
     this.disk.syncAll();
   }
@@ -121,11 +128,11 @@ export class Machine extends Host {
     return findProgram(this, name, cwd, searchPath) ?? this.#findCopy(name, cwd);
   }
 
-  /** All binaries have the same contents, so a copy of one is recognized by its file name. */
+  /** Binaries don't say which program they are, so a copy of one is recognized by its file name. */
   #findCopy(name: string, cwd: string): FoundProgram | undefined {
     const path = resolvePath(cwd, name);
-    if (!name.includes('/') || this.files.size(path) !== BINARY.length) return undefined;
-    if (this.files.read(path) !== BINARY) return undefined;
+    if (!name.includes('/') || this.files.size(path) > BINARY_MAX_BYTES) return undefined;
+    if (!this.files.read(path)?.startsWith(BINARY)) return undefined;
     const original = [...this.#programs].find(([other]) => baseName(other) === baseName(path));
     return original && { path, program: original[1] };
   }

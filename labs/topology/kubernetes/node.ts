@@ -18,6 +18,7 @@ import {
   etcdManifest,
   schedulerManifest,
 } from './manifests.ts';
+import { packageFiles } from './packages.ts';
 import { accountKeyFiles, authorityPair, frontProxyFiles, pairFiles, signPair } from './pki.ts';
 import { isStacked, machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 import { enabledUnit, type MachineFiles } from '../profiles/machine-files.ts';
@@ -43,6 +44,7 @@ function nodeFiles(machine: MachineSpec, topology: TopologySpec): MachineFiles {
     ...enabledUnit('kubelet.service', kubeletUnit),
     '/var/lib/kubelet/config.yaml': kubeadmConfiguration(machine.role === 'control-plane'),
     ...resolverFiles(topology),
+    ...packageFiles(topology),
     ...(zone && { '/var/lib/kubelet/kubeadm-flags.env': kubeletFlags(zone) }),
     '/etc/kubernetes/kubelet.conf': kubeletKubeconfig(machine, topology),
     [`${PKI}/ca.crt`]: authorityPair.certificate,

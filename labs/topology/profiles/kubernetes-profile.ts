@@ -29,6 +29,7 @@ import {
   SUPER_ADMIN,
   workerFiles,
 } from '../kubernetes/index.ts';
+import { binariesOf } from '../kubernetes/packages.ts';
 import { isStacked, machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 import { etcdctlFiles, etcdMachineFiles } from './etcd-machine.ts';
 import type { MachineFiles } from './machine-files.ts';
@@ -67,6 +68,7 @@ export const profile: Profile = {
     etcd: etcdPrograms,
   },
   filesOf,
+  binariesOf,
   lastLines: (topology) => [
     ...bindAdministrators(topology),
     ...markControlPlane(topology),

@@ -11,7 +11,7 @@
  * What it leaves out: the installing itself. A machine is as it is before its first boot.
  */
 import type { Kernel } from '../../cluster/kernel/index.ts';
-import type { ProgramTable } from '../../cluster/machine/index.ts';
+import type { Binaries, ProgramTable } from '../../cluster/machine/index.ts';
 import type { Language } from '../../shell/bash/language.ts';
 import type { MachineRole, MachineSpec, TopologySpec } from '../spec.ts';
 import type { MachineFiles } from './machine-files.ts';
@@ -27,6 +27,8 @@ export interface Profile {
     topology: TopologySpec,
     isFormat1?: boolean,
   ) => MachineFiles;
+  /** The programs that come from a package, or that the reader has to install. */
+  readonly binariesOf?: (machine: MachineSpec, topology: TopologySpec) => Binaries;
   /** Adds what is around the machines and none of them: others' servers on the same network. */
   readonly surround?: (kernel: Kernel, topology: TopologySpec) => void;
   /** What shells read with, where daemons run scripts while the toolbox is still on its way. */

@@ -1,0 +1,68 @@
+/**
+ * The Kubernetes releases that the lab has, and which of them a host or a process runs.
+ *
+ * The releases differ only in their number. A packaged binary carries that number in its file, so
+ * replacing the file changes what the next start reports, while a running process keeps its own.
+ */
+import type { Process, Program } from '../kernel/index.ts';
+import type { Files } from './mounted-files.ts';
+
+export const PREVIOUS_VERSION = 'v1.35.7';
+export const LATEST_VERSION = 'v1.36.3';
+
+/** Oldest first. Each has packages and control plane images. */
+export const KUBERNETES_VERSIONS: readonly string[] = [PREVIOUS_VERSION, LATEST_VERSION];
+
+export const KUBERNETES_PACKAGES = ['kubeadm', 'kubectl', 'kubelet'] as const;
+export type PackageName = (typeof KUBERNETES_PACKAGES)[number];
+
+/** How every program's file starts. A packaged one continues with its version. */
+export const BINARY = '\u007fELF\n';
+
+interface HasFiles {
+  readonly files: Pick<Files, 'read'>;
+}
+
+export function packagedBinary(version: string): string {
+  return `${BINARY}${version}\n`;
+}
+
+/** Undefined if the program is missing or didn't come from a package. */
+export function packagedVersion({ files }: HasFiles, name: PackageName): string | undefined {
+  const text = files.read(`/usr/bin/${name}`);
+  return KUBERNETES_VERSIONS.find((version) => text === packagedBinary(version));
+}
+
+/** The version that the program would report if it were started now, such as `v1.36.3`. */
+export function installedVersion(machine: HasFiles, name: PackageName): string {
+  return packagedVersion(machine, name) ?? LATEST_VERSION;
+}
+
+/** `v1.36.3` → 36 */
+export function minorOf(version: string): number {
+  return Number(version.split('.')[1]);
+}
+
+const running = new WeakMap<Process, string>();
+
+export function setRunningVersion(process: Process, version: string): void {
+  running.set(process, version);
+}
+
+/** The version that a Kubernetes component started with. */
+export function runningVersion(process: Process): string {
+  return running.get(process) ?? LATEST_VERSION;
+}
+
+/** A component's image for each release, by its full name. */
+export function releaseImages(name: string, program: Program): ReadonlyMap<string, Program> {
+  return new Map(
+    KUBERNETES_VERSIONS.map((version): [string, Program] => [
+      `registry.k8s.io/${name}:${version}`,
+      (process, argv) => {
+        setRunningVersion(process, version);
+        return program(process, argv);
+      },
+    ]),
+  );
+}

@@ -1,0 +1,43 @@
+import {
+  KUBERNETES_PACKAGES,
+  LATEST_VERSION,
+  minorOf,
+  packagedBinary,
+  type Binaries,
+} from '../../cluster/machine/index.ts';
+import type { MachineFiles } from '../profiles/machine-files.ts';
+import type { MachineSpec, TopologySpec } from '../spec.ts';
+
+export const APT_KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
+
+/** Nodes have the three packages. An empty host has none until apt installs them. */
+export function binariesOf({ role }: MachineSpec, topology: TopologySpec): Binaries {
+  const isNode = role === 'control-plane' || role === 'worker';
+  if (topology.isEmpty ? role === 'workstation' : !isNode) return {};
+  const text = topology.isEmpty ? undefined : packagedBinary(topology.version ?? LATEST_VERSION);
+  return Object.fromEntries(KUBERNETES_PACKAGES.map((name) => [`/usr/bin/${name}`, text]));
+}
+
+/** The package repository of the cluster's minor version, as the installation guide sets it up. */
+export function repositoryFiles({ version = LATEST_VERSION }: TopologySpec): MachineFiles {
+  const url = `https://pkgs.k8s.io/core:/stable:/v1.${minorOf(version)}/deb/`;
+  return {
+    [APT_KEYRING]: 'isv:kubernetes OBS Project\n',
+    '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=${APT_KEYRING}] ${url} /\n`,
+  };
+}
+
+/** What apt leaves behind after installing the three packages and putting them on hold. */
+export function packageFiles(topology: TopologySpec): MachineFiles {
+  const { version = LATEST_VERSION } = topology;
+  const stanzas = (status: string): string =>
+    KUBERNETES_PACKAGES.map(
+      (name) => `Package: ${name}\n${status}Version: ${version.slice(1)}-1.1\n\n`,
+    ).join('');
+  const index = `pkgs.k8s.io_core:_stable:_v1.${minorOf(version)}_deb_Packages`;
+  return {
+    ...repositoryFiles(topology),
+    [`/var/lib/apt/lists/${index}`]: stanzas(''),
+    '/var/lib/dpkg/status': stanzas('Status: hold ok installed\n'),
+  };
+}
