@@ -141,6 +141,8 @@ export interface SeenObject {
 export interface Scene {
   /** Units: microseconds of virtual time. */
   readonly atUs: number;
+  /** How far calendar jumps have moved the wall clock ahead of `atUs`. Absent before the first. */
+  readonly skippedUs?: number;
   readonly machines: readonly SeenMachine[];
   readonly links: readonly SeenLink[];
   /** Only in the scenes that a diagram gets, and only for Kubernetes clusters. */

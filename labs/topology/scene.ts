@@ -37,8 +37,10 @@ type View =
 
 /** What the cluster looks like now. Keeps: only looks; nothing in the cluster changes by it. */
 export function takeScene(cluster: Cluster): Scene {
+  const { skippedUs } = cluster.kernel.calendar;
   return {
     atUs: cluster.kernel.nowUs,
+    ...(skippedUs > 0 && { skippedUs }),
     machines: cluster.topology.machines.map((spec) => seeMachine(cluster, spec)),
     links: linksOf(cluster),
   };

@@ -116,7 +116,9 @@ describe('node lifecycle', () => {
       const before = { ready: ready(20), renewTime: secondsAgo(10), seenUs: 1 };
       const current = { ...node('a'), status: { conditions: [ready(statusAge)] } };
       const lease = { spec: { renewTime: secondsAgo(leaseAge) } } as Lease;
-      expect(observe(before, current, lease, 2).seenUs).toBe(isHeartbeat ? 2 : 1);
+      expect(observe(before, current, lease, { nowUs: 2, wallUs: 2 }).seenUs).toBe(
+        isHeartbeat ? 2 : 1,
+      );
     },
   );
 });

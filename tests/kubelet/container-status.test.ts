@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PodStatus } from '../../labs/cluster/api/index.ts';
-import { SECOND } from '../../labs/cluster/kernel/index.ts';
+import { Kernel, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { deadlineUsOf } from '../../labs/cluster/kubelet/active-deadline.ts';
 import { makePodStatus, type PodFacts } from '../../labs/cluster/kubelet/pod-status.ts';
 import { webPod } from './stand-ins.ts';
@@ -13,7 +13,15 @@ const backOff = new Map([['c', { reason: 'CrashLoopBackOff' }]]);
 
 function statusOf(own: object, previous?: PodStatus): PodStatus {
   const probes = { isStarted: () => true, isReady: () => true };
-  const usual = { pod: webPod(), hostIp: '10.0.0.31', nowUs: 0, startedUs: 0, containers: [] };
+  const { calendar } = new Kernel('status');
+  const usual = {
+    pod: webPod(),
+    hostIp: '10.0.0.31',
+    wallUs: 0,
+    calendar,
+    startedUs: 0,
+    containers: [],
+  };
   return makePodStatus(
     { ...usual, ...probes, reasons: new Map(), ...own } as unknown as PodFacts,
     previous,

@@ -109,7 +109,7 @@ describe('pod conditions', () => {
   function condition(pod: Pod, type: string, phase = 'Running', previous: PodCondition[] = []) {
     const { containerStatuses = [], initContainerStatuses: initStatuses = [] } = pod.status!;
     const known = { containerStatuses, initStatuses, phase, isInitialized: phase !== 'Pending' };
-    const facts = { pod, nowUs: 60 * SECOND } as PodFacts;
+    const facts = { pod, wallUs: 60 * SECOND } as PodFacts;
     return conditionsOf(facts, known, previous).find((one) => one.type === type)!;
   }
 

@@ -8,7 +8,7 @@ import { webPod } from './stand-ins.ts';
 /** A token manager without jitter, whose server numbers its tokens and grants this lifetime. */
 function setUp(expirationSeconds: number) {
   const server = { isUp: true, requests: [] as unknown[] };
-  const process = { nowUs: 0, random: { int: () => 0 } };
+  const process = { wallUs: 0, random: { int: () => 0 } };
   const client = {
     *request(_method: string, path: string, { body }: { body: { spec: object } }) {
       if (!server.isUp) return { status: 500, headers: {}, body: 'down' };
@@ -21,7 +21,7 @@ function setUp(expirationSeconds: number) {
     error() {},
   } as unknown as Klog);
   const at = (seconds: number, source: object = {}): string => {
-    process.nowUs = seconds * SECOND;
+    process.wallUs = seconds * SECOND;
     const pod = webPod({ serviceAccountName: 'robot' });
     const got = tokens.get(pod, { path: 't', ...source }).next().value as
       string | { token: string };

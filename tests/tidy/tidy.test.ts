@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { checkBrowserFixture } from './browser-tests.ts';
+import { checkClocks } from './clocks.ts';
 import { checkDeterminism } from './determinism.ts';
 import { checkEssays } from './essays.ts';
 import { checkNames } from './names.ts';
@@ -27,6 +28,15 @@ const lab = 'labs/cluster/kernel/clock.ts';
 const lines = (count: number): string => 'step();\n'.repeat(count);
 
 const examples: Example[] = [
+  {
+    rule: checkClocks,
+    about: 'dates come from the wall clock',
+    good: [[lab, 'formatRfc3339(process.wallUs); const endUs = process.nowUs + SECOND;']],
+    bad: [
+      [lab, 'formatRfc3339(process.nowUs + SECOND);'],
+      [lab, 'const seconds = EPOCH_SECONDS + Math.floor(nowUs / SECOND);'],
+    ],
+  },
   {
     rule: checkDeterminism,
     about: 'time, randomness, locale and rounding come from the kernel',

@@ -73,7 +73,7 @@ export class Logger {
       syslog(process, 'haproxy', message, level);
       return;
     }
-    const who = `${syslogTime(process.nowUs)} haproxy[${process.pid}]: `;
+    const who = `${syslogTime(process.wallUs)} haproxy[${process.pid}]: `;
     const prefix = {
       raw: '',
       short: `<${level}>`,

@@ -81,7 +81,8 @@ export class Session {
    */
   describe(all: number): string {
     const { name } = this.#frontend.proxy;
-    const from = `${this.#client.ends.remote} [${logTime(this.#startUs)}]`;
+    const accepted = logTime(this.#process.kernel.calendar.wallAt(this.#startUs));
+    const from = `${this.#client.ends.remote} [${accepted}]`;
     const to = `${this.#backend?.proxy.name ?? name}/${this.#server?.config.name ?? '<NOSRV>'}`;
     const ms = (atUs: number): number => Math.floor((atUs - this.#startUs) / MILLISECOND);
     const connect = this.#connectedUs === undefined ? -1 : ms(this.#connectedUs);

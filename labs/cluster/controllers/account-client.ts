@@ -51,7 +51,7 @@ export class AccountClient extends RestClient {
     options: RestOptions,
     deadline?: Wait<void>,
   ): Task<HttpStream | RestError> {
-    if (this.process.nowUs >= this.#renewAtUs) {
+    if (this.process.wallUs >= this.#renewAtUs) {
       const fault = yield* this.#renew();
       if (fault !== undefined) {
         return new RestError(method, this.config.server + path, 'deadline', fault);
@@ -85,7 +85,7 @@ export class AccountClient extends RestClient {
       response instanceof RestError ? response : decodeResponse<TokenRequest>(response);
     if (isFailure(answer)) return failureText(answer);
     this.#token = (answer as TokenRequest).status?.token ?? '';
-    this.#renewAtUs = this.process.nowUs + RENEW_US;
+    this.#renewAtUs = this.process.wallUs + RENEW_US;
     return undefined;
   }
 }

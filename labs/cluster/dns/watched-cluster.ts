@@ -35,9 +35,9 @@ export function* watchCluster(process: Process, userAgent: string): Task<Cluster
   const slices = new Informer(process, client, endpointSliceKind, { log });
   const namespaces = new Informer(process, client, namespaceKind, { log });
   const all = [services, slices, namespaces];
-  let changedAtUs = process.nowUs;
+  let changedAtUs = process.wallUs;
   const note = (): void => {
-    changedAtUs = process.nowUs;
+    changedAtUs = process.wallUs;
   };
   services.onEvent({ onAdd: note, onUpdate: note, onDelete: note });
   slices.onEvent({ onAdd: note, onUpdate: note, onDelete: note });

@@ -44,7 +44,7 @@ export class EtcdLog {
   /** Shape: `caller` is etcd's source file and line, as its own log names it */
   line(level: ZapLevel, caller: string, message: string, fields?: LogFields, name?: string): void {
     if (this.isQuiet) return;
-    this.#lines.offer(formatZap(this.#process.nowUs, level, caller, message, fields, name));
+    this.#lines.offer(formatZap(this.#process.wallUs, level, caller, message, fields, name));
   }
 
   info(caller: string, message: string, fields?: LogFields): void {

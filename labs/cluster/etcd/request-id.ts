@@ -15,9 +15,9 @@ export class RequestIds {
   readonly #prefix: string;
   #suffix: number;
 
-  constructor(memberId: string, nowUs: number) {
+  constructor(memberId: string, wallUs: number) {
     this.#prefix = memberId.padStart(16, '0').slice(-4);
-    const ms = EPOCH_SECONDS * 1_000 + Math.floor(nowUs / 1_000);
+    const ms = EPOCH_SECONDS * 1_000 + Math.floor(wallUs / 1_000);
     this.#suffix = (ms % TIMESTAMP_RANGE) * COUNTER_RANGE;
   }
 

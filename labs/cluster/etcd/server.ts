@@ -115,8 +115,8 @@ export class EtcdServer {
     this.#consistentIndex = recovered.consistentIndex;
     const electionUs = config.electionTicks * config.heartbeatUs;
     this.requestTimeoutUs = REQUEST_TIMEOUT_US + 2 * electionUs;
-    this.slowness = new Slowness(log, this.counters, config.heartbeatUs, () => process.nowUs);
-    this.#ids = new RequestIds(membership.localId, process.nowUs);
+    this.slowness = new Slowness(log, this.counters, config.heartbeatUs, process);
+    this.#ids = new RequestIds(membership.localId, process.wallUs);
     this.store = new Store(
       new Lessor({
         ttlMin: Math.ceil((1.5 * electionUs) / SECOND),

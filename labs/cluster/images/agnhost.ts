@@ -173,7 +173,7 @@ function* answerEndpoint(process: Process, stream: HttpStream): Task<void> {
       return process.end({ code: Number(value('code')) || 0 });
     default: {
       yield* say('/');
-      const now = formatRfc3339(process.nowUs, 6).replace('T', ' ').replace('Z', '');
+      const now = formatRfc3339(process.wallUs, 6).replace('T', ' ').replace('Z', '');
       const since = ((process.nowUs - process.startedAtUs) / SECOND).toFixed(9);
       return void reply(200, `NOW: ${now} +0000 UTC m=+${since}`);
     }
@@ -207,7 +207,7 @@ function* listen(process: Process, port: number): Task<Listener | undefined> {
 
 function answer(process: Process, stream: HttpStream, status: number, body: string): boolean {
   const headers = {
-    Date: httpDate(process.nowUs),
+    Date: httpDate(process.wallUs),
     'Content-Length': String(body.length),
     ...(body !== '' && { 'Content-Type': 'text/plain; charset=utf-8' }),
   };
@@ -221,7 +221,7 @@ function clientOf({ link }: HttpStream): string {
 
 /** As Go's own log has it. Shape: `2026/11/02 08:00:01 GET /hostname` */
 function note(process: Process, text: string): Task<void> {
-  const { day, hour, minute, month, second, year } = calendarTime(process.nowUs);
+  const { day, hour, minute, month, second, year } = calendarTime(process.wallUs);
   const two = (value: number): string => String(value).padStart(2, '0');
   const date = [year, two(month), two(day)].join('/');
   return process.warn(`${date} ${[hour, minute, second].map(two).join(':')} ${text}\n`);

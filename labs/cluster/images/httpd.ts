@@ -112,7 +112,7 @@ function* answer(process: Process, stream: HttpStream, server: string): Task<voi
   const status = isRead ? (page ? 200 : 404) : 405;
   const body = status === 200 ? page!.text : fault(status);
   const headers = {
-    Date: httpDate(process.nowUs),
+    Date: httpDate(process.wallUs),
     Server: server,
     ...(status === 200 && { 'Last-Modified': httpDate(page!.modifiedAtUs) }),
     'Content-Length': String(body.length),
@@ -121,7 +121,7 @@ function* answer(process: Process, stream: HttpStream, server: string): Task<voi
   respond(stream, status, headers, method === 'HEAD' ? '' : body);
   const client = stream.link.connection.remote.address;
   const rest = `"${method} ${path} HTTP/1.1" ${status} ${body.length}`;
-  yield* process.print(`${client} - - [${logTime(process.nowUs)}] ${rest}\n`);
+  yield* process.print(`${client} - - [${logTime(process.wallUs)}] ${rest}\n`);
 }
 
 function fault(status: number): string {
@@ -141,8 +141,8 @@ function fault(status: number): string {
 
 /** Shape: `[Mon Nov 02 08:00:01.034567 2026] [core:notice] [pid 1:tid 1] AH00094: …` */
 function note(process: Process, module: string, text: string): Task<void> {
-  const { day, microsecond, month, weekday, year } = calendarTime(process.nowUs);
-  const time = `${clock(process.nowUs)}.${String(microsecond).padStart(6, '0')}`;
+  const { day, microsecond, month, weekday, year } = calendarTime(process.wallUs);
+  const time = `${clock(process.wallUs)}.${String(microsecond).padStart(6, '0')}`;
   const date = `${weekdays[weekday]} ${monthName(month)} ${two(day)} ${time} ${year}`;
   return process.warn(`[${date}] [${module}:notice] [pid 1:tid 1] ${text}\n`);
 }

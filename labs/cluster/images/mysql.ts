@@ -71,7 +71,7 @@ function* serve(process: Process, version: string, given: Environment): Task<num
   const say = function* (lines: readonly LogLine[]): Task<void> {
     for (const [pauseMs, words] of lines) {
       yield* sleep(pauseMs * MILLISECOND);
-      yield* process.warn(formatLine(process.nowUs, words.replaceAll('VERSION', version)));
+      yield* process.warn(formatLine(process.wallUs, words.replaceAll('VERSION', version)));
     }
   };
   for (const path of [TABLES, SOCKET]) files.makeDirectory(parentPath(path), true);
@@ -132,9 +132,9 @@ function* prepare(process: Process, env: Environment, say: Say): Task<void> {
 }
 
 /** The server's lines have the time to the microsecond, those of the entry point to the second. */
-function formatLine(nowUs: number, words: string): string {
-  if (/^\d+ \[/.test(words)) return `${formatRfc3339(nowUs, 6)} ${words}\n`;
+function formatLine(wallUs: number, words: string): string {
+  if (/^\d+ \[/.test(words)) return `${formatRfc3339(wallUs, 6)} ${words}\n`;
   const [, level = '[Note]', text = ''] = /^(\[(?:ERROR|Warn)\])? ?(.*)$/s.exec(words) ?? [];
-  const time = formatRfc3339(nowUs).replace('T', ' ').replace('Z', '+00:00');
+  const time = formatRfc3339(wallUs).replace('T', ' ').replace('Z', '+00:00');
   return `${time} ${level} [Entrypoint]: ${text}\n`;
 }

@@ -182,7 +182,7 @@ function* bind(process: Process): Task<Listener | undefined> {
 function* answer(process: Process, stream: HttpStream): Task<void> {
   const { method = 'GET', path = '/', headers = {} } = stream.request ?? {};
   const [status, body, more] = pageFor(process, method, path);
-  const shared = { Server: versions.get(process)!, Date: httpDate(process.nowUs), ...more };
+  const shared = { Server: versions.get(process)!, Date: httpDate(process.wallUs), ...more };
   const length = { 'Content-Length': String(body.length), Connection: 'keep-alive' };
   respond(stream, status, { ...shared, ...length }, method === 'HEAD' ? '' : body);
   const client = stream.link.connection.remote.address;
@@ -195,7 +195,7 @@ function* answer(process: Process, stream: HttpStream): Task<void> {
   const sent = method === 'HEAD' ? 0 : body.length;
   const agent = headers['user-agent'] ?? '-';
   const rest = `${status} ${sent} "-" "${agent}" "-"`;
-  yield* process.print(`${client} - - [${logTime(process.nowUs)}] ${request} ${rest}\n`);
+  yield* process.print(`${client} - - [${logTime(process.wallUs)}] ${request} ${rest}\n`);
 }
 
 function pageFor(
@@ -226,8 +226,8 @@ function fault(process: Process, title: string): string {
 
 /** Shape: `2026/11/02 08:00:01 [notice] 1#1: nginx/1.29.6` */
 function* note(process: Process, level: string, text: string): Task<void> {
-  const at = calendarTime(process.nowUs);
+  const at = calendarTime(process.wallUs);
   const pid = pidOf(process);
   const date = [at.year, two(at.month), two(at.day)].join('/');
-  yield* process.warn(`${date} ${clock(process.nowUs)} [${level}] ${pid}#${pid}: ${text}\n`);
+  yield* process.warn(`${date} ${clock(process.wallUs)} [${level}] ${pid}#${pid}: ${text}\n`);
 }

@@ -10,7 +10,7 @@ const headers = { 'content-type': 'text/plain; charset=utf-8' };
 
 const storefront: Program = function* (process, _argv, env) {
   const { BACKEND_URL: backend = 'http://shop', HOSTNAME: pod = '' } = env;
-  const log = (text: string) => process.warn(`${formatRfc3339(process.nowUs)} ${text}\n`);
+  const log = (text: string) => process.warn(`${formatRfc3339(process.wallUs)} ${text}\n`);
   process.onSignal('SIGTERM', () => process.end({ code: 0 }));
   const listener = Listener.open(process, PORT);
   if (typeof listener === 'string') {

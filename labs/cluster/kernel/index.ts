@@ -7,6 +7,7 @@ export {
   sizeOfRange,
   type AddressRange,
 } from './address-range.ts';
+export type { Calendar } from './calendar.ts';
 export {
   Cause,
   causeNow,

@@ -19,6 +19,7 @@
  *
  * What it leaves out: memory, users, and threads that interrupt one another.
  */
+import { Calendar } from './calendar.ts';
 import { causeNow, enterCause, saveCause, type Cause } from './cause.ts';
 import { notLoaded, type HostTask } from './modules.ts';
 import { limitMessage } from './limits.ts';
@@ -67,6 +68,7 @@ export class Kernel implements Timers {
   readonly random: Random;
   readonly keyed: KeyedRandom;
   readonly trace = new Trace();
+  readonly calendar = new Calendar(this);
   readonly cpu: Cpu;
   readonly network: Network;
   readonly hosts: Host[] = [];
@@ -89,6 +91,11 @@ export class Kernel implements Timers {
 
   get nowUs(): number {
     return this.#nowUs;
+  }
+
+  /** The wall clock, for dates and ages. Units: microseconds since `EPOCH_SECONDS` */
+  get wallUs(): number {
+    return this.#nowUs + this.calendar.skippedUs;
   }
 
   /** How many steps have run: what a cluster costs. */

@@ -138,8 +138,14 @@ export class Process {
     return `${this.host.name}/${this.argv[0] ?? ''}[${this.pid}]`;
   }
 
+  /** Monotonic time, for timeouts and durations. */
   get nowUs(): number {
     return this.host.kernel.nowUs;
+  }
+
+  /** The wall clock, for dates, ages and expiry. A calendar jump moves it ahead of `nowUs`. */
+  get wallUs(): number {
+    return this.host.kernel.wallUs;
   }
 
   /** Wakes with how the process ended; at once where it has. */

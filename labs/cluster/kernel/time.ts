@@ -4,10 +4,11 @@ export const MILLISECOND = 1_000;
 export const SECOND = 1_000_000;
 export const MINUTE = 60 * SECOND;
 export const HOUR = 60 * MINUTE;
+export const DAY = 24 * HOUR;
 
 /**
  * The wall-clock moment at which every lab is switched on: 2026-11-02 08:00:00 UTC, a Monday.
- * Programs that print a date add the virtual time to it.
+ * Programs that print a date add `wallUs` to it: see calendar.ts.
  *
  * Units: seconds since 1970.
  */
@@ -28,13 +29,13 @@ export interface CalendarTime {
 }
 
 /**
- * Turns virtual time into a date, without the engine's own clock or calendar.
+ * Turns a reading of the wall clock into a date, without the engine's own clock or calendar.
  *
- * Units:   microseconds of virtual time
+ * Units:   microseconds since `EPOCH_SECONDS`
  * Source:  the "civil from days" algorithm for the proleptic Gregorian calendar
  */
-export function calendarTime(atUs: number): CalendarTime {
-  const seconds = EPOCH_SECONDS + Math.floor(atUs / SECOND);
+export function calendarTime(wallUs: number): CalendarTime {
+  const seconds = EPOCH_SECONDS + Math.floor(wallUs / SECOND);
   const days = Math.floor(seconds / 86_400);
   const rest = seconds - days * 86_400;
   const shifted = days + 719_468;
@@ -58,7 +59,7 @@ export function calendarTime(atUs: number): CalendarTime {
     hour: Math.floor(rest / 3_600),
     minute: Math.floor(rest / 60) % 60,
     second: rest % 60,
-    microsecond: atUs - Math.floor(atUs / SECOND) * SECOND,
+    microsecond: wallUs - Math.floor(wallUs / SECOND) * SECOND,
     weekday: (days + 4) % 7,
   };
 }
@@ -68,8 +69,8 @@ export function calendarTime(atUs: number): CalendarTime {
  *
  * Shape:   `2026-11-02T08:00:12Z`, or `2026-11-02T08:00:12.034567Z` with 6 digits
  */
-export function formatRfc3339(atUs: number, digits = 0): string {
-  const at = calendarTime(atUs);
+export function formatRfc3339(wallUs: number, digits = 0): string {
+  const at = calendarTime(wallUs);
   const pad = (value: number, width = 2): string => String(value).padStart(width, '0');
   const fraction = digits === 0 ? '' : `.${pad(at.microsecond, 6).slice(0, digits)}`;
   const date = `${pad(at.year, 4)}-${pad(at.month)}-${pad(at.day)}`;

@@ -102,7 +102,7 @@ export class NodeLease {
         ...base?.spec,
         holderIdentity: name,
         leaseDurationSeconds: leaseSeconds,
-        renewTime: formatRfc3339(process.nowUs, 6),
+        renewTime: formatRfc3339(process.wallUs, 6),
       },
     };
   }

@@ -42,7 +42,7 @@ export function makeNodeStatus(
 ): NonNullable<Node['status']> {
   const { pressure, process, settings } = context;
   const { nodeIp, nodeName, port } = settings;
-  const now = formatRfc3339(process.nowUs);
+  const now = formatRfc3339(process.wallUs);
   return {
     // Extended resources that someone patched into the capacity stay, and become allocatable.
     capacity: { ...previous?.capacity, ...settings.capacity },

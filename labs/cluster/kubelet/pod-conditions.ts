@@ -111,12 +111,12 @@ export function withOthersConditions(status: PodStatus, there: PodStatus | undef
 /** Keeps the time of the last change where nothing has changed. */
 function dated(
   condition: PodCondition,
-  { nowUs, pod }: PodFacts,
+  { wallUs, pod }: PodFacts,
   previous: readonly PodCondition[],
 ): PodCondition {
   const before = previous.find(({ type }) => type === condition.type);
   const lastTransitionTime =
-    before?.status === condition.status ? before.lastTransitionTime : formatRfc3339(nowUs);
+    before?.status === condition.status ? before.lastTransitionTime : formatRfc3339(wallUs);
   const { generation } = pod.metadata;
   const observed = generation === undefined ? {} : { observedGeneration: generation };
   const { type, ...rest } = condition;

@@ -6,7 +6,7 @@ import type {
   ContainerStatus,
   PodStatus,
 } from '../api/index.ts';
-import { formatRfc3339 } from '../kernel/index.ts';
+import { formatRfc3339, type Calendar } from '../kernel/index.ts';
 import { EXCEEDED } from './active-deadline.ts';
 import { withContainersEnded } from './final-status.ts';
 import { conditionsOf, hasCompletedInit } from './pod-conditions.ts';
@@ -27,7 +27,8 @@ export interface WaitingReason {
 export interface PodFacts {
   readonly pod: Pod;
   readonly hostIp: string;
-  readonly nowUs: number;
+  readonly wallUs: number;
+  readonly calendar: Calendar;
   readonly startedUs: number;
   readonly sandbox: Sandbox | undefined;
   /** All runs of all containers, the newest first. */
@@ -153,10 +154,16 @@ function containerStatusOf(
   const started = isRunning && facts.isStarted(spec, now);
   const ready = isRunning && facts.isReady(spec, now);
   if (waiting !== undefined && !isRunning && mayStartAgain(facts.pod, spec, now)) {
-    return { ...known, state: { waiting }, lastState: stateOf(now), ready: false, started: false };
+    return {
+      ...known,
+      state: { waiting },
+      lastState: stateOf(now, facts),
+      ready: false,
+      started: false,
+    };
   }
-  const lastState = before ? stateOf(before) : {};
-  return { ...known, state: stateOf(now), lastState, ready, started };
+  const lastState = before ? stateOf(before, facts) : {};
+  return { ...known, state: stateOf(now, facts), lastState, ready, started };
 }
 
 /** A container that won't restart shows how it ended, not why it waits. */
@@ -164,12 +171,12 @@ function mayStartAgain(pod: Pod, spec: ContainerSpec, last: Container): boolean 
   return last.state === 'created' || shouldRestart(pod.spec, spec, last.exitCode);
 }
 
-function stateOf(container: Container): ContainerState {
+function stateOf(container: Container, { calendar }: PodFacts): ContainerState {
   const { exitCode, finishedAtUs, id, message, reason, startedAtUs, state } = container;
   if (state === 'created') return { waiting: { reason: 'ContainerCreating' } };
-  const startedAt = formatRfc3339(startedAtUs);
+  const startedAt = formatRfc3339(calendar.wallAt(startedAtUs));
   if (state === 'running') return { running: { startedAt } };
-  const finishedAt = formatRfc3339(finishedAtUs);
+  const finishedAt = formatRfc3339(calendar.wallAt(finishedAtUs));
   const containerID = `containerd://${id}`;
   const said = message === '' ? {} : { message };
   return { terminated: { exitCode, reason, ...said, startedAt, finishedAt, containerID } };

@@ -35,6 +35,7 @@ export class PodWorker {
   readonly #reasons = new Map<string, WaitingReason>();
   readonly #wake = new Condition();
   readonly #thread: Thread;
+  /** On the wall clock, like the pod's `startTime`. */
   readonly #startedUs: number;
   #status: PodStatus | undefined;
   #graceSeconds: number | undefined;
@@ -55,7 +56,7 @@ export class PodWorker {
     this.#pod = pod;
     this.#publish = publish;
     this.#eviction = pastEvictionOf(pod);
-    this.#startedUs = startedUsOf(pod) ?? context.process.nowUs;
+    this.#startedUs = startedUsOf(pod) ?? context.process.wallUs;
     this.#prober = new Prober(
       context,
       pod,
@@ -87,7 +88,7 @@ export class PodWorker {
 
   /** Until the pod's deadline. */
   get #leftUs(): number {
-    return deadlineUsOf(this.pod, this.#startedUs) - this.#context.process.nowUs;
+    return deadlineUsOf(this.pod, this.#startedUs) - this.#context.process.wallUs;
   }
 
   get #uid(): string {
@@ -290,7 +291,8 @@ export class PodWorker {
       {
         pod: this.pod,
         hostIp: settings.nodeIp,
-        nowUs: process.nowUs,
+        wallUs: process.wallUs,
+        calendar: process.kernel.calendar,
         startedUs: this.#startedUs,
         sandbox: runtime.store.readySandboxOf(this.#uid),
         containers: runtime.store.containersOf(this.#uid),
@@ -303,7 +305,7 @@ export class PodWorker {
       this.#status,
     );
     if (this.#eviction && this.#isExpired) {
-      status = asEvicted(status, this.#eviction, this.#status ?? this.pod.status, process.nowUs);
+      status = asEvicted(status, this.#eviction, this.#status ?? this.pod.status, process.wallUs);
     }
     if (isSameStatus(this.#status, status) && !isOver) return;
     this.#status = status;

@@ -134,7 +134,7 @@ export class StaticPods {
       annotations: {
         ...pod.metadata.annotations,
         [HASH]: uid,
-        'kubernetes.io/config.seen': formatRfc3339(this.#machine.kernel.nowUs, 6).replace(
+        'kubernetes.io/config.seen': formatRfc3339(this.#machine.kernel.wallUs, 6).replace(
           'Z',
           '000Z',
         ),

@@ -135,7 +135,7 @@ function* stopPod({ context, pod, runtime }: PodSync): Task<void> {
 function failMount({ context, pod, sinceUs }: PodSync, why: string): SyncFault {
   const { events, process } = context;
   events?.record(referenceTo(pod), 'Warning', 'FailedMount', why);
-  const waitedUs = process.nowUs - sinceUs;
+  const waitedUs = process.wallUs - sinceUs;
   const pauseUs = Math.min(Math.max(waitedUs, MOUNT_PAUSE_MIN_US), MOUNT_PAUSE_MAX_US);
   return { error: why, retryAtUs: process.nowUs + pauseUs };
 }

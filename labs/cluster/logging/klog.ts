@@ -72,12 +72,12 @@ export class Klog {
 
 /** Shape: `severity` is I, W, E or F; the line has its end */
 export function formatKlogLine(
-  { nowUs, pid }: Process,
+  { wallUs, pid }: Process,
   severity: string,
   caller: string,
   text: string,
 ): string {
-  const at = calendarTime(nowUs);
+  const at = calendarTime(wallUs);
   const pad = (value: number, width = 2): string => String(value).padStart(width, '0');
   const time = `${pad(at.hour)}:${pad(at.minute)}:${pad(at.second)}.${pad(at.microsecond, 6)}`;
   const head = `${severity}${pad(at.month)}${pad(at.day)} ${time} ${String(pid).padStart(7)}`;

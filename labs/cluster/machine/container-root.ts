@@ -138,8 +138,8 @@ export class ContainerRoot implements ContainerSurroundings {
     let isThere = false;
     // An image is older than whoever runs it.
     const clock = {
-      get nowUs() {
-        return isThere ? kernel.nowUs : 0;
+      get wallUs() {
+        return isThere ? kernel.wallUs : 0;
       },
     };
     const own = new FileSystem(new Disk(kernel), clock);

@@ -5,7 +5,7 @@ import {
   COST,
   type Disk,
   type Task,
-  type Timers,
+  type Kernel,
   type Wait,
 } from '../kernel/index.ts';
 import { baseName, parentPath } from './path.ts';
@@ -60,17 +60,17 @@ interface Node {
 export class FileSystem {
   readonly #disk: Disk;
   readonly #storedInLab: () => number;
-  readonly #timers: Pick<Timers, 'nowUs'>;
+  readonly #clock: Pick<Kernel, 'wallUs'>;
   readonly #nodes = new Map<string, Node>();
   readonly #watches = new Map<string, Condition>();
   readonly #listeners = new Map<string, (event: FileEvent) => void>();
   /** The names in folders, in any order. */
   readonly #lists = new Map<string, Set<string>>();
 
-  constructor(disk: Disk, timers: Pick<Timers, 'nowUs'>, storedInLab = (): number => disk.stored) {
+  constructor(disk: Disk, clock: Pick<Kernel, 'wallUs'>, storedInLab = (): number => disk.stored) {
     this.#storedInLab = storedInLab;
     this.#disk = disk;
-    this.#timers = timers;
+    this.#clock = clock;
     this.#add('/', 'directory', 0o755);
   }
 
@@ -125,7 +125,7 @@ export class FileSystem {
   /** Makes a symbolic link to a file, and the folder that holds the link. */
   link(path: string, target: string): void {
     if (this.makeDirectory(parentPath(path), true) || this.#node(path)) return;
-    this.#nodes.set(path, { kind: 'file', modifiedAtUs: this.#timers.nowUs, mode: 0o777, target });
+    this.#nodes.set(path, { kind: 'file', modifiedAtUs: this.#clock.wallUs, mode: 0o777, target });
     this.#lists.get(parentPath(path))!.add(baseName(path));
   }
 
@@ -236,7 +236,7 @@ export class FileSystem {
   /** Sets a file's time to now, or makes it empty. */
   touch(path: string): FileError | undefined {
     const node = this.#node(path);
-    if (node) node.modifiedAtUs = this.#timers.nowUs;
+    if (node) node.modifiedAtUs = this.#clock.wallUs;
     return node ? undefined : this.write(path, '');
   }
 
@@ -279,12 +279,12 @@ export class FileSystem {
     if (node === undefined && !this.isDirectory(parentPath(path))) return this.#missing(path);
     if (node === undefined) limitNewFile(path, this.#nodes.size);
     if (node === undefined) this.#add(path, 'file', mode);
-    else node.modifiedAtUs = this.#timers.nowUs;
+    else node.modifiedAtUs = this.#clock.wallUs;
     return undefined;
   }
 
   #add(path: string, kind: Node['kind'], mode: number): void {
-    this.#nodes.set(path, { kind, modifiedAtUs: this.#timers.nowUs, mode });
+    this.#nodes.set(path, { kind, modifiedAtUs: this.#clock.wallUs, mode });
     this.#lists.get(parentPath(path))?.add(baseName(path));
     if (kind === 'directory') this.#lists.set(path, new Set());
     if (kind === 'file') this.#disk.write(path, '');

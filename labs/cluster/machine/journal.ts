@@ -4,6 +4,8 @@ import type { Machine } from './machine.ts';
 /** One line of the journal, with what `journalctl` filters and prints. */
 export interface JournalEntry {
   readonly atUs: number;
+  /** The wall clock when the line was written. */
+  readonly wallUs: number;
   /** Which boot of the machine it belongs to: 1, 2, … */
   readonly boot: number;
   /** `etcd.service`; undefined for what belongs to no unit. */
@@ -47,9 +49,9 @@ export class Journal {
     return kernel.random.fork(`${name}/boot id/${boot}`).hex(32);
   }
 
-  write(entry: Omit<JournalEntry, 'atUs' | 'boot'>): void {
+  write(entry: Omit<JournalEntry, 'atUs' | 'wallUs' | 'boot'>): void {
     const { bootCount, kernel } = this.#machine;
-    this.#entries.push({ ...entry, atUs: kernel.nowUs, boot: bootCount });
+    this.#entries.push({ ...entry, atUs: kernel.nowUs, wallUs: kernel.wallUs, boot: bootCount });
     if (this.#entries.length > JOURNAL_CAPACITY) {
       this.#dropped += this.#entries.splice(0, JOURNAL_CAPACITY / 10).length;
     }

@@ -1,6 +1,4 @@
-import { HOUR, MILLISECOND, MINUTE, SECOND, calendarTime } from '../kernel/index.ts';
-
-const DAY = 24 * HOUR;
+import { DAY, HOUR, MILLISECOND, MINUTE, SECOND, calendarTime } from '../kernel/index.ts';
 
 const unitsUs: Readonly<Record<string, number>> = {
   us: 1,

@@ -38,7 +38,7 @@ export class Reporter {
       type: 'PodScheduled',
       status: 'False',
       lastProbeTime: null,
-      lastTransitionTime: known?.lastTransitionTime ?? formatRfc3339(this.#process.nowUs),
+      lastTransitionTime: known?.lastTransitionTime ?? formatRfc3339(this.#process.wallUs),
       reason,
       message,
     };
@@ -54,7 +54,7 @@ export class Reporter {
       type: 'DisruptionTarget',
       status: 'True',
       lastProbeTime: null,
-      lastTransitionTime: formatRfc3339(this.#process.nowUs),
+      lastTransitionTime: formatRfc3339(this.#process.wallUs),
       reason: PREEMPTION_REASON,
       message: `${preemptor.spec.schedulerName}: preempting to accommodate a higher priority pod`,
     };

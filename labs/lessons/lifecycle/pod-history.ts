@@ -20,7 +20,7 @@ export function hasEvent(view: LabView, pod: string, pattern: RegExp): boolean {
 }
 
 /** How many seconds the pod's first container has been running. */
-export function uptimeOf(pod: Pod, { atUs }: Scene): number {
+export function uptimeOf(pod: Pod, { atUs, skippedUs = 0 }: Scene): number {
   const started = parseTimestamp(pod.status?.containerStatuses?.[0]?.state?.running?.startedAt);
-  return started === undefined ? 0 : EPOCH_SECONDS + atUs / SECOND - started;
+  return started === undefined ? 0 : EPOCH_SECONDS + (atUs + skippedUs) / SECOND - started;
 }

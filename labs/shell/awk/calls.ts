@@ -72,7 +72,7 @@ function callerOf({ process, variables }: AwkRun) {
   return {
     asText: (value: Value) => variables.asText(value),
     random: () => process.random.int(0, 1_000_000) / 1_000_000,
-    nowUs: process.nowUs,
+    wallUs: process.wallUs,
     set: (name: string, value: Value) => variables.set(name, value),
   };
 }

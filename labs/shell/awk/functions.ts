@@ -9,7 +9,7 @@ import { toNumber, type Value } from './value.ts';
 export interface Caller {
   readonly asText: (value: Value) => string;
   readonly random: () => number;
-  readonly nowUs: number;
+  readonly wallUs: number;
   set(name: string, value: Value): void;
 }
 
@@ -37,7 +37,7 @@ export const simpleFunctions: Readonly<Record<string, AwkBuiltin>> = {
   sqrt: ([value]) => Math.sqrt(toNumber(value)),
   rand: (_given, { random }) => random(),
   srand: () => 0,
-  systime: (_given, { nowUs }) => Math.floor(nowUs / 1_000_000),
+  systime: (_given, { wallUs }) => Math.floor(wallUs / 1_000_000),
   fflush: () => 0,
 };
 

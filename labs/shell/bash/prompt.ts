@@ -23,7 +23,7 @@ export function expandPrompt(shell: Shell, format: string): string {
     W: short === '~' ? '~' : baseName(cwd) || '/',
     $: '#',
     s: baseName(name).replace(/^-/, ''),
-    t: formatRfc3339(process.nowUs).slice(11, 19),
+    t: formatRfc3339(process.wallUs).slice(11, 19),
     n: '\n',
     e: '\u001b',
     a: '\u0007',

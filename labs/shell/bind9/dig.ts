@@ -148,7 +148,7 @@ function format(
       ? [
           `;; Query time: ${Math.floor(tookUs / MILLISECOND)} msec`,
           `;; SERVER: ${server}#${port}(${server}) (UDP)`,
-          `;; WHEN: ${formatTime(process.nowUs)}`,
+          `;; WHEN: ${formatTime(process.wallUs)}`,
           '',
         ]
       : []),

@@ -129,7 +129,7 @@ function* readSide(tool: Tool, name: string): Task<Side | undefined> {
   }
   const text = yield* readAll(input.stream, tool.process);
   input.stream.release();
-  const at = formatRfc3339(status?.modifiedAtUs ?? tool.process.nowUs, 6);
+  const at = formatRfc3339(status?.modifiedAtUs ?? tool.process.wallUs, 6);
   const label = `${name}\t${at.replace('T', ' ').replace('Z', '000 +0000')}`;
   return { lines: splitLines(text), label };
 }

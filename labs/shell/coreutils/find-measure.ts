@@ -35,7 +35,7 @@ export function readMeasure(word: string, value: string): Measure | string {
     const status = surroundingsOf(process).files.stat(path);
     if (status === undefined) return false;
     if (isSize) return compare(Math.ceil(status.size / units[unit || 'b']!));
-    const age = process.nowUs - status.modifiedAtUs;
+    const age = process.wallUs - status.modifiedAtUs;
     return compare(Math.floor(age / (word === '-mtime' ? DAY_US : MINUTE)));
   };
 }

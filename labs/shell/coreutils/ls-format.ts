@@ -30,10 +30,10 @@ const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 const HALF_YEAR_US = 15_778_476 * SECOND;
 
 /** Shape: `Nov  2 08:00`, and with the year where it is more than half a year ago. */
-export function formatTime(atUs: number, nowUs: number): string {
+export function formatTime(atUs: number, wallUs: number): string {
   const { month, day, hour, minute, year } = calendarTime(atUs);
   const two = (value: number): string => String(value).padStart(2, '0');
-  const isRecent = atUs <= nowUs && nowUs - atUs < HALF_YEAR_US;
+  const isRecent = atUs <= wallUs && wallUs - atUs < HALF_YEAR_US;
   const rest = isRecent ? `${two(hour)}:${two(minute)}` : ` ${year}`;
   return `${months[month - 1]!} ${String(day).padStart(2)} ${rest}`;
 }

@@ -140,7 +140,7 @@ function formatLong(tool: Tool, entries: readonly Entry[], labels: readonly stri
     mode: formatMode(status),
     links: String(countLinks(tool, path, status)),
     size: isHuman ? formatSize(status.size) : String(status.size),
-    time: formatTime(status.modifiedAtUs, tool.process.nowUs),
+    time: formatTime(status.modifiedAtUs, tool.process.wallUs),
   }));
   const links = Math.max(0, ...rows.map((row) => row.links.length));
   const sizes = Math.max(0, ...rows.map((row) => row.size.length));

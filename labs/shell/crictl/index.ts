@@ -148,7 +148,7 @@ function* showVersion({ process, runtime }: Call): Task<number> {
 }
 
 function* inspect({ process }: Call, container: Container): Task<number> {
-  yield* process.print(formatInspect(container));
+  yield* process.print(formatInspect(container, process.kernel.calendar));
   return 0;
 }
 

@@ -1,4 +1,4 @@
-import { formatRfc3339 } from '../../cluster/kernel/index.ts';
+import { formatRfc3339, type Calendar } from '../../cluster/kernel/index.ts';
 import type { Container } from '../../cluster/kubelet/runtime/index.ts';
 import { imageId } from './rows.ts';
 
@@ -7,10 +7,11 @@ import { imageId } from './rows.ts';
  *
  * Differs: `info` holds only the process id
  */
-export function formatInspect(container: Container): string {
+export function formatInspect(container: Container, calendar: Calendar): string {
   const { attempt, createdAtUs, exitCode, finishedAtUs, id, image, logPath, name } = container;
   const { message, mounts, process, reason, sandbox, startedAtUs, state } = container;
-  const time = (us: number): string => (us === 0 ? '0001-01-01T00:00:00Z' : formatRfc3339(us, 6));
+  const time = (us: number): string =>
+    us === 0 ? '0001-01-01T00:00:00Z' : formatRfc3339(calendar.wallAt(us), 6);
   const status = {
     annotations: {},
     createdAt: time(createdAtUs),

@@ -43,7 +43,7 @@ export function* listContainers(call: Call): Task<number> {
     ...{ id, name, state, namespace: sandbox.namespace },
     labels: { ...identityLabels(sandbox), 'io.kubernetes.container.name': name },
   }));
-  return yield* print(call, wanted, formatContainers(wanted, process.nowUs));
+  return yield* print(call, wanted, formatContainers(wanted, process.kernel));
 }
 
 export function* listPods(call: Call): Task<number> {
@@ -53,7 +53,7 @@ export function* listPods(call: Call): Task<number> {
     state: sandbox.pause.state === 'exited' ? 'notready' : 'ready',
     labels: { ...sandbox.labels, ...identityLabels(sandbox) },
   }));
-  return yield* print(call, wanted, formatPods(wanted, process.nowUs));
+  return yield* print(call, wanted, formatPods(wanted, process.kernel));
 }
 
 /** The argument is a repository, with or without its registry and tag. */

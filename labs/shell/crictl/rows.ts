@@ -1,4 +1,4 @@
-import { hash32, HOUR, MINUTE, SECOND } from '../../cluster/kernel/index.ts';
+import { hash32, HOUR, MINUTE, SECOND, type Kernel } from '../../cluster/kernel/index.ts';
 import type { Container, Sandbox } from '../../cluster/kubelet/runtime/index.ts';
 import { alignTabs } from '../tab-writer.ts';
 
@@ -10,19 +10,27 @@ function table(rows: readonly (readonly (string | number)[])[]): string {
   return alignTabs(rows.map((row) => `${row.join('\t')}\n`).join(''), style);
 }
 
-export function formatContainers(containers: readonly Container[], nowUs: number): string {
+export function formatContainers(
+  containers: readonly Container[],
+  { calendar, wallUs }: Kernel,
+): string {
   const head = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD'];
   const rows = containers.map(({ attempt, createdAtUs, id, image, name, sandbox, state }) => [
-    ...[shorten(id), shorten(imageId(image)), formatAge(nowUs - createdAtUs), capitalize(state)],
+    ...[
+      shorten(id),
+      shorten(imageId(image)),
+      formatAge(wallUs - calendar.wallAt(createdAtUs)),
+      capitalize(state),
+    ],
     ...[name, attempt, shorten(sandbox.id), sandbox.name, sandbox.namespace],
   ]);
   return table([[...head, 'NAMESPACE'], ...rows]);
 }
 
-export function formatPods(sandboxes: readonly Sandbox[], nowUs: number): string {
+export function formatPods(sandboxes: readonly Sandbox[], { calendar, wallUs }: Kernel): string {
   const head = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'];
   const rows = sandboxes.map(({ attempt, createdAtUs, id, name, namespace, pause }) => [
-    ...[shorten(id), formatAge(nowUs - createdAtUs)],
+    ...[shorten(id), formatAge(wallUs - calendar.wallAt(createdAtUs))],
     ...[pause.state === 'exited' ? 'NotReady' : 'Ready', name, namespace, attempt, '(default)'],
   ]);
   return table([head, ...rows]);

@@ -134,7 +134,7 @@ export class Context {
     fields: Record<string, ZapValue>,
     logger?: string,
   ): void {
-    this.warnings += formatZap(this.process.nowUs, level, caller, message, fields, logger);
+    this.warnings += formatZap(this.process.wallUs, level, caller, message, fields, logger);
   }
 
   /** Writes the warnings that have come up. */

@@ -39,7 +39,7 @@ export function* restore(process: Process, { args, values, changed }: ParsedFlag
     revisionBump: bump,
     resolve: (name) => resolvePath(process.cwd, name),
     log: (caller, message, fields) => {
-      log += formatConsole(process.nowUs, caller, message, fields);
+      log += formatConsole(process.wallUs, caller, message, fields);
     },
   });
   yield* process.warn(log);

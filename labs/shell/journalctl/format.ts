@@ -9,8 +9,8 @@ const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 const pad = (value: number, width = 2): string => String(value).padStart(width, '0');
 
 /** Shape: `Nov 02 08:00:01`. */
-function shortTime(atUs: number): string {
-  const at = calendarTime(atUs);
+function shortTime(wallUs: number): string {
+  const at = calendarTime(wallUs);
   const time = `${pad(at.hour)}:${pad(at.minute)}:${pad(at.second)}`;
   return `${months[at.month - 1]} ${pad(at.day)} ${time}`;
 }
@@ -23,17 +23,17 @@ function withPrefix(prefix: string, message: string): string {
 /** Shape: `Nov 02 08:00:01 etcd-1 etcd[412]: message`, the default of `journalctl`. */
 export function formatShort(entry: JournalEntry, host: string, time?: string): string {
   const { identifier, pid, message } = entry;
-  return withPrefix(`${time ?? shortTime(entry.atUs)} ${host} ${identifier}[${pid}]: `, message);
+  return withPrefix(`${time ?? shortTime(entry.wallUs)} ${host} ${identifier}[${pid}]: `, message);
 }
 
-function preciseTime(atUs: number): string {
-  return `${shortTime(atUs)}.${pad(calendarTime(atUs).microsecond, 6)}`;
+function preciseTime(wallUs: number): string {
+  return `${shortTime(wallUs)}.${pad(calendarTime(wallUs).microsecond, 6)}`;
 }
 
 function formatJson(entry: JournalEntry, machine: Machine): string {
-  const { atUs, boot, identifier, message, pid, unit } = entry;
+  const { wallUs, boot, identifier, message, pid, unit } = entry;
   const fields: Record<string, string> = {
-    __REALTIME_TIMESTAMP: String(EPOCH_SECONDS * SECOND + atUs),
+    __REALTIME_TIMESTAMP: String(EPOCH_SECONDS * SECOND + wallUs),
     _BOOT_ID: machine.journal.bootId(boot),
     _HOSTNAME: machine.name,
     SYSLOG_IDENTIFIER: identifier,
@@ -54,17 +54,17 @@ export const absentFormats: ReadonlySet<string> = new Set([
 export const entryFormats: Readonly<Record<string, EntryFormat>> = {
   short: (entry, { name }) => formatShort(entry, name),
   'short-full': (entry, { name }) => {
-    const { weekday } = calendarTime(entry.atUs);
+    const { weekday } = calendarTime(entry.wallUs);
     const day = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ')[weekday];
-    const [date, time] = formatRfc3339(entry.atUs).slice(0, -1).split('T');
+    const [date, time] = formatRfc3339(entry.wallUs).slice(0, -1).split('T');
     return formatShort(entry, name, `${day} ${date} ${time} UTC`);
   },
   'short-iso': (entry, { name }) =>
-    formatShort(entry, name, `${formatRfc3339(entry.atUs).slice(0, -1)}+0000`),
-  'short-precise': (entry, { name }) => formatShort(entry, name, preciseTime(entry.atUs)),
+    formatShort(entry, name, `${formatRfc3339(entry.wallUs).slice(0, -1)}+0000`),
+  'short-precise': (entry, { name }) => formatShort(entry, name, preciseTime(entry.wallUs)),
   'short-unix': (entry, { name }) => {
-    const seconds = EPOCH_SECONDS + Math.floor(entry.atUs / SECOND);
-    return formatShort(entry, name, `${seconds}.${pad(calendarTime(entry.atUs).microsecond, 6)}`);
+    const seconds = EPOCH_SECONDS + Math.floor(entry.wallUs / SECOND);
+    return formatShort(entry, name, `${seconds}.${pad(calendarTime(entry.wallUs).microsecond, 6)}`);
   },
   cat: ({ message }) => message,
   json: formatJson,

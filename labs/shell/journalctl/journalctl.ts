@@ -140,7 +140,7 @@ function makeQuery(machine: Machine, parsed: ParsedOptions): Query | string {
   for (const end of ['since', 'until'] as const) {
     const text = lastOption(parsed, end);
     if (text === undefined) continue;
-    const atUs = parseMoment(text, kernel.nowUs);
+    const atUs = parseMoment(text, kernel.wallUs);
     if (atUs === undefined) return `Failed to parse timestamp: ${text}`;
     range[end] = atUs;
   }
@@ -159,8 +159,8 @@ function makeQuery(machine: Machine, parsed: ParsedOptions): Query | string {
     isQuiet: hasOption(parsed, 'quiet'),
     matches: (entry) =>
       (boot === undefined || entry.boot === boot) &&
-      entry.atUs >= range.since &&
-      entry.atUs <= range.until &&
+      entry.wallUs >= range.since &&
+      entry.wallUs <= range.until &&
       matchesNames(entry) &&
       (matchesPriority?.(entry) ?? true),
   };

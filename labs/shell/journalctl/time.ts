@@ -1,7 +1,5 @@
-import { EPOCH_SECONDS, HOUR, SECOND } from '../../cluster/kernel/index.ts';
+import { EPOCH_SECONDS, DAY, SECOND } from '../../cluster/kernel/index.ts';
 import { parseTimeSpan } from '../../cluster/machine/index.ts';
-
-const DAY = 24 * HOUR;
 
 /** A day, a time, or both; the zone can only be ours. */
 const DATE = new RegExp(
@@ -16,10 +14,10 @@ const DATE = new RegExp(
  * Units:   microseconds of virtual time; may be before the lab's start
  * Errors:  undefined where it is no moment
  */
-export function parseMoment(text: string, nowUs: number): number | undefined {
-  const startOfDayUs = nowUs - ((EPOCH_SECONDS * SECOND + nowUs) % DAY);
+export function parseMoment(text: string, wallUs: number): number | undefined {
+  const startOfDayUs = wallUs - ((EPOCH_SECONDS * SECOND + wallUs) % DAY);
   const words = text.trim();
-  if (words === 'now') return nowUs;
+  if (words === 'now') return wallUs;
   if (words === 'today') return startOfDayUs;
   if (words === 'yesterday') return startOfDayUs - DAY;
   if (words === 'tomorrow') return startOfDayUs + DAY;
@@ -28,7 +26,7 @@ export function parseMoment(text: string, nowUs: number): number | undefined {
   if (relative) {
     const span = parseTimeSpan(relative[2]!);
     if (span === undefined) return undefined;
-    return relative[1] === '+' ? nowUs + span : nowUs - span;
+    return relative[1] === '+' ? wallUs + span : wallUs - span;
   }
   return parseDate(words, startOfDayUs);
 }

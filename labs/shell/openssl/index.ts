@@ -65,7 +65,7 @@ const openssl: Program = function* (process, [, command = '', ...words]) {
     yield* process.warn(`Could not read certificate from ${where}\nUnable to load certificate\n`);
     return 1;
   }
-  const nowSeconds = EPOCH_SECONDS + Math.floor(process.nowUs / 1_000_000);
+  const nowSeconds = EPOCH_SECONDS + Math.floor(process.wallUs / 1_000_000);
   return yield* answer(certificate, asked, values, {
     pem: PEM.exec(pem)?.[0] ?? '',
     nowSeconds,

@@ -2,7 +2,7 @@ import {
   calendarTime,
   EPOCH_SECONDS,
   formatRfc3339,
-  HOUR,
+  DAY,
   SECOND,
   type CalendarTime,
   type Program,
@@ -18,8 +18,6 @@ const options = {
   date: 'd:',
 };
 
-const DAY = 24 * HOUR;
-
 const weekdays = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 const months =
   'January February March April May June July August September October November December'.split(
@@ -34,7 +32,7 @@ export const date: Program = function* (process, argv) {
     return 1;
   }
   const text = lastOption(parsed, 'date');
-  const atUs = text === undefined ? process.nowUs : parseDate(text, process.nowUs);
+  const atUs = text === undefined ? process.wallUs : parseDate(text, process.wallUs);
   if (atUs === undefined) {
     yield* process.warn(`date: invalid date ‘${text}’\n`);
     return 1;
@@ -67,8 +65,8 @@ const isoFormats: Readonly<Record<string, string>> = {
   ns: '%Y-%m-%dT%H:%M:%S,%N+00:00',
 };
 
-function parseDate(text: string, nowUs: number): number | undefined {
-  if (text === 'now' || text === '') return nowUs;
+function parseDate(text: string, wallUs: number): number | undefined {
+  if (text === 'now' || text === '') return wallUs;
   const seconds = /^@(\d+)$/.exec(text)?.[1];
   return seconds === undefined ? undefined : (Number(seconds) - EPOCH_SECONDS) * SECOND;
 }

@@ -42,8 +42,9 @@ const tty = (process: Process): string => terminalOf(process)?.name ?? '?';
 /** Shape: `08:00` today, `Nov02` before. */
 function startTime(process: Process, reader: Process): string {
   const dayOf = (atUs: number): number => Math.floor((EPOCH_SECONDS + atUs / SECOND) / 86_400);
-  const isToday = dayOf(process.startedAtUs) === dayOf(reader.nowUs);
-  return formatDate(isToday ? '%H:%M' : '%b%d', process.startedAtUs);
+  const startedUs = process.kernel.calendar.wallAt(process.startedAtUs);
+  const isToday = dayOf(startedUs) === dayOf(reader.wallUs);
+  return formatDate(isToday ? '%H:%M' : '%b%d', startedUs);
 }
 
 /**
@@ -60,7 +61,8 @@ function state(process: Process, reader: Process): string {
 }
 
 function elapsed(process: Process, reader: Process): string {
-  const seconds = Math.floor((reader.nowUs - process.startedAtUs) / SECOND);
+  const startedUs = process.kernel.calendar.wallAt(process.startedAtUs);
+  const seconds = Math.floor((reader.wallUs - startedUs) / SECOND);
   const pad = (value: number): string => String(value).padStart(2, '0');
   const clock = `${pad(Math.floor(seconds / 60) % 60)}:${pad(seconds % 60)}`;
   const hours = Math.floor(seconds / 3_600) % 24;

@@ -1,10 +1,9 @@
-import { HOUR, MINUTE, SECOND, type Program } from '../../cluster/kernel/index.ts';
+import { DAY, HOUR, MINUTE, SECOND, type Program } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
 import { hasOption, parseOptions } from '../getopt.ts';
 import { formatDate } from './date.ts';
 
 const options = { pretty: 'p', since: 's' };
-const DAY = 24 * HOUR;
 
 /** `uptime`: since when the machine runs. Differs: load is not modelled, it reads 0.00. */
 export const uptime: Program = function* (process, argv) {
@@ -14,8 +13,8 @@ export const uptime: Program = function* (process, argv) {
     return 1;
   }
   const machine = machineOf(process);
-  const bootedAtUs = machine.processes.get(1)?.startedAtUs ?? 0;
-  const upUs = process.nowUs - bootedAtUs;
+  const bootedAtUs = process.kernel.calendar.wallAt(machine.processes.get(1)?.startedAtUs ?? 0);
+  const upUs = process.wallUs - bootedAtUs;
   if (hasOption(parsed, 'since')) {
     yield* process.print(`${formatDate('%F %T', bootedAtUs)}\n`);
   } else if (hasOption(parsed, 'pretty')) {
@@ -23,7 +22,7 @@ export const uptime: Program = function* (process, argv) {
   } else {
     const { count } = machine.systemd.sessions;
     const users = `${String(count).padStart(2)} user${count === 1 ? '' : 's'}`;
-    const now = formatDate('%T', process.nowUs);
+    const now = formatDate('%T', process.wallUs);
     const load = 'load average: 0.00, 0.00, 0.00';
     yield* process.print(` ${now} up ${brief(upUs)}, ${users},  ${load}\n`);
   }

@@ -50,7 +50,7 @@ export const socat: Program = function* (process, argv) {
 
 /** Shape: `2026/11/02 08:00:00 socat[412] E …` */
 function* fail(process: Process, why: string): Task<number> {
-  const { year, month, day, hour, minute, second } = calendarTime(process.nowUs);
+  const { year, month, day, hour, minute, second } = calendarTime(process.wallUs);
   const pad = (value: number): string => String(value).padStart(2, '0');
   const date = `${year}/${pad(month)}/${pad(day)}`;
   const time = `${pad(hour)}:${pad(minute)}:${pad(second)}`;

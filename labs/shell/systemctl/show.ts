@@ -56,7 +56,7 @@ function unknownUnit(name: string): Record<string, string> {
 function propertiesOf(request: Request, service: Service): Record<string, string> {
   const { file, lastRun, mainProcess, times } = service;
   const time = (atUs: number | undefined): string =>
-    atUs === undefined ? '' : formatTimestamp(atUs);
+    atUs === undefined ? '' : formatTimestamp(request.process.kernel.calendar.wallAt(atUs));
   const exit = lastRun?.exit;
   const { signal } = exit ?? {};
   const status = signal === undefined ? (exit?.code ?? 0) : signalNumbers[signal];

@@ -128,8 +128,12 @@ function activeText(request: Request, service: Service, colour: string | undefin
     deactivating: times.activeExitUs,
   }[state];
   if (sinceUs === undefined) return `${request.paint(name, colour)}${why}`;
-  const ago = formatAgo(request.process.nowUs - sinceUs);
-  return `${request.paint(name, colour)}${why} since ${formatTimestamp(sinceUs)}; ${ago}`;
+  return `${request.paint(name, colour)}${why} since ${formatSince(request, sinceUs)}`;
+}
+
+function formatSince({ process }: Request, atUs: number): string {
+  const thenUs = process.kernel.calendar.wallAt(atUs);
+  return `${formatTimestamp(thenUs)}; ${formatAgo(process.wallUs - thenUs)}`;
 }
 
 /** How long a service that is not active now was active when it last was. */
@@ -183,7 +187,7 @@ function* systemStatus(request: Request): Task<number> {
       `    Units: ${systemd.units.length} loaded (incl. loaded aliases)\n` +
       '     Jobs: 0 queued\n' +
       `   Failed: ${failed} units\n` +
-      `    Since: ${formatTimestamp(sinceUs)}; ${formatAgo(request.process.nowUs - sinceUs)}\n` +
+      `    Since: ${formatSince(request, sinceUs)}\n` +
       '  systemd: 252.39-1~deb12u1\n',
   );
   return 0;

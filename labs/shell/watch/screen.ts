@@ -27,7 +27,7 @@ export function drawRun(
 /** Shape: `Every 2.0s: kubectl get nodes          cp-1: Mon Nov  2 08:00:12 2026` */
 function formatTitle(process: Process, { command, seconds }: WatchStyle, columns: number): string {
   const left = `Every ${seconds.toFixed(1)}s: `;
-  const right = `${process.host.name}: ${formatTime(process.nowUs)}`;
+  const right = `${process.host.name}: ${formatTime(process.wallUs)}`;
   const room = columns - left.length - right.length - 2;
   if (room < 3) return right.slice(0, columns);
   const shown = command.length > room ? `${command.slice(0, room - 3)}...` : command;

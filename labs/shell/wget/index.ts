@@ -130,5 +130,5 @@ function unusedName(tool: Tool, path: string): string {
 }
 
 function now({ process }: Tool): string {
-  return formatRfc3339(process.nowUs).slice(0, 19).replace('T', ' ');
+  return formatRfc3339(process.wallUs).slice(0, 19).replace('T', ' ');
 }

@@ -90,7 +90,7 @@ function orphanOf(sandbox: Sandbox): PodState {
     status: 'Running',
     isReady: false,
     restarts: 0,
-    createdUs: createdAtUs,
+    createdUs: netns.host.kernel.calendar.wallAt(createdAtUs),
     isRunning: true,
     isOrphan: true,
   };

@@ -51,7 +51,7 @@ function* ensureAll(
     const key = registry.key(namespace, name);
     const known = registry.cache.get(key)?.object;
     if (known === undefined) {
-      const creationTimestamp = formatRfc3339(process.nowUs);
+      const creationTimestamp = formatRfc3339(process.wallUs);
       const uid = new GeneratedMetadata(process, registry.kind, object).uid();
       const metadata = { ...object.metadata, uid, creationTimestamp };
       missing.set(key, { ...object, metadata });

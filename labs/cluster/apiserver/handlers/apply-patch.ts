@@ -43,7 +43,7 @@ export function* applyPatch(
   const { name, namespace, subresource } = info;
   const object = readApplied(body, registry.kind, request);
   if (isStatus(object)) return { result: object, isNew: false };
-  const time = formatRfc3339(stream.link.connection.process.nowUs);
+  const time = formatRfc3339(stream.link.connection.process.wallUs);
   const by = { name: options.fieldManager, subresource, time };
   const applied = { object, by, isForced: options.isForced };
   const write = { ...context, isApplied: true };

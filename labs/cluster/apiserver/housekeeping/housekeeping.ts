@@ -81,7 +81,7 @@ export function* keepIdentityLease(process: Process, leases: Registry): Task<voi
   const name = `apiserver-${hash}`;
   const holderIdentity = `${name}_${makeUuid(process.random)}`;
   for (;;) {
-    const renewTime = formatRfc3339(process.nowUs, 6);
+    const renewTime = formatRfc3339(process.wallUs, 6);
     const spec = { holderIdentity, leaseDurationSeconds: LEASE_SECONDS, renewTime };
     const change = (current: KubeObject): KubeObject => ({ ...current, spec });
     const result = yield* leases.update(NAMESPACE, name, '', change, contextAt(process));

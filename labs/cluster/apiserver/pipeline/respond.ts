@@ -26,7 +26,7 @@ export function send(request: ApiRequest, answer: Exclude<Answer, 'abort' | { se
     ...(warning !== undefined && { warning }),
     ...flowHeaders(request),
     'content-length': String(utf8Length(body)),
-    date: httpDate(process.nowUs),
+    date: httpDate(process.wallUs),
   };
   const response = { status: answer.status, headers };
   const data = head.method === 'HEAD' ? '' : body;
@@ -41,7 +41,7 @@ export function sendHead(request: ApiRequest, contentType = 'application/json'):
     'cache-control': 'no-cache, private',
     'content-type': contentType,
     ...flowHeaders(request),
-    date: httpDate(stream.link.connection.process.nowUs),
+    date: httpDate(stream.link.connection.process.wallUs),
   };
   return stream.send('http/200', { response: { status: 200, headers } });
 }

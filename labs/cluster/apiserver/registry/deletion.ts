@@ -162,12 +162,12 @@ export function markDeleted(
   kind: Kind,
   object: KubeObject,
   graceSeconds: number,
-  nowUs: number,
+  wallUs: number,
 ): KubeObject {
   const { metadata } = object;
   const isMarked = metadata.deletionTimestamp !== undefined;
   if (isMarked && metadata.deletionGracePeriodSeconds === graceSeconds) return object;
-  const deletionTimestamp = formatRfc3339(nowUs + graceSeconds * SECOND);
+  const deletionTimestamp = formatRfc3339(wallUs + graceSeconds * SECOND);
   const marked = copyOf(object);
   Object.assign(marked.metadata, { deletionTimestamp, deletionGracePeriodSeconds: graceSeconds });
   if (kind.hasGeneration && !isMarked) marked.metadata.generation = (metadata.generation ?? 0) + 1;

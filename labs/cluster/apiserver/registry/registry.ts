@@ -114,7 +114,7 @@ export class Registry {
     if (refusal) return refusal;
     Object.assign(metadata, {
       uid: generated.uid(),
-      creationTimestamp: formatRfc3339(this.#process.nowUs),
+      creationTimestamp: formatRfc3339(this.#process.wallUs),
       ...(kind.hasGeneration && { generation: 1 }),
     });
     kind.prepareForCreate(draft);
@@ -202,7 +202,7 @@ export class Registry {
     { isApplied = false, manager = 'kube-apiserver' }: CallContext,
   ): void {
     if (isApplied) return;
-    const time = formatRfc3339(this.#process.nowUs);
+    const time = formatRfc3339(this.#process.wallUs);
     trackWrite(before, after, { name: manager, subresource, time });
   }
 
@@ -244,7 +244,7 @@ export class Registry {
     const withFinalizers = withPropagation(object, options);
     const marked =
       graceSeconds > 0 || isHeld(this.kind, withFinalizers)
-        ? markDeleted(this.kind, withFinalizers, graceSeconds, this.#process.nowUs)
+        ? markDeleted(this.kind, withFinalizers, graceSeconds, this.#process.wallUs)
         : undefined;
     if (context.isDryRun) return marked ?? object;
     if (marked === undefined) {

@@ -38,10 +38,10 @@ export function* handleBinding(registry: Registry, request: ApiRequest): Task<An
   }
   if (!target.name) errors.push(required('target.name'));
   if (errors.length > 0) return answerWith(invalid(bindingKind, name, errors));
-  const { nowUs } = request.stream.link.connection.process;
+  const { wallUs } = request.stream.link.connection.process;
   const context = { user, deadlineUs, isDryRun: options.isDryRun };
   const change = (pod: KubeObject): KubeObject | Status => {
-    return bind(pod as Pod, target.name!, sent.metadata, formatRfc3339(nowUs));
+    return bind(pod as Pod, target.name!, sent.metadata, formatRfc3339(wallUs));
   };
   const result = yield* registry.rewrite(namespace, name, change, context);
   return isStatus(result) ? answerWith(result) : answerWith(succeeded(), 201);

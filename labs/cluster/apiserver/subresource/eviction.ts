@@ -132,7 +132,7 @@ function* takeFrom(
   pod: string,
 ): Task<Status | undefined> {
   const { name = '', namespace = '' } = metadata;
-  const now = formatRfc3339(process.nowUs);
+  const now = formatRfc3339(process.wallUs);
   const take = (current: KubeObject): KubeObject | Status => {
     const budget = current as PodDisruptionBudget;
     const { status } = budget;
@@ -163,7 +163,7 @@ function* endPod(evicting: Evicting, pod: Pod, isExact: boolean): Task<Status | 
   const preconditions = isExact && resourceVersion ? { resourceVersion, ...given } : given;
   let options: DeleteOptions = { ...evicting.options, preconditions };
   if (!context.isDryRun) {
-    const now = formatRfc3339(process.nowUs);
+    const now = formatRfc3339(process.wallUs);
     const mark = (current: KubeObject): KubeObject | Status => {
       return checkPreconditions(pods.kind, current, options) ?? withReason(current as Pod, now);
     };

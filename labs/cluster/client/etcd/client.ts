@@ -296,7 +296,7 @@ export class EtcdClient {
     const fields = { target: this.#target, peer, attempt, error: error.toString() };
     const message = 'retrying of unary invoker failed';
     const caller = 'v3/retry_interceptor.go:66';
-    log(formatZap(this.process.nowUs, 'warn', caller, message, fields, loggerName));
+    log(formatZap(this.process.wallUs, 'warn', caller, message, fields, loggerName));
   }
 }
 

@@ -50,7 +50,7 @@ export class EventRecorder {
     reason: string,
     message: string,
   ): void {
-    const now = formatRfc3339(this.#process.nowUs);
+    const now = formatRfc3339(this.#process.wallUs);
     const name = `${involvedObject.name ?? ''}.${this.#nextMoment()}`;
     this.#queue.offer({
       apiVersion: 'v1',
@@ -75,8 +75,8 @@ export class EventRecorder {
    * things happened. Shape: 16 hexadecimal digits
    */
   #nextMoment(): string {
-    const { nowUs } = this.#process;
-    const nowNs = (BigInt(EPOCH_SECONDS) * BigInt(SECOND) + BigInt(nowUs)) * 1_000n;
+    const { wallUs } = this.#process;
+    const nowNs = (BigInt(EPOCH_SECONDS) * BigInt(SECOND) + BigInt(wallUs)) * 1_000n;
     this.#lastNs = nowNs > this.#lastNs ? nowNs : this.#lastNs + 1n;
     return this.#lastNs.toString(16);
   }

@@ -131,7 +131,7 @@ export class LeaderElector {
   /** Gives the lock back, so that the next one need not wait. */
   *release(): Task<void> {
     if (!this.isLeader || !this.#observed) return;
-    const now = formatRfc3339(this.#process.nowUs, 6);
+    const now = formatRfc3339(this.#process.wallUs, 6);
     const spec = {
       ...this.#observed.spec,
       holderIdentity: '',
@@ -198,7 +198,7 @@ export class LeaderElector {
   }
 
   #nextSpec(): NonNullable<Lease['spec']> {
-    const now = formatRfc3339(this.#process.nowUs, 6);
+    const now = formatRfc3339(this.#process.wallUs, 6);
     const before = this.#observed?.spec ?? {};
     const { acquireTime = now, leaseTransitions = 0 } = before;
     const leaseDurationSeconds = Math.floor(this.#times.leaseUs / SECOND);

@@ -96,7 +96,7 @@ function* startDue(work: CronWork): Task<number | undefined> {
     recordEvent(context, 'Warning', 'TooManyMissedTimes', `too many missed start times. ${what}`);
   }
   if (due.at !== undefined) yield* startJob(work, due.at);
-  const intoSecondUs = process.nowUs % SECOND;
+  const intoSecondUs = process.wallUs % SECOND;
   return (due.nextAt - now) * SECOND - intoSecondUs + LATE_US;
 }
 

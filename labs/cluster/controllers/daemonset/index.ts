@@ -114,7 +114,7 @@ function mayReplace(context: ReconcileContext<FailureBackoff>, pod: Pod): boolea
 }
 
 function nowSeconds({ process }: ControllerContext): number {
-  return EPOCH_SECONDS + process.nowUs / SECOND;
+  return EPOCH_SECONDS + process.wallUs / SECOND;
 }
 
 /** A generation counts as seen once something was done about it. */

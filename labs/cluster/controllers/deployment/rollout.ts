@@ -71,7 +71,7 @@ export class Rollout {
   }
 
   get #now(): string {
-    return formatRfc3339(this.#context.process.nowUs);
+    return formatRfc3339(this.#context.process.wallUs);
   }
 
   /** Shape: in how many microseconds to look again, where no news would come */

@@ -111,7 +111,7 @@ function* write(
   fault?: string,
 ): Task<void> {
   const { client, process } = context;
-  const now = formatRfc3339(process.nowUs);
+  const now = formatRfc3339(process.wallUs);
   const next = { ...status, conditions: budgetConditions(status, now, fault) };
   if (isSame(next, budget.status)) return;
   const budgets = new ResourceClient(client, podDisruptionBudgetKind, budget.metadata.namespace);

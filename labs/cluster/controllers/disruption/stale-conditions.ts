@@ -47,7 +47,7 @@ function* reconcile(pod: Pod, context: ReconcileContext): Task<void> {
     type: 'DisruptionTarget',
     status: 'False',
     lastProbeTime: null,
-    lastTransitionTime: formatRfc3339(process.nowUs),
+    lastTransitionTime: formatRfc3339(process.wallUs),
   };
   const others = pod.status?.conditions?.filter(({ type }) => type !== condition.type) ?? [];
   const status = { ...pod.status, conditions: [...others, condition] };

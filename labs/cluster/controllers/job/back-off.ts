@@ -45,10 +45,10 @@ function endOf({ metadata, status }: Pod): number {
 }
 
 /** How long no new pod is made: 10 s after one failure, then 20 s, 40 s … Units: microseconds */
-export function pauseUs(failures: Failures | undefined, nowUs: number): number {
+export function pauseUs(failures: Failures | undefined, wallUs: number): number {
   if (failures === undefined) return 0;
   let seconds = PAUSE_MIN;
   for (let more = failures.count - 1; more > 0 && seconds < PAUSE_MAX; more--) seconds *= 2;
   const untilUs = (failures.lastAt + Math.min(seconds, PAUSE_MAX) - EPOCH_SECONDS) * SECOND;
-  return Math.max(0, untilUs - nowUs);
+  return Math.max(0, untilUs - wallUs);
 }

@@ -5,10 +5,10 @@ export function conditionOf(
   type: string,
   reason: string,
   message: string,
-  nowUs: number,
+  wallUs: number,
   status: 'True' | 'False' = 'True',
 ): JobCondition {
-  const now = formatRfc3339(nowUs);
+  const now = formatRfc3339(wallUs);
   return { type, status, lastProbeTime: now, lastTransitionTime: now, reason, message };
 }
 
@@ -38,7 +38,7 @@ export function whyOver(
   job: Job,
   pods: readonly Pod[],
   failed: number,
-  nowUs: number,
+  wallUs: number,
 ): JobCondition | undefined {
   const { backoffLimit = 0 } = job.spec;
   const known = (type: string): JobCondition | undefined =>
@@ -46,21 +46,21 @@ export function whyOver(
   const before = known('SuccessCriteriaMet') ?? known('FailureTarget');
   if (before) return before;
   const fail = (reason: string, message: string): JobCondition =>
-    conditionOf('FailureTarget', reason, message, nowUs);
+    conditionOf('FailureTarget', reason, message, wallUs);
   if (failed > backoffLimit || hasRestartedTooOften(job, pods)) {
     return fail('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
   }
-  const leftUs = deadlineUs(job, nowUs);
+  const leftUs = deadlineUs(job, wallUs);
   if (leftUs === undefined || leftUs > 0) return undefined;
   return fail('DeadlineExceeded', 'Job was active longer than specified deadline');
 }
 
 /** How long a job may still take; undefined where nobody limits it. */
-export function deadlineUs({ spec, status }: Job, nowUs: number): number | undefined {
+export function deadlineUs({ spec, status }: Job, wallUs: number): number | undefined {
   const { activeDeadlineSeconds: seconds, suspend } = spec;
   const start = parseTimestamp(status?.startTime);
   if (seconds === undefined || start === undefined || suspend) return undefined;
-  return (start + seconds - EPOCH_SECONDS) * SECOND - nowUs;
+  return (start + seconds - EPOCH_SECONDS) * SECOND - wallUs;
 }
 
 /**
@@ -84,7 +84,7 @@ function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
 }
 
 /** The last word on a job, once the first one on its end is written and its pods are counted. */
-export function lastCondition(first: JobCondition, nowUs: number): JobCondition {
+export function lastCondition(first: JobCondition, wallUs: number): JobCondition {
   const type = first.type === 'SuccessCriteriaMet' ? 'Complete' : 'Failed';
-  return conditionOf(type, first.reason ?? '', first.message ?? '', nowUs);
+  return conditionOf(type, first.reason ?? '', first.message ?? '', wallUs);
 }

@@ -25,12 +25,12 @@ const nothing: Managed = { made: 0, ended: [], fault: undefined };
  * Source: job_controller.go `syncJob`
  */
 export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Task<void> {
-  const { nowUs } = work.context.process;
-  const draft = started(job, nowUs);
+  const { wallUs } = work.context.process;
+  const draft = started(job, wallUs);
   const seen = tally(work, draft, pods);
   const failures = countFailures(work.failures.get(work.key), seen.newSucceeded, seen.newFailed);
-  let over = whyOver(draft, pods, seen.failed, nowUs);
-  const leftUs = deadlineUs(draft, nowUs);
+  let over = whyOver(draft, pods, seen.failed, wallUs);
+  const leftUs = deadlineUs(draft, wallUs);
   if (over === undefined && leftUs !== undefined) work.wake(leftUs);
   let done = nothing;
   let isManaged = false;
@@ -40,11 +40,11 @@ export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Ta
     if (done.fault !== undefined || !isCountTrusted) over = undefined;
   } else {
     isManaged = isCountTrusted && job.metadata.deletionTimestamp === undefined;
-    if (isManaged) done = yield* managePods(work, draft, seen, pauseUs(failures, nowUs));
-    over = whyComplete(draft, seen, done, nowUs);
+    if (isManaged) done = yield* managePods(work, draft, seen, pauseUs(failures, wallUs));
+    over = whyComplete(draft, seen, done, wallUs);
   }
   const status = { ...draft.status, ...countsAfter(seen, done) };
-  if (isManaged && !over) Object.assign(status, suspension(work, draft, nowUs));
+  if (isManaged && !over) Object.assign(status, suspension(work, draft, wallUs));
   const onNoted = (): void => {
     if (failures) work.failures.set(work.key, failures);
     else work.failures.delete(work.key);
@@ -55,10 +55,10 @@ export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Ta
 }
 
 /** A job's time begins when it is first looked at, unless it is suspended. */
-function started(job: Job, nowUs: number): Job {
+function started(job: Job, wallUs: number): Job {
   const { spec, status = {} } = job;
   if (status.startTime !== undefined || spec.suspend) return { ...job, status };
-  return { ...job, status: { ...status, startTime: formatRfc3339(nowUs) } };
+  return { ...job, status: { ...status, startTime: formatRfc3339(wallUs) } };
 }
 
 function countsAfter({ active, ready, terminating }: Tally, { ended, made }: Managed) {
@@ -74,29 +74,29 @@ function whyComplete(
   { spec }: Job,
   seen: Tally,
   done: Managed,
-  nowUs: number,
+  wallUs: number,
 ): JobCondition | undefined {
   const { completions = 1 } = spec;
   if (seen.succeeded < completions || countsAfter(seen, done).active > 0) return undefined;
   const message = 'Reached expected number of succeeded pods';
-  return conditionOf('SuccessCriteriaMet', 'CompletionsReached', message, nowUs);
+  return conditionOf('SuccessCriteriaMet', 'CompletionsReached', message, wallUs);
 }
 
 /**
  * What changes in the status of a job that was suspended, or goes on. Its time begins anew then: a
  * deadline does not run while it rests.
  */
-function suspension({ context }: JobWork, { spec, status }: Job, nowUs: number): object {
+function suspension({ context }: JobWork, { spec, status }: Job, wallUs: number): object {
   const before = status?.conditions ?? [];
   const [reason, message] = spec.suspend
     ? (['Suspended', 'Job suspended'] as const)
     : (['Resumed', 'Job resumed'] as const);
   const is = spec.suspend ? 'True' : 'False';
-  const wanted = conditionOf('Suspended', `Job${reason}`, message, nowUs, is);
+  const wanted = conditionOf('Suspended', `Job${reason}`, message, wallUs, is);
   const conditions = withCondition(before, wanted);
   if (conditions === before) return {};
   recordEvent(context, 'Normal', reason, message);
-  return { conditions, startTime: spec.suspend ? undefined : formatRfc3339(nowUs) };
+  return { conditions, startTime: spec.suspend ? undefined : formatRfc3339(wallUs) };
 }
 
 /** Source: job_controller.go `recordJobFinished` */

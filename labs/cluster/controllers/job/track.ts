@@ -62,7 +62,7 @@ export function* trackPods(work: JobWork, findings: Findings): Task<Job> {
   }
   const counted = countLifted(job.status!, held);
   const isOver = over && isSettled(counted) && leaving.length < UNCOUNTED_MAX;
-  const end = isOver ? withEnd(counted, lastCondition(over, process.nowUs)) : counted;
+  const end = isOver ? withEnd(counted, lastCondition(over, process.wallUs)) : counted;
   job = yield* write(client, job, end);
   const fault = faults.find((one) => one !== undefined);
   if (fault !== undefined) throw new ReconcileError(fault);

@@ -30,7 +30,7 @@ const calm: Readonly<Record<string, Pick<NamespaceCondition, 'reason' | 'message
 export function conditionsOf(
   content: Content,
   before: readonly NamespaceCondition[] = [],
-  nowUs: number,
+  wallUs: number,
 ): NamespaceCondition[] {
   const troubles = troublesOf(content);
   return Object.entries(calm).map(([type, words]) => {
@@ -38,7 +38,7 @@ export function conditionsOf(
     const status = trouble ? 'True' : 'False';
     const old = before.find((one) => one.type === type);
     const lastTransitionTime =
-      old?.status === status ? old.lastTransitionTime! : formatRfc3339(nowUs);
+      old?.status === status ? old.lastTransitionTime! : formatRfc3339(wallUs);
     return { type, status, lastTransitionTime, ...(trouble ?? words) };
   });
 }

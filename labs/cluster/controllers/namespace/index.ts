@@ -81,7 +81,7 @@ function* finalize({ client, process }: ControllerContext, name: string): Task<n
   if (deletionTimestamp === undefined || !namespace.spec?.finalizers?.includes(FINALIZER)) return 0;
   const age = wallSeconds(process) - (parseTimestamp(deletionTimestamp) ?? 0);
   const content = yield* deleteContent(client, name, age);
-  const conditions = conditionsOf(content, namespace.status?.conditions, process.nowUs);
+  const conditions = conditionsOf(content, namespace.status?.conditions, process.wallUs);
   let latest = namespace;
   if (!isSame(conditions, namespace.status?.conditions)) {
     const status = { ...namespace.status, conditions };

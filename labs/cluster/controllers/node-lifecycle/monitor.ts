@@ -108,10 +108,10 @@ export class NodeMonitor {
         const what = 'Missing timestamp for Node. Assuming now as a timestamp';
         log.info(`${FILE}:873`, what, { logger, node: name });
       }
-      const health = observe(before, current, lease, process.nowUs);
+      const health = observe(before, current, lease, process);
       this.#health.set(name, health);
       if (process.nowUs <= health.seenUs + settings.nodeMonitorGraceUs) return current;
-      const silent = withUnknownConditions(current, process.nowUs);
+      const silent = withUnknownConditions(current, process.wallUs);
       if (readyCondition(current)?.status === 'Unknown') return silent;
       const updated = yield* nodes.updateStatus(silent);
       if (!isFailure(updated)) {

@@ -5,7 +5,7 @@ import {
   type Node,
   type NodeCondition,
 } from '../../api/index.ts';
-import { EPOCH_SECONDS, formatRfc3339, SECOND } from '../../kernel/index.ts';
+import { EPOCH_SECONDS, formatRfc3339, SECOND, type Process } from '../../kernel/index.ts';
 
 /** What is remembered of a node between two looks. */
 export interface NodeHealth {
@@ -31,7 +31,7 @@ export function observe(
   before: NodeHealth | undefined,
   node: Node,
   lease: Lease | undefined,
-  nowUs: number,
+  { nowUs, wallUs }: Pick<Process, 'nowUs' | 'wallUs'>,
 ): NodeHealth {
   const ready = readyCondition(node);
   const renewTime = lease?.spec?.renewTime;
@@ -39,7 +39,7 @@ export function observe(
   if (hasRenewed) return { ready, renewTime, seenUs: nowUs };
   const known = { ready, renewTime: before?.renewTime };
   if (before === undefined) {
-    return { ...known, seenUs: ready ? nowUs : createdUs(node) };
+    return { ...known, seenUs: ready ? nowUs : nowUs - (wallUs - createdUs(node)) };
   }
   const hasSpoken =
     (before.ready === undefined) !== (ready === undefined) ||
@@ -56,11 +56,11 @@ function createdUs({ metadata }: Node): number {
 const reported = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
 /** The node as one of which nothing is known any more. */
-export function withUnknownConditions(node: Node, nowUs: number): Node {
+export function withUnknownConditions(node: Node, wallUs: number): Node {
   const silent = copyOf(node);
   silent.status ??= {};
   const conditions = (silent.status.conditions ??= []);
-  const lastTransitionTime = formatRfc3339(nowUs);
+  const lastTransitionTime = formatRfc3339(wallUs);
   for (const type of reported) {
     const condition = conditions.find((one) => one.type === type);
     if (condition === undefined) {

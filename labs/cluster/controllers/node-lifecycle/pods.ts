@@ -18,7 +18,7 @@ export function* markPodsNotReady(
   let isDone = true;
   for (const pod of pods) {
     const { namespace = '', name = '', uid = '' } = pod.metadata;
-    const marked = withoutReady(pod, process.nowUs);
+    const marked = withoutReady(pod, process.wallUs);
     if (!marked) continue;
     const updated = yield* new ResourceClient(client, podKind, namespace).updateStatus(marked);
     if (isFailure(updated)) {
@@ -34,11 +34,11 @@ export function* markPodsNotReady(
 }
 
 /** Shape: undefined where the pod does not say that it is ready */
-function withoutReady(pod: Pod, nowUs: number): Pod | undefined {
+function withoutReady(pod: Pod, wallUs: number): Pod | undefined {
   const marked = copyOf(pod);
   const ready = marked.status?.conditions?.find(({ type }) => type === 'Ready');
   if (!ready || ready.status === 'False') return undefined;
   ready.status = 'False';
-  ready.lastTransitionTime = formatRfc3339(nowUs);
+  ready.lastTransitionTime = formatRfc3339(wallUs);
   return marked;
 }

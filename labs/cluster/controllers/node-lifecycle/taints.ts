@@ -35,7 +35,7 @@ export function* swapTaints(
   remove: readonly TaintName[],
 ): Task<boolean> {
   const nodes = new ResourceClient(client, nodeKind);
-  const timeAdded = formatRfc3339(process.nowUs);
+  const timeAdded = formatRfc3339(process.wallUs);
   let fault = '';
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     if (tries > 0) yield* sleep(PAUSE_US);

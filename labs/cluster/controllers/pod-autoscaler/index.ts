@@ -133,7 +133,7 @@ function* write(
   verdicts: readonly Verdict[],
 ): Task<void> {
   const { metadata, status: old } = autoscaler;
-  const now = formatRfc3339(context.process.nowUs);
+  const now = formatRfc3339(context.process.wallUs);
   const before = old?.conditions ?? [];
   const changed = verdicts.map((verdict) => {
     const known = before.find(({ type }) => type === verdict.type);

@@ -67,7 +67,7 @@ function* deleteOrphan(context: ControllerContext, pod: Pod): Task<void> {
   const condition: PodCondition = {
     type: 'DisruptionTarget',
     status: 'True',
-    lastTransitionTime: formatRfc3339(context.process.nowUs),
+    lastTransitionTime: formatRfc3339(context.process.wallUs),
     reason: 'DeletionByPodGC',
     message: 'PodGC: node no longer exists',
   };

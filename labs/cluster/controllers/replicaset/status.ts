@@ -31,7 +31,7 @@ export function* updateStatus(
     const isGoing = pod.metadata.deletionTimestamp !== undefined;
     return isGoing && isControlledBy(pod, set) && !isTerminal(pod);
   };
-  const conditions = conditionsOf(set, pods.length, fault, formatRfc3339(process.nowUs));
+  const conditions = conditionsOf(set, pods.length, fault, formatRfc3339(process.wallUs));
   const status: ReplicaSetStatus = withoutZeros({
     replicas: pods.length,
     ...countPods(set, pods, wallSeconds(process)),

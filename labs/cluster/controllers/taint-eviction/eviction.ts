@@ -46,7 +46,7 @@ function* tryEvict(
     type: 'DisruptionTarget',
     status: 'True',
     lastProbeTime: null,
-    lastTransitionTime: formatRfc3339(process.nowUs),
+    lastTransitionTime: formatRfc3339(process.wallUs),
     reason: 'DeletionByTaintManager',
     message: 'Taint manager: deleting due to NoExecute taint',
   };

@@ -20,7 +20,7 @@ export const ttlAfterFinishedController = defineController({
   *reconcile(job, context) {
     const atUs = expiresAtUs(job);
     if (atUs === undefined) return;
-    if (atUs > context.process.nowUs) context.requeueAfter(atUs - context.process.nowUs);
+    if (atUs > context.process.wallUs) context.requeueAfter(atUs - context.process.wallUs);
     else yield* deleteExpired(context, job);
   },
 });
@@ -44,7 +44,7 @@ function* deleteExpired({ client, process }: ControllerContext, { metadata }: Jo
   if (isStatus(found) && found.code === 404) return;
   const fresh = demand(found);
   const atUs = expiresAtUs(fresh);
-  if (atUs === undefined || atUs > process.nowUs) return;
+  if (atUs === undefined || atUs > process.wallUs) return;
   const preconditions = { uid: fresh.metadata.uid };
   const deleted = yield* jobs.delete(name, { propagationPolicy: 'Foreground', preconditions });
   if (!isStatus(deleted) || deleted.code !== 404) demand(deleted);

@@ -165,9 +165,9 @@ export function clusterIdOf(members: readonly { readonly ID: string }[]): string
 export function newMember(
   peerURLs: readonly string[],
   isLearner: boolean,
-  nowUs: number,
+  wallUs: number,
 ): MemberSeed {
-  const seconds = EPOCH_SECONDS + Math.floor(nowUs / SECOND);
+  const seconds = EPOCH_SECONDS + Math.floor(wallUs / SECOND);
   return { ID: memberIdOf(peerURLs, String(seconds)), name: '', peerURLs, isLearner };
 }
 

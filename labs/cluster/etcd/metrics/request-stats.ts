@@ -35,7 +35,7 @@ function sizeOf(key: string, second = ''): number {
  * Differs: of keys only what has failed is told
  */
 export function noteStats(
-  { log, process: { nowUs } }: { readonly log: EtcdLog; readonly process: Process },
+  { log, process: { nowUs, kernel } }: { readonly log: EtcdLog; readonly process: Process },
   name: string,
   request: object,
   call: ServerCall,
@@ -49,7 +49,7 @@ export function noteStats(
   const [count, size, content] = describe?.(request as never) ?? [-1, -1, ''];
   const answered = describe ? 0 : -1;
   log.warn('v3rpc/interceptor.go:197', 'request stats', {
-    'start time': formatRfc3339(startUs, 6),
+    'start time': formatRfc3339(kernel.calendar.wallAt(startUs), 6),
     'time spent': formatDuration(nowUs - startUs),
     remote: call.remote,
     'response type': `/etcdserverpb.${name}`,

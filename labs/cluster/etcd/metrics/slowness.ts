@@ -1,7 +1,7 @@
 import type { RangeRequest, RangeResponse, ResponseHeader } from '../../client/etcd/index.ts';
 import { formatDuration } from '../../logging/zap.ts';
 import { RpcError } from '../../net/grpc/grpc.ts';
-import { formatRfc3339, SECOND } from '../../kernel/index.ts';
+import { formatRfc3339, type Process, SECOND } from '../../kernel/index.ts';
 import type { Counters } from './counters.ts';
 import { diskBoundsUs, Histogram } from './histogram.ts';
 import type { EtcdLog } from '../log.ts';
@@ -27,15 +27,20 @@ export class Slowness {
   readonly #log: EtcdLog;
   readonly #counters: Counters;
   readonly #heartbeatUs: number;
-  readonly #nowUs: () => number;
+  readonly #clock: Pick<Process, 'nowUs' | 'wallUs'>;
   /** When the last heartbeat went to each follower. */
   readonly #beats = new Map<Id, number>();
 
-  constructor(log: EtcdLog, counters: Counters, heartbeatUs: number, nowUs: () => number) {
+  constructor(
+    log: EtcdLog,
+    counters: Counters,
+    heartbeatUs: number,
+    clock: Pick<Process, 'nowUs' | 'wallUs'>,
+  ) {
     this.#log = log;
     this.#counters = counters;
     this.#heartbeatUs = heartbeatUs;
-    this.#nowUs = nowUs;
+    this.#clock = clock;
   }
 
   /** After the log was synced. */
@@ -50,7 +55,7 @@ export class Slowness {
 
   /** After a range was answered that began at `startUs`. */
   noteRange(request: RangeRequest, answer: RangeResponse | RpcError, startUs: number): void {
-    const tookUs = this.#nowUs() - startUs;
+    const tookUs = this.#clock.nowUs - startUs;
     if (tookUs <= WARN_APPLY_US) return;
     const isError = answer instanceof RpcError;
     const shown = isError ? '' : formatResponse(answer);
@@ -67,8 +72,8 @@ export class Slowness {
     this.#log.info('traceutil/trace.go:171', `${name} range`, {
       detail: `{range_begin:${key}; range_end:${range_end}; }`,
       duration,
-      start: formatRfc3339(startUs, 6),
-      end: formatRfc3339(startUs + tookUs, 6),
+      start: formatRfc3339(this.#clock.wallUs - tookUs, 6),
+      end: formatRfc3339(this.#clock.wallUs, 6),
       steps: [`${name} ${step} (duration: ${duration})`],
       step_count: 1,
     });
@@ -114,7 +119,7 @@ export class Slowness {
     const limitUs = 2 * this.#heartbeatUs;
     for (const { to, type } of messages) {
       if (type !== 'MsgHeartbeat') continue;
-      const nowUs = this.#nowUs();
+      const nowUs = this.#clock.nowUs;
       const exceededUs = nowUs - (this.#beats.get(to) ?? nowUs) - limitUs;
       this.#beats.set(to, nowUs);
       if (exceededUs <= 0) continue;

@@ -128,7 +128,7 @@ export class PeerTransport {
   *serve(stream: HttpStream): Task<void> {
     const { path, method } = stream.request!;
     if (isProbe(stream)) {
-      answerProbe(stream, this.#context.process.nowUs);
+      answerProbe(stream, this.#context.process.wallUs);
       return;
     }
     const from = /^\/raft\/stream\/[^/]+\/([0-9a-f]+)$/.exec(path)?.[1];

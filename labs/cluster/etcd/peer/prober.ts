@@ -81,7 +81,7 @@ export function isProbe({ request }: HttpStream): boolean {
 }
 
 /** Source: xiang90/probing server.go `NewHandler` */
-export function answerProbe(stream: HttpStream, nowUs: number): void {
-  const body = JSON.stringify({ OK: true, Now: formatRfc3339(nowUs) });
+export function answerProbe(stream: HttpStream, wallUs: number): void {
+  const body = JSON.stringify({ OK: true, Now: formatRfc3339(wallUs) });
   respond(stream, 200, { 'Content-Type': 'text/plain; charset=utf-8' }, `${body}\n`);
 }

@@ -39,7 +39,7 @@ export function* memberAdd(
 ): Task<unknown> {
   const { peerURLs, isLearner } = request;
   if (checkPeerUrls(peerURLs)) return etcdError('memberBadUrls');
-  const member = newMember(peerURLs, isLearner, server.process.nowUs);
+  const member = newMember(peerURLs, isLearner, server.process.wallUs);
   const error = mayChange(server, who) ?? mayAddMember(server, member);
   if (error) return error;
   const type = isLearner ? 'ConfChangeAddLearnerNode' : 'ConfChangeAddNode';

@@ -170,8 +170,8 @@ function valuesOf(query: readonly string[], name: string): readonly string[] {
 
 /** As Go's net/http does: it adds the date, the length, and the type where none was said. */
 function answer(stream: HttpStream, status: number, headers: Headers, body: string): void {
-  const { nowUs } = stream.link.connection.process;
-  const added = { Date: httpDate(nowUs), 'Content-Length': String(body.length) };
+  const { wallUs } = stream.link.connection.process;
+  const added = { Date: httpDate(wallUs), 'Content-Length': String(body.length) };
   const type = 'Content-Type' in headers ? {} : TEXT;
   respond(stream, status, { ...CORS, ...headers, ...added, ...type }, body);
 }

@@ -17,12 +17,12 @@ export function asEvicted(
   status: PodStatus,
   { message }: Eviction,
   previous: PodStatus | undefined,
-  nowUs: number,
+  wallUs: number,
 ): PodStatus {
   const type = 'DisruptionTarget';
   const reason = 'TerminationByKubelet';
   const before = previous?.conditions?.find((one) => one.type === type && one.reason === reason);
-  const lastTransitionTime = formatRfc3339(nowUs);
+  const lastTransitionTime = formatRfc3339(wallUs);
   const target: PodCondition = before ?? {
     ...{ type, status: 'True', lastProbeTime: null, lastTransitionTime, reason, message },
   };

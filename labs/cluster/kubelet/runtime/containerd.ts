@@ -118,7 +118,7 @@ function formatFault(process: Process, what: string, error: string): string {
   return formatLine(process, 'error', `${JSON.stringify(what)} error=${JSON.stringify(error)}`);
 }
 
-function formatLine({ nowUs }: Process, level: string, message: string): string {
-  const time = formatRfc3339(nowUs, 6).replace('Z', '000Z');
+function formatLine({ wallUs }: Process, level: string, message: string): string {
+  const time = formatRfc3339(wallUs, 6).replace('Z', '000Z');
   return `time="${time}" level=${level} msg=${message}\n`;
 }

@@ -59,7 +59,7 @@ export class CriLogStream extends Stream {
 
   #append(lines: readonly string[], tag: 'F' | 'P'): void {
     const { files, kernel } = this.#machine;
-    const time = formatRfc3339(kernel.nowUs, 6).replace('Z', '000Z');
+    const time = formatRfc3339(kernel.wallUs, 6).replace('Z', '000Z');
     const text = lines.map((line) => `${time} ${this.#name} ${tag} ${line}\n`).join('');
     // Logs rotate, so the file limits for commands don't apply.
     unmetered(() => {

@@ -34,19 +34,19 @@ export function* serveContainerLogs(request: NodeRequest): Task<void> {
   }
   const headers = { 'content-type': 'text/plain' };
   stream.send('http/200', { response: { status: 200, headers } });
-  const options = readOptions(query, context.process.nowUs);
+  const options = readOptions(query, context.process.wallUs);
   yield* readLog(runtime, container, options, (data) => stream.send('http/DATA', { data }));
   stream.send('http/DATA', { isEnd: true });
 }
 
-function readOptions(query: QueryValues, nowUs: number): LogOptions {
+function readOptions(query: QueryValues, wallUs: number): LogOptions {
   const text = (name: string): string | undefined => query.get(name)?.[0];
   const number = (name: string): number | undefined => {
     return text(name) === undefined ? undefined : Number(text(name));
   };
   const [seconds, time] = [number('sinceSeconds'), parseTimestamp(text('sinceTime'))];
   const sinceUs =
-    seconds === undefined ? ((time ?? 0) - EPOCH_SECONDS) * SECOND : nowUs - seconds * SECOND;
+    seconds === undefined ? ((time ?? 0) - EPOCH_SECONDS) * SECOND : wallUs - seconds * SECOND;
   const since = formatRfc3339(Math.floor(sinceUs), 6).replace('Z', '000Z');
   return {
     isFollowing: text('follow') === 'true',

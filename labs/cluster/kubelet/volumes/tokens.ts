@@ -48,11 +48,11 @@ export class Tokens {
   *get(pod: Pod, source: TokenSource): Task<{ readonly token: string } | string> {
     const key = keyOf(pod, source);
     const held = this.#held.get(key);
-    if (held && this.#process.nowUs < held.refreshAtUs) return held;
+    if (held && this.#process.wallUs < held.refreshAtUs) return held;
     const made = yield* this.#request(pod, source);
     if (typeof made === 'string') {
       if (!held) return `failed to fetch token: ${made}`;
-      if (this.#process.nowUs > held.expiresAtUs) {
+      if (this.#process.wallUs > held.expiresAtUs) {
         return `token ${key} expired and refresh failed: ${made}`;
       }
       this.#log.error('token_manager.go:123', "Couldn't update token", made, { cacheKey: key });
@@ -81,14 +81,14 @@ export class Tokens {
     if (answer instanceof RestError) return answer.message;
     const made = decodeResponse<TokenRequest>(answer) as TokenRequest | Status;
     if (isStatus(made)) return made.message ?? '';
-    const { nowUs, random } = this.#process;
+    const { wallUs, random } = this.#process;
     const seconds = made.spec?.expirationSeconds ?? expirationSeconds;
     const lasting = Math.min(AGE_MAX_SECONDS, seconds - Math.floor(seconds / 5));
     return {
       podUid: uid,
       token: made.status?.token ?? '',
-      refreshAtUs: nowUs + (lasting - random.int(0, JITTER_SECONDS)) * SECOND,
-      expiresAtUs: nowUs + seconds * SECOND,
+      refreshAtUs: wallUs + (lasting - random.int(0, JITTER_SECONDS)) * SECOND,
+      expiresAtUs: wallUs + seconds * SECOND,
     };
   }
 }

@@ -77,7 +77,7 @@ export const INCOMPATIBLE_USAGE = 'x509: certificate specifies an incompatible k
 
 /** The time on the wall, as certificates count it. Units: seconds since 1970. */
 export function wallSeconds(process: Process): number {
-  return EPOCH_SECONDS + Math.floor(process.nowUs / SECOND);
+  return EPOCH_SECONDS + Math.floor(process.wallUs / SECOND);
 }
 
 /**
@@ -164,7 +164,7 @@ export function faultOf(
   if (fault === undefined) return undefined;
   const limit = fault === 'expired' ? certificate.notAfter : certificate.notBefore;
   const limitUs = (limit - EPOCH_SECONDS) * SECOND;
-  return describeFault(fault, formatRfc3339(process.nowUs), formatRfc3339(limitUs));
+  return describeFault(fault, formatRfc3339(process.wallUs), formatRfc3339(limitUs));
 }
 
 /** What Kubernetes logs of a client certificate. Source: apiserver authentication/request/x509 */

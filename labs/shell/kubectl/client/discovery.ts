@@ -141,7 +141,7 @@ export class Discovery {
   #readCache(): GroupList | undefined {
     const { files } = machineOf(this.#process);
     const status = files.stat(this.#cachePath);
-    if (!status || this.#process.nowUs - status.modifiedAtUs > CACHE_TTL_US) return undefined;
+    if (!status || this.#process.wallUs - status.modifiedAtUs > CACHE_TTL_US) return undefined;
     return decodeJson(files.read(this.#cachePath) ?? '') as GroupList | undefined;
   }
 

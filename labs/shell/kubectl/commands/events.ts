@@ -133,7 +133,7 @@ function heading(session: Session): string {
 
 /** Source: event_printer.go `printOneEvent` */
 function formatRows(session: Session, items: readonly Event[]): string {
-  const page = new Page(session.process.nowUs);
+  const page = new Page(session.process.wallUs);
   return items
     .map((event) => {
       const { involvedObject: about, message = '', metadata, reason = '', type = '' } = event;

@@ -15,8 +15,8 @@ import type { View } from './view.ts';
 const TOKEN_TYPE = 'kubernetes.io/service-account-token';
 
 /** Says how long each value is, and not what it is. Source: describe.go `describeSecret` */
-export function describeSecret({ data = {}, metadata, type }: Secret, nowUs: number): string {
-  const page = new Page(nowUs);
+export function describeSecret({ data = {}, metadata, type }: Secret, wallUs: number): string {
+  const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'Namespace:', metadata.namespace);
   page.labels('Labels', metadata.labels);
@@ -37,7 +37,7 @@ export function* describeServiceAccount(
 ): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'ServiceAccount', name, namespace, uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', labels);
@@ -51,8 +51,8 @@ export function* describeServiceAccount(
 }
 
 /** A Role or a ClusterRole. Source: describe.go `RoleDescriber` */
-export function describeRole({ metadata, rules = [] }: Role, nowUs: number): string {
-  const page = new Page(nowUs);
+export function describeRole({ metadata, rules = [] }: Role, wallUs: number): string {
+  const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);
@@ -64,9 +64,9 @@ export function describeRole({ metadata, rules = [] }: Role, nowUs: number): str
 }
 
 /** A RoleBinding or a ClusterRoleBinding. Source: describe.go `RoleBindingDescriber` */
-export function describeBinding(binding: RoleBinding, nowUs: number): string {
+export function describeBinding(binding: RoleBinding, wallUs: number): string {
   const { metadata, roleRef, subjects = [] } = binding;
-  const page = new Page(nowUs);
+  const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);

@@ -62,8 +62,8 @@ function formatAddresses(addresses: readonly EndpointAddress[] = []): string {
   return addresses.map(({ ip }) => ip).join(',') || '<none>';
 }
 
-function beginPage({ nowUs }: View, { metadata }: KubeObject): Page {
-  const page = new Page(nowUs);
+function beginPage({ wallUs }: View, { metadata }: KubeObject): Page {
+  const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'Namespace:', metadata.namespace);
   page.labels('Labels', metadata.labels);

@@ -83,7 +83,7 @@ export function* describe(session: Session): Task<number | Failure> {
   }
   const isLone = failures.length === 0 && objects.length <= 1;
   const hasEvents = session.isGiven('show-events') ? session.isOn('show-events') : isLone;
-  const view = { client, nowUs: process.nowUs, hasEvents };
+  const view = { client, wallUs: process.wallUs, hasEvents };
   if (failures[0]?.isNotFound && args.length === 2) {
     return yield* describeAlike(session, view, targets[0]!, failures[0]);
   }
@@ -120,7 +120,7 @@ function* describeAlike(
 }
 
 function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
-  const { nowUs } = view;
+  const { wallUs } = view;
   switch (`${object.apiVersion}/${object.kind}`) {
     case 'v1/Node':
       return yield* describeNode(view, object as Node);
@@ -149,19 +149,19 @@ function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
     case 'scheduling.k8s.io/v1/PriorityClass':
       return yield* describePriorityClass(view, object as PriorityClass);
     case 'v1/Namespace':
-      return describeNamespace(object as Namespace, nowUs);
+      return describeNamespace(object as Namespace, wallUs);
     case 'v1/ConfigMap':
       return yield* describeConfigMap(view, object as ConfigMap);
     case 'v1/Secret':
-      return describeSecret(object as Secret, nowUs);
+      return describeSecret(object as Secret, wallUs);
     case 'v1/ServiceAccount':
       return yield* describeServiceAccount(view, object as ServiceAccount);
     case 'rbac.authorization.k8s.io/v1/Role':
     case 'rbac.authorization.k8s.io/v1/ClusterRole':
-      return describeRole(object as Role, nowUs);
+      return describeRole(object as Role, wallUs);
     case 'rbac.authorization.k8s.io/v1/RoleBinding':
     case 'rbac.authorization.k8s.io/v1/ClusterRoleBinding':
-      return describeBinding(object as RoleBinding, nowUs);
+      return describeBinding(object as RoleBinding, wallUs);
     default:
       return yield* describeOther(view, object);
   }

@@ -18,7 +18,7 @@ const INDEXES_MAX = 50;
 export function* describeJob(view: View, { metadata, spec, status = {} }: Job): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'Job', name, namespace, uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   const given = (title: string, value: unknown): void => {
     if (value !== undefined) page.line(0, title, String(value));
   };
@@ -66,7 +66,7 @@ function shorten(indexes = ''): string {
 export function* describeCronJob(view: View, { metadata, spec, status }: CronJob): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'CronJob', name, namespace, uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   const { startingDeadlineSeconds: deadline } = spec;
   const { activeDeadlineSeconds, completions, parallelism, selector, template } =
     spec.jobTemplate.spec;

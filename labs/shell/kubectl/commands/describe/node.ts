@@ -8,7 +8,7 @@ import type { View } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `NodeDescriber`, `describeNode` */
 export function* describeNode(view: View, node: Node): Task<string | Failure> {
-  const { client, nowUs } = view;
+  const { client, wallUs } = view;
   const { name = '', uid = '' } = node.metadata;
   const fieldSelector = `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`;
   const query = { fieldSelector, limit: '500' };
@@ -20,7 +20,7 @@ export function* describeNode(view: View, node: Node): Task<string | Failure> {
   const lease = yield* client.get<Lease>(
     `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`,
   );
-  const page = new Page(nowUs);
+  const page = new Page(wallUs);
   describeIdentity(page, node);
   describeLease(page, lease);
   describeConditions(page, node);

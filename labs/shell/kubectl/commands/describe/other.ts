@@ -13,8 +13,8 @@ import type { View } from './view.ts';
  * Source:  kubectl pkg/describe/describe.go `describeNamespace`
  * Differs: the lab has neither quotas nor limit ranges, so it says that there are none
  */
-export function describeNamespace({ metadata, status }: Namespace, nowUs: number): string {
-  const page = new Page(nowUs);
+export function describeNamespace({ metadata, status }: Namespace, wallUs: number): string {
+  const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);
@@ -43,7 +43,7 @@ function describeConditions(page: Page, conditions: readonly NamespaceCondition[
 export function* describeConfigMap(view: View, object: ConfigMap): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: 'ConfigMap', name, namespace, uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', labels);
@@ -63,7 +63,7 @@ export function* describeConfigMap(view: View, object: ConfigMap): Task<string> 
 export function* describeOther(view: View, object: KubeObject): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: object.kind, name, namespace, uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', labels);

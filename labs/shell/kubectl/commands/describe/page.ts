@@ -15,8 +15,8 @@ export class Page {
   #done = '';
   #text = '';
 
-  constructor(nowUs: number) {
-    this.nowSeconds = EPOCH_SECONDS + nowUs / SECOND;
+  constructor(wallUs: number) {
+    this.nowSeconds = EPOCH_SECONDS + wallUs / SECOND;
   }
 
   /** Adds a line. Shape: cells are joined by tabs; two blanks for each level stand before them */

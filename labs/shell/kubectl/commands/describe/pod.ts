@@ -13,7 +13,7 @@ export function* describePod(view: View, pod: Pod): Task<string> {
   const { annotations = {}, name = '', namespace = '', uid = '' } = pod.metadata;
   const subject = { kind: '', name, namespace, uid: annotations[MIRROR] ?? uid };
   const events = yield* fetchEvents(view, subject);
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   const { spec, status = {} } = pod;
   describeIdentity(page, pod);
   describeState(page, pod);

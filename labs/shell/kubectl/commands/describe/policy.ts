@@ -15,7 +15,7 @@ export function* describeBudget(
 ): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'PodDisruptionBudget', name, namespace, uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   const { maxUnavailable, minAvailable, selector } = spec;
@@ -36,7 +36,7 @@ export function* describeBudget(
 export function* describePriorityClass(view: View, object: PriorityClass): Task<string> {
   const { annotations = {}, name = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: 'PriorityClass', name, namespace: '', uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Value:', object.value ?? 0);
   page.line(0, 'GlobalDefault:', object.globalDefault ?? false);

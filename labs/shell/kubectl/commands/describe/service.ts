@@ -14,14 +14,14 @@ const SHOWN_MAX = 3;
 
 /** Source: kubectl pkg/describe/describe.go `describeService` */
 export function* describeService(view: View, service: Service): Task<string> {
-  const { client, nowUs } = view;
+  const { client, wallUs } = view;
   const { metadata, spec, status } = service;
   const { name = '', namespace = '', uid = '' } = metadata;
   const query = { labelSelector: `${SERVICE_LABEL}=${name}` };
   const path = `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`;
   const slices = yield* client.get<KubeList<EndpointSlice>>(path, query);
   const events = yield* fetchEvents(view, { kind: 'Service', name, namespace, uid });
-  const page = new Page(nowUs);
+  const page = new Page(wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', metadata.labels);

@@ -3,7 +3,7 @@ import type { Client } from '../../client/client.ts';
 /** What a describer looks with. */
 export interface View {
   readonly client: Client;
-  readonly nowUs: number;
+  readonly wallUs: number;
   /** Off where several objects are described at once. */
   readonly hasEvents: boolean;
 }

@@ -18,12 +18,12 @@ import type { View } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeDeployment` */
 export function* describeDeployment(view: View, deployment: Deployment): Task<string> {
-  const { client, nowUs } = view;
+  const { client, wallUs } = view;
   const { metadata, spec, status = {} } = deployment;
   const { name = '', namespace = '', uid = '' } = metadata;
   const versions = yield* findSets(client, deployment);
   const events = yield* fetchEvents(view, { kind: 'Deployment', name, namespace, uid });
-  const page = new Page(nowUs);
+  const page = new Page(wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.line(0, 'CreationTimestamp:', page.time(metadata.creationTimestamp));
@@ -69,12 +69,12 @@ function formatSet({ metadata, spec, status }: ReplicaSet): string {
 
 /** Source: kubectl pkg/describe/describe.go `describeReplicaSet` */
 export function* describeReplicaSet(view: View, set: ReplicaSet): Task<string> {
-  const { client, nowUs } = view;
+  const { client, wallUs } = view;
   const { metadata, spec, status } = set;
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);
   const events = yield* fetchEvents(view, { kind: 'ReplicaSet', name, namespace, uid });
-  const page = new Page(nowUs);
+  const page = new Page(wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.line(0, 'Selector:', formatSelector(spec.selector ?? {}));
@@ -101,7 +101,7 @@ export function* describeDaemonSet(view: View, set: DaemonSet): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* view.client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);
   const events = yield* fetchEvents(view, { kind: 'DaemonSet', name, namespace, uid });
-  const page = new Page(view.nowUs);
+  const page = new Page(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.line(0, 'Selector:', formatSelector(spec.selector ?? {}));

@@ -30,7 +30,7 @@ export function* history(session: Session): Task<number | Failure> {
     const { metadata, spec } = version.template;
     const cause = object.kind === 'Deployment' && version.metadata.annotations?.[CHANGE_CAUSE];
     const shown = cause ? { annotations: { ...metadata?.annotations, [CHANGE_CAUSE]: cause } } : {};
-    const page = new Page(process.nowUs);
+    const page = new Page(process.wallUs);
     describeTemplate(page, { metadata: { ...metadata, ...shown }, spec });
     yield* process.print(`${name} with revision #${wanted}\n${page.finish()}\n`);
   }

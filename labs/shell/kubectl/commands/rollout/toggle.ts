@@ -24,7 +24,7 @@ export const restart = (session: Session): Task<number | Failure> =>
     if (isDeployment(rollout) && rollout.spec.paused) {
       return "can't restart paused deployment (run rollout resume first)";
     }
-    const annotations = { [RESTARTED]: formatRfc3339(session.process.nowUs) };
+    const annotations = { [RESTARTED]: formatRfc3339(session.process.wallUs) };
     return { spec: { template: { metadata: { annotations } } } };
   });
 

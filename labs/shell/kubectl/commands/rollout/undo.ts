@@ -34,7 +34,7 @@ export function* undo(session: Session): Task<number | Failure> {
     const version = chooseVersion(versions, object, wanted);
     if (version instanceof Failure) return version;
     if (dryRun === 'client') {
-      yield* printChange(session, object, describeVersion(object, version, process.nowUs), dryRun);
+      yield* printChange(session, object, describeVersion(object, version, process.wallUs), dryRun);
       continue;
     }
     if (isDeployment(object) && object.spec.paused) return new Failure(PAUSED);
@@ -64,8 +64,8 @@ function warnOfApply({ kind, metadata }: Rollout): string {
 }
 
 /** What `--dry-run=client` prints in the place of what was done. */
-function describeVersion({ kind }: Rollout, { template }: Version, nowUs: number): string {
-  const page = new Page(nowUs);
+function describeVersion({ kind }: Rollout, { template }: Version, wallUs: number): string {
+  const page = new Page(wallUs);
   describeTemplate(page, template);
   return (kind === 'DaemonSet' ? 'will roll back to ' : '') + page.finish();
 }
