@@ -8,7 +8,7 @@ export function* waitForBoot(cluster: Cluster, between: () => void): HostTask {
   const { kernel, machines, topology } = cluster;
   const isUp = (): boolean =>
     [...machines.values()].every(({ systemd }) => systemd.isBooted) &&
-    topology.machines.every((spec) => isServing(seeMachine(cluster, spec)));
+    (topology.isEmpty || topology.machines.every((spec) => isServing(seeMachine(cluster, spec))));
   for (let tenths = 1; tenths <= 600 && !isUp(); tenths++) {
     yield* kernel.runTask((tenths * SECOND) / 10);
     between();

@@ -131,14 +131,18 @@ export class Cluster {
    * Errors:  throws where a lesson's line fails, which it does for every reader or for none
    */
   *finish(): HostTask {
+    if (!this.topology.isEmpty) yield* this.#install();
+    const { past = [] } = this.topology;
+    for (const line of past) yield* this.runSetupLine(line);
+    if (past.length > 0) yield* this.#settle();
+  }
+
+  *#install(): HostTask {
     for (const { machine: name, line } of this.#profile.lastLines?.(this.topology) ?? []) {
       const process = this.runLine(this.machine(name), line);
       if (process) yield* this.#await(process, LAST_LINE_US);
     }
     yield* this.#settle();
-    const { past = [] } = this.topology;
-    for (const line of past) yield* this.runSetupLine(line);
-    if (past.length > 0) yield* this.#settle();
   }
 
   *#settle(): HostTask {
@@ -214,10 +218,11 @@ export class Cluster {
   }
 
   /** What a machine needs to boot and to show a prompt. */
-  #programsOf({ role }: MachineSpec, { daemons }: Profile): ProgramTable {
+  #programsOf({ role }: MachineSpec, { daemons, emptyHostDaemons }: Profile): ProgramTable {
+    const own = (this.topology.isEmpty && emptyHostDaemons?.[role]) || daemons[role];
     const language = (): Language => this.#language ?? fail('a shell has no language yet');
     const shell = makeBashPrograms({ language, completions: this.#completions });
-    return new Map([...shell, ...sshdPrograms, ...(daemons[role] ?? [])]);
+    return new Map([...shell, ...sshdPrograms, ...(own ?? [])]);
   }
 }
 

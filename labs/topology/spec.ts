@@ -23,7 +23,7 @@ export interface TopologySpec {
   readonly hasNames?: true;
   /** The Kubernetes release, such as `v1.35.7`. The default is the latest that the lab has. */
   readonly version?: string;
-  /** True if Kubernetes isn't installed yet, and the reader builds the cluster. */
+  /** True where Kubernetes isn't installed yet. Roles then only say what a host is meant for. */
   readonly isEmpty?: true;
   /** What lies on the workstation besides, by path. */
   readonly files?: Readonly<Record<string, string>>;
@@ -140,6 +140,12 @@ export function withNames(topology: TopologySpec): TopologySpec {
 /** The same cluster at one of `KUBERNETES_VERSIONS`. */
 export function withVersion(topology: TopologySpec, version: string): TopologySpec {
   return { ...topology, version };
+}
+
+/** The same hosts before Kubernetes is installed, for the reader to build the cluster on. */
+export function withEmptyHosts(topology: TopologySpec): TopologySpec {
+  const name = `empty-${topology.name.replace(/^stacked-/, '')}`;
+  return { ...withNames(topology), name, isEmpty: true };
 }
 
 /** The same with files on its workstation. Shape: `shop.yaml` lies where the reader works */

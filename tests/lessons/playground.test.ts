@@ -20,6 +20,8 @@ const sizes: Readonly<Record<string, Size>> = {
   'external-3-3-2': { members: 3, servers: 3, workers: 2 },
   'stacked-2-zones': { members: 3, servers: 3, workers: 2 },
   'stacked-3-zones': { members: 3, servers: 3, workers: 2 },
+  'empty-3-2': { members: 0, workers: 2 },
+  'empty-external-3-3-2': { members: 0, workers: 2 },
   'etcd-1': { members: 1 },
   'etcd-2': { members: 2 },
   'etcd-3': { members: 3 },
@@ -41,8 +43,8 @@ describe.each(choices)('$id', ({ id, profile, title }) => {
     const scene = session.takeScene();
     const { balancers = 1, members, servers = 0, workers = 0 } = sizes[id]!;
     expect(rolesOf(scene)).toEqual({
-      leaders: 1,
-      followers: members - 1,
+      leaders: Math.min(members, 1),
+      followers: Math.max(members - 1, 0),
       nodes: workers,
       serversUp: servers * balancers,
       serversReady: servers,

@@ -21,6 +21,7 @@
  * What it leaves out: layers, and every other name, which fails to be pulled as a name that
  * no registry knows.
  */
+import { CNI_IMAGE, cniImage } from '../cni/index.ts';
 import type { Image } from '../machine/index.ts';
 import { agnhostImage } from './agnhost.ts';
 import { makeBusybox } from './busybox.ts';
@@ -121,6 +122,7 @@ export const applicationImages: ReadonlyMap<string, Image> = new Map([
   ...tagged('registry.k8s.io/pause', pauseTags, pauseImage),
   ...tagged('docker.io/polinux/stress', ['latest', '1.0.4'], stressImage),
   ['registry.example.com/storefront:1.4', storefrontImage],
+  [CNI_IMAGE, cniImage],
 ]);
 
 /** What the machines of a lab have from the start: its own web servers run it. */

@@ -9,6 +9,7 @@ export const kubernetesModules: ModuleTable = {
   'kubectl-explain': () => import('../../shell/kubectl/commands/explain/format.ts'),
   'pod-security': () => import('../../cluster/apiserver/admission/pod-security/review.ts'),
   etcdctl: () => import('../../shell/etcdctl/index.ts'),
+  'lab-cni': () => import('../../cluster/cni/agent.ts'),
   'containerd-config': () => import('../../cluster/kubelet/runtime/config.ts'),
   'kubelet-config': () => import('../../cluster/kubelet/config/index.ts'),
   'kubelet-eviction': () => import('../../cluster/kubelet/eviction/reclaim.ts'),

@@ -9,6 +9,7 @@ import {
   externalTopology,
   stackedTopology,
   virtualTopology,
+  withEmptyHosts,
   withNames,
   zonedTopology,
   type TopologySpec,
@@ -23,6 +24,8 @@ const clusters = [
   externalTopology(3, 3, 2),
   zonedTopology(2),
   zonedTopology(3),
+  withEmptyHosts(stackedTopology(3, 2)),
+  withEmptyHosts(externalTopology(3, 3, 2)),
 ].map(withNames);
 
 const topologies: ReadonlyMap<string, TopologySpec> = new Map(

@@ -60,6 +60,18 @@ export const choices: readonly Choice[] = [
     profile: 'kubernetes',
   },
   {
+    id: 'empty-3-2',
+    title: 'Empty hosts for a stacked cluster',
+    text: 'Five hosts and a load balancer, with no Kubernetes yet. Build it with `kubeadm`.',
+    profile: 'kubernetes',
+  },
+  {
+    id: 'empty-external-3-3-2',
+    title: 'Empty hosts for a cluster with external etcd',
+    text: 'The same, with three more hosts for etcd.',
+    profile: 'kubernetes',
+  },
+  {
     id: 'etcd-1',
     title: 'One etcd member',
     text: 'No replication and no failover.',

@@ -10,6 +10,36 @@ export function balancerFiles(topology: TopologySpec): MachineFiles {
   };
 }
 
+/** The start of Debian's own haproxy.cfg, which has no frontend and no backend. */
+const STOCK_CONFIGURATION = `global
+\tlog /dev/log\tlocal0
+\tlog /dev/log\tlocal1 notice
+\tchroot /var/lib/haproxy
+\tstats socket /run/haproxy/admin.sock mode 660 level admin
+\tstats timeout 30s
+\tuser haproxy
+\tgroup haproxy
+\tdaemon
+
+defaults
+\tlog\tglobal
+\tmode\thttp
+\toption\thttplog
+\toption\tdontlognull
+\ttimeout connect 5000
+\ttimeout client  50000
+\ttimeout server  50000
+`;
+
+/** HAProxy as installed, with a configuration for the API servers that the reader can copy. */
+export function stockBalancerFiles(topology: TopologySpec): MachineFiles {
+  return {
+    ...balancerFiles(topology),
+    '/etc/haproxy/haproxy.cfg': STOCK_CONFIGURATION,
+    '/etc/haproxy/kubernetes.cfg.example': haproxyConfiguration(topology),
+  };
+}
+
 /**
  * Passes TCP on and asks each server for `/healthz` over TLS, so that one which hangs or drains is
  * taken out. Its figures are at port 8404, and at the socket that Debian's own file has.

@@ -1,5 +1,6 @@
 import type { MachineFiles } from '../profiles/machine-files.ts';
 import type { MachineSpec } from '../spec.ts';
+import { etcdctlWrapper } from './etcdctl-wrapper.ts';
 import { etcdAuthorityPair, pairFiles, signEtcdPair } from './pki.ts';
 
 const PKI = '/etc/kubernetes/pki';
@@ -56,23 +57,6 @@ export function etcdctlLogin(): MachineFiles {
       `${ETCD_PKI}/healthcheck-client`,
       signEtcdPair('healthcheck-client', 'kube-etcd-healthcheck-client'),
     ),
-    '/usr/local/bin/etcdctl': ETCDCTL,
+    ...etcdctlWrapper,
   };
 }
-
-/**
- * Variables alone would not do: etcdctl ends where a flag says again what a variable has said, and
- * so every command line that names its certificates would fail.
- */
-const ETCDCTL = `#!/bin/bash
-# etcd requires a client certificate. This wrapper supplies one unless you pass your own.
-case " $*" in
-  *" --cacert"* | *" --cert"* | *" --key="* | *" --key "*) ;;
-  *)
-    export ETCDCTL_CACERT="\${ETCDCTL_CACERT-${ETCD_PKI}/ca.crt}"
-    export ETCDCTL_CERT="\${ETCDCTL_CERT-${ETCD_PKI}/healthcheck-client.crt}"
-    export ETCDCTL_KEY="\${ETCDCTL_KEY-${ETCD_PKI}/healthcheck-client.key}"
-    ;;
-esac
-exec /usr/bin/etcdctl "$@"
-`;

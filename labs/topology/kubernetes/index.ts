@@ -17,6 +17,7 @@ export { APPLICATION_PATH, applicationManifest } from './application.ts';
 export { balancerFiles } from './balancer.ts';
 export { addOuterServer, DNS_PATH } from './coredns.ts';
 export { adminKubeconfig, superAdminKubeconfig } from './kubeconfigs.ts';
+export { emptyHostFiles } from './empty-hosts.ts';
 export { PROXY_PATH } from './kube-proxy.ts';
 export { ETCD_IMAGE } from './manifests.ts';
 export { etcdctlLogin, etcdMemberFiles, etcdTlsFlags } from './etcd-tls.ts';

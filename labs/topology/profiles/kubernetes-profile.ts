@@ -21,6 +21,7 @@ import {
   balancerFiles,
   controlPlaneFiles,
   DNS_PATH,
+  emptyHostFiles,
   ETCD_IMAGE,
   etcdctlLogin,
   etcdMemberFiles,
@@ -51,6 +52,12 @@ const nodePrograms = new Map<string, Program>([
   ['/usr/bin/kubelet', kubelet],
 ]);
 
+/** On an empty host, pods have no network until the reader installs a CNI plugin. */
+const emptyHostPrograms = new Map<string, Program>([
+  ...nodePrograms,
+  ['/usr/bin/containerd', makeContainerd(images, registry, { hasCniTemplate: false })],
+]);
+
 /**
  * A static pod of kubeadm's is not ready before its startup probe has passed, which begins after
  * ten seconds and comes every ten.
@@ -66,6 +73,11 @@ export const profile: Profile = {
     worker: nodePrograms,
     balancer: haproxyPrograms,
     etcd: etcdPrograms,
+  },
+  emptyHostDaemons: {
+    'control-plane': emptyHostPrograms,
+    worker: emptyHostPrograms,
+    etcd: emptyHostPrograms,
   },
   filesOf,
   binariesOf,
@@ -121,6 +133,7 @@ function startApplication(topology: TopologySpec): LastLine[] {
 }
 
 function filesOf(machine: MachineSpec, topology: TopologySpec, isFormat1 = false): MachineFiles {
+  if (topology.isEmpty) return emptyHostFiles(machine, topology);
   switch (machine.role) {
     case 'control-plane':
       return controlPlaneFiles(machine, topology, isFormat1);

@@ -18,6 +18,8 @@ import type { MachineFiles } from './machine-files.ts';
 
 export interface Profile {
   readonly daemons: Partial<Readonly<Record<MachineRole, ProgramTable>>>;
+  /** Replaces `daemons` for these roles in a topology of empty hosts. */
+  readonly emptyHostDaemons?: Profile['daemons'];
   /**
    * Units, configuration, certificates, besides what every machine has. `isFormat1` keeps the boot
    * sequence that the names and addresses in format 1 records depend on.

@@ -61,6 +61,7 @@ export class ContainerRuntime {
   readonly store: ContainerStore;
   /** With its CRI plugin disabled, containerd runs but answers no CRI call. */
   isCriDisabled = false;
+  hasCniTemplate = true;
   readonly #process: Process;
 
   constructor(process: Process, store: ContainerStore, images: ImageStore) {
@@ -83,7 +84,7 @@ export class ContainerRuntime {
 
   /** Takes the range of the node's pods. Source: CRI `UpdateRuntimeConfig` */
   *updateRuntimeConfig(podCidr: string): Task<void> {
-    this.store.network.configure(podCidr);
+    if (this.hasCniTemplate) this.store.network.configure(podCidr);
   }
 
   /** Fetches an image. Units: `size` in bytes. Errors: there is none of that name. */

@@ -34,9 +34,14 @@ interface Stores {
 
 /**
  * Makes the program `/usr/bin/containerd`. Each machine has the `delivered` images from the start,
- * and pulls others from the registry.
+ * and pulls others from the registry. With a CNI template, containerd writes the CNI configuration
+ * itself; without one, that is left to a network add-on.
  */
-export function makeContainerd(delivered: ImageTable, registry?: Registry): Program {
+export function makeContainerd(
+  delivered: ImageTable,
+  registry?: Registry,
+  { hasCniTemplate = true } = {},
+): Program {
   const storesOf = new WeakMap<Host, Stores>();
   return function* (process, argv) {
     const machine = machineOf(process);
@@ -58,6 +63,7 @@ export function makeContainerd(delivered: ImageTable, registry?: Registry): Prog
     yield* process.warn(log(`"starting containerd" version=${runtime.version}`));
     if (warning) yield* process.warn(formatLine(process, 'warning', JSON.stringify(warning)));
     runtime.isCriDisabled = isCriDisabled;
+    runtime.hasCniTemplate = hasCniTemplate;
     const bootMs = process.random.int(15, 45);
     yield* sleep(bootMs * MILLISECOND);
     stores.containers.recover();

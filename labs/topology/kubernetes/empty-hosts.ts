@@ -1,0 +1,31 @@
+import { CONFIG_PATH, containerdConfig } from '../../cluster/kubelet/runtime/stock-config.ts';
+import { containerdUnit } from '../../cluster/kubelet/units.ts';
+import { enabledUnit, type MachineFiles } from '../profiles/machine-files.ts';
+import type { MachineSpec, TopologySpec } from '../spec.ts';
+import { APPLICATION_PATH, applicationManifest, pageFiles } from './application.ts';
+import { stockBalancerFiles } from './balancer.ts';
+import { CNI_PATH, cniManifest } from './cni.ts';
+import { resolverFiles } from './coredns.ts';
+import { etcdctlWrapper } from './etcdctl-wrapper.ts';
+
+const APT_SOURCE =
+  'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ' +
+  'https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n';
+
+/** A host's files before anyone has installed Kubernetes on it. */
+export function emptyHostFiles(machine: MachineSpec, topology: TopologySpec): MachineFiles {
+  switch (machine.role) {
+    case 'workstation':
+      return { [CNI_PATH]: cniManifest, [APPLICATION_PATH]: applicationManifest(topology) };
+    case 'balancer':
+      return stockBalancerFiles(topology);
+    default:
+      return {
+        ...enabledUnit('containerd.service', containerdUnit),
+        [CONFIG_PATH]: containerdConfig,
+        '/etc/apt/sources.list.d/kubernetes.list': APT_SOURCE,
+        ...resolverFiles(topology),
+        ...(machine.role === 'worker' ? pageFiles(machine) : etcdctlWrapper),
+      };
+  }
+}
