@@ -1,5 +1,6 @@
 import type { Program } from '../cluster/kernel/index.ts';
 import type * as crictl from './crictl/index.ts';
+import type * as kubeadm from './kubeadm/index.ts';
 import type * as kubectl from './kubectl/cli/complete.ts';
 import { kubectlPrograms } from './kubectl/index.ts';
 import { lazyCompletions, lazyPrograms } from './on-demand.ts';
@@ -12,6 +13,9 @@ export const toolbox: Toolbox = {
     ...base.programs,
     ...kubectlPrograms,
     ...lazyPrograms<typeof crictl>('crictl', (code) => code.crictlPrograms, ['/usr/bin/crictl']),
+    ...lazyPrograms<typeof kubeadm>('kubeadm', (code) => code.kubeadmPrograms, [
+      '/usr/bin/kubeadm',
+    ]),
   ]),
   completions: new Map([
     ...base.completions,

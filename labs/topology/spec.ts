@@ -25,6 +25,8 @@ export interface TopologySpec {
   readonly version?: string;
   /** True where Kubernetes isn't installed yet. Roles then only say what a host is meant for. */
   readonly isEmpty?: true;
+  /** True where the API holds kubeadm's ConfigMaps and RBAC, so nodes can join and upgrade. */
+  readonly hasKubeadm?: true;
   /** What lies on the workstation besides, by path. */
   readonly files?: Readonly<Record<string, string>>;
   /** What was typed at the workstation before a reader comes. */
@@ -146,6 +148,9 @@ export function withVersion(topology: TopologySpec, version: string): TopologySp
 export function withEmptyHosts(topology: TopologySpec): TopologySpec {
   const name = `empty-${topology.name.replace(/^stacked-/, '')}`;
   return { ...withNames(topology), name, isEmpty: true };
+/** The same cluster with everything that `kubeadm init` adds: CoreDNS, ConfigMaps and RBAC. */
+export function withKubeadm(topology: TopologySpec): TopologySpec {
+  return { ...withNames(topology), hasKubeadm: true };
 }
 
 /** The same with files on its workstation. Shape: `shop.yaml` lies where the reader works */

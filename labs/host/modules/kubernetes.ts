@@ -14,5 +14,6 @@ export const kubernetesModules: ModuleTable = {
   'kubelet-config': () => import('../../cluster/kubelet/config/index.ts'),
   'kubelet-eviction': () => import('../../cluster/kubelet/eviction/reclaim.ts'),
   coredns: () => import('../../cluster/dns/coredns.ts'),
+  kubeadm: () => import('../../shell/kubeadm/index.ts'),
   crictl: () => import('../../shell/crictl/index.ts'),
 };

@@ -29,6 +29,7 @@ export interface AuthInfo {
   'client-key'?: string;
   'client-key-data'?: string;
   token?: string;
+  tokenFile?: string;
 }
 
 export interface Context {
@@ -128,7 +129,10 @@ export function restConfigOf(
     return 'tls: private key does not match public key';
   }
   const serverName = cluster['tls-server-name'];
-  const token = overrides.token ?? user.token;
+  const filed = user.tokenFile && machine.files.read(resolvePath(parentPath(path), user.tokenFile));
+  if (user.tokenFile && filed === undefined)
+    return `open ${user.tokenFile}: no such file or directory`;
+  const token = overrides.token ?? (filed?.trim() || user.token);
   return {
     server: server.replace(/\/$/, ''),
     userAgent,

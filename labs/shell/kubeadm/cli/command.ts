@@ -1,0 +1,41 @@
+import { flag, type Flag, type ParsedFlags } from '../../../cluster/flags/index.ts';
+import type { Process, Task } from '../../../cluster/kernel/index.ts';
+import type { Machine } from '../../../cluster/machine/index.ts';
+
+/** Why a command failed. kubeadm prints it after `error: `. */
+export class KubeadmError {
+  readonly message: string;
+  readonly code: number;
+
+  constructor(message: string, code = 1) {
+    this.message = message;
+    this.code = code;
+  }
+
+  /** Adds context in front, as Go's `errors.Wrap` does. */
+  wrap(context: string): KubeadmError {
+    return new KubeadmError(`${context}: ${this.message}`, this.code);
+  }
+}
+
+/** One run of kubeadm. */
+export interface Context {
+  readonly process: Process;
+  readonly machine: Machine;
+  readonly flags: ParsedFlags;
+}
+
+export interface Command {
+  readonly name: string;
+  /** Its line in the parent's help. */
+  readonly short: string;
+  readonly flags?: readonly Flag[];
+  readonly takesArguments?: true;
+  readonly commands?: readonly Command[];
+  /** Left out for a command that only groups others. */
+  readonly run?: (context: Context) => Task<KubeadmError | undefined>;
+}
+
+export const globalFlags: readonly Flag[] = [
+  flag('v', 'int32', '0', 'number for the log level verbosity', 'v'),
+];

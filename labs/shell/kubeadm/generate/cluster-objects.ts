@@ -1,0 +1,79 @@
+/* Source: cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken} */
+import { encodeBase64 } from '../../../cluster/api/index.ts';
+import { formatYaml } from '../../kubectl/printers/yaml.ts';
+import { ADMINS_GROUP, NODE_TOKEN_GROUP } from '../config/defaults.ts';
+import type { ClusterConfiguration } from '../config/types.ts';
+import { clusterRole, clusterRoleBinding, group, joinDocuments, readAccess } from './rbac.ts';
+
+const joiningNodes = group(NODE_TOKEN_GROUP);
+const nodes = group('system:nodes');
+const CSR_ROLE = 'system:certificates.k8s.io:certificatesigningrequests';
+
+function configMap(name: string, namespace: string, data: Record<string, string>): string {
+  return formatYaml({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data });
+}
+
+/** Gives the user of admin.conf its permissions. */
+export function adminBindingManifest(): string {
+  return clusterRoleBinding(ADMINS_GROUP, 'cluster-admin', group(ADMINS_GROUP));
+}
+
+export function kubeadmConfigManifest(cluster: ClusterConfiguration): string {
+  const object = 'configmaps/kubeadm-config';
+  return joinDocuments(
+    configMap('kubeadm-config', 'kube-system', { ClusterConfiguration: formatYaml(cluster) }),
+    readAccess('kubeadm:nodes-kubeadm-config', 'kube-system', object, joiningNodes, nodes),
+  );
+}
+
+/** `kubelet` is a KubeletConfiguration as text. */
+export function kubeletConfigManifest(kubelet: string): string {
+  const object = 'configmaps/kubelet-config';
+  return joinDocuments(
+    configMap('kubelet-config', 'kube-system', { kubelet }),
+    readAccess('kubeadm:kubelet-config', 'kube-system', object, nodes, joiningNodes),
+  );
+}
+
+/** What a joining node and a kubelet that rotates its certificate may do, in kubeadm's order. */
+export function bootstrapRules(): Record<'getNodes' | 'postCsrs' | 'approve' | 'rotate', string> {
+  const rules = [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }];
+  const approve = 'kubeadm:node-autoapprove';
+  return {
+    getNodes: joinDocuments(
+      clusterRole('kubeadm:get-nodes', rules),
+      clusterRoleBinding('kubeadm:get-nodes', 'kubeadm:get-nodes', joiningNodes),
+    ),
+    postCsrs: clusterRoleBinding(
+      'kubeadm:kubelet-bootstrap',
+      'system:node-bootstrapper',
+      joiningNodes,
+    ),
+    approve: clusterRoleBinding(`${approve}-bootstrap`, `${CSR_ROLE}:nodeclient`, joiningNodes),
+    rotate: clusterRoleBinding(
+      `${approve}-certificate-rotation`,
+      `${CSR_ROLE}:selfnodeclient`,
+      nodes,
+    ),
+  };
+}
+
+/** The endpoint and the CA (as PEM), which a joining node reads before it has credentials. */
+export function clusterInfoManifest(server: string, authority: string): string {
+  const kubeconfig = formatYaml({
+    apiVersion: 'v1',
+    clusters: [
+      { cluster: { 'certificate-authority-data': encodeBase64(authority), server }, name: '' },
+    ],
+    contexts: null,
+    'current-context': '',
+    kind: 'Config',
+    users: null,
+  });
+  const anonymous = { kind: 'User', name: 'system:anonymous' } as const;
+  const name = 'kubeadm:bootstrap-signer-clusterinfo';
+  return joinDocuments(
+    configMap('cluster-info', 'kube-public', { kubeconfig }),
+    readAccess(name, 'kube-public', 'configmaps/cluster-info', anonymous),
+  );
+}

@@ -1,0 +1,76 @@
+/* Source: cmd/kubeadm/app/phases/etcd/local.go, with the flag names of etcd 3.5 */
+import type { NodeConfiguration } from '../config/types.ts';
+import { imageOf } from './images.ts';
+import { flagValue, formatStaticPod, hostMount, withExtraArgs } from './static-pod.ts';
+
+export interface EtcdMember {
+  readonly name: string;
+  readonly peerUrl: string;
+}
+
+export function etcdPeerUrl({ localAPIEndpoint }: NodeConfiguration): string {
+  return `https://${localAPIEndpoint.advertiseAddress}:2380`;
+}
+
+export function etcdTlsFlags(certificatesDir: string): Record<string, string> {
+  const folder = `${certificatesDir}/etcd`;
+  return {
+    'cert-file': `${folder}/server.crt`,
+    'client-cert-auth': 'true',
+    'key-file': `${folder}/server.key`,
+    'peer-cert-file': `${folder}/peer.crt`,
+    'peer-client-cert-auth': 'true',
+    'peer-key-file': `${folder}/peer.key`,
+    'peer-trusted-ca-file': `${folder}/ca.crt`,
+    'trusted-ca-file': `${folder}/ca.crt`,
+  };
+}
+
+/**
+ * The manifest of a local etcd member. It starts a new cluster alone, or joins `existing`, which
+ * includes itself. The configuration must have `etcd.local`.
+ */
+export function etcdManifest(config: NodeConfiguration, existing?: readonly EtcdMember[]): string {
+  const { cluster, localAPIEndpoint, nodeRegistration } = config;
+  const { dataDir, extraArgs } = cluster.etcd.local!;
+  const clientUrl = `https://${localAPIEndpoint.advertiseAddress}:2379`;
+  const peerUrl = etcdPeerUrl(config);
+  const members = existing ?? [{ name: nodeRegistration.name, peerUrl }];
+  const defaults = {
+    'advertise-client-urls': clientUrl,
+    'data-dir': dataDir,
+    'experimental-initial-corrupt-check': 'true',
+    'experimental-watch-progress-notify-interval': '5s',
+    'initial-advertise-peer-urls': peerUrl,
+    'initial-cluster': members.map((member) => `${member.name}=${member.peerUrl}`).join(','),
+    'initial-cluster-state': existing && 'existing',
+    'listen-client-urls': `https://127.0.0.1:2379,${clientUrl}`,
+    'listen-metrics-urls': 'http://127.0.0.1:2381',
+    'listen-peer-urls': peerUrl,
+    name: nodeRegistration.name,
+    'snapshot-count': '10000',
+    ...etcdTlsFlags(cluster.certificatesDir),
+  };
+  const flags = withExtraArgs(defaults, extraArgs);
+  const metrics = /^(https?):\/\/([\d.]+):(\d+)/.exec(flagValue(flags, 'listen-metrics-urls')!);
+  const [, scheme, host = '127.0.0.1', port = '2381'] = metrics ?? [];
+  return formatStaticPod({
+    name: 'etcd',
+    annotation: ['etcd.advertise-client-urls', clientUrl],
+    image: imageOf('etcd', cluster),
+    flags,
+    probes: {
+      host,
+      port: Number(port),
+      scheme: scheme === 'https' ? 'HTTPS' : 'HTTP',
+      startup: '/readyz',
+      liveness: '/livez',
+      readiness: '/readyz',
+    },
+    requests: { cpu: '100m', memory: '100Mi' },
+    volumes: [
+      hostMount('etcd-data', dataDir, false),
+      hostMount('etcd-certs', `${cluster.certificatesDir}/etcd`, false),
+    ],
+  });
+}

@@ -1,0 +1,110 @@
+/*
+ * Source: cmd/kubeadm/app/phases/addons/proxy. Left out: configuration fields that hold their zero
+ * value, and the privileges and host mounts that real iptables needs.
+ */
+import { controlPlaneEndpoint } from '../config/defaults.ts';
+import type { NodeConfiguration } from '../config/types.ts';
+import { imageOf } from './images.ts';
+import { clusterRoleBinding, joinDocuments } from './rbac.ts';
+
+const ACCOUNT = `apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: kube-proxy
+  namespace: kube-system
+`;
+
+/** kube-proxy on every node. It uses the control plane endpoint, since Services depend on it. */
+export function kubeProxyManifest(config: NodeConfiguration): string {
+  const account = { kind: 'ServiceAccount', name: 'kube-proxy', namespace: 'kube-system' } as const;
+  return joinDocuments(
+    ACCOUNT,
+    clusterRoleBinding('kubeadm:node-proxier', 'system:node-proxier', account),
+    configMap(config),
+    daemonSet(imageOf('kube-proxy', config.cluster)),
+  );
+}
+
+function configMap(config: NodeConfiguration): string {
+  return `apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app: kube-proxy
+  name: kube-proxy
+  namespace: kube-system
+data:
+  config.conf: |
+    apiVersion: kubeproxy.config.k8s.io/v1alpha1
+    clientConnection:
+      kubeconfig: /var/lib/kube-proxy/kubeconfig.conf
+    clusterCIDR: ${config.cluster.networking.podSubnet ?? '""'}
+    kind: KubeProxyConfiguration
+  kubeconfig.conf: |
+    apiVersion: v1
+    kind: Config
+    clusters:
+    - cluster:
+        certificate-authority: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
+        server: ${controlPlaneEndpoint(config)}
+      name: default
+    contexts:
+    - context:
+        cluster: default
+        namespace: default
+        user: default
+      name: default
+    current-context: default
+    users:
+    - name: default
+      user:
+        tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
+`;
+}
+
+function daemonSet(image: string): string {
+  return `apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  labels:
+    k8s-app: kube-proxy
+  name: kube-proxy
+  namespace: kube-system
+spec:
+  selector:
+    matchLabels:
+      k8s-app: kube-proxy
+  template:
+    metadata:
+      labels:
+        k8s-app: kube-proxy
+    spec:
+      containers:
+      - command:
+        - /usr/local/bin/kube-proxy
+        - --config=/var/lib/kube-proxy/config.conf
+        - --hostname-override=$(NODE_NAME)
+        env:
+        - name: NODE_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
+        image: ${image}
+        imagePullPolicy: IfNotPresent
+        name: kube-proxy
+        volumeMounts:
+        - mountPath: /var/lib/kube-proxy
+          name: kube-proxy
+      hostNetwork: true
+      nodeSelector:
+        kubernetes.io/os: linux
+      priorityClassName: system-node-critical
+      serviceAccountName: kube-proxy
+      tolerations:
+      - operator: Exists
+      volumes:
+      - configMap:
+          name: kube-proxy
+        name: kube-proxy
+`;
+}
