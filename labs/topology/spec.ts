@@ -148,6 +148,8 @@ export function withVersion(topology: TopologySpec, version: string): TopologySp
 export function withEmptyHosts(topology: TopologySpec): TopologySpec {
   const name = `empty-${topology.name.replace(/^stacked-/, '')}`;
   return { ...withNames(topology), name, isEmpty: true };
+}
+
 /** The same cluster with everything that `kubeadm init` adds: CoreDNS, ConfigMaps and RBAC. */
 export function withKubeadm(topology: TopologySpec): TopologySpec {
   return { ...withNames(topology), hasKubeadm: true };
