@@ -62,7 +62,9 @@ test('set-credentials adds a user, and replaces its token', () => {
   say('kubectl config set-credentials ci --token=new');
   const token = `-o jsonpath='{.users[?(@.name=="ci")].user.token}'`;
   expect(say(`kubectl config view --raw ${token}`)).toBe('new');
-  expect(say('kubectl config set-credentials ci --embed-certs')).toContain('not part of this lab');
+  expect(say('kubectl config set-credentials ci --exec-command=x')).toContain(
+    'not part of this lab',
+  );
   say('kubectl config delete-user ci');
 });
 

@@ -22,7 +22,6 @@ test.each([
   ['delete ns default -i', 'delete --interactive'],
   ['get -k folder', 'get --kustomize'],
   ['--profile cpu get ns', 'get --profile'],
-  ['get ns --client-certificate pki/alice.crt', 'get --client-certificate'],
   ['create cm a --append-hash', 'create configmap --append-hash'],
 ])('kubectl %s says what the lab has not, and does nothing', (line, what) => {
   const stderr = `error: kubectl ${what} is not part of this lab\n`;

@@ -117,6 +117,11 @@ export function verify(
   return authority ? undefined : 'unknown authority';
 }
 
+/** A certificate without extended key usages, as `openssl x509 -req` signs it, allows all. */
+export function allowsClientAuth({ usages }: Certificate): boolean {
+  return usages.length === 0 || usages.includes('client auth');
+}
+
 /** True where a certificate speaks for a host name or an address. Knows `*.` at the front. */
 export function isValidFor({ sans }: Certificate, host: string): boolean {
   return sans.some(

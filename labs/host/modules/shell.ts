@@ -6,5 +6,6 @@ export const shellModules: ModuleTable = {
   awk: () => import('../../shell/awk/index.ts'),
   regex: () => import('../../shell/regex/compile.ts'),
   etcdutl: () => import('../../shell/etcdutl/index.ts'),
+  openssl: () => import('../../shell/openssl/index.ts'),
   trace: () => import('../reporter/trace-report.ts'),
 };

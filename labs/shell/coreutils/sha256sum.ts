@@ -1,5 +1,5 @@
 import { utf8 } from '../../cluster/encoding/utf8.ts';
-import { sha256 } from '../../cluster/encoding/sha256.ts';
+import { sha256Hex } from '../../cluster/encoding/public-key.ts';
 import { COST, pace, type Stream, type Task } from '../../cluster/kernel/index.ts';
 import { eachInput, readAll, splitLines } from './input.ts';
 import { makeTool, type Tool } from './tool.ts';
@@ -22,8 +22,7 @@ export const sha256sum = makeTool(
 function* digest({ process }: Tool, stream: Stream): Task<string> {
   const text = yield* readAll(stream, process);
   yield* pace(text.length * COST.scan * 4);
-  const bytes = [...sha256(Uint8Array.from(utf8(text)))];
-  return bytes.map((byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
+  return sha256Hex(Uint8Array.from(utf8(text)));
 }
 
 /** Verifies each `DIGEST  FILE` line of a list. True if all of them match. */

@@ -195,9 +195,9 @@ export const pages: Readonly<Record<string, Page>> = {
   ),
   openssl: page(
     1,
-    'read a certificate',
+    'create, inspect and verify keys and certificates',
     'openssl x509 -in FILE -noout [-text] [-subject] [-issuer] [-dates] [-checkend SECONDS]',
-    'Supports only x509 and version.',
+    'Supports dgst, genrsa, req, rsa, s_client, verify, version and x509. Add -help to list the options of each. Keys and certificates work only inside the lab.',
   ),
   ping: page(
     8,

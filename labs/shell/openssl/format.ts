@@ -1,11 +1,12 @@
-import type { Certificate, Subject } from '../../cluster/api/index.ts';
+import type { Certificate, CertificateRequest, Subject } from '../../cluster/api/index.ts';
 import { calendarTime, EPOCH_SECONDS } from '../../cluster/kernel/index.ts';
 
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
 /** Shape: `O = kubeadm:cluster-admins, CN = kubernetes-admin` */
 export function formatName({ commonName, organizations }: Subject): string {
-  return [...organizations.map((name) => `O = ${name}`), `CN = ${commonName}`].join(', ');
+  const names = organizations.map((name) => `O = ${name}`);
+  return (commonName === '' ? names : [...names, `CN = ${commonName}`]).join(', ');
 }
 
 /** Shape: `Nov  2 07:50:00 2027 GMT` */
@@ -17,7 +18,7 @@ export function formatDate(seconds: number): string {
 }
 
 /** Shape: `DNS:cp-1, IP Address:10.0.0.21` */
-function formatNames({ sans }: Certificate): string {
+function formatNames({ sans }: Pick<Certificate, 'sans'>): string {
   const isAddress = (name: string): boolean => /^[\d.]+$|:/.test(name);
   return sans
     .map((name) => (name === '::1' ? '0:0:0:0:0:0:0:1' : name))
@@ -54,7 +55,7 @@ export function formatExtensions(certificate: Certificate, names: string): strin
   const lines = listExtensions(certificate)
     .filter(([name]) => names.split(',').includes(name))
     .map(([, title, text]) => `X509v3 ${title}\n    ${text}\n`);
-  return lines.join('') || 'No extensions matching the input\n';
+  return lines.join('') || 'No extensions in certificate\n';
 }
 
 function colons(hex: string): string {
@@ -83,5 +84,22 @@ export function formatText(certificate: Certificate): string {
                 Public-Key: (2048 bit)
         X509v3 extensions:
 ${extensions.join('')}    Signature Algorithm: sha256WithRSAEncryption
+`;
+}
+
+export function formatRequestText(request: CertificateRequest): string {
+  const sans = formatNames(request);
+  const extensions =
+    sans && `                X509v3 Subject Alternative Name: \n                    ${sans}\n`;
+  return `Certificate Request:
+    Data:
+        Version: 1 (0x0)
+        Subject: ${formatName(request.subject)}
+        Subject Public Key Info:
+            Public Key Algorithm: rsaEncryption
+                Public-Key: (2048 bit)
+        Attributes:
+${sans ? '' : '            (none)\n'}            Requested Extensions:
+${extensions}    Signature Algorithm: sha256WithRSAEncryption
 `;
 }

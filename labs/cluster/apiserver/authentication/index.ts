@@ -11,7 +11,7 @@
  *
  * Source: apiserver authentication/request/{x509,bearertoken,anonymous}; pkg/serviceaccount
  */
-import { unauthorized, type Certificate } from '../../api/index.ts';
+import { allowsClientAuth, unauthorized, type Certificate } from '../../api/index.ts';
 import { describeRejection, faultOf, INCOMPATIBLE_USAGE } from '../../net/tls/tls.ts';
 import type { Klog } from '../../logging/klog.ts';
 import { hash32, type Process } from '../../kernel/index.ts';
@@ -74,7 +74,7 @@ function readCertificate(
 ): User | undefined {
   const check = (authorities: readonly Certificate[]): string | undefined =>
     faultOf(peer, authorities, process) ??
-    (peer.usages.includes('client auth') ? undefined : INCOMPATIBLE_USAGE);
+    (allowsClientAuth(peer) ? undefined : INCOMPATIBLE_USAGE);
   const clientCas = trust.clientCas();
   const fault = check(clientCas);
   if (fault === undefined) {

@@ -32,6 +32,8 @@ export interface AuthInfo {
   tokenFile?: string;
 }
 
+export type PemField = 'certificate-authority' | 'client-certificate' | 'client-key';
+
 export interface Context {
   cluster: string;
   user: string;

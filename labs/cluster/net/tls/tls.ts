@@ -1,4 +1,5 @@
 import {
+  allowsClientAuth,
   describeFault,
   describeWrongHost,
   isValidFor,
@@ -207,7 +208,7 @@ function checkClient(
     return { refused: "tls: client didn't provide a certificate", alert: 'certificate required' };
   }
   const fault = faultOf(peer, authorities, process);
-  if (fault === undefined && peer.usages.includes('client auth')) return undefined;
+  if (fault === undefined && allowsClientAuth(peer)) return undefined;
   const why = fault ?? INCOMPATIBLE_USAGE;
   return { refused: `tls: failed to verify certificate: ${why}`, alert: alertOf(why) };
 }

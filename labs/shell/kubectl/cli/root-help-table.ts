@@ -101,7 +101,6 @@ export const absentCommands: readonly (readonly [name: string, alias?: string])[
   ['certificate deny'],
   ['cluster-info dump'],
   ['config set'],
-  ['config set-cluster'],
   ['create ingress', 'create ing'],
   ['create quota', 'create resourcequota'],
   ['create secret docker-registry'],

@@ -1,4 +1,3 @@
-import { decodeCertificates } from '../../../cluster/api/index.ts';
 import {
   currentContext,
   loadKubeconfig,
@@ -17,6 +16,7 @@ import { Failure } from '../cli/failure.ts';
 import { parseBool, parseDuration } from '../cli/flags.ts';
 import { askWho, lacksUser } from './login.ts';
 import { USER_AGENT } from '../cli/release.ts';
+import { withTlsFlags } from './tls-flags.ts';
 
 /** Where a kubeconfig file is. `shown` is its name as errors print it. */
 export interface ConfigSource {
@@ -143,7 +143,8 @@ export class Session {
   /** The way to the server. Errors: the kubeconfig is missing or wrong */
   *client(): Task<Client | Failure> {
     if (this.#client) return this.#client;
-    const config = this.restConfig();
+    const read = this.restConfig();
+    const config = read instanceof Failure ? read : withTlsFlags(this, read);
     if (config instanceof Failure) return config;
     const timeout = this.text('request-timeout');
     const seconds = /^\d+$/.test(timeout) ? `${Number(timeout)}s` : timeout;
@@ -153,9 +154,7 @@ export class Session {
     if (this.verbosity >= 6) yield* this.#logStart(config.certificate !== undefined);
     const refusal = lacksUser(config) ? yield* askWho(this.process) : undefined;
     if (refusal) return refusal;
-    const trusting = this.withAuthority(config);
-    if (trusting instanceof Failure) return trusting;
-    this.#client = new Client(new RestClient(this.process, trusting), this.verbosity, limit);
+    this.#client = new Client(new RestClient(this.process, config), this.verbosity, limit);
     return this.#client;
   }
 
@@ -180,16 +179,6 @@ export class Session {
       return new Failure(config.replaceAll(path, shown), told);
     }
     return this.#impersonating(config);
-  }
-
-  /** Trusts whom `--certificate-authority` names, where it is given. Errors: no such file */
-  withAuthority(config: RestConfig): RestConfig | Failure {
-    const name = this.text('certificate-authority');
-    if (name === '') return config;
-    const text = machineOf(this.process).files.read(resolvePath(this.process.cwd, name));
-    if (text !== undefined) return { ...config, authorities: decodeCertificates(text) };
-    const why = `open ${name}: no such file or directory`;
-    return new Failure(`unable to read certificate-authority ${name}: ${why}`);
   }
 
   /** With no kubeconfig at all, kubectl looks for a server on its own machine. */

@@ -10,6 +10,7 @@ import { Listener, never, type Process, type Task } from '../../../cluster/kerne
 import { Failure } from '../cli/failure.ts';
 import { make, type Flag } from '../cli/flags.ts';
 import type { Session } from '../client/session.ts';
+import { withTlsFlags } from '../client/tls-flags.ts';
 
 export const proxyFlags: readonly Flag[] = [
   make.count('port', '8001', 'p'),
@@ -28,7 +29,7 @@ export const proxyFlags: readonly Flag[] = [
 export function* proxy(session: Session): Task<number | Failure> {
   const { process } = session;
   const read = session.restConfig();
-  const config = read instanceof Failure ? read : session.withAuthority(read);
+  const config = read instanceof Failure ? read : withTlsFlags(session, read);
   if (config instanceof Failure) return config;
   const isFiltering = !session.isOn('disable-filter');
   if (!isFiltering) yield* warnOfFilter(process);

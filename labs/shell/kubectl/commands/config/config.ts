@@ -8,7 +8,7 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import type { Command } from '../../cli/command.ts';
 import { helpFailure, loadConfig, saveConfig } from './file.ts';
 import { deleteCommands, renameContext, unset } from './remove.ts';
-import { setContext, setCredentials } from './set.ts';
+import { setCluster, setContext, setCredentials } from './set.ts';
 import { Failure, joinFailures } from '../../cli/failure.ts';
 import { make, printFlags } from '../../cli/flags.ts';
 import { formatOutput } from '../../printers/output.ts';
@@ -31,7 +31,8 @@ export const configCommands: readonly Command[] = [
   },
   { name: 'config use-context', aliases: ['config use'], flags: [], run: useContext },
   { name: 'config set-context', flags: [make.choice('current')], run: setContext },
-  { name: 'config set-credentials', flags: [], run: setCredentials },
+  { name: 'config set-cluster', flags: [make.choice('embed-certs')], run: setCluster },
+  { name: 'config set-credentials', flags: [make.choice('embed-certs')], run: setCredentials },
   { name: 'config rename-context', flags: [], run: renameContext },
   { name: 'config unset', flags: [], run: unset },
   ...deleteCommands,

@@ -1,6 +1,6 @@
 import { loadKubeconfig, type Kubeconfig } from '../../../../cluster/client/rest/kubeconfig.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
-import { machineOf } from '../../../../cluster/machine/index.ts';
+import { machineOf, parentPath } from '../../../../cluster/machine/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { formatHelp } from '../../cli/help.ts';
 import type { Session } from '../../client/session.ts';
@@ -15,6 +15,12 @@ export function loadConfig(session: Session): Kubeconfig | Failure {
   return isMissing && !isExplicit ? {} : new Failure(config.replaceAll(path, shown));
 }
 
+/** The `set-` commands also create the file that `--kubeconfig` names. */
+export function loadOrCreateConfig(session: Session): Kubeconfig | Failure {
+  const exists = machineOf(session.process).files.isFile(session.configSource.path);
+  return exists ? loadConfig(session) : {};
+}
+
 /** Writes it back. A list without entries is `null` there, as Go has it. */
 export function saveConfig(session: Session, config: Kubeconfig): void {
   const { clusters = [], contexts = [], users = [] } = config;
@@ -26,7 +32,10 @@ export function saveConfig(session: Session, config: Kubeconfig): void {
     ...config,
     ...Object.fromEntries(lists.map(([name, all]) => [name, all.length > 0 ? all : null])),
   });
-  machineOf(session.process).files.write(session.configSource.path, text, 0o600);
+  const { files } = machineOf(session.process);
+  const { path } = session.configSource;
+  files.makeDirectory(parentPath(path), true);
+  files.write(path, text, 0o600);
 }
 
 /** Too few words or too many: help comes first, then the reason. Source: config.go `helpErrorf` */

@@ -1,6 +1,13 @@
-import type { Kubeconfig } from '../../../../cluster/client/rest/kubeconfig.ts';
+import { encodeBase64 } from '../../../../cluster/api/index.ts';
+import type {
+  AuthInfo,
+  ClusterInfo,
+  Kubeconfig,
+  PemField,
+} from '../../../../cluster/client/rest/kubeconfig.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
-import { helpFailure, loadConfig, saveConfig } from './file.ts';
+import { machineOf, parentPath, resolvePath } from '../../../../cluster/machine/index.ts';
+import { helpFailure, loadOrCreateConfig, saveConfig } from './file.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 
@@ -22,7 +29,7 @@ export function* setContext(session: Session): Task<number | Failure> {
   if (given !== '' && isCurrent) {
     return new Failure('you cannot specify both a context name and --current');
   }
-  const config = loadConfig(session);
+  const config = loadOrCreateConfig(session);
   if (config instanceof Failure) return config;
   const name = isCurrent ? config['current-context'] : given;
   if (!name) return new Failure('no current context is set');
@@ -40,30 +47,102 @@ function withContext(session: Session, config: Kubeconfig, name: string): Kubeco
   for (const field of ['cluster', 'namespace', 'user'] as const) {
     if (session.isGiven(field)) context[field] = session.text(field);
   }
-  const others = contexts.filter((one) => one.name !== name);
-  const all = [...others, { name, context }].toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  return { ...config, contexts: all };
+  return { ...config, contexts: withEntry(contexts, { name, context }) };
 }
 
-/**
- * `kubectl config set-credentials`, for tokens only. A user's certificate is kept.
- *
- * Source: kubectl pkg/cmd/config/set_credentials.go
- */
+/** Source: kubectl pkg/cmd/config/set_credentials.go */
 export function* setCredentials(session: Session): Task<number | Failure> {
   const [name, ...more] = session.args;
   if (name === undefined || more.length > 0) {
     return yield* helpFailure(session, `unexpected args: [${session.args.join(' ')}]`);
   }
   if (name === '') return new Failure('you must specify a non-empty user name');
-  const config = loadConfig(session);
+  const config = loadOrCreateConfig(session);
   if (config instanceof Failure) return config;
   const { users = [] } = config;
   const user = { ...users.find((one) => one.name === name)?.user };
+  const failure = setFiles(session, user, ['client-certificate', 'client-key']);
+  if (failure) return failure;
   if (session.isGiven('token')) user.token = session.text('token');
   if (user.token === '') delete user.token;
-  const all = [...users.filter((one) => one.name !== name), { name, user }];
-  saveConfig(session, { ...config, users: all.toSorted((a, b) => (a.name < b.name ? -1 : 1)) });
+  saveConfig(session, { ...config, users: withEntry(users, { name, user }) });
   yield* session.process.print(`User "${name}" set.\n`);
   return 0;
+}
+
+/** Source: kubectl pkg/cmd/config/set_cluster.go */
+export function* setCluster(session: Session): Task<number | Failure> {
+  const [name, ...more] = session.args;
+  if (name === undefined || more.length > 0) {
+    return yield* helpFailure(session, `Unexpected args: [${session.args.join(' ')}]`);
+  }
+  if (name === '') return new Failure('you must specify a non-empty cluster name');
+  const isInsecure = session.isOn('insecure-skip-tls-verify');
+  const hasAuthority = session.text('certificate-authority') !== '';
+  if (isInsecure && hasAuthority) {
+    return new Failure(
+      'you cannot specify a certificate authority and insecure mode at the same time',
+    );
+  }
+  const config = loadOrCreateConfig(session);
+  if (config instanceof Failure) return config;
+  const { clusters = [] } = config;
+  const cluster = { server: '', ...clusters.find((one) => one.name === name)?.cluster };
+  const failure = setFiles(session, cluster, ['certificate-authority']);
+  if (failure) return failure;
+  if (session.isGiven('server')) cluster.server = session.text('server');
+  // A server name belongs to the server that it was set for.
+  if (session.isGiven('server') || session.isGiven('tls-server-name')) {
+    delete cluster['tls-server-name'];
+  }
+  if (session.text('tls-server-name')) cluster['tls-server-name'] = session.text('tls-server-name');
+  if (hasAuthority || session.isGiven('insecure-skip-tls-verify')) {
+    delete cluster['insecure-skip-tls-verify'];
+  }
+  if (isInsecure) {
+    cluster['insecure-skip-tls-verify'] = true;
+    delete cluster['certificate-authority'];
+    delete cluster['certificate-authority-data'];
+  }
+  saveConfig(session, { ...config, clusters: withEntry(clusters, { name, cluster }) });
+  yield* session.process.print(`Cluster "${name}" set.\n`);
+  return 0;
+}
+
+/** Stores each given file flag in `entry` as a path, or as content with `--embed-certs`. */
+function setFiles(
+  session: Session,
+  entry: ClusterInfo & AuthInfo,
+  fields: readonly PemField[],
+): Failure | undefined {
+  const isEmbedding = session.isOn('embed-certs');
+  if (isEmbedding && fields.every((field) => session.text(field) === '')) {
+    const flags = fields.map((field) => `--${field}`).join(' or ');
+    return new Failure(`you must specify a ${flags} to embed`);
+  }
+  for (const field of fields.filter((one) => session.isGiven(one))) {
+    const name = session.text(field);
+    delete entry[field];
+    if (name === '') continue;
+    delete entry[`${field}-data`];
+    const path = resolvePath(session.process.cwd, name);
+    if (!isEmbedding) {
+      // kubectl stores the path relative to the kubeconfig if the file is in or below its folder.
+      const folder = `${parentPath(session.configSource.path)}/`;
+      entry[field] = path.startsWith(folder) ? path.slice(folder.length) : path;
+      continue;
+    }
+    const text = machineOf(session.process).files.read(path);
+    if (text === undefined) {
+      const why = `stat ${name}: no such file or directory`;
+      return new Failure(`could not stat ${field} file ${name}: ${why}`);
+    }
+    entry[`${field}-data`] = encodeBase64(text);
+  }
+  return undefined;
+}
+
+function withEntry<T extends { name: string }>(entries: readonly T[], entry: T): T[] {
+  const others = entries.filter(({ name }) => name !== entry.name);
+  return [...others, entry].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
