@@ -20,6 +20,7 @@ export {
   fileExists,
   fileSays,
   frozen,
+  jumped,
   keyExists,
   leads,
   off,

@@ -22,6 +22,7 @@ export type Start =
   | { readonly kind: 'shelved'; readonly machine: string; readonly pod: string }
   | { readonly kind: 'frozen'; readonly machine: string; readonly program: string }
   | { readonly kind: 'cut'; readonly from: string; readonly to: string }
+  | { readonly kind: 'jumped'; readonly days: number }
   | { readonly kind: 'leads'; readonly machine: string; readonly program: string }
   | { readonly kind: 'key'; readonly key: string; readonly line: string }
   | {
@@ -64,6 +65,11 @@ export function frozen(machine: string, program: string): Start {
 /** The cable between two machines is cut, in both directions. */
 export function cut(from: string, to: string): Start {
   return { kind: 'cut', from, to };
+}
+
+/** The calendar is at least `days` ahead. A jump can't be undone, so it may be further. */
+export function jumped(days: number): Start {
+  return { kind: 'jumped', days };
 }
 
 /** Of the members, or the controller managers, this machine's leads: `leads('cp-1', 'etcd')`. */

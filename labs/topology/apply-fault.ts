@@ -1,5 +1,6 @@
 import type { EtcdView } from '../cluster/etcd/index.ts';
 import {
+  DAY,
   HEALTHY_SYNC_US,
   MILLISECOND,
   type Network,
@@ -7,7 +8,14 @@ import {
 } from '../cluster/kernel/index.ts';
 import { baseName, type Machine } from '../cluster/machine/index.ts';
 import type { Cluster } from './cluster.ts';
-import type { DiskFault, Fault, LinkFault, ServiceFault, ZoneFault } from './fault.ts';
+import type {
+  CalendarJump,
+  DiskFault,
+  Fault,
+  LinkFault,
+  ServiceFault,
+  ZoneFault,
+} from './fault.ts';
 import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
 
 /** What a full disk is full of. */
@@ -37,6 +45,9 @@ export function applyFault(cluster: Cluster, fault: Fault): void {
     case 'zone-off':
       applyToZone(cluster, fault);
       break;
+    case 'jump-calendar':
+      cluster.kernel.calendar.jump(fault.days * DAY);
+      break;
     default:
       applyToRunning(cluster, fault);
   }
@@ -44,7 +55,7 @@ export function applyFault(cluster: Cluster, fault: Fault): void {
 
 type RunningFault = Exclude<
   Fault,
-  LinkFault | ZoneFault | { readonly kind: 'power-on' | 'power-off' }
+  CalendarJump | LinkFault | ZoneFault | { readonly kind: 'power-on' | 'power-off' }
 >;
 
 /** What needs a machine that has power. */

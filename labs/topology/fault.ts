@@ -12,8 +12,15 @@ export type Fault =
   | DiskFault
   | LinkFault
   | ZoneFault
+  | CalendarJump
   /** Takes a machine's etcd member out of its cluster, as another member is asked to. */
   | { readonly kind: 'remove-member'; readonly machine: string };
+
+/** Moves the wall clock of every host forward by whole days, without simulating the gap. */
+export interface CalendarJump {
+  readonly kind: 'jump-calendar';
+  readonly days: number;
+}
 
 /** To a machine's disk: nothing fits on it any more, or an fsync takes very long. */
 export type DiskFault =

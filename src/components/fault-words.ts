@@ -34,6 +34,8 @@ export function formatFault(fault: Fault): string {
       return `Power off all of ${fault.zone}`;
     case 'zone-on':
       return `Power on all of ${fault.zone}`;
+    case 'jump-calendar':
+      return `Jump the calendar ${fault.days} ${fault.days === 1 ? 'day' : 'days'} ahead`;
     case 'cut':
       return fault.isOneWay
         ? `Block traffic ${formatLink(fault)}`

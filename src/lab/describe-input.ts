@@ -16,6 +16,7 @@ export function describeInput(input: Input): string {
     case 'resize':
       return 'a terminal resize';
     case 'fault': {
+      if (input.fault.kind === 'jump-calendar') return `a ${input.fault.days}-day calendar jump`;
       const { kind, ...where } = input.fault;
       const names = Object.values(where).filter((value) => typeof value === 'string');
       return `the fault “${[kind, ...names].join(' ')}”`;

@@ -2,7 +2,7 @@
  * The form in which a browser keeps a record: a head, and beside it the inputs in pieces, so that a
  * key writes a few kilobytes at the most.
  *
- *     quorate:record:quorum      {"format":3,"build":…,"seed":…,"count":70,"endUs":…, …}
+ *     quorate:record:quorum      {"format":4,"build":…,"seed":…,"count":70,"endUs":…, …}
  *     quorate:record:quorum:0    the first inputs, as JSON
  *     quorate:record:quorum:1    those after them
  *
@@ -27,7 +27,7 @@ import {
 } from './record-input.ts';
 
 /** Raised with every change that an older page would misread. */
-export const RECORD_FORMAT = 3;
+export const RECORD_FORMAT = 4;
 
 /** How many inputs a piece has. */
 export const PIECE = 64;
@@ -92,7 +92,7 @@ export function readRecord(
     if (!Array.isArray(part) || part.length === 0 || !part.every(isRecordedInput)) return DAMAGED;
     inputs.push(...part.slice(0, head.count - inputs.length));
   }
-  // Format 3 only added a kind of input, so format 2 needs nothing but the new number.
+  // Formats 3 and 4 only added kinds of input, so formats 2 and 3 just take the new number.
   return { head: isFormat1 ? migrateFormat1(head) : { ...head, format: RECORD_FORMAT }, inputs };
 }
 
@@ -121,7 +121,7 @@ const isSolving = shape({
 });
 
 const isHead = shape({
-  format: (format) => format === 1 || format === 2 || format === RECORD_FORMAT,
+  format: (format) => isCount(format) && (format as number) >= 1,
   build: isText,
   seed: optional(isText),
   stamp: isText,

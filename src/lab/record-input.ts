@@ -1,3 +1,4 @@
+import { findJumpProblem } from '../../labs/host/protocol/calendar.ts';
 import { EDIT_SIZE_MAX, isFilePath } from '../../labs/host/protocol/files.ts';
 import type { Fault, RecordedInput } from '../../labs/host/protocol/protocol.ts';
 
@@ -51,6 +52,7 @@ export const isFault = variant('kind', {
   'repair-disk': shape(machine),
   'zone-off': shape({ zone: isText }),
   'zone-on': shape({ zone: isText }),
+  'jump-calendar': shape({ days: (days) => findJumpProblem(days) === undefined }),
   stop: shape(service),
   start: shape(service),
   restart: shape(service),

@@ -46,6 +46,7 @@ function observeControls(): void {
     const name = text
       .replace(/\b(cp-\d|worker-\d|lb|workstation)\b/g, 'HOST')
       .replace(/^Skip \d.*/, 'Skip DURATION')
+      .replace(/^Jump \+\d.*/, 'Jump DAYS')
       .replace(/\b(etcd|kubelet)$/, 'PROCESS');
     return control.closest('dialog:not(.q-files-dialog)') ? `dialog: ${name}` : name;
   };

@@ -26,6 +26,7 @@ test('every control of a Kubernetes lab works', async ({ double, page }) => {
   await test.step('clock', () => useClock(lab));
   await test.step('inspector', () => useInspector(lab));
   await test.step('faults', () => useFaults(lab));
+  await test.step('calendar', () => useCalendar(lab));
   await test.step('start over', () => startOver(lab));
   await test.step('sharing', () => useSharing(lab));
   await test.step('phone layout', () => usePhoneLayout(lab));
@@ -159,6 +160,12 @@ async function useClock(lab: ContainerPage): Promise<void> {
   await lab.lab.getByRole('checkbox', { name: 'Fast-forward' }).uncheck();
   await expect(countdown).toBeHidden();
   await lab.terminal('workstation').press('Control+c');
+}
+
+async function useCalendar(lab: ContainerPage): Promise<void> {
+  await lab.openClock();
+  await button(lab, 'Jump +30 days').click();
+  await expect(lab.clock).toContainText('2 Dec 2026');
 }
 
 async function useInspector(lab: ContainerPage): Promise<void> {

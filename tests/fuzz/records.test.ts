@@ -13,7 +13,7 @@ const terminal = 'workstation';
 const results = [{ machine: terminal, line: 'ls', code: 0 }];
 const valid = {
   lesson: 'playground/etcd-1',
-  head: { format: 3, build: 'b', seed: 's;revision=1;sequential', endUs: 4e6, passed: ['a'] },
+  head: { format: 4, build: 'b', seed: 's;revision=1;sequential', endUs: 4e6, passed: ['a'] },
   inputs: [
     { atUs: 3e6, input: { type: 'resize', terminal, columns: 90, rows: 20 } },
     { atUs: 3e6, input: { type: 'type', terminal, text: 'ls\r' }, isAtPrompt: true, results },

@@ -45,6 +45,8 @@ async function makeSample(lesson: Lesson, build: string): Promise<Sample> {
   const file = { machine: lesson.words.firstTerminal, path: '/root/saved/note.txt' };
   session.input({ type: 'write-file', ...file, text: 'saved in the Files pane ✓\n' });
   questions.push(`cat ${file.path}`);
+  session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 2 } });
+  questions.push('date +%F');
   const { record: inputs, ...rest } = session.recording(0);
   const head = { ...rest, format: RECORD_FORMAT, build, stamp: '', count: inputs.length } as const;
   const link = await writeLink(`/${id}/`, id, { head, inputs });

@@ -13,6 +13,7 @@
  *                                 remove-member MACHINE, slow-disk MACHINE MILLISECONDS,
  *                                 zone-off|zone-on ZONE, cut|mend FROM TO [one-way],
  *                                 slow FROM TO MILLISECONDS, lossy FROM TO PERCENT
+ *     ! jump-calendar 366         moves the date on every host by that many days
  *     ! cluster                   prints one line for each machine of the control plane
  */
 import { findLesson } from '../../labs/lessons/index.ts';
@@ -20,6 +21,7 @@ import '../../labs/host/modules/preload.ts';
 import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
 import { findIncidentLab } from '../../labs/host/incident/find-lab.ts';
 import { Controls } from '../../labs/host/server/controls.ts';
+import { findJumpProblem } from '../../labs/host/protocol/calendar.ts';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
 import { toolbox as kubernetesToolbox } from '../../labs/shell/kubernetes-programs.ts';
 import { toolbox as etcdToolbox } from '../../labs/shell/programs.ts';
@@ -63,6 +65,8 @@ export class LabDriver {
         return this.#output();
       case 'wait':
         return this.#wait(rest);
+      case 'jump-calendar':
+        return this.#jump(Number(rest));
       case 'cluster':
         return clusterLines(this.#opened.takeScene());
       default:
@@ -104,6 +108,13 @@ export class LabDriver {
     const output = this.#output().slice(1, -1);
     if (tookUs >= SECOND / 10) output.push(`… ${(tookUs / SECOND).toFixed(1)} s`);
     return output;
+  }
+
+  #jump(days: number): string[] {
+    const problem = findJumpProblem(days, this.#opened.cluster.kernel.calendar.skippedUs);
+    if (problem !== undefined) throw new Error(problem);
+    this.#opened.input({ type: 'fault', fault: { kind: 'jump-calendar', days } });
+    return [];
   }
 
   #type(text: string): void {

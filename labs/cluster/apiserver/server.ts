@@ -29,6 +29,7 @@ import type { ApiServerConfig } from './flags.ts';
 import { Health } from './health.ts';
 import {
   contextAt,
+  expireEventsAfterJumps,
   keepIdentityLease,
   keepSystemNamespaces,
   makePriorityClasses,
@@ -281,6 +282,7 @@ export class ApiServer {
     while (!this.#areRolesMade) yield* sleep(SECOND / 10);
     this.process.go(keepIdentityLease(this.process, this.#registryOf(leaseKind)));
     this.process.go(this.#service.keep());
+    this.process.go(expireEventsAfterJumps(this.#storage.client));
     this.#areHooksDone = true;
   }
 }

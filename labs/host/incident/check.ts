@@ -18,8 +18,8 @@ import {
   standardExpectations,
   standardShortcuts,
 } from '../../incidents/standard-checks.ts';
-import { applyFault } from '../../topology/apply-fault.ts';
 import type { Cluster } from '../../topology/cluster.ts';
+import { injectFault } from '../inject-fault.ts';
 import type { CheckState } from '../protocol/incident.ts';
 import { STEADY_US, type RequestHistory } from './request-history.ts';
 
@@ -111,7 +111,7 @@ export class Check {
     for (const step of run) {
       if (typeof step === 'string') {
         if ((yield* this.#runLine(step)) !== 0) this.brokenLines.push(step);
-      } else if ('kind' in step) applyFault(cluster, step);
+      } else if ('kind' in step) injectFault(cluster, step);
       else if ((yield* this.#runLine(step.run)) !== 0) problem ??= step.otherwise;
     }
     yield* sleep(STEADY_US);

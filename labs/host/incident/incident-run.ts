@@ -2,9 +2,9 @@ import { SECOND, type HostTask, type TraceEvent } from '../../cluster/kernel/ind
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { Scenario } from '../../incidents/incident.ts';
 import { deployShop } from '../../incidents/shop.ts';
-import { applyFault } from '../../topology/apply-fault.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { machinesOf } from '../../topology/spec.ts';
+import { injectFault } from '../inject-fault.ts';
 import type {
   CheckState,
   IncidentBrief,
@@ -111,7 +111,7 @@ export class IncidentRun {
     for (const { run, note } of inject) {
       if (note !== undefined) this.#note({ atUs: kernel.nowUs, kind: 'cause', text: note });
       if (typeof run === 'string') yield* this.#cluster.runSetupLine(run, LINE_TIMEOUT_US, between);
-      else applyFault(this.#cluster, run);
+      else injectFault(this.#cluster, run);
     }
     yield* kernel.runTask(kernel.nowUs + pageAfterSeconds * SECOND, between);
   }

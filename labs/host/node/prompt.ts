@@ -1,3 +1,4 @@
+import { findJumpProblem } from '../protocol/calendar.ts';
 import type { LabRequest } from '../protocol/protocol.ts';
 
 /** What a line at the lab's own prompt asks for: requests, words to show, or the end. */
@@ -9,6 +10,7 @@ export type PromptCommand =
 export const HELP = `  off HOST, on HOST          power a host off or on
   speed 1|10|60              set the simulation speed
   skip SECONDS               skip ahead in simulated time
+  jump DAYS                  move the date on every host, without simulating the gap
   solve                      solve the current step
   quit                       exit the lab
 `;
@@ -23,6 +25,7 @@ export function readPromptCommand(
   line: string,
   machines: readonly string[],
   step: string | undefined,
+  skippedUs = 0,
 ): PromptCommand {
   const [verb = '', value = '', ...rest] = line.trim().split(/\s+/);
   if (rest.length > 0) return words(`Too many arguments: ${rest.join(' ')}`);
@@ -42,6 +45,13 @@ export function readPromptCommand(
       return /^[1-9]\d{0,3}$/.test(value)
         ? ask({ type: 'skip', byUs: Number(value) * 1_000_000 })
         : words('How many seconds? 1 to 9999');
+    case 'jump': {
+      const days = /^\d+$/.test(value) ? Number(value) : NaN;
+      const problem = findJumpProblem(days, skippedUs);
+      return problem === undefined
+        ? ask({ type: 'fault', fault: { kind: 'jump-calendar', days } })
+        : words(problem);
+    }
     case 'solve':
       return step === undefined
         ? words('There is no step left to solve.')

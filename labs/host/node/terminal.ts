@@ -42,6 +42,7 @@ class NodeTerminal {
   #promptLine: string | undefined;
   #machines: readonly string[] = [];
   #step: string | undefined;
+  #skippedUs = 0;
   #hasLeft = false;
 
   constructor(words: LessonWords, makeApiHost: MakeApiHost | undefined) {
@@ -110,7 +111,12 @@ class NodeTerminal {
     for (const [at, key] of [...keys].entries()) {
       if (key === '\r') {
         process.stdout.write(process.stdin.isTTY ? '\r\n' : `${this.#promptLine}\r\n`);
-        const command = readPromptCommand(this.#promptLine!, this.#machines, this.#step);
+        const command = readPromptCommand(
+          this.#promptLine!,
+          this.#machines,
+          this.#step,
+          this.#skippedUs,
+        );
         this.#promptLine = undefined;
         this.#carryOut(command);
         this.#type([...keys].slice(at + 1).join(''));
@@ -152,6 +158,7 @@ class NodeTerminal {
 
   #show(reply: LabReply): void {
     if (reply.type === 'opened') this.#machines = reply.terminals;
+    if (reply.type === 'clock') this.#skippedUs = reply.clock.skippedUs ?? 0;
     if (reply.type === 'output' && reply.terminal === this.#words.firstTerminal) {
       process.stdout.write(reply.text);
       const at = reply.text.lastIndexOf('\n');

@@ -208,6 +208,8 @@ export type BootState = 'building' | 'booting' | 'preparing' | 'replaying' | 're
 
 export interface ClockState {
   readonly nowUs: number;
+  /** How far the calendar has jumped. Absent before the first jump. */
+  readonly skippedUs?: number;
   readonly speed: number;
   /** A program that waits for time to pass, where time is paused: its command line. */
   readonly waiting?: string;

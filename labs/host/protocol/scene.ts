@@ -23,6 +23,6 @@ export function mergeSceneReplies(earlier: SceneReply | undefined, later: SceneR
   return earlier?.cluster ? { ...later, cluster: { ...earlier.cluster, ...later.cluster } } : later;
 }
 
-export function hostsKey({ machines, links }: Scene): string {
-  return JSON.stringify([machines, links]);
+export function hostsKey({ machines, links, skippedUs }: Scene): string {
+  return JSON.stringify([machines, links, skippedUs]);
 }

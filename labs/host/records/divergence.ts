@@ -33,6 +33,7 @@ export function findMissingTarget({ machines }: TopologySpec, input: Input): str
   }
   if (input.type !== 'fault') return undefined;
   const { fault } = input;
+  if (fault.kind === 'jump-calendar') return undefined;
   if ('zone' in fault)
     return machines.some(({ zone }) => zone === fault.zone) ? undefined : fault.zone;
   const targets = 'machine' in fault ? [fault.machine] : [fault.from, fault.to];

@@ -55,8 +55,9 @@ export function* findMoves(situation: Situation): Generator<Move> {
 
 /** True where the last command ended while the cluster stood as it does. */
 function wasSeen({ scene, commands }: LabView): boolean {
-  const standing = ({ machines, links }: Scene): string =>
+  const standing = ({ machines, links, skippedUs }: Scene): string =>
     JSON.stringify([
+      skippedUs,
       links,
       machines.map(({ isOn, units, pods }) => [
         isOn,

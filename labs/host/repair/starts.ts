@@ -1,6 +1,8 @@
 import type { ControllerManagerView } from '../../cluster/controllers/kube-controller-manager.ts';
+import { DAY } from '../../cluster/kernel/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { Start } from '../../lessons/starts.ts';
+import type { Fault } from '../../topology/fault.ts';
 import { manifestPath, shelvedPath } from '../../topology/static-pods.ts';
 import { viewMember } from './members.ts';
 import type { Move } from './index.ts';
@@ -41,6 +43,8 @@ function isSo(situation: Situation, start: Start): boolean {
       return view.scene.links.some(
         ({ from, to, state }) => from === start.from && to === start.to && state === 'cut',
       );
+    case 'jumped':
+      return daysJumped(situation) >= start.days;
     case 'leads':
       return isLeading(machine!, start.program);
     case 'key':
@@ -60,6 +64,10 @@ function moveTo(situation: Situation, start: Start): Move {
       return { kind: 'press', fault: { kind: 'power-off', machine: start.machine } };
     case 'cut':
       return { kind: 'press', fault: { kind: 'cut', from: start.from, to: start.to } };
+    case 'jumped': {
+      const days = start.days - daysJumped(situation);
+      return { kind: 'press', fault: { kind: 'jump-calendar', days } };
+    }
     case 'stopped':
       return on(start.machine, `systemctl stop ${start.unit}`);
     case 'shelved':
@@ -73,6 +81,25 @@ function moveTo(situation: Situation, start: Start): Move {
     case 'seen':
       return { kind: 'type', terminal: desk, line: start.line };
   }
+}
+
+function daysJumped({ cluster }: Situation): number {
+  return cluster.kernel.calendar.skippedUs / DAY;
+}
+
+/** Shortens a solution's jumps by the days that the reader has already jumped beyond its start. */
+export function withRemainingJumps(
+  situation: Situation,
+  solution: readonly (string | Fault)[],
+): (string | Fault)[] {
+  const starts = situation.starts.map((start) => (start.kind === 'jumped' ? start.days : 0));
+  let surplus = Math.max(0, daysJumped(situation) - Math.max(0, ...starts));
+  return solution.flatMap<string | Fault>((line) => {
+    if (typeof line === 'string' || line.kind !== 'jump-calendar') return [line];
+    const days = line.days - surplus;
+    surplus = Math.max(0, -days);
+    return days > 0 ? [{ ...line, days }] : [];
+  });
 }
 
 function isLeading(machine: Machine, program: string): boolean {

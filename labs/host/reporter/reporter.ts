@@ -141,7 +141,9 @@ export class Reporter {
   #reportClock({ fastForward, isAsleep, isBusy, speed }: Pacer): void {
     const { nowUs } = this.#session;
     const waiting = speed === 0 ? this.#waitingCommand() : undefined;
+    const { skippedUs } = this.#session.cluster.kernel.calendar;
     const clock = {
+      ...(skippedUs > 0 && { skippedUs }),
       nowUs,
       speed,
       isBusy,

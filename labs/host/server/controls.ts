@@ -1,9 +1,9 @@
 import { findFault } from '../../lessons/faults.ts';
-import { applyFault } from '../../topology/apply-fault.ts';
 import { seeEntrances } from '../../topology/entrances.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { Gateway } from '../../topology/gateway.ts';
 import { machinesOf } from '../../topology/spec.ts';
+import { injectFault } from '../inject-fault.ts';
 import type { Entrance } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import { Solver } from '../steps/solver.ts';
@@ -30,7 +30,7 @@ export class Controls {
   }
 
   apply(fault: Fault): void {
-    applyFault(this.#session.cluster, fault);
+    injectFault(this.#session.cluster, fault);
   }
 
   /** How clients outside would find each API server. */

@@ -2,6 +2,7 @@ import { MILLISECOND } from '../../cluster/kernel/index.ts';
 import type { Fault, Solving } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import { findMoves, WAIT, type Move } from '../repair/index.ts';
+import { withRemainingJumps } from '../repair/starts.ts';
 
 /** How often it looks while it waits for a prompt. Units: virtual time */
 const LOOK_US = 250 * MILLISECOND;
@@ -88,7 +89,7 @@ export class Solver {
     this.#next = undefined;
     this.#step = step;
     this.#isStarted = false;
-    this.#lines = [...words.solution];
+    this.#lines = withRemainingJumps(this.#session.situationOf(step), words.solution);
     this.#tries = new Map();
     this.#look();
   }

@@ -1,19 +1,23 @@
 import {
   copyOf,
+  eventKind,
   isStatus,
   systemPriorityClasses,
   type KubeObject,
   type Lease,
 } from '../../api/index.ts';
+import { prefixRangeEnd, type EtcdClient } from '../../client/etcd/index.ts';
 import {
   formatRfc3339,
   MINUTE,
   SECOND,
   sleep,
+  wait,
   type Process,
   type Task,
 } from '../../kernel/index.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
+import { storageKey } from '../storage/storage.ts';
 import { makeUuid } from './identity.ts';
 
 /** The server's own identity, when it works for itself. */
@@ -99,5 +103,19 @@ export function* keepIdentityLease(process: Process, leases: Registry): Task<voi
       yield* leases.create(lease, contextAt(process));
     }
     yield* sleep(RENEW_US);
+  }
+}
+
+/**
+ * Deletes all Events after a calendar jump. Their one-hour etcd leases would have run out in the
+ * gap, but etcd counts a lease in monotonic time.
+ */
+export function* expireEventsAfterJumps(client: EtcdClient): Task<never> {
+  const { process } = client;
+  const key = storageKey(eventKind, '', '');
+  for (;;) {
+    yield* wait(process.kernel.calendar.jumped);
+    const deadlineUs = process.nowUs + TIMEOUT_US;
+    yield* client.deleteRange({ key, range_end: prefixRangeEnd(key) }, { deadlineUs });
   }
 }

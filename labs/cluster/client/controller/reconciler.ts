@@ -1,5 +1,5 @@
 import type { Kind, KubeObject } from '../../api/index.ts';
-import type { Task } from '../../kernel/index.ts';
+import { wait, type Process, type Task } from '../../kernel/index.ts';
 import { objectKey } from '../informer/lister.ts';
 import { allSynced } from '../informer/shared-informers.ts';
 import type { ControllerContext, KeyContext, ReconcileContext, WatchContext } from './context.ts';
@@ -70,6 +70,15 @@ export function* startReconciler<T extends KubeObject, S = undefined>(
     });
   }
   for (let count = 0; count < workers; count++) process.go(work(context, spec, queue));
+  process.go(requeueAfterJumps(process, queue));
+}
+
+/** A key that waits for a date, such as a CronJob's next run, may be due after a calendar jump. */
+function* requeueAfterJumps({ kernel }: Process, queue: WorkQueue): Task<never> {
+  for (;;) {
+    yield* wait(kernel.calendar.jumped);
+    queue.flushDelayed();
+  }
 }
 
 function subscribe<T extends KubeObject>(

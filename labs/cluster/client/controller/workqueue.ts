@@ -82,6 +82,15 @@ export class WorkQueue {
     this.#delayed.set(key, { atUs, stop });
   }
 
+  /** Adds every delayed key now. */
+  flushDelayed(): void {
+    for (const [key, { stop }] of this.#delayed) {
+      stop();
+      this.add(key);
+    }
+    this.#delayed.clear();
+  }
+
   /** Adds a key that failed, after a wait that grows with each time. */
   addRateLimited(key: string): void {
     const failures = this.#failures.get(key) ?? 0;

@@ -1,5 +1,7 @@
+import { DAY_US } from '../../../../labs/host/protocol/calendar.ts';
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
-import type { Change } from './change.ts';
+import { formatLabDate } from '../time/lab-date.ts';
+import { plural, RANK, type Change } from './change.ts';
 import { controlPlaneChanges } from './control-plane-changes.ts';
 import type { CrashLoops } from './crash-loops.ts';
 import { hostChanges } from './host-changes.ts';
@@ -8,10 +10,18 @@ import { workloadChanges } from './workload-changes.ts';
 /** Describes what happened between two scenes, most important first. Updates `loops`. */
 export function narrate(before: Scene, after: Scene, loops: CrashLoops): Change[] {
   return [
+    ...calendarChanges(before, after),
     ...hostChanges(before, after),
     ...controlPlaneChanges(before, after),
     ...(before.cluster && after.cluster
       ? workloadChanges(before.cluster, after.cluster, after.atUs, loops)
       : []),
   ].sort((a, b) => b.rank - a.rank);
+}
+
+function calendarChanges(before: Scene, { atUs, skippedUs = 0 }: Scene): Change[] {
+  const days = (skippedUs - (before.skippedUs ?? 0)) / DAY_US;
+  if (days <= 0) return [];
+  const text = `The calendar jumped ${plural(days, 'day')}, to ${formatLabDate(atUs, skippedUs)}.`;
+  return [{ subject: 'calendar', rank: RANK.cause, text }];
 }

@@ -3,13 +3,14 @@ import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Relay } from '../../../lab/relay.ts';
 import Dropdown from '../Dropdown.tsx';
 import TimelinePlace from '../timeline/TimelinePlace.tsx';
+import CalendarJump from './CalendarJump.tsx';
 import Clock from './Clock.tsx';
 import SkipButton from './SkipButton.tsx';
 
 const SPEEDS = [1, 10, 60];
 const SKIP_SECONDS = [10, 60, 300];
 
-/** The clock, which opens the speed, skip and rewind controls. */
+/** The clock, which opens the speed, skip, calendar and rewind controls. */
 export default function ClockMenu({ session, relay }: { session: LabSession; relay: Relay }) {
   const speed = useComputed(() => session.clock.value.speed).value;
   const label = (
@@ -53,6 +54,7 @@ export default function ClockMenu({ session, relay }: { session: LabSession; rel
         />
         Fast-forward while a command waits
       </label>
+      {session.words.profile !== 'etcd' && <CalendarJump session={session} />}
       <strong>Rewind</strong>
       <p>Go back to before any command or fault.</p>
       <TimelinePlace session={session} relay={relay} />
