@@ -284,7 +284,7 @@ describe('the format', () => {
   });
 
   it('names a newer one', () => {
-    const read = (key: string) => (key === KEY ? '{"format":4,"inputs":"elsewhere"}' : undefined);
+    const read = (key: string) => (key === KEY ? '{"format":5,"inputs":"elsewhere"}' : undefined);
     expect(parseRecord('quorum', read)).toBe('This lab was saved by a newer version of the site.');
   });
 });

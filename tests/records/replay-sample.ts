@@ -18,6 +18,7 @@ export const quickSamples = [
   '49e033c/quorum',
   '49e033c/wish',
   '9da4934/service-ip',
+  'd78f7ba/quorum',
   'fc912e0/quorum',
 ];
 

@@ -1,5 +1,9 @@
 import { DAY, HOUR, MILLISECOND, MINUTE, SECOND, calendarTime } from '../kernel/index.ts';
 
+const WEEK = 7 * DAY;
+const YEAR = 365.25 * DAY;
+const MONTH = YEAR / 12;
+
 const unitsUs: Readonly<Record<string, number>> = {
   us: 1,
   usec: 1,
@@ -80,11 +84,16 @@ export function formatTimeSpan(us: number): string {
  * Source:  systemd, src/basic/time-util.c: `format_timestamp_relative`
  */
 export function formatAgo(us: number): string {
-  if (us >= DAY) {
-    const days = Math.floor(us / DAY);
-    const hours = Math.floor((us % DAY) / HOUR);
-    return `${days} day${days > 1 ? 's' : ''}${hours > 0 ? ` ${hours}h` : ''} ago`;
-  }
+  const count = (amountUs: number, unitUs: number, unit: string): string => {
+    const whole = Math.floor(amountUs / unitUs);
+    return `${whole} ${unit}${whole === 1 ? '' : 's'}`;
+  };
+  if (us >= YEAR) return `${count(us, YEAR, 'year')} ${count(us % YEAR, MONTH, 'month')} ago`;
+  if (us >= MONTH) return `${count(us, MONTH, 'month')} ${count(us % MONTH, DAY, 'day')} ago`;
+  if (us >= WEEK) return `${count(us, WEEK, 'week')} ${count(us % WEEK, DAY, 'day')} ago`;
+  if (us >= 2 * DAY) return `${count(us, DAY, 'day')} ago`;
+  if (us >= 25 * HOUR) return `1 day ${Math.floor((us - DAY) / HOUR)}h ago`;
+  if (us >= 6 * HOUR) return `${Math.floor(us / HOUR)}h ago`;
   if (us >= HOUR) return `${Math.floor(us / HOUR)}h ${Math.floor((us % HOUR) / MINUTE)}min ago`;
   if (us >= 5 * MINUTE) return `${Math.floor(us / MINUTE)}min ago`;
   if (us >= MINUTE)

@@ -1,4 +1,4 @@
-import { hash32, HOUR, MINUTE, SECOND, type Kernel } from '../../cluster/kernel/index.ts';
+import { DAY, hash32, HOUR, MINUTE, SECOND, type Kernel } from '../../cluster/kernel/index.ts';
 import type { Container, Sandbox } from '../../cluster/kubelet/runtime/index.ts';
 import { alignTabs } from '../tab-writer.ts';
 
@@ -73,7 +73,10 @@ function formatAge(us: number): string {
     if (us < HOUR) return `${count(MINUTE)} minutes`;
     if (us < 1.5 * HOUR) return 'About an hour';
     if (us < 48 * HOUR) return `${Math.round(us / HOUR)} hours`;
-    return `${count(24 * HOUR)} days`;
+    if (us < 14 * DAY) return `${count(DAY)} days`;
+    if (us < 60 * DAY) return `${count(7 * DAY)} weeks`;
+    if (us < 730 * DAY) return `${count(30 * DAY)} months`;
+    return `${count(365 * DAY)} years`;
   };
   return `${age()} ago`;
 }
