@@ -1,0 +1,52 @@
+import { faultOf } from '../../../cluster/net/tls/tls.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import type { ClusterConfiguration } from '../config/types.ts';
+import { baseNameOf, type AuthorityName } from '../generate/certificates.ts';
+import { pathOf, readCertificate } from './managed.ts';
+
+/** For each CA: its name in messages, and likewise the certificates that it must have signed. */
+const expected: Readonly<Record<AuthorityName, [string, Readonly<Record<string, string>>]>> = {
+  ca: ['CA', { apiserver: 'API server', 'apiserver-kubelet-client': 'API server kubelet client' }],
+  'front-proxy-ca': ['front-proxy CA', { 'front-proxy-client': 'front-proxy client' }],
+  'etcd-ca': [
+    'etcd CA',
+    {
+      'apiserver-etcd-client': 'apiserver etcd client',
+      'etcd-server': 'etcd server',
+      'etcd-peer': 'etcd peer',
+      'etcd-healthcheck-client': 'etcd health-check client',
+    },
+  ],
+};
+
+/**
+ * True if the node has a CA's certificate but not its key.
+ *
+ * Errors:  the CA is external, and a certificate that it should have signed is missing or invalid
+ * Source:  cmd/kubeadm/app/phases/certs/certs.go `UsingExternalCA`
+ */
+export function isExternallyManaged(
+  { process, machine }: Context,
+  cluster: ClusterConfiguration,
+  name: AuthorityName,
+): boolean | KubeadmError {
+  const base = baseNameOf(name);
+  const checking = `Error checking external CA condition for ${base} certificate authority`;
+  const [title, leaves] = expected[name];
+  const authority = readCertificate(machine, cluster, name);
+  if (authority instanceof KubeadmError) {
+    return authority.wrap(`${checking}: failure loading certificate for ${title}`);
+  }
+  if (machine.files.isFile(pathOf(cluster, name, 'key'))) return false;
+  for (const [leafName, leafTitle] of Object.entries(leaves)) {
+    const leaf = readCertificate(machine, cluster, leafName);
+    if (leaf instanceof KubeadmError) {
+      return leaf.wrap(`${checking}: failure loading certificate for ${leafTitle}`);
+    }
+    const fault = faultOf(leaf, [authority], process);
+    if (fault === undefined) continue;
+    const why = `certificate ${leafTitle} is not signed by corresponding CA: ${fault}`;
+    return new KubeadmError(why).wrap(checking);
+  }
+  return true;
+}

@@ -1,0 +1,137 @@
+/* Source: cmd/kubeadm/app/phases/certs/renewal manager.go, readwriter.go */
+import {
+  decodeBase64,
+  decodeCertificates,
+  decodeKey,
+  type Certificate,
+} from '../../../cluster/api/index.ts';
+import {
+  loadKubeconfig,
+  type AuthInfo,
+  type ClusterInfo,
+  type Kubeconfig,
+} from '../../../cluster/client/rest/kubeconfig.ts';
+import type { Machine } from '../../../cluster/machine/index.ts';
+import { KubeadmError } from '../cli/command.ts';
+import { KUBERNETES_DIR } from '../config/defaults.ts';
+import type { ClusterConfiguration } from '../config/types.ts';
+import { baseNameOf, type AuthorityName } from '../generate/certificates.ts';
+
+/** A certificate that kubeadm renews. The kubelet rotates its own, and CAs are never renewed. */
+export interface ManagedCertificate {
+  /** `etcd-server`, or the name of the kubeconfig that embeds it: `admin.conf`. */
+  readonly name: string;
+  readonly longName: string;
+  readonly authority: AuthorityName;
+}
+
+const EMBEDDED = 'embedded in the kubeconfig file for the';
+
+const rows: readonly (readonly [name: string, authority: AuthorityName, purpose: string])[] = [
+  ['admin.conf', 'ca', `${EMBEDDED} admin to use and for kubeadm itself`],
+  ['apiserver', 'ca', 'for serving the Kubernetes API'],
+  ['apiserver-etcd-client', 'etcd-ca', 'the apiserver uses to access etcd'],
+  ['apiserver-kubelet-client', 'ca', 'for the API server to connect to kubelet'],
+  ['controller-manager.conf', 'ca', `${EMBEDDED} controller manager to use`],
+  ['etcd-healthcheck-client', 'etcd-ca', 'for liveness probes to healthcheck etcd'],
+  ['etcd-peer', 'etcd-ca', 'for etcd nodes to communicate with each other'],
+  ['etcd-server', 'etcd-ca', 'for serving etcd'],
+  ['front-proxy-client', 'front-proxy-ca', 'for the front proxy client'],
+  ['scheduler.conf', 'ca', `${EMBEDDED} scheduler manager to use`],
+  ['super-admin.conf', 'ca', `${EMBEDDED} super-admin`],
+];
+
+export const allCertificates: readonly ManagedCertificate[] = rows.map(
+  ([name, authority, purpose]) => ({ name, authority, longName: `certificate ${purpose}` }),
+);
+
+/** With external etcd, its certificates are the administrator's job. */
+export function managedCertificates({ etcd }: ClusterConfiguration): ManagedCertificate[] {
+  return allCertificates.filter(({ authority }) => !etcd.external || authority !== 'etcd-ca');
+}
+
+export function isEmbedded(name: string): boolean {
+  return name.endsWith('.conf');
+}
+
+/** The file of a managed certificate or a CA, or that of its key. */
+export function pathOf(cluster: ClusterConfiguration, name: string, extension = 'crt'): string {
+  if (isEmbedded(name)) return `${KUBERNETES_DIR}/${name}`;
+  return `${cluster.certificatesDir}/${baseNameOf(name)}.${extension}`;
+}
+
+export function readCertificate(
+  machine: Machine,
+  cluster: ClusterConfiguration,
+  name: string,
+): Certificate | KubeadmError {
+  const path = pathOf(cluster, name);
+  if (isEmbedded(name)) {
+    const embedding = readKubeconfig(machine, path);
+    return embedding instanceof KubeadmError ? embedding : embedding.certificate;
+  }
+  const text = machine.files.read(path);
+  const why =
+    text === undefined
+      ? `open ${path}: no such file or directory`
+      : `error reading ${path}: data does not contain any valid RSA or ECDSA certificates`;
+  return (
+    decodeCertificates(text ?? '')[0] ??
+    new KubeadmError(`couldn't load the certificate file ${path}: ${why}`)
+  );
+}
+
+/** A CA that can sign: its key is on the node too. */
+export function readAuthority(
+  machine: Machine,
+  cluster: ClusterConfiguration,
+  name: AuthorityName,
+): Certificate | KubeadmError {
+  const failure = `failure loading ${baseNameOf(name)} certificate authority`;
+  const authority = readCertificate(machine, cluster, name);
+  if (authority instanceof KubeadmError) {
+    return authority.wrap('failed to load certificate').wrap(failure);
+  }
+  const path = pathOf(cluster, name, 'key');
+  const text = machine.files.read(path);
+  const key = decodeKey(text ?? '');
+  if (key?.keyId === authority.keyId) return authority;
+  if (key) return new KubeadmError("x509: provided PrivateKey doesn't match parent's PublicKey");
+  const why =
+    text === undefined
+      ? `open ${path}: no such file or directory`
+      : `error reading private key file ${path}: ` +
+        'data does not contain a valid RSA or ECDSA private key';
+  return new KubeadmError(
+    `${failure}: failed to load key: couldn't load the private key file ${path}: ${why}`,
+  );
+}
+
+/** A kubeconfig, with the entries that its current context selects. */
+export interface Embedding {
+  readonly config: Kubeconfig;
+  readonly cluster: ClusterInfo;
+  readonly user: AuthInfo;
+  readonly certificate: Certificate;
+}
+
+export function readKubeconfig(machine: Machine, path: string): Embedding | KubeadmError {
+  const config = loadKubeconfig(machine, path);
+  if (typeof config === 'string') {
+    return new KubeadmError(`failed to load kubeConfig file ${path}: ${config}`);
+  }
+  const missing = (what: string): KubeadmError =>
+    new KubeadmError(`invalid kubeConfig file ${path}: missing ${what}`);
+  const current = config['current-context'] ?? '';
+  const context = config.contexts?.find(({ name }) => name === current)?.context;
+  if (!context) return missing(`context ${current}`);
+  const cluster = config.clusters?.find(({ name }) => name === context.cluster)?.cluster;
+  if (!cluster) return missing(`cluster ${context.cluster}`);
+  const user = config.users?.find(({ name }) => name === context.user)?.user;
+  if (!user) return missing(`authInfo ${context.user}`);
+  const [certificate] = decodeCertificates(
+    decodeBase64(user['client-certificate-data'] ?? '') ?? '',
+  );
+  if (certificate) return { config, cluster, user, certificate };
+  return new KubeadmError(`kubeConfig file ${path} does not have an embedded client certificate`);
+}
