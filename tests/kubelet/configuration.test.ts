@@ -10,7 +10,7 @@ import { containerdConfig } from '../../labs/cluster/kubelet/runtime/stock-confi
 const HEAD = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
 
 function load(text: string, args: readonly string[] = [], dropIns: Record<string, string> = {}) {
-  const daemon = { program: 'kubelet', version: '', table, modelled: {}, usual: {} };
+  const daemon = { program: 'kubelet', table, modelled: {}, usual: {} };
   const flags = parseDaemonFlags(['--config=/c.yaml', ...args], daemon) as DaemonFlags;
   const files = {
     read: (path: string) => (path === '/c.yaml' ? text : HEAD + dropIns[path.slice(3)]),

@@ -33,6 +33,7 @@ import {
   type Program,
   type Task,
 } from '../kernel/index.ts';
+import { releaseImages, runningVersion } from '../machine/index.ts';
 import { dialEtcd } from './storage/etcd-client.ts';
 import { parseFlags, type ApiServerConfig } from './flags.ts';
 import type { Filter } from './pipeline/pipeline.ts';
@@ -71,7 +72,7 @@ export const kubeApiserver = makeKubeApiserver();
  */
 export function makeKubeApiserver(onlookers: readonly Filter[] = []): Program {
   return function* (process, argv) {
-    const config = parseFlags(argv);
+    const config = parseFlags(argv, runningVersion(process));
     if ('problem' in config) {
       yield* process.warn(`Error: ${config.problem}\n`);
       return 1;
@@ -101,7 +102,7 @@ function* run(
   const invalid = checkConfig(given);
   if (invalid !== undefined) return invalid;
   const config = complete(process, given, log);
-  log.info('server.go:149', 'Version', { version: 'v1.36.3' });
+  log.info('server.go:149', 'Version', { version: runningVersion(process) });
   // A real server binds first, so a busy port is reported even while etcd is down.
   const trial = openSecurePort(process, config.bindAddress, config.securePort);
   if (typeof trial === 'string') return trial;
@@ -171,9 +172,7 @@ function viewOf(server: ApiServer): ApiServerView {
   return { kind: 'apiserver', isReady, isLive, watches, inFlight: open };
 }
 
-export const apiserverImages: ReadonlyMap<string, Program> = new Map([
-  ['registry.k8s.io/kube-apiserver:v1.36.3', kubeApiserver],
-]);
+export const apiserverImages = releaseImages('kube-apiserver', kubeApiserver);
 export const apiserverPrograms: ReadonlyMap<string, Program> = new Map([
   ['/usr/local/bin/kube-apiserver', kubeApiserver],
 ]);

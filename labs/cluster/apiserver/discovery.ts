@@ -1,24 +1,29 @@
 import { groupVersionOf, kinds, type Kind, type Subresource } from '../api/index.ts';
+import { buildOf, minorOf } from '../machine/index.ts';
 import { answerWith } from './pipeline/pipeline.ts';
 import { healthPaths } from './health.ts';
 import type { Answer, ApiRequest } from './pipeline/request.ts';
 
 /** What `/version` says. The same is asked of by `kubectl version`. */
-const version = {
-  major: '1',
-  minor: '36',
-  emulationMajor: '1',
-  emulationMinor: '36',
-  minCompatibilityMajor: '1',
-  minCompatibilityMinor: '35',
-  gitVersion: 'v1.36.3',
-  gitCommit: '7b29fb077260554429dcef8234272e9fd25fcfbd',
-  gitTreeState: 'clean',
-  buildDate: '2026-08-01T00:00:00Z',
-  goVersion: 'go1.26.10',
-  compiler: 'gc',
-  platform: 'linux/amd64',
-};
+function versionInfo(gitVersion: string): Readonly<Record<string, string>> {
+  const minor = minorOf(gitVersion);
+  const { gitCommit, buildDate, goVersion } = buildOf(gitVersion);
+  return {
+    major: '1',
+    minor: `${minor}`,
+    emulationMajor: '1',
+    emulationMinor: `${minor}`,
+    minCompatibilityMajor: '1',
+    minCompatibilityMinor: `${minor - 1}`,
+    gitVersion,
+    gitCommit,
+    gitTreeState: 'clean',
+    buildDate,
+    goVersion,
+    compiler: 'gc',
+    platform: 'linux/amd64',
+  };
+}
 
 const groups = [...new Set(kinds.map(({ group }) => group))].filter(Boolean);
 
@@ -28,7 +33,11 @@ const groups = [...new Set(kinds.map(({ group }) => group))].filter(Boolean);
  * Errors:  undefined for a path that is not one of discovery's
  * Source:  apiserver endpoints/discovery, endpoints/discovery/aggregated
  */
-export function discover(request: ApiRequest, address: string): Answer | undefined {
+export function discover(
+  request: ApiRequest,
+  address: string,
+  version: string,
+): Answer | undefined {
   const { path } = request.info;
   const isAggregated = /as=APIGroupDiscoveryList/.test(request.head.headers['accept'] ?? '');
   const clean = path === '/' ? path : path.replace(/\/$/, '');
@@ -36,7 +45,7 @@ export function discover(request: ApiRequest, address: string): Answer | undefin
     case '/':
       return answerWith({ paths: rootPaths() });
     case '/version':
-      return answerWith(version);
+      return answerWith(versionInfo(version));
     case '/api':
       if (isAggregated) return aggregated(['']);
       return answerWith({

@@ -64,7 +64,6 @@ export interface ApiServerConfig {
 /** A flag that gets an effect moves from `usual` to `modelled`. */
 const daemon: Daemon = {
   program: 'kube-apiserver',
-  version: 'v1.36.3',
   table: apiserverFlags,
   modelled: {
     'advertise-address': '',
@@ -107,8 +106,8 @@ const daemon: Daemon = {
 };
 
 /** Reads the command line. Source: cmd/kube-apiserver/app/server.go */
-export function parseFlags(argv: readonly string[]): ApiServerConfig | NoStart {
-  const flags = parseDaemonFlags(argv.slice(1), daemon);
+export function parseFlags(argv: readonly string[], version?: string): ApiServerConfig | NoStart {
+  const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
   const problem = checkAddresses(flags) ?? refuseArguments(daemon.program, flags.args);
   if (problem !== undefined) return { problem };

@@ -23,6 +23,7 @@ import { ensureDefaultRoles } from './authorization/default-roles.ts';
 import { authorization, Authorizer, type CacheOf } from './authorization/index.ts';
 import { compactor } from './storage/compactor.ts';
 import { checkTimeout, timeoutOf } from './pipeline/deadline.ts';
+import { runningVersion } from '../machine/index.ts';
 import { discover } from './discovery.ts';
 import { fairness, type InFlight } from './pipeline/fairness.ts';
 import type { ApiServerConfig } from './flags.ts';
@@ -239,7 +240,11 @@ export class ApiServer {
     if (info.isResourceRequest) return yield* handleResource(this.registries, request);
     if (Health.serves(info.path)) return yield* this.#health.handle(request);
     const { advertiseAddress, securePort } = this.#config;
-    const found = discover(request, `${advertiseAddress}:${securePort}`);
+    const found = discover(
+      request,
+      `${advertiseAddress}:${securePort}`,
+      runningVersion(this.process),
+    );
     return found ?? answerWith(unknownPath());
   }
 

@@ -48,7 +48,6 @@ export interface ManagerOptions
  */
 const daemon: Daemon = {
   program: 'kube-controller-manager',
-  version: 'v1.36.3',
   table: controllerManagerFlags,
   modelled: {
     ...delegationDefaults(false),
@@ -79,8 +78,8 @@ const daemon: Daemon = {
 };
 
 /** Reads the command line. Source: cmd/kube-controller-manager/app/options */
-export function parseFlags(argv: readonly string[]): ManagerOptions | NoStart {
-  const flags = parseDaemonFlags(argv.slice(1), daemon);
+export function parseFlags(argv: readonly string[], version?: string): ManagerOptions | NoStart {
+  const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
   const problem = refuseArguments(daemon.program, flags.args);
   if (problem !== undefined) return { problem };

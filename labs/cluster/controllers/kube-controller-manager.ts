@@ -18,7 +18,7 @@ import {
   type Program,
   type Task,
 } from '../kernel/index.ts';
-import { readerOf } from '../machine/index.ts';
+import { readerOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { AccountClient } from './account-client.ts';
 import { clusterRoleAggregationController } from './clusterrole-aggregation/index.ts';
 import { cronJobController } from './cronjob/index.ts';
@@ -45,9 +45,9 @@ import { checkSwitches, isEnabled, validateSwitches } from './switches.ts';
 import { taintEvictionController } from './taint-eviction/index.ts';
 import { ttlAfterFinishedController } from './ttl-after-finished/index.ts';
 
-const VERSION = 'v1.36.3';
 const NAME = 'kube-controller-manager';
-const USER_AGENT = `${NAME}/${VERSION} (linux/amd64) kubernetes`;
+const userAgent = (process: Process): string =>
+  `${NAME}/${runningVersion(process)} (linux/amd64) kubernetes`;
 
 /** What an onlooker sees of a controller manager. */
 export interface ControllerManagerView {
@@ -98,7 +98,7 @@ export const kubeControllerManager = makeKubeControllerManager();
 /** Makes the program; `bugs` are for tests alone. */
 export function makeKubeControllerManager(bugs?: ReadonlySet<ElectionBug>): Program {
   return function* (process, argv) {
-    const options = parseFlags(argv);
+    const options = parseFlags(argv, runningVersion(process));
     if ('problem' in options) {
       yield* process.warn(`Error: ${options.problem}\n`);
       return 1;
@@ -132,11 +132,11 @@ function* run(
   };
   yield* sleep(process.random.int(BOOT_MIN_US, BOOT_MAX_US));
   log.plain('I', 'serving.go:386', 'Generated self-signed cert in-memory');
-  const refusal = yield* setUpDelegation(process, options.delegation, USER_AGENT, log);
+  const refusal = yield* setUpDelegation(process, options.delegation, userAgent(process), log);
   if (refusal !== undefined) return refusal;
-  const config = restConfigOf(readerOf(process), options.kubeconfig, USER_AGENT);
+  const config = restConfigOf(readerOf(process), options.kubeconfig, userAgent(process));
   if (typeof config === 'string') return config;
-  log.info('controllermanager.go:209', 'Starting', { version: VERSION });
+  log.info('controllermanager.go:209', 'Starting', { version: runningVersion(process) });
   const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };
   log.info('controllermanager.go:211', 'Golang settings', golang);
   const enabled = controllers.filter(
@@ -213,9 +213,7 @@ function startControllers(
   }
 }
 
-export const controllerManagerImages: ReadonlyMap<string, Program> = new Map([
-  [`registry.k8s.io/kube-controller-manager:${VERSION}`, kubeControllerManager],
-]);
+export const controllerManagerImages = releaseImages(NAME, kubeControllerManager);
 export const controllerManagerPrograms: ReadonlyMap<string, Program> = new Map([
   ['/usr/local/bin/kube-controller-manager', kubeControllerManager],
 ]);

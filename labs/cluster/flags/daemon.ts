@@ -5,7 +5,6 @@ import { parseBool, parseFlags, type ParsedFlags } from './pflag.ts';
 /** A daemon, and what there is to know of its flags. */
 export interface Daemon {
   readonly program: string;
-  readonly version: string;
   /** All flags that the real program has. */
   readonly table: FlagTable;
   /** Those that have an effect here, and their defaults. */
@@ -48,7 +47,8 @@ export type NoStart = { readonly stdout: string } | { readonly problem: string }
  */
 export function parseDaemonFlags(
   words: readonly string[],
-  { program, version, table, modelled, usual }: Daemon,
+  { program, table, modelled, usual }: Daemon,
+  version = '',
 ): DaemonFlags | NoStart {
   const normal = words.map((word) =>
     word.replace(/^--[\w-]+/, (name) => name.replaceAll('_', '-')),

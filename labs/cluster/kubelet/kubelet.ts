@@ -13,7 +13,12 @@ import {
   type Program,
   type Task,
 } from '../kernel/index.ts';
-import { machineOf } from '../machine/index.ts';
+import {
+  installedVersion,
+  runningVersion,
+  setRunningVersion,
+  machineOf,
+} from '../machine/index.ts';
 import { ApiObjects } from './api-objects.ts';
 import { ApiPods } from './api-pods.ts';
 import { BackOff } from './back-off.ts';
@@ -28,7 +33,7 @@ import { PodWorkers, type PodSource } from './pod-workers.ts';
 import { RuntimeHealth } from './runtime-health.ts';
 import { serveNode } from './server/index.ts';
 import { ServiceVariables } from './service-variables.ts';
-import { KUBELET_VERSION, readSettings, type Settings } from './settings.ts';
+import { readSettings, type Settings } from './settings.ts';
 import { StaticPods } from './static-pods.ts';
 
 /** What a picture may show of a machine's pods. */
@@ -52,6 +57,7 @@ const MOST_START_US = 700 * MILLISECOND;
 
 /** The program `/usr/bin/kubelet`. */
 export const kubelet: Program = function* (process, argv) {
+  setRunningVersion(process, installedVersion(machineOf(process), 'kubelet'));
   const log = new Klog(process);
   const settings = yield* readSettings(machineOf(process), argv, log);
   if ('stdout' in settings) {
@@ -69,12 +75,13 @@ export const kubelet: Program = function* (process, argv) {
 /** Runs until it is asked to end. Errors: why it cannot. */
 function* run(process: Process, settings: Settings, log: Klog): Task<string | undefined> {
   const machine = machineOf(process);
+  const version = runningVersion(process);
   const config =
     settings.kubeconfig === undefined
       ? undefined
-      : restConfigOf(machine, settings.kubeconfig, `kubelet/${KUBELET_VERSION} (linux/amd64)`);
+      : restConfigOf(machine, settings.kubeconfig, `kubelet/${version} (linux/amd64)`);
   if (typeof config === 'string') return `failed to run Kubelet: invalid kubeconfig: ${config}`;
-  log.info('server.go:530', 'Kubelet version', { kubeletVersion: KUBELET_VERSION });
+  log.info('server.go:530', 'Kubelet version', { kubeletVersion: version });
   const client = config && new RestClient(process, config);
   const source = { component: 'kubelet', host: settings.nodeName };
   const context: KubeletContext = {

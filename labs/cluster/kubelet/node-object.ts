@@ -1,6 +1,6 @@
 import { isSame, type Node, type NodeCondition } from '../api/index.ts';
 import { formatRfc3339 } from '../kernel/index.ts';
-import { LINUX_RELEASE, machineOf, type Machine } from '../machine/index.ts';
+import { LINUX_RELEASE, machineOf, runningVersion, type Machine } from '../machine/index.ts';
 import type { PressureCondition } from './eviction/thresholds.ts';
 import type { KubeletContext } from './kubelet-context.ts';
 
@@ -53,7 +53,7 @@ export function makeNodeStatus(
       { type: 'Hostname', address: nodeName },
     ],
     daemonEndpoints: { kubeletEndpoint: { Port: port } },
-    nodeInfo: systemInfo(machineOf(process)),
+    nodeInfo: systemInfo(machineOf(process), runningVersion(process)),
   };
 }
 
@@ -85,7 +85,7 @@ function conditionsOf(
   ];
 }
 
-function systemInfo(machine: Machine) {
+function systemInfo(machine: Machine, kubeletVersion: string) {
   const id = (what: string): string =>
     machine.kernel.random.fork(`${machine.name}/${what}`).hex(32);
   return {
@@ -95,7 +95,7 @@ function systemInfo(machine: Machine) {
     kernelVersion: LINUX_RELEASE,
     osImage: 'Debian GNU/Linux 12 (bookworm)',
     containerRuntimeVersion: 'containerd://1.7.24',
-    kubeletVersion: 'v1.36.3',
+    kubeletVersion,
     kubeProxyVersion: '',
     operatingSystem: 'linux',
     architecture: 'amd64',

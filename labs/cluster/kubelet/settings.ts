@@ -3,7 +3,7 @@ import { parseOneYaml } from '../encoding/yaml/yaml.ts';
 import { parseDaemonFlags, parseDuration, type Daemon, type DaemonFlags } from '../flags/index.ts';
 import { loadModule, MINUTE, SECOND, type Task } from '../kernel/index.ts';
 import type { Klog } from '../logging/klog.ts';
-import type { Machine } from '../machine/index.ts';
+import { installedVersion, type Machine } from '../machine/index.ts';
 import { kubeadmConfiguration, type KubeletConfiguration } from './config/configuration.ts';
 import type * as loader from './config/index.ts';
 import { thresholdsOf } from './eviction/thresholds.ts';
@@ -13,12 +13,9 @@ import { nodeResourcesOf } from './node-resources.ts';
 /** The kubelet's flags and configuration, with defaults applied. */
 export type Settings = Readonly<ReturnType<typeof applyDefaults>>;
 
-export const KUBELET_VERSION = 'v1.36.3';
-
 /** `config/field-table.ts` says which flags have an effect. */
 const daemon: Daemon = {
   program: 'kubelet',
-  version: KUBELET_VERSION,
   table: kubeletFlags,
   modelled: {},
   usual: {},
@@ -30,7 +27,7 @@ export function* readSettings(
   argv: readonly string[],
   log: Klog,
 ): Task<Settings | loader.Failure | { readonly stdout: string }> {
-  const flags = parseDaemonFlags(argv.slice(1), daemon);
+  const flags = parseDaemonFlags(argv.slice(1), daemon, installedVersion(machine, 'kubelet'));
   if ('problem' in flags) return { problem: `failed to parse kubelet flag: ${flags.problem}` };
   if ('stdout' in flags) return flags;
   const [word] = flags.args;

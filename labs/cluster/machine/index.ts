@@ -21,6 +21,7 @@ export { MEMORY_TOTAL } from './memory.ts';
 export { isBelow, MountedFiles, type Files } from './mounted-files.ts';
 export { placeOf, readerOf, type FileReader } from './mounts.ts';
 export {
+  buildOf,
   installedVersion,
   KUBERNETES_PACKAGES,
   KUBERNETES_VERSIONS,

@@ -43,6 +43,27 @@ export function minorOf(version: string): number {
   return Number(version.split('.')[1]);
 }
 
+export interface Build {
+  readonly gitCommit: string;
+  readonly buildDate: string;
+  readonly goVersion: string;
+}
+
+/** The build details that `/version` and the `version` commands print. */
+export function buildOf(version: string): Build {
+  return version === PREVIOUS_VERSION
+    ? {
+        gitCommit: '96cb9ab4201d88ce5e549fde047a686171838fdb',
+        buildDate: '2026-07-22T17:53:59Z',
+        goVersion: 'go1.25.12',
+      }
+    : {
+        gitCommit: '7b29fb077260554429dcef8234272e9fd25fcfbd',
+        buildDate: '2026-08-01T00:00:00Z',
+        goVersion: 'go1.26.10',
+      };
+}
+
 const running = new WeakMap<Process, string>();
 
 export function setRunningVersion(process: Process, version: string): void {
@@ -59,9 +80,9 @@ export function releaseImages(name: string, program: Program): ReadonlyMap<strin
   return new Map(
     KUBERNETES_VERSIONS.map((version): [string, Program] => [
       `registry.k8s.io/${name}:${version}`,
-      (process, argv) => {
+      (process, ...rest) => {
         setRunningVersion(process, version);
-        return program(process, argv);
+        return program(process, ...rest);
       },
     ]),
   );

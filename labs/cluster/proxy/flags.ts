@@ -36,7 +36,6 @@ export interface InvalidConfig {
 
 const daemon: Daemon = {
   program: 'kube-proxy',
-  version: 'v1.36.3',
   table: proxyFlags,
   modelled: {
     'cluster-cidr': '',
@@ -74,8 +73,9 @@ const schema: ConfigSchema = {
 export function parseFlags(
   argv: readonly string[],
   { files }: FileReader,
+  version?: string,
 ): ProxyOptions | InvalidConfig | NoStart {
-  const flags = parseDaemonFlags(argv.slice(1), daemon);
+  const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
   const problem = refuseArguments(daemon.program, flags.args);
   if (problem !== undefined) return { problem };

@@ -5,19 +5,19 @@ import { restConfigOf } from '../client/rest/kubeconfig.ts';
 import { RestClient } from '../client/rest/rest.ts';
 import { allSynced } from '../client/informer/shared-informers.ts';
 import { Condition, sleep, wait, type Process, type Program, type Task } from '../kernel/index.ts';
-import { readerOf } from '../machine/index.ts';
+import { readerOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { parseFlags, type ProxyOptions } from './flags.ts';
 import { translationOf, type Place } from './iptables.ts';
 import { rulesOf, type ServiceRule } from './rules.ts';
 
-const VERSION = 'v1.36.3';
 const NAME = 'kube-proxy';
-const USER_AGENT = `${NAME}/${VERSION} (linux/amd64) kubernetes`;
+const userAgent = (process: Process): string =>
+  `${NAME}/${runningVersion(process)} (linux/amd64) kubernetes`;
 
 /** The program `/usr/local/bin/kube-proxy`. What it has written stays when it ends. */
 export const kubeProxy: Program = function* (process, argv) {
   const log = new Klog(process);
-  const options = parseFlags(argv, readerOf(process));
+  const options = parseFlags(argv, readerOf(process), runningVersion(process));
   if ('problem' in options) {
     yield* process.warn(`Error: ${options.problem}\n`);
     return 1;
@@ -38,7 +38,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
     const message = 'Using lenient decoding as strict decoding failed';
     log.info('options.go:450', message, { err: options.strictError });
   }
-  const config = restConfigOf(readerOf(process), options.kubeconfig, USER_AGENT);
+  const config = restConfigOf(readerOf(process), options.kubeconfig, userAgent(process));
   if (typeof config === 'string') return config;
   log.info('server_linux.go:53', 'Using iptables proxy', {});
   const client = new RestClient(process, config);
@@ -91,6 +91,4 @@ function write(
   );
 }
 
-export const proxyImages: ReadonlyMap<string, Program> = new Map([
-  [`registry.k8s.io/${NAME}:${VERSION}`, kubeProxy],
-]);
+export const proxyImages = releaseImages(NAME, kubeProxy);

@@ -31,7 +31,6 @@ export interface SchedulerOptions extends ElectionOptions {
 /** A flag that gets an effect moves from `usual` to `modelled`. */
 const daemon: Daemon = {
   program: 'kube-scheduler',
-  version: 'v1.36.3',
   table: schedulerFlags,
   modelled: {
     ...delegationDefaults(true),
@@ -49,12 +48,13 @@ const daemon: Daemon = {
 export function parseFlags(
   argv: readonly string[],
   reader: FileReader,
+  version?: string,
 ): SchedulerOptions | NoStart | { readonly failure: string } {
-  const given = parseDaemonFlags(argv.slice(1), daemon);
+  const given = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in given)) return given;
   const file = given.text('config') === '' ? undefined : readConfig(reader, given.text('config'));
   if (typeof file === 'string') return { failure: file };
-  const flags = file ? parseDaemonFlags([...file.flags, ...argv.slice(1)], daemon) : given;
+  const flags = file ? parseDaemonFlags([...file.flags, ...argv.slice(1)], daemon, version) : given;
   if (!('text' in flags)) return flags;
   const problem = refuseArguments(daemon.program, flags.args);
   if (problem !== undefined) return { problem };

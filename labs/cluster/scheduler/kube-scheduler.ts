@@ -16,13 +16,13 @@ import {
   type Program,
   type Task,
 } from '../kernel/index.ts';
-import { readerOf } from '../machine/index.ts';
+import { readerOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { parseFlags, type SchedulerOptions } from './flags.ts';
 import { Scheduler } from './scheduler.ts';
 
-const VERSION = 'v1.36.3';
 const NAME = 'kube-scheduler';
-const USER_AGENT = `${NAME}/${VERSION} (linux/amd64) kubernetes/scheduler`;
+const userAgent = (process: Process): string =>
+  `${NAME}/${runningVersion(process)} (linux/amd64) kubernetes/scheduler`;
 
 /** What an onlooker sees of a scheduler. */
 export interface SchedulerView {
@@ -38,7 +38,7 @@ const BOOT_MAX_US = 700 * MILLISECOND;
 
 /** The program `/usr/local/bin/kube-scheduler`. On SIGTERM it gives its Lease back. */
 export const kubeScheduler: Program = function* (process, argv) {
-  const options = parseFlags(argv, readerOf(process));
+  const options = parseFlags(argv, readerOf(process), runningVersion(process));
   if ('problem' in options) {
     yield* process.warn(`Error: ${options.problem}\n`);
     return 1;
@@ -81,11 +81,11 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
   yield* sleep(process.random.int(BOOT_MIN_US, BOOT_MAX_US));
   log.plain('I', 'serving.go:386', 'Generated self-signed cert in-memory');
   const { bindAddress, kubeconfig, lock, securePort } = options;
-  const refusal = yield* setUpDelegation(process, options.delegation, USER_AGENT, log);
+  const refusal = yield* setUpDelegation(process, options.delegation, userAgent(process), log);
   if (refusal !== undefined) return fail(refusal);
-  const config = restConfigOf(readerOf(process), kubeconfig, USER_AGENT);
+  const config = restConfigOf(readerOf(process), kubeconfig, userAgent(process));
   if (typeof config === 'string') return fail(config);
-  log.info('server.go:175', 'Starting Kubernetes Scheduler', { version: VERSION });
+  log.info('server.go:175', 'Starting Kubernetes Scheduler', { version: runningVersion(process) });
   const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };
   log.info('server.go:177', 'Golang settings', golang);
   const fault = serveHealth(process, bindAddress, securePort, () => {
@@ -124,6 +124,4 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
   return 1;
 }
 
-export const schedulerImages: ReadonlyMap<string, Program> = new Map([
-  [`registry.k8s.io/${NAME}:${VERSION}`, kubeScheduler],
-]);
+export const schedulerImages = releaseImages(NAME, kubeScheduler);

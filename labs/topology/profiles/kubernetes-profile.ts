@@ -4,6 +4,7 @@ import { controllerManagerImages } from '../../cluster/controllers/index.ts';
 import { corednsImages } from '../../cluster/dns/index.ts';
 import { etcdPrograms } from '../../cluster/etcd/index.ts';
 import { deliveredImages, registry } from '../../cluster/images/index.ts';
+import { installedVersion, type Machine } from '../../cluster/machine/index.ts';
 import { proxyImages } from '../../cluster/proxy/index.ts';
 import { schedulerImages } from '../../cluster/scheduler/index.ts';
 import {
@@ -36,26 +37,39 @@ import { etcdctlFiles, etcdMachineFiles } from './etcd-machine.ts';
 import type { MachineFiles } from './machine-files.ts';
 import type { LastLine, Profile } from './profiles.ts';
 
-/** What lies on the machines already: every image that a manifest here names. */
-const images: ImageTable = new Map<string, ImageContent>([
+const componentImages = new Map([
   ...apiserverImages,
   ...controllerManagerImages,
   ...schedulerImages,
   ...proxyImages,
-  ...deliveredImages,
-  ...corednsImages,
-  [ETCD_IMAGE, etcdPrograms.get('/usr/bin/etcd')!],
 ]);
 
+/** A node starts with the images of its own release, and pulls those of the other one. */
+function imagesOf(machine: Machine): ImageTable {
+  const tag = `:${installedVersion(machine, 'kubelet')}`;
+  return new Map<string, ImageContent>([
+    ...[...componentImages].filter(([name]) => name.endsWith(tag)),
+    ...deliveredImages,
+    ...corednsImages,
+    [ETCD_IMAGE, etcdPrograms.get('/usr/bin/etcd')!],
+  ]);
+}
+
+const nodeRegistry = {
+  ...registry,
+  names: [...registry.names, ...componentImages.keys()],
+  find: (name: string) => componentImages.get(name) ?? registry.find(name),
+};
+
 const nodePrograms = new Map<string, Program>([
-  ['/usr/bin/containerd', makeContainerd(images, registry)],
+  ['/usr/bin/containerd', makeContainerd(imagesOf, nodeRegistry)],
   ['/usr/bin/kubelet', kubelet],
 ]);
 
 /** On an empty host, pods have no network until the reader installs a CNI plugin. */
 const emptyHostPrograms = new Map<string, Program>([
   ...nodePrograms,
-  ['/usr/bin/containerd', makeContainerd(images, registry, { hasCniTemplate: false })],
+  ['/usr/bin/containerd', makeContainerd(imagesOf, nodeRegistry, { hasCniTemplate: false })],
 ]);
 
 /**

@@ -10,7 +10,7 @@ import {
   type Program,
   type Task,
 } from '../../kernel/index.ts';
-import { machineOf, type FileEvent } from '../../machine/index.ts';
+import { type Machine, machineOf, type FileEvent } from '../../machine/index.ts';
 import type * as configLoader from './config.ts';
 import type { ImageTable } from './container-command.ts';
 import { ContainerRuntime, SOCKET_PATH } from './container-runtime.ts';
@@ -38,7 +38,7 @@ interface Stores {
  * itself; without one, that is left to a network add-on.
  */
 export function makeContainerd(
-  delivered: ImageTable,
+  delivered: ImageTable | ((machine: Machine) => ImageTable),
   registry?: Registry,
   { hasCniTemplate = true } = {},
 ): Program {
@@ -54,7 +54,10 @@ export function makeContainerd(
     const log = (message: string): string => formatLine(process, 'info', message);
     const stores = storesOf.get(machine) ?? {
       containers: new ContainerStore(machine),
-      images: new ImageStore(delivered, registry),
+      images: new ImageStore(
+        typeof delivered === 'function' ? delivered(machine) : delivered,
+        registry,
+      ),
     };
     storesOf.set(machine, stores);
     const { containers } = stores.containers;

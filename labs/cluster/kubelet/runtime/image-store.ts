@@ -1,4 +1,3 @@
-import type { Image } from '../../machine/index.ts';
 import type { ImageContent, ImageTable } from './container-command.ts';
 import { digestNameOf, repositoryOf, wholeName } from './image-name.ts';
 
@@ -7,7 +6,7 @@ export interface Registry {
   /** Of each image one or more, with their tags. */
   readonly names: readonly string[];
   /** By the whole name. */
-  find(whole: string): Image | undefined;
+  find(whole: string): ImageContent | undefined;
   /** What is said of a repository that there is not. */
   readonly missing: string;
 }
@@ -21,7 +20,7 @@ export interface Registry {
 export class ImageStore {
   readonly #delivered: ImageTable;
   readonly #registry: Registry | undefined;
-  readonly #pulled = new Map<string, Image>();
+  readonly #pulled = new Map<string, ImageContent>();
 
   constructor(delivered: ImageTable, registry: Registry | undefined) {
     this.#delivered = delivered;
@@ -52,7 +51,7 @@ export class ImageStore {
     const found = this.#registry?.find(named ?? whole) ?? here;
     if (found !== undefined) {
       const size = typeof found === 'object' ? found.size : 0;
-      if (here === undefined && typeof found === 'object') this.#pulled.set(whole, found);
+      if (here === undefined) this.#pulled.set(whole, found);
       return { size, fetched: here === undefined ? size : 0 };
     }
     const what = `failed to pull and unpack image "${whole}"`;

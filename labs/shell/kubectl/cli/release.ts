@@ -1,5 +1,8 @@
-/** Which kubectl this is. Source: the release that the recordings were made with */
-export const clientVersion = {
+import type { Process } from '../../../cluster/kernel/index.ts';
+import { buildOf, machineOf, minorOf, packagedVersion } from '../../../cluster/machine/index.ts';
+
+/** The workstation's kubectl. Source: the release that the recordings were made with */
+const downloaded = {
   buildDate: '2026-09-29T20:03:31Z',
   compiler: 'gc',
   gitCommit: 'bb826b1d48562f110659e64e8ec444327433db95',
@@ -11,6 +14,20 @@ export const clientVersion = {
   platform: 'linux/amd64',
 };
 
-export const KUSTOMIZE_VERSION = 'v5.8.1';
+export type ClientVersion = typeof downloaded;
 
-export const USER_AGENT = 'kubectl/v1.36.4 (linux/amd64) kubernetes/bb826b1';
+/** Which kubectl this is. On a node, it's the version of the installed package. */
+export function clientVersionOf(process: Process): ClientVersion {
+  const gitVersion = packagedVersion(machineOf(process), 'kubectl');
+  if (gitVersion === undefined) return downloaded;
+  return { ...downloaded, ...buildOf(gitVersion), gitVersion, minor: `${minorOf(gitVersion)}` };
+}
+
+export function kustomizeVersionOf({ minor }: ClientVersion): string {
+  return minor === '35' ? 'v5.7.1' : 'v5.8.1';
+}
+
+export function userAgentOf(process: Process): string {
+  const { gitVersion, gitCommit } = clientVersionOf(process);
+  return `kubectl/${gitVersion} (linux/amd64) kubernetes/${gitCommit.slice(0, 7)}`;
+}

@@ -15,8 +15,8 @@ import { Discovery } from './discovery.ts';
 import { Failure } from '../cli/failure.ts';
 import { parseBool, parseDuration } from '../cli/flags.ts';
 import { askWho, lacksUser } from './login.ts';
-import { USER_AGENT } from '../cli/release.ts';
 import { withTlsFlags } from './tls-flags.ts';
+import { userAgentOf } from '../cli/release.ts';
 
 /** Where a kubeconfig file is. `shown` is its name as errors print it. */
 export interface ConfigSource {
@@ -172,7 +172,7 @@ export class Session {
     const machine = machineOf(this.process);
     if (!isExplicit && !machine.files.isFile(path)) return this.#withoutConfig();
     const overrides = { ...this.overrides, usualServer: USUAL_SERVER };
-    const config = restConfigOf(machine, path, USER_AGENT, overrides);
+    const config = restConfigOf(machine, path, userAgentOf(this.process), overrides);
     if (typeof config === 'string') {
       const isLost = config.startsWith('context was not found');
       const told = isLost ? `Error in configuration: ${config}` : undefined;
@@ -185,7 +185,12 @@ export class Session {
   #withoutConfig(): RestConfig {
     const server = this.text('server') || USUAL_SERVER;
     const isInsecure = this.isOn('insecure-skip-tls-verify');
-    return this.#impersonating({ server, userAgent: USER_AGENT, authorities: [], isInsecure });
+    return this.#impersonating({
+      server,
+      userAgent: userAgentOf(this.process),
+      authorities: [],
+      isInsecure,
+    });
   }
 
   #impersonating(config: RestConfig): RestConfig {

@@ -2,7 +2,7 @@ import { encodeJson } from '../../../cluster/api/index.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { Failure } from '../cli/failure.ts';
 import { make, type Flag } from '../cli/flags.ts';
-import { clientVersion, KUSTOMIZE_VERSION } from '../cli/release.ts';
+import { clientVersionOf, kustomizeVersionOf, type ClientVersion } from '../cli/release.ts';
 import type { Session } from '../client/session.ts';
 import { formatYaml } from '../printers/yaml.ts';
 
@@ -20,7 +20,8 @@ export function* version(session: Session): Task<number | Failure> {
   }
   const server = session.isOn('client') ? undefined : yield* fetchVersion(session);
   const known = server instanceof Failure ? undefined : server;
-  yield* process.print(format(output, known));
+  const clientVersion = clientVersionOf(process);
+  yield* process.print(format(output, clientVersion, known));
   const minor = Number(known?.['minor'] ?? clientVersion.minor);
   if (Math.abs(minor - Number(clientVersion.minor)) > SKEW_MAX) {
     const [own, other] = [`1.${clientVersion.minor}`, `1.${minor}`];
@@ -40,15 +41,15 @@ function* fetchVersion(session: Session): Task<Version | Failure> {
   return yield* client.get<Version>('/version', { timeout: '32s' });
 }
 
-function format(output: string, server: Version | undefined): string {
+function format(output: string, clientVersion: ClientVersion, server: Version | undefined): string {
   const all = {
     clientVersion,
-    kustomizeVersion: KUSTOMIZE_VERSION,
+    kustomizeVersion: kustomizeVersionOf(clientVersion),
     ...(server && { serverVersion: server }),
   };
   if (output === 'yaml') return `${formatYaml(all)}\n`;
   if (output === 'json') return `${encodeJson(all, true)}\n`;
   const last = server ? `Server Version: ${server['gitVersion']}\n` : '';
-  const kustomize = `Kustomize Version: ${KUSTOMIZE_VERSION}\n`;
+  const kustomize = `Kustomize Version: ${all.kustomizeVersion}\n`;
   return `Client Version: ${clientVersion.gitVersion}\n${kustomize}${last}`;
 }
