@@ -1,4 +1,5 @@
 import type { Program } from '../cluster/kernel/index.ts';
+import type * as apt from './apt/index.ts';
 import type * as crictl from './crictl/index.ts';
 import type * as kubeadm from './kubeadm/index.ts';
 import type * as kubectl from './kubectl/cli/complete.ts';
@@ -12,6 +13,11 @@ export const toolbox: Toolbox = {
   programs: new Map<string, Program>([
     ...base.programs,
     ...kubectlPrograms,
+    ...lazyPrograms<typeof apt>(
+      'apt',
+      (code) => code.aptPrograms,
+      ['apt', 'apt-cache', 'apt-get', 'apt-mark', 'dpkg', 'gpg'].map((name) => `/usr/bin/${name}`),
+    ),
     ...lazyPrograms<typeof crictl>('crictl', (code) => code.crictlPrograms, ['/usr/bin/crictl']),
     ...lazyPrograms<typeof kubeadm>('kubeadm', (code) => code.kubeadmPrograms, [
       '/usr/bin/kubeadm',

@@ -15,5 +15,6 @@ export const kubernetesModules: ModuleTable = {
   'kubelet-eviction': () => import('../../cluster/kubelet/eviction/reclaim.ts'),
   coredns: () => import('../../cluster/dns/coredns.ts'),
   kubeadm: () => import('../../shell/kubeadm/index.ts'),
+  apt: () => import('../../shell/apt/index.ts'),
   crictl: () => import('../../shell/crictl/index.ts'),
 };

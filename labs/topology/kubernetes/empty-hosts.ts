@@ -7,10 +7,7 @@ import { stockBalancerFiles } from './balancer.ts';
 import { CNI_PATH, cniManifest } from './cni.ts';
 import { resolverFiles } from './coredns.ts';
 import { etcdctlWrapper } from './etcdctl-wrapper.ts';
-
-const APT_SOURCE =
-  'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ' +
-  'https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n';
+import { repositoryFiles } from './packages.ts';
 
 /** A host's files before anyone has installed Kubernetes on it. */
 export function emptyHostFiles(machine: MachineSpec, topology: TopologySpec): MachineFiles {
@@ -23,7 +20,7 @@ export function emptyHostFiles(machine: MachineSpec, topology: TopologySpec): Ma
       return {
         ...enabledUnit('containerd.service', containerdUnit),
         [CONFIG_PATH]: containerdConfig,
-        '/etc/apt/sources.list.d/kubernetes.list': APT_SOURCE,
+        ...repositoryFiles(topology),
         ...resolverFiles(topology),
         ...(machine.role === 'worker' ? pageFiles(machine) : etcdctlWrapper),
       };

@@ -8,7 +8,7 @@ import {
 import type { MachineFiles } from '../profiles/machine-files.ts';
 import type { MachineSpec, TopologySpec } from '../spec.ts';
 
-export const APT_KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
+const APT_KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
 
 /** Nodes have the three packages. An empty host has none until apt installs them. */
 export function binariesOf({ role }: MachineSpec, topology: TopologySpec): Binaries {

@@ -1,0 +1,92 @@
+import type { Task } from '../../cluster/kernel/index.ts';
+import {
+  packagedBinary,
+  type FileError,
+  type Machine,
+  type PackageName,
+} from '../../cluster/machine/index.ts';
+import {
+  KUBELET_DROP_IN_PATH,
+  kubeletDropIn,
+  kubeletUnit,
+  KUBELET_UNIT_PATH,
+} from '../kubeadm/generate/kubelet.ts';
+import { releaseOf, writeDurably } from './database.ts';
+
+interface Contents {
+  readonly description: string;
+  /** Units: bytes, roughly those of the real package */
+  readonly downloadSize: number;
+  readonly installedSize: number;
+  /** Besides the program. Those in /etc are configuration, which an upgrade leaves alone. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+export const contents: Readonly<Record<PackageName, Contents>> = {
+  kubeadm: {
+    description: 'Command-line utility for administering a Kubernetes cluster',
+    downloadSize: 12_400_000,
+    installedSize: 72_400_000,
+    files: { [KUBELET_DROP_IN_PATH]: kubeletDropIn },
+  },
+  kubectl: {
+    description: 'Command-line utility for interacting with a Kubernetes cluster',
+    downloadSize: 11_500_000,
+    installedSize: 58_600_000,
+    files: {},
+  },
+  kubelet: {
+    description: 'Node agent for Kubernetes clusters',
+    downloadSize: 12_900_000,
+    installedSize: 58_100_000,
+    files: {
+      [KUBELET_UNIT_PATH]: kubeletUnit,
+      '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
+      '/etc/kubernetes/manifests/.kubelet-keep': '',
+    },
+  },
+};
+
+/** Debian packages that guides install first, with a program that shows that a host has them. */
+export const basePackages: ReadonlyMap<string, readonly [version: string, path: string]> = new Map([
+  ['apt-transport-https', ['2.6.1', '/usr/bin/apt']],
+  ['ca-certificates', ['20230311+deb12u1', '/usr/bin/apt']],
+  ['containerd', ['1.7.24', '/usr/bin/containerd']],
+  ['curl', ['7.88.1-10+deb12u12', '/usr/bin/curl']],
+  ['gnupg', ['2.2.40-1.1', '/usr/bin/gpg']],
+  ['gpg', ['2.2.40-1.1', '/usr/bin/gpg']],
+  ['haproxy', ['2.6.12-1+deb12u4', '/usr/sbin/haproxy']],
+]);
+
+const isConfiguration = (path: string): boolean => path.startsWith('/etc/');
+
+export function* unpack(
+  machine: Machine,
+  name: PackageName,
+  version: string,
+): Task<FileError | undefined> {
+  for (const [path, text] of Object.entries(contents[name].files)) {
+    if (isConfiguration(path) && machine.files.isFile(path)) continue;
+    const error = yield* writeDurably(machine, path, text);
+    if (error) return error;
+  }
+  const binary = packagedBinary(releaseOf(version));
+  return yield* writeDurably(machine, `/usr/bin/${name}`, binary, 0o755);
+}
+
+/** Enables and starts a newly installed kubelet, which fails until kubeadm has configured it. */
+export function* startKubelet({ files, systemd }: Machine): Task<void> {
+  const service = systemd.find('kubelet.service');
+  if (!service) return;
+  systemd.store.enable(service.file);
+  yield* files.sync('/etc/systemd/system/multi-user.target.wants/kubelet.service');
+  systemd.request('start', service.name);
+}
+
+export function erase({ files, systemd }: Machine, name: PackageName, isPurged: boolean): void {
+  if (name === 'kubelet') systemd.request('stop', 'kubelet.service');
+  files.remove(`/usr/bin/${name}`);
+  for (const path of Object.keys(contents[name].files)) {
+    if (isPurged || !isConfiguration(path)) files.remove(path);
+  }
+}

@@ -1,0 +1,126 @@
+import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
+import { machineOf, type Machine } from '../../cluster/machine/index.ts';
+import { hasOption, parseOptions, type OptionTable } from '../getopt.ts';
+import { readPackages, readSources, type Package, type Source } from './database.ts';
+
+/** One run of apt, apt-get, apt-cache or apt-mark. */
+export interface Invocation {
+  readonly process: Process;
+  readonly machine: Machine;
+  readonly program: string;
+  readonly verb: string;
+  readonly operands: readonly string[];
+  readonly sources: readonly Source[];
+  readonly packages: readonly Package[];
+  readonly has: (...options: readonly string[]) => boolean;
+  /** Prints, unless `-qq` was given. */
+  readonly say: (text: string) => Task<void>;
+}
+
+export type Verb = (invocation: Invocation) => Task<number>;
+
+export const ONLY_KUBERNETES = "This lab's apt manages only kubeadm, kubectl and kubelet.";
+
+const FLAGS = `allow-change-held-packages allow-downgrades assume-no assume-yes dry-run installed
+  no-install-recommends only-upgrade purge reinstall upgradable upgradeable`;
+
+const options: OptionTable = {
+  ...Object.fromEntries(FLAGS.split(/\s+/).map((name) => [name, ''])),
+  'all-versions': 'a',
+  help: 'h',
+  quiet: 'q',
+  simulate: 's',
+  version: 'v',
+  yes: 'y',
+};
+
+const VERSION = 'apt 2.6.1 (amd64)\n';
+const UNSTABLE =
+  '\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n';
+
+/** `leftOut` names the real program's other verbs, separated by spaces. */
+export function makeFrontEnd(
+  program: string,
+  verbs: Readonly<Record<string, Verb>>,
+  leftOut: string,
+): Program {
+  return function* (process, argv) {
+    const parsed = parseOptions(argv.slice(1), options);
+    if ('error' in parsed) return yield* fail(process, `${parsed.error} (or not simulated)`);
+    const has = (...names: readonly string[]): boolean =>
+      names.some((name) => hasOption(parsed, name));
+    const [verb, ...operands] = parsed.operands;
+    if (verb === undefined || has('help', 'version')) {
+      const commands = `Commands in this lab: ${Object.keys(verbs).join(', ')}`;
+      const usage = `Usage: ${program} [options] command\n\n${commands}\n${ONLY_KUBERNETES}\n`;
+      yield* process.print(VERSION + (has('version') ? '' : usage));
+      return has('help', 'version') ? 0 : 1;
+    }
+    if (program === 'apt' && !process.streams[1]?.terminal) yield* process.warn(UNSTABLE);
+    if (leftOut.split(' ').includes(verb)) {
+      return yield* fail(process, `${program} ${verb} is not simulated in this lab.`);
+    }
+    if (!Object.hasOwn(verbs, verb)) return yield* fail(process, `Invalid operation ${verb}`);
+    const machine = machineOf(process);
+    const sources = readSources(machine);
+    if (typeof sources === 'string') {
+      return yield* fail(process, sources, 'The list of sources could not be read.');
+    }
+    const isSilent = parsed.options.filter(([name]) => name === 'quiet').length > 1;
+    return yield* verbs[verb]!({
+      process,
+      machine,
+      program,
+      verb,
+      operands,
+      sources,
+      packages: readPackages(machine, sources),
+      // -qq implies -y.
+      has: (...names) => has(...names) || (isSilent && names.includes('yes')),
+      *say(text) {
+        if (!isSilent) yield* process.print(text);
+      },
+    });
+  };
+}
+
+/** Prints errors, and returns apt's exit code for them. */
+export function* fail(process: Process, ...errors: readonly string[]): Task<number> {
+  yield* process.warn(errors.map((error) => `E: ${error}\n`).join(''));
+  return 100;
+}
+
+/** A progress line, which ends in `Done` only on a terminal. */
+export function progress({ process }: Invocation, what: string): string {
+  return `${what}...${process.streams[1]?.terminal ? ' Done' : ''}\n`;
+}
+
+export function* readState(invocation: Invocation): Task<void> {
+  const steps = ['Reading package lists', 'Building dependency tree', 'Reading state information'];
+  yield* invocation.say(steps.map((step) => progress(invocation, step)).join(''));
+}
+
+/** Matches a package name or version against a pattern with `*` and `?`. */
+export function matches(pattern: string, text: string): boolean {
+  // The lengths of the prefixes of `text` that the pattern so far can match.
+  let ends = [0];
+  for (const char of pattern) {
+    const [first] = ends;
+    if (first === undefined) return false;
+    ends =
+      char === '*'
+        ? Array.from({ length: text.length - first + 1 }, (_, at) => first + at)
+        : ends
+            .filter((at) => at < text.length && [text[at], '?'].includes(char))
+            .map((at) => at + 1);
+  }
+  return ends.includes(text.length);
+}
+
+/** The packages that a name or pattern selects, among those that apt has heard of. */
+export function select(packages: readonly Package[], pattern: string): Package[] {
+  return packages.filter(
+    ({ name, installed, available }) =>
+      (installed !== undefined || available.length > 0) && matches(pattern, name),
+  );
+}
