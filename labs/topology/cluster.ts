@@ -93,6 +93,7 @@ export class Cluster {
         programs: this.#programsOf(spec, profile),
         binaries: profile.binariesOf?.(spec, topology),
         files: this.deliveredFiles(spec.name),
+        modeOf: profile.modeOf,
       });
       this.machines.set(spec.name, machine);
       this.consoles.set(spec.name, new Console(machine, CONSOLE_SIZE));

@@ -14,14 +14,8 @@ import { haproxyPrograms } from '../../labs/cluster/balancer/index.ts';
 import { haproxyUnit } from '../../labs/cluster/balancer/unit.ts';
 import { controllerManagerPrograms } from '../../labs/cluster/controllers/index.ts';
 import { etcdPrograms } from '../../labs/cluster/etcd/index.ts';
-import { superAdminKubeconfig } from '../../labs/topology/kubernetes/index.ts';
-import { componentKubeconfig } from '../../labs/topology/kubernetes/kubeconfigs.ts';
-import {
-  accountKeyFiles,
-  authorityPair,
-  pairFiles,
-  signPair,
-} from '../../labs/topology/kubernetes/pki.ts';
+import { componentKubeconfig, signPair, superAdminKubeconfig } from '../topology/credentials.ts';
+import { accountKeyFiles, authorities, pairFiles } from '../../labs/topology/kubernetes/pki.ts';
 import { enabledUnit, type MachineFiles } from '../../labs/topology/profiles/machine-files.ts';
 import type { Profile } from '../../labs/topology/profiles/profiles.ts';
 import {
@@ -84,9 +78,9 @@ function nodeFiles(machine: MachineSpec, topology: TopologySpec, { etcd }: Setup
     '10.0.0.10',
   ]);
   return {
-    ...pairFiles(`${PKI}/ca`, authorityPair),
+    ...pairFiles(`${PKI}/ca`, authorities.ca),
     ...pairFiles(`${PKI}/apiserver`, serving),
-    ...accountKeyFiles(`${PKI}/sa`),
+    ...accountKeyFiles(),
     [MANAGER_CONF]: componentKubeconfig(machine, 'system:kube-controller-manager'),
     ...unit('etcd', etcdCommand(machine, topology)),
     ...unit('kube-apiserver', apiserverCommand(machine, etcd)),

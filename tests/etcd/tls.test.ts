@@ -2,13 +2,8 @@ import { beforeAll, describe, expect, it, test } from 'vitest';
 import { etcdPrograms, type EtcdView } from '../../labs/cluster/etcd/member.ts';
 import { Kernel, SECOND, type Process } from '../../labs/cluster/kernel/index.ts';
 import { Machine } from '../../labs/cluster/machine/index.ts';
-import {
-  authorityPair,
-  etcdAuthorityPair,
-  pairFiles,
-  signEtcdPair,
-  signPair,
-} from '../../labs/topology/kubernetes/pki.ts';
+import { signEtcdPair, signPair } from '../topology/credentials.ts';
+import { authorities, pairFiles } from '../../labs/topology/kubernetes/pki.ts';
 import { runBash, shellPrograms, Sink } from '../shell/run.ts';
 
 /*
@@ -17,8 +12,8 @@ import { runBash, shellPrograms, Sink } from '../shell/run.ts';
  */
 const sans = ['cp-1', 'localhost', '127.0.0.1'];
 const files = {
-  ...pairFiles('/srv/ca', etcdAuthorityPair),
-  ...pairFiles('/srv/other', authorityPair),
+  ...pairFiles('/srv/ca', authorities['etcd-ca']),
+  ...pairFiles('/srv/other', authorities.ca),
   ...pairFiles('/srv/server', signEtcdPair('server', 'cp-1', sans)),
   ...pairFiles('/srv/peer', signEtcdPair('peer', 'cp-1', sans)),
   ...pairFiles('/srv/client', signEtcdPair('client', 'kube-etcd-healthcheck-client')),

@@ -14,12 +14,8 @@ import {
   type Process,
   type Program,
 } from '../../labs/cluster/kernel/index.ts';
-import {
-  containerdUnit,
-  kubelet,
-  kubeletUnit,
-  makeContainerd,
-} from '../../labs/cluster/kubelet/index.ts';
+import { containerdUnit, kubelet, makeContainerd } from '../../labs/cluster/kubelet/index.ts';
+import { kubeletUnit } from '../kubelet/unit.ts';
 import { Machine } from '../../labs/cluster/machine/index.ts';
 import { accountFlags, authority, pemFiles, sign } from '../api/certificates.ts';
 import { kubeconfig } from '../api/kubeconfig.ts';

@@ -9,10 +9,10 @@ import { applicationImages } from '../../labs/cluster/images/index.ts';
 import {
   containerdUnit,
   kubelet,
-  kubeletUnit,
   makeContainerd,
   type ImageContent,
 } from '../../labs/cluster/kubelet/index.ts';
+import { kubeletUnit } from './unit.ts';
 import { Machine } from '../../labs/cluster/machine/index.ts';
 import { accountFlags, authority, pemFiles, sign } from '../api/certificates.ts';
 import { shellPrograms } from '../shell/run.ts';

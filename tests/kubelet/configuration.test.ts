@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { listFlags, parseDaemonFlags, type DaemonFlags } from '../../labs/cluster/flags/index.ts';
-import { kubeadmConfiguration } from '../../labs/cluster/kubelet/config/configuration.ts';
+import {
+  CONTROL_PLANE_TAINT,
+  defaultKubeletParameters,
+  kubeadmKubeletConfiguration,
+} from '../../labs/cluster/flags/kubeadm-kubelet.ts';
 import { fields } from '../../labs/cluster/kubelet/config/fields.ts';
 import { loadConfiguration } from '../../labs/cluster/kubelet/config/index.ts';
 import { kubeletFlags as table } from '../../labs/cluster/kubelet/flag-table.ts';
@@ -25,8 +29,9 @@ function load(text: string, args: readonly string[] = [], dropIns: Record<string
 }
 
 describe('the kubelet', () => {
-  it.each([true, false])("accepts kubeadm's file in silence", (isControlPlane) => {
-    expect(load(kubeadmConfiguration(isControlPlane))).toMatchObject({ problem: '', log: '' });
+  it.each(['', CONTROL_PLANE_TAINT])("accepts kubeadm's file in silence", (taint) => {
+    const text = kubeadmKubeletConfiguration(defaultKubeletParameters) + taint;
+    expect(load(text)).toMatchObject({ problem: '', log: '' });
   });
 
   it('maps fields only to flags that exist', () => {

@@ -1,9 +1,5 @@
-import {
-  makeContainerd,
-  containerdUnit,
-  kubelet,
-  kubeletUnit,
-} from '../../labs/cluster/kubelet/index.ts';
+import { makeContainerd, containerdUnit, kubelet } from '../../labs/cluster/kubelet/index.ts';
+import { kubeletUnit } from './unit.ts';
 import { respond, serveHttp } from '../../labs/cluster/net/http/http.ts';
 import {
   Kernel,

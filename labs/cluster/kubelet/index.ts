@@ -34,4 +34,4 @@ export {
   type ImageTable,
   type Registry,
 } from './runtime/index.ts';
-export { containerdUnit, kubeletUnit } from './units.ts';
+export { containerdUnit } from './units.ts';

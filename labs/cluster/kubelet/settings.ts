@@ -4,7 +4,12 @@ import { parseDaemonFlags, parseDuration, type Daemon, type DaemonFlags } from '
 import { loadModule, MINUTE, SECOND, type Task } from '../kernel/index.ts';
 import type { Klog } from '../logging/klog.ts';
 import { installedVersion, type Machine } from '../machine/index.ts';
-import { kubeadmConfiguration, type KubeletConfiguration } from './config/configuration.ts';
+import {
+  CONTROL_PLANE_TAINT,
+  defaultKubeletParameters,
+  kubeadmKubeletConfiguration,
+} from '../flags/kubeadm-kubelet.ts';
+import type { KubeletConfiguration } from './config/configuration.ts';
 import type * as loader from './config/index.ts';
 import { thresholdsOf } from './eviction/thresholds.ts';
 import { kubeletFlags } from './flag-table.ts';
@@ -48,9 +53,12 @@ export function* readSettings(
 /** kubeadm's own file and flags are known to be valid, so a new lab needn't load the checks. */
 function readUnchanged({ files }: Machine, flags: DaemonFlags): KubeletConfiguration | undefined {
   const text = files.read(flags.text('config'));
+  const stock = kubeadmKubeletConfiguration(defaultKubeletParameters);
   const isUnchanged =
-    (text === kubeadmConfiguration(false) || text === kubeadmConfiguration(true)) &&
-    flags.given.every((flag) => ['config', 'kubeconfig', 'node-labels'].includes(flag)) &&
+    (text === stock || text === stock + CONTROL_PLANE_TAINT) &&
+    flags.given.every((flag) =>
+      ['bootstrap-kubeconfig', 'config', 'kubeconfig', 'node-labels'].includes(flag),
+    ) &&
     Object.keys(flags.pairs('node-labels')).every((key) => key === 'topology.kubernetes.io/zone');
   return isUnchanged ? (parseOneYaml(text) as { value: KubeletConfiguration }).value : undefined;
 }

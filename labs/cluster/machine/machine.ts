@@ -39,6 +39,8 @@ export interface MachineOptions {
   readonly binaries?: Binaries | undefined;
   /** Text files that are there before the first boot: unit files, configuration, scripts. */
   readonly files?: Readonly<Record<string, string>>;
+  /** The mode of one of those files, where it isn't the default. */
+  readonly modeOf?: ((path: string) => number | undefined) | undefined;
 }
 
 /** What stands on a disk of Debian before anybody has used it. Guides put backups into `/opt`. */
@@ -71,7 +73,7 @@ export class Machine extends Host {
     this.addPrograms(options.programs);
     this.install('/etc/hostname', `${options.name}\n`);
     for (const [path, text] of Object.entries(options.files ?? {})) {
-      this.install(path, text, text.startsWith('#!') ? 0o755 : 0o644);
+      this.install(path, text, options.modeOf?.(path) ?? (text.startsWith('#!') ? 0o755 : 0o644));
     }
     this.disk.syncAll();
   }

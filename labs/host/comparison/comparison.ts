@@ -74,7 +74,9 @@ export function* undergo(
   yield* run(SETTLE_US);
 
   const workstation = cluster.machine('workstation');
-  const config = restConfigOf(cluster.machine('cp-1'), SUPER_ADMIN, 'client') as RestConfig;
+  const first = cluster.machine('cp-1');
+  const server = `https://${first.addresses[0]}:6443`;
+  const config = restConfigOf(first, SUPER_ADMIN, 'client', { server }) as RestConfig;
   const spawn = (program: Program): void => {
     const streams = [new NullStream(), new NullStream(), new NullStream()];
     workstation.spawn({ program, argv: ['client'], streams });

@@ -1,4 +1,5 @@
 import { baseName, type FileSystem, type Machine } from '../../cluster/machine/index.ts';
+import { KUBELET_DROP_IN_PATH } from '../../shell/kubeadm/generate/kubelet.ts';
 import { manifestPath, shelvedPath } from '../../topology/static-pods.ts';
 import type { Move } from './index.ts';
 import { editBack } from './edit-back.ts';
@@ -10,7 +11,7 @@ const UNSEARCHED = new Set(['/proc', '/sys', '/usr', '/var/lib/etcd', '/var/log'
 
 /** Who reads a file only when it starts. */
 const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string][] = [
-  [/^\/etc\/systemd\/system\/([^/]+)\.service$/, ([, unit]) => unit!],
+  [/\/systemd\/system\/([^/]+)\.service(?:$|\.d\/)/, ([, unit]) => unit!],
   [/^\/etc\/(haproxy|keepalived)\//, ([, unit]) => unit!],
   [/^\/var\/lib\/kubelet\/|^\/etc\/kubernetes\/kubelet\.conf$/, () => 'kubelet'],
   [/^\/etc\/default\/kubelet$/, () => 'kubelet'],
@@ -39,6 +40,7 @@ export function* findFileMoves(situation: Situation): Generator<Move> {
 function* findDropInMoves(situation: Situation, machine: Machine): Generator<Move> {
   for (const unit of enabledUnits(situation, machine)) {
     for (const { path } of machine.systemd.store.read(`${unit}.service`)?.sources.slice(1) ?? []) {
+      if (path === KUBELET_DROP_IN_PATH) continue;
       const isWanted = situation.starts.some(
         (start) => start.kind === 'file' && start.machine === machine.name && start.path === path,
       );
@@ -107,7 +109,7 @@ function restartOf(path: string): string {
     const found = pattern.exec(path);
     if (!found) continue;
     const restart = `; systemctl restart ${unitOf(found)}`;
-    return path.startsWith('/etc/systemd/') ? `; systemctl daemon-reload${restart}` : restart;
+    return path.includes('/systemd/') ? `; systemctl daemon-reload${restart}` : restart;
   }
   return '';
 }

@@ -4,7 +4,7 @@ import { createServer, type AddressInfo, type Server, type Socket } from 'node:n
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import { decodeCertificates, encodeCertificate, type Subject } from '../../cluster/api/index.ts';
-import { signPair } from '../../topology/kubernetes/pki.ts';
+import { signClient } from '../../topology/kubernetes/pki.ts';
 import type { Entrance, HttpPiece, HttpRequest } from '../protocol/protocol.ts';
 import type { KeyPair } from './certificates.ts';
 import { converse } from './conversation.ts';
@@ -56,7 +56,7 @@ export class ApiPort {
   constructor(entrance: Entrance, { authority, exchange, identify, pair, port }: PortOptions) {
     this.#entrance = entrance;
     this.#exchange = exchange;
-    this.#identify = identify ?? ((subject) => signPair(subject).certificate);
+    this.#identify = identify ?? ((subject) => signClient(subject).certificate);
     this.#port = port ?? 0;
     this.#speaker = createSecureServer({
       cert: pair.certificate,

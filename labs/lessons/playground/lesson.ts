@@ -10,7 +10,7 @@ import {
   stackedTopology,
   virtualTopology,
   withEmptyHosts,
-  withNames,
+  withKubeadm,
   zonedTopology,
   type TopologySpec,
 } from '../../topology/spec.ts';
@@ -26,7 +26,7 @@ const clusters = [
   zonedTopology(3),
   withEmptyHosts(stackedTopology(3, 2)),
   withEmptyHosts(externalTopology(3, 3, 2)),
-].map(withNames);
+].map(withKubeadm);
 
 const topologies: ReadonlyMap<string, TopologySpec> = new Map(
   [...clusters, ...[1, 2, 3, 4, 5].map((members) => etcdTopology(members))].map((topology) => [

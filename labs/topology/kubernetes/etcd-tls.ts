@@ -1,62 +1,33 @@
+import { PKI_DIR } from '../../shell/kubeadm/config/defaults.ts';
 import type { MachineFiles } from '../profiles/machine-files.ts';
 import type { MachineSpec } from '../spec.ts';
+import { etcdHostConfiguration } from './configuration.ts';
 import { etcdctlWrapper } from './etcdctl-wrapper.ts';
-import { etcdAuthorityPair, pairFiles, signEtcdPair } from './pki.ts';
+import { authorities, certificateFiles } from './pki.ts';
 
-const PKI = '/etc/kubernetes/pki';
+const authorityFile = { [`${PKI_DIR}/etcd/ca.crt`]: authorities['etcd-ca'].certificate };
 
-/** Where kubeadm keeps what belongs to etcd. */
-export const ETCD_PKI = `${PKI}/etcd`;
+/** What an API server needs to reach etcd. */
+export function etcdClientFiles(machine: MachineSpec): MachineFiles {
+  const config = etcdHostConfiguration(machine);
+  return { ...authorityFile, ...certificateFiles(config, 'apiserver-etcd-client') };
+}
 
-/** What etcd is told of its certificates, as `kubeadm` tells it. */
-export const etcdTlsFlags: Readonly<Record<string, string>> = {
-  'cert-file': `${ETCD_PKI}/server.crt`,
-  'client-cert-auth': 'true',
-  'key-file': `${ETCD_PKI}/server.key`,
-  'peer-cert-file': `${ETCD_PKI}/peer.crt`,
-  'peer-client-cert-auth': 'true',
-  'peer-key-file': `${ETCD_PKI}/peer.key`,
-  'peer-trusted-ca-file': `${ETCD_PKI}/ca.crt`,
-  'trusted-ca-file': `${ETCD_PKI}/ca.crt`,
-};
-
-/** What an API server shows to etcd. */
-export const etcdClientFlags: readonly string[] = [
-  `--etcd-cafile=${ETCD_PKI}/ca.crt`,
-  `--etcd-certfile=${PKI}/apiserver-etcd-client.crt`,
-  `--etcd-keyfile=${PKI}/apiserver-etcd-client.key`,
-];
-
-/** What those flags name, on a control-plane machine. */
-export function etcdClientFiles(): MachineFiles {
+/** A member's certificates, with the CA that signed them. */
+export function etcdMemberFiles(machine: MachineSpec): MachineFiles {
+  const config = etcdHostConfiguration(machine);
   return {
-    [`${ETCD_PKI}/ca.crt`]: etcdAuthorityPair.certificate,
-    ...pairFiles(
-      `${PKI}/apiserver-etcd-client`,
-      signEtcdPair('apiserver-etcd-client', 'kube-apiserver-etcd-client'),
-    ),
+    ...certificateFiles(config, 'etcd-ca', 'etcd-server', 'etcd-peer'),
+    ...etcdctlLogin(machine),
   };
 }
 
-/** A member's certificates, with the authority that signed them. */
-export function etcdMemberFiles({ name, address }: MachineSpec): MachineFiles {
-  const sans = [name, 'localhost', address, '127.0.0.1', '::1'];
+/** A client certificate for administering etcd, and an etcdctl that uses it by default. */
+export function etcdctlLogin(machine: MachineSpec): MachineFiles {
+  const config = etcdHostConfiguration(machine);
   return {
-    ...pairFiles(`${ETCD_PKI}/ca`, etcdAuthorityPair),
-    ...pairFiles(`${ETCD_PKI}/server`, signEtcdPair('server', name, sans)),
-    ...pairFiles(`${ETCD_PKI}/peer`, signEtcdPair('peer', name, sans)),
-    ...etcdctlLogin(),
-  };
-}
-
-/** Whoever administers etcd: a certificate to show, and an etcdctl that shows it unasked. */
-export function etcdctlLogin(): MachineFiles {
-  return {
-    [`${ETCD_PKI}/ca.crt`]: etcdAuthorityPair.certificate,
-    ...pairFiles(
-      `${ETCD_PKI}/healthcheck-client`,
-      signEtcdPair('healthcheck-client', 'kube-etcd-healthcheck-client'),
-    ),
+    ...authorityFile,
+    ...certificateFiles(config, 'etcd-healthcheck-client'),
     ...etcdctlWrapper,
   };
 }

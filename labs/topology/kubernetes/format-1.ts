@@ -1,3 +1,11 @@
+import { controlPlaneEndpoint } from '../../shell/kubeadm/config/defaults.ts';
+import type { NodeConfiguration } from '../../shell/kubeadm/config/types.ts';
+import { subjectOf } from '../../shell/kubeadm/generate/certificates.ts';
+import { kubeconfigSpec } from '../../shell/kubeadm/generate/kubeconfigs.ts';
+import type { MachineFiles } from '../profiles/machine-files.ts';
+import { machinesOf, type TopologySpec } from '../spec.ts';
+import { kubeconfigOf } from './kubeconfigs.ts';
+
 /** Text that the manifests gained after the release that wrote format 1 records. */
 const ADDITIONS: readonly RegExp[] = [
   /^ {2}annotations:\n.*\n/m,
@@ -6,15 +14,21 @@ const ADDITIONS: readonly RegExp[] = [
   /^ {2}priority: .*\n/m,
   /^ {2}securityContext:\n.*\n.*\n/m,
   /^status: {}\n/m,
+  /^.*mountPath: \/etc\/ssl\/certs\n.*\n.*\n/m,
+  /^.*\n.*\n.*\n {4}name: ca-certs\n/m,
 ];
 
 /**
- * Turns a static pod's manifest into the one that format 1 labs had. The names and addresses in
+ * Turns static pod manifests into those that format 1 labs had. The names and addresses in
  * their records depend on the exact boot sequence, in which the scheduler and controller manager
  * exited until an API server answered, on the size of the mirror pods in etcd, and on controllers
  * having no rate limit.
  */
-export function toFormat1Manifest(manifest: string): string {
+export function toFormat1Manifests(files: MachineFiles): MachineFiles {
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, toFormat1(text)]));
+}
+
+function toFormat1(manifest: string): string {
   const port = /containerPort: (\d+)/.exec(manifest)![1]!;
   return ADDITIONS.reduce((text, addition) => text.replace(addition, ''), manifest)
     .replaceAll('probe-port', port)
@@ -24,4 +38,28 @@ export function toFormat1Manifest(manifest: string): string {
       /^ {4}- kube-scheduler\n/m,
       '$&    - --authentication-tolerate-lookup-failure=false\n',
     );
+}
+
+/** In format 1 labs, kube-proxy had a client certificate instead of a ServiceAccount. */
+export function toFormat1Proxy(manifest: string, config: NodeConfiguration): string {
+  const spec = kubeconfigSpec('', controlPlaneEndpoint(config), subjectOf('system:kube-proxy'));
+  const kubeconfig = kubeconfigOf(spec)
+    .replace(/^users:/m, 'preferences: {}\n$&')
+    .replace(/^(?=.)/gm, '    ');
+  const [configMap = '', daemonSet = ''] = manifest.split('---\n').slice(-2);
+  return [
+    configMap.replace(/(?<=kubeconfig\.conf: \|\n)[^]*/, kubeconfig),
+    daemonSet.replace(/^.*--hostname-override[^]*spec\.nodeName\n|^.*serviceAccountName.*\n/gm, ''),
+  ].join('---\n');
+}
+
+/** Their API server certificates were also valid for localhost and the load balancer's address. */
+export function withFormat1Names(
+  config: NodeConfiguration,
+  topology: TopologySpec,
+): NodeConfiguration {
+  const { cluster } = config;
+  const balancers = machinesOf(topology, 'balancer').map(({ address }) => address);
+  const certSANs = [...(cluster.apiServer.certSANs ?? balancers), 'localhost', '127.0.0.1'];
+  return { ...config, cluster: { ...cluster, apiServer: { certSANs } } };
 }

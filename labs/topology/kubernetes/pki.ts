@@ -1,125 +1,72 @@
-import {
-  encodeCertificate,
-  encodeKey,
-  encodePublicKey,
-  type Certificate,
-  type Subject,
-} from '../../cluster/api/index.ts';
+/* The certificates of prebuilt clusters. Keys derive from names, so all hosts share their CAs. */
+import { decodeCertificates, type Subject } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, hash32 } from '../../cluster/kernel/index.ts';
+import { LATEST_VERSION } from '../../cluster/machine/index.ts';
+import {
+  defaultClusterConfiguration,
+  defaultNodeConfiguration,
+  PKI_DIR,
+} from '../../shell/kubeadm/config/defaults.ts';
+import type { NodeConfiguration } from '../../shell/kubeadm/config/types.ts';
+import {
+  certificateSpecs,
+  issueCertificate,
+  issueServiceAccountKey,
+  type AuthorityName,
+  type CertificateContent,
+  type Issuance,
+  type KeyPair,
+} from '../../shell/kubeadm/generate/certificates.ts';
+import type { MachineFiles } from '../profiles/machine-files.ts';
 
-/** kubeadm signs leaves for one year and authorities for ten. */
-const YEAR_SECONDS = 365 * 86_400;
-/** The cluster was made a little before the lab opens. */
-const MADE_SECONDS = EPOCH_SECONDS - 600;
+/** The cluster was built a little before the lab opens. */
+const BUILT_SECONDS = EPOCH_SECONDS - 600;
 
-const CLIENT: Certificate['usages'] = ['client auth'];
+const defaults = defaultClusterConfiguration(LATEST_VERSION);
 
-/** A certificate with its key, both as PEM. */
-export interface KeyPair {
-  readonly certificate: string;
-  readonly key: string;
+function issuance(file: string): Issuance {
+  const half = (label: string, basis: number): string =>
+    hash32(`${file}/${label}`, basis).toString(16).padStart(8, '0');
+  return { nowSeconds: BUILT_SECONDS, newId: (label) => half(label, 1) + half(label, 2) };
 }
 
-/** Who signs: etcd has an authority of its own, so that no other certificate opens it. */
-type Authority = 'kubernetes' | 'etcd-ca' | 'front-proxy-ca';
+/** The three CAs. */
+export const authorities = Object.fromEntries(
+  certificateSpecs(defaultNodeConfiguration(defaults, '', ''))
+    .filter(({ authority }) => authority === undefined)
+    .map((spec) => [spec.name, issueCertificate(spec, undefined, defaults, issuance(spec.name))]),
+) as Readonly<Record<AuthorityName, KeyPair>>;
 
-/** The cluster's certificate authority, and etcd's. */
-export const authorityPair: KeyPair = makeAuthority('kubernetes');
-export const etcdAuthorityPair: KeyPair = makeAuthority('etcd-ca');
-
-/**
- * Signs a certificate for a server, that names in `sans` reach, or for a client where there is
- * none.
- */
-export function signPair(subject: Subject, sans: readonly string[] = []): KeyPair {
-  const usage = sans.length > 0 ? 'server auth' : 'client auth';
-  const keyName = [subject.commonName, ...sans].join('/');
-  return encodePair(makeCertificate({ subject, sans, keyName, by: 'kubernetes', usages: [usage] }));
+/** `file` distinguishes certificates with the same content, such as etcd's server and peer. */
+export function sign(content: CertificateContent, by: AuthorityName = 'ca', file = ''): KeyPair {
+  const [authority] = decodeCertificates(authorities[by].certificate);
+  return issueCertificate(content, authority, defaults, issuance(file));
 }
 
-/**
- * The same for etcd, whose servers are clients of one another.
- *
- * Shape: `file` tells apart what goes by the same name: `server`, `peer`
- */
-export function signEtcdPair(
-  file: string,
-  commonName: string,
-  sans: readonly string[] = [],
-): KeyPair {
-  const subject = { commonName, organizations: [] };
-  const keyName = ['etcd', file, commonName, ...sans].join('/');
-  const usages = sans.length > 0 ? (['server auth', 'client auth'] as const) : CLIENT;
-  return encodePair(makeCertificate({ subject, sans, keyName, by: 'etcd-ca', usages }));
+/** A client certificate of the cluster's CA. */
+export function signClient(subject: Subject): KeyPair {
+  return sign({ subject, sans: [], usages: ['client auth'] });
 }
 
-/** The CA and client certificate that an API server uses to reach extension API servers. */
-export function frontProxyFiles(directory: string): Record<string, string> {
-  const keyName = 'front-proxy-client';
-  const subject = { commonName: keyName, organizations: [] };
-  const client = makeCertificate({
-    subject,
-    sans: [],
-    keyName,
-    by: 'front-proxy-ca',
-    usages: CLIENT,
-  });
-  return {
-    ...pairFiles(`${directory}/front-proxy-ca`, makeAuthority('front-proxy-ca')),
-    ...pairFiles(`${directory}/${keyName}`, encodePair(client)),
-  };
+/** The certificates and keys that kubeadm would create on a node, or only the named ones. */
+export function certificateFiles(config: NodeConfiguration, ...names: string[]): MachineFiles {
+  const files = certificateSpecs(config)
+    .filter(({ name }) => names.length === 0 || names.includes(name))
+    .map((spec) => {
+      const { authority, baseName, name } = spec;
+      const pair = authority ? sign(spec, authority, name) : authorities[name as AuthorityName];
+      return pairFiles(`${PKI_DIR}/${baseName}`, pair);
+    });
+  return Object.assign({}, ...files) as MachineFiles;
 }
 
-/** The key that signs the tokens of service accounts, and its public half: one for all machines. */
-export function accountKeyFiles(path: string): Record<string, string> {
-  const key = { keyId: digest('service accounts') };
-  return { [`${path}.key`]: encodeKey(key), [`${path}.pub`]: encodePublicKey(key) };
+/** The key that signs service account tokens, and its public half. */
+export function accountKeyFiles(): MachineFiles {
+  const { key, pub } = issueServiceAccountKey(issuance('sa'));
+  return { [`${PKI_DIR}/sa.key`]: key, [`${PKI_DIR}/sa.pub`]: pub };
 }
 
-/** The files of a pair, as kubeadm names them. Shape: `path` without its ending. */
-export function pairFiles(path: string, { certificate, key }: KeyPair): Record<string, string> {
+/** `path` has no extension. */
+export function pairFiles(path: string, { certificate, key }: KeyPair): MachineFiles {
   return { [`${path}.crt`]: certificate, [`${path}.key`]: key };
-}
-
-function makeAuthority(name: Authority): KeyPair {
-  const subject = { commonName: name, organizations: [] };
-  return encodePair(
-    makeCertificate({ subject, sans: [name], keyName: name, by: name, usages: [] }),
-  );
-}
-
-/** What is to be signed: an authority where it may be used for nothing else. */
-interface SigningRequest extends Pick<Certificate, 'subject' | 'sans' | 'usages'> {
-  /** What the key is made of: another name, another key. */
-  readonly keyName: string;
-  readonly by: Authority;
-}
-
-function makeCertificate({ subject, sans, usages, keyName, by }: SigningRequest): Certificate {
-  const isAuthority = usages.length === 0;
-  const keyId = digest(keyName);
-  return {
-    subject,
-    sans,
-    issuer: { commonName: by, organizations: [] },
-    serial: digest(`serial of ${keyId}`),
-    notBefore: MADE_SECONDS,
-    notAfter: MADE_SECONDS + (isAuthority ? 10 : 1) * YEAR_SECONDS,
-    isAuthority,
-    usages,
-    keyId,
-    authorityKeyId: digest(by),
-  };
-}
-
-function encodePair(certificate: Certificate): KeyPair {
-  return {
-    certificate: encodeCertificate(certificate),
-    key: encodeKey({ keyId: certificate.keyId }),
-  };
-}
-
-function digest(text: string): string {
-  const half = (basis: number): string => hash32(text, basis).toString(16).padStart(8, '0');
-  return half(1) + half(2);
 }

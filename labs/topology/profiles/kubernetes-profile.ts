@@ -14,8 +14,10 @@ import {
   type ImageTable,
 } from '../../cluster/kubelet/index.ts';
 import { SECOND, type Program } from '../../cluster/kernel/index.ts';
+import { PKI_DIR } from '../../shell/kubeadm/config/defaults.ts';
+import { etcdTlsFlags } from '../../shell/kubeadm/generate/etcd.ts';
+import { ETCD_IMAGE } from '../../shell/kubeadm/generate/images.ts';
 import {
-  adminKubeconfig,
   APPLICATION_PATH,
   applicationManifest,
   addOuterServer,
@@ -23,10 +25,12 @@ import {
   controlPlaneFiles,
   DNS_PATH,
   emptyHostFiles,
-  ETCD_IMAGE,
   etcdctlLogin,
   etcdMemberFiles,
-  etcdTlsFlags,
+  KUBEADM_PATH,
+  modeOf,
+  namedKubeconfig,
+  nodeConfiguration,
   PROXY_PATH,
   SUPER_ADMIN,
   workerFiles,
@@ -94,6 +98,7 @@ export const profile: Profile = {
     etcd: emptyHostPrograms,
   },
   filesOf,
+  modeOf,
   binariesOf,
   lastLines: (topology) => [
     ...bindAdministrators(topology),
@@ -101,6 +106,7 @@ export const profile: Profile = {
     ...addProxy(topology),
     ...addNames(topology),
     ...startApplication(topology),
+    ...uploadConfiguration(topology),
   ],
   settleUs: SETTLE_US,
   surround: addOuterServer,
@@ -110,10 +116,12 @@ export const profile: Profile = {
 function bindAdministrators(topology: TopologySpec): LastLine[] {
   const group = 'kubeadm:cluster-admins';
   const what = `clusterrolebinding ${group} --clusterrole=cluster-admin --group=${group}`;
-  const line = `kubectl --kubeconfig ${SUPER_ADMIN} create ${what}`;
   return machinesOf(topology, 'control-plane')
     .slice(0, 1)
-    .map(({ name }) => ({ machine: name, line }));
+    .map(({ name, address }) => ({
+      machine: name,
+      line: `kubectl --kubeconfig ${SUPER_ADMIN} -s https://${address}:6443 create ${what}`,
+    }));
 }
 
 /** Source: kubeadm's phase `mark-control-plane`; a kubelet may not give itself such a label. */
@@ -140,6 +148,13 @@ function addNames(topology: TopologySpec): LastLine[] {
   return [{ machine: first.name, line: `kubectl apply -f ${DNS_PATH}` }];
 }
 
+/** Source: kubeadm's phases `upload-config` and `bootstrap-token`, without a token */
+function uploadConfiguration(topology: TopologySpec): LastLine[] {
+  const [first] = machinesOf(topology, 'control-plane');
+  if (!first || !topology.hasKubeadm) return [];
+  return [{ machine: first.name, line: `kubectl apply -f ${KUBEADM_PATH}` }];
+}
+
 /** The cluster's users want something of it: a web server on each worker. */
 function startApplication(topology: TopologySpec): LastLine[] {
   if (machinesOf(topology, 'worker').length === 0) return [];
@@ -157,13 +172,16 @@ function filesOf(machine: MachineSpec, topology: TopologySpec, isFormat1 = false
       return balancerFiles(topology);
     case 'workstation':
       return {
-        '/root/.kube/config': adminKubeconfig(topology),
+        '/root/.kube/config': namedKubeconfig(nodeConfiguration(machine, topology), 'admin.conf'),
         [APPLICATION_PATH]: applicationManifest(topology),
-        ...(!isStacked(topology) && { ...etcdctlFiles(topology, 'https'), ...etcdctlLogin() }),
+        ...(!isStacked(topology) && {
+          ...etcdctlFiles(topology, 'https'),
+          ...etcdctlLogin(machine),
+        }),
       };
     case 'etcd':
       return {
-        ...etcdMachineFiles(machine, topology, etcdTlsFlags),
+        ...etcdMachineFiles(machine, topology, etcdTlsFlags(PKI_DIR)),
         ...etcdMemberFiles(machine),
       };
   }

@@ -2,9 +2,13 @@
 export type MachineFiles = Readonly<Record<string, string>>;
 
 /** A unit file, and the mark that starts it at boot (a link, on a real machine). */
-export function enabledUnit(name: string, text: string): MachineFiles {
+export function enabledUnit(
+  name: string,
+  text: string,
+  path = `/etc/systemd/system/${name}`,
+): MachineFiles {
   return {
-    [`/etc/systemd/system/${name}`]: text,
+    [path]: text,
     [`/etc/systemd/system/multi-user.target.wants/${name}`]: '',
   };
 }

@@ -31,6 +31,8 @@ export interface Profile {
   ) => MachineFiles;
   /** The programs that come from a package, or that the reader has to install. */
   readonly binariesOf?: (machine: MachineSpec, topology: TopologySpec) => Binaries;
+  /** The mode of one of those files, where it isn't the default. */
+  readonly modeOf?: (path: string) => number | undefined;
   /** Adds what is around the machines and none of them: others' servers on the same network. */
   readonly surround?: (kernel: Kernel, topology: TopologySpec) => void;
   /** What shells read with, where daemons run scripts while the toolbox is still on its way. */

@@ -14,7 +14,8 @@ import {
   type ImageTable,
 } from '../../../labs/cluster/kubelet/index.ts';
 import { schedulerImages } from '../../../labs/cluster/scheduler/index.ts';
-import { ETCD_IMAGE, superAdminKubeconfig } from '../../../labs/topology/kubernetes/index.ts';
+import { ETCD_IMAGE } from '../../../labs/shell/kubeadm/generate/images.ts';
+import { superAdminKubeconfig } from '../../topology/credentials.ts';
 import { profile } from '../../../labs/topology/profiles/kubernetes-profile.ts';
 import type { Profile } from '../../../labs/topology/profiles/profiles.ts';
 import { machinesOf, stackedTopology, type TopologySpec } from '../../../labs/topology/spec.ts';

@@ -38,37 +38,3 @@ export interface KubeletConfiguration {
   readonly syncFrequency?: string;
   readonly systemReserved?: StringMap;
 }
-
-/** What kubeadm writes to `/var/lib/kubelet/config.yaml`, less most fields that have no effect. */
-export function kubeadmConfiguration(isControlPlane: boolean): string {
-  const taints = isControlPlane
-    ? 'registerWithTaints:\n- effect: NoSchedule\n  key: node-role.kubernetes.io/control-plane\n'
-    : '';
-  return `apiVersion: kubelet.config.k8s.io/v1beta1
-authentication:
-  anonymous:
-    enabled: false
-  webhook:
-    cacheTTL: 0s
-    enabled: true
-  x509:
-    clientCAFile: /etc/kubernetes/pki/ca.crt
-authorization:
-  mode: Webhook
-  webhook:
-    cacheAuthorizedTTL: 0s
-    cacheUnauthorizedTTL: 0s
-clusterDNS:
-- 10.96.0.10
-clusterDomain: cluster.local
-containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
-fileCheckFrequency: 0s
-healthzBindAddress: 127.0.0.1
-healthzPort: 10248
-kind: KubeletConfiguration
-nodeStatusReportFrequency: 0s
-nodeStatusUpdateFrequency: 0s
-${taints}staticPodPath: /etc/kubernetes/manifests
-syncFrequency: 0s
-`;
-}

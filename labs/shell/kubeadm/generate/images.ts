@@ -1,8 +1,12 @@
 import type { ClusterConfiguration } from '../config/types.ts';
 
+const ETCD_TAG = '3.5.30-0';
+
+export const ETCD_IMAGE = `registry.k8s.io/etcd:${ETCD_TAG}`;
+
 /** Both Kubernetes versions get these. Real kubeadm of either installs etcd 3.6. */
 const fixedTags: Readonly<Record<string, string>> = {
-  etcd: '3.5.30-0',
+  etcd: ETCD_TAG,
   'coredns/coredns': 'v1.14.2',
 };
 

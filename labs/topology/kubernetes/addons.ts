@@ -1,0 +1,43 @@
+/* The objects that `kubeadm init` creates. A prebuilt cluster applies them from files instead. */
+import { controlPlaneEndpoint } from '../../shell/kubeadm/config/defaults.ts';
+import type { NodeConfiguration } from '../../shell/kubeadm/config/types.ts';
+import {
+  bootstrapRules,
+  clusterInfoManifest,
+  kubeadmConfigManifest,
+  kubeletConfigManifest,
+} from '../../shell/kubeadm/generate/cluster-objects.ts';
+import { corednsManifest } from '../../shell/kubeadm/generate/coredns.ts';
+import { kubeProxyManifest } from '../../shell/kubeadm/generate/kube-proxy.ts';
+import { kubeletConfiguration } from '../../shell/kubeadm/generate/kubelet.ts';
+import { joinDocuments } from '../../shell/kubeadm/generate/rbac.ts';
+import type { MachineFiles } from '../profiles/machine-files.ts';
+import type { TopologySpec } from '../spec.ts';
+import { toFormat1Proxy } from './format-1.ts';
+import { authorities } from './pki.ts';
+
+export const PROXY_PATH = '/etc/kubernetes/addons/kube-proxy.yaml';
+export const DNS_PATH = '/etc/kubernetes/addons/coredns.yaml';
+export const KUBEADM_PATH = '/etc/kubernetes/addons/kubeadm.yaml';
+
+export function addonFiles(
+  config: NodeConfiguration,
+  topology: TopologySpec,
+  isFormat1: boolean,
+): MachineFiles {
+  const proxy = kubeProxyManifest(config);
+  return {
+    [PROXY_PATH]: isFormat1 ? toFormat1Proxy(proxy, config) : proxy,
+    ...(topology.hasNames && { [DNS_PATH]: corednsManifest(config.cluster) }),
+    ...(topology.hasKubeadm && { [KUBEADM_PATH]: kubeadmObjects(config) }),
+  };
+}
+
+function kubeadmObjects(config: NodeConfiguration): string {
+  return joinDocuments(
+    kubeadmConfigManifest(config.cluster),
+    kubeletConfigManifest(kubeletConfiguration(config.cluster)),
+    ...Object.values(bootstrapRules()),
+    clusterInfoManifest(controlPlaneEndpoint(config), authorities.ca.certificate),
+  );
+}
