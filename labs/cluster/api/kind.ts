@@ -74,6 +74,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly deprecation?: string;
   /** How long a stored object lives. Units: seconds; left out: for ever. */
   readonly ttlSeconds?: number;
+  /** Most labs never have one, so its watch cache starts at the first request, not at boot. */
+  readonly isCachedOnDemand?: boolean;
   checkName(name: string): string[];
   setDefaults(draft: T): void;
   validate(object: T, old?: T): FieldError[];

@@ -833,6 +833,21 @@ JobConditionType
   = string
 UncountedTerminatedPods
   succeeded []types.UID apply -, failed []types.UID apply -
+CertificateSigningRequest
+  kind string, apiVersion string, metadata ObjectMeta, spec CertificateSigningRequestSpec,
+  status CertificateSigningRequestStatus
+CertificateSigningRequestSpec
+  request []byte, signerName string, expirationSeconds int32, usages []KeyUsage, username string,
+  uid string, groups []string, extra map[string]ExtraValue
+KeyUsage
+  = string
+CertificateSigningRequestStatus
+  conditions []CertificateSigningRequestCondition apply type, certificate []byte
+CertificateSigningRequestCondition
+  type RequestConditionType, status ConditionStatus, reason string, message string,
+  lastUpdateTime Time, lastTransitionTime Time
+RequestConditionType
+  = string
 Lease
   kind string, apiVersion string, metadata ObjectMeta, spec LeaseSpec
 LeaseSpec

@@ -54,6 +54,7 @@ export interface ApiServerConfig {
   readonly serviceAccountSigningKeyFile: string;
   readonly serviceAccountKeyFiles: readonly string[];
   readonly tokenAuthFile: string;
+  readonly allowsBootstrapTokens: boolean;
   /** What it shows to kubelets, and which of a node's addresses it tries, the best first. */
   readonly kubeletTls: TlsFiles;
   readonly kubeletAddressTypes: readonly string[];
@@ -74,6 +75,7 @@ const daemon: Daemon = {
     'client-ca-file': '',
     'disable-admission-plugins': '',
     'enable-admission-plugins': '',
+    'enable-bootstrap-token-auth': 'false',
     'etcd-cafile': '',
     'etcd-certfile': '',
     'etcd-keyfile': '',
@@ -93,7 +95,6 @@ const daemon: Daemon = {
   },
   usual: {
     'allow-privileged': 'true',
-    'enable-bootstrap-token-auth': 'true',
     'proxy-client-cert-file': '/etc/kubernetes/pki/front-proxy-client.crt',
     'proxy-client-key-file': '/etc/kubernetes/pki/front-proxy-client.key',
     'requestheader-allowed-names': 'front-proxy-client',
@@ -141,6 +142,7 @@ export function parseFlags(argv: readonly string[], version?: string): ApiServer
     serviceAccountSigningKeyFile: flags.text('service-account-signing-key-file'),
     serviceAccountKeyFiles: flags.list('service-account-key-file'),
     tokenAuthFile: flags.text('token-auth-file'),
+    allowsBootstrapTokens: flags.is('enable-bootstrap-token-auth'),
     kubeletTls: {
       certFile: flags.text('kubelet-client-certificate'),
       keyFile: flags.text('kubelet-client-key'),

@@ -268,7 +268,8 @@ export class ApiServer {
   /** Waits until all that is in etcd is known here. */
   *#awaitCaches(lookUs: number): Task<void> {
     const caches = [...this.registries.values()].map(({ cache }) => cache);
-    while (!caches.every(({ isReady }) => isReady)) yield* sleep(lookUs);
+    const atBoot = caches.filter(({ kind }) => !kind.isCachedOnDemand);
+    while (!atBoot.every(({ isReady }) => isReady)) yield* sleep(lookUs);
   }
 
   *#makeRoles(): Task<void> {

@@ -28,8 +28,6 @@ export interface ManagerOptions
   readonly securePort: number;
   /** The file with the authority that pods are told of; '' for the one in the kubeconfig. */
   readonly rootCaFile: string;
-  /** The CA certificate and key for signing CSRs. They are only checked to exist. */
-  readonly signingFiles: readonly [certificate: string, key: string];
   /** Shape: `*`, `-namespace-controller`, `node-lifecycle-controller` */
   readonly controllers: readonly string[];
   /** Each loop has a service account of its own, and only that one's rights. */
@@ -55,6 +53,7 @@ const daemon: Daemon = {
     'bind-address': '0.0.0.0',
     'cluster-cidr': '',
     'cluster-signing-cert-file': '',
+    'cluster-signing-duration': '8760h0m0s',
     'cluster-signing-key-file': '',
     controllers: '*',
     'kube-api-burst': '30',
@@ -92,6 +91,7 @@ export function parseFlags(argv: readonly string[], version?: string): ManagerOp
     securePort: flags.number('secure-port'),
     rootCaFile: flags.text('root-ca-file'),
     signingFiles: [flags.text('cluster-signing-cert-file'), flags.text('cluster-signing-key-file')],
+    signingUs: flags.durationUs('cluster-signing-duration'),
     ...readElectionFlags(flags),
     controllers: flags.list('controllers'),
     hasAccounts: flags.is('use-service-account-credentials'),

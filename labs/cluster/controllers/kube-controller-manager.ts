@@ -34,6 +34,7 @@ import { jobController } from './job/index.ts';
 import { namespaceController } from './namespace/index.ts';
 import { nodeIpamController } from './node-ipam/index.ts';
 import { nodeLifecycleController } from './node-lifecycle/index.ts';
+import { onDemandControllers } from './on-demand.ts';
 import { podAutoscalerController } from './pod-autoscaler/index.ts';
 import { podGarbageCollectorController } from './pod-garbage-collector/index.ts';
 import { RateLimitedClient, TokenBucket } from './rate-limited-client.ts';
@@ -86,6 +87,7 @@ const controllers: readonly Controller[] = [
   ttlAfterFinishedController,
   rootCaPublisherController,
   serviceAccountTokenController,
+  ...onDemandControllers,
 ];
 
 /** How long the program takes before it asks for anything: keys are made meanwhile. */

@@ -5,8 +5,8 @@ const canonicalNames: ReadonlyMap<string, string> = new Map(
   controllerNames.flatMap((names) => names.map((name) => [name, names[0]!] as const)),
 );
 
-/** kubeadm sets these, so they don't deserve a warning. */
-const usual = ['*', 'bootstrapsigner', 'tokencleaner'];
+/** `*` doesn't include these. */
+const offByDefault = ['bootstrap-signer-controller', 'token-cleaner-controller'];
 
 function nameOf(word: string): string | undefined {
   return canonicalNames.get(word.replace(/^-/, ''));
@@ -15,7 +15,8 @@ function nameOf(word: string): string | undefined {
 /** Source: controller-manager app/helper.go `IsControllerEnabled` */
 export function isEnabled(name: string, switches: readonly string[]): boolean {
   const first = switches.find((word) => nameOf(word) === name);
-  return first === undefined ? switches.includes('*') : !first.startsWith('-');
+  if (first !== undefined) return !first.startsWith('-');
+  return switches.includes('*') && !offByDefault.includes(name);
 }
 
 /** The error for names that the real program doesn't know. Source: options/generic.go `Validate` */
@@ -32,7 +33,7 @@ export function checkSwitches(
   simulated: readonly { readonly name: string }[],
 ): string[] {
   return switches
-    .flatMap((word) => (usual.includes(word) ? [] : (nameOf(word) ?? [])))
+    .flatMap((word) => nameOf(word) ?? [])
     .filter((name) => !simulated.some((controller) => controller.name === name))
     .map((name) => `This lab does not model ${name}: ignored in --controllers`);
 }

@@ -19,9 +19,10 @@
  * `runtime/` is containerd, `probes/` asks how containers are, `volumes/` gives them files, and
  * `server/` lets others look into the node. `kubelet.ts` is the program that ties the parts
  * together. `config/` loads its configuration, and `eviction/` protects a node under pressure.
+ * `certificates/` obtains and renews its client certificate.
  *
  * What it leaves out: volumes that need storage, resource managers, image garbage collection,
- * bootstrap and rotation of certificates.
+ * and serving certificates signed by the cluster's CA.
  *
  * Source: Kubernetes v1.36 pkg/kubelet; cmd/kubelet/app/server.go for the start
  */

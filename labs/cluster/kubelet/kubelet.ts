@@ -1,8 +1,6 @@
 import { EventRecorder } from '../client/events/recorder.ts';
 import { respond, serveHttp } from '../net/http/http.ts';
 import { Klog } from '../logging/klog.ts';
-import { restConfigOf } from '../client/rest/kubeconfig.ts';
-import { RestClient } from '../client/rest/rest.ts';
 import {
   Condition,
   Listener,
@@ -19,6 +17,7 @@ import {
   setRunningVersion,
   machineOf,
 } from '../machine/index.ts';
+import { openApiAccess, type ApiAccess } from './api-access.ts';
 import { ApiObjects } from './api-objects.ts';
 import { ApiPods } from './api-pods.ts';
 import { BackOff } from './back-off.ts';
@@ -76,13 +75,15 @@ export const kubelet: Program = function* (process, argv) {
 function* run(process: Process, settings: Settings, log: Klog): Task<string | undefined> {
   const machine = machineOf(process);
   const version = runningVersion(process);
-  const config =
-    settings.kubeconfig === undefined
-      ? undefined
-      : restConfigOf(machine, settings.kubeconfig, `kubelet/${version} (linux/amd64)`);
-  if (typeof config === 'string') return `failed to run Kubelet: invalid kubeconfig: ${config}`;
   log.info('server.go:530', 'Kubelet version', { kubeletVersion: version });
-  const client = config && new RestClient(process, config);
+  const { kubeconfig } = settings;
+  const userAgent = `kubelet/${version} (linux/amd64)`;
+  const access =
+    kubeconfig === undefined
+      ? undefined
+      : yield* openApiAccess({ process, settings, log, kubeconfig, userAgent });
+  if (typeof access === 'string') return `failed to run Kubelet: ${access}`;
+  const client = access?.client;
   const source = { component: 'kubelet', host: settings.nodeName };
   const context: KubeletContext = {
     process,
@@ -104,7 +105,7 @@ function* run(process: Process, settings: Settings, log: Klog): Task<string | un
   yield* sleep(process.random.int(LEAST_START_US, MOST_START_US));
   const asked = new Condition();
   process.onSignal('SIGTERM', () => asked.notify());
-  const failed = start(context, client);
+  const failed = start(context, access);
   if (failed !== undefined) return failed;
   machine.systemd.notifyReady(process);
   yield* wait(asked.changed);
@@ -112,11 +113,11 @@ function* run(process: Process, settings: Settings, log: Klog): Task<string | un
 }
 
 /** Errors: why it cannot serve */
-function start(context: KubeletContext, client: RestClient | undefined): string | undefined {
+function start(context: KubeletContext, access: ApiAccess | undefined): string | undefined {
   const { events, log, process, settings } = context;
   const machine = machineOf(process);
   const health = new RuntimeHealth(context);
-  const heartbeats = client && new RestClient(process, client.config);
+  const { client, heartbeats } = access ?? {};
   const reporter = heartbeats && new NodeStatusReporter(context, heartbeats, () => health.fault());
   const apiPods = client && new ApiPods(context, client, () => reporter?.node);
   const sources: readonly PodSource[] = [

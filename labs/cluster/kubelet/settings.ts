@@ -88,6 +88,9 @@ function applyDefaults(machine: Machine, flags: DaemonFlags, config: KubeletConf
     /** A `--node-ip` that this host doesn't have. */
     foreignIp: isOwnIp || givenIp === '0.0.0.0' ? '' : givenIp,
     kubeconfig: flags.text('kubeconfig') || undefined,
+    bootstrapKubeconfig: flags.text('bootstrap-kubeconfig'),
+    certDir: flags.text('cert-dir').replace(/\/$/, '') || '/var/lib/kubelet/pki',
+    rotatesCertificates: config.rotateCertificates ?? false,
     socketPath: endpoint.replace(/^unix:\/\//, '').replace(/^\/var\/run\//, '/run/'),
     staticPodPath: config.staticPodPath?.replace(/(?<=.)\/$/, '') || undefined,
     fileCheckUs: durationUs(config.fileCheckFrequency, 20 * SECOND),

@@ -584,6 +584,14 @@ JobCondition batch/v1
   type 1, status 2, lastProbeTime 3, lastTransitionTime 4, reason 5, message 6
 UncountedTerminatedPods batch/v1
   succeeded 1, failed 2
+CertificateSigningRequest certificates/v1
+  metadata 1, spec 2, status 3
+CertificateSigningRequestSpec certificates/v1
+  request 1, signerName 7, expirationSeconds 8*, usages 5, username 2, uid 3, groups 4, extra 6
+CertificateSigningRequestStatus certificates/v1
+  conditions 1, certificate 2
+CertificateSigningRequestCondition certificates/v1
+  type 1, status 6, reason 2, message 3, lastUpdateTime 4, lastTransitionTime 5
 Lease coordination/v1
   metadata 1, spec 2
 LeaseSpec coordination/v1

@@ -9,6 +9,7 @@
  */
 import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
+import { csrKind } from './certificate-signing-request.ts';
 import { configMapKind } from './config-map.ts';
 import { controllerRevisionKind } from './controller-revision.ts';
 import { cronJobKind } from './cron-job.ts';
@@ -34,6 +35,7 @@ import { serviceKind } from './service.ts';
 import { serviceAccountKind } from './service-account.ts';
 
 export type * from './affinity.ts';
+export * from './certificate-signing-request.ts';
 export { configMapKind, type ConfigMap } from './config-map.ts';
 export { controllerRevisionKind, type ControllerRevision } from './controller-revision.ts';
 export { cronJobKind, type CronJob, type CronJobStatus } from './cron-job.ts';
@@ -146,6 +148,7 @@ export const kinds: readonly Kind[] = [
   horizontalPodAutoscalerKind,
   cronJobKind,
   jobKind,
+  csrKind,
   leaseKind,
   endpointSliceKind,
   podDisruptionBudgetKind,

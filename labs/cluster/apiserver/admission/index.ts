@@ -17,6 +17,12 @@ import type { Task } from '../../kernel/index.ts';
 import type { Admission, Plugin } from './plugin.ts';
 import { checkIgnoredFields } from '../handlers/ignored-fields.ts';
 import { alwaysPullImages } from './always-pull-images.ts';
+import {
+  certificateApproval,
+  certificateSigning,
+  certificateSubjectRestriction,
+  csrRequester,
+} from './certificates.ts';
 import { escalation } from './escalation.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
@@ -39,11 +45,16 @@ const mutating = [
   defaultTolerationSeconds,
 ];
 /** Checks that aren't plugins upstream, so no flag disables them. */
-const builtIn = [escalation, podLimit, storageLimit];
+const builtIn = [escalation, podLimit, storageLimit, csrRequester];
 
 const phases = {
   beforeValidation: [...mutating, ...builtIn],
-  afterValidation: [podSecurity],
+  afterValidation: [
+    podSecurity,
+    certificateApproval,
+    certificateSigning,
+    certificateSubjectRestriction,
+  ],
 } satisfies Record<string, readonly Plugin[]>;
 
 export type Phase = keyof typeof phases;

@@ -2,13 +2,14 @@
 
 const simulatedByDefault = [
   ...['NamespaceLifecycle', 'ServiceAccount', 'PodSecurity', 'Priority'],
-  'DefaultTolerationSeconds',
+  ...['DefaultTolerationSeconds', 'CertificateApproval', 'CertificateSigning'],
+  'CertificateSubjectRestriction',
 ];
 const simulated = [...simulatedByDefault, 'AlwaysPullImages', 'NodeRestriction'];
-const notSimulated = `AlwaysAdmit AlwaysDeny CertificateApproval CertificateSigning
-  CertificateSubjectRestriction ClusterTrustBundleAttest DefaultIngressClass DefaultStorageClass
-  DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration ImagePolicyWebhook JobValidation
-  LimitPodHardAntiAffinityTopology LimitRanger MutatingAdmissionPolicy MutatingAdmissionWebhook
+const notSimulated = `AlwaysAdmit AlwaysDeny ClusterTrustBundleAttest DefaultIngressClass
+  DefaultStorageClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
+  ImagePolicyWebhook JobValidation LimitPodHardAntiAffinityTopology LimitRanger
+  MutatingAdmissionPolicy MutatingAdmissionWebhook
   NamespaceAutoProvision NamespaceExists NodeDeclaredFeatureValidator
   OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize PodGroupProtection
   PodGroupWorkloadExists PodNodeSelector PodResizeValidator PodTolerationRestriction

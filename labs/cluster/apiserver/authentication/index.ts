@@ -7,7 +7,7 @@
  * (`--token-auth-file`). Who shows neither is `system:anonymous`. Who shows something false is
  * refused, and not taken for nobody. impersonation.ts lets those who may speak for somebody else.
  *
- * What it leaves out: OpenID Connect, webhooks, bootstrap tokens, and the front proxy's headers.
+ * What it leaves out: OpenID Connect, webhooks, and the front proxy's headers.
  *
  * Source: apiserver authentication/request/{x509,bearertoken,anonymous}; pkg/serviceaccount
  */

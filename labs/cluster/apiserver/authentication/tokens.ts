@@ -21,6 +21,7 @@ import type { CacheOf } from '../authorization/index.ts';
 import { makeUuid } from '../housekeeping/identity.ts';
 import type { User } from '../pipeline/request.ts';
 import { storageKey } from '../storage/storage.ts';
+import { authenticateBootstrapToken } from './bootstrap-token.ts';
 import { CREDENTIAL_ID } from './index.ts';
 
 /** An object that a token names: who it is for, and what it ends with. */
@@ -57,6 +58,7 @@ export interface TokenSettings {
   readonly verifyingKeys: readonly string[];
   /** The text of `--token-auth-file`. Shape: lines of `token,user,uid,"group,group"` */
   readonly staticTokens: string;
+  readonly allowsBootstrapTokens: boolean;
 }
 
 export interface Refused {
@@ -127,7 +129,7 @@ export class TokenAuthenticator {
 
   /** Whose token it is. Errors: why it is nobody's */
   authenticate(token: string, audiences?: readonly string[]): User | Refused {
-    const known = this.#static.get(token);
+    const known = this.#static.get(token) ?? this.#findBootstrapUser(token);
     if (known) return known;
     const claims = this.#known.get(token) ?? this.#read(token);
     if (isRefused(claims)) return claims;
@@ -142,6 +144,11 @@ export class TokenAuthenticator {
     const fault = this.#findFault(claims);
     if (fault !== undefined) return refuse(fault);
     return userOf(claims);
+  }
+
+  #findBootstrapUser(token: string): User | undefined {
+    if (!this.#settings.allowsBootstrapTokens) return undefined;
+    return authenticateBootstrapToken(token, this.#cacheOf, wallSeconds(this.#process));
   }
 
   /** A token from another issuer isn't a service account token, so no reason is given for it. */

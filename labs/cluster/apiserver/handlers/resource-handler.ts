@@ -61,6 +61,7 @@ export function* handleResource(
   const needsName = ['get', 'update', 'patch', 'delete', 'create'].includes(info.verb);
   if (!handle || (needsName && isMisplaced)) return answerWith(methodNotAllowed());
   if (readView(request) === undefined) return answerWith(NOT_ACCEPTABLE);
+  if (kind.isCachedOnDemand) yield* registry.cache.start(request.deadlineUs);
   return yield* handle(registry, request, registries);
 }
 

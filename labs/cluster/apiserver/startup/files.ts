@@ -97,9 +97,9 @@ function readTokenSettings({ files }: FileReader, config: ApiServerConfig): Toke
   const verifyingKeys = (paths.length > 0 ? paths : [config.tlsKeyFile]).flatMap((path) =>
     decodeKeys(files.read(path) ?? '').map(({ keyId }) => keyId),
   );
-  const { apiAudiences, serviceAccountIssuers: issuers } = config;
+  const { allowsBootstrapTokens, apiAudiences, serviceAccountIssuers: issuers } = config;
   const audiences = apiAudiences.length > 0 ? apiAudiences : issuers;
-  return { issuers, audiences, signingKey, verifyingKeys, staticTokens };
+  return { issuers, audiences, signingKey, verifyingKeys, staticTokens, allowsBootstrapTokens };
 }
 
 function readKubeletAccess({ files }: FileReader, config: ApiServerConfig): KubeletAccess | string {

@@ -83,6 +83,7 @@ export class WatchCache {
   /** The revision of the list that the history begins after. */
   #listRevision = 0;
   #isReady = false;
+  #isStarted: boolean;
   #bytes = 0;
   #notReadySinceUs = 0;
 
@@ -92,7 +93,15 @@ export class WatchCache {
     this.#storage = storage;
     this.#log = log;
     this.#prefix = storageKey(kind, '', '');
-    process.go(this.#run());
+    this.#isStarted = !kind.isCachedOnDemand;
+    if (this.#isStarted) process.go(this.#run());
+  }
+
+  /** Starts a cache that is filled on demand, and gives it time to become ready. */
+  *start(deadlineUs: number): Task<void> {
+    if (!this.#isStarted) this.#process.go(this.#run());
+    this.#isStarted = true;
+    if (this.#listRevision === 0) yield* this.waitReady(deadlineUs);
   }
 
   get isReady(): boolean {

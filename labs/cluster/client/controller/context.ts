@@ -18,6 +18,9 @@ export interface ControllerSettings {
   /** The key that signs token Secrets. Both are '' if there is none. */
   readonly serviceAccountKeyFile: string;
   readonly serviceAccountKeyId: string;
+  /** The CA that signs CertificateSigningRequests, and the longest validity it grants. */
+  readonly signingFiles: readonly [certificate: string, key: string];
+  readonly signingUs: number;
   readonly terminatedPodThreshold: number;
 }
 

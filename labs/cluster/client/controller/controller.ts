@@ -15,7 +15,7 @@ export interface Controller {
   readonly eventSource?: string;
   /** For a controller that also depends on flags other than `--controllers`. */
   readonly isOn?: (
-    settings: Pick<ControllerSettings, 'nodeRanges' | 'serviceAccountKeyFile'>,
+    settings: Pick<ControllerSettings, 'nodeRanges' | 'serviceAccountKeyFile' | 'signingFiles'>,
   ) => boolean;
   start(context: ControllerContext): Task<void>;
 }

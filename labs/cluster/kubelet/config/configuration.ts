@@ -34,6 +34,7 @@ export interface KubeletConfiguration {
   readonly registerNode?: boolean;
   readonly registerWithTaints?: readonly Taint[];
   readonly resolvConf?: string;
+  readonly rotateCertificates?: boolean;
   readonly staticPodPath?: string;
   readonly syncFrequency?: string;
   readonly systemReserved?: StringMap;

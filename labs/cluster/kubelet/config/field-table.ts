@@ -113,7 +113,7 @@ registryPullQPS int32 registry-qps 5
 reservedMemory any -
 reservedSystemCPUs string reserved-cpus
 resolvConf string resolv-conf *
-rotateCertificates bool rotate-certificates false
+rotateCertificates bool rotate-certificates *
 runOnce bool runonce false
 runtimeRequestTimeout Duration runtime-request-timeout 2m0s
 seccompDefault bool seccomp-default false

@@ -37,7 +37,7 @@ const legacyDefaults: readonly [string, Json][] = [
 /** Flags with no field in the file that either have an effect or ask for nothing here. */
 const ownFlags = [
   ...['bootstrap-kubeconfig', 'config', 'config-dir', 'hostname-override', 'kubeconfig'],
-  ...['node-ip', 'node-labels'],
+  ...['cert-dir', 'node-ip', 'node-labels'],
 ];
 
 export function loadConfiguration(

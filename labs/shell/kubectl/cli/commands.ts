@@ -2,6 +2,7 @@ import { apiResources, apiResourcesFlags, apiVersions } from '../commands/api-re
 import { autoscale, autoscaleFlags } from '../commands/autoscale.ts';
 import { canI, canIFlags, whoAmI, whoAmIFlags } from '../commands/auth.ts';
 import { bootCommands } from './boot-commands.ts';
+import { certificateCommands } from '../commands/certificate.ts';
 import { clusterInfo } from '../commands/cluster-info.ts';
 import type { Command } from './command.ts';
 import { configCommands } from '../commands/config/config.ts';
@@ -62,6 +63,7 @@ export const commands: readonly Command[] = [
   { name: 'auth can-i', flags: canIFlags, run: canI },
   { name: 'auth whoami', flags: whoAmIFlags, run: whoAmI },
   { name: 'autoscale', flags: autoscaleFlags, run: autoscale },
+  ...certificateCommands,
   { name: 'cluster-info', flags: [], run: clusterInfo },
   ...configCommands,
   { name: 'cordon', flags: cordonFlags, run: cordon },

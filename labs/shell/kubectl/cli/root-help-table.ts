@@ -97,8 +97,6 @@ export const absentCommands: readonly (readonly [name: string, alias?: string])[
   ['apply edit-last-applied'],
   ['apply set-last-applied'],
   ['auth reconcile'],
-  ['certificate approve'],
-  ['certificate deny'],
   ['cluster-info dump'],
   ['config set'],
   ['create ingress', 'create ing'],

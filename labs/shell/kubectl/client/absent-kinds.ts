@@ -41,7 +41,6 @@ const rows: readonly Row[] = [
   ],
   ['apiregistration.k8s.io/v1', 'APIService', 'apiservices'],
   ['apps/v1', 'StatefulSet', 'statefulsets', 'sts'],
-  ['certificates.k8s.io/v1', 'CertificateSigningRequest', 'certificatesigningrequests', 'csr'],
   ['events.k8s.io/v1', 'Event', 'events', 'ev'],
   ['flowcontrol.apiserver.k8s.io/v1', 'FlowSchema', 'flowschemas'],
   ['flowcontrol.apiserver.k8s.io/v1', 'PriorityLevelConfiguration', 'prioritylevelconfigurations'],

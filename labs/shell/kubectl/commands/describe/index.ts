@@ -41,6 +41,7 @@ import { readManifests } from '../../objects/manifest.ts';
 import type { Session } from '../../client/session.ts';
 import { readTargets, type Target } from '../../objects/target.ts';
 import { describeBinding, describeRole, describeSecret, describeServiceAccount } from './access.ts';
+import { describeCsr } from './csr.ts';
 import { describeEndpoints, describeEndpointSlice } from './endpoints.ts';
 import { describeCronJob, describeJob } from './job.ts';
 import { describeNode } from './node.ts';
@@ -148,6 +149,8 @@ function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
       return yield* describeBudget(view, object as PodDisruptionBudget);
     case 'scheduling.k8s.io/v1/PriorityClass':
       return yield* describePriorityClass(view, object as PriorityClass);
+    case 'certificates.k8s.io/v1/CertificateSigningRequest':
+      return yield* describeCsr(view, object);
     case 'v1/Namespace':
       return describeNamespace(object as Namespace, wallUs);
     case 'v1/ConfigMap':

@@ -1,0 +1,38 @@
+// Source: client-go util/certificate/certificate_store.go
+import { decodeCertificates, decodeKey, type Certificate } from '../../api/index.ts';
+import { formatRfc3339, type Task } from '../../kernel/index.ts';
+import type { Machine } from '../../machine/index.ts';
+import { currentPemPath } from '../api-access.ts';
+
+type Files = Machine['files'];
+
+/** Returns the stored certificate, undefined if there is none, or why it can't be used. */
+export function readStored(files: Files, certDir: string): Certificate | string | undefined {
+  const path = currentPemPath(certDir);
+  const text = files.read(path);
+  if (text === undefined) return undefined;
+  const [certificate] = decodeCertificates(text);
+  const failed = `could not convert data from "${path}" into cert/key pair`;
+  if (!certificate) return `${failed}: tls: failed to find any PEM data in certificate input`;
+  if (decodeKey(text)?.keyId === certificate.keyId) return certificate;
+  return `${failed}: tls: private key does not match public key`;
+}
+
+/** Saves a certificate and its key in a dated file, and points the `current` link to it. */
+export function* store(
+  files: Files,
+  certDir: string,
+  pem: string,
+  wallUs: number,
+): Task<string | undefined> {
+  const date = formatRfc3339(wallUs).replace(/[T:]/g, '-').replace('Z', '');
+  const path = `${certDir}/kubelet-client-${date}.pem`;
+  const error =
+    files.makeDirectory(certDir, true) ??
+    files.write(path, pem, 0o600) ??
+    (yield* files.sync(path));
+  if (error) return `could not open "${path}": ${error}`;
+  files.remove(currentPemPath(certDir));
+  files.link(currentPemPath(certDir), path);
+  return undefined;
+}
