@@ -224,7 +224,8 @@ export class Session {
   situationOf(step: string): Situation {
     const { cluster, lesson } = this;
     const { firstTerminal: desk } = lesson.words;
-    return { cluster, view: this.#view, starts: lesson.starts[step] ?? [], desk };
+    const { baseline } = this.#reach;
+    return { cluster, baseline, view: this.#view, starts: lesson.starts[step] ?? [], desk };
   }
 
   /** What a terminal has printed since it was last asked. */

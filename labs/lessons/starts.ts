@@ -18,6 +18,8 @@ import type { LabView } from './lesson.ts';
 /** One thing that is other than in a whole cluster. */
 export type Start =
   | { readonly kind: 'off'; readonly machine: string }
+  | { readonly kind: 'left-alone'; readonly machine: string }
+  | { readonly kind: 'outage' }
   | { readonly kind: 'stopped'; readonly machine: string; readonly unit: string }
   | { readonly kind: 'shelved'; readonly machine: string; readonly pod: string }
   | { readonly kind: 'frozen'; readonly machine: string; readonly program: string }
@@ -107,6 +109,22 @@ export function brokenManifest(machine: string, pod: string, text: string, line:
 export function seen(isSo: (view: LabView) => boolean, line: string): Start {
   return { kind: 'seen', isSo, line };
 }
+
+/**
+ * The result of an earlier step, in a lab where each step builds on the last. Unless `isSo`, the
+ * lines are typed as one command, so they may be that step's solution, here-documents included.
+ */
+export function doneBy(isSo: (view: LabView) => boolean, lines: readonly string[]): Start {
+  return seen(isSo, `{\n${lines.join('\n')}\n}`);
+}
+
+/** A host gets power and a network, but its files, services and etcd member aren't repaired. */
+export function leftAlone(machine: string): Start {
+  return { kind: 'left-alone', machine };
+}
+
+/** The other starts take the control plane down, as expired certificates do: don't wait for it. */
+export const outage: Start = { kind: 'outage' };
 
 /** The workers' web sites answer, which a visit needs: a reader may have deleted their pods. */
 export const answering: Start = seen(

@@ -8,6 +8,7 @@ import {
 } from '../cluster/kernel/index.ts';
 import { baseName, type Machine } from '../cluster/machine/index.ts';
 import type { Cluster } from './cluster.ts';
+import { etcdctlOn } from './empty-host.ts';
 import type {
   CalendarJump,
   DiskFault,
@@ -100,7 +101,8 @@ function removeMember(cluster: Cluster, machine: Machine): void {
     [...one.processes.values()].find(({ argv }) => baseName(argv[0] ?? '') === 'etcd');
   const id = (memberOn(machine)?.look() as EtcdView | undefined)?.memberId;
   const other = [...cluster.machines.values()].find((one) => one !== machine && memberOn(one));
-  if (id !== undefined && other) cluster.runLine(other, `etcdctl member remove ${id}`);
+  if (id !== undefined && other)
+    cluster.runLine(other, `${etcdctlOn(cluster.topology, other)} member remove ${id}`);
 }
 
 function applyToZone(cluster: Cluster, { kind, zone }: ZoneFault): void {

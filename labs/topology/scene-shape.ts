@@ -90,6 +90,8 @@ export interface SeenMachine {
   readonly isOn: boolean;
   /** When it lost its power; left out while it has any. Units: microseconds of virtual time. */
   readonly lostPowerUs?: number;
+  /** True while it has no part in a cluster: kubeadm hasn't set it up yet, or has reset it. */
+  readonly isEmpty?: boolean;
   readonly units: readonly SeenUnit[];
   /** Static pods, on a control-plane machine. */
   readonly pods: readonly SeenPod[];

@@ -9,9 +9,10 @@ import { HEALTHY_SYNC_US, MILLISECOND, type Process } from '../cluster/kernel/in
 import { baseName, type Machine, type Service } from '../cluster/machine/index.ts';
 import type { SchedulerView } from '../cluster/scheduler/index.ts';
 import type { Cluster } from './cluster.ts';
+import { canBeNode, isEmptyHost, keepsManifest } from './empty-host.ts';
 import { userPodsOn } from './user-pods.ts';
 import type { MachineSpec, TopologySpec } from './spec.ts';
-import { manifestPath, staticPodsOf } from './static-pods.ts';
+import { manifestPath, staticPodNames, staticPodsOf } from './static-pods.ts';
 import type {
   SeenApplication,
   SeenDisk,
@@ -61,6 +62,7 @@ export function seeMachine(cluster: Cluster, spec: MachineSpec): SeenMachine {
   const off = !isOn && lostPowerUs !== undefined && { lostPowerUs };
   const more = {
     ...off,
+    ...(canBeNode(spec, cluster.topology) && isEmptyHost(machine) && { isEmpty: true }),
     ...application,
     ...(userPods.length > 0 && { userPods, guests: userPods }),
     ...(isRuntimeStopped(machine) && { isRuntimeStopped: true }),
@@ -102,9 +104,15 @@ function stopOf({ state, times }: Service): Pick<SeenUnit, 'stoppedUs'> {
 }
 
 function podsOf({ role }: MachineSpec, machine: Machine, topology: TopologySpec): SeenPod[] {
-  if (role !== 'control-plane') return [];
+  if (!canBeNode({ role }, topology)) return [];
+  const planned: readonly string[] =
+    role === 'control-plane' ? staticPodsOf(topology) : role === 'etcd' ? ['etcd'] : [];
   const processes = [...machine.processes.values()];
-  return staticPodsOf(topology).map((name) => {
+  // kubeadm doesn't care what a host was meant for, so it may have other static pods.
+  const names = staticPodNames.filter(
+    (pod) => planned.includes(pod) || keepsManifest(machine, pod),
+  );
+  return names.map((name) => {
     const process = processes.find(({ argv }) => baseName(argv[0] ?? '') === name);
     return {
       name,

@@ -3,7 +3,9 @@ import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
+import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
+import { objectAt } from '../../labs/topology/objects.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
 import { chosenLessons, findLack } from './chosen.ts';
@@ -16,6 +18,9 @@ const chapters = readChapters();
 
 /** How long a reader looks at what he has done. Units: virtual time */
 const LOOKS_US = 12 * SECOND;
+
+/** A power cut loses what was written this recently, and nothing can bring back a CA's key. */
+const WRITEBACK_US = 30 * SECOND;
 
 /*
  * *Solve this step* works whatever the reader did before: in a cluster that is as new, as after a
@@ -51,10 +56,13 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
 
   test.each(seedsOf(lesson.words.id))('is solved in a broken cluster: %s', async (seed) => {
     const session = await openSession({ lesson });
-    const key = makeObject(session);
+    let key: string | undefined;
     for (const [at, id] of ids.entries()) {
+      key ??= makeObject(session);
       const actions = Object.entries(drawActions(session, `${seed} ${id}`));
       const [name, action] = actions[(hash(seed) + at * 7) % actions.length]!;
+      if (name === 'off' && usesKubeadm(lesson.topology))
+        session.advance(session.nowUs + WRITEBACK_US, Number.MAX_SAFE_INTEGER);
       doAction(session, action);
       session.advance(session.nowUs + LOOKS_US, Number.MAX_SAFE_INTEGER);
       playStep(session, id);
@@ -62,7 +70,7 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
       expect(lack && `After ${name}, ${JSON.stringify(action)}: ${lack}`).toBe('');
     }
     const members = [...session.cluster.machines.values()].flatMap((one) => viewMember(one) ?? []);
-    expect(members.some((member) => member.has(key))).toBe(true);
+    expect(members.some((member) => member.has(key ?? 'nothing'))).toBe(true);
     expect(session.cluster.kernel.panics).toEqual([]);
   });
 });
@@ -75,11 +83,14 @@ function hash(text: string): number {
   return [...text].reduce((sum, letter) => sum * 31 + letter.charCodeAt(0), 7) % 9_973;
 }
 
-/** The reader's own. Shape: its key in etcd */
-function makeObject(session: Session): string {
-  const isEtcd = session.lesson.topology.profile === 'etcd';
+/** Creates the reader's own object. Returns its key in etcd, unless there is no cluster yet. */
+function makeObject(session: Session): string | undefined {
+  const { isEmpty, profile } = session.lesson.topology;
+  const isEtcd = profile === 'etcd';
   const line = isEtcd ? 'etcdctl put mine kept' : 'kubectl create configmap mine';
-  doAction(session, { on: 'workstation', line });
+  const key = isEtcd ? 'mine' : '/registry/configmaps/default/mine';
+  if (!isEmpty) doAction(session, { on: 'workstation', line });
+  else doAction(session, { on: 'cp-1', line: `${line} --kubeconfig /etc/kubernetes/admin.conf` });
   session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
-  return isEtcd ? 'mine' : '/registry/configmaps/default/mine';
+  return isEmpty && objectAt(session.cluster, key) === undefined ? undefined : key;
 }

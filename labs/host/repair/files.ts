@@ -4,7 +4,7 @@ import { manifestPath, shelvedPath } from '../../topology/static-pods.ts';
 import type { Move } from './index.ts';
 import { editBack } from './edit-back.ts';
 import { enabledUnits } from './services.ts';
-import { command, wantedMachines, type Situation } from './situation.ts';
+import { command, managedMachines, type Situation } from './situation.ts';
 
 /** Where nobody moves a file of the cluster to, and where there are many. */
 const UNSEARCHED = new Set(['/proc', '/sys', '/usr', '/var/lib/etcd', '/var/log']);
@@ -20,10 +20,9 @@ const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string]
 
 /** Every file that a machine was delivered with is in its place, and says what it said. */
 export function* findFileMoves(situation: Situation): Generator<Move> {
-  for (const machine of wantedMachines(situation)) {
+  for (const machine of managedMachines(situation)) {
     if (!machine.systemd.isBooted) continue;
-    const delivered = situation.cluster.deliveredFiles(machine.name);
-    for (const [path, text] of Object.entries(delivered)) {
+    for (const [path, text] of Object.entries(situation.baseline.filesOf(machine))) {
       const line = findRepair(situation, machine, path, text);
       if (line === undefined) continue;
       // A here-document's last line must stand alone.
@@ -32,7 +31,8 @@ export function* findFileMoves(situation: Situation): Generator<Move> {
         : restartOf(path);
       yield command(situation, machine, line + restart);
     }
-    yield* findDropInMoves(situation, machine);
+    // On empty hosts, the drop-ins come from packages or from the guide for external etcd.
+    if (!situation.cluster.topology.isEmpty) yield* findDropInMoves(situation, machine);
   }
 }
 
@@ -81,9 +81,11 @@ function findRepair(
   return editBack(place, current, text);
 }
 
-/** A member that was replaced keeps the flag with which it joined. */
+/** A member that was replaced keeps the flags with which it joined. */
 function withoutState(text: string): string {
-  return text.replace(/(--initial-cluster-state[= ])existing/, '$1new');
+  return text
+    .replace(/^ *- --initial-cluster(-state)?=.*\n/gm, '')
+    .replace('--initial-cluster-state existing', '--initial-cluster-state new');
 }
 
 /** Where a file was moved to: it has the same text, or at least the same name. */

@@ -11,6 +11,8 @@
  * an object that the lesson needs and that has the wrong spec: see lessons/specs.ts. A delivered
  * file that the reader changed is put back, and their version is kept in /root.
  *
+ * What kubeadm and apt change in a kubeadm lab counts as delivered: see baseline.ts.
+ *
  * What it leaves out: objects of the control plane that were deleted, and the data of most members.
  */
 import type { LabView } from '../../lessons/lesson.ts';
@@ -19,7 +21,13 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { findFileMoves } from './files.ts';
 import { findMemberMoves } from './members.ts';
 import { findNetworkMoves } from './network.ts';
-import { findPowerMoves, findServiceMoves, findThawMoves, needsOthers } from './services.ts';
+import {
+  findPowerMoves,
+  findResetMoves,
+  findServiceMoves,
+  findThawMoves,
+  needsOthers,
+} from './services.ts';
 import { isSettled } from './settled.ts';
 import type { Situation } from './situation.ts';
 import { findFirstUnmade, findStartMoves } from './starts.ts';
@@ -39,14 +47,17 @@ export function* findMoves(situation: Situation): Generator<Move> {
   const unmade = findFirstUnmade(situation);
   const isMade = unmade === -1;
   const kept = needsOthers(situation) ? [] : isMade ? starts : starts.slice(0, unmade);
-  const toKeep = { ...situation, starts: kept };
+  const leftAlone = starts.filter(({ kind }) => kind === 'left-alone');
+  const toKeep = { ...situation, starts: [...kept, ...leftAlone] };
   yield* findPowerMoves(toKeep);
   yield* findThawMoves(toKeep);
   yield* findNetworkMoves(toKeep);
+  yield* findResetMoves(toKeep);
   yield* findMemberMoves(toKeep);
   yield* findFileMoves(toKeep);
   yield* findServiceMoves(toKeep);
-  if (!isSettled(situation)) yield { kind: 'type', terminal: desk, line: WAIT };
+  const isOutage = kept.some(({ kind }) => kind === 'outage') && isMade;
+  if (!isOutage && !isSettled(situation)) yield { kind: 'type', terminal: desk, line: WAIT };
   yield* findStartMoves({ ...situation, starts: isMade ? starts : starts.slice(0, unmade + 1) });
   // Checks see the cluster as it was when a command ended.
   const changesCluster = starts.some((start) => !('findProblem' in start));

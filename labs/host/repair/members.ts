@@ -1,8 +1,9 @@
 import type { EtcdView } from '../../cluster/etcd/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
+import { etcdctlOn } from '../../topology/empty-host.ts';
 import { manifestPath, shelvedPath } from '../../topology/static-pods.ts';
 import type { Move } from './index.ts';
-import { command, findProcess, wantedMachines, type Situation } from './situation.ts';
+import { command, findProcess, managedMachines, type Situation } from './situation.ts';
 
 const DATA = '/var/lib/etcd/member';
 const UNIT = '/etc/systemd/system/etcd.service';
@@ -23,33 +24,45 @@ export function* findMemberMoves(situation: Situation): Generator<Move> {
   if (witness === undefined) return;
   const known = viewMember(witness)!.members();
   const [scheme] = known[0]!.peerURLs[0]!.split('//');
-  for (const machine of wantedMachines(situation)) {
+  for (const machine of managedMachines(situation)) {
     const unit = machine.systemd.find('etcd.service');
-    const files = cluster.deliveredFiles(machine.name);
+    const files = situation.baseline.filesOf(machine);
     const isMember = UNIT in files || manifestPath('etcd') in files;
     if (!isMember || machine === witness || !machine.systemd.isBooted) continue;
     const place = `//${machine.addresses[0]}:2380`;
     const entry = known.find(({ peerURLs }) => peerURLs.some((url) => url.endsWith(place)));
     const isRight = entry?.peerURLs.includes(scheme + place) === true;
+    const own = `${machine.name}=${scheme}${place}`;
     const hasData = machine.files.isDirectory(DATA);
     const ask = (words: string): Move =>
-      command(situation, unit ? cluster.machine(situation.desk) : witness, `etcdctl ${words}`);
+      command(
+        situation,
+        unit ? cluster.machine(situation.desk) : witness,
+        `${etcdctlOn(cluster.topology, witness)} ${words}`,
+      );
     if (isRight && (hasData || entry?.name === '')) continue;
     const isIdle = unit
       ? unit.state === 'inactive'
       : !machine.files.isFile(manifestPath('etcd')) && !findProcess(machine, 'etcd');
     if (entry) yield ask(`member remove ${entry.ID}`);
     else if (hasData || !isIdle)
-      yield command(situation, machine, emptyingLine(unit !== undefined));
+      yield command(situation, machine, emptyingLine(unit ? undefined : peersOf(known, own)));
     else yield ask(`member add ${machine.name} --peer-urls=${scheme}${place}`);
   }
 }
 
-function emptyingLine(isUnit: boolean): string {
+/** The value of `--initial-cluster` for a member that joins now. */
+function peersOf(members: ReturnType<EtcdView['members']>, own: string): string {
+  return [...members.map(({ name, peerURLs }) => `${name}=${peerURLs[0]}`), own].join(',');
+}
+
+/** kubeadm lists only the members that existed when a node joined, so a manifest gets `peers`. */
+function emptyingLine(peers: string | undefined): string {
   const [here, away] = [manifestPath('etcd'), shelvedPath('etcd')];
-  return isUnit
+  const flags = `cluster=${peers}\\n    - --initial-cluster-state=existing`;
+  return peers === undefined
     ? `systemctl stop etcd; rm -rf ${DATA}; ` +
         `sed -i 's/cluster-state new/cluster-state existing/' ${UNIT}; systemctl daemon-reload`
     : `mv ${here} ${away}; sleep 5; rm -rf ${DATA}; ` +
-        `sed -i 's/cluster-state=new/cluster-state=existing/' ${away}`;
+        `sed -i -e '/cluster-state=/d' -e 's|initial-cluster=.*|initial-${flags}|' ${away}`;
 }

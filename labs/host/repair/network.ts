@@ -3,6 +3,7 @@ import type { Move } from './index.ts';
 import { command, wantedMachines, type Situation } from './situation.ts';
 
 const RENEW_PLUGIN = 'systemctl restart kubelet; sleep 10';
+const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';
 
 /**
  * Packet filters are emptied, network cards stop delaying, cables are mended. A kubelet that starts
@@ -14,7 +15,8 @@ export function* findNetworkMoves(situation: Situation): Generator<Move> {
     if (!machine.netns.filter.isOpen) yield command(situation, machine, openingLine(machine));
     if (machine.netem) yield command(situation, machine, 'tc qdisc del dev eth0 root');
     const seen = situation.view.scene.machines.find(({ name }) => name === machine.name);
-    if (seen?.hasLostPodNetwork) yield command(situation, machine, RENEW_PLUGIN);
+    const renew = situation.cluster.topology.isEmpty ? RESTART_ADD_ON : RENEW_PLUGIN;
+    if (seen?.hasLostPodNetwork) yield command(situation, machine, renew);
   }
   for (const { from, to } of situation.cluster.kernel.network.changedLinks()) {
     const hasOwnRules = [from, to].some(({ netem, netns }) => !netns.filter.isOpen || netem);

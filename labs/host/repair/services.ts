@@ -1,7 +1,15 @@
 import type { KubeletView } from '../../cluster/kubelet/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
+import { manifestPath } from '../../topology/static-pods.ts';
+import { KUBELET_CONF } from './baseline.ts';
 import type { Move } from './index.ts';
-import { command, signalLine, wantedMachines, type Situation } from './situation.ts';
+import {
+  command,
+  managedMachines,
+  signalLine,
+  wantedMachines,
+  type Situation,
+} from './situation.ts';
 
 const WANTS = /^\/etc\/systemd\/system\/multi-user\.target\.wants\/(.+)\.service$/;
 
@@ -34,9 +42,17 @@ export function* findThawMoves(situation: Situation): Generator<Move> {
   }
 }
 
+/** A host on which `kubeadm init` or `join` failed halfway is reset, so that it can run again. */
+export function* findResetMoves(situation: Situation): Generator<Move> {
+  for (const machine of managedMachines(situation)) {
+    if (machine.systemd.isBooted && situation.baseline.isUnfinished(machine))
+      yield command(situation, machine, 'kubeadm reset -f');
+  }
+}
+
 /** Services that start at boot run. */
 export function* findServiceMoves(situation: Situation): Generator<Move> {
-  for (const machine of wantedMachines(situation)) {
+  for (const machine of managedMachines(situation)) {
     if (!machine.systemd.isBooted) continue;
     for (const unit of enabledUnits(situation, machine)) {
       const service = machine.systemd.find(`${unit}.service`);
@@ -74,12 +90,16 @@ export function needsOthers(situation: Situation): boolean {
 }
 
 /** Services that a machine was delivered with and that a step does not start without. */
-export function enabledUnits({ cluster, starts }: Situation, machine: Machine): string[] {
+export function enabledUnits({ baseline, starts }: Situation, machine: Machine): string[] {
   const stopped = starts.flatMap((start) =>
     start.kind === 'stopped' && start.machine === machine.name ? [start.unit] : [],
   );
-  return Object.keys(cluster.deliveredFiles(machine.name)).flatMap((path) => {
-    const unit = WANTS.exec(path)?.[1];
-    return unit === undefined || stopped.includes(unit) ? [] : [unit];
-  });
+  const files = baseline.filesOf(machine);
+  const units = Object.keys(files).flatMap((path) => WANTS.exec(path)?.[1] ?? []);
+  // Until kubeadm has configured it, a kubelet exits as soon as it starts.
+  const needsKubelet = KUBELET_CONF in files || manifestPath('etcd') in files;
+  return [
+    ...units.filter((unit) => unit !== 'kubelet'),
+    ...(needsKubelet ? ['kubelet'] : []),
+  ].filter((unit) => !stopped.includes(unit));
 }

@@ -1,6 +1,7 @@
 import type { SeenMachine, SeenPod, SeenUnit } from '../../topology/scene-shape.ts';
+import { manifestPath } from '../../topology/static-pods.ts';
 import { enabledUnits } from './services.ts';
-import { wantedMachines, type Situation } from './situation.ts';
+import { isLeftAlone, managedMachines, type Situation } from './situation.ts';
 
 /**
  * True where all that runs has come to rest: what can serve does serve, and others have noticed.
@@ -9,8 +10,10 @@ import { wantedMachines, type Situation } from './situation.ts';
  * balancer sends requests to it and to no other; of the controller managers one works.
  */
 export function isSettled(situation: Situation): boolean {
-  const machines = situation.view.scene.machines.map((one) => withoutBrokenPods(situation, one));
-  const isUp = wantedMachines(situation).every(
+  const machines = situation.view.scene.machines.map((one) =>
+    withoutBrokenPods(situation, withInstalledPods(situation, one)),
+  );
+  const isUp = managedMachines(situation).every(
     (machine) =>
       !machine.isOn ||
       (machine.systemd.isBooted &&
@@ -21,6 +24,17 @@ export function isSettled(situation: Situation): boolean {
   const pods = machines.flatMap((machine) => machine.pods);
   const areOthersGone = pods.every((pod) => pod.hasManifest || pod.state === 'absent');
   return isUp && areOthersGone && areMembersServing(machines) && areServersReady(machines);
+}
+
+/** Nothing waits for a static pod that kubeadm hasn't set up, or on a host that is left alone. */
+function withInstalledPods(situation: Situation, machine: SeenMachine): SeenMachine {
+  const files = situation.baseline.filesOf(situation.cluster.machine(machine.name));
+  const pods = machine.pods.filter(({ apiserver, etcd, manager, name, scheduler, state }) =>
+    isLeftAlone(situation, machine.name)
+      ? (apiserver?.isReady ?? manager?.isLeader ?? scheduler?.isLeader ?? etcd?.leaderId)
+      : manifestPath(name) in files || state === 'running',
+  );
+  return { ...machine, pods };
 }
 
 /** A pod whose manifest the step wants broken is as good as removed: it will never serve. */

@@ -3,11 +3,13 @@ import type { Process } from '../../cluster/kernel/index.ts';
 import type { LabView } from '../../lessons/lesson.ts';
 import type { Start } from '../../lessons/starts.ts';
 import type { Cluster } from '../../topology/cluster.ts';
+import type { Baseline } from './baseline.ts';
 import type { Move } from './index.ts';
 
 /** What the way back is looked for from. */
 export interface Situation {
   readonly cluster: Cluster;
+  readonly baseline: Baseline;
   readonly view: LabView;
   /** How the cluster should stand. */
   readonly starts: readonly Start[];
@@ -19,6 +21,15 @@ export interface Situation {
 export function wantedMachines({ cluster, starts }: Situation): Machine[] {
   const dark = starts.flatMap((start) => (start.kind === 'off' ? [start.machine] : []));
   return [...cluster.machines.values()].filter(({ name }) => !dark.includes(name));
+}
+
+/** The hosts whose files, services and etcd member are repaired. */
+export function managedMachines(situation: Situation): Machine[] {
+  return wantedMachines(situation).filter(({ name }) => !isLeftAlone(situation, name));
+}
+
+export function isLeftAlone({ starts }: Situation, name: string): boolean {
+  return starts.some((start) => start.kind === 'left-alone' && start.machine === name);
 }
 
 /** The process of a machine that runs a program. */

@@ -21,6 +21,7 @@ export function findFirstUnmade(situation: Situation): number {
 /** What makes a cluster that is well stand as a step wants it. */
 export function* findStartMoves(situation: Situation): Generator<Move> {
   for (const start of situation.starts) {
+    if (start.kind === 'left-alone' || start.kind === 'outage') continue;
     if (!isSo(situation, start)) yield moveTo(situation, start);
   }
 }
@@ -53,10 +54,16 @@ function isSo(situation: Situation, start: Start): boolean {
       return machine!.files.read(start.path)?.includes(start.text) === true;
     case 'seen':
       return start.isSo(view);
+    case 'left-alone':
+    case 'outage':
+      return true;
   }
 }
 
-function moveTo(situation: Situation, start: Start): Move {
+function moveTo(
+  situation: Situation,
+  start: Exclude<Start, { kind: 'left-alone' | 'outage' }>,
+): Move {
   const { cluster, desk } = situation;
   const on = (name: string, line: string): Move => command(situation, cluster.machine(name), line);
   switch (start.kind) {

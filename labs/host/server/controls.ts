@@ -5,6 +5,7 @@ import { Gateway } from '../../topology/gateway.ts';
 import { machinesOf } from '../../topology/spec.ts';
 import { injectFault } from '../inject-fault.ts';
 import type { Entrance } from '../protocol/protocol.ts';
+import { Baseline } from '../repair/baseline.ts';
 import type { Session } from '../session.ts';
 import { Solver } from '../steps/solver.ts';
 
@@ -16,6 +17,7 @@ import { Solver } from '../steps/solver.ts';
 export class Controls {
   readonly gateway: Gateway;
   readonly solver: Solver;
+  readonly baseline: Baseline;
   readonly #session: Session;
 
   /** Errors: throws for a lesson that does not fit together, which is a bug of who wrote it */
@@ -26,6 +28,7 @@ export class Controls {
     const [workstation] = machinesOf(cluster.topology, 'workstation');
     this.gateway = new Gateway(() => workstation && cluster.machine(workstation.name));
     this.solver = new Solver(session);
+    this.baseline = new Baseline(cluster);
     this.#session = session;
   }
 

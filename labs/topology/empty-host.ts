@@ -1,0 +1,32 @@
+import type { Machine } from '../cluster/machine/index.ts';
+import type { MachineSpec, TopologySpec } from './spec.ts';
+import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
+
+/** Any one of these means that someone has configured the kubelet. */
+const KUBELET_FILES = [
+  '/etc/kubernetes/kubelet.conf',
+  '/etc/kubernetes/bootstrap-kubelet.conf',
+  '/var/lib/kubelet/config.yaml',
+];
+
+/** True for a host with a container runtime. A prebuilt etcd host has only etcd. */
+export function canBeNode({ role }: Pick<MachineSpec, 'role'>, topology: TopologySpec): boolean {
+  return role === 'control-plane' || role === 'worker' || (role === 'etcd' && !!topology.isEmpty);
+}
+
+/** True before `kubeadm init` or `join` has run on a host, and after `kubeadm reset`. */
+export function isEmptyHost({ files }: Machine): boolean {
+  return ![...KUBELET_FILES, ...staticPodNames.map(manifestPath)].some((path) =>
+    files.isFile(path),
+  );
+}
+
+/** Whether a host has a static pod's manifest, in place or where the Stop action moves it. */
+export function keepsManifest({ files }: Machine, pod: string): boolean {
+  return files.isFile(manifestPath(pod)) || files.isFile(shelvedPath(pod));
+}
+
+/** An etcdctl for a host's own member. One built by the guide doesn't listen on 127.0.0.1. */
+export function etcdctlOn({ isEmpty }: TopologySpec, { addresses }: Machine): string {
+  return isEmpty ? `etcdctl --endpoints=https://${addresses[0]}:2379` : 'etcdctl';
+}
