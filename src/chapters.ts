@@ -46,6 +46,10 @@ export const parts: readonly Part[] = [
     label: 'High availability',
     pages: ['quorum', 'leases', 'balancer', 'stacked', 'external', 'backup'],
   },
+  {
+    label: 'Build and maintain',
+    pages: ['build-stacked', 'build-external', 'certificates', 'upgrade'],
+  },
   { label: 'Practice', pages: ['incidents', 'playground', 'progress'] },
   { label: 'Components', pages: components },
   {

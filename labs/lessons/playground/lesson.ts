@@ -11,35 +11,35 @@ import {
   virtualTopology,
   withEmptyHosts,
   withKubeadm,
+  withNames,
   zonedTopology,
   type TopologySpec,
 } from '../../topology/spec.ts';
 import type { Lesson } from '../lesson.ts';
 import { choices, words } from './words.ts';
 
-/** Who tries what he has read elsewhere expects names to work. */
-const clusters = [
+const prebuilt = [
   ...[1, 2, 3, 5].map((machines) => stackedTopology(machines, 2)),
   virtualTopology(3, 2),
   externalTopology(3, 3, 2),
   zonedTopology(2),
   zonedTopology(3),
-  withEmptyHosts(stackedTopology(3, 2)),
-  withEmptyHosts(externalTopology(3, 3, 2)),
-].map(withKubeadm);
+];
 
-const topologies: ReadonlyMap<string, TopologySpec> = new Map(
-  [...clusters, ...[1, 2, 3, 4, 5].map((members) => etcdTopology(members))].map((topology) => [
-    topology.name,
-    topology,
-  ]),
-);
+const topologies = [
+  ...prebuilt.map(withKubeadm),
+  ...[stackedTopology(3, 2), externalTopology(3, 3, 2)].map(withEmptyHosts),
+  ...[1, 2, 3, 4, 5].map((members) => etcdTopology(members)),
+];
 
 /** The playground's lab for each choice, in their order. */
 export const playgrounds: readonly Lesson[] = choices.map(({ id, profile, title }) => ({
   words: { ...words, id: `${words.id}/${id}`, title, profile },
   seed: id,
-  topology: topologies.get(id)!,
+  topology: topologies.find(({ name }) => name === id)!,
+  earlierRevisions: prebuilt
+    .filter(({ name }) => name === id)
+    .map((topology) => ({ seed: id, topology: withNames(topology) })),
   checks: {},
   starts: {},
 }));
