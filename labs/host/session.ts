@@ -308,8 +308,9 @@ export class Session {
     const canConnect = (from: string, to: string, port: number) =>
       reachability(this.cluster.machine(from), this.cluster.machine(to), port) !== 'blocked';
     const history = (key: string) => newestMember(this.cluster)?.history(key) ?? [];
+    const file = (host: string, path: string) => this.cluster.machine(host).files.read(path);
     const scene = this.takeScene();
-    return { scene, commands: this.#commands, object, objects, canConnect, history };
+    return { scene, commands: this.#commands, object, objects, canConnect, history, file };
   }
 
   #apply(input: Input): void {

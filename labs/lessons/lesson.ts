@@ -35,6 +35,8 @@ export interface LabView {
   readonly canConnect?: (from: string, to: string, port: number) => boolean;
   /** Every value of an etcd key that hasn't been compacted, oldest first. */
   readonly history?: (key: string) => readonly string[];
+  /** The contents of a file on a host, or undefined if there's no such file. */
+  readonly file?: (host: string, path: string) => string | undefined;
 }
 
 /** How many finished command lines a lab remembers for its checks. */
