@@ -2,9 +2,11 @@ import type { Machine } from '../cluster/machine/index.ts';
 import type { MachineSpec, TopologySpec } from './spec.ts';
 import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
 
+export const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
+
 /** Any one of these means that someone has configured the kubelet. */
 const KUBELET_FILES = [
-  '/etc/kubernetes/kubelet.conf',
+  KUBELET_CONF,
   '/etc/kubernetes/bootstrap-kubelet.conf',
   '/var/lib/kubelet/config.yaml',
 ];

@@ -92,6 +92,8 @@ export interface SeenMachine {
   readonly lostPowerUs?: number;
   /** True while it has no part in a cluster: kubeadm hasn't set it up yet, or has reset it. */
   readonly isEmpty?: boolean;
+  /** True while `kubeadm init` or `join` runs on it. */
+  readonly isJoining?: boolean;
   readonly units: readonly SeenUnit[];
   /** Static pods, on a control-plane machine. */
   readonly pods: readonly SeenPod[];

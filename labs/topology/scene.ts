@@ -63,6 +63,7 @@ export function seeMachine(cluster: Cluster, spec: MachineSpec): SeenMachine {
   const more = {
     ...off,
     ...(canBeNode(spec, cluster.topology) && isEmptyHost(machine) && { isEmpty: true }),
+    ...(isJoining(machine) && { isJoining: true }),
     ...application,
     ...(userPods.length > 0 && { userPods, guests: userPods }),
     ...(isRuntimeStopped(machine) && { isRuntimeStopped: true }),
@@ -133,6 +134,13 @@ function applicationOn({ netns }: Machine): SeenApplication {
 function isRuntimeStopped({ isOn, systemd }: Machine): boolean {
   const unit = isOn ? systemd.find('containerd.service') : undefined;
   return unit?.state === 'inactive' || unit?.state === 'failed';
+}
+
+function isJoining({ processes }: Machine): boolean {
+  return [...processes.values()].some(
+    ({ argv: [program = '', command] }) =>
+      (command === 'init' || command === 'join') && baseName(program) === 'kubeadm',
+  );
 }
 
 function isProxyFrozen({ processes }: Machine): boolean {

@@ -59,6 +59,13 @@ export class ClusterIndex {
     );
   }
 
+  /** True until the reader has set up the first API server. */
+  get isUnbuilt(): boolean {
+    return this.components('kube-apiserver').every(
+      ({ host, status }) => status === 'absent' || this.host(host)?.isEmpty,
+    );
+  }
+
   get isEtcdFull(): boolean {
     return this.components('etcd').some(({ problem }) => problem === 'NOSPACE');
   }
@@ -69,7 +76,8 @@ export class ClusterIndex {
     return (
       all.find(({ role }) => role === 'leader') ??
       all.find(({ status }) => status === 'running') ??
-      all.find(({ status }) => status !== 'off') ??
+      all.find(({ status }) => status !== 'off' && status !== 'absent') ??
+      all.find(({ host }) => !this.host(host)?.isEmpty) ??
       all[0]!
     );
   }

@@ -19,7 +19,11 @@ export function summarize(view: ViewName, { boxes }: Drawing): string {
   const sentences = [
     `${TITLES[view]} diagram`,
     ...(problems.length === 0
-      ? ['Everything shown is healthy']
+      ? [
+          boxes.some(({ tone }) => tone === 'absent')
+            ? 'Nothing is broken, but some components aren’t set up'
+            : 'Everything shown is healthy',
+        ]
       : problems.map(({ label }) => label)),
     ...rest.map(({ label }) => label),
   ];

@@ -1,13 +1,13 @@
 import type { Process, TraceEvent } from '../../cluster/kernel/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
+import { KUBELET_CONF } from '../../topology/empty-host.ts';
 import type { MachineFiles } from '../../topology/profiles/machine-files.ts';
 import type { TopologySpec } from '../../topology/spec.ts';
 import { manifestPath, staticPodNames } from '../../topology/static-pods.ts';
 
 const INSTALLERS = new Set(['kubeadm', 'apt', 'apt-get', 'apt-mark']);
 const MANIFESTS = staticPodNames.map(manifestPath);
-export const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
 
 /** Files that the kubeadm guides have the reader edit, or that the kubelet renews by itself. */
 const UNMANAGED = /^\/(etc\/apt|var\/lib\/(apt|dpkg|kubelet\/pki)|root\/\.kube)\//;

@@ -1,7 +1,7 @@
 import type { KubeletView } from '../../cluster/kubelet/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
+import { KUBELET_CONF } from '../../topology/empty-host.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { KUBELET_CONF } from './baseline.ts';
 import type { Move } from './index.ts';
 import {
   command,

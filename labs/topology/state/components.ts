@@ -7,6 +7,7 @@ import type { KubeletView } from '../../cluster/kubelet/index.ts';
 import type { Container, ContainerdView } from '../../cluster/kubelet/runtime/index.ts';
 import type { Service } from '../../cluster/machine/index.ts';
 import type { SchedulerView } from '../../cluster/scheduler/index.ts';
+import { KUBELET_CONF } from '../empty-host.ts';
 import { manifestPath } from '../static-pods.ts';
 import type { EtcdObserver } from './etcd.ts';
 import type { ObservedHost } from './hosts.ts';
@@ -35,21 +36,40 @@ export function componentStates(
   etcd: EtcdObserver,
 ): ComponentState[] {
   return hosts.flatMap((host) =>
-    host.components.map((name) => {
-      const found = statusOf(host, name);
-      const obstacle = found === 'starting' ? startFailure(host, name) : undefined;
-      const status = obstacle ? 'crashing' : found;
-      const exclusion = name === 'etcd' && etcd.exclusionOf(host);
-      return {
-        host: host.name,
-        name,
-        status,
-        ...(status === 'running' && detailsOf(host, name)),
-        ...(obstacle && { problem: obstacle }),
-        ...(exclusion && { problem: exclusion }),
-      };
-    }),
+    host.components.filter((name) => isListed(host, name)).map((name) => stateOf(host, name, etcd)),
   );
+}
+
+function isListed(host: ObservedHost, name: ComponentName): boolean {
+  return host.planned.includes(name) || host.hasRun(name) || name === 'containerd';
+}
+
+function stateOf(host: ObservedHost, name: ComponentName, etcd: EtcdObserver): ComponentState {
+  const found = withSetup(host, name, statusOf(host, name));
+  const obstacle = found === 'starting' ? startFailure(host, name) : undefined;
+  const status = obstacle ? 'crashing' : found;
+  const exclusion = name === 'etcd' && status !== 'absent' && etcd.exclusionOf(host);
+  return {
+    host: host.name,
+    name,
+    status,
+    ...(status === 'running' && detailsOf(host, name)),
+    ...(obstacle && { problem: obstacle }),
+    ...(exclusion && { problem: exclusion }),
+  };
+}
+
+/** A component that isn't set up yet, or that kubeadm is working on, hasn't failed. */
+function withSetup(host: ObservedHost, name: ComponentName, status: Status): Status {
+  const isDown = status === 'stopped' || status === 'crashing';
+  if (!isDown || !host.canBeNode || name === 'containerd') return status;
+  const command = host.process('kubeadm')?.argv[1] ?? '';
+  if (host.isEmpty || command === 'reset') return 'absent';
+  if (status === 'crashing' && name !== 'kubelet') return status;
+  const isSetUp =
+    name === 'kubelet' || host.hasRun(name) || host.machine.files.isFile(manifestPath(name));
+  if (!isSetUp) return 'absent';
+  return ['init', 'join', 'upgrade'].includes(command) ? 'starting' : status;
 }
 
 function statusOf(host: ObservedHost, name: ComponentName): Status {
@@ -115,7 +135,7 @@ function detailsOf(host: ObservedHost, name: ComponentName): Details {
     case 'etcd':
       if (view.leaderId === '') return { problem: 'no leader' };
       return {
-        role: view.role === 'leader' ? 'leader' : 'follower',
+        role: memberRole(view),
         ...(view.hasNoSpace && { problem: 'NOSPACE' }),
       };
     case 'apiserver':
@@ -125,7 +145,8 @@ function detailsOf(host: ObservedHost, name: ComponentName): Details {
       return { role: view.isLeader ? 'leader' : 'standby' };
     case 'kubelet':
       if (host.process('containerd')?.state !== 'running') return { problem: 'no runtime' };
-      return view.hasLostNetwork ? { problem: 'no CNI config' } : {};
+      if (view.hasLostNetwork) return { problem: 'no CNI config' };
+      return awaitsCniPlugin(host) ? { problem: 'no CNI yet' } : {};
     case 'haproxy':
       return {
         ...virtualIpRole(host),
@@ -135,6 +156,17 @@ function detailsOf(host: ObservedHost, name: ComponentName): Details {
     case undefined:
       return {};
   }
+}
+
+function memberRole(view: EtcdView): 'leader' | 'follower' | 'learner' {
+  if (view.role === 'leader') return 'leader';
+  const isLearner = view.members().some((one) => one.ID === view.memberId && one.isLearner);
+  return isLearner ? 'learner' : 'follower';
+}
+
+/** The standalone kubelet of an etcd host needs no pod network. */
+function awaitsCniPlugin({ machine: { files }, needsCniPlugin }: ObservedHost): boolean {
+  return needsCniPlugin && files.isFile(KUBELET_CONF) && !files.list('/etc/cni/net.d')?.length;
 }
 
 function virtualIpRole({ components, machine }: ObservedHost): Details {

@@ -70,7 +70,11 @@ export class ConnectionObserver {
       .map((end) => ({ ...end, configured: configuredServers(end.host, end.name), known: [] }));
     this.#nodeRoutes = all('kubelet').flatMap((kubelet): Route[] => [
       { from: kubelet, to: { host: kubelet.host, name: 'containerd' } },
-      ...all('kube-apiserver').map((from) => ({ from, to: kubelet, port: KUBELET_PORT })),
+      ...(kubelet.host.role === 'etcd' ? [] : all('kube-apiserver')).map((from) => ({
+        from,
+        to: kubelet,
+        port: KUBELET_PORT,
+      })),
     ]);
     this.#peerRoutes = all('etcd').flatMap((from, index, members) =>
       members.slice(index + 1).map((to) => ({ from, to })),
@@ -80,10 +84,16 @@ export class ConnectionObserver {
   read(components: readonly ComponentState[]): ConnectionState[] {
     const find: FindState = (end) =>
       components.find(({ host, name }) => name === end.name && host === end.host.name);
-    const routes = [...this.#clients.flatMap((one) => this.#routesOf(one)), ...this.#nodeRoutes];
+    const exists = (end: End): boolean =>
+      end.name === 'kubectl' || (find(end)?.status ?? 'absent') !== 'absent';
+    const bothExist = ({ from, to }: Route): boolean => exists(from) && exists(to);
+    const routes = [
+      ...this.#clients.filter(exists).flatMap((one) => this.#routesOf(one)),
+      ...this.#nodeRoutes.filter(bothExist),
+    ];
     return [
       ...routes.map((route) => stateOf(route, clientStatus(route, find))),
-      ...this.#peerRoutes.map((route) => stateOf(route, peerStatus(route, find))),
+      ...this.#peerRoutes.filter(bothExist).map((route) => stateOf(route, peerStatus(route, find))),
     ];
   }
 
@@ -102,7 +112,9 @@ export class ConnectionObserver {
 
   #serverAt(client: End, address: string): End | undefined {
     const host = this.#hostAt(client.host, address);
-    const name = SERVERS[client.name]?.find((server) => host?.components.includes(server));
+    const name = SERVERS[client.name]?.find(
+      (server) => host?.planned.includes(server) || host?.hasRun(server),
+    );
     return host && name && { host, name };
   }
 
@@ -136,7 +148,8 @@ function clientStatus(
   const isActive = client
     ? ['running', 'starting', 'crashing'].includes(client.status)
     : from.host.machine.isOn;
-  if (!isActive) return 'idle';
+  // A load balancer may list API servers that aren't set up yet.
+  if (!isActive || (from.name === 'haproxy' && server?.status === 'absent')) return 'idle';
   const network =
     port === undefined ? 'ok' : reachability(from.host.machine, to.host.machine, port);
   if (network === 'blocked') return network;

@@ -25,7 +25,8 @@ export class EtcdObserver {
   constructor(kernel: Kernel, hosts: readonly ObservedHost[]) {
     this.#hosts = hosts.filter(({ components }) => components.includes('etcd'));
     kernel.trace.observe(({ kind, what }) => {
-      if ((kind === 'spawn' || kind === 'exit') && baseName(what) === 'etcd') this.update();
+      if (kind !== 'spawn' && kind !== 'exit') return;
+      if (['etcd', 'kubeadm'].includes(baseName(what))) this.update();
     });
   }
 
@@ -35,9 +36,11 @@ export class EtcdObserver {
 
   update(): EtcdState {
     const members = this.#readMembers();
+    if (members.length === 0 && !this.#hosts.some(hasMember)) this.#source = undefined;
     const running = members.filter(({ process }) => process.state === 'running');
     this.#chooseSource(members, running);
-    const { source } = this;
+    // Before a new cluster's first election, its members only know whom they're waiting for.
+    const source = this.source ?? running[0]?.view;
     const voters = source ? votersOf(source) : [];
     const own = running.filter(
       ({ view }) => view.clusterId === source?.clusterId && voters.includes(view.memberId),
@@ -86,6 +89,11 @@ export class EtcdObserver {
       .sort((a, b) => b.size - a.size || (arePeers(a, b) ? b.view.revision - a.view.revision : 0));
     if (best) this.#source = best.process;
   }
+}
+
+/** After the last member's host is reset, the cluster and its objects are gone. */
+function hasMember(host: ObservedHost): boolean {
+  return host.hasRun('etcd');
 }
 
 function votersOf(view: EtcdView): string[] {

@@ -2,20 +2,24 @@ import type { Process } from '../../cluster/kernel/index.ts';
 import type { Container, ContainerdView, Sandbox } from '../../cluster/kubelet/runtime/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import type { Cluster } from '../cluster.ts';
+import { canBeNode, isEmptyHost } from '../empty-host.ts';
 import type { MachineRole, TopologySpec } from '../spec.ts';
-import { staticPodsOf } from '../static-pods.ts';
+import { staticPodNames, staticPodsOf } from '../static-pods.ts';
 import { hasSameItems } from './memoize.ts';
 import type { ComponentName } from './state-shape.ts';
 
 const NODE_COMPONENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
+const POSSIBLE_ON_NODES = [...staticPodNames, ...NODE_COMPONENTS];
+const TRACKED = new Set<string>(POSSIBLE_ON_NODES);
 
 export function observeHosts(cluster: Cluster): ObservedHost[] {
   const { kernel, topology } = cluster;
   const hosts = topology.machines.map(
-    ({ name, role }) => new ObservedHost(cluster.machine(name), role, componentsOf(role, topology)),
+    ({ name, role }) => new ObservedHost(cluster.machine(name), role, topology),
   );
-  kernel.trace.observe(({ kind, from }) => {
-    if (kind === 'spawn' || kind === 'exit') hosts.find(({ name }) => name === from)?.invalidate();
+  kernel.trace.observe(({ kind, from, what }) => {
+    if (kind !== 'spawn' && kind !== 'exit') return;
+    hosts.find(({ name }) => name === from)?.handleProcessChange(baseName(what));
   });
   return hosts;
 }
@@ -44,22 +48,46 @@ export class ObservedHost {
   readonly name: string;
   readonly machine: Machine;
   readonly role: MachineRole;
+  /** What the host is meant to run. */
+  readonly planned: readonly ComponentName[];
+  /** What it can run: kubeadm can make any node a control-plane node. */
   readonly components: readonly ComponentName[];
+  readonly canBeNode: boolean;
+  /** True if it has no pod network until the reader installs one. */
+  readonly needsCniPlugin: boolean;
+  readonly #hasRun = new Set<string>();
   readonly #processes = new Map<string, Process>();
   /** Stays valid while containerd is stopped, because containers outlive it. */
   #runtime: ContainerdView | undefined;
   #runningPods: readonly Sandbox[] = [];
   #isStale = true;
 
-  constructor(machine: Machine, role: MachineRole, components: readonly ComponentName[]) {
+  constructor(machine: Machine, role: MachineRole, topology: TopologySpec) {
     this.name = machine.name;
     this.machine = machine;
     this.role = role;
-    this.components = components;
+    this.planned = componentsOf(role, topology);
+    this.canBeNode = canBeNode({ role }, topology);
+    this.components = this.canBeNode ? POSSIBLE_ON_NODES : this.planned;
+    this.needsCniPlugin = topology.isEmpty === true;
+    if (!topology.isEmpty && !this.isEmpty) for (const name of this.planned) this.#hasRun.add(name);
+    for (const program of TRACKED) this.handleProcessChange(program);
   }
 
-  invalidate(): void {
+  get isEmpty(): boolean {
+    return this.canBeNode && isEmptyHost(this.machine);
+  }
+
+  handleProcessChange(program: string): void {
     this.#isStale = true;
+    if (program === 'kubeadm' && this.isEmpty) this.#hasRun.clear();
+    if (TRACKED.has(program) && !this.#hasRun.has(program) && this.process(program))
+      this.#hasRun.add(program);
+  }
+
+  /** Tells a component that was stopped from one that was never set up. A reset starts over. */
+  hasRun(program: string): boolean {
+    return this.#hasRun.has(program);
   }
 
   /** The sandboxes that have a live container. */
@@ -68,7 +96,7 @@ export class ObservedHost {
     return this.#runningPods;
   }
 
-  process(name: ComponentName): Process | undefined {
+  process(name: string): Process | undefined {
     this.#scan();
     return this.#processes.get(name);
   }

@@ -25,7 +25,7 @@ const REQUESTS_MAX = 40;
 /** The resolver's default timeout. */
 const LOOKUP_TIMEOUT_US = 5 * SECOND;
 /** Their traffic is probes, tunnels, forwarded lookups and calls to the control plane. */
-const INFRASTRUCTURE = /^(kube.*|etcd.*|containerd|coredns|haproxy|ssh)$/;
+const INFRASTRUCTURE = /^(kube.*|etcd.*|containerd|coredns|haproxy|lab-cni|ssh)$/;
 /** sshd, and the ports of the kubelet and kube-proxy. */
 const SYSTEM_PORTS = new Set([22, 10_248, 10_249, 10_250, 10_256]);
 
@@ -162,8 +162,8 @@ export class RequestLog implements Tap {
 
   #serviceAt({ netns }: Process, { address, port }: Destination): string | undefined {
     const isNode = this.#hosts.some(
-      ({ components, machine }) =>
-        components.includes('kubelet') &&
+      ({ canBeNode, machine }) =>
+        canBeNode &&
         (address.startsWith('127.') ? machine.netns === netns : machine.netns.holds(address)),
     );
     const service = this.#services().find(

@@ -27,14 +27,17 @@ export type ComponentName =
   | 'haproxy'
   | 'keepalived';
 
-/** A component that belongs on a host. It's listed whether or not it runs. */
+/** A component that a host is meant to run, whether or not it does, or that it runs anyway. */
 export interface ComponentState {
   readonly host: string;
   readonly name: ComponentName;
-  /** 'off': the host has no power. 'crashing': it exited and is waiting to be restarted. */
-  readonly status: 'running' | 'starting' | 'crashing' | 'stopped' | 'frozen' | 'off';
+  /**
+   * 'off': the host has no power. 'crashing': it exited and is waiting to be restarted.
+   * 'absent': nobody has set it up yet, or `kubeadm reset` removed it.
+   */
+  readonly status: 'running' | 'starting' | 'crashing' | 'stopped' | 'frozen' | 'off' | 'absent';
   /** For keepalived and its HAProxy, 'leader' means that the host holds the virtual IP. */
-  readonly role?: 'leader' | 'follower' | 'standby';
+  readonly role?: 'leader' | 'follower' | 'learner' | 'standby';
   /** Why it can't do its job or can't start, in at most 16 characters: `no leader`. */
   readonly problem?: string;
 }

@@ -144,7 +144,8 @@ function failureHops(call: Call, backend: readonly Call[], state: ClusterState):
 /** etcd comes first, because API servers fail without it. */
 function apiOutage(state: ClusterState): TraceHop | undefined {
   const { available, hasQuorum, members } = state.etcd;
-  if (hasQuorum) return findOutage(state, 'kube-apiserver', 'nothing serves the request');
+  if (hasQuorum || members === 0)
+    return findOutage(state, 'kube-apiserver', 'nothing serves the request');
   const consequence = "the API server can't read or write";
   if (members === 1) return findOutage(state, 'etcd', consequence);
   const member = state.components.find(({ name, role }) => name === 'etcd' && !role);

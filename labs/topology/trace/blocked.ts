@@ -13,6 +13,7 @@ const statuses = {
   stopped: 'is stopped',
   frozen: 'is frozen',
   off: 'is powered off',
+  absent: "isn't set up",
 } as const;
 
 /** Finds the first piece of unfinished work whose component can't do it. */

@@ -37,6 +37,7 @@ const HINTS: Readonly<Record<ComponentName, Wording>> = {
 
 const NOT_RUNNING: Readonly<Record<Exclude<ComponentState['status'], 'running'>, State>> = {
   off: { tone: 'off', details: [['off']] },
+  absent: { tone: 'absent', details: [['not set up']] },
   stopped: { tone: 'fault', icon: 'cross', details: [['stopped']] },
   frozen: { tone: 'fault', icon: 'pause', details: [['frozen']] },
   crashing: {
@@ -104,6 +105,8 @@ function stateOf(index: ClusterIndex, component: ComponentState): State {
   if (status !== 'running') return NOT_RUNNING[status];
   if (name === 'etcd') return etcdState(index, component);
   if (name === 'haproxy') return balancerState(index, component);
+  if (problem === 'no CNI yet')
+    return { tone: 'pending', icon: 'clock', details: [[problem, 'no CNI']] };
   if (problem) {
     const wording = problem === 'no runtime' ? [problem, 'no CRI'] : [problem];
     return { tone: 'degraded', icon: 'warning', details: [wording] };
@@ -132,6 +135,8 @@ function etcdState(index: ClusterIndex, { problem, role }: ComponentState): Stat
     return { tone: 'degraded', icon: 'warning', details: [wording] };
   }
   if (problem) return { tone: 'degraded', icon: 'warning', details: [[problem]] };
+  if (role === 'learner')
+    return { tone: 'pending', icon: 'clock', details: [['learner: no vote yet', 'learner']] };
   if (index.components('etcd').length === 1) return { tone: 'normal', details: [] };
   if (role !== 'leader') return { tone: 'normal', details: [['follower']] };
   const wording = [
@@ -150,6 +155,9 @@ function balancerState(index: ClusterIndex, { host, role }: ComponentState): Sta
   const details = [
     [`${count} API server${servers.length === 1 ? '' : 's'} up`, `${count} up`, `${up} up`],
   ];
+  if (servers.length === 0)
+    return { tone: 'inactive', details: [['no backends configured', 'no backends']] };
+  if (index.isUnbuilt) return { tone: 'inactive', details: [['no API server yet', 'waiting']] };
   if (up === 0) return { tone: 'degraded', icon: 'warning', details };
   return { tone: role === 'standby' ? 'inactive' : 'normal', details };
 }

@@ -1,4 +1,9 @@
-import type { ComponentName, SeenLink, SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type {
+  ComponentName,
+  ComponentState,
+  SeenLink,
+  SeenMachine,
+} from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import type { Appearance } from '../shapes/boxes.ts';
 import { listing, type Wording } from '../shapes/text.ts';
@@ -10,7 +15,7 @@ const LINK_FAULTS: Readonly<Record<SeenLink['state'], readonly [string, string]>
   slow: ['slow link to', 'slow link'],
   lossy: ['packet loss to', 'packet loss'],
 };
-const NODE_COMPONENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
+const NODE_COMPONENTS: readonly ComponentName[] = ['kubelet', 'containerd', 'kube-proxy'];
 
 interface Options {
   /** The components that the view draws. The card reports faults in the node's other ones. */
@@ -27,7 +32,8 @@ export function hostAppearance(
 ): Appearance {
   const { isOn, name } = host;
   const node = index.node(name);
-  const isNode = host.role === 'worker' || host.role === 'control-plane';
+  const isMeantAsNode = host.role === 'worker' || host.role === 'control-plane';
+  const isNode = node !== undefined || (isMeantAsNode && !host.isEmpty);
   const base = { name: [name], target: { type: 'host', host: name } } as const;
   const readiness = node ? (node.isReady ? 'Ready' : 'NotReady') : 'not registered';
   if (!isOn) {
@@ -41,7 +47,9 @@ export function hostAppearance(
     ];
     return { ...base, tone: 'fault', icon: 'cross', details: [wording] };
   }
-  const causes = [...hostFaults(index, host), ...(isNode ? hiddenFaults(index, name, drawn) : [])];
+  const causes = [...hostFaults(index, host), ...hiddenFaults(index, host, drawn)];
+  const setup = causes.length === 0 && setupAppearance(index, host);
+  if (setup) return { ...base, ...setup };
   const faults = [
     ...(isNode && !node?.isReady ? [[readiness]] : []),
     ...causes,
@@ -55,12 +63,42 @@ export function hostAppearance(
     const statusTone = causes.length > 0 ? 'fault' : 'degraded';
     return { ...base, tone: 'degraded', statusTone, icon: 'warning', details: [wording] };
   }
+  const extra = extraRole(index, host);
   if (!isNode) return { ...base, tone: 'normal', details: [] };
   if (node?.isCordoned)
     return { ...base, tone: 'pending', icon: 'pause', details: [['Ready · cordoned', 'cordoned']] };
   const status = index.isApiServing ? ['Ready'] : ['last reported Ready', 'was Ready'];
-  const wording = [...(note ? [`${note} · ${status[0]}`] : []), ...status];
+  const notes = extra ?? (note ? [note] : []);
+  const wording = [...notes.map((text) => `${text} · ${status[0]}`), ...status];
   return { ...base, tone: 'normal', details: [wording] };
+}
+
+/** A host that the reader hasn't finished setting up isn't broken. */
+function setupAppearance(
+  index: ClusterIndex,
+  { isEmpty, name }: SeenMachine,
+): Pick<Appearance, 'details' | 'icon' | 'tone'> | undefined {
+  const node = index.node(name);
+  const pending = (...wording: Wording) =>
+    ({ tone: 'pending', icon: 'clock', details: [wording] }) as const;
+  if (isEmpty && node) return pending('empty, but its Node remains', 'Node remains');
+  if (isEmpty) return { tone: 'inactive', details: [['empty host', 'empty']] };
+  const kubelet = index.component(name, 'kubelet');
+  if (node?.isReady || index.host(name)?.role === 'etcd') return undefined;
+  if (node && kubelet.problem === 'no CNI yet') return pending('NotReady · no CNI yet', 'NotReady');
+  const isJoining = !node && index.host(name)?.isJoining;
+  return isJoining ? pending('being set up', 'setting up') : undefined;
+}
+
+/** What a host runs that its card has no place for, since the layout follows the hosts' names. */
+function extraRole(index: ClusterIndex, { name, role }: SeenMachine): Wording | undefined {
+  const runs = (component: ComponentName): boolean =>
+    index.components(component).some(({ host, status }) => host === name && status !== 'absent');
+  if (role !== 'control-plane' && runs('kube-apiserver')) return ['control plane', 'CP'];
+  if (role === 'etcd') return ['worker node', 'worker'];
+  if (role !== 'control-plane') return undefined;
+  if (!runs('kube-apiserver')) return ['worker node', 'worker'];
+  return index.hosts('etcd').length > 0 && runs('etcd') ? ['with stacked etcd', 'etcd'] : undefined;
 }
 
 /** Faults in a host's network and disk. */
@@ -89,11 +127,17 @@ function peersOf({ scene }: ClusterIndex, host: string, state: string): string[]
 
 function hiddenFaults(
   index: ClusterIndex,
-  host: string,
+  { name: host, role }: SeenMachine,
   drawn: readonly ComponentName[],
 ): Wording[] {
-  return NODE_COMPONENTS.filter((name) => !drawn.includes(name)).flatMap((name) => {
-    const { details, tone } = componentAppearance(index, index.component(host, name));
+  const isHidden = ({ name }: ComponentState): boolean =>
+    NODE_COMPONENTS.includes(name)
+      ? !drawn.includes(name)
+      : role === 'worker' || (role === 'etcd' && name !== 'etcd');
+  const hidden = index.state.components.filter((one) => one.host === host && isHidden(one));
+  return hidden.flatMap((component) => {
+    const { name } = component;
+    const { details, tone } = componentAppearance(index, component);
     const status = details[0]?.at(-1);
     return tone === 'fault' ? [[status === 'no CNI' ? status : `${name} ${status}`]] : [];
   });
@@ -109,6 +153,7 @@ export function apiAppearance(index: ClusterIndex, title: string): Appearance {
     details: [wording],
   });
 
+  if (index.isUnbuilt) return { ...base, tone: 'inactive', details: [['no cluster yet']] };
   if (!index.state.etcd.hasQuorum)
     return fault('etcd has no quorum: writes fail', 'etcd has no quorum', 'no quorum');
   if (!index.isApiServing)

@@ -1,5 +1,5 @@
 /* The lines between hosts. Many-to-many connections share a bus to save space. */
-import type { ConnectionState } from '../../../labs/host/protocol/protocol.ts';
+import type { ConnectionState, SeenMachine } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawNote } from '../shapes/boxes.ts';
 import { bottom, centerX, centerY, rect, right } from '../shapes/geometry.ts';
@@ -67,11 +67,16 @@ function drawExternalEtcd(index: ClusterIndex, layout: ArchitectureLayout): Part
   if (etcd.hosts.length === 0) return [];
   const y = Math.round((etcd.bottom + controlPlane.top) / 2) + 2;
   const calls = index.connections({ name: 'kube-apiserver' }, { name: 'etcd' });
-  const sources = controlPlane.hosts.map(({ card, host, layout: { apiserver, laneX } }) => ({
+  const [clients, servers] = [
+    hostsIn(controlPlane.hosts, calls, 'from'),
+    hostsIn(etcd.hosts, calls, 'to'),
+  ];
+  if (clients.length === 0 || servers.length === 0) return [];
+  const sources = clients.map(({ card, host, layout: { apiserver, laneX } }) => ({
     host: host.name,
     points: controlPlane.exit(card, [laneX, apiserver.y], y),
   }));
-  const sinks = etcd.hosts.map(({ card, host, layout: { member } }) => ({
+  const sinks = servers.map(({ card, host, layout: { member } }) => ({
     host: host.name,
     points: etcd.exit(card, [centerX(member) - 20, bottom(member)], y).toReversed(),
   }));
@@ -99,11 +104,16 @@ function drawTunnels(index: ClusterIndex, layout: ArchitectureLayout): Partial<S
   const calls = index
     .connections({ name: 'kube-apiserver' }, { name: 'kubelet' })
     .filter(({ to }) => index.host(to.host)?.role === 'worker');
-  const sources = controlPlane.hosts.map(({ card, host, layout: { apiserver } }) => ({
+  const [clients, servers] = [
+    hostsIn(controlPlane.hosts, calls, 'from'),
+    hostsIn(workers.hosts, calls, 'to'),
+  ];
+  if (clients.length === 0 || servers.length === 0) return [];
+  const sources = clients.map(({ card, host, layout: { apiserver } }) => ({
     host: host.name,
     points: controlPlane.exit(card, [right(apiserver) - 16, bottom(apiserver)], above),
   }));
-  const sinks = workers.hosts.map(({ card, host, layout: { kubelet } }) => ({
+  const sinks = servers.map(({ card, host, layout: { kubelet } }) => ({
     host: host.name,
     points: workers.exit(card, [centerX(kubelet) + 12, kubelet.y], below).toReversed(),
   }));
@@ -128,6 +138,15 @@ function drawTunnels(index: ClusterIndex, layout: ArchitectureLayout): Partial<S
           : [drawNote('tunnel', room, { wording: ['logs, exec'], anchor: 'end' })],
     },
   ];
+}
+
+/** A bus only reaches the hosts that use it. */
+function hostsIn<T extends { readonly host: SeenMachine }>(
+  hosts: readonly T[],
+  calls: readonly ConnectionState[],
+  end: 'from' | 'to',
+): T[] {
+  return hosts.filter(({ host }) => calls.some((call) => call[end].host === host.name));
 }
 
 interface Branch {

@@ -36,13 +36,15 @@ function drawKubectl(index: ClusterIndex, area: Rect): Box[] {
     .slice(0, 1)
     .map((host) => {
       const fault = kubectlProblem(index, host);
+      const isUnconfigured = index.connections({ name: 'kubectl' }).length === 0;
+      const note = isUnconfigured ? ['no kubeconfig', 'no config'] : ['you'];
       const box = drawBox('plain', area, {
         name: ['kubectl'],
         fullName: `kubectl on ${host.name}`,
         target: { type: 'component', host: host.name, name: 'kubectl' },
         ...(fault
           ? { tone: 'degraded', icon: 'warning', details: [fault] }
-          : { tone: 'normal', details: [['you']] }),
+          : { tone: 'normal', details: [note] }),
       });
       return { ...box, host: host.name };
     });

@@ -40,7 +40,8 @@ export function layOutArchitecture(
   const gap = spacing.tier;
   const row = (y: number, x = 0): Rect => rect(x, y, width - x, 0);
   const narrow = isNarrow(width);
-  const top = index.components('etcd').length > 2 ? spacing.top : 0;
+  const members = index.hosts('etcd').length || index.hosts('control-plane').length;
+  const top = members > 2 ? spacing.top : 0;
   const etcd = new Tier(index.hosts('etcd'), row(top), { gap, minWidth: 96 }, (card) =>
     layOutEtcdHost(card, spacing),
   );

@@ -110,6 +110,7 @@ function drawWatch(
   { card, hosts, proxy }: NetworkCard,
 ): Partial<Shapes> {
   const [connection] = index.connections({ host: hosts[0]!, name: 'kube-proxy' });
+  if (index.component(hosts[0]!, 'kube-proxy').status === 'absent') return {};
   const isFirstRow = card.y === layout.workers[0]!.y;
   const x = centerX(proxy!);
   const points = isFirstRow

@@ -107,7 +107,7 @@ export function drawNode(
     drawn: ['kube-proxy'],
     note: index.node(name)?.podCIDR,
   });
-  const isWriting = index.component(name, 'kube-proxy').status === 'running';
+  const { status } = index.component(name, 'kube-proxy');
   const shapes = combine(
     { boxes: drawHostCard(host, card, captionOf(card, 'bottom'), look) },
     {
@@ -122,7 +122,7 @@ export function drawNode(
       `writes-${name}`,
       'call',
       vertical(proxy, area, centerX(area)),
-      isWriting ? 'ok' : 'failing',
+      status === 'running' ? 'ok' : status === 'absent' ? 'idle' : 'failing',
     ),
   );
   const rules = new Map(services.map((service, at) => [serviceKey(service), tables[at]!]));

@@ -46,12 +46,19 @@ export function drawControlPlane(
   const hosts = machines.map(({ name }) => name);
   const looks = machines.map((host) => hostAppearance(index, host, { drawn: ['kube-proxy'] }));
   const unhealthy = looks.filter(({ tone }) => isProblem(tone)).length;
+  const built = machines.filter(({ isEmpty, isOn }) => !isEmpty || !isOn).length;
   const look: Appearance =
     looks.length === 1
       ? looks[0]!
       : {
           name: ['Control plane'],
-          details: [[`${hosts.length - unhealthy} of ${hosts.length} healthy`]],
+          details: [
+            [
+              built === 0
+                ? 'not set up'
+                : `${built - Math.min(built, unhealthy)} of ${built} healthy`,
+            ],
+          ],
           ...(unhealthy > 0 ? { tone: 'degraded', icon: 'warning' } : { tone: 'normal' }),
         };
   const caption = captionOf(card, 'bottom');

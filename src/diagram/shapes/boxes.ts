@@ -70,8 +70,9 @@ function visibleDetails(
   height: number,
 ): readonly Wording[] {
   const { details, hint, isOneLine, tone } = look;
-  // The card already says that the host is off.
-  if (isOneLine || tone === 'off' || (kind === 'pod' && height < TWO_LINE_POD)) return [];
+  // The card already says that the host is off or empty.
+  if (isOneLine || tone === 'off' || tone === 'absent' || (kind === 'pod' && height < TWO_LINE_POD))
+    return [];
   if (details.length > 0) return details.slice(0, Math.floor((height - 2) / LINE_HEIGHT) - 1);
   return height >= HINT_HEIGHT && hint?.some((one) => textWidth(one, 'detail') <= width)
     ? [hint]
@@ -79,7 +80,7 @@ function visibleDetails(
 }
 
 function oneLine({ name, details: [detail = []], tone }: Appearance): Wording {
-  if (tone === 'off') return name;
+  if (tone === 'off' || tone === 'absent') return name;
   return [...detail.flatMap((text) => name.map((one) => `${one} · ${text}`)), ...name];
 }
 

@@ -6,10 +6,12 @@ import type { Point, Rect, Size } from './geometry.ts';
  * `fault` is something that is down, and `degraded` something that runs but can't do its job.
  * `inactive` is a standby or an empty place, and `off` belongs to a host without power.
  * `unready` is a pod that is up but gets no traffic, and `gone` one that no longer exists.
+ * `absent` is the place of a component that hasn't been set up.
  */
 export type Tone =
   | 'normal'
   | 'inactive'
+  | 'absent'
   | 'leader'
   | 'good'
   | 'pending'

@@ -3,6 +3,7 @@ import {
   componentsOf,
   connectionsOf,
   findComponent,
+  findHost,
   findProcess,
   isSameEnd,
   linksBetween,
@@ -29,7 +30,11 @@ function reaction(subject: string, text: string): Change {
 
 function* quorumChanges({ etcd: old }: ClusterState, { etcd }: ClusterState): Generator<Change> {
   const count = `${etcd.available} of ${etcd.members} members available`;
-  if (old.hasQuorum !== etcd.hasQuorum) {
+  if (etcd.members === 0) return;
+  if (old.members === 0) {
+    const state = etcd.hasQuorum ? 'has started' : 'is waiting for a quorum';
+    yield { subject: 'quorum', rank: RANK.outage, text: `etcd ${state}: ${count}.` };
+  } else if (old.hasQuorum !== etcd.hasQuorum) {
     const text = etcd.hasQuorum
       ? `etcd has quorum again: ${count}.`
       : `etcd lost quorum: ${count}, so writes fail.`;
@@ -59,6 +64,10 @@ function* etcdChanges(before: Scene, after: Scene): Generator<Change> {
 function* leaderChanges(before: Scene, after: Scene): Generator<Change> {
   for (const [old, now] of paired(componentsOf(before), componentsOf(after), componentKey)) {
     const { host, name, role, status } = now;
+    if (role === 'learner' && old.role !== role)
+      yield reaction(`member/${host}`, `${host} joined etcd as a learner, without a vote.`);
+    if (role === 'follower' && old.role === 'learner')
+      yield reaction(`member/${host}`, `${host} was promoted to a voting etcd member.`);
     // A process that was frozen may wrongly believe that it still leads.
     if (
       role !== 'leader' ||
@@ -113,7 +122,7 @@ function* backendChanges(before: Scene, after: Scene): Generator<Change> {
     const who = balancers.length === 1 ? 'The load balancer' : `Load balancer ${host}`;
     const isOutage = servers(after).every(({ isUp }) => !isUp);
     for (const [old, { name, isUp }] of paired(servers(before), servers(after), nameKey)) {
-      if (old.isUp === isUp) continue;
+      if (old.isUp === isUp || (!isUp && findHost(after, name)?.isEmpty)) continue;
       const state = isUp ? 'up' : `down${backendProblem(after, host, name)}`;
       const rest = isOutage && servers(after).length > 1 ? ' No backends are left.' : '';
       yield reaction(`backend/${name}`, `${who} marked ${name} ${state}.${rest}`);
@@ -126,6 +135,7 @@ function backendProblem(scene: Scene, balancer: string, host: string): string {
   const server = findComponent(scene, { host, name: 'kube-apiserver' });
   if (!server) return '';
   if (server.status === 'off') return ': the host is powered off';
+  if (server.status === 'absent') return ': it has no API server';
   if (server.status !== 'running') return `: its API server is ${server.status}`;
   if (linksBetween(scene, balancer, host).some(({ state }) => state === 'cut'))
     return ': the network is partitioned';

@@ -32,7 +32,11 @@ function* faults(scene: Scene): Generator<string> {
   }
   for (const one of components)
     if (one.status === 'crashing') yield `${componentKey(one)} keeps crashing.`;
+  if (components.some(({ problem }) => problem === 'no CNI yet'))
+    yield 'Nodes stay NotReady until a CNI plugin is installed.';
   if (scene.cluster) yield* objectFaults(scene.cluster);
+  if (components.some(({ status }) => status === 'absent') && members === 0)
+    yield 'The hosts are empty. The diagram fills in as components start.';
 }
 
 function* objectFaults({ nodes, pods }: ClusterState): Generator<string> {

@@ -21,7 +21,11 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
   }
   yield* linkChanges(before, after);
   const components = paired(componentsOf(before), componentsOf(after), componentKey);
+  for (const [old, now] of hosts)
+    if (now.isEmpty && !old.isEmpty)
+      yield cause(`reset/${now.name}`, `${now.name} was reset and is empty again.`);
   for (const [old, now] of components) {
+    if (now.status === 'absent') continue;
     // A change of power already explains what happens to the host's processes.
     if (old.status === 'off' || now.status === 'off') continue;
     const hasNewObstacle = now.status === 'crashing' && now.problem && now.problem !== old.problem;
@@ -56,14 +60,15 @@ function statusChange(old: ComponentState, now: ComponentState): Change {
     text: `${subject} ${what}.`,
   });
   const exitRank = old.status === 'starting' ? RANK.detail : RANK.reaction;
+  const startRank = old.status === 'stopped' ? RANK.cause : RANK.detail;
   switch (now.status) {
     case 'frozen':
       return say(RANK.cause, 'is frozen: the process exists but doesn’t respond');
     case 'running':
       if (old.status === 'frozen') return say(RANK.cause, 'resumed');
-      return say(old.status === 'stopped' ? RANK.cause : RANK.detail, 'is running');
+      return say(startRank, 'is running');
     case 'starting':
-      return say(old.status === 'stopped' ? RANK.cause : RANK.detail, 'is starting');
+      return say(startRank, 'is starting');
     case 'crashing':
       if (now.problem) return say(RANK.reaction, `can’t start: ${now.problem}`);
       return say(exitRank, 'exited and is waiting to be restarted');
@@ -77,6 +82,7 @@ function* configurationChanges(old: SeenMachine, now: SeenMachine): Generator<Ch
   for (const [was, { name, hasManifest, state }] of paired(old.pods, now.pods, nameKey)) {
     // Otherwise the component's status has changed too, and that says more.
     if (was.hasManifest === hasManifest || was.state !== state) continue;
+    if (old.isEmpty || now.isEmpty || now.isJoining) continue;
     yield cause(
       componentKey({ host, name }),
       `The ${name} manifest on ${host} was ${hasManifest ? 'restored' : 'removed'}.`,

@@ -48,7 +48,7 @@ export function viewHost(scene: Scene, { name, isOn, disk }: SeenMachine): HostV
   if (raft.role === 'leader') return { ...host, raft, tone: 'leader', status: 'leader' };
   if (raft.role !== 'follower') return { ...host, raft, tone: 'electing', status: raft.role };
   return member.problem === undefined
-    ? { ...host, raft, tone: 'healthy', status: 'follower' }
+    ? { ...host, raft, tone: 'healthy', status: member.role ?? 'follower' }
     : { ...host, raft, tone: 'electing', status: member.problem };
 }
 

@@ -11,7 +11,7 @@ export default function MemberStrip({ session }: { session: LabSession }) {
   const scene = session.scene.value;
   const members = scene
     ? componentsOf(scene)
-        .filter(({ name }) => name === 'etcd')
+        .filter(({ name, status }) => name === 'etcd' && status !== 'absent')
         .map(({ host }) => viewHost(scene, findHost(scene, host)!))
     : [];
   // One member has no election to show. The empty list keeps scenes coming for the narration.

@@ -13,12 +13,14 @@ export type RunMode = 'systemd service' | 'static pod' | 'DaemonSet pod';
 /** How a component is run on its host. */
 export function runModeOf(scene: Scene, component: ComponentState): RunMode {
   if (component.name === 'kube-proxy') return 'DaemonSet pod';
-  return findProcess(scene, component)?.keeper === 'kubelet' ? 'static pod' : 'systemd service';
+  const isPod =
+    component.name.startsWith('kube-') || findProcess(scene, component)?.keeper === 'kubelet';
+  return isPod ? 'static pod' : 'systemd service';
 }
 
 export function componentActions(scene: Scene, component: ComponentState): Action[] {
   const { host, name, status } = component;
-  if (status === 'off') return [];
+  if (status === 'off' || status === 'absent') return [];
   const process = findProcess(scene, component);
   const mode = runModeOf(scene, component);
   const send = (signal: keyof typeof SIGNAL_VERBS): Action => signalAction(component, mode, signal);

@@ -39,7 +39,7 @@ export function componentDetails(scene: Scene, end: ConnectionEnd): Details | un
       fact('Host', { ...hostLink(end.host), note: runModeOf(scene, component) }),
     ],
     command: statusCommand(scene, component),
-    logs: componentLogs(scene, component),
+    logs: component.status === 'absent' ? undefined : componentLogs(scene, component),
     actions: [
       ...(offersPower ? [powerAction(machine)] : []),
       ...componentActions(scene, component),
@@ -49,6 +49,7 @@ export function componentDetails(scene: Scene, end: ConnectionEnd): Details | un
 
 function stateFacts(scene: Scene, component: ComponentState): Fact[] {
   const process = findProcess(scene, component);
+  if (component.status === 'absent') return [fact('Set up by', setUpBy(component))];
   if (!process || component.status === 'off') return [];
   const { etcd, apiserver, balancer, router, keeper, isWanted } = process;
   const election = process.manager ?? process.scheduler;
@@ -79,7 +80,11 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
   }));
   return [
     ...always,
-    fact('Raft', etcd && `${etcd.role}, term ${etcd.term}, commit index ${etcd.commitIndex}`),
+    fact(
+      'Raft',
+      etcd &&
+        `${component.role === 'learner' ? 'learner' : etcd.role}, term ${etcd.term}, commit index ${etcd.commitIndex}`,
+    ),
     fact('Revision', etcd && String(etcd.revision)),
     fact('Alarm', etcd?.hasNoSpace && bad('NOSPACE')),
     fact('Watches', apiserver && String(apiserver.watches)),
@@ -92,10 +97,18 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
   ];
 }
 
+function setUpBy({ name }: ComponentState): string {
+  return name === 'kube-proxy' ? 'its DaemonSet, once the node has joined' : 'kubeadm init or join';
+}
+
 function statusCommand(scene: Scene, component: ComponentState): string {
   const { host, name, status } = component;
   if (status === 'running') {
-    if (name === 'etcd') return onHost(host, 'etcdctl endpoint status -w table');
+    // The guide's members on their own hosts don't listen on 127.0.0.1.
+    const { address, pods, role } = findHost(scene, host)!;
+    const endpoint =
+      role === 'etcd' && pods.length > 0 ? ` --endpoints=https://${address}:2379` : '';
+    if (name === 'etcd') return onHost(host, `etcdctl endpoint status -w table${endpoint}`);
     if (name === 'kube-apiserver') return `curl -k 'https://${host}:6443/readyz?verbose'`;
     if (name === 'haproxy') return `curl -sS 'http://${host}:8404/stats;csv' | cut -d, -f1,2,18`;
     if (name === 'kube-scheduler' || name === 'kube-controller-manager')

@@ -63,6 +63,7 @@ export function hostLink(host: string): Value {
 }
 
 export function componentStatus({ name, status, role, problem }: ComponentState): Value {
+  if (status === 'absent') return { text: 'not set up' };
   if (status === 'crashing' && problem) return bad(problem);
   if (status !== 'running') return bad(status === 'off' ? 'powered off' : status);
   if (problem) return bad(problem);
@@ -73,7 +74,8 @@ export function componentStatus({ name, status, role, problem }: ComponentState)
 export function componentLink(component: ComponentState): Value {
   const { host, name } = component;
   const status = componentStatus(component);
-  const note = status.isBad || component.role === 'leader' ? status.text : undefined;
+  const isNotable = component.role === 'leader' || component.status === 'absent';
+  const note = status.isBad || isNotable ? status.text : undefined;
   return { ...status, text: name, note, target: { type: 'component', host, name } };
 }
 

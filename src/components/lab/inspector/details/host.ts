@@ -22,6 +22,7 @@ import {
 } from './details.ts';
 import { HOST_SUMMARIES } from './summary-table.ts';
 
+const EMPTY_SUMMARY = 'This host isn’t part of a cluster. `kubeadm init` or `join` sets it up.';
 const MEBIBYTE = 1_024 * 1_024;
 /** A healthy disk is far below this. */
 const NOTABLE_SYNC_MS = 10;
@@ -34,11 +35,11 @@ export function hostDetails(scene: Scene, host: string): Details | undefined {
   const components = componentsOf(scene).filter((component) => component.host === host);
   // A load balancer or etcd host exists for one service, so it shows that service's details too.
   const name = role === 'etcd' ? 'etcd' : 'haproxy';
-  const service = componentDetails(scene, { host, name });
   const isNode = role === 'worker' || role === 'control-plane';
+  const service = isNode ? undefined : componentDetails(scene, { host, name });
   return {
     status: service?.status ?? hostStatus(machine, node),
-    summary: HOST_SUMMARIES[role],
+    summary: machine.isEmpty ? EMPTY_SUMMARY : HOST_SUMMARIES[role],
     facts: [
       fact('In the API', scene.cluster && isNode && apiMismatch(scene, machine, node)),
       ...faultFacts(scene, machine),
@@ -92,8 +93,9 @@ export function zoneDetails(scene: Scene, zone: string): Details | undefined {
   };
 }
 
-function hostStatus({ isOn }: SeenMachine, node: NodeState | undefined): Value {
+function hostStatus({ isEmpty, isOn }: SeenMachine, node: NodeState | undefined): Value {
   if (!isOn) return bad('powered off');
+  if (isEmpty) return { text: 'empty' };
   if (!node) return { text: 'powered on' };
   const text = `${node.isReady ? 'Ready' : 'NotReady'}${node.isCordoned ? ', cordoned' : ''}`;
   return { text, isBad: !node.isReady };
@@ -101,9 +103,10 @@ function hostStatus({ isOn }: SeenMachine, node: NodeState | undefined): Value {
 
 function apiMismatch(
   scene: Scene,
-  { name: host, isOn }: SeenMachine,
+  { name: host, isEmpty, isOn }: SeenMachine,
   node: NodeState | undefined,
 ): Value | undefined {
+  if (isEmpty) return node && bad('its Node object remains until you delete it');
   if (!node) return bad('no Node object');
   if (!isOn) return bad(node.isReady ? 'still Ready, although the host is off' : 'NotReady');
   const kubelet = componentsOf(scene).find((one) => one.host === host && one.name === 'kubelet');
