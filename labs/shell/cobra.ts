@@ -27,7 +27,8 @@ const NAME_WIDTH = 11;
 /** Says how a command is used. Source: cobra's `UsageTemplate` */
 export function formatUsage({ path, line, commands = [], flags, inherited = [] }: Usage): string {
   const hasCommands = commands.length > 0;
-  const list = commands.map(({ name, short }) => `  ${name.padEnd(NAME_WIDTH)} ${short}\n`);
+  const width = Math.max(NAME_WIDTH, ...commands.map(({ name }) => name.length));
+  const list = commands.map(({ name, short }) => `  ${name.padEnd(width)} ${short}\n`);
   return [
     'Usage:\n',
     line === undefined ? '' : `  ${line}\n`,
@@ -57,12 +58,12 @@ const typeNames: Partial<Readonly<Record<FlagType, string>>> = { int64: 'int', u
 function formatFlags(flags: readonly Flag[]): string {
   const rows = [...flags]
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .map(({ name, short, type, initial, usage }) => {
+    .map(({ name, short, type, typeName = typeNames[type] ?? type, initial, usage }) => {
       const start = short === undefined ? '      ' : `  -${short}, `;
       const isZero = ['', '0', '0s', 'false'].includes(initial);
       const shown = type === 'string' ? `"${initial}"` : initial;
       return [
-        `${start}--${name}${type === 'bool' ? '' : ` ${typeNames[type] ?? type}`}`,
+        `${start}--${name}${type === 'bool' ? '' : ` ${typeName}`}`,
         isZero ? usage : `${usage} (default ${shown})`,
       ] as const;
     });

@@ -33,6 +33,8 @@ export interface Flag {
   readonly name: string;
   readonly short?: string;
   readonly type: FlagType;
+  /** What a help text calls the type, if the program has its own name for it. */
+  readonly typeName?: string;
   readonly initial: string;
   readonly usage: string;
   /** The value of a flag that is given without one; left out where a flag needs one. */

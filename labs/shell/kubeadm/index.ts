@@ -11,9 +11,11 @@
 import { parseFlags } from '../../cluster/flags/index.ts';
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
-import { formatUsage, helpFlag, takeWord, unknownCommand } from '../cobra.ts';
-import { globalFlags, KubeadmError, type Command } from './cli/command.ts';
+import { takeWord, unknownCommand } from '../cobra.ts';
+import { KubeadmError } from './cli/command.ts';
 import { rootCommand } from './cli/commands.ts';
+import { checkSimulatedFlags, isFlagSet } from './cli/flags.ts';
+import { formatHelp, ownFlags, type PlacedCommand } from './cli/help.ts';
 
 export const kubeadm: Program = function* (process, argv) {
   const error = yield* dispatch(process, argv.slice(1));
@@ -24,39 +26,39 @@ export const kubeadm: Program = function* (process, argv) {
 };
 
 function* dispatch(process: Process, line: readonly string[]): Task<KubeadmError | undefined> {
-  const { command, path, words } = findCommand(line);
-  const own = [...(command.flags ?? []), helpFlag(command.name)];
-  const flags = parseFlags(words, [...own, ...globalFlags]);
+  const { words, ...found } = findCommand(line[0] === 'help' ? [...line.slice(1), '-h'] : line);
+  const { command, path, inherited } = found;
+  const flags = parseFlags(words, [...ownFlags(command), ...inherited]);
   if (typeof flags === 'string') return new KubeadmError(flags);
-  const isHelp = flags.values.get('help') === 'true';
+  const context = { process, machine: machineOf(process), flags };
   const [word] = flags.args;
-  if (word !== undefined && !command.takesArguments && !isHelp) {
+  if (isFlagSet(context, 'help') || (command === rootCommand && word === undefined)) {
+    yield* process.print(formatHelp(found));
+    return undefined;
+  }
+  if (word !== undefined && !command.takesArguments) {
     const names = (command.commands ?? []).map(({ name }) => name);
-    return new KubeadmError(unknownCommand(word, path, names));
+    const isRoot = command === rootCommand;
+    return new KubeadmError(unknownCommand(word, path, isRoot ? names : []));
   }
-  if (command.run && !isHelp) {
-    return yield* command.run({ process, machine: machineOf(process), flags });
-  }
-  const commands = command.commands ?? [];
-  const usage = formatUsage({ path, line: `${path} [flags]`, commands, flags: own });
-  yield* process.print(`${command.short}\n\n${usage}`);
-  return undefined;
+  if (command.run) return checkSimulatedFlags(context) ?? (yield* command.run(context));
+  yield* process.print(formatHelp(found));
+  return new KubeadmError('\nerror: subcommand is required');
 }
 
-interface Found {
-  readonly command: Command;
-  readonly path: string;
+interface Found extends PlacedCommand {
   readonly words: readonly string[];
 }
 
 function findCommand(line: readonly string[]): Found {
-  let found: Found = { command: rootCommand, path: 'kubeadm', words: line };
+  let found: Found = { command: rootCommand, path: 'kubeadm', inherited: [], words: line };
   for (;;) {
     const words = [...found.words];
-    const name = takeWord(words, [...(found.command.flags ?? []), ...globalFlags]);
+    const name = takeWord(words, [...ownFlags(found.command), ...found.inherited]);
     const command = found.command.commands?.find((one) => one.name === name);
     if (command === undefined) return found;
-    found = { command, path: `${found.path} ${name}`, words };
+    const inherited = [...found.inherited, ...(found.command.persistentFlags ?? [])];
+    found = { command, path: `${found.path} ${name}`, inherited, words };
   }
 }
 

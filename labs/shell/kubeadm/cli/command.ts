@@ -29,7 +29,13 @@ export interface Command {
   readonly name: string;
   /** Its line in the parent's help. */
   readonly short: string;
+  /** What its own help starts with. Left out: `short`. */
+  readonly long?: string;
+  /** Its name and arguments in the help, such as `create [token]`. */
+  readonly usage?: string;
   readonly flags?: readonly Flag[];
+  /** Flags that the commands below it accept too. */
+  readonly persistentFlags?: readonly Flag[];
   readonly takesArguments?: true;
   readonly commands?: readonly Command[];
   /** Left out for a command that only groups others. */
@@ -37,5 +43,21 @@ export interface Command {
 }
 
 export const globalFlags: readonly Flag[] = [
-  flag('v', 'int32', '0', 'number for the log level verbosity', 'v'),
+  flag(
+    'rootfs',
+    'string',
+    '',
+    "The path to the 'real' host root filesystem. This will cause kubeadm to chroot into the " +
+      'provided path.',
+  ),
+  { ...flag('v', 'int32', '0', 'number for the log level verbosity', 'v'), typeName: 'Level' },
+  {
+    ...flag(
+      'vmodule',
+      'string',
+      '',
+      'comma-separated list of pattern=N settings for file-filtered logging',
+    ),
+    typeName: 'moduleSpec',
+  },
 ];

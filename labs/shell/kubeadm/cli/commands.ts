@@ -1,8 +1,14 @@
+import { configCommand } from '../commands/config.ts';
+import { initCommand } from '../commands/init/index.ts';
 import { tokenCommand } from '../commands/token.ts';
-import type { Command } from './command.ts';
+import { versionCommand } from '../commands/version.ts';
+import { globalFlags, type Command } from './command.ts';
+import { ROOT_HELP } from './help-table.ts';
 
 export const rootCommand: Command = {
   name: 'kubeadm',
   short: 'kubeadm: easily bootstrap a secure Kubernetes cluster',
-  commands: [tokenCommand],
+  long: ROOT_HELP,
+  persistentFlags: globalFlags,
+  commands: [configCommand, initCommand, versionCommand, tokenCommand],
 };

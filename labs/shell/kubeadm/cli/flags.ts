@@ -1,0 +1,44 @@
+/* Reads flag values, and checks the rules that several commands have for them. */
+import { parseBool } from '../../../cluster/flags/index.ts';
+import { KubeadmError, type Context } from './command.ts';
+
+/** Source: cmd/kubeadm/app/apis/kubeadm/validation `isAllowedFlag` */
+const ALLOWED_WITH_CONFIG = [
+  ...['config', 'dry-run', 'ignore-preflight-errors', 'kubeconfig', 'kubeconfig-dir'],
+  ...['node-name', 'print-join-command', 'upload-certs', 'v'],
+];
+
+const UNSIMULATED = ['dry-run', 'feature-gates', 'kubeconfig-dir', 'patches', 'rootfs'];
+
+/** A flag's value if it was given and isn't empty. */
+export function givenFlag({ flags }: Context, name: string): string | undefined {
+  return flags.all.get(name)?.at(-1) || undefined;
+}
+
+export function isFlagSet({ flags }: Context, name: string): boolean {
+  return parseBool(flags.values.get(name) ?? '') === true;
+}
+
+/** The comma-separated values of every occurrence, or undefined if the flag wasn't given. */
+export function listFlag({ flags }: Context, name: string): string[] | undefined {
+  return flags.all.get(name)?.flatMap((value) => value.split(',').filter(Boolean));
+}
+
+export function checkMixedFlags(context: Context): KubeadmError | undefined {
+  if (givenFlag(context, 'config') === undefined) return undefined;
+  const mixed = [...context.flags.changed]
+    .filter((name) => !ALLOWED_WITH_CONFIG.includes(name) && !name.startsWith('skip-'))
+    .sort();
+  if (mixed.length === 0) return undefined;
+  return new KubeadmError(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
+}
+
+/** Refuses flags that would change what the command does, rather than ignoring them. */
+export function checkSimulatedFlags(context: Context): KubeadmError | undefined {
+  const name = UNSIMULATED.find((one) => (givenFlag(context, one) ?? 'false') !== 'false');
+  return name === undefined ? undefined : notSimulated(`--${name}`);
+}
+
+export function notSimulated(what: string): KubeadmError {
+  return new KubeadmError(`${what} is not simulated in this lab`);
+}

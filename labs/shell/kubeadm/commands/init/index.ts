@@ -1,0 +1,36 @@
+/*
+ * `kubeadm init`: sets up the first control-plane node.
+ *
+ * `host-phases.ts` has the phases that write files and start the kubelet, and `cluster-phases.ts`
+ * those that need the API server which then comes up. They share an `InitData`.
+ *
+ * Left out: dry runs, patches and feature gates.
+ *
+ * Source: cmd/kubeadm/app/cmd/init.go, app/cmd/phases/init
+ */
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError, type Command, type Context } from '../../cli/command.ts';
+import { initFlags, kubeconfigFlag } from '../../cli/flag-table.ts';
+import { workflowCommand } from '../../cli/phases.ts';
+import { loadInitConfiguration } from '../../config/init.ts';
+import { clusterPhases } from './cluster-phases.ts';
+import { InitData } from './data.ts';
+import { hostPhases } from './host-phases.ts';
+
+export const initCommand: Command = workflowCommand<InitData>({
+  name: 'init',
+  short: 'Run this command in order to set up the Kubernetes control plane',
+  flags: initFlags,
+  phaseFlags: [kubeconfigFlag],
+  phases: [...hostPhases, ...clusterPhases],
+  prepare,
+  skipped: ({ config }) => config.skipPhases,
+});
+
+function* prepare(context: Context, isWhole: boolean): Task<InitData | KubeadmError> {
+  const config = yield* loadInitConfiguration(context);
+  if (config instanceof KubeadmError) return config;
+  const version = config.cluster.kubernetesVersion;
+  if (isWhole) yield* context.process.print(`[init] Using Kubernetes version: ${version}\n`);
+  return new InitData(context, config);
+}

@@ -1,0 +1,150 @@
+/* The configuration of `kubeadm init`: a file or flags, with defaults filled in, and validated. */
+import { applyMergePatch, type Json } from '../../../cluster/api/index.ts';
+import { parseOneYaml } from '../../../cluster/encoding/yaml/yaml.ts';
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { installedVersion, KUBERNETES_VERSIONS, minorOf } from '../../../cluster/machine/index.ts';
+import { formatYaml } from '../../kubectl/printers/yaml.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import { checkMixedFlags, givenFlag, listFlag } from '../cli/flags.ts';
+import { kubeletConfiguration } from '../generate/kubelet.ts';
+import { defaultClusterConfiguration, defaultNodeConfiguration } from './defaults.ts';
+import { defaultTimeouts, loadDocuments } from './load.ts';
+import type { ClusterDocument, Documents, Timeouts, TokenDocument } from './load.ts';
+import type { ClusterConfiguration, NodeConfiguration } from './types.ts';
+import { validateInit } from './validate.ts';
+
+export interface InitConfiguration extends NodeConfiguration {
+  readonly bootstrapTokens: readonly TokenDocument[];
+  readonly certificateKey: string | undefined;
+  /** The cluster's KubeletConfiguration, as YAML. */
+  readonly kubelet: string;
+  readonly skipPhases: readonly string[] | undefined;
+  readonly timeouts: Timeouts;
+}
+
+/** From `--config` if it's given, and otherwise from whichever of init's flags the command has. */
+export function* loadInitConfiguration(context: Context): Task<InitConfiguration | KubeadmError> {
+  const mixed = checkMixedFlags(context);
+  if (mixed) return mixed;
+  const path = givenFlag(context, 'config');
+  const documents = path ? yield* loadDocuments(context, path) : documentsFromFlags(context);
+  if (documents instanceof KubeadmError) return documents;
+  if (!documents.InitConfiguration && !documents.ClusterConfiguration) {
+    return new KubeadmError(
+      'no InitConfiguration or ClusterConfiguration kind was found in the YAML file',
+    );
+  }
+  return completeInit(context, documents);
+}
+
+export function completeInit(
+  context: Context,
+  documents: Documents,
+): InitConfiguration | KubeadmError {
+  const { machine } = context;
+  const init = documents.InitConfiguration ?? {};
+  const own = installedVersion(machine, 'kubeadm');
+  const cluster = completeCluster(documents.ClusterConfiguration ?? {}, own);
+  if (cluster instanceof KubeadmError) return cluster;
+  const node = defaultNodeConfiguration(cluster, machine.name, machine.addresses[0]!);
+  const endpoint = { ...node.localAPIEndpoint, ...init.localAPIEndpoint };
+  const registration = { ...node.nodeRegistration, ...init.nodeRegistration };
+  const config = {
+    cluster,
+    localAPIEndpoint: {
+      advertiseAddress: endpoint.advertiseAddress.replace(/^0\.0\.0\.0$/, machine.addresses[0]!),
+      bindPort: endpoint.bindPort || node.localAPIEndpoint.bindPort,
+    },
+    nodeRegistration: {
+      ...registration,
+      name: (givenFlag(context, 'node-name') ?? registration.name).toLowerCase(),
+      criSocket: registration.criSocket.replace(/^\//, 'unix:///'),
+    },
+    bootstrapTokens: init.bootstrapTokens?.length ? init.bootstrapTokens : [{}],
+    certificateKey: init.certificateKey,
+    skipPhases: init.skipPhases,
+    timeouts: { ...defaultTimeouts, ...init.timeouts },
+  };
+  const error = validateInit(config);
+  if (error !== undefined) return new KubeadmError(error);
+  const kubelet = kubeletConfiguration(cluster);
+  const overrides = documents.KubeletConfiguration;
+  return { ...config, kubelet: overrides ? mergeYaml(kubelet, overrides) : kubelet };
+}
+
+/** Sets fields of a YAML document. Text that isn't YAML is returned for its reader to reject. */
+export function mergeYaml(text: string, fields: Json): string {
+  const parsed = parseOneYaml(text);
+  return typeof parsed === 'string' ? text : formatYaml(applyMergePatch(parsed.value, fields));
+}
+
+/** `own` is kubeadm's version. */
+export function completeCluster(
+  document: ClusterDocument,
+  own: string,
+): ClusterConfiguration | KubeadmError {
+  const version = resolveVersion(document.kubernetesVersion ?? 'stable-1', own);
+  if (version instanceof KubeadmError) return version;
+  const defaults = defaultClusterConfiguration(version);
+  const { external, local } = document.etcd ?? {};
+  return {
+    ...defaults,
+    ...document,
+    kubernetesVersion: version,
+    networking: { ...defaults.networking, ...document.networking },
+    etcd: {
+      ...(external && { external: { endpoints: [], ...external } }),
+      ...((local || !external) && { local: { ...defaults.etcd.local!, ...local } }),
+    },
+  };
+}
+
+/** Real kubeadm looks up labels such as `stable-1` at dl.k8s.io. */
+function resolveVersion(label: string, own: string): string | KubeadmError {
+  if (/^(stable|latest)(-1)?$/.test(label)) return own;
+  const minor = /^(?:stable|latest)-(1\.\d+)$/.exec(label)?.[1];
+  const version = minor
+    ? (KUBERNETES_VERSIONS.find((one) => one.startsWith(`v${minor}.`)) ?? `v${minor}.0`)
+    : label.replace(/^v?/, 'v');
+  if (!/^v\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(version)) {
+    return new KubeadmError(
+      `version "${label}" doesn't match patterns for neither semantic version nor labels ` +
+        '(stable, latest, ...)',
+    );
+  }
+  const oldest = minorOf(own) - 1;
+  if (minorOf(version) >= oldest) return version;
+  return new KubeadmError(
+    'this version of kubeadm only supports deploying clusters with the control plane version ' +
+      `>= 1.${oldest}.0. Current version: ${version}`,
+  );
+}
+
+function documentsFromFlags(context: Context): Documents {
+  const text = (name: string): string | undefined => givenFlag(context, name);
+  const documents = {
+    InitConfiguration: {
+      bootstrapTokens: [{ token: text('token'), ttl: text('token-ttl') }],
+      certificateKey: text('certificate-key'),
+      localAPIEndpoint: {
+        advertiseAddress: text('apiserver-advertise-address'),
+        bindPort: Number(text('apiserver-bind-port') ?? 0),
+      },
+      nodeRegistration: { criSocket: text('cri-socket') },
+    },
+    ClusterConfiguration: {
+      apiServer: { certSANs: listFlag(context, 'apiserver-cert-extra-sans') },
+      certificatesDir: text('cert-dir'),
+      controlPlaneEndpoint: text('control-plane-endpoint'),
+      imageRepository: text('image-repository'),
+      kubernetesVersion: text('kubernetes-version'),
+      networking: {
+        dnsDomain: text('service-dns-domain'),
+        podSubnet: text('pod-network-cidr'),
+        serviceSubnet: text('service-cidr'),
+      },
+    },
+  };
+  // The round trip drops the flags that weren't given, so that they don't hide the defaults.
+  return JSON.parse(JSON.stringify(documents)) as Documents;
+}

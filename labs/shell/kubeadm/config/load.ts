@@ -1,0 +1,193 @@
+/*
+ * Reads a `--config` file: its documents are checked against ./schema.ts and returned by kind.
+ *
+ * Source: cmd/kubeadm/app/util/config
+ */
+import { isFields, type Json, type JsonFields } from '../../../cluster/api/index.ts';
+import { parseDocuments } from '../../../cluster/encoding/yaml/yaml.ts';
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { decodeFields } from '../../../cluster/kubelet/config/fields.ts';
+import { formatKlogLine } from '../../../cluster/logging/klog.ts';
+import { resolvePath } from '../../../cluster/machine/index.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import { notSimulated } from '../cli/flags.ts';
+import { describeFileError } from '../files.ts';
+import { API_VERSION } from './defaults.ts';
+import { decodeDocument, hasSchema, type Decoded } from './schema.ts';
+import type { ApiEndpoint, ClusterConfiguration, NodeRegistration } from './types.ts';
+
+/** Go durations, such as `4m0s`. */
+export const defaultTimeouts = {
+  controlPlaneComponentHealthCheck: '4m0s',
+  discovery: '5m0s',
+  etcdAPICall: '2m0s',
+  kubeletHealthCheck: '4m0s',
+  kubernetesAPICall: '1m0s',
+  tlsBootstrap: '5m0s',
+  upgradeManifests: '5m0s',
+};
+
+export type Timeouts = typeof defaultTimeouts;
+
+export interface TokenDocument {
+  readonly token?: string;
+  readonly description?: string;
+  readonly ttl?: string;
+  readonly usages?: readonly string[];
+  readonly groups?: readonly string[];
+}
+
+interface NodeDocument {
+  readonly nodeRegistration?: Partial<NodeRegistration>;
+  readonly skipPhases?: readonly string[];
+  readonly timeouts?: Partial<Timeouts>;
+}
+
+export interface InitDocument extends NodeDocument {
+  readonly bootstrapTokens?: readonly TokenDocument[];
+  readonly certificateKey?: string;
+  readonly localAPIEndpoint?: Partial<ApiEndpoint>;
+}
+
+export interface JoinDocument extends NodeDocument {
+  readonly caCertPath?: string;
+  readonly controlPlane?: {
+    readonly certificateKey?: string;
+    readonly localAPIEndpoint?: Partial<ApiEndpoint>;
+  };
+  readonly discovery?: {
+    readonly bootstrapToken?: {
+      readonly apiServerEndpoint?: string;
+      readonly caCertHashes?: readonly string[];
+      readonly token?: string;
+      readonly unsafeSkipCAVerification?: boolean;
+    };
+    readonly tlsBootstrapToken?: string;
+  };
+}
+
+export interface ClusterDocument extends Partial<
+  Omit<ClusterConfiguration, 'etcd' | 'networking'>
+> {
+  readonly etcd?: {
+    readonly local?: Partial<ClusterConfiguration['etcd']['local']>;
+    readonly external?: Partial<ClusterConfiguration['etcd']['external']>;
+  };
+  readonly networking?: Partial<ClusterConfiguration['networking']>;
+}
+
+/** A file's documents as they were written, without defaults. */
+export interface Documents {
+  readonly InitConfiguration?: InitDocument;
+  readonly ClusterConfiguration?: ClusterDocument;
+  readonly JoinConfiguration?: JoinDocument;
+  readonly KubeletConfiguration?: JsonFields;
+}
+
+const KUBELET_API_VERSION = 'kubelet.config.k8s.io/v1beta1';
+const UNSIMULATED_KINDS = ['KubeProxyConfiguration', 'ResetConfiguration', 'UpgradeConfiguration'];
+
+/** Unknown fields are a warning, unless `isStrict`. */
+export function* loadDocuments(
+  context: Context,
+  path: string,
+  isStrict = false,
+): Task<Documents | KubeadmError> {
+  const { machine, process } = context;
+  const file = resolvePath(process.cwd, path);
+  const missing = machine.files.check(file, 'file');
+  if (missing !== undefined) {
+    const why = describeFileError('open', path, missing);
+    return new KubeadmError(`unable to read config from "${path}" : ${why}`);
+  }
+  return yield* decodeDocuments(context, machine.files.read(file)!, isStrict);
+}
+
+export function* decodeDocuments(
+  { process }: Context,
+  text: string,
+  isStrict = false,
+): Task<Documents | KubeadmError> {
+  const warn = (caller: string, message: string): Task<void> =>
+    process.warn(formatKlogLine(process, 'W', caller, message));
+  const { values, fault } = parseDocuments(text);
+  if (fault !== undefined)
+    return new KubeadmError(`could not interpret GroupVersionKind: ${fault}`);
+  const documents = new Map<string, JsonFields>();
+  for (const value of values) {
+    const header = readHeader(value);
+    if (header instanceof KubeadmError) return header;
+    const { kind, apiVersion, document } = header;
+    if (documents.has(kind)) {
+      return new KubeadmError(
+        `invalid configuration: kind "${kind}" is specified twice in YAML file`,
+      );
+    }
+    const decoded = decodeKind(kind, apiVersion, document);
+    if (decoded === undefined) {
+      const what = `${apiVersion}, Kind=${kind}`;
+      if (isStrict) return new KubeadmError(`unknown configuration ${what}`);
+      yield* warn(
+        'initconfiguration.go:361',
+        `[config] WARNING: Ignored configuration document with GroupVersionKind ${what}`,
+      );
+      continue;
+    }
+    const failed = `error unmarshaling configuration ${formatKind(kind, apiVersion)}`;
+    if (typeof decoded === 'string') return new KubeadmError(`${failed}: ${decoded}`);
+    if (decoded.unknown.length > 0) {
+      const fields = decoded.unknown.map((field) => `unknown field "${field}"`).join(', ');
+      const message = `${failed}: strict decoding error: ${fields}`;
+      if (isStrict) return new KubeadmError(message);
+      yield* warn('initconfiguration.go:332', message);
+    }
+    // Going on without it would change a host that the reader meant to leave alone.
+    if (decoded.unsimulated.includes('dryRun')) return notSimulated('dryRun');
+    if (decoded.unsimulated.length > 0) {
+      yield* warn('lab', `This lab does not model ${decoded.unsimulated.join(', ')}: ignored`);
+    }
+    documents.set(kind, decoded.fields);
+  }
+  return Object.fromEntries(documents);
+}
+
+interface Header {
+  readonly kind: string;
+  readonly apiVersion: string;
+  readonly document: JsonFields;
+}
+
+function readHeader(value: Json): Header | KubeadmError {
+  const document = isFields(value) ? value : {};
+  const { kind, apiVersion } = document;
+  if (typeof kind !== 'string' || typeof apiVersion !== 'string') {
+    const found = `${String(apiVersion ?? '/')}, Kind=${String(kind ?? '')}`;
+    return new KubeadmError(
+      `invalid configuration for GroupVersionKind ${found}: ` +
+        'kind and apiVersion is mandatory information that must be specified',
+    );
+  }
+  if (apiVersion === 'kubeadm.k8s.io/v1beta3') {
+    return new KubeadmError(`${notSimulated(apiVersion).message}: use ${API_VERSION}`);
+  }
+  return { kind, apiVersion, document };
+}
+
+/** Undefined for a kind that kubeadm doesn't know. Errors: a value of the wrong type */
+function decodeKind(
+  kind: string,
+  apiVersion: string,
+  document: JsonFields,
+): Decoded | string | undefined {
+  if (apiVersion === API_VERSION && hasSchema(kind)) return decodeDocument(kind, document);
+  if (UNSIMULATED_KINDS.includes(kind)) return { fields: {}, unknown: [], unsimulated: [kind] };
+  if (apiVersion !== KUBELET_API_VERSION || kind !== 'KubeletConfiguration') return undefined;
+  const unknown: string[] = [];
+  const error = decodeFields(document, new Map(), unknown);
+  return error ?? { fields: document, unknown, unsimulated: [] };
+}
+
+function formatKind(kind: string, apiVersion: string): string {
+  const [group, version] = apiVersion.split('/');
+  return `schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}`;
+}

@@ -1,0 +1,39 @@
+/* Source: cmd/kubeadm/app/phases/addons */
+import { applyMergePatch, deploymentKind } from '../../../cluster/api/index.ts';
+import { isFailure } from '../../../cluster/client/rest/resource.ts';
+import type { RestClient } from '../../../cluster/client/rest/rest.ts';
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { KubeadmError } from '../cli/command.ts';
+import { applyManifest, createOrUpdate, parseManifest, resource } from '../cluster/client.ts';
+import type { NodeConfiguration } from '../config/types.ts';
+import { corednsManifest } from '../generate/coredns.ts';
+import { kubeProxyManifest } from '../generate/kube-proxy.ts';
+
+/** A CoreDNS that is already installed keeps its Corefile and its number of replicas. */
+export function* applyCoredns(
+  client: RestClient,
+  { cluster }: NodeConfiguration,
+): Task<KubeadmError | undefined> {
+  if (cluster.dns.disabled) return undefined;
+  const current = yield* resource(client, deploymentKind, 'kube-system').get('coredns');
+  const replicas = isFailure(current) ? undefined : current.spec?.replicas;
+  for (const object of parseManifest(corednsManifest(cluster))) {
+    if (replicas !== undefined && object.kind === 'ConfigMap') continue;
+    const isScaled = replicas !== undefined && object.kind === 'Deployment';
+    const wanted = isScaled ? applyMergePatch(object as never, { spec: { replicas } }) : object;
+    const result = yield* createOrUpdate(client, wanted as typeof object);
+    if (result instanceof KubeadmError) return result;
+  }
+  yield* client.process.print('[addons] Applied essential addon: CoreDNS\n');
+  return undefined;
+}
+
+export function* applyKubeProxy(
+  client: RestClient,
+  config: NodeConfiguration,
+): Task<KubeadmError | undefined> {
+  if (config.cluster.proxy.disabled) return undefined;
+  const error = yield* applyManifest(client, kubeProxyManifest(config));
+  if (!error) yield* client.process.print('[addons] Applied essential addon: kube-proxy\n');
+  return error;
+}

@@ -1,0 +1,36 @@
+/* Writes static pod manifests. Source: cmd/kubeadm/app/phases/{controlplane,etcd} */
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import { MANIFESTS_DIR } from '../config/defaults.ts';
+import type { NodeConfiguration } from '../config/types.ts';
+import { describeFileError, writeFile } from '../files.ts';
+import { controlPlaneManifest, type ControlPlaneName } from '../generate/control-plane.ts';
+import { etcdManifest, type EtcdMember } from '../generate/etcd.ts';
+
+export function* writeControlPlaneManifest(
+  context: Context,
+  config: NodeConfiguration,
+  name: ControlPlaneName,
+): Task<KubeadmError | undefined> {
+  yield* context.process.print(`[control-plane] Creating static Pod manifest for "${name}"\n`);
+  return writeManifest(context, name, controlPlaneManifest(name, config));
+}
+
+/** Creates the data directory too. `existing` is as for `etcdManifest`. */
+export function writeEtcdManifest(
+  context: Context,
+  config: NodeConfiguration,
+  existing?: readonly EtcdMember[],
+): KubeadmError | undefined {
+  const { files } = context.machine;
+  const { dataDir } = config.cluster.etcd.local!;
+  const error = files.makeDirectory(dataDir, true) ?? files.changeMode(dataDir, 0o700);
+  if (error === undefined) return writeManifest(context, 'etcd', etcdManifest(config, existing));
+  const why = describeFileError('mkdir', dataDir, error);
+  return new KubeadmError(`failed to create the etcd data directory: "${dataDir}": ${why}`);
+}
+
+function writeManifest(context: Context, name: string, text: string): KubeadmError | undefined {
+  const error = writeFile(context, `${MANIFESTS_DIR}/${name}.yaml`, text);
+  return error?.wrap(`failed to create static pod manifest file for "${name}"`);
+}

@@ -1,0 +1,132 @@
+/*
+ * Waits for the kubelet and for the control plane's static pods to become healthy.
+ *
+ * Source: Kubernetes v1.36 cmd/kubeadm/app/util/apiclient/wait.go
+ */
+import { RestClient, RestError } from '../../../cluster/client/rest/rest.ts';
+import { MILLISECOND, MINUTE, SECOND, sleep, wait } from '../../../cluster/kernel/index.ts';
+import type { Process, Task } from '../../../cluster/kernel/index.ts';
+import { formatDuration } from '../../../cluster/logging/zap.ts';
+import { getHttp } from '../../../cluster/net/http/get.ts';
+import { aggregate } from '../aggregate.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import { openClient } from '../cluster/client.ts';
+import { KUBERNETES_DIR, localEndpoint } from '../config/defaults.ts';
+import type { NodeConfiguration } from '../config/types.ts';
+
+const HEALTH_TIMEOUT_US = 4 * MINUTE;
+const POLL_US = 500 * MILLISECOND;
+const REQUEST_TIMEOUT_US = 10 * SECOND;
+
+const KUBELET_HELP = `
+Unfortunately, an error has occurred, likely caused by:
+\t- The kubelet is not running
+\t- The kubelet is unhealthy due to a misconfiguration of the node in some way (required cgroups \
+disabled)
+
+If you are on a systemd-powered system, you can try to troubleshoot the error with the following \
+commands:
+\t- 'systemctl status kubelet'
+\t- 'journalctl -xeu kubelet'
+
+`;
+
+/** Repeats `attempt` until it returns no error. Errors: the last attempt's, once time is up */
+function* poll(
+  process: Process,
+  timeoutUs: number,
+  attempt: () => Task<string | undefined>,
+): Task<string | undefined> {
+  const deadlineUs = process.nowUs + timeoutUs;
+  for (;;) {
+    const error = yield* attempt();
+    if (error === undefined || process.nowUs >= deadlineUs) return error;
+    yield* sleep(Math.min(POLL_US, deadlineUs - process.nowUs));
+  }
+}
+
+export function* waitForKubelet(
+  { process }: Context,
+  timeoutUs = HEALTH_TIMEOUT_US,
+): Task<KubeadmError | undefined> {
+  const url = 'http://127.0.0.1:10248/healthz';
+  const limit = `This can take up to ${formatDuration(timeoutUs)}`;
+  yield* process.print(`[kubelet-check] Waiting for a healthy kubelet at ${url}. ${limit}\n`);
+  const startUs = process.nowUs;
+  const error = yield* poll(process, timeoutUs, function* () {
+    const response = yield* getHttp(process, url, REQUEST_TIMEOUT_US);
+    return typeof response === 'string' ? response : checkStatus(response.status);
+  });
+  yield* process.print(`[kubelet-check] The kubelet ${verdict(process, startUs, error)}\n`);
+  if (error === undefined) return undefined;
+  yield* process.print(KUBELET_HELP);
+  return new KubeadmError(
+    'failed while waiting for the kubelet to start: ' +
+      `The HTTP call equal to 'curl -sSL ${url}' returned error: Get "${url}": ${error}\n`,
+  );
+}
+
+export function* waitForControlPlane(
+  context: Context,
+  node: NodeConfiguration,
+  timeoutUs = HEALTH_TIMEOUT_US,
+): Task<KubeadmError | undefined> {
+  const { process } = context;
+  const client = openClient(context, `${KUBERNETES_DIR}/admin.conf`, localEndpoint(node));
+  if (client instanceof KubeadmError) return client;
+  const say = (text: string): Task<void> => process.print(`[control-plane-check] ${text}\n`);
+  const { userAgent } = client.config;
+  const local = (port: number): RestClient => {
+    const server = `https://127.0.0.1:${port}`;
+    return new RestClient(process, { server, userAgent, authorities: [], isInsecure: true });
+  };
+  const components = Object.entries<[RestClient, string]>({
+    'kube-apiserver': [client, '/livez'],
+    'kube-controller-manager': [local(10_257), '/healthz'],
+    'kube-scheduler': [local(10_259), '/livez'],
+  });
+  const limit = `This can take up to ${formatDuration(timeoutUs)}`;
+  yield* say(`Waiting for healthy control plane components. ${limit}`);
+  for (const [name, [{ config }, path]] of components) {
+    yield* say(`Checking ${name} at ${config.server}${path}`);
+  }
+  const startUs = process.nowUs;
+  const errors: string[] = [];
+  function* check(name: string, asker: RestClient, path: string): Task<void> {
+    const { server } = asker.config;
+    const error = yield* poll(process, timeoutUs, function* () {
+      const response = yield* asker.request('GET', path, { timeoutUs: REQUEST_TIMEOUT_US });
+      return response instanceof RestError ? response.message : checkStatus(response.status);
+    });
+    if (error !== undefined) errors.push(`${name} check failed at ${server}${path}: ${error}`);
+    yield* say(`${name} ${verdict(process, startUs, error)}`);
+  }
+  const threads = components.map(([name, target]) => process.go(check(name, ...target)));
+  for (const thread of threads) yield* wait(thread.done);
+  if (errors.length === 0) return undefined;
+  yield* process.print(formatContainerHelp(node.nodeRegistration.criSocket));
+  return new KubeadmError(aggregate(errors)!).wrap(
+    'failed while waiting for the control plane to start',
+  );
+}
+
+function checkStatus(status: number): string | undefined {
+  return status === 200 ? undefined : `status code ${status}`;
+}
+
+function verdict(process: Process, startUs: number, error: string | undefined): string {
+  const elapsed = formatDuration(process.nowUs - startUs);
+  return `is ${error === undefined ? '' : 'not '}healthy after ${elapsed}`;
+}
+
+function formatContainerHelp(criSocket: string): string {
+  return `
+A control plane component may have crashed or exited when started by the container runtime.
+To troubleshoot, list all containers using your preferred container runtimes CLI.
+Here is one example how you may list all running Kubernetes containers by using crictl:
+\t- 'crictl --runtime-endpoint ${criSocket} ps -a | grep kube | grep -v pause'
+\tOnce you have found the failing container, you can inspect its logs with:
+\t- 'crictl --runtime-endpoint ${criSocket} logs CONTAINERID'
+
+`;
+}

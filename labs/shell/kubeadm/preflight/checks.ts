@@ -1,0 +1,98 @@
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../cluster/logging/klog.ts';
+import { minorOf } from '../../../cluster/machine/index.ts';
+import { connect } from '../../crictl/call.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import { listFlag } from '../cli/flags.ts';
+import type { NodeRegistration } from '../config/types.ts';
+import { runProgram } from '../run-program.ts';
+
+export interface Finding {
+  /** The name that `--ignore-preflight-errors` takes, such as `Port-6443`. */
+  readonly check: string;
+  readonly text: string;
+  readonly isWarning?: true;
+}
+
+const KUBELET_PORT = 10_250;
+
+/** Prints warnings and errors. Returns an error if one remains after the ignored checks. */
+export function* reportFindings(
+  context: Context,
+  findings: readonly Finding[],
+  { ignorePreflightErrors = [] }: Pick<NodeRegistration, 'ignorePreflightErrors'> = {},
+): Task<KubeadmError | undefined> {
+  const names = [...ignorePreflightErrors, ...(listFlag(context, 'ignore-preflight-errors') ?? [])];
+  const ignored = names.map((name) => name.toLowerCase());
+  let errors = '';
+  for (const { check, text, isWarning } of findings) {
+    if (isWarning || ignored.includes('all') || ignored.includes(check.toLowerCase())) {
+      yield* context.process.warn(`\t[WARNING ${check}]: ${text}\n`);
+    } else errors += `\t[ERROR ${check}]: ${text}\n`;
+  }
+  if (errors === '') return undefined;
+  yield* context.process.warn(
+    `[preflight] Some fatal errors occurred:\n${errors}` +
+      '[preflight] If you know what you are doing, you can make a check non-fatal with ' +
+      '`--ignore-preflight-errors=...`\n',
+  );
+  return new KubeadmError('preflight checks failed');
+}
+
+export function checkPort({ process }: Context, port: number): Finding[] {
+  if (!process.netns.listeners.has(port)) return [];
+  return [{ check: `Port-${port}`, text: `Port ${port} is in use` }];
+}
+
+export function checkFileAvailable({ machine }: Context, path: string): Finding[] {
+  if (machine.files.stat(path) === undefined) return [];
+  return [{ check: `FileAvailable-${path.replaceAll('/', '-')}`, text: `${path} already exists` }];
+}
+
+export function checkDirectoryAvailable({ machine }: Context, path: string): Finding[] {
+  if (!machine.files.list(path)?.length) return [];
+  return [{ check: `DirAvailable-${path.replaceAll('/', '-')}`, text: `${path} is not empty` }];
+}
+
+/** What every node needs: a runtime, a name that resolves, and a kubelet that isn't serving yet. */
+export function* checkNode(
+  context: Context,
+  { name, criSocket }: NodeRegistration,
+  controlPlaneVersion?: string,
+): Task<Finding[]> {
+  const { machine, process } = context;
+  const runtime = yield* connect(process, criSocket);
+  if (typeof runtime === 'string') {
+    const text =
+      "[preflight] WARNING: Couldn't create the interface used for talking to the container " +
+      `runtime: failed to create new CRI runtime service: ${runtime}`;
+    yield* process.warn(formatKlogLine(process, 'W', 'checks.go:1046', text));
+  }
+  const findings: Finding[] = [];
+  if (machine.resolveName(name) === undefined) {
+    const text = `hostname "${name}" could not be reached`;
+    findings.push({ check: 'Hostname', text, isWarning: true });
+  }
+  const problem = yield* checkKubeletVersion(context, controlPlaneVersion);
+  if (problem !== undefined) findings.push({ check: 'KubeletVersion', text: problem });
+  if ((yield* runProgram(process, 'systemctl', 'is-enabled', 'kubelet')).error) {
+    const text = "kubelet service is not enabled, please run 'systemctl enable kubelet.service'";
+    findings.push({ check: 'Service-Kubelet', text, isWarning: true });
+  }
+  return [...findings, ...checkPort(context, KUBELET_PORT)];
+}
+
+function* checkKubeletVersion(
+  { process }: Context,
+  controlPlane: string | undefined,
+): Task<string | undefined> {
+  const { output, error } = yield* runProgram(process, 'kubelet', '--version');
+  if (error) return `couldn't get kubelet version: cannot execute 'kubelet --version': ${error}`;
+  const version = /v\d\S*/.exec(output)?.[0] ?? '';
+  if (controlPlane === undefined || minorOf(version) <= minorOf(controlPlane)) return undefined;
+  return (
+    'the kubelet version is higher than the control plane version. This is not a supported ' +
+    'version skew and may lead to a malfunctional cluster. ' +
+    `Kubelet version: "${version.slice(1)}" Control plane version: "${controlPlane.slice(1)}"`
+  );
+}

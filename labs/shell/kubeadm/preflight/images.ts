@@ -1,0 +1,48 @@
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { connect } from '../../crictl/call.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import type { ClusterConfiguration, NodeConfiguration } from '../config/types.ts';
+import { controlPlaneComponents } from '../generate/control-plane.ts';
+import { imageOf } from '../generate/images.ts';
+import { reportFindings, type Finding } from './checks.ts';
+
+const PAUSE_TAG = '3.10.1';
+
+export function requiredImages(cluster: ClusterConfiguration): string[] {
+  const names = [
+    ...controlPlaneComponents,
+    ...(cluster.proxy.disabled ? [] : ['kube-proxy']),
+    ...(cluster.dns.disabled ? [] : ['coredns/coredns']),
+  ];
+  return [
+    ...names.map((name) => imageOf(name, cluster)),
+    `${cluster.imageRepository}/pause:${PAUSE_TAG}`,
+    ...(cluster.etcd.local ? [imageOf('etcd', cluster)] : []),
+  ];
+}
+
+/** `prefix` starts each progress line. */
+export function* pullImages(
+  context: Context,
+  { cluster, nodeRegistration }: Pick<NodeConfiguration, 'cluster' | 'nodeRegistration'>,
+  prefix = 'preflight',
+): Task<KubeadmError | undefined> {
+  const { process } = context;
+  const lines = [
+    'Pulling images required for setting up a Kubernetes cluster',
+    'This might take a minute or two, depending on the speed of your internet connection',
+    "You can also perform this action beforehand using 'kubeadm config images pull'",
+  ];
+  yield* process.print(lines.map((line) => `[${prefix}] ${line}\n`).join(''));
+  const runtime = yield* connect(process, nodeRegistration.criSocket);
+  if (typeof runtime === 'string') {
+    return new KubeadmError(`failed to create new CRI runtime service: ${runtime}`);
+  }
+  const findings: Finding[] = [];
+  for (const image of requiredImages(cluster)) {
+    const pulled = runtime.images.get(image) ? undefined : yield* runtime.pullImage(image);
+    if (typeof pulled !== 'string') continue;
+    findings.push({ check: 'ImagePull', text: `failed to pull image ${image}: ${pulled}` });
+  }
+  return yield* reportFindings(context, findings, nodeRegistration);
+}
