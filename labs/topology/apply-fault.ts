@@ -2,9 +2,11 @@ import type { EtcdView } from '../cluster/etcd/index.ts';
 import {
   DAY,
   HEALTHY_SYNC_US,
+  loadModule,
   MILLISECOND,
   type Network,
   type Signal,
+  type Task,
 } from '../cluster/kernel/index.ts';
 import { baseName, type Machine } from '../cluster/machine/index.ts';
 import type { Cluster } from './cluster.ts';
@@ -17,6 +19,7 @@ import type {
   ServiceFault,
   ZoneFault,
 } from './fault.ts';
+import type * as credentials from './kubernetes/rotate-credentials.ts';
 import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
 
 /** What a full disk is full of. */
@@ -47,11 +50,23 @@ export function applyFault(cluster: Cluster, fault: Fault): void {
       applyToZone(cluster, fault);
       break;
     case 'jump-calendar':
-      cluster.kernel.calendar.jump(fault.days * DAY);
+      jumpCalendar(cluster, fault.days * DAY);
       break;
     default:
       applyToRunning(cluster, fault);
   }
+}
+
+function jumpCalendar({ kernel, machines, topology }: Cluster, byUs: number): void {
+  const running = [...machines.values()].filter(({ isOn }) => isOn);
+  const fromUs = kernel.wallUs;
+  function* rotate(): Task<void> {
+    const module = yield* loadModule<typeof credentials>('rotate-credentials');
+    module.rotateCredentials(running, fromUs, fromUs + byUs);
+  }
+  // Started first, so that programs woken by the jump find their new credentials.
+  if (topology.profile !== 'etcd') running[0]?.systemd.go(rotate());
+  kernel.calendar.jump(byUs);
 }
 
 type RunningFault = Exclude<

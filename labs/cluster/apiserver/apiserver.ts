@@ -19,6 +19,7 @@
  * Source: kubernetes/kubernetes v1.36: cmd/kube-apiserver, staging/src/k8s.io/apiserver,
  *         pkg/controlplane; timeouts and messages recorded from the real server
  */
+import type { Certificate } from '../api/index.ts';
 import { Klog } from '../logging/klog.ts';
 import { formatListener, openSecurePort } from '../net/http/listen.ts';
 import { serveHttps } from '../net/tls/server.ts';
@@ -48,6 +49,8 @@ export interface ApiServerView {
   readonly isLive: boolean;
   readonly watches: number;
   readonly inFlight: number;
+  /** When the certificate that it last served expires. Units: seconds since 1970 */
+  readonly certificateExpiry: number;
 }
 
 /** Source: etcd3 client `dialTimeout`. Units: microseconds. */
@@ -117,11 +120,17 @@ function* run(
   }
   yield* sleep(process.random.int(SETUP_MIN_US, SETUP_MAX_US));
   const server = new ApiServer(process, config, client, log, files, onlookers);
-  process.view = () => viewOf(server);
+  let served = files.serving();
+  process.view = () => viewOf(server, served);
   yield* server.awaitRoles();
   const listener = openSecurePort(process, config.bindAddress, config.securePort);
   if (typeof listener === 'string') return listener;
-  const https = serveHttps(process, listener, files.serving, (stream) => server.serve(stream));
+  const https = serveHttps(
+    process,
+    listener,
+    () => (served = files.serving()),
+    (stream) => server.serve(stream),
+  );
   log.plain('I', 'secure_serving.go:211', `Serving securely on ${formatListener(listener)}`);
   yield* stopSignal(process);
   server.isShuttingDown = true;
@@ -166,10 +175,17 @@ function* drain(server: ApiServer): Task<void> {
   }
 }
 
-function viewOf(server: ApiServer): ApiServerView {
+function viewOf(server: ApiServer, { notAfter }: Certificate): ApiServerView {
   const { isReady, isLive, watches, inFlight } = server;
   const open = inFlight.reads + inFlight.writes;
-  return { kind: 'apiserver', isReady, isLive, watches, inFlight: open };
+  return {
+    kind: 'apiserver',
+    isReady,
+    isLive,
+    watches,
+    inFlight: open,
+    certificateExpiry: notAfter,
+  };
 }
 
 export const apiserverImages = releaseImages('kube-apiserver', kubeApiserver);

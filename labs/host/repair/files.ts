@@ -9,6 +9,9 @@ import { command, managedMachines, type Situation } from './situation.ts';
 /** Where nobody moves a file of the cluster to, and where there are many. */
 const UNSEARCHED = new Set(['/proc', '/sys', '/usr', '/var/lib/etcd', '/var/log']);
 
+/** After a calendar jump, the delivered version of a renewed credential may have expired. */
+const CREDENTIAL = /^\/etc\/kubernetes\/(pki\/|[\w-]+\.conf$)|\/kubelet\/pki\/|\/\.kube\/config$/;
+
 /** Who reads a file only when it starts. */
 const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string][] = [
   [/\/systemd\/system\/([^/]+)\.service(?:$|\.d\/)/, ([, unit]) => unit!],
@@ -20,9 +23,11 @@ const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string]
 
 /** Every file that a machine was delivered with is in its place, and says what it said. */
 export function* findFileMoves(situation: Situation): Generator<Move> {
+  const hasJumped = situation.cluster.kernel.calendar.skippedUs > 0;
   for (const machine of managedMachines(situation)) {
     if (!machine.systemd.isBooted) continue;
     for (const [path, text] of Object.entries(situation.baseline.filesOf(machine))) {
+      if (hasJumped && CREDENTIAL.test(path) && machine.files.isFile(path)) continue;
       const line = findRepair(situation, machine, path, text);
       if (line === undefined) continue;
       // A here-document's last line must stand alone.

@@ -6,6 +6,7 @@ import { SECOND, type Process } from '../../cluster/kernel/index.ts';
 import type { KubeletView } from '../../cluster/kubelet/index.ts';
 import type { Container, ContainerdView } from '../../cluster/kubelet/runtime/index.ts';
 import type { Service } from '../../cluster/machine/index.ts';
+import { wallSeconds } from '../../cluster/net/tls/tls.ts';
 import type { SchedulerView } from '../../cluster/scheduler/index.ts';
 import { KUBELET_CONF } from '../empty-host.ts';
 import { manifestPath } from '../static-pods.ts';
@@ -139,6 +140,8 @@ function detailsOf(host: ObservedHost, name: ComponentName): Details {
         ...(view.hasNoSpace && { problem: 'NOSPACE' }),
       };
     case 'apiserver':
+      if (wallSeconds(host.process(name)!) > view.certificateExpiry)
+        return { problem: 'cert expired' };
       return view.isReady ? {} : { problem: 'not ready' };
     case 'kube-controller-manager':
     case 'kube-scheduler':

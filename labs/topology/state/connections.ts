@@ -25,7 +25,7 @@ const SERVERS: Partial<Record<ConnectionEnd['name'], readonly ComponentName[]>> 
 };
 
 /** Problems that keep a server from answering its clients. */
-const OUTAGES = new Set(['no leader', 'not ready', 'no backends', 'removed']);
+const OUTAGES = new Set(['no leader', 'not ready', 'no backends', 'removed', 'cert expired']);
 
 interface End {
   readonly host: ObservedHost;

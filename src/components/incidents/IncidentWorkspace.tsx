@@ -17,6 +17,7 @@ import Terminals from '../lab/terminal/Terminals.tsx';
 import ClockMenu from '../lab/time/ClockMenu.tsx';
 import Countdown from '../lab/time/Countdown.tsx';
 import PauseButton from '../lab/time/PauseButton.tsx';
+import ToolbarActions from '../lab/ToolbarActions.tsx';
 import TraceBar from '../lab/trace/TraceBar.tsx';
 import TraceButton from '../lab/trace/TraceButton.tsx';
 import ViewTabs from '../lab/ViewTabs.tsx';
@@ -54,12 +55,12 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
       <div class="q-toolbar">
         {hasTicket && <StageSwitch />}
         {isLive ? <ViewTabs session={session} /> : <TopologyLabel session={session} play={play} />}
-        <div class="q-toolbar-actions">
+        <ToolbarActions session={session}>
           <Countdown session={session} />
           {isLive && <TraceButton session={session} />}
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
-        </div>
+        </ToolbarActions>
       </div>
       {hasTicket && <TicketPane session={session} play={play} next={next} />}
       {isLive ? <Stage session={session} /> : <TopologyStage play={play} />}

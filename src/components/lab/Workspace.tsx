@@ -16,6 +16,7 @@ import Terminals from './terminal/Terminals.tsx';
 import ClockMenu from './time/ClockMenu.tsx';
 import Countdown from './time/Countdown.tsx';
 import PauseButton from './time/PauseButton.tsx';
+import ToolbarActions from './ToolbarActions.tsx';
 import TraceBar from './trace/TraceBar.tsx';
 import TraceButton from './trace/TraceButton.tsx';
 import ViewTabs from './ViewTabs.tsx';
@@ -45,12 +46,12 @@ export default function Workspace({ session, relay, next }: WorkspaceProps) {
       <FailureNote session={session} />
       <div class="q-toolbar">
         <ViewTabs session={session} />
-        <div class="q-toolbar-actions">
+        <ToolbarActions session={session}>
           <Countdown session={session} />
           <TraceButton session={session} />
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
-        </div>
+        </ToolbarActions>
       </div>
       <Stage session={session} />
       <div class="q-status">

@@ -55,6 +55,7 @@ const FAULTS: Readonly<Record<string, Wording>> = {
   removed: ['removed from the cluster', 'removed'],
   'no image': ['image can’t be pulled', 'no image', 'failing'],
   'config error': ['container config error', 'config error', 'failing'],
+  'cert expired': ['certificate expired', 'cert expired', 'expired'],
   'no CNI config': ['no CNI config', 'no CNI'],
 };
 

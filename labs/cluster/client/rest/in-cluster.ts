@@ -12,8 +12,7 @@ export const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
  *
  * Errors:  client-go's sentence
  * Source:  client-go rest/config.go `InClusterConfig`
- * Differs: the token is read once. It is good for a year: see the API server's
- *          `--service-account-extend-token-expiration`
+ * Differs: the token is read for each request, where client-go caches it for a minute
  */
 export function inClusterConfig(process: Process, userAgent: string): RestConfig | string {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env;
@@ -34,5 +33,6 @@ export function inClusterConfig(process: Process, userAgent: string): RestConfig
     authorities: decodeCertificates(files.read(`${ACCOUNT_FOLDER}/ca.crt`) ?? ''),
     isInsecure: false,
     token: token.trim(),
+    readToken: () => files.read(`${ACCOUNT_FOLDER}/token`),
   };
 }

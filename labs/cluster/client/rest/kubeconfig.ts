@@ -131,7 +131,10 @@ export function restConfigOf(
     return 'tls: private key does not match public key';
   }
   const serverName = cluster['tls-server-name'];
-  const filed = user.tokenFile && machine.files.read(resolvePath(parentPath(path), user.tokenFile));
+  const { tokenFile } = user;
+  const readToken = (): string | undefined =>
+    tokenFile && machine.files.read(resolvePath(parentPath(path), tokenFile));
+  const filed = readToken();
   if (user.tokenFile && filed === undefined)
     return `open ${user.tokenFile}: no such file or directory`;
   const token = overrides.token ?? (filed?.trim() || user.token);
@@ -142,6 +145,7 @@ export function restConfigOf(
     isInsecure: overrides.isInsecure ?? cluster['insecure-skip-tls-verify'] ?? false,
     ...(own && { certificate: own }),
     ...(token !== undefined && { token }),
+    ...(filed && overrides.token === undefined && { readToken }),
     ...(serverName !== undefined && { serverName }),
   };
 }

@@ -48,6 +48,8 @@ export interface RestConfig {
   /** The client's own. */
   readonly certificate?: Certificate;
   readonly token?: string;
+  /** Reads the file that `token` came from, which the kubelet refreshes. */
+  readonly readToken?: () => string | undefined;
   /** The name to look for in the server's certificate; the host's own where left out. */
   readonly serverName?: string;
   /** `--as`, `--as-group` */
@@ -170,7 +172,8 @@ export class RestClient {
   }
 
   #identity(): Headers {
-    const { userAgent, token, impersonate } = this.config;
+    const { userAgent, readToken, impersonate } = this.config;
+    const token = readToken?.()?.trim() || this.config.token;
     return {
       'user-agent': userAgent,
       ...(token !== undefined && { authorization: `Bearer ${token}` }),

@@ -18,6 +18,11 @@ export function readStored(files: Files, certDir: string): Certificate | string 
   return `${failed}: tls: private key does not match public key`;
 }
 
+export function datedPemPath(certDir: string, wallUs: number): string {
+  const date = formatRfc3339(wallUs).replace(/[T:]/g, '-').replace('Z', '');
+  return `${certDir}/kubelet-client-${date}.pem`;
+}
+
 /** Saves a certificate and its key in a dated file, and points the `current` link to it. */
 export function* store(
   files: Files,
@@ -25,8 +30,7 @@ export function* store(
   pem: string,
   wallUs: number,
 ): Task<string | undefined> {
-  const date = formatRfc3339(wallUs).replace(/[T:]/g, '-').replace('Z', '');
-  const path = `${certDir}/kubelet-client-${date}.pem`;
+  const path = datedPemPath(certDir, wallUs);
   const error =
     files.makeDirectory(certDir, true) ??
     files.write(path, pem, 0o600) ??

@@ -1,7 +1,7 @@
 import type { ClusterState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { componentsOf, quorumOf, raftStateOf } from '../../../lab/scene-queries.ts';
 import { qualifiedName } from './change.ts';
-import { componentKey, describeDisk, describeLink } from './host-changes.ts';
+import { componentKey, describeDisk, describeExpiry, describeLink } from './host-changes.ts';
 
 const FAILING_POD = /BackOff|Err|OOMKilled/;
 
@@ -18,6 +18,8 @@ function* faults(scene: Scene): Generator<string> {
     yield `etcd has no quorum: ${available} of ${members} members available, so writes fail.`;
   if (scene.machines.some(({ name }) => raftStateOf(scene, name)?.hasNoSpace))
     yield 'etcd has a NOSPACE alarm and rejects new data.';
+  const expiry = describeExpiry(scene);
+  if (expiry !== undefined) yield expiry;
   const off = scene.machines.filter(({ isOn }) => !isOn).map(({ name }) => name);
   const list = new Intl.ListFormat('en-GB').format(off);
   if (off.length > 0) yield `${list} ${off.length > 1 ? 'are' : 'is'} powered off.`;

@@ -35,7 +35,18 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
     const isSymptom = after.cluster?.etcd.hasQuorum === false && LEASE_HOLDERS.has(now.name);
     if (!isSymptom || change.rank === RANK.cause) yield change;
   }
+  const expiry = describeExpiry(after);
+  if (expiry !== undefined && expiry !== describeExpiry(before))
+    yield { subject: 'certificates', rank: RANK.outage, text: expiry };
   for (const [old, now] of hosts) if (old.isOn && now.isOn) yield* configurationChanges(old, now);
+}
+
+/** Names the API servers whose certificate has expired, if there are any. */
+export function describeExpiry(scene: Scene): string | undefined {
+  const expired = componentsOf(scene).filter(({ problem }) => problem === 'cert expired');
+  if (expired.length === 0) return undefined;
+  const list = new Intl.ListFormat('en-GB').format(expired.map(({ host }) => host));
+  return `The API server certificate has expired on ${list}.`;
 }
 
 export function componentKey({
