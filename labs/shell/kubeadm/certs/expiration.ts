@@ -1,6 +1,5 @@
 /* Source: cmd/kubeadm/app/cmd/certs.go `newCmdCertsExpiration`, `certTextPrinter` */
 import { EPOCH_SECONDS, formatRfc3339, SECOND } from '../../../cluster/kernel/index.ts';
-import { wallSeconds } from '../../../cluster/net/tls/tls.ts';
 import { alignTabs } from '../../tab-writer.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
@@ -62,13 +61,13 @@ function readExpiration(
   }
   const externallyManaged = isExternallyManaged(context, cluster, authority);
   if (externallyManaged instanceof KubeadmError) return externallyManaged;
-  const certificate = readCertificate(context.machine, cluster, name);
+  const certificate = readCertificate(context, cluster, name);
   if (certificate instanceof KubeadmError) return certificate;
+  const expiresUs = (certificate.notAfter - EPOCH_SECONDS) * SECOND;
   return {
     name,
-    expirationDate: formatRfc3339((certificate.notAfter - EPOCH_SECONDS) * SECOND),
-    // The current second has begun, so less than all of it is left.
-    residualTime: certificate.notAfter - wallSeconds(context.process) - 1,
+    expirationDate: formatRfc3339(expiresUs),
+    residualTime: Math.trunc((expiresUs - context.process.wallUs) / SECOND),
     externallyManaged,
     ...(name !== authority && { caName: authority }),
     missing: false,

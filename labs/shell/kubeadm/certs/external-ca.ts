@@ -26,20 +26,21 @@ const expected: Readonly<Record<AuthorityName, [string, Readonly<Record<string, 
  * Source:  cmd/kubeadm/app/phases/certs/certs.go `UsingExternalCA`
  */
 export function isExternallyManaged(
-  { process, machine }: Context,
+  context: Context,
   cluster: ClusterConfiguration,
   name: AuthorityName,
 ): boolean | KubeadmError {
+  const { process, machine } = context;
   const base = baseNameOf(name);
   const checking = `Error checking external CA condition for ${base} certificate authority`;
   const [title, leaves] = expected[name];
-  const authority = readCertificate(machine, cluster, name);
+  const authority = readCertificate(context, cluster, name);
   if (authority instanceof KubeadmError) {
     return authority.wrap(`${checking}: failure loading certificate for ${title}`);
   }
   if (machine.files.isFile(pathOf(cluster, name, 'key'))) return false;
   for (const [leafName, leafTitle] of Object.entries(leaves)) {
-    const leaf = readCertificate(machine, cluster, leafName);
+    const leaf = readCertificate(context, cluster, leafName);
     if (leaf instanceof KubeadmError) {
       return leaf.wrap(`${checking}: failure loading certificate for ${leafTitle}`);
     }

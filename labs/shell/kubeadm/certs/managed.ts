@@ -1,10 +1,5 @@
 /* Source: cmd/kubeadm/app/phases/certs/renewal manager.go, readwriter.go */
-import {
-  decodeBase64,
-  decodeCertificates,
-  decodeKey,
-  type Certificate,
-} from '../../../cluster/api/index.ts';
+import { decodeBase64, decodeCertificates, type Certificate } from '../../../cluster/api/index.ts';
 import {
   loadKubeconfig,
   type AuthInfo,
@@ -12,10 +7,11 @@ import {
   type Kubeconfig,
 } from '../../../cluster/client/rest/kubeconfig.ts';
 import type { Machine } from '../../../cluster/machine/index.ts';
-import { KubeadmError } from '../cli/command.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
 import { KUBERNETES_DIR } from '../config/defaults.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
 import { baseNameOf, type AuthorityName } from '../generate/certificates.ts';
+import { loadCertificate } from '../phases/certs.ts';
 
 /** A certificate that kubeadm renews. The kubelet rotates its own, and CAs are never renewed. */
 export interface ManagedCertificate {
@@ -57,54 +53,21 @@ export function isEmbedded(name: string): boolean {
 /** The file of a managed certificate or a CA, or that of its key. */
 export function pathOf(cluster: ClusterConfiguration, name: string, extension = 'crt'): string {
   if (isEmbedded(name)) return `${KUBERNETES_DIR}/${name}`;
-  return `${cluster.certificatesDir}/${baseNameOf(name)}.${extension}`;
+  return `${baseOf(cluster, name)}.${extension}`;
+}
+
+export function baseOf({ certificatesDir }: ClusterConfiguration, name: string): string {
+  return `${certificatesDir}/${baseNameOf(name)}`;
 }
 
 export function readCertificate(
-  machine: Machine,
+  context: Context,
   cluster: ClusterConfiguration,
   name: string,
 ): Certificate | KubeadmError {
-  const path = pathOf(cluster, name);
-  if (isEmbedded(name)) {
-    const embedding = readKubeconfig(machine, path);
-    return embedding instanceof KubeadmError ? embedding : embedding.certificate;
-  }
-  const text = machine.files.read(path);
-  const why =
-    text === undefined
-      ? `open ${path}: no such file or directory`
-      : `error reading ${path}: data does not contain any valid RSA or ECDSA certificates`;
-  return (
-    decodeCertificates(text ?? '')[0] ??
-    new KubeadmError(`couldn't load the certificate file ${path}: ${why}`)
-  );
-}
-
-/** A CA that can sign: its key is on the node too. */
-export function readAuthority(
-  machine: Machine,
-  cluster: ClusterConfiguration,
-  name: AuthorityName,
-): Certificate | KubeadmError {
-  const failure = `failure loading ${baseNameOf(name)} certificate authority`;
-  const authority = readCertificate(machine, cluster, name);
-  if (authority instanceof KubeadmError) {
-    return authority.wrap('failed to load certificate').wrap(failure);
-  }
-  const path = pathOf(cluster, name, 'key');
-  const text = machine.files.read(path);
-  const key = decodeKey(text ?? '');
-  if (key?.keyId === authority.keyId) return authority;
-  if (key) return new KubeadmError("x509: provided PrivateKey doesn't match parent's PublicKey");
-  const why =
-    text === undefined
-      ? `open ${path}: no such file or directory`
-      : `error reading private key file ${path}: ` +
-        'data does not contain a valid RSA or ECDSA private key';
-  return new KubeadmError(
-    `${failure}: failed to load key: couldn't load the private key file ${path}: ${why}`,
-  );
+  if (!isEmbedded(name)) return loadCertificate(context, baseOf(cluster, name));
+  const embedding = readKubeconfig(context.machine, pathOf(cluster, name));
+  return embedding instanceof KubeadmError ? embedding : embedding.certificate;
 }
 
 /** A kubeconfig, with the entries that its current context selects. */

@@ -1,17 +1,21 @@
 import { encodeBase64, encodeCertificate, type Certificate } from '../../../cluster/api/index.ts';
-import { fileErrorTexts } from '../../../cluster/machine/files.ts';
-import type { Machine } from '../../../cluster/machine/index.ts';
-import { wallSeconds } from '../../../cluster/net/tls/tls.ts';
 import { formatYaml } from '../../kubectl/printers/yaml.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
-import { fileModeOf, issueCertificate, type KeyPair } from '../generate/certificates.ts';
+import { writeFile } from '../files.ts';
+import {
+  baseNameOf,
+  fileModeOf,
+  issueCertificate,
+  type KeyPair,
+} from '../generate/certificates.ts';
+import { issuanceOf, loadAuthority } from '../phases/certs.ts';
 import { isExternallyManaged } from './external-ca.ts';
 import {
+  baseOf,
   isEmbedded,
   managedCertificates,
   pathOf,
-  readAuthority,
   readCertificate,
   readKubeconfig,
 } from './managed.ts';
@@ -27,41 +31,36 @@ export function renewCertificate(
   cluster: ClusterConfiguration,
   name: string,
 ): 'renewed' | 'missing' | 'external' | KubeadmError {
-  const { process, machine } = context;
   const managed = managedCertificates(cluster).find((one) => one.name === name);
-  if (!managed || !machine.files.isFile(pathOf(cluster, name))) return 'missing';
+  if (!managed || !context.machine.files.isFile(pathOf(cluster, name))) return 'missing';
   const isExternal = isExternallyManaged(context, cluster, managed.authority);
   if (isExternal !== false) return isExternal === true ? 'external' : isExternal;
-  const old = readCertificate(machine, cluster, name);
+  const old = readCertificate(context, cluster, name);
   if (old instanceof KubeadmError) return old;
-  const authority = readAuthority(machine, cluster, managed.authority);
-  if (authority instanceof KubeadmError) return authority;
-  const issuance = { nowSeconds: wallSeconds(process), newId: () => process.random.hex(16) };
-  const pair = issueCertificate(old, authority, cluster, issuance);
+  const authority = loadAuthority(context, baseOf(cluster, managed.authority));
+  if (authority instanceof KubeadmError) {
+    return authority.wrap(`failure loading ${baseNameOf(managed.authority)} certificate authority`);
+  }
+  const pair = issueCertificate(old, authority, cluster, issuanceOf(context));
   const path = pathOf(cluster, name);
   const error = isEmbedded(name)
-    ? embed(machine, path, pair, authority)
-    : (write(machine, pathOf(cluster, name, 'key'), pair.key) ??
-      write(machine, path, pair.certificate));
+    ? embed(context, path, pair, authority)
+    : (writeFile(context, pathOf(cluster, name, 'key'), pair.key) ??
+      writeFile(context, path, pair.certificate, fileModeOf(path)));
   return error ?? 'renewed';
 }
 
 function embed(
-  machine: Machine,
+  context: Context,
   path: string,
   pair: KeyPair,
   authority: Certificate,
 ): KubeadmError | undefined {
-  const embedding = readKubeconfig(machine, path);
+  const embedding = readKubeconfig(context.machine, path);
   if (embedding instanceof KubeadmError) return embedding;
   const { config, cluster, user } = embedding;
   cluster['certificate-authority-data'] = encodeBase64(encodeCertificate(authority));
   user['client-certificate-data'] = encodeBase64(pair.certificate);
   user['client-key-data'] = encodeBase64(pair.key);
-  return write(machine, path, formatYaml(config));
-}
-
-function write({ files }: Machine, path: string, text: string): KubeadmError | undefined {
-  const error = files.write(path, text, fileModeOf(path));
-  return error && new KubeadmError(`write ${path}: ${fileErrorTexts[error].toLowerCase()}`);
+  return writeFile(context, path, formatYaml(config));
 }

@@ -1,5 +1,7 @@
+import { certsCommand } from '../commands/certs.ts';
 import { configCommand } from '../commands/config.ts';
 import { initCommand } from '../commands/init/index.ts';
+import { kubeconfigCommand } from '../commands/kubeconfig.ts';
 import { tokenCommand } from '../commands/token.ts';
 import { versionCommand } from '../commands/version.ts';
 import { globalFlags, type Command } from './command.ts';
@@ -10,5 +12,12 @@ export const rootCommand: Command = {
   short: 'kubeadm: easily bootstrap a secure Kubernetes cluster',
   long: ROOT_HELP,
   persistentFlags: globalFlags,
-  commands: [configCommand, initCommand, versionCommand, tokenCommand],
+  commands: [
+    certsCommand,
+    configCommand,
+    initCommand,
+    versionCommand,
+    tokenCommand,
+    kubeconfigCommand,
+  ],
 };

@@ -25,17 +25,19 @@ const ENDPOINT_ANNOTATION = 'kubeadm.kubernetes.io/kube-apiserver.advertise-addr
 const NODE_USER_PREFIX = 'system:node:';
 const POLL_US = 500 * MILLISECOND;
 
-/** Prints where the configuration comes from under `[prefix]`, then reads it. */
+/** Prints where the configuration comes from under `[prefix]`, if there is one, then reads it. */
 export function* fetchClusterConfiguration(
   { process, machine }: Context,
   client: RestClient,
-  prefix: string,
+  prefix: string | undefined,
 ): Task<ClusterConfiguration | KubeadmError> {
-  yield* process.print(
-    `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace ` +
-      `"kube-system"...\n[${prefix}] Use 'kubeadm init phase upload-config kubeadm --config ` +
-      "your-config-file' to re-upload it.\n",
-  );
+  if (prefix !== undefined) {
+    yield* process.print(
+      `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace ` +
+        `"kube-system"...\n[${prefix}] Use 'kubeadm init phase upload-config kubeadm --config ` +
+        "your-config-file' to re-upload it.\n",
+    );
+  }
   const text = yield* fetchConfigMapKey(client, 'kubeadm-config', 'ClusterConfiguration');
   if (text instanceof KubeadmError) return text;
   const document = parseOneYaml(text);
