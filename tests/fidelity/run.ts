@@ -4,6 +4,8 @@
  *
  *     npm run fidelity -- etcdctl|kubectl --cases DIR --out DIR
  *
+ * `kubeadm --cases DIR` replays recordings of kubeadm instead: see kubeadm/replay.ts.
+ *
  * With `--with PROGRAM` a real kubectl runs them, against the lab's API server.
  *
  * It prints the cases that differ, with the reason where one is known, and how many match; it ends
@@ -13,6 +15,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { comparable, isComparable } from './compare.ts';
 import { differing } from './differing.ts';
+import { replayKubeadm } from './kubeadm/replay.ts';
 import { readCases, type RecordedCase } from './recorded-case.ts';
 import { RealKubectl } from './real-kubectl.ts';
 import { ReferenceEtcd } from './reference-etcd.ts';
@@ -29,6 +32,10 @@ const { positionals, values } = parseArgs({
   options: { cases: { type: 'string' }, out: { type: 'string' }, with: { type: 'string' } },
 });
 const [suite = ''] = positionals;
+if (suite === 'kubeadm' && values.cases !== undefined) {
+  replayKubeadm(values.cases);
+  process.exit(0);
+}
 if (!(suite in references) || values.cases === undefined || values.out === undefined) {
   const suites = Object.keys(references).join('|');
   process.stderr.write(`usage: npm run fidelity -- ${suites} --cases DIR --out DIR\n`);

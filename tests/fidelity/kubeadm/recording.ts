@@ -1,0 +1,41 @@
+/** One command in a recording of the real kubeadm. */
+export interface RecordedCommand {
+  readonly host: string;
+  readonly line: string;
+  /** Both streams, followed by `[exit N]` unless the status was 0. */
+  readonly output: string;
+}
+
+/** Reads `$ command` lines and their output. A note `# on HOST` applies to the next command. */
+export function parseRecording(text: string): RecordedCommand[] {
+  return [...text.matchAll(/^((?:# .*\n)*)\$ (.*)\n((?:(?!(?:# .*\n)*\$ ).*\n)*)/gm)].map(
+    ([, notes, line, output]) => ({
+      host: /^# on (\S+)/m.exec(notes!)?.[1] ?? 'cp-1',
+      line: line!,
+      output: output!,
+    }),
+  );
+}
+
+/** What may differ between two runs of the same kubeadm, and version numbers. */
+const masks: readonly (readonly [RegExp, string])[] = [
+  [/[IWE]\d{4} [\d:.]+ +\d+ [\w.]+:\d+\]/g, 'KLOG'],
+  [/\d{4}-\d\d-\d\d[T-][\d:.-]+Z?|[A-Z][a-z]{2} \d\d, \d{4} \d\d:\d\d UTC/g, 'DATE'],
+  [/\d{4}-\d\d-\d\d [\d:.]+ \+0000 UTC/g, 'DATE'],
+  [/\b[0-9a-f]{40,64}\b/g, 'HEX'],
+  [/\b[a-z0-9]{6}\.[a-z0-9]{16}\b/g, 'TOKEN'],
+  [/bootstrap-token-[a-z0-9]{6}/g, 'bootstrap-token-ID'],
+  [/(?<![\d.])(?:v|go)?[13]\.\d+(?:\.\d+)?(?:-0)?(?!\.?\d)/g, 'VERSION'],
+  [/(?<=after )[\d.]+[mµ]?s/g, 'TIME'],
+  [/(?<=[a-z-])\d{8,10}\b/g, 'N'],
+  [/[ \t]+/g, ' '],
+];
+
+/** The non-empty lines of an output, with those values masked. */
+export function comparableLines(output: string): string[] {
+  return masks
+    .reduce((text, [pattern, mask]) => text.replace(pattern, mask), output)
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+}
