@@ -70,9 +70,14 @@ export function setRunningVersion(process: Process, version: string): void {
   running.set(process, version);
 }
 
+/** Undefined for a process that hasn't run its first line yet, or isn't part of Kubernetes. */
+export function startedVersion(process: Process): string | undefined {
+  return running.get(process);
+}
+
 /** The version that a Kubernetes component started with. */
 export function runningVersion(process: Process): string {
-  return running.get(process) ?? LATEST_VERSION;
+  return startedVersion(process) ?? LATEST_VERSION;
 }
 
 /** A component's image for each release, by its full name. */

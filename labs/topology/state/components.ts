@@ -7,6 +7,7 @@ import type { KubeletView } from '../../cluster/kubelet/index.ts';
 import type { Container, ContainerdView } from '../../cluster/kubelet/runtime/index.ts';
 import type { Service } from '../../cluster/machine/index.ts';
 import { wallSeconds } from '../../cluster/net/tls/tls.ts';
+import { startedVersion } from '../../cluster/machine/packages.ts';
 import type { SchedulerView } from '../../cluster/scheduler/index.ts';
 import { KUBELET_CONF } from '../empty-host.ts';
 import { manifestPath } from '../static-pods.ts';
@@ -36,9 +37,23 @@ export function componentStates(
   hosts: readonly ObservedHost[],
   etcd: EtcdObserver,
 ): ComponentState[] {
-  return hosts.flatMap((host) =>
-    host.components.filter((name) => isListed(host, name)).map((name) => stateOf(host, name, etcd)),
+  const versions = new Set(
+    hosts.flatMap((host) => host.components.flatMap((name) => versionOf(host, name) ?? [])),
   );
+  return hosts.flatMap((host) =>
+    host.components
+      .filter((name) => isListed(host, name))
+      .map((name) => {
+        const state = stateOf(host, name, etcd);
+        const version = versions.size > 1 && versionOf(host, name);
+        return version ? { ...state, version } : state;
+      }),
+  );
+}
+
+function versionOf(host: ObservedHost, name: ComponentName): string | undefined {
+  const process = name.startsWith('kube') ? host.process(name) : undefined;
+  return process && startedVersion(process);
 }
 
 function isListed(host: ObservedHost, name: ComponentName): boolean {

@@ -2,7 +2,7 @@ import type { ComponentName, ComponentState } from '../../../labs/host/protocol/
 import type { ClusterIndex } from '../cluster-index.ts';
 import type { Appearance } from '../shapes/boxes.ts';
 import type { Wording } from '../shapes/text.ts';
-import { plural } from './format.ts';
+import { plural, versionWording } from './format.ts';
 
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 
@@ -61,7 +61,7 @@ const FAULTS: Readonly<Record<string, Wording>> = {
 
 export function componentAppearance(index: ClusterIndex, component: ComponentState): Appearance {
   const { host, name } = component;
-  const state = stateOf(index, component);
+  const state = withVersion(stateOf(index, component), component.version);
 
   return {
     name: NAMES[name],
@@ -83,6 +83,17 @@ export function leaderAppearance(index: ClusterIndex, name: ComponentName): Appe
     return { ...look, tone: 'pending', icon: 'clock', details: [['no leader']] };
   if (look.tone !== 'leader') return look;
   return { ...look, tone: 'normal', icon: undefined, details: [[`leader on ${leader.host}`]] };
+}
+
+/** Adds a version to the status where it fits, unless there is something more urgent to say. */
+function withVersion(state: State, version: string | undefined): State {
+  if (!version || !['normal', 'leader', 'inactive'].includes(state.tone)) return state;
+  const [status] = state.details;
+  const versions = versionWording(version);
+  const wording = status
+    ? [...versions.map((text) => `${status[0]} · ${text}`), ...status]
+    : versions;
+  return { ...state, details: [wording] };
 }
 
 /** Unscheduled pods are on no node, so the scheduler mentions them. */

@@ -23,3 +23,8 @@ export function formatCountdown(remainingUs: number): string {
 export function qualifiedName({ name, namespace }: { name: string; namespace: string }): string {
   return namespace === 'default' || namespace === 'kube-system' ? name : `${namespace}/${name}`;
 }
+
+/** `v1.35.7`, or `1.35` where that doesn't fit. */
+export function versionWording(version: string): string[] {
+  return [version, version.slice(1, version.lastIndexOf('.'))];
+}

@@ -34,6 +34,7 @@ export function componentDetails(scene: Scene, end: ConnectionEnd): Details | un
     status: componentStatus(component),
     summary,
     facts: [
+      fact('Version', component.version),
       ...stateFacts(scene, component),
       ...connectionFacts(scene, end),
       fact('Host', { ...hostLink(end.host), note: runModeOf(scene, component) }),

@@ -45,6 +45,7 @@ export function hostDetails(scene: Scene, host: string): Details | undefined {
       ...faultFacts(scene, machine),
       ...(service?.facts.filter(({ label }) => label !== 'Host') ?? []),
       fact('Components', ...components.map(componentLink)),
+      fact('Versions', ...components.map(({ name, version }) => version && `${name} ${version}`)),
       ...(node ? nodeFacts(scene, node) : []),
       fact(
         'IP address',
