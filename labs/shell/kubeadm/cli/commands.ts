@@ -1,7 +1,9 @@
 import { certsCommand } from '../commands/certs.ts';
 import { configCommand } from '../commands/config.ts';
 import { initCommand } from '../commands/init/index.ts';
+import { joinCommand } from '../commands/join.ts';
 import { kubeconfigCommand } from '../commands/kubeconfig.ts';
+import { resetCommand } from '../commands/reset.ts';
 import { tokenCommand } from '../commands/token.ts';
 import { versionCommand } from '../commands/version.ts';
 import { globalFlags, type Command } from './command.ts';
@@ -16,6 +18,8 @@ export const rootCommand: Command = {
     certsCommand,
     configCommand,
     initCommand,
+    joinCommand,
+    resetCommand,
     versionCommand,
     tokenCommand,
     kubeconfigCommand,

@@ -12,21 +12,20 @@ import { flag, parseDuration } from '../../../cluster/flags/index.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { resolvePath } from '../../../cluster/machine/index.ts';
 import { KubeadmError, type Command, type Context } from '../cli/command.ts';
+import { kubeconfigFlag } from '../cli/flag-table.ts';
 import { createOrUpdate, openClient, resource, toError } from '../cluster/client.ts';
 import { checkToken, generateToken, TOKEN_USAGES, tokenSecret } from '../cluster/tokens.ts';
 import type { BootstrapToken } from '../cluster/tokens.ts';
-import { KUBERNETES_DIR, NODE_TOKEN_GROUP } from '../config/defaults.ts';
+import { NODE_TOKEN_GROUP } from '../config/defaults.ts';
+import { ADMIN_KUBECONFIG } from '../join/configuration.ts';
+import {
+  TOKEN_CREATE_HELP,
+  TOKEN_DELETE_HELP,
+  TOKEN_GENERATE_HELP,
+  TOKEN_HELP,
+  TOKEN_LIST_HELP,
+} from '../join/help-table.ts';
 import { listTokens } from './token-list.ts';
-
-const ADMIN_KUBECONFIG = `${KUBERNETES_DIR}/admin.conf`;
-
-const kubeconfigFlag = flag(
-  'kubeconfig',
-  'string',
-  ADMIN_KUBECONFIG,
-  'The kubeconfig file to use when talking to the cluster. If the flag is not set, a set of ' +
-    'standard locations can be searched for an existing kubeconfig file.',
-);
 
 const createFlags = [
   flag(
@@ -68,26 +67,33 @@ const createFlags = [
 export const tokenCommand: Command = {
   name: 'token',
   short: 'Manage bootstrap tokens',
-  flags: [kubeconfigFlag],
+  long: TOKEN_HELP,
+  persistentFlags: [
+    kubeconfigFlag,
+    flag('dry-run', 'bool', 'false', 'Whether to enable dry-run mode or not'),
+  ],
   commands: [
     {
       name: 'create',
+      usage: 'create [token]',
+      long: TOKEN_CREATE_HELP,
       short: 'Create bootstrap tokens on the server',
-      flags: [...createFlags, kubeconfigFlag],
+      flags: createFlags,
       takesArguments: true,
       run: withClient(create),
     },
     {
       name: 'delete',
+      usage: 'delete [token-value] ...',
+      long: TOKEN_DELETE_HELP,
       short: 'Delete bootstrap tokens on the server',
-      flags: [kubeconfigFlag],
       takesArguments: true,
       run: withClient(remove),
     },
     {
       name: 'generate',
+      long: TOKEN_GENERATE_HELP,
       short: 'Generate and print a bootstrap token, but do not create it on the server',
-      flags: [kubeconfigFlag],
       *run({ process }) {
         yield* process.print(`${generateToken(process)}\n`);
         return undefined;
@@ -95,11 +101,9 @@ export const tokenCommand: Command = {
     },
     {
       name: 'list',
+      long: TOKEN_LIST_HELP,
       short: 'List bootstrap tokens on the server',
-      flags: [
-        flag('output', 'string', 'text', 'Output format. One of: text|json|yaml.', 'o'),
-        kubeconfigFlag,
-      ],
+      flags: [flag('output', 'string', 'text', 'Output format. One of: text|json|yaml.', 'o')],
       run: withClient(listTokens),
     },
   ],

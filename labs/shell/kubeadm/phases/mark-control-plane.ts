@@ -35,6 +35,6 @@ export function* markControlPlane(
   return result instanceof KubeadmError ? result : undefined;
 }
 
-function formatTaint({ key, value, effect }: Taint): string {
+export function formatTaint({ key, value, effect }: Taint): string {
   return `${key}${value ? `=${value}` : ''}:${effect}`;
 }

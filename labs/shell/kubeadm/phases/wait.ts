@@ -18,7 +18,7 @@ const HEALTH_TIMEOUT_US = 4 * MINUTE;
 const POLL_US = 500 * MILLISECOND;
 const REQUEST_TIMEOUT_US = 10 * SECOND;
 
-const KUBELET_HELP = `
+export const KUBELET_HELP = `
 Unfortunately, an error has occurred, likely caused by:
 \t- The kubelet is not running
 \t- The kubelet is unhealthy due to a misconfiguration of the node in some way (required cgroups \
