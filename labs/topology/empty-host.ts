@@ -18,6 +18,7 @@ export function canBeNode({ role }: Pick<MachineSpec, 'role'>, topology: Topolog
 
 /** True before `kubeadm init` or `join` has run on a host, and after `kubeadm reset`. */
 export function isEmptyHost({ files }: Machine): boolean {
+  if (files.isDirectory('/var/lib/etcd/member')) return false;
   return ![...KUBELET_FILES, ...staticPodNames.map(manifestPath)].some((path) =>
     files.isFile(path),
   );

@@ -22,8 +22,9 @@ const PATIENCE_US = SECOND;
  * why people prefer names.
  *
  * Source:  pkg/kubelet/envvars/envvars.go `FromServices`; kubelet_pods.go `getServiceEnvVarMap`
- * Differs: static pods and kube-system's host-network pods get none. That spares most kubelets a
- *          watch, whose requests would also shift the generated names in format 1 records.
+ * Differs: static pods, kube-proxy and kube-system's host-network pods without a service account
+ *          get none. That spares most kubelets a watch, whose requests would also shift the
+ *          generated names in format 1 records.
  */
 export class ServiceVariables {
   readonly #process: Process;
@@ -39,7 +40,8 @@ export class ServiceVariables {
 
   /** Errors: the kubelet's words while it has not heard of the Services */
   *of({ metadata, spec }: Pod): Task<Environment | string> {
-    const isHostAddOn = spec.hostNetwork && metadata.namespace === 'kube-system';
+    const hasOwnAccount = !['default', 'kube-proxy'].includes(spec.serviceAccountName ?? 'default');
+    const isHostAddOn = spec.hostNetwork && metadata.namespace === 'kube-system' && !hasOwnAccount;
     if (isHostAddOn || this.#client === undefined) return {};
     this.#services ??= new Informer(this.#process, this.#client, serviceKind, { log: this.#log });
     const services = this.#services;

@@ -19,7 +19,11 @@ import { formatHelp, ownFlags, type PlacedCommand } from './cli/help.ts';
 
 export const kubeadm: Program = function* (process, argv) {
   const error = yield* dispatch(process, argv.slice(1));
-  if (error === undefined) return 0;
+  if (error === undefined) {
+    // Linux would write the files back within 30 s, but a reader cuts the power sooner than that.
+    process.host.disk.syncAll();
+    return 0;
+  }
   const hint = 'To see the stack trace of this error execute with --v=5 or higher';
   yield* process.warn(`error: ${error.message}\n${hint}\n`);
   return error.code;

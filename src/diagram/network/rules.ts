@@ -57,6 +57,7 @@ export function ruleState(
 ): { readonly tone: Tone; readonly problem?: string } {
   const { problem } = compareRules(service, node);
   if (!index.host(node)?.isOn) return { tone: 'off' };
+  if (index.component(node, 'kube-proxy').status === 'absent') return { tone: 'absent' };
   if (!problem) return { tone: 'normal' };
   const [watch] = index.connections({ host: node, name: 'kube-proxy' });
   return watch?.status === 'ok'
