@@ -2,7 +2,11 @@ import { Condition, wait, type Program } from '../kernel/index.ts';
 import type { Image } from '../machine/index.ts';
 
 /** Source: kubernetes build/pause/linux/pause.c */
-const pause: Program = function* (process) {
+const pause: Program = function* (process, argv) {
+  if (argv.includes('-v')) {
+    yield* process.print('pause.c v3.10.1\n');
+    return 0;
+  }
   const asked = new Condition();
   let last = '';
   for (const [signal, name] of [

@@ -6,6 +6,7 @@ import { kubeconfigCommand } from '../commands/kubeconfig.ts';
 import { resetCommand } from '../commands/reset.ts';
 import { tokenCommand } from '../commands/token.ts';
 import { versionCommand } from '../commands/version.ts';
+import { upgradeCommand } from '../upgrade/index.ts';
 import { globalFlags, type Command } from './command.ts';
 import { ROOT_HELP } from './help-table.ts';
 
@@ -15,6 +16,7 @@ export const rootCommand: Command = {
   long: ROOT_HELP,
   persistentFlags: globalFlags,
   commands: [
+    upgradeCommand,
     certsCommand,
     configCommand,
     initCommand,

@@ -78,7 +78,10 @@ export function* createOrUpdate<T extends KubeObject>(
   const objects = resource(client, kindOf(object) as Kind<T>, object.metadata.namespace);
   const result = yield* withRetry(client, function* () {
     const created = yield* objects.create(object);
-    return hasReason(created, 'AlreadyExists') ? yield* objects.update(object) : created;
+    // A Service's fixed ClusterIP is found to be taken before its name is.
+    const isTaken = object.kind === 'Service' && hasReason(created, 'Invalid');
+    const exists = isTaken || hasReason(created, 'AlreadyExists');
+    return exists ? yield* objects.update(object) : created;
   });
   return result instanceof KubeadmError ? result.wrap(`unable to create ${object.kind}`) : result;
 }

@@ -4,20 +4,16 @@
  *
  * Source: cmd/kubeadm/app/util/config/cluster.go
  */
-import { configMapKind, isFields, nodeKind, podKind } from '../../../cluster/api/index.ts';
+import { configMapKind, nodeKind, podKind } from '../../../cluster/api/index.ts';
 import { restConfigOf } from '../../../cluster/client/rest/kubeconfig.ts';
 import { isFailure } from '../../../cluster/client/rest/resource.ts';
 import type { RestClient } from '../../../cluster/client/rest/rest.ts';
-import { parseOneYaml } from '../../../cluster/encoding/yaml/yaml.ts';
 import { MILLISECOND, MINUTE, sleep, type Task } from '../../../cluster/kernel/index.ts';
 import { installedVersion } from '../../../cluster/machine/packages.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
-import {
-  defaultClusterConfiguration,
-  defaultNodeConfiguration,
-  KUBERNETES_DIR,
-  MANIFESTS_DIR,
-} from '../config/defaults.ts';
+import { defaultNodeConfiguration, KUBERNETES_DIR, MANIFESTS_DIR } from '../config/defaults.ts';
+import { completeCluster } from '../config/init.ts';
+import { decodeDocuments } from '../config/load.ts';
 import type { ApiEndpoint, ClusterConfiguration, NodeConfiguration } from '../config/types.ts';
 import { resource, toError, USER_AGENT, withRetry } from './client.ts';
 
@@ -27,12 +23,12 @@ const POLL_US = 500 * MILLISECOND;
 
 /** Prints where the configuration comes from under `[prefix]`, if there is one, then reads it. */
 export function* fetchClusterConfiguration(
-  { process, machine }: Context,
+  context: Context,
   client: RestClient,
   prefix: string | undefined,
 ): Task<ClusterConfiguration | KubeadmError> {
   if (prefix !== undefined) {
-    yield* process.print(
+    yield* context.process.print(
       `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace ` +
         `"kube-system"...\n[${prefix}] Use 'kubeadm init phase upload-config kubeadm --config ` +
         "your-config-file' to re-upload it.\n",
@@ -40,13 +36,12 @@ export function* fetchClusterConfiguration(
   }
   const text = yield* fetchConfigMapKey(client, 'kubeadm-config', 'ClusterConfiguration');
   if (text instanceof KubeadmError) return text;
-  const document = parseOneYaml(text);
-  if (typeof document === 'string' || !isFields(document.value)) {
-    const why = typeof document === 'string' ? document : "Object 'Kind' is missing";
-    return new KubeadmError(`failed to decode cluster configuration data: ${why}`);
-  }
-  const defaults = defaultClusterConfiguration(installedVersion(machine, 'kubeadm'));
-  return { ...defaults, ...document.value } as ClusterConfiguration;
+  const documents = yield* decodeDocuments(context, text);
+  const failure = 'failed to decode cluster configuration data';
+  if (documents instanceof KubeadmError) return documents.wrap(failure);
+  const document = documents.ClusterConfiguration;
+  if (document === undefined) return new KubeadmError(`${failure}: Object 'Kind' is missing`);
+  return completeCluster(document, installedVersion(context.machine, 'kubeadm'));
 }
 
 /** The cluster's configuration with this node's name, taints and API endpoint. */

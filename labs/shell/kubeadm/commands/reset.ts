@@ -5,8 +5,8 @@ import type { Task } from '../../../cluster/kernel/index.ts';
 import { formatKlogLine } from '../../../cluster/logging/klog.ts';
 import { resolvePath } from '../../../cluster/machine/index.ts';
 import { connect } from '../../crictl/call.ts';
-import { LineReader } from '../../line-reader.ts';
 import { KubeadmError, type Command, type Context } from '../cli/command.ts';
+import { confirm } from '../cli/confirm.ts';
 import { kubeconfigFlag, sharedFlags } from '../cli/flag-table.ts';
 import { givenFlag, isFlagSet, notSimulated } from '../cli/flags.ts';
 import { workflowCommand } from '../cli/phases.ts';
@@ -59,7 +59,7 @@ export const resetCommand: Command = workflowCommand<ResetData>({
     ...sharedFlags('config', 'cri-socket', 'dry-run', 'ignore-preflight-errors'),
   ],
   phases: [
-    { name: 'preflight', short: 'Run reset pre-flight checks', run: confirm },
+    { name: 'preflight', short: 'Run reset pre-flight checks', run: preflight },
     { name: 'remove-etcd-member', short: 'Remove a local etcd member.', run: removeEtcdMember },
     { name: 'cleanup-node', short: 'Run cleanup node.', run: cleanUpNode },
   ],
@@ -79,16 +79,13 @@ function* prepare(context: Context): Task<ResetData | KubeadmError> {
   return { context };
 }
 
-function* confirm({ context }: ResetData): Result {
+function* preflight({ context }: ResetData): Result {
   const { process } = context;
   if (!isFlagSet(context, 'force')) {
     const changes = "Changes made to this host by 'kubeadm init' or 'kubeadm join'";
     yield* warn(context, 'preflight.go:55', `WARNING: ${changes} will be reverted.`);
-    yield* process.print('[reset] Are you sure you want to proceed? [y/N]: ');
-    const answer = yield* new LineReader(process).next();
-    if (!/^y(es)?$/i.test(answer ?? '')) {
-      return new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue");
-    }
+    const refusal = yield* confirm(context, 'reset');
+    if (refusal) return refusal;
   }
   yield* process.print('[preflight] Running pre-flight checks\n');
   return undefined;

@@ -4,7 +4,7 @@ import { isFailure } from '../../../cluster/client/rest/resource.ts';
 import type { RestClient } from '../../../cluster/client/rest/rest.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { KubeadmError } from '../cli/command.ts';
-import { applyManifest, createOrUpdate, parseManifest, resource } from '../cluster/client.ts';
+import { createOrUpdate, parseManifest, resource } from '../cluster/client.ts';
 import type { NodeConfiguration } from '../config/types.ts';
 import { corednsManifest } from '../generate/coredns.ts';
 import { kubeProxyManifest } from '../generate/kube-proxy.ts';
@@ -28,12 +28,18 @@ export function* applyCoredns(
   return undefined;
 }
 
+/** An upgrade keeps the configuration that is in the cluster. */
 export function* applyKubeProxy(
   client: RestClient,
   config: NodeConfiguration,
+  isUpgrade = false,
 ): Task<KubeadmError | undefined> {
   if (config.cluster.proxy.disabled) return undefined;
-  const error = yield* applyManifest(client, kubeProxyManifest(config));
-  if (!error) yield* client.process.print('[addons] Applied essential addon: kube-proxy\n');
-  return error;
+  for (const object of parseManifest(kubeProxyManifest(config))) {
+    if (isUpgrade && object.kind === 'ConfigMap') continue;
+    const result = yield* createOrUpdate(client, object);
+    if (result instanceof KubeadmError) return result;
+  }
+  yield* client.process.print('[addons] Applied essential addon: kube-proxy\n');
+  return undefined;
 }

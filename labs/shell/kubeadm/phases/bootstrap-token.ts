@@ -35,14 +35,20 @@ export function* configureBootstrapTokens(
     const stored = yield* createOrUpdate(client, tokenSecret(process, token));
     if (stored instanceof KubeadmError) return stored.wrap('error updating or creating token');
   }
-  for (const [name, manifest] of Object.entries(bootstrapRules())) {
-    const purpose = RULE_PURPOSES[name as keyof typeof RULE_PURPOSES];
-    yield* say(`Configured RBAC rules to allow ${purpose}`);
-    const error = yield* applyManifest(client, manifest);
-    if (error) return error;
-  }
+  const error = yield* applyBootstrapRules(client);
+  if (error) return error;
   yield* say('Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
   const authority = machine.files.read(`${config.cluster.certificatesDir}/ca.crt`) ?? '';
   const manifest = clusterInfoManifest(controlPlaneEndpoint(config), authority);
   return (yield* applyManifest(client, manifest))?.wrap('error creating bootstrap ConfigMap');
+}
+
+export function* applyBootstrapRules(client: RestClient): Task<KubeadmError | undefined> {
+  for (const [name, manifest] of Object.entries(bootstrapRules())) {
+    const purpose = RULE_PURPOSES[name as keyof typeof RULE_PURPOSES];
+    yield* client.process.print(`[bootstrap-token] Configured RBAC rules to allow ${purpose}\n`);
+    const error = yield* applyManifest(client, manifest);
+    if (error) return error;
+  }
+  return undefined;
 }

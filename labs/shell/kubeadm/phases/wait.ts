@@ -32,7 +32,7 @@ commands:
 `;
 
 /** Repeats `attempt` until it returns no error. Errors: the last attempt's, once time is up */
-function* poll(
+export function* poll(
   process: Process,
   timeoutUs: number,
   attempt: () => Task<string | undefined>,

@@ -8,6 +8,10 @@ import { reportFindings, type Finding } from './checks.ts';
 
 const PAUSE_TAG = '3.10.1';
 
+export function pauseImage({ imageRepository }: ClusterConfiguration): string {
+  return `${imageRepository}/pause:${PAUSE_TAG}`;
+}
+
 export function requiredImages(cluster: ClusterConfiguration): string[] {
   const names = [
     ...controlPlaneComponents,
@@ -16,7 +20,7 @@ export function requiredImages(cluster: ClusterConfiguration): string[] {
   ];
   return [
     ...names.map((name) => imageOf(name, cluster)),
-    `${cluster.imageRepository}/pause:${PAUSE_TAG}`,
+    pauseImage(cluster),
     ...(cluster.etcd.local ? [imageOf('etcd', cluster)] : []),
   ];
 }

@@ -1,0 +1,11 @@
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { LineReader } from '../../line-reader.ts';
+import { KubeadmError, type Context } from './command.ts';
+
+/** Asks before an action such as `reset`. Source: cmd/util `InteractivelyConfirmAction` */
+export function* confirm({ process }: Context, action: string): Task<KubeadmError | undefined> {
+  yield* process.print(`[${action}] Are you sure you want to proceed? [y/N]: `);
+  const answer = yield* new LineReader(process).next();
+  if (/^y(es)?$/i.test(answer ?? '')) return undefined;
+  return new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue");
+}

@@ -1,0 +1,57 @@
+/* The manifests that an upgrade writes, and how they differ from those on the node. */
+import { parseOneYaml } from '../../../cluster/encoding/yaml/yaml.ts';
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { compareLines } from '../../coreutils/compare-lines.ts';
+import { formatUnified, splitLines } from '../../coreutils/diff-format.ts';
+import { formatYaml } from '../../kubectl/printers/yaml.ts';
+import { KubeadmError, type Context } from '../cli/command.ts';
+import { MANIFESTS_DIR } from '../config/defaults.ts';
+import type { NodeConfiguration } from '../config/types.ts';
+import { describeFileError } from '../files.ts';
+import {
+  controlPlaneComponents,
+  controlPlaneManifest,
+  type ControlPlaneName,
+} from '../generate/control-plane.ts';
+import { etcdManifest } from '../generate/etcd.ts';
+
+export type Component = ControlPlaneName | 'etcd';
+
+export function manifestPath(component: Component, folder = MANIFESTS_DIR): string {
+  return `${folder}/${component}.yaml`;
+}
+
+/** It depends only on the configuration, so edits to the node's own manifest are lost. */
+export function newManifest(component: Component, config: NodeConfiguration): string {
+  return component === 'etcd' ? etcdManifest(config) : controlPlaneManifest(component, config);
+}
+
+/** Comments and formatting don't count: the kubelet wouldn't restart a pod for them. */
+export function isUpToDate(
+  { machine }: Context,
+  component: Component,
+  config: NodeConfiguration,
+): boolean {
+  const current = parseOneYaml(machine.files.read(manifestPath(component)) ?? '');
+  return (
+    typeof current !== 'string' && formatYaml(current.value) === newManifest(component, config)
+  );
+}
+
+/** `kubeadm upgrade diff`. As upstream, it leaves out etcd. */
+export function* printDiff(
+  { process, machine }: Context,
+  config: NodeConfiguration,
+  contextLines: number,
+): Task<KubeadmError | undefined> {
+  for (const component of controlPlaneComponents) {
+    const path = manifestPath(component);
+    const text = machine.files.read(path);
+    if (text === undefined) return new KubeadmError(describeFileError('open', path, 'ENOENT'));
+    const old = { label: path, lines: splitLines(text) };
+    const next = { label: 'new manifest', lines: splitLines(newManifest(component, config)) };
+    const changes = compareLines(old.lines, next.lines);
+    if (changes.length > 0) yield* process.print(formatUnified(old, next, changes, contextLines));
+  }
+  return undefined;
+}

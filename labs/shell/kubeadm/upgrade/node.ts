@@ -1,0 +1,76 @@
+/* Source: cmd/kubeadm/app/cmd/upgrade/node.go, app/cmd/phases/upgrade/node */
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../cluster/logging/klog.ts';
+import { KubeadmError, type Command, type Context } from '../cli/command.ts';
+import { workflowCommand } from '../cli/phases.ts';
+import { fetchConfigMapKey, isControlPlaneNode } from '../cluster/fetch-config.ts';
+import { pullImages } from '../preflight/index.ts';
+import { upgradeFlags } from './flag-table.ts';
+import { connect, openUpgrade, type Upgrade } from './open.ts';
+import {
+  addonPhase,
+  kubeconfigPhase,
+  kubeletConfigPhase,
+  NOT_CONTROL_PLANE,
+  postUpgradePhase,
+  say,
+  upgradeControlPlane,
+} from './phases.ts';
+
+export const nodeCommand: Command = workflowCommand<Upgrade>({
+  name: 'node',
+  short: 'Upgrade commands for a node in the cluster',
+  flags: upgradeFlags(
+    ...['certificate-renewal', 'config', 'dry-run', 'etcd-upgrade', 'ignore-preflight-errors'],
+    ...['kubeconfig', 'patches'],
+  ),
+  prepare,
+  phases: [
+    { name: 'preflight', short: 'Run upgrade node pre-flight checks', run: preflight },
+    {
+      name: 'control-plane',
+      short: 'Upgrade the control plane instance deployed on this node, if any',
+      run: controlPlane,
+    },
+    kubeconfigPhase,
+    kubeletConfigPhase,
+    addonPhase,
+    postUpgradePhase,
+  ],
+});
+
+/** A worker has only its kubelet's credentials, which can't read kube-proxy's configuration. */
+function* prepare(context: Context): Task<Upgrade | KubeadmError> {
+  const { process } = context;
+  const client = connect(context, isControlPlaneNode(context) ? 'admin.conf' : 'kubelet.conf');
+  if (client instanceof KubeadmError) return client;
+  const upgrade = yield* openUpgrade(context, client, 'upgrade');
+  if (upgrade instanceof KubeadmError) {
+    return upgrade.wrap('unable to fetch the kubeadm-config ConfigMap');
+  }
+  const proxy = yield* fetchConfigMapKey(client, 'kube-proxy', 'config.conf');
+  if (proxy instanceof KubeadmError) {
+    const text =
+      'Warning: No kubeproxy.config.k8s.io/v1alpha1 config is loaded. Continuing without it: ' +
+      proxy.message.replace('failed to get config map: ', '');
+    yield* process.warn(formatKlogLine(process, 'W', 'configset.go:77', text));
+  }
+  return upgrade;
+}
+
+function* preflight(upgrade: Upgrade): Task<KubeadmError | undefined> {
+  yield* say(upgrade, 'preflight', 'Running pre-flight checks');
+  return yield* isControlPlaneNode(upgrade.context)
+    ? pullImages(upgrade.context, upgrade.config, 'upgrade/preflight')
+    : say(upgrade, 'preflight', `Skipping prepull. ${NOT_CONTROL_PLANE}`);
+}
+
+function* controlPlane(upgrade: Upgrade): Task<KubeadmError | undefined> {
+  if (!isControlPlaneNode(upgrade.context)) {
+    return yield* say(upgrade, 'control-plane', `Skipping phase. ${NOT_CONTROL_PLANE}`);
+  }
+  const version = upgrade.config.cluster.kubernetesVersion;
+  const text = `Upgrading your Static Pod-hosted control plane instance to version "${version}"...`;
+  yield* say(upgrade, 'control-plane', text);
+  return yield* upgradeControlPlane(upgrade);
+}

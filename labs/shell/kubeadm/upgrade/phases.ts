@@ -1,0 +1,115 @@
+/* The phases that `upgrade apply` and `upgrade node` share. */
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../cluster/logging/klog.ts';
+import { KubeadmError } from '../cli/command.ts';
+import type { Phase } from '../cli/phases.ts';
+import { fetchConfigMapKey, isControlPlaneNode } from '../cluster/fetch-config.ts';
+import { describeFileError, writeFile } from '../files.ts';
+import { KUBELET_CONFIG_PATH } from '../generate/kubelet.ts';
+import { applyCoredns, applyKubeProxy } from '../phases/addons.ts';
+import { writeKubeletConfig } from '../phases/kubelet-start.ts';
+import { temporaryFolder } from './folders.ts';
+import type { Upgrade } from './open.ts';
+import { StaticPodUpgrade } from './static-pods.ts';
+import { fetchComponentVersions } from './versions.ts';
+
+type Result = Task<KubeadmError | undefined>;
+
+export const NOT_CONTROL_PLANE = 'Not a control plane node.';
+
+export function* say({ context }: Upgrade, phase: string, text: string): Task<undefined> {
+  yield* context.process.print(`[upgrade/${phase}] ${text}\n`);
+  return undefined;
+}
+
+export function* upgradeControlPlane(upgrade: Upgrade): Result {
+  const error = yield* new StaticPodUpgrade(upgrade.context, upgrade.client, upgrade.config).run();
+  if (error) return error.wrap("couldn't complete the static pod upgrade");
+  const done = 'The control plane instance for this node was successfully upgraded!';
+  return yield* say(upgrade, 'control-plane', done);
+}
+
+/** Upstream uses it to migrate kubeconfig files. Those of the lab's two versions are the same. */
+export const kubeconfigPhase: Phase<Upgrade> = {
+  name: 'kubeconfig',
+  short: 'Upgrade kubeconfig files for this node',
+  isHidden: true,
+  run: (upgrade) =>
+    say(
+      upgrade,
+      'kubeconfig',
+      isControlPlaneNode(upgrade.context)
+        ? 'The kubeconfig files for this node were successfully upgraded!'
+        : `Skipping phase. ${NOT_CONTROL_PLANE}`,
+    ),
+};
+
+export function fetchKubeletConfig({ client }: Upgrade): Task<string | KubeadmError> {
+  return fetchConfigMapKey(client, 'kubelet-config', 'kubelet');
+}
+
+/** The kubelet only reads the new file when it's restarted. */
+export const kubeletConfigPhase: Phase<Upgrade> = {
+  name: 'kubelet-config',
+  short: 'Upgrade the kubelet configuration for this node',
+  *run(upgrade) {
+    const { context, config } = upgrade;
+    const { process, machine } = context;
+    const shared = yield* fetchKubeletConfig(upgrade);
+    if (shared instanceof KubeadmError) return shared;
+    const folder = temporaryFolder(context, 'kubeadm-kubelet-config');
+    const warning =
+      `Using temporary directory ${folder} for kubelet config. To override it set the ` +
+      'environment variable KUBEADM_UPGRADE_DRYRUN_DIR';
+    yield* process.warn(formatKlogLine(process, 'W', 'postupgrade.go:116', warning));
+    yield* process.print(`[upgrade] Backing up kubelet config file to ${folder}/config.yaml\n`);
+    const old = machine.files.read(KUBELET_CONFIG_PATH);
+    const unsaved =
+      old === undefined
+        ? new KubeadmError(describeFileError('open', KUBELET_CONFIG_PATH, 'ENOENT'))
+        : writeFile(context, `${folder}/config.yaml`, old, 0o644);
+    if (unsaved) return unsaved.wrap('error backing up the kubelet config file');
+    const error = yield* writeKubeletConfig(context, shared, config.nodeRegistration.criSocket);
+    const done = 'The kubelet configuration for this node was successfully upgraded!';
+    return error ?? (yield* say(upgrade, 'kubelet-config', done));
+  },
+};
+
+export const addonPhase: Phase<Upgrade> = {
+  name: 'addon',
+  short: 'Upgrade the default kubeadm addons',
+  all: 'Upgrade all the addons',
+  phases: [
+    addon('coredns', 'CoreDNS', ({ client, config }) => applyCoredns(client, config)),
+    addon('kube-proxy', 'kube-proxy', ({ client, config }) => applyKubeProxy(client, config, true)),
+  ],
+};
+
+/** An add-on can reach any API server, so it waits until all of them have the new version. */
+function addon(name: string, title: string, apply: (upgrade: Upgrade) => Result): Phase<Upgrade> {
+  function* run(upgrade: Upgrade): Result {
+    if (!isControlPlaneNode(upgrade.context)) {
+      return yield* say(upgrade, 'addon', `Skipping the addon/${name} phase. ${NOT_CONTROL_PLANE}`);
+    }
+    const servers = yield* fetchComponentVersions(upgrade.client, 'kube-apiserver');
+    if (servers instanceof KubeadmError) {
+      return servers.wrap(
+        'failed to determine whether all the control plane instances have been upgraded',
+      );
+    }
+    const own = servers.find(({ node }) => node === upgrade.config.nodeRegistration.name);
+    const behind = servers
+      .filter(({ version }) => version !== own?.version)
+      .map(({ node }) => node);
+    if (behind.length === 0) return yield* apply(upgrade);
+    const why = `control plane instances [${behind.join(' ')}] have not been upgraded`;
+    return yield* say(upgrade, 'addon', `Skipping upgrade of addons because ${why}`);
+  }
+  return { name, short: `Upgrade the ${title} addon`, run };
+}
+
+/** Reserved for the migrations of one release. There are none between the lab's two. */
+export const postUpgradePhase: Phase<Upgrade> = {
+  name: 'post-upgrade',
+  short: 'Run post upgrade tasks',
+};

@@ -1,0 +1,57 @@
+/* The versions that a cluster runs. Source: cmd/kubeadm/app/phases/upgrade/versiongetter.go */
+import { nodeKind, podKind, type PodSpec } from '../../../cluster/api/index.ts';
+import { decodeResponse, isFailure } from '../../../cluster/client/rest/resource.ts';
+import { RestError, type RestClient } from '../../../cluster/client/rest/rest.ts';
+import { SECOND, type Task } from '../../../cluster/kernel/index.ts';
+import { KubeadmError } from '../cli/command.ts';
+import { resource, toError } from '../cluster/client.ts';
+
+export interface NodeVersion {
+  readonly node: string;
+  readonly version: string;
+}
+
+/** Adds the `v` that kubeadm lets you leave out. Undefined if it isn't a version. */
+export function normalizeVersion(text: string): string | undefined {
+  return /^v?\d+\.\d+\.\d+(-[\w.-]+)?$/.test(text) ? text.replace(/^v?/, 'v') : undefined;
+}
+
+/** Compares major, minor and patch numbers. */
+export function isOlder(version: string, other: string): boolean {
+  const [own, others] = [version, other].map((text) => text.match(/\d+/g)?.slice(0, 3) ?? []);
+  const differences = own!.map((part, at) => Number(part) - Number(others![at]));
+  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
+}
+
+export function imageTagOf({ containers }: PodSpec): string {
+  return containers[0]?.image?.split(':').at(-1) ?? '';
+}
+
+/** The version of whichever API server answers. */
+export function* fetchServerVersion(client: RestClient): Task<string | KubeadmError> {
+  const response = yield* client.request('GET', '/version', { timeoutUs: 10 * SECOND });
+  const info =
+    response instanceof RestError ? response : decodeResponse<{ gitVersion: string }>(response);
+  if (!isFailure(info)) return info.gitVersion;
+  return toError(info).wrap("Couldn't fetch cluster version from the API Server");
+}
+
+export function* fetchKubeletVersions(client: RestClient): Task<NodeVersion[] | KubeadmError> {
+  const nodes = yield* resource(client, nodeKind).list();
+  if (isFailure(nodes)) return new KubeadmError("couldn't list all nodes in cluster");
+  return nodes.items.map(({ metadata, status }) => ({
+    node: metadata.name!,
+    version: status?.nodeInfo?.kubeletVersion ?? '',
+  }));
+}
+
+/** The image tags of a control plane component's mirror pods. */
+export function* fetchComponentVersions(
+  client: RestClient,
+  component: string,
+): Task<NodeVersion[] | KubeadmError> {
+  const labelSelector = `component=${component},tier=control-plane`;
+  const pods = yield* resource(client, podKind, 'kube-system').list({ labelSelector });
+  if (isFailure(pods)) return toError(pods).wrap("couldn't list pods in cluster");
+  return pods.items.map(({ spec }) => ({ node: spec.nodeName ?? '', version: imageTagOf(spec) }));
+}
