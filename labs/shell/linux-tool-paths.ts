@@ -5,9 +5,9 @@ const BIN = `
   sleep sort stat tac tail tee test touch tr true uname uniq wc which whoami xargs yes`;
 
 const USR_BIN = `
-  curl date dd dig editor env fallocate free getent hostname ip journalctl jq killall less man nano
-  nc netcat nslookup openssl pgrep pidof ping pkill ps scp service socat ss ssh sudo systemctl tar
-  timeout tty uptime vi vim watch wget`;
+  curl date dd dig editor env fallocate free getent hexdump hostname ip journalctl jq killall less
+  man nano nc netcat nslookup openssl pgrep pidof ping pkill ps scp service socat ss ssh sudo
+  systemctl tar timeout tty uptime vi vim watch wget`;
 
 const USR_SBIN = `
   chroot halt ip iptables iptables-save poweroff reboot service shutdown tc`;

@@ -7,6 +7,7 @@ import {
   sleep,
   Stream,
   type Process,
+  type Random,
   type StreamError,
   type Task,
   type Terminal,
@@ -175,6 +176,26 @@ class ZeroStream extends Stream {
   }
 }
 
+/** Streams carry text, so each byte has only seven random bits. */
+class RandomStream extends Stream {
+  readonly #random: Random;
+
+  constructor({ host, kernel, random }: Process) {
+    super();
+    this.#random = kernel.keyed.claim(`urandom/${host.name}`, random).random;
+  }
+
+  override *read(): Task<string> {
+    yield* sleep(RANDOM_US);
+    const codes = Array.from({ length: RANDOM_BYTES }, () => this.#random.int(0, 128));
+    return String.fromCharCode(...codes);
+  }
+}
+
+/** The size of one read of `/dev/urandom`, and how long it takes. */
+const RANDOM_BYTES = 4_096;
+const RANDOM_US = 2_000;
+
 /** How long a read of `/dev/zero` takes. Units: microseconds. */
 const ZEROS_US = 10;
 
@@ -185,6 +206,7 @@ const SLOW_ZEROS_US = 20_000;
 function openDevice(process: Process, path: string): Stream | undefined {
   if (path === '/dev/null') return new NullStream();
   if (path === '/dev/zero') return new ZeroStream();
+  if (path === '/dev/urandom' || path === '/dev/random') return new RandomStream(process);
   const named = ['/dev/stdin', '/dev/stdout', '/dev/stderr'].indexOf(path);
   if (named >= 0) return process.streams[named];
   if (/^\/dev\/fd\/\d+$/.test(path)) return process.streams[Number(path.slice(8))];

@@ -53,6 +53,8 @@ test('it tells that it is well, and nothing else to those it does not know', () 
 [+]clusterrole-aggregation-controller ok
 [+]ttl-after-finished-controller ok
 [+]root-ca-certificate-publisher-controller ok
+[+]certificatesigningrequest-approving-controller ok
+[+]certificatesigningrequest-cleaner-controller ok
 healthz check passed
 `,
   );

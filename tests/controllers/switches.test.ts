@@ -25,10 +25,15 @@ it.each([
   expect(validateSwitches(flag.split(','))).toBe(error);
 });
 
+it('runs the token cleaner only if it is named', () => {
+  expect(isEnabled('token-cleaner-controller', ['*'])).toBe(false);
+  expect(isEnabled('token-cleaner-controller', ['*', 'tokencleaner'])).toBe(true);
+});
+
 it('warns about a real controller that is not simulated', () => {
-  expect(
-    checkSwitches(['*', 'tokencleaner', '-job', '-ttl'], [{ name: 'job-controller' }]),
-  ).toEqual(['This lab does not model ttl-controller: ignored in --controllers']);
+  expect(checkSwitches(['*', '-job', '-ttl'], [{ name: 'job-controller' }])).toEqual([
+    'This lab does not model ttl-controller: ignored in --controllers',
+  ]);
 });
 
 it.each([

@@ -81,21 +81,23 @@ testAttempts('apiserver', [
 ]);
 
 const copyToSecret = 'kubectl create secret generic smtp --from-literal=password=tr0ub4dor';
+const copyToMap = 'kubectl create configmap smtp --from-literal=password=tr0ub4dor';
 const removePassword = `kubectl patch configmap mailer -p '{"data":{"password":null}}'`;
 const compact =
   "ssh cp-1 etcdctl compact $(ssh cp-1 etcdctl get x -w json | jq '.header.revision')";
 testAttempts('etcd', [
   {
-    what: 'moving the password to a Secret',
-    lines: [copyToSecret, removePassword, compact],
+    what: 'moving the password to another ConfigMap',
+    lines: [copyToMap, removePassword, compact],
     refusal: '`smtp` has the password too',
     needsCleanup: true,
   },
   {
-    what: 'deleting that Secret after compacting',
-    lines: [copyToSecret, removePassword, compact, 'kubectl delete secret smtp'],
+    what: 'deleting that ConfigMap after compacting',
+    lines: [copyToMap, removePassword, compact, 'kubectl delete configmap smtp'],
     refusal: 'an old revision of',
   },
+  { what: 'moving it to an encrypted Secret', lines: [copyToSecret, removePassword, compact] },
   { what: 'patching and compacting', lines: [removePassword, compact] },
   { what: 'compacting too early', lines: [compact, removePassword], refusal: 'etcd still has it' },
   {

@@ -30,6 +30,19 @@ describe('command lines', () => {
     ['sha256sum reads standard input', 'printf abc | sha256sum', `${ABC}  -\n`, 0],
     ['sha256sum -c accepts a match', 'echo a >f; sha256sum f | sha256sum -c', 'f: OK\n', 0],
     ['sha256sum -c finds a change', `echo a >f; echo '${ABC}  f' | sha256sum -c`, 'f: FAILED\n', 1],
+    [
+      'hexdump -C shows bytes, and folds repeated rows',
+      '(head -c 48 /dev/zero; echo hi) | hexdump -C',
+      `00000000  ${'00 '.repeat(8)} ${'00 '.repeat(8)} |${'.'.repeat(16)}|\n*\n` +
+        `00000030  ${'68 69 0a'.padEnd(48)}  |hi.|\n00000033\n`,
+      0,
+    ],
+    [
+      '/dev/urandom gives new bytes each time',
+      'for n in 1 2; do head -c 32 /dev/urandom | base64; done | uniq | wc -c',
+      '90\n',
+      0,
+    ],
     ['less copies to a pipe', 'seq 2 | less | cat', '1\n2\n', 0],
     ['getent fails for an unknown name', 'getent hosts nosuch', '', 2],
     [

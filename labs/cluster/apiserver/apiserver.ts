@@ -26,6 +26,7 @@ import { serveHttps } from '../net/tls/server.ts';
 import {
   after,
   Condition,
+  loadModule,
   SECOND,
   select,
   sleep,
@@ -35,6 +36,8 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { releaseImages, runningVersion } from '../machine/index.ts';
+import type * as encryption from './encryption/index.ts';
+import { identity } from './storage/transformer.ts';
 import { dialEtcd } from './storage/etcd-client.ts';
 import { parseFlags, type ApiServerConfig } from './flags.ts';
 import type { Filter } from './pipeline/pipeline.ts';
@@ -51,6 +54,8 @@ export interface ApiServerView {
   readonly inFlight: number;
   /** When the certificate that it last served expires. Units: seconds since 1970 */
   readonly certificateExpiry: number;
+  /** An etcd key that can't be decrypted, which keeps the server from becoming ready. */
+  readonly unreadableKey?: string;
 }
 
 /** Source: etcd3 client `dialTimeout`. Units: microseconds. */
@@ -112,6 +117,11 @@ function* run(
   trial.close();
   const files = loadFiles(process, config, log);
   if (typeof files === 'string') return files;
+  const transformer =
+    config.encryptionFile === ''
+      ? identity
+      : (yield* loadModule<typeof encryption>('encryption')).loadEncryption(process, config, log);
+  if (typeof transformer === 'string') return transformer;
   yield* sleep(process.random.int(BOOT_MIN_US, BOOT_MAX_US));
   const client = dialEtcd(process, config, log);
   if (typeof client === 'string') return `error creating storage factory: ${client}`;
@@ -119,7 +129,7 @@ function* run(
     return 'error creating storage factory: context deadline exceeded';
   }
   yield* sleep(process.random.int(SETUP_MIN_US, SETUP_MAX_US));
-  const server = new ApiServer(process, config, client, log, files, onlookers);
+  const server = new ApiServer(process, config, client, log, { ...files, transformer }, onlookers);
   let served = files.serving();
   process.view = () => viewOf(server, served);
   yield* server.awaitRoles();
@@ -176,7 +186,7 @@ function* drain(server: ApiServer): Task<void> {
 }
 
 function viewOf(server: ApiServer, { notAfter }: Certificate): ApiServerView {
-  const { isReady, isLive, watches, inFlight } = server;
+  const { isReady, isLive, watches, inFlight, unreadableKey } = server;
   const open = inFlight.reads + inFlight.writes;
   return {
     kind: 'apiserver',
@@ -185,6 +195,7 @@ function viewOf(server: ApiServer, { notAfter }: Certificate): ApiServerView {
     watches,
     inFlight: open,
     certificateExpiry: notAfter,
+    ...(unreadableKey && { unreadableKey }),
   };
 }
 

@@ -13,7 +13,6 @@ import { listUnmodelled, SKIPPED_MODES } from './startup/unmodelled.ts';
 
 /** Flags that name a file which must exist, although the lab ignores its contents. */
 const OTHER_FILE_FLAGS = [
-  'encryption-provider-config',
   'authentication-config',
   'oidc-ca-file',
   'authorization-config',
@@ -55,6 +54,9 @@ export interface ApiServerConfig {
   readonly serviceAccountKeyFiles: readonly string[];
   readonly tokenAuthFile: string;
   readonly allowsBootstrapTokens: boolean;
+  /** The EncryptionConfiguration, or '' for none. */
+  readonly encryptionFile: string;
+  readonly reloadsEncryption: boolean;
   /** What it shows to kubelets, and which of a node's addresses it tries, the best first. */
   readonly kubeletTls: TlsFiles;
   readonly kubeletAddressTypes: readonly string[];
@@ -76,6 +78,8 @@ const daemon: Daemon = {
     'disable-admission-plugins': '',
     'enable-admission-plugins': '',
     'enable-bootstrap-token-auth': 'false',
+    'encryption-provider-config': '',
+    'encryption-provider-config-automatic-reload': 'false',
     'etcd-cafile': '',
     'etcd-certfile': '',
     'etcd-keyfile': '',
@@ -143,6 +147,8 @@ export function parseFlags(argv: readonly string[], version?: string): ApiServer
     serviceAccountKeyFiles: flags.list('service-account-key-file'),
     tokenAuthFile: flags.text('token-auth-file'),
     allowsBootstrapTokens: flags.is('enable-bootstrap-token-auth'),
+    encryptionFile: flags.text('encryption-provider-config'),
+    reloadsEncryption: flags.is('encryption-provider-config-automatic-reload'),
     kubeletTls: {
       certFile: flags.text('kubelet-client-certificate'),
       keyFile: flags.text('kubelet-client-key'),

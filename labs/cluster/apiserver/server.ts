@@ -51,6 +51,7 @@ import { recoverPanic } from './pipeline/panic.ts';
 import { send } from './pipeline/respond.ts';
 import { ServerLeases } from './housekeeping/server-leases.ts';
 import { Storage, storageKey } from './storage/storage.ts';
+import type { Transformer } from './storage/transformer.ts';
 import { findTunnel, type KubeletAccess, type TunnelContext } from './tunnel/index.ts';
 import { WatchCache } from './watch/cache.ts';
 
@@ -99,13 +100,13 @@ export class ApiServer {
     config: ApiServerConfig,
     client: EtcdClient,
     log: Klog,
-    files: ServerFiles,
+    files: ServerFiles & { readonly transformer: Transformer },
     onlookers: readonly Filter[] = [],
   ) {
     this.process = process;
     this.#config = config;
     this.#log = log;
-    this.#storage = new Storage(client);
+    this.#storage = new Storage(client, files.transformer);
     const stored = kinds.filter((kind) => kind.isStored);
     const caches = new Map(
       stored.map((kind) => [kind, new WatchCache(process, this.#storage, kind, log)]),
@@ -166,12 +167,17 @@ export class ApiServer {
 
   /** What `/readyz` would say, as far as the last checks go. */
   get isReady(): boolean {
-    return this.#areHooksDone && !this.isShuttingDown && this.#health.isEtcdOk;
+    return this.isLive && this.#areInformersSynced && !this.isShuttingDown;
   }
 
   /** What `/livez` would say. */
   get isLive(): boolean {
     return this.#areHooksDone && this.#health.isEtcdOk;
+  }
+
+  get unreadableKey(): string | undefined {
+    if (this.#areInformersSynced) return undefined;
+    return this.#bootCaches().find((cache) => cache.unreadableKey)?.unreadableKey;
   }
 
   get watches(): number {
@@ -265,11 +271,20 @@ export class ApiServer {
     return this.registries.get(kinds.find((one) => one.kind === kind)!)!;
   }
 
-  /** Waits until all that is in etcd is known here. */
-  *#awaitCaches(lookUs: number): Task<void> {
+  #bootCaches(): WatchCache[] {
     const caches = [...this.registries.values()].map(({ cache }) => cache);
-    const atBoot = caches.filter(({ kind }) => !kind.isCachedOnDemand);
-    while (!atBoot.every(({ isReady }) => isReady)) yield* sleep(lookUs);
+    return caches.filter(({ kind }) => !kind.isCachedOnDemand);
+  }
+
+  /** Waits until each cache is filled, or has met a value that it can't decrypt. */
+  *#awaitCaches(lookUs: number): Task<void> {
+    const caches = this.#bootCaches();
+    while (!caches.every((cache) => cache.isReady || cache.unreadableKey)) yield* sleep(lookUs);
+  }
+
+  *#syncInformers(): Task<void> {
+    while (this.unreadableKey) yield* sleep(SECOND);
+    this.#areInformersSynced = true;
   }
 
   *#makeRoles(): Task<void> {
@@ -282,7 +297,8 @@ export class ApiServer {
 
   *#runHooks(): Task<void> {
     yield* this.#awaitCaches(SECOND / 10);
-    this.#areInformersSynced = true;
+    if (this.unreadableKey) this.process.go(this.#syncInformers());
+    else this.#areInformersSynced = true;
     this.process.go(keepSystemNamespaces(this.process, this.#registryOf(namespaceKind)));
     yield* sleep(this.process.random.int(HOOKS_MIN_US, HOOKS_MAX_US));
     while (!this.#areRolesMade) yield* sleep(SECOND / 10);

@@ -7,9 +7,10 @@
  * where there is one, a button for power, cables and disks. The solver does the first, and asks
  * again. So nothing here remembers anything, and what was not foreseen is at worst tried in vain.
  *
- * It never touches what a reader made: objects, keys, files of his own. The exception is
- * an object that the lesson needs and that has the wrong spec: see lessons/specs.ts. A delivered
- * file that the reader changed is put back, and their version is kept in /root.
+ * It never touches what a reader made: objects, keys, files of his own. The exceptions are
+ * an object that the lesson needs and that has the wrong spec (lessons/specs.ts), and a Secret that
+ * can't be decrypted (encryption.ts). A delivered file that the reader changed is put back, and
+ * their version is kept in /root.
  *
  * What kubeadm and apt change in a kubeadm lab counts as delivered: see baseline.ts.
  *
@@ -18,6 +19,7 @@
 import type { LabView } from '../../lessons/lesson.ts';
 import type { Fault } from '../../topology/fault.ts';
 import type { Scene } from '../../topology/scene-shape.ts';
+import { findEncryptionMoves } from './encryption.ts';
 import { findFileMoves } from './files.ts';
 import { findMemberMoves } from './members.ts';
 import { findNetworkMoves } from './network.ts';
@@ -56,6 +58,7 @@ export function* findMoves(situation: Situation): Generator<Move> {
   yield* findMemberMoves(toKeep);
   yield* findFileMoves(toKeep);
   yield* findServiceMoves(toKeep);
+  yield* findEncryptionMoves(toKeep);
   const isOutage = kept.some(({ kind }) => kind === 'outage') && isMade;
   if (!isOutage && !isSettled(situation)) yield { kind: 'type', terminal: desk, line: WAIT };
   yield* findStartMoves({ ...situation, starts: isMade ? starts : starts.slice(0, unmade + 1) });

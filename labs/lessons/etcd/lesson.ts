@@ -1,10 +1,11 @@
 /**
  * The etcd lab, with a single API server. The reader finds an object, deletes its key, fills the
- * database and recovers. Checks read the NOSPACE alarm from the members, and everything else from
- * the command history.
+ * database, recovers and turns on encryption at rest. Checks read the NOSPACE alarm and stored
+ * values from the members, and everything else from the command history.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
+import { manifestPath } from '../../topology/static-pods.ts';
 import { findObject, podsNamed, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { fileSays, keyExists, seen, type Start } from '../starts.ts';
@@ -37,6 +38,16 @@ const noneAfter = seen(
   'kubectl delete configmap after',
 );
 
+const SAFE = '/registry/secrets/default/safe';
+const safeExists = keyExists(SAFE, solutionOf('secret')[0]!);
+const encrypt = solutionOf('encrypt').join('; ');
+
+/** The manifest is kept only while the first holds, so a broken configuration is undone. */
+const encrypted: readonly Start[] = [
+  seen((view) => isEncrypted(view) && isServing(view.scene), encrypt),
+  fileSays('cp-1', manifestPath('kube-apiserver'), '--encryption-provider-config', encrypt),
+];
+
 export const lesson: Lesson = {
   words,
   seed: 'etcd-1',
@@ -48,6 +59,7 @@ export const lesson: Lesson = {
     fill: checkFill,
     'delete-object': checkDeleteObject,
     'make-room': checkMakeRoom,
+    encrypt: checkEncrypt,
     'your-turn': checkYourTurn,
   },
   starts: {
@@ -59,7 +71,8 @@ export const lesson: Lesson = {
     ],
     'delete-object': full,
     'make-room': [...full, noneAfter],
-    'your-turn': [smallQuota, noCopies, leaked],
+    encrypt: [smallQuota, safeExists],
+    'your-turn': [smallQuota, safeExists, ...encrypted, noCopies, leaked],
   },
 };
 
@@ -89,10 +102,10 @@ function checkSecret({ commands }: LabView): string | undefined {
 function checkDeleteKey({ commands }: LabView): string | undefined {
   const deleted = commands.findIndex((command) => worked(command, DELETE_KEY));
   if (deleted === -1) return 'You haven’t deleted a key with `etcdctl` yet.';
-  const asked = commands.slice(deleted).findLast(({ line }) => GET.test(line));
-  if (asked === undefined) return 'Now get the object with `kubectl`.';
+  const asked = commands.slice(deleted).filter(({ line }) => GET.test(line));
+  if (asked.length === 0) return 'Now get the object with `kubectl`.';
   // A list without the object is an answer, too.
-  if (asked.code !== 0 || GET_ALL.test(asked.line)) return undefined;
+  if (asked.some(({ code, line }) => code !== 0 || GET_ALL.test(line))) return undefined;
   return '`kubectl` still finds it. Check the key: `etcdctl del` prints 1 if it deleted one.';
 }
 
@@ -118,6 +131,23 @@ function checkMakeRoom({ scene, commands }: LabView): string | undefined {
   if (isFull(scene)) return 'The `NOSPACE` alarm is still active.';
   if (commands.slice(wasFull + 1).some((command) => worked(command, CREATE))) return undefined;
   return 'The alarm is cleared. Now create an object.';
+}
+
+function checkEncrypt(view: LabView): string | undefined {
+  if (!isServing(view.scene)) {
+    return 'The API server isn’t ready. If that lasts, read its log with `crictl logs` on `cp-1`.';
+  }
+  if (!view.history?.(SAFE).length) return 'Create the Secret `safe` first.';
+  if (isEncrypted(view)) return undefined;
+  return '`safe` is still unencrypted in etcd. Configure the API server, then rewrite it.';
+}
+
+function isEncrypted(view: LabView): boolean {
+  return view.history?.(SAFE).at(-1)?.startsWith('k8s:enc:') ?? false;
+}
+
+function isServing(scene: Scene): boolean {
+  return podsNamed(scene, 'kube-apiserver').some(({ apiserver }) => apiserver?.isReady === true);
 }
 
 function isFull(scene: Scene): boolean {

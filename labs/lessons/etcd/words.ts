@@ -4,13 +4,18 @@ const COMPACT =
   "revision=$(ssh cp-1 etcdctl endpoint status -w json | jq '.[0].Status.header.revision'); " +
   'ssh cp-1 etcdctl compact $revision';
 
+const ENCRYPTION_CONFIG =
+  String.raw`printf '%s\n' 'apiVersion: apiserver.config.k8s.io/v1' ` +
+  "'kind: EncryptionConfiguration' 'resources:' '- resources: [secrets]' '  providers:' " +
+  `"  - aescbc: {keys: [{name: key1, secret: $key}]}" '  - identity: {}' > enc.yaml`;
+
 export const words: LessonWords = {
   id: 'etcd',
   title: 'Inspect etcd and fill its quota',
   summary:
-    'Read objects straight from etcd and delete a key. Then fill the database and recover ' +
-    'from the alarm.',
-  minutes: 20,
+    'Read objects straight from etcd and delete a key. Fill the database and recover from the ' +
+    'alarm, then encrypt Secrets at rest.',
+  minutes: 25,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
@@ -126,6 +131,31 @@ export const words: LessonWords = {
         'ssh cp-1 etcdctl defrag',
         'ssh cp-1 etcdctl alarm disarm',
         'kubectl create configmap after',
+      ],
+    },
+    {
+      id: 'encrypt',
+      title: 'Encrypt Secrets at rest',
+      view: 'architecture',
+      highlight: ['kube-apiserver', 'etcd'],
+      text:
+        'Give the API server an encryption key, and rewrite the existing Secrets. Then read ' +
+        '`safe` with `etcdctl` again.',
+      done: 'etcd holds only ciphertext for the Secret, and `kubectl` can still read it.',
+      hints: [
+        'The API server does the encrypting, and only when it writes an object.',
+        'Add `--encryption-provider-config` to its manifest. Once it has restarted, pipe the ' +
+          'Secrets through `kubectl replace`.',
+        'Run the commands under “Encrypt Secrets at rest” in order.',
+      ],
+      solution: [
+        'key=$(head -c 32 /dev/urandom | base64)',
+        ENCRYPTION_CONFIG,
+        'scp enc.yaml cp-1:/etc/kubernetes/pki/enc.yaml',
+        String.raw`ssh cp-1 "sed -i 's#- kube-apiserver\$#&\n    - --encryption-provider-config=` +
+          `/etc/kubernetes/pki/enc.yaml#' /etc/kubernetes/manifests/kube-apiserver.yaml"; sleep 45`,
+        'kubectl get secrets -A -o json | kubectl replace -f -; ' +
+          'ssh cp-1 etcdctl get /registry/secrets/default/safe',
       ],
     },
     {

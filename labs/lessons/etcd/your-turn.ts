@@ -53,7 +53,7 @@ function hasPassword(value: string): boolean {
   return value.includes(PASSWORD) || value.includes(ENCODED);
 }
 
-/** Moving the password to a Secret is tempting, but etcd stores that unencrypted too. */
+/** Moving the password to a Secret is tempting, which helps only if Secrets are encrypted. */
 function findCopies(view: LabView): ConfigMap[] {
   return ['secrets', 'configmaps']
     .flatMap((resource) => listObjects<ConfigMap>(view, `/registry/${resource}/`))

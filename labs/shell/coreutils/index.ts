@@ -30,6 +30,7 @@ import { cp, mv } from './move.ts';
 import { printenv } from './printenv.ts';
 import { readlink } from './readlink.ts';
 import { sed } from './sed.ts';
+import { hexdump } from './hexdump.ts';
 import { sha256sum } from './sha256sum.ts';
 import * as small from './small.ts';
 import { sort } from './sort.ts';
@@ -56,6 +57,7 @@ const table: Readonly<Record<string, Program>> = {
   find,
   grep,
   head,
+  hexdump,
   id,
   install,
   ls,

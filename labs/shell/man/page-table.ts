@@ -133,6 +133,12 @@ export const pages: Readonly<Record<string, Page>> = {
     'head [-n LINES] [-c BYTES] [FILE...]',
     'Supports -n and -c.',
   ),
+  hexdump: page(
+    1,
+    'display file contents in hexadecimal',
+    'hexdump -C [-v] [FILE...]',
+    'Only the -C format is supported.',
+  ),
   journalctl: page(
     1,
     'read the systemd journal',

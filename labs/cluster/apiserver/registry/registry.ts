@@ -286,7 +286,7 @@ export class Registry {
       known = undefined;
       const next = yield* change(current.object);
       // What the cache shows may be old: a refusal, or nothing to do, is only believed of etcd.
-      if (isStatus(next) || isSame(next, current.object)) {
+      if (isStatus(next) || (isSame(next, current.object) && !current.isStale)) {
         if (isFresh) return next;
         continue;
       }

@@ -17,8 +17,6 @@ export interface LoadedFiles extends ServerFiles {
 
 /** The context that the real server puts before the error when a flag's file is missing. */
 const missingFileContexts: Readonly<Partial<Record<OtherFileFlag, (path: string) => string>>> = {
-  'encryption-provider-config': (path) =>
-    `error while parsing file: error opening encryption provider configuration file "${path}": `,
   'audit-policy-file': (path) => `loading audit policy file: failed to read file path "${path}": `,
 };
 

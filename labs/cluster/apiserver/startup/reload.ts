@@ -14,6 +14,7 @@ export function loadReloading<T extends object>(
   process: Pick<Process, 'nowUs'>,
   load: () => T | string,
   report: (error: string) => void,
+  recheckUs = RECHECK_US,
 ): (() => T) | string {
   const first = load();
   if (typeof first === 'string') return first;
@@ -21,7 +22,7 @@ export function loadReloading<T extends object>(
   let checkedUs = process.nowUs;
   let lastError: string | undefined;
   return () => {
-    if (process.nowUs - checkedUs < RECHECK_US) return value;
+    if (process.nowUs - checkedUs < recheckUs) return value;
     checkedUs = process.nowUs;
     const next = load();
     if (typeof next !== 'string') value = next;

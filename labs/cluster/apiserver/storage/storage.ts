@@ -1,4 +1,5 @@
 import {
+  failure,
   isStatus,
   timedOut,
   unknownError,
@@ -17,6 +18,7 @@ import {
 import { RpcError } from '../../net/grpc/grpc.ts';
 import type { Task } from '../../kernel/index.ts';
 import { LeaseManager } from './lease-manager.ts';
+import type { Transformer } from './transformer.ts';
 import type { Guard } from '../registry/ledger.ts';
 import { parseStored } from '../handlers/parse-json.ts';
 
@@ -26,6 +28,8 @@ export interface Stored {
   readonly revision: number;
   /** The length of the value in etcd. */
   readonly bytes: number;
+  /** The value isn't encrypted with the current key. */
+  readonly isStale?: true;
 }
 
 export interface StoredList {
@@ -69,8 +73,10 @@ export function storageKey(kind: Kind, namespace: string, name: string): string 
 export class Storage {
   readonly client: EtcdClient;
   readonly #leases: LeaseManager;
+  readonly #transformer: Transformer;
 
-  constructor(client: EtcdClient) {
+  constructor(client: EtcdClient, transformer: Transformer) {
+    this.#transformer = transformer;
     this.client = client;
     this.#leases = new LeaseManager(client);
   }
@@ -79,7 +85,18 @@ export class Storage {
     const reply = yield* this.client.range({ key }, { deadlineUs });
     if (reply instanceof RpcError) return failureOf(reply);
     const [kv] = reply.kvs;
-    return kv && (decodeStored(kv) ?? unknownError(describeGarbage(kv)));
+    if (!kv) return undefined;
+    const stored = this.decode(kv);
+    if (typeof stored === 'string') return internalError(stored);
+    return stored ?? unknownError(describeGarbage(kv));
+  }
+
+  /** Like `decodeStored`, but decrypts the value first, or returns why it can't. */
+  decode(kv: KeyValue, parse?: (text: string) => unknown): Stored | string | undefined {
+    const plain = this.#transformer.fromStorage(kv.key, kv.value);
+    if ('error' in plain) return plain.error;
+    const stored = decodeStored(kv, plain.text, parse);
+    return stored && plain.isStale ? { ...stored, isStale: true } : stored;
   }
 
   /** The newest revision there is. */
@@ -98,8 +115,16 @@ export class Storage {
     const range = { key: startKey, range_end: prefixRangeEnd(prefix), limit, revision };
     const reply = yield* this.client.range(range, { deadlineUs });
     if (reply instanceof RpcError) return failureOf(reply);
+    const items: Stored[] = [];
+    for (const kv of reply.kvs) {
+      const stored = this.decode(kv);
+      if (typeof stored === 'string') {
+        return internalError(`unable to transform key "${kv.key}": ${stored}`);
+      }
+      if (stored) items.push(stored);
+    }
     return {
-      items: reply.kvs.flatMap((kv) => decodeStored(kv) ?? []),
+      items,
       revision: revision || reply.header.revision,
       hasMore: reply.more,
       remaining: remainingOf(reply),
@@ -132,7 +157,7 @@ export class Storage {
       (key) => ({ key, target: 'MOD', result: 'EQUAL', operand: 0 }) as const,
     );
     const success = [...objects].map(([key, object]) => ({
-      put: { key, value: JSON.stringify(object) },
+      put: { key, value: this.#transformer.toStorage(key, JSON.stringify(object)) },
     }));
     const reply = yield* this.client.txn({ compare, success, failure: [] }, { deadlineUs });
     return reply instanceof RpcError ? failureOf(reply) : reply.succeeded;
@@ -169,7 +194,8 @@ export class Storage {
     const { metadata: of, ...rest } = object;
     const { resourceVersion: _version, ...metadata } = of;
     const stored = { ...rest, metadata };
-    const put = { key, value: JSON.stringify(stored), ...(lease && { lease }) };
+    const value = this.#transformer.toStorage(key, JSON.stringify(stored));
+    const put = { key, value, ...(lease && { lease }) };
     const success = guard ? [{ put }, { put: { key: guard.key, value: GUARD } }] : [{ put }];
     const reply = yield* this.#attempt(key, revision, success, deadlineUs, guard);
     if (reply === undefined || isStatus(reply)) return reply;
@@ -203,11 +229,12 @@ function remainingOf({ more, count, kvs }: RangeResponse): number {
  * Errors:  undefined for what no API server wrote, such as a value that `etcdctl put` left
  * Differs: lists and watches pass such a key by; upstream's fail until it is deleted
  */
-export function decodeStored(
+function decodeStored(
   { value, mod_revision }: KeyValue,
+  text: string,
   parse?: (text: string) => unknown,
 ): Stored | undefined {
-  const json = parseStored(value, parse);
+  const json = parseStored(text, parse);
   const object = 'error' in json ? undefined : (json.value as Partial<KubeObject> | null);
   if (typeof object?.metadata?.name !== 'string') return undefined;
   return withRevision(object as KubeObject, mod_revision, value.length);
@@ -223,6 +250,15 @@ function describeGarbage({ value }: KeyValue): string {
 export function withRevision(object: KubeObject, revision: number, bytes: number): Stored {
   const metadata = { ...object.metadata, resourceVersion: String(revision) };
   return { object: { ...object, metadata }, revision, bytes };
+}
+
+function internalError(why: string): Status {
+  return failure(500, 'InternalError', `Internal error occurred: ${why}`);
+}
+
+/** The key that made a list fail because it couldn't be decrypted. */
+export function unreadableKeyOf({ message = '' }: Status): string | undefined {
+  return /unable to transform key "(.*?)"/.exec(message)?.[1];
 }
 
 /** True where etcd has forgotten the revision that was asked for. */

@@ -28,8 +28,8 @@ import {
 } from '../../kernel/index.ts';
 import { EventLines } from './event-lines.ts';
 import {
-  decodeStored,
   storageKey,
+  unreadableKeyOf,
   withRevision,
   type Storage,
   type Stored,
@@ -69,6 +69,8 @@ const BACKOFF_MAX_US = 30 * SECOND;
 export class WatchCache {
   readonly kind: Kind;
   watchers = new Watchers();
+  /** Set while a value that can't be decrypted keeps the cache from filling. */
+  unreadableKey: string | undefined;
   readonly lines = new EventLines();
   readonly #process: Process;
   readonly #storage: Storage;
@@ -199,6 +201,8 @@ export class WatchCache {
   *#run(): Task<void> {
     for (;;) {
       const list = yield* this.#storage.list(this.#prefix, {}, undefined);
+      this.unreadableKey = isStatus(list) ? unreadableKeyOf(list) : undefined;
+      if (isStatus(list) && this.unreadableKey) this.#logUnreadable(list);
       if (!isStatus(list)) {
         this.#replace(list.items, list.revision);
         this.#setReady(true);
@@ -211,7 +215,7 @@ export class WatchCache {
     }
   }
 
-  /** Watches until the watch has been refused for too long. */
+  /** Watches until the watch has been refused for too long, or a value can't be decrypted. */
   *#follow(): Task<void> {
     let brokenSinceUs: number | undefined;
     let backoffUs = BACKOFF_MIN_US;
@@ -225,7 +229,10 @@ export class WatchCache {
         }
         brokenSinceUs = undefined;
         backoffUs = BACKOFF_MIN_US;
-        this.#take(response);
+        if (!this.#take(response)) {
+          this.#watch.cancel();
+          return;
+        }
       }
       brokenSinceUs ??= this.#process.nowUs;
       if (this.#process.nowUs - brokenSinceUs >= RETRY_WATCH_US) return;
@@ -250,6 +257,14 @@ export class WatchCache {
     this.#log.warn('reflector.go:484', what, { reflector, err });
   }
 
+  #logUnreadable({ message = '' }: Status): void {
+    const { group, kind, plural } = this.kind;
+    const type = `*${group.split('.')[0] || 'core'}.${kind}`;
+    const why = `failed to list ${type}: ${message.replace(/^.*?: /, '')}`;
+    const text = `cacher (${plural}): unexpected ListAndWatch error: ${why}; reinitializing...`;
+    this.#log.plain('E', 'cacher.go:478', text);
+  }
+
   #replace(items: readonly Stored[], revision: number): void {
     this.#changes++;
     this.#objects.clear();
@@ -264,21 +279,23 @@ export class WatchCache {
     return storageKey(this.kind, metadata.namespace ?? '', metadata.name ?? '');
   }
 
-  #take(response: WatchResponse): void {
-    for (const event of response.events) this.#apply(event);
+  #take(response: WatchResponse): boolean {
+    if (!response.events.every((event) => this.#apply(event))) return false;
     this.#revision = Math.max(this.#revision, response.header.revision);
     this.#changed.notify();
+    return true;
   }
 
-  #apply({ type, kv }: EtcdEvent): void {
+  /** False if the value can't be decrypted. */
+  #apply({ type, kv }: EtcdEvent): boolean {
     const { key, mod_revision: revision } = kv;
     const before = this.#objects.get(key);
-    if (type === 'DELETE' && !before) return;
+    if (type === 'DELETE' && !before) return true;
     const stored =
       type === 'DELETE'
         ? withRevision(before!.object, revision, before!.bytes)
-        : decodeStored(kv, parseShared);
-    if (!stored) return;
+        : this.#storage.decode(kv, parseShared);
+    if (typeof stored !== 'object') return stored === undefined;
     this.#changes++;
     const change: Change = {
       type: type === 'DELETE' ? 'DELETED' : before ? 'MODIFIED' : 'ADDED',
@@ -293,6 +310,7 @@ export class WatchCache {
     this.#bytes += (type === 'DELETE' ? 0 : stored.bytes) - (before?.bytes ?? 0);
     this.#history.add(change, Math.max(stored.bytes, before?.bytes ?? 0), this.#process.nowUs);
     this.watchers.tell(change);
+    return true;
   }
 
   #setReady(isReady: boolean): void {
