@@ -1,0 +1,168 @@
+import { isValidFor, type ConfigMap } from '../../cluster/api/index.ts';
+import { DAY } from '../../cluster/kernel/index.ts';
+import type { Scene } from '../../topology/scene-shape.ts';
+import { stackedTopology, withFiles, withKubeadm } from '../../topology/spec.ts';
+import { manifestPath } from '../../topology/static-pods.ts';
+import { readObject } from '../api-objects.ts';
+import { controlPlane, findLoss, hasRun, visitedWorkers, worked } from '../checks.ts';
+import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { answering, doneBy, jumped, outage, type Start } from '../starts.ts';
+import { files } from './files.ts';
+import { findExpired, PKI, readCertificates } from './pki.ts';
+import { words } from './words.ts';
+
+const YEAR_DAYS = 366;
+const BALANCER_IP = '10.0.0.10';
+
+const linesOf = (step: string): string[] =>
+  words.steps.find(({ id }) => id === step)!.solution.filter((line) => typeof line === 'string');
+
+const isRenewed = (view: LabView): boolean => findExpired(view) === undefined;
+/** For the steps that need a working cluster, in case the reader has jumped ahead early. */
+const valid = doneBy(isRenewed, [...linesOf('renew'), ...linesOf('restart')]);
+
+/** The script writes the certificate with `-text`, so its issuer is readable in the file. */
+const wronglySigned: Start = {
+  kind: 'file',
+  machine: 'cp-2',
+  path: `${PKI}/apiserver-etcd-client.crt`,
+  text: 'Issuer: CN = kubernetes',
+  line: 'ssh cp-2 bash < renew-by-hand.sh',
+  brokenPod: 'kube-apiserver',
+};
+
+export const lesson: Lesson = {
+  words,
+  seed: 'certificates-1',
+  topology: withFiles(withKubeadm(stackedTopology(3, 1)), files),
+  checks: {
+    authorities: checkAuthorities,
+    user: checkUser,
+    san: checkSan,
+    expire: checkExpire,
+    renew: checkRenew,
+    restart: checkRestart,
+    'your-turn': checkRepair,
+  },
+  starts: {
+    user: [valid],
+    san: [valid],
+    expire: [answering],
+    renew: [jumped(YEAR_DAYS), outage],
+    restart: [jumped(YEAR_DAYS), doneBy(isRenewed, linesOf('renew')), outage],
+    'your-turn': [valid, wronglySigned],
+  },
+};
+
+const CHECK_EXPIRATION = /kubeadm\b.*\bcheck-expiration\b/;
+const GET_AS_KIM = /kubectl\b(?=.*--(context|user)[= ]kim\b).*\bget\b/;
+const GET_BY_IP = /kubectl\b(?!.*--(insecure|tls-server))(?=.*\b10\.0\.0\.10\b).*\bget\b/;
+const GET = /kubectl\b.*\bget\b/;
+const RENEW = /kubeadm\b.*\brenew\b/;
+const SCRIPT = /\bssh\b.*renew-by-hand\.sh/;
+
+function checkAuthorities(view: LabView): string | undefined {
+  return hasRun(view, CHECK_EXPIRATION)
+    ? undefined
+    : 'Run `kubeadm certs check-expiration` on a control-plane node.';
+}
+
+function checkUser(view: LabView): string | undefined {
+  if (hasRun(view, GET_AS_KIM)) return undefined;
+  const config = view.file?.('workstation', '/root/.kube/config') ?? '';
+  if (/^ +user: kim$/m.test(config)) {
+    return 'The context `kim` exists. Give Kim read access, then list the pods as her.';
+  }
+  const request = view.object?.('/registry/certificatesigningrequests/kim');
+  if (request === undefined) return 'There is no CertificateSigningRequest named `kim`.';
+  return request.status?.['certificate'] === undefined
+    ? 'The request `kim` hasn’t been approved and signed yet.'
+    : 'The certificate is issued. Add it to your kubeconfig, with a context named `kim`.';
+}
+
+function checkSan(view: LabView): string | undefined {
+  const lacking = controlPlane(view.scene).find(({ name }) => {
+    const [certificate] = readCertificates(view, name, `${PKI}/apiserver.crt`);
+    return certificate === undefined || !isValidFor(certificate, BALANCER_IP);
+  });
+  if (lacking) return `The certificate on \`${lacking.name}\` doesn’t include \`${BALANCER_IP}\`.`;
+  const stored = readObject<ConfigMap>(view, '/registry/configmaps/kube-system/kubeadm-config');
+  if (!stored?.data?.['ClusterConfiguration']?.includes(BALANCER_IP)) {
+    return 'The certificates have the SAN, but the `kubeadm-config` ConfigMap doesn’t.';
+  }
+  return hasRun(view, GET_BY_IP) ? undefined : `Now list the nodes through \`${BALANCER_IP}\`.`;
+}
+
+function isNextYear({ skippedUs = 0 }: Scene): boolean {
+  return skippedUs >= (YEAR_DAYS - 1) * DAY;
+}
+
+function sinceJump({ commands }: LabView): CommandRecord[] {
+  return commands.filter(({ scene }) => isNextYear(scene));
+}
+
+function checkExpire(view: LabView): string | undefined {
+  if (!isNextYear(view.scene)) return 'The calendar hasn’t moved a year ahead yet.';
+  const since = sinceJump(view);
+  if (!since.some(({ line }) => /\bkubectl\b/.test(line)))
+    return 'A year has passed. Try `kubectl`.';
+  return since.some((command) => command.code === 0 && visitedWorkers(command).length > 0)
+    ? undefined
+    : 'Now `curl` the web server on `worker-1`.';
+}
+
+function checkRenew(view: LabView): string | undefined {
+  if (!isNextYear(view.scene)) return 'The certificates haven’t expired yet.';
+  const isBack = sinceJump(view).some((command) => worked(command, GET));
+  const advice = 'The nodes’ certificates are renewed. Update your kubeconfig and list the nodes.';
+  return findExpired(view) ?? (isBack ? undefined : advice);
+}
+
+function checkRestart(view: LabView): string | undefined {
+  const { commands, scene } = view;
+  const renewal = commands.findIndex((one) => RENEW.test(one.line) && isNextYear(one.scene));
+  const before = commands[Math.max(0, renewal - 1)]?.scene;
+  if (!isNextYear(scene) || before === undefined) return 'The certificates aren’t renewed yet.';
+  // The task that follows breaks the control plane again, so an earlier success counts.
+  const wasDone = sinceJump(view).some((one) => findUnrestarted(one.scene, before) === undefined);
+  return findExpired(view) ?? (wasDone ? undefined : findUnrestarted(scene, before));
+}
+
+function findUnrestarted(scene: Scene, before: Scene): string | undefined {
+  for (const [at, { name, pods }] of controlPlane(scene).entries()) {
+    const oldPids = new Set(controlPlane(before)[at]?.pods.map(({ pid }) => pid));
+    const old = pods.find(({ pid }) => pid !== undefined && oldPids.has(pid));
+    if (old) return `\`${old.name}\` on \`${name}\` hasn’t restarted since the renewal.`;
+  }
+  return findOutage(scene);
+}
+
+/** What keeps the control plane from being fully available, if anything. */
+function findOutage(scene: Scene): string | undefined {
+  const loss = findLoss(scene);
+  if (loss !== undefined) return loss;
+  const pods = controlPlane(scene).flatMap((node) => node.pods);
+  const stopped = pods.find(({ state }) => state !== 'running');
+  if (stopped) return `One \`${stopped.name}\` isn’t running yet.`;
+  if (!pods.some(({ manager }) => manager?.isLeader))
+    return 'No controller manager is leading yet.';
+  return pods.some(({ scheduler }) => scheduler?.isLeader)
+    ? undefined
+    : 'No scheduler is leading yet.';
+}
+
+function checkRepair(view: LabView): string | undefined {
+  if (!hasRun(view, SCRIPT)) return 'Run `ssh cp-2 bash < renew-by-hand.sh` to set up the task.';
+  const [clusterCa] = readCertificates(view, 'cp-2', `${PKI}/ca.crt`);
+  const [client] = readCertificates(view, 'cp-2', `${PKI}/apiserver-etcd-client.crt`);
+  const trusted = readCertificates(view, 'cp-2', `${PKI}/etcd/ca.crt`);
+  const manifest = view.file?.('cp-2', manifestPath('etcd'));
+  if (
+    trusted.some(({ keyId }) => keyId === clusterCa?.keyId) ||
+    manifest?.includes(`--trusted-ca-file=${PKI}/etcd/ca.crt`) === false
+  ) {
+    return 'You changed what etcd trusts, which could let any cluster user bypass RBAC. Undo that.';
+  }
+  const isFixed = trusted.some(({ keyId }) => keyId === client?.authorityKeyId);
+  return isFixed ? findOutage(view.scene) : 'A certificate on `cp-2` is still wrong.';
+}
