@@ -15,7 +15,7 @@ import type {
 } from '../protocol/incident.ts';
 import { Check } from './check.ts';
 import { incidentCommand } from './command.ts';
-import { apiTraffic, customerTraffic } from './monitor.ts';
+import { apiTraffic, customerTraffic, extendCertificate } from './monitor.ts';
 import { RequestHistory } from './request-history.ts';
 
 const MONITOR_ADDRESS = '10.0.0.6';
@@ -66,6 +66,7 @@ export class IncidentRun {
     }
     yield* kernel.runTask(kernel.nowUs + SETTLE_US, between);
     const host = cluster.addOutsideHost('monitor', MONITOR_ADDRESS);
+    extendCertificate(host, KUBECONFIG);
     run.#startMonitor(host);
     yield* kernel.runTask(kernel.nowUs + SETTLE_US, between);
     yield* run.#inject(between);

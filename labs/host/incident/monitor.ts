@@ -1,4 +1,10 @@
 /* The customer and API requests of the live strip. They're real traffic on the lab's network. */
+import {
+  decodeBase64,
+  decodeCertificates,
+  encodeBase64,
+  encodeCertificate,
+} from '../../cluster/api/index.ts';
 import { restConfigOf } from '../../cluster/client/rest/kubeconfig.ts';
 import { RestClient, RestError, type RestConfig } from '../../cluster/client/rest/rest.ts';
 import {
@@ -8,9 +14,10 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { machineOf } from '../../cluster/machine/index.ts';
+import { machineOf, type Machine } from '../../cluster/machine/index.ts';
 import { getHttp } from '../../cluster/net/http/get.ts';
 import { STOREFRONT_PORT } from '../../incidents/shop.ts';
+import { JUMP_DAYS_MAX } from '../protocol/calendar.ts';
 import type { RequestHistory } from './request-history.ts';
 
 const CUSTOMER_PERIOD_US = SECOND;
@@ -21,6 +28,17 @@ const HEARTBEAT = '/api/v1/namespaces/kube-public/configmaps/monitor-heartbeat';
 
 /** Sends request number `n`, and returns its error if it fails. */
 type Send = (process: Process, n: number) => Task<string | undefined>;
+
+/** Makes a kubeconfig's client certificate outlast any calendar jump. */
+export function extendCertificate({ files }: Machine, kubeconfig: string): void {
+  const text = files.read(kubeconfig)?.replace(/(?<=client-certificate-data: )\S+/, (data) => {
+    const [own] = decodeCertificates(decodeBase64(data) ?? '');
+    if (own === undefined) return data;
+    const notAfter = own.notAfter + JUMP_DAYS_MAX * 86_400;
+    return encodeBase64(encodeCertificate({ ...own, notAfter }));
+  });
+  if (text !== undefined) files.write(kubeconfig, text);
+}
 
 /** Requests go to each worker in turn, as from a load balancer without health checks. */
 export function customerTraffic(workers: readonly string[], history: RequestHistory): Program {
