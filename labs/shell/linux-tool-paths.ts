@@ -1,11 +1,11 @@
 /** In both /usr/bin and /bin. */
 const BIN = `
   base64 basename cat chmod clear cp cut df diff dirname du echo egrep expr false find grep head
-  id install kill ls mkdir mv nl printenv printf pwd readlink realpath rm rmdir sed seq sha256sum
-  sleep sort stat tac tail tee test touch tr true uname uniq wc which whoami xargs yes`;
+  hexdump id install kill ls mkdir mv nl printenv printf pwd readlink realpath rm rmdir sed seq
+  sha256sum sleep sort stat tac tail tee test touch tr true uname uniq wc which whoami xargs yes`;
 
 const USR_BIN = `
-  curl date dd dig editor env fallocate free getent hexdump hostname ip journalctl jq killall less
+  curl date dd dig editor env fallocate free getent hostname ip journalctl jq killall less
   man nano nc netcat nslookup openssl pgrep pidof ping pkill ps scp service socat ss ssh sudo
   systemctl tar timeout tty uptime vi vim watch wget`;
 

@@ -1,4 +1,9 @@
-import { groupVersionOf, kinds } from '../../labs/cluster/api/index.ts';
+import {
+  encodeBase64,
+  encodeCertificateRequest,
+  groupVersionOf,
+  kinds,
+} from '../../labs/cluster/api/index.ts';
 import { resourcePath } from '../../labs/cluster/client/rest/resource.ts';
 
 const time = '2026-11-02T08:00:00Z';
@@ -54,6 +59,20 @@ const fields: Readonly<Record<string, object>> = {
     spec: {
       scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'd' },
       maxReplicas: 3,
+    },
+  },
+  CertificateSigningRequest: {
+    spec: {
+      request: encodeBase64(
+        encodeCertificateRequest({
+          subject: { commonName: 'c', organizations: [] },
+          sans: [],
+          keyId: 'k',
+        }),
+      ),
+      signerName: 'example.com/signer',
+      expirationSeconds: 600,
+      usages: ['client auth'],
     },
   },
   Lease: { spec: { holderIdentity: 'h', leaseDurationSeconds: 5, renewTime: time } },

@@ -46,5 +46,10 @@ test('has words for every kind that the API servers serve, and for its fields', 
     const { code, stdout } = desk.run(`kubectl explain ${kind}; kubectl explain ${kind}.metadata`);
     return code !== 0 || /<(empty|no description)>/.test(stdout);
   });
-  expect(silent).toEqual([]);
+  // The Kubernetes source has no description of a CertificateSigningRequest's metadata.
+  expect(silent).toEqual(['certificatesigningrequests.certificates.k8s.io']);
+});
+
+test('separates paragraphs with an empty line', () => {
+  expect(desk.run('kubectl explain csr').stdout).toMatch(/issued\.\n *\n +Kubelets use/);
 });

@@ -9,8 +9,10 @@ test('solving a step deletes a Secret that the restored API server can’t decry
   const session = await openSession({ lesson });
   shell(session, 'ssh cp-1 etcdctl put /registry/secrets/default/a k8s:enc:aescbc:v1:lost:AAAA');
   shell(session, 'ssh cp-1 pkill -KILL kube-apiserver; sleep 30');
-  expect(shell(session, 'kubectl get secret a').join()).toContain('tried to read encrypted data');
+  expect(shell(session, 'kubectl get secret a 2>&1').join()).toContain(
+    'tried to read encrypted data',
+  );
   playStep(session, 'find');
   expect(findLack(session, 'find')).toBe('');
-  expect(shell(session, 'kubectl get secret a').join()).toContain('not found');
+  expect(shell(session, 'kubectl get secret a 2>&1').join()).toContain('not found');
 });

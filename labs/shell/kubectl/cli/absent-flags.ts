@@ -27,7 +27,7 @@ const rows: readonly (readonly [flags: readonly Flag[], commands: readonly strin
       ...['describe', 'diff', 'edit', 'expose', 'get', 'label', 'patch', 'replace', 'run', 'scale'],
       ...['rollout history', 'rollout pause', 'rollout restart', 'rollout resume'],
       ...['rollout status', 'rollout undo', 'set env', 'set image', 'set resources'],
-      'set serviceaccount',
+      ...['set serviceaccount', 'certificate approve', 'certificate deny'],
     ],
   ],
   [[choice('local')], ['annotate', 'label', 'set env', 'set image', 'set resources']],

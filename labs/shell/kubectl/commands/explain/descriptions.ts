@@ -35,7 +35,7 @@ function notesOf(type: string): TypeNotes | undefined {
 /** What is said of a field, or of a type itself. Errors: undefined where nothing is */
 export function descriptionOf(type: string, field = ''): string | undefined {
   const text = notesOf(type)?.texts.get(field) ?? notesOf('TypeMeta')?.texts.get(field);
-  return text?.replaceAll(' ¶ ', '\n');
+  return text?.replace(/ ?¶ ?/g, '\n');
 }
 
 export function isNeeded(type: string, field: string): boolean {
