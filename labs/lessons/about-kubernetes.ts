@@ -17,6 +17,7 @@ import { lesson as runtime } from './runtime/lesson.ts';
 import { lesson as scheduler } from './scheduler/lesson.ts';
 import { lesson as stacked } from './stacked/lesson.ts';
 import { lesson as tunnel } from './tunnel/lesson.ts';
+import { lesson as upgrade } from './upgrade/lesson.ts';
 import { lesson as wish } from './wish/lesson.ts';
 
 /** The lessons about a whole cluster, in the order of the course. */
@@ -40,4 +41,5 @@ export const kubernetesLessons: readonly Lesson[] = [
   external,
   backup,
   certificates,
+  upgrade,
 ];

@@ -17,6 +17,7 @@
  *     ! cluster                   prints one line for each machine of the control plane
  */
 import { findLesson } from '../../labs/lessons/index.ts';
+import type { Lesson } from '../../labs/lessons/lesson.ts';
 import '../../labs/host/modules/preload.ts';
 import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
 import { findIncidentLab } from '../../labs/host/incident/find-lab.ts';
@@ -83,6 +84,11 @@ export class LabDriver {
   #open([id = '', seed]: readonly string[]): string[] {
     const lesson = findLesson(id) ?? findIncidentLab(id);
     if (lesson === undefined) throw new Error(`there is no lesson named '${id}'`);
+    return this.openLesson(lesson, seed);
+  }
+
+  /** For a cluster that no lesson of the course starts with. */
+  openLesson(lesson: Lesson, seed?: string): string[] {
     const { profile, toolbox } = parts[lesson.topology.profile];
     this.#session = new Session({ lesson, profile, ...(seed !== undefined && { seed }) });
     runPreloaded(this.#session.boot());

@@ -39,7 +39,7 @@ export const nodeCommand: Command = workflowCommand<Upgrade>({
   ],
 });
 
-/** A worker has only its kubelet's credentials, which can't read kube-proxy's configuration. */
+/** A worker uses its kubelet's credentials, which can read only the ConfigMaps of its own pods. */
 function* prepare(context: Context): Task<Upgrade | KubeadmError> {
   const { process } = context;
   const client = connect(context, isControlPlaneNode(context) ? 'admin.conf' : 'kubelet.conf');

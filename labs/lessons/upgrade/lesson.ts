@@ -1,0 +1,150 @@
+/**
+ * The upgrade lab. The reader takes a prebuilt HA cluster from the previous Kubernetes version to
+ * the latest, while a service on the workstation calls the shop and logs each result. The checks
+ * read the versions from the API and the nodes' packages, and the failures from that log.
+ */
+import { PREVIOUS_VERSION } from '../../cluster/machine/packages.ts';
+import {
+  stackedTopology,
+  withFiles,
+  withKubeadm,
+  withPast,
+  withVersion,
+} from '../../topology/spec.ts';
+import { findObject, GET_NODES, worked } from '../checks.ts';
+import type { Check, LabView, Lesson } from '../lesson.ts';
+import { doneBy, seen, type Start } from '../starts.ts';
+import {
+  checkDrained,
+  checkKubelet,
+  checkPackage,
+  checkStaticPods,
+  checkWorker,
+  hasNewVersion,
+} from './nodes.ts';
+import { DEPLOY_SHOP, isTrafficRunning, shopFiles, START_TRAFFIC } from './shop.ts';
+import { words } from './words.ts';
+import { checkLastWorker, isAllOnLastWorker, RETRY } from './your-turn.ts';
+
+const CONTROL_PLANE = ['cp-1', 'cp-2', 'cp-3'];
+const NODES = [...CONTROL_PLANE, 'worker-1', 'worker-2'];
+const SOURCES = '/etc/apt/sources.list.d/kubernetes.list';
+
+const INSTALL = /\bapt(-get)?\s.*\b(install|upgrade)\b/;
+const PLAN = /kubeadm\s+upgrade\s+plan\b/;
+const APPLY = /kubeadm\s+upgrade\s+apply\b/;
+
+const solutionOf = (step: string): string[] =>
+  words.steps.find(({ id }) => id === step)!.solution.map(String);
+const after = (step: string, check: Check): Start =>
+  doneBy((view) => check(view) === undefined, solutionOf(step));
+
+const [switchRepository, installKubeadm] = solutionOf('plan');
+const switched = seen(
+  (view) => NODES.every((node) => view.file?.(node, SOURCES)?.includes('v1.36')),
+  switchRepository!,
+);
+const installed = seen((view) => !checkPackage(view, 'cp-1', 'kubeadm'), installKubeadm!);
+const applied = [switched, installed, after('apply', checkApply)];
+const controlPlaneDone = [...applied, after('control-plane', checkControlPlane)];
+const serving = [
+  seen(
+    (view) => findObject(view, '/registry/services/specs/default/shop') !== undefined,
+    DEPLOY_SHOP,
+  ),
+  seen(({ scene }) => isTrafficRunning(scene), START_TRAFFIC),
+];
+const uncordoned = (node: string): Start =>
+  seen(
+    (view) => !findObject(view, `/registry/minions/${node}`)?.spec?.['unschedulable'],
+    `kubectl uncordon ${node}`,
+  );
+const noBudget = seen(
+  (view) => !view.objects?.('/registry/poddisruptionbudgets/default/').length,
+  'kubectl delete pdb --all',
+);
+const kubeletsDone = [...controlPlaneDone, after('kubelets', checkKubelets), ...serving, noBudget];
+
+const cluster = withVersion(withKubeadm(stackedTopology(3, 2)), PREVIOUS_VERSION);
+
+export const lesson: Lesson = {
+  words,
+  seed: 'upgrade-1',
+  topology: withPast(
+    withFiles(cluster, shopFiles),
+    'kubectl delete -f web.yaml --wait=false && rm web.yaml',
+    DEPLOY_SHOP,
+    START_TRAFFIC,
+  ),
+  checks: {
+    plan: checkPlan,
+    apply: checkApply,
+    skew: checkSkew,
+    'control-plane': checkControlPlane,
+    kubelets: checkKubelets,
+    worker: checkFirstWorker,
+    'your-turn': checkLastWorker,
+  },
+  starts: {
+    apply: [switched, installed],
+    skew: applied,
+    'control-plane': applied,
+    kubelets: controlPlaneDone,
+    worker: [...kubeletsDone, uncordoned('worker-2')],
+    'your-turn': [
+      ...kubeletsDone,
+      uncordoned('worker-2'),
+      after('worker', (view) => checkKubelet(view, 'worker-1')),
+      seen(({ scene }) => isAllOnLastWorker(scene), RETRY),
+    ],
+  },
+};
+
+function findOnAny(
+  nodes: readonly string[],
+  check: (node: string) => string | undefined,
+): string | undefined {
+  return nodes.map(check).find((message) => message !== undefined);
+}
+
+/** True if a command that matches `later` succeeded, in or after the first that matches `first`. */
+function hasRunAfter({ commands }: LabView, first: RegExp, later: RegExp): boolean {
+  const at = commands.findIndex((command) => worked(command, first));
+  return at !== -1 && commands.slice(at).some((command) => worked(command, later));
+}
+
+function checkPlan(view: LabView): string | undefined {
+  const missing = checkPackage(view, 'cp-1', 'kubeadm');
+  if (missing !== undefined || hasRunAfter(view, INSTALL, PLAN)) return missing;
+  return 'The new kubeadm is installed. Run `kubeadm upgrade plan` on `cp-1`.';
+}
+
+function checkApply(view: LabView): string | undefined {
+  const isStored = hasNewVersion(view, 'configmaps/kubeadm-config', 'data.ClusterConfiguration');
+  const unfinished =
+    '`kubeadm upgrade apply` hasn’t finished. If it was interrupted, run it again.';
+  return checkStaticPods(view, 'cp-1') ?? (isStored ? undefined : unfinished);
+}
+
+function checkSkew(view: LabView): string | undefined {
+  return hasRunAfter(view, APPLY, GET_NODES)
+    ? undefined
+    : 'List the nodes once `kubeadm upgrade apply` has finished.';
+}
+
+function checkControlPlane(view: LabView): string | undefined {
+  const image = 'spec.template.spec.containers.0.image';
+  const addons = hasNewVersion(view, 'daemonsets/kube-proxy', image)
+    ? undefined
+    : 'kube-proxy isn’t upgraded yet. If `kubeadm upgrade node` was interrupted, run it again.';
+  return findOnAny(CONTROL_PLANE, (node) => checkStaticPods(view, node)) ?? addons;
+}
+
+function checkKubelets(view: LabView): string | undefined {
+  return findOnAny(CONTROL_PLANE, (node) => checkKubelet(view, node));
+}
+
+function checkFirstWorker(view: LabView): string | undefined {
+  const scenes = [...view.commands.map(({ scene }) => scene), view.scene];
+  return checkWorker(view, 'worker-1') ?? checkDrained(scenes, 'worker-1');
+}

@@ -1,0 +1,63 @@
+/* How far each node's upgrade has come. Each function returns what is left to do, if anything. */
+import { LATEST_VERSION, packagedBinary } from '../../cluster/machine/packages.ts';
+import type { Scene } from '../../topology/scene-shape.ts';
+import { findObject, worked } from '../checks.ts';
+import type { CommandRecord, LabView } from '../lesson.ts';
+import { fieldOf } from '../specs.ts';
+import { countShopPods } from './shop.ts';
+
+const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+const UPGRADE_NODE = /kubeadm\s+upgrade\s+node\b/;
+
+export function checkPackage(view: LabView, node: string, name: string): string | undefined {
+  const isNew = view.file?.(node, `/usr/bin/${name}`) === packagedBinary(LATEST_VERSION);
+  return isNew ? undefined : `\`${node}\` doesn’t have the 1.36 \`${name}\` package yet.`;
+}
+
+/** True if a field of an object in `kube-system`, such as an image, names the new version. */
+export function hasNewVersion(view: LabView, object: string, field: string): boolean {
+  const found = findObject(view, `/registry/${object.replace('/', '/kube-system/')}`);
+  return found !== undefined && String(fieldOf(found, field)).includes(LATEST_VERSION);
+}
+
+export function checkStaticPods(view: LabView, node: string): string | undefined {
+  const old = COMPONENTS.find(
+    (name) => !hasNewVersion(view, `pods/${name}-${node}`, 'spec.containers.0.image'),
+  );
+  if (old === undefined) return undefined;
+  return checkPackage(view, node, 'kubeadm') ?? `\`${old}\` on \`${node}\` isn’t at 1.36 yet.`;
+}
+
+export function checkKubelet(view: LabView, name: string): string | undefined {
+  const node = findObject(view, `/registry/minions/${name}`);
+  if (node === undefined) return `There is no node \`${name}\`.`;
+  if (fieldOf(node, 'status.nodeInfo.kubeletVersion') !== LATEST_VERSION) {
+    const restart = `The old kubelet is still running on \`${name}\`. Restart it.`;
+    return checkPackage(view, name, 'kubelet') ?? restart;
+  }
+  return node.spec?.['unschedulable'] ? `\`${name}\` is still cordoned.` : undefined;
+}
+
+/** On a worker, `upgrade node` rewrites a file with the same text, so only the command shows. */
+export function checkWorker(view: LabView, node: string): string | undefined {
+  const isOnNode = ({ machine, line }: CommandRecord): boolean =>
+    machine === node || line.includes(node) || /worker-[${]/.test(line);
+  const isConfigured = view.commands.some((one) => worked(one, UPGRADE_NODE) && isOnNode(one));
+  return (
+    checkPackage(view, node, 'kubeadm') ??
+    (isConfigured ? undefined : `Run \`kubeadm upgrade node\` on \`${node}\`.`) ??
+    checkKubelet(view, node)
+  );
+}
+
+/** Passes if the kubelet was restarted after the shop's pods had left the node. */
+export function checkDrained(scenes: readonly Scene[], node: string): string | undefined {
+  const pidOf = ({ machines }: Scene): number | undefined =>
+    machines.find(({ name }) => name === node)?.units.find(({ name }) => name === 'kubelet')?.pid;
+  let occupied = scenes[0];
+  for (const scene of scenes) {
+    if (countShopPods(scene, node) > 0) occupied = scene;
+    else if (pidOf(scene) !== pidOf(occupied!)) return undefined;
+  }
+  return `Restart the kubelet on \`${node}\` while the node is drained, then uncordon it.`;
+}

@@ -1,0 +1,20 @@
+import { words } from '../../labs/lessons/upgrade/words.ts';
+import { testAttempts } from './your-turn.ts';
+
+const [budget, ...procedure] = words.steps.at(-1)!.solution.map(String);
+const withoutDrain = procedure.filter((line) => !line.includes('drain'));
+const moveFirst =
+  'kubectl cordon worker-2; kubectl rollout restart deploy/shop; ' +
+  'kubectl rollout status deploy/shop';
+
+testAttempts('upgrade', [
+  { what: 'moving the pods with a rollout', lines: [moveFirst, ...procedure] },
+  { what: 'a plain drain', lines: procedure, refusal: 'requests failed', needsCleanup: true },
+  { what: 'a second try', lines: [...procedure, 'bash retry.sh', budget!, ...procedure] },
+  { what: 'skipping the drain', lines: withoutDrain, refusal: 'while the node is drained' },
+  {
+    what: 'stopping the traffic',
+    lines: ['systemctl stop traffic', ...procedure, 'systemctl start traffic'],
+    refusal: 'stopped for a while',
+  },
+]);
