@@ -93,6 +93,10 @@ it.each([
   ['etcdctl put key', false],
   ['sleep infinity', false],
   ['vi notes', false],
+  ['kubeadm upgrade node', true],
+  ['kubeadm upgrade apply v1.36.3 -y', true],
+  ['kubeadm upgrade apply v1.36.3', false],
+  ['kubeadm reset', false],
 ])('`%s` can be fast-forwarded: %s', (line, isWait) => {
   expect(classifyCommand(line.split(' ')) !== undefined).toBe(isWait);
 });

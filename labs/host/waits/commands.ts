@@ -48,9 +48,17 @@ export function classifyCommand(argv: readonly string[]): WaitRule | undefined {
     const isWait = limitUs >= SLEEP_MIN_US && limitUs <= SLEEP_MAX_US;
     return isWait ? { graceUs: 0, limitUs, isExact: true } : undefined;
   }
+  if (program === 'kubeadm') return classifyKubeadm(args);
   if (!CLIENTS.has(program)) return undefined;
   if (program === 'kubectl') return classifyKubectl(args);
   return isEndless(program, args) ? undefined : TIMEOUT_RULE;
+}
+
+/** It starts in real time so that the reader sees components start, and a prompt never ends. */
+function classifyKubeadm(args: readonly string[]): WaitRule | undefined {
+  const mayAsk = args.includes('reset') || args.includes('apply');
+  const isConfirmed = args.some((arg) => /^(-f|-y|--force|--yes)$/.test(arg));
+  return mayAsk && !isConfirmed ? undefined : { ...TIMEOUT_RULE, graceUs: 10 * SECOND };
 }
 
 function classifyKubectl(args: readonly string[]): WaitRule | undefined {
