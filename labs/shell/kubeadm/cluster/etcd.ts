@@ -27,6 +27,7 @@ export function* connectToEtcd(
   { process, machine }: Context,
   client: RestClient,
   certificatesDir: string,
+  timeoutUs = RETRY_TIMEOUT_US,
 ): Task<EtcdCluster | KubeadmError> {
   const query = { labelSelector: 'component=etcd,tier=control-plane' };
   const pods = yield* withRetry(client, () => resource(client, podKind, 'kube-system').list(query));
@@ -43,17 +44,19 @@ export function* connectToEtcd(
     const what = `error creating etcd client for [${endpoints.join(' ')}] endpoints`;
     return new KubeadmError(`${what}: ${tls}`);
   }
-  const cluster = new EtcdCluster(process, endpoints, tls);
+  const cluster = new EtcdCluster(process, endpoints, tls, timeoutUs);
   return (yield* cluster.sync())?.wrap('error syncing endpoints with etcd') ?? cluster;
 }
 
-/** Every call is retried for two minutes, and changes are safe to repeat. */
+/** Every call is retried until the timeout, and changes are safe to repeat. */
 export class EtcdCluster {
   readonly #process: Process;
   readonly #tls: Credentials;
+  readonly #timeoutUs: number;
   #endpoints: readonly string[];
 
-  constructor(process: Process, endpoints: readonly string[], tls: Credentials) {
+  constructor(process: Process, endpoints: readonly string[], tls: Credentials, timeoutUs: number) {
+    this.#timeoutUs = timeoutUs;
     this.#process = process;
     this.#endpoints = endpoints;
     this.#tls = tls;
@@ -133,7 +136,7 @@ export class EtcdCluster {
       loggerName: 'etcd-client',
       log: (line) => warnings.push(line),
     });
-    const giveUpUs = process.nowUs + RETRY_TIMEOUT_US;
+    const giveUpUs = process.nowUs + this.#timeoutUs;
     for (;;) {
       const deadlineUs = process.nowUs + CALL_TIMEOUT_US;
       const reply = yield* call(client, { deadlineUs });

@@ -1,4 +1,5 @@
 /* Source: cmd/kubeadm/app/cmd/phases/join/controlplaneprepare.go, checketcd.go; app/phases/etcd */
+import { parseDuration } from '../../../cluster/flags/index.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { KubeadmError } from '../cli/command.ts';
 import { openClient } from '../cluster/client.ts';
@@ -99,10 +100,11 @@ function* addMember(joining: Joining): Result {
   return isUnhealthy && new KubeadmError('timeout waiting for etcd cluster to be available');
 }
 
-function* openEtcd({ context, config }: Joining): Task<EtcdCluster | KubeadmError> {
+function* openEtcd({ context, config, join }: Joining): Task<EtcdCluster | KubeadmError> {
   const client = openClient(context, ADMIN_KUBECONFIG);
   if (client instanceof KubeadmError) return client;
-  return yield* connectToEtcd(context, client, config.cluster.certificatesDir);
+  const timeoutUs = parseDuration(join.timeouts.etcdAPICall);
+  return yield* connectToEtcd(context, client, config.cluster.certificatesDir, timeoutUs);
 }
 
 export function* markNode({ context, config }: Joining): Result {
