@@ -16,13 +16,13 @@ beforeAll(async () => {
 
 test('a failure that the kubelet keeps retrying is narrated once', () => {
   const init = { initContainers: [{ name: 'setup', image: 'busybox', command: ['false'] }] };
-  lab.run('kubectl run typo --image=ngnix; kubectl run quits --image=busybox');
-  lab.run('kubectl create deployment fails --image=busybox -- false');
-  lab.run('kubectl expose deployment fails --port=80');
-  const lines = after(
+  // Crash loops that begin together would share a line.
+  const lines = [
+    'kubectl run typo --image=ngnix; kubectl run quits --image=busybox',
+    'kubectl create deployment fails --image=busybox -- false; ' +
+      'kubectl expose deployment fails --port=80',
     `kubectl run init --image=nginx --overrides='{"spec":${JSON.stringify(init)}}'`,
-    30,
-  );
+  ].flatMap((line) => after(line, 30));
   const later = lab.wait(570);
   expect(lines.filter((line) => /crash loop|pull|went into|completed/.test(line)).sort()).toEqual([
     expect.stringMatching(/^Pod fails-\S+ is in a crash loop: a container keeps exiting\.$/),

@@ -81,6 +81,6 @@ test('systemctl shows a drop-in, and warns until daemon-reload', () => {
   type(`ssh worker-1 'mkdir ${folder}; printf "${dropIn}" > ${folder}/a.conf'`);
   expect(type('ssh worker-1 systemctl cat kubelet')).toMatch(/changed on disk.*d\/a.conf/s);
   expect(restart('systemctl daemon-reload', 'systemctl status kubelet')).toMatch(
-    /Drop-In: \S+service.d\s+└─a.conf.*203\/EXEC/s,
+    /Drop-In: \S+\s+└─10-kubeadm.conf\s+\S+\s+└─a.conf.*203\/EXEC/s,
   );
 });

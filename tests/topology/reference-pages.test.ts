@@ -18,7 +18,6 @@ const pathsNotOnHosts = [
   '/run/containerd/containerd.sock',
   '/var/lib/kube-proxy/config.conf',
   '/var/lib/kube-proxy/kubeconfig.conf',
-  '/var/lib/kubelet/kubeadm-flags.env',
 ];
 
 const flagTables: Readonly<Record<string, readonly FlagTable[]>> = {
