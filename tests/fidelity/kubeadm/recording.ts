@@ -22,11 +22,12 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/[IWE]\d{4} [\d:.]+ +\d+ [\w.]+:\d+\]/g, 'KLOG'],
   [/\d{4}-\d\d-\d\d[T-][\d:.-]+Z?|[A-Z][a-z]{2} \d\d, \d{4} \d\d:\d\d UTC/g, 'DATE'],
   [/\d{4}-\d\d-\d\d [\d:.]+ \+0000 UTC/g, 'DATE'],
+  [/(?<=after )[\d.]+[mµ]?s/g, 'TIME'],
+  [/(?<=[Mm]inor"?: ?")\d+|\(\d\d > \d\d\)/g, 'MINOR'],
   [/\b[0-9a-f]{40,64}\b/g, 'HEX'],
   [/\b[a-z0-9]{6}\.[a-z0-9]{16}\b/g, 'TOKEN'],
   [/bootstrap-token-[a-z0-9]{6}/g, 'bootstrap-token-ID'],
   [/(?<![\d.])(?:v|go)?[13]\.\d+(?:\.\d+)?(?:-0)?(?!\.?\d)/g, 'VERSION'],
-  [/(?<=after )[\d.]+[mµ]?s/g, 'TIME'],
   [/(?<=[a-z-])\d{8,10}\b/g, 'N'],
   [/[ \t]+/g, ' '],
 ];

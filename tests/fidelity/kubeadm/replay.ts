@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { KUBERNETES_VERSIONS, LATEST_VERSION } from '../../../labs/cluster/machine/index.ts';
+import { CNI_PATH } from '../../../labs/topology/kubernetes/cni.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { comparableLines, parseRecording, type RecordedCommand } from './recording.ts';
 
@@ -24,6 +25,7 @@ export function replayKubeadm(folder: string): void {
   for (const files of [...offline, live]) {
     const hosts = new Hosts(folder, files === live);
     for (const file of files) {
+      if (file === 'live-upgrade') hosts.installNetwork();
       for (const command of parseRecording(readFileSync(`${folder}/${file}.txt`, 'utf8'))) {
         const got = comparableLines(hosts.replay(command));
         if (!/\bkubeadm [a-z-]/.test(command.line)) continue;
@@ -77,9 +79,18 @@ class Hosts {
       const text = readFileSync(`${folder}/${name}`, 'utf8');
       this.#write('cp-1', name, text.replace('v1.34.3', version));
     }
-    if (!isLive) return;
+    if (!isLive) {
+      this.#run('cp-1', 'systemctl stop containerd; systemctl disable kubelet');
+      return;
+    }
     this.#run('lb', 'cd /etc/haproxy; cp *.example haproxy.cfg; systemctl restart haproxy');
     this.#run('cp-1', 'export KUBECONFIG=/etc/kubernetes/admin.conf');
+  }
+
+  /** The recorded nodes were Ready without a CNI plugin, because their kubelets were stand-ins. */
+  installNetwork(): void {
+    const copy = 'mkdir -p .kube; scp cp-1:/etc/kubernetes/admin.conf .kube/config';
+    this.#run('workstation', `${copy}; kubectl apply -f ${CNI_PATH}; sleep 60`);
   }
 
   replay({ host, line, output }: RecordedCommand): string {
