@@ -1,7 +1,7 @@
 /** In both /usr/bin and /bin. */
 const BIN = `
-  base64 basename cat chmod clear cp cut df diff dirname du echo egrep expr false find grep head
-  hexdump id install kill ls mkdir mv nl printenv printf pwd readlink realpath rm rmdir sed seq
+  base64 basename cat chmod chown clear cp cut df diff dirname du echo egrep expr false find grep
+  head hexdump id install kill ls mkdir mv nl printenv printf pwd readlink realpath rm rmdir sed seq
   sha256sum sleep sort stat tac tail tee test touch tr true uname uniq wc which whoami xargs yes`;
 
 const USR_BIN = `

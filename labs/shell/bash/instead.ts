@@ -24,7 +24,7 @@ const instead: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Programs that a real node has. A plain "command not found" would look like a fault. */
-const absent = `chown cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-restore
+const absent = `cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-restore
   kubeadm last ln lsblk lscpu lsmod mktemp modprobe mount nohup nproc nsenter od paste runc su
   swapoff swapon sysctl systemd-analyze umount vmstat`.split(/\s+/);
 

@@ -19,6 +19,7 @@ import { diff } from './diff.ts';
 import { df, du, stat } from './disk.ts';
 import { cut, uniq } from './fields.ts';
 import { expr } from './expr.ts';
+import { chown } from './chown.ts';
 import { chmod, mkdir, rm, rmdir, touch } from './files.ts';
 import { find } from './find.ts';
 import { grep } from './grep.ts';
@@ -44,6 +45,7 @@ const table: Readonly<Record<string, Program>> = {
   basename: small.basename,
   cat,
   chmod,
+  chown,
   clear: small.clear,
   cp,
   cut,
