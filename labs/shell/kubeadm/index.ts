@@ -14,8 +14,10 @@ import { machineOf } from '../../cluster/machine/index.ts';
 import { takeWord, unknownCommand } from '../cobra.ts';
 import { KubeadmError } from './cli/command.ts';
 import { rootCommand } from './cli/commands.ts';
-import { checkSimulatedFlags, isFlagSet } from './cli/flags.ts';
+import { checkSimulatedFlags, isFlagSet, notSimulated } from './cli/flags.ts';
 import { formatHelp, ownFlags, type PlacedCommand } from './cli/help.ts';
+
+const UNSIMULATED_COMMANDS = ['alpha', 'completion'];
 
 export const kubeadm: Program = function* (process, argv) {
   const error = yield* dispatch(process, argv.slice(1));
@@ -36,13 +38,14 @@ function* dispatch(process: Process, line: readonly string[]): Task<KubeadmError
   if (typeof flags === 'string') return new KubeadmError(flags);
   const context = { process, machine: machineOf(process), flags };
   const [word] = flags.args;
-  if (isFlagSet(context, 'help') || (command === rootCommand && word === undefined)) {
+  const isRoot = command === rootCommand;
+  if (isRoot ? word === undefined : isFlagSet(context, 'help')) {
     yield* process.print(formatHelp(found));
     return undefined;
   }
   if (word !== undefined && !command.takesArguments) {
     const names = (command.commands ?? []).map(({ name }) => name);
-    const isRoot = command === rootCommand;
+    if (isRoot && UNSIMULATED_COMMANDS.includes(word)) return notSimulated(`kubeadm ${word}`);
     return new KubeadmError(unknownCommand(word, path, isRoot ? names : []));
   }
   if (command.run) return checkSimulatedFlags(context) ?? (yield* command.run(context));
