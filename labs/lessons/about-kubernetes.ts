@@ -2,6 +2,7 @@ import { lesson as apiserver } from './apiserver/lesson.ts';
 import { lesson as backup } from './backup/lesson.ts';
 import { lesson as balancerPair } from './balancer-pair/lesson.ts';
 import { lesson as balancer } from './balancer/lesson.ts';
+import { lesson as buildExternal } from './build-external/lesson.ts';
 import { lesson as certificates } from './certificates/lesson.ts';
 import { lesson as controllers } from './controllers/lesson.ts';
 import { lesson as etcd } from './etcd/lesson.ts';
@@ -40,6 +41,7 @@ export const kubernetesLessons: readonly Lesson[] = [
   stacked,
   external,
   backup,
+  buildExternal,
   certificates,
   upgrade,
 ];

@@ -1,0 +1,100 @@
+/** The files that the reader starts with. They follow kubeadm's guides to external etcd. */
+
+export const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
+
+export function addressOf(member: string): string {
+  return `10.0.0.${41 + MEMBERS.indexOf(member)}`;
+}
+
+const DROP_IN = `[Service]
+ExecStart=
+ExecStart=/usr/bin/kubelet --config=/etc/systemd/system/kubelet.service.d/kubelet.conf
+Restart=always
+`;
+
+const KUBELET_CONFIGURATION = `apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+authentication:
+  anonymous:
+    enabled: false
+  webhook:
+    enabled: false
+authorization:
+  mode: AlwaysAllow
+cgroupDriver: systemd
+address: 127.0.0.1
+containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock
+staticPodPath: /etc/kubernetes/manifests
+`;
+
+const ISSUE_CERTS = `#!/bin/bash
+# Issues one member's certificates and copies them to its host. Usage: bash issue-certs.sh etcd-2
+set -e
+work=/tmp/\${1:?name a member}
+rm -rf $work
+mkdir -p $work/pki/etcd
+cp /etc/kubernetes/pki/etcd/ca.* $work/pki/etcd/
+cp $1.yaml $work/config.yaml
+echo "certificatesDir: $work/pki" >> $work/config.yaml
+for cert in etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client; do
+  kubeadm init phase certs $cert --config $work/config.yaml
+done
+rm $work/pki/etcd/ca.key
+scp -q -r $work/pki $1:/etc/kubernetes/
+`;
+
+const CLUSTER_CONFIGURATION = `apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: stable
+controlPlaneEndpoint: lb:6443
+networking:
+  podSubnet: 10.244.0.0/16
+etcd:
+  external:
+    endpoints:
+${MEMBERS.map((name) => `    - https://${addressOf(name)}:2379`).join('\n')}
+    caFile: /etc/kubernetes/pki/etcd/ca.crt
+    certFile: /etc/kubernetes/pki/apiserver-etcd-client.crt
+    keyFile: /etc/kubernetes/pki/apiserver-etcd-client.key
+`;
+
+function memberConfiguration(name: string): string {
+  return `apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+nodeRegistration:
+  name: ${name}
+localAPIEndpoint:
+  advertiseAddress: ${addressOf(name)}
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+etcd:
+  local:
+    extraArgs:
+    - name: initial-cluster
+      value: ${MEMBERS.map((one) => `${one}=https://${addressOf(one)}:2380`).join(',')}
+    - name: initial-cluster-state
+      value: new
+`;
+}
+
+export const files: Readonly<Record<string, string>> = {
+  'kubelet.service.d/20-etcd-service-manager.conf': DROP_IN,
+  'kubelet.service.d/kubelet.conf': KUBELET_CONFIGURATION,
+  '/tmp/setup/issue-certs.sh': ISSUE_CERTS,
+  '/tmp/setup/kubeadm-config.yaml': CLUSTER_CONFIGURATION,
+  ...Object.fromEntries(
+    MEMBERS.map((name) => [`/tmp/setup/${name}.yaml`, memberConfiguration(name)]),
+  ),
+};
+
+/** What the previous chapter covers is done already, and each file is on the host that needs it. */
+export const setup: readonly string[] = [
+  "ssh lb 'cp /etc/haproxy/kubernetes.cfg.example /etc/haproxy/haproxy.cfg; " +
+    "systemctl restart haproxy'",
+  `for host in ${MEMBERS.join(' ')} cp-1 cp-2 worker-1; do ssh $host 'apt-get update && ` +
+    "apt-get install -y kubelet kubeadm kubectl && apt-mark hold kubelet kubeadm kubectl' & " +
+    'done; wait',
+  'cd /tmp/setup && scp etcd-?.yaml issue-certs.sh etcd-1: && scp etcd-2.yaml etcd-2: && ' +
+    'scp etcd-3.yaml etcd-3: && scp kubeadm-config.yaml cp-1:',
+];

@@ -1,0 +1,36 @@
+import { testAttempts } from './your-turn.ts';
+
+const issue = 'ssh etcd-1 bash issue-certs.sh etcd-3';
+const id = '$(ssh etcd-1 etcdctl member list | grep 10.0.0.43 | cut -d, -f1)';
+const remove = `ssh etcd-1 etcdctl member remove ${id}; sleep 5`;
+const add = 'ssh etcd-1 etcdctl member add etcd-3 --peer-urls=https://10.0.0.43:2380';
+const asExisting = 'ssh etcd-3 sed -i s/new$/existing/ etcd-3.yaml';
+const start =
+  "ssh etcd-3 'kubeadm init phase etcd local --config etcd-3.yaml; systemctl start kubelet'";
+const learner = [issue, remove, `${add} --learner`, asExisting, start, 'sleep 10'];
+
+testAttempts('build-external', [
+  {
+    what: 'adding a learner and promoting it',
+    lines: [...learner, `ssh etcd-1 etcdctl member promote ${id}`],
+  },
+  { what: 'leaving it a learner', lines: learner, refusal: 'three voters' },
+  {
+    what: 'repeating the first setup',
+    lines: [issue, start, 'sleep 20'],
+    refusal: 'etcd isn’t running',
+    needsCleanup: true,
+  },
+  {
+    what: 'copying the CA’s key',
+    lines: [
+      'ssh etcd-1 scp -r /etc/kubernetes/pki etcd-3:/etc/kubernetes/',
+      issue,
+      remove,
+      add,
+      asExisting,
+      start,
+    ],
+    refusal: 'has a copy of `ca.key`',
+  },
+]);
