@@ -77,7 +77,7 @@ describe('without a cluster', () => {
     run('kubeadm reset -f');
   });
 
-  test('gives up on a control plane that does not start, and skips the phases it is told to', () => {
+  test('skips phases, and gives up on a control plane that does not start', () => {
     const timeouts = 'timeouts: {controlPlaneComponentHealthCheck: 5s}';
     const kubelet = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration';
     write('one.yaml', `${document('InitConfiguration', timeouts)}---\n${kubelet}\nmaxPods: 50\n`);

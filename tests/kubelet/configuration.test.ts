@@ -5,7 +5,7 @@ import {
   defaultKubeletParameters,
   kubeadmKubeletConfiguration,
 } from '../../labs/cluster/flags/kubeadm-kubelet.ts';
-import { fields } from '../../labs/cluster/kubelet/config/fields.ts';
+import { fields } from '../../labs/cluster/flags/kubelet-fields.ts';
 import { loadConfiguration } from '../../labs/cluster/kubelet/config/index.ts';
 import { kubeletFlags as table } from '../../labs/cluster/kubelet/flag-table.ts';
 import { loadRuntimeConfig } from '../../labs/cluster/kubelet/runtime/config.ts';

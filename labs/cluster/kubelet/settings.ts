@@ -18,7 +18,7 @@ import { nodeResourcesOf } from './node-resources.ts';
 /** The kubelet's flags and configuration, with defaults applied. */
 export type Settings = Readonly<ReturnType<typeof applyDefaults>>;
 
-/** `config/field-table.ts` says which flags have an effect. */
+/** `../flags/kubelet-field-table.ts` says which flags have an effect. */
 const daemon: Daemon = {
   program: 'kubelet',
   table: kubeletFlags,

@@ -2,7 +2,7 @@ import type { Taint } from '../../api/index.ts';
 
 type StringMap = Readonly<Record<string, string>>;
 
-/** The fields of a KubeletConfiguration that have an effect. `field-table.ts` lists all of them. */
+/** The fields of a KubeletConfiguration that have an effect. See also kubelet-field-table.ts. */
 export interface KubeletConfiguration {
   readonly authentication?: {
     readonly anonymous?: { readonly enabled?: boolean };

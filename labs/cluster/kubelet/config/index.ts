@@ -13,7 +13,14 @@ import type { Klog } from '../../logging/klog.ts';
 import { parentPath, resolvePath, type Files } from '../../machine/index.ts';
 import { signalResources } from '../eviction/thresholds.ts';
 import type { KubeletConfiguration } from './configuration.ts';
-import { decodeFields, fields, isIgnored, nest, type Field, type Values } from './fields.ts';
+import {
+  decodeFields,
+  fields,
+  isIgnored,
+  nest,
+  type Field,
+  type Values,
+} from '../../flags/kubelet-fields.ts';
 import * as validate from './validate.ts';
 
 type Reader = Pick<Files, 'list' | 'read'>;

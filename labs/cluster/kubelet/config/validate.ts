@@ -2,7 +2,7 @@ import { isLabelValue, isQualifiedName, parseQuantity } from '../../api/index.ts
 import { checkDuration, parseDuration } from '../../flags/index.ts';
 import { hardware, reservationOf } from '../node-resources.ts';
 import type { KubeletConfiguration } from './configuration.ts';
-import { fields, type Values } from './fields.ts';
+import { fields, type Values } from '../../flags/kubelet-fields.ts';
 
 const nonNegative = [
   ...['eventBurst', 'eventRecordQPS', 'kubeAPIBurst', 'kubeAPIQPS', 'maxOpenFiles', 'maxPods'],

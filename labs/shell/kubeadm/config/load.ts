@@ -6,7 +6,7 @@
 import { isFields, type Json, type JsonFields } from '../../../cluster/api/index.ts';
 import { parseDocuments } from '../../../cluster/encoding/yaml/yaml.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
-import { decodeFields } from '../../../cluster/kubelet/config/fields.ts';
+import { decodeFields } from '../../../cluster/flags/kubelet-fields.ts';
 import { formatKlogLine } from '../../../cluster/logging/klog.ts';
 import { resolvePath } from '../../../cluster/machine/index.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';

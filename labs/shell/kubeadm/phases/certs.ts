@@ -43,7 +43,8 @@ export function loadAuthority(context: Context, base: string): Certificate | Kub
   const missing = files.check(path, 'file');
   const why = missing
     ? describeFileError('open', path, missing)
-    : `error reading private key file ${path}: data does not contain a valid RSA or ECDSA private key`;
+    : `error reading private key file ${path}: ` +
+      'data does not contain a valid RSA or ECDSA private key';
   return new KubeadmError(`failed to load key: couldn't load the private key file ${path}: ${why}`);
 }
 

@@ -19,7 +19,8 @@ type Result = Task<KubeadmError | undefined>;
 export function* stopKubelet({ process }: Context): Task<void> {
   const { error } = yield* runProgram(process, 'systemctl', 'stop', 'kubelet');
   if (error === undefined) return;
-  const text = `[kubelet-start] WARNING: unable to stop the kubelet service momentarily: [${error}]`;
+  const what = 'unable to stop the kubelet service momentarily';
+  const text = `[kubelet-start] WARNING: ${what}: [${error}]`;
   yield* process.warn(formatKlogLine(process, 'W', 'kubelet.go:63', text));
 }
 

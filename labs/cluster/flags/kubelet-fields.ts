@@ -1,6 +1,6 @@
-import { isFields, type Json, type JsonFields } from '../../api/index.ts';
-import { checkDuration, parseDuration } from '../../flags/index.ts';
-import { fieldTable } from './field-table.ts';
+import { isFields, type Json, type JsonFields } from '../api/index.ts';
+import { checkDuration, parseDuration } from './duration.ts';
+import { fieldTable } from './kubelet-field-table.ts';
 
 export interface Field {
   readonly type: string;
