@@ -4,6 +4,7 @@
  * A lab is opened by its name alone, on a page, in a terminal or in a WebContainer. So the name
  * carries the choice, `playground/etcd-5`, and a record names its cluster as any other does.
  */
+import { PREVIOUS_VERSION } from '../../cluster/machine/index.ts';
 import {
   etcdTopology,
   externalTopology,
@@ -12,8 +13,8 @@ import {
   withEmptyHosts,
   withKubeadm,
   withNames,
+  withVersion,
   zonedTopology,
-  type TopologySpec,
 } from '../../topology/spec.ts';
 import type { Lesson } from '../lesson.ts';
 import { choices, words } from './words.ts';
@@ -28,6 +29,10 @@ const prebuilt = [
 
 const topologies = [
   ...prebuilt.map(withKubeadm),
+  {
+    ...withKubeadm(withVersion(stackedTopology(3, 2), PREVIOUS_VERSION)),
+    name: 'stacked-3-2-previous',
+  },
   ...[stackedTopology(3, 2), externalTopology(3, 3, 2)].map(withEmptyHosts),
   ...[1, 2, 3, 4, 5].map((members) => etcdTopology(members)),
 ];

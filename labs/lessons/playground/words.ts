@@ -60,6 +60,12 @@ export const choices: readonly Choice[] = [
     profile: 'kubernetes',
   },
   {
+    id: 'stacked-3-2-previous',
+    title: 'A cluster to upgrade',
+    text: 'Three control-plane nodes and two workers, on Kubernetes 1.35.',
+    profile: 'kubernetes',
+  },
+  {
     id: 'empty-3-2',
     title: 'Empty hosts for a stacked cluster',
     text: 'Five hosts and a load balancer, with no Kubernetes yet. Build it with `kubeadm`.',
