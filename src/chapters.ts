@@ -30,7 +30,11 @@ const components = [
 
 const defaults = ['reference/ports-and-files', 'reference/timeouts-and-defaults'];
 
-const operations = ['reference/choosing-a-topology', 'reference/runbooks'];
+const operations = [
+  'reference/choosing-a-topology',
+  'reference/runbooks',
+  'reference/kubeadm-runbooks',
+];
 
 export const parts: readonly Part[] = [
   {

@@ -40,6 +40,23 @@ export const apiServerProblems: readonly Problem[] = [
       'certificate signed by unknown authority',
   },
   {
+    id: 'certificate-expired',
+    title: 'x509: certificate has expired or is not yet valid',
+    topology: 'stacked-1-2',
+    // A certificate that lasts one minute stands in for waiting a year.
+    setup: [
+      "kubectl -n kube-system get cm kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' | " +
+        "sed 's/^certificateValidityPeriod:.*/certificateValidityPeriod: 1m/' | " +
+        "ssh cp-1 'cat > short.yaml'",
+      'ssh cp-1 kubeadm certs renew apiserver --config short.yaml',
+      'sleep 90',
+    ],
+    command: 'kubectl get nodes',
+    message:
+      'Unable to connect to the server: tls: failed to verify certificate: x509: ' +
+      'certificate has expired or is not yet valid: current time … is after …',
+  },
+  {
     id: 'unauthorized',
     title: 'You must be logged in to the server (Unauthorized)',
     topology: 'stacked-1-2',

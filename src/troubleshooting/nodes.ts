@@ -63,4 +63,31 @@ export const nodeProblems: readonly Problem[] = [
       'Error from server: Get "https://…:10250/containerLogs/default/shop/shop": dial ' +
       'tcp …:10250: i/o timeout',
   },
+  {
+    id: 'join-fails',
+    title: "kubeadm join: couldn't validate the identity of the API Server",
+    topology: 'stacked-1-2',
+    setup: [
+      'JOIN=$(ssh cp-1 kubeadm token create --ttl 10s --print-join-command)',
+      'ssh worker-2 kubeadm reset --force',
+      'kubectl delete node worker-2',
+      'sleep 20',
+    ],
+    command: 'ssh worker-2 $JOIN',
+    message:
+      "error execution phase preflight: couldn't validate the identity of the API Server: " +
+      'could not find a JWS signature in the cluster-info ConfigMap for token ID "…"',
+  },
+  {
+    id: 'old-version-after-upgrade',
+    title: 'Nodes show the old version after an upgrade',
+    topology: 'stacked-3-2-previous',
+    setup: [
+      'ssh cp-1 sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list',
+      "ssh cp-1 'apt-get update && apt-mark unhold kubeadm && apt-get install -y kubeadm'",
+      'ssh cp-1 kubeadm upgrade apply v1.36.3 --yes',
+    ],
+    command: 'kubectl get node cp-1',
+    message: 'NAME   STATUS   …   VERSION\ncp-1   Ready    …   v1.35.7',
+  },
 ];

@@ -10,13 +10,13 @@ export interface Block {
   readonly commands: readonly string[];
 }
 
-const PAGE = new URL('../../content/reference/runbooks.mdx', import.meta.url);
 const TOKENS = /^#+ (?<heading>.*)|^(?<step>\d)\. |```sh(?<meta>.*)\n(?<code>[^]*?)```/gm;
 
-export function readBlocks(): Block[] {
+export function readBlocks(page = 'runbooks'): Block[] {
+  const path = new URL(`../../content/reference/${page}.mdx`, import.meta.url);
   const blocks: Block[] = [];
   let place = { heading: '', step: 0 };
-  for (const { groups } of readFileSync(PAGE, 'utf8').matchAll(TOKENS)) {
+  for (const { groups } of readFileSync(path, 'utf8').matchAll(TOKENS)) {
     const { heading, step, meta = '', code = '' } = groups!;
     if (heading) place = { heading, step: 0 };
     else if (step) place = { ...place, step: Number(step) };

@@ -56,6 +56,19 @@ test('a member that lost its data is replaced, after backing out of a first atte
   expectHealthy(cluster);
 });
 
+test('a rebuilt host joins in place of a failed control-plane node', () => {
+  const cluster = new RunbookCluster('stacked-3-2');
+  // Without these, cp-3 is as good as a new host.
+  cluster.run('systemctl stop kubelet && crictl stop $(crictl ps -q)', 'cp-3');
+  cluster.run('rm -r /etc/kubernetes/{pki,*.conf,manifests/*} /var/lib/{etcd,kubelet}/*', 'cp-3');
+  cluster.apply('wait 20s');
+
+  cluster.follow('Replace a failed member', { steps: [1, 2], mayFail: /endpoint health/ });
+  cluster.run(cluster.follow('Join a new host').split('\n').at(-1)!, 'cp-3');
+  cluster.follow('Verify the replacement');
+  expectHealthy(cluster);
+});
+
 test('three members recover from NOSPACE without losing an object', () => {
   const cluster = new RunbookCluster('stacked-3-2');
   for (const host of cluster.members) {

@@ -11,7 +11,7 @@ test('a single control-plane node is backed up and restored', () => {
 });
 
 // A new section with commands needs a test here or in runbooks.full.test.ts.
-test('the page has no untested commands, apart from those that need kubeadm', () => {
+test('the page has no untested commands', () => {
   expect([...new Set(readBlocks().map(({ heading }) => heading))]).toEqual([
     'Before you start',
     'Back up etcd',

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { kubeadmBlocks, KubeadmCluster } from './kubeadm-runbook.ts';
+
+const RENEW = 'Renew certificates';
+const UPGRADE = 'Upgrade the cluster';
+
+function expectWorking(cluster: KubeadmCluster): void {
+  cluster.run('kubectl create deployment check --image=nginx', 'cp-1');
+  cluster.run('kubectl rollout status deployment/check --timeout=90s', 'cp-1');
+}
+
+test('certificates are renewed in time, and backing out restores the old ones', () => {
+  const cluster = new KubeadmCluster('stacked-1-2');
+  const expiry = 'openssl x509 -noout -enddate -in /etc/kubernetes/pki/apiserver.crt';
+  const before = cluster.run(expiry, 'cp-1');
+  cluster.apply('jump-calendar 300');
+  cluster.follow(RENEW, 'cp-1');
+  expect(cluster.run(expiry, 'cp-1')).not.toBe(before);
+
+  cluster.follow('Back out of a renewal', 'cp-1');
+  cluster.follow(RENEW, 'cp-1', [3, 4, 5]);
+  expect(cluster.run(expiry, 'cp-1')).toBe(before);
+  expectWorking(cluster);
+});
+
+test('three control-plane nodes recover from expired certificates', () => {
+  const cluster = new KubeadmCluster('stacked-3-2');
+  cluster.apply('jump-calendar 366');
+  expect(cluster.attempt('kubectl get nodes').output).toContain('certificate has expired');
+  for (const node of cluster.controlPlanes) cluster.follow(RENEW, node, [1, 2, 3]);
+  for (const node of cluster.controlPlanes) cluster.follow(RENEW, node, [4, 5]);
+  expect(cluster.follow('Verify the renewal')).toMatch(/apiserver .* 364d/);
+  expectWorking(cluster);
+});
+
+test('a worker and a control-plane node are removed and added again', () => {
+  const cluster = new KubeadmCluster('stacked-3-2');
+  for (const node of ['worker-2', 'cp-3']) {
+    cluster.follow('Remove a node', node);
+    expect(cluster.run('kubectl get nodes')).not.toContain(node);
+    cluster.run('apt-get purge -y --allow-change-held-packages kubeadm kubelet kubectl', node);
+    cluster.add(node);
+    expect(cluster.follow('Verify the new node')).toMatch(new RegExp(`${node} +Ready`));
+  }
+  expect(cluster.run('etcdctl member list | grep -c "started.*false$"', 'cp-1')).toBe('3');
+  expectWorking(cluster);
+});
+
+test('a cluster is upgraded from 1.35 to 1.36', () => {
+  const cluster = new KubeadmCluster('stacked-3-2-previous');
+  expect(cluster.follow('Verify the upgrade')).not.toContain('v1.36');
+  cluster.follow(UPGRADE, 'cp-1', [1, 2]);
+  for (const node of ['cp-2', 'cp-3']) cluster.follow(UPGRADE, node, [1, 3]);
+  for (const node of cluster.controlPlanes) cluster.follow(UPGRADE, node, [4, 5, 6]);
+  for (const node of ['worker-1', 'worker-2']) cluster.follow(UPGRADE, node, [1, 3, 4, 5, 6]);
+  expect(cluster.follow('Verify the upgrade')).not.toMatch(/v1\.35|SchedulingDisabled|NotReady/);
+  expectWorking(cluster);
+});
+
+// A new section with commands needs a test above.
+test('the page has no untested commands', () => {
+  expect([...new Set(kubeadmBlocks.map(({ heading }) => heading))]).toEqual([
+    'Before you start',
+    RENEW,
+    'Verify the renewal',
+    'Back out of a renewal',
+    'Add a node',
+    'Verify the new node',
+    'Remove a node',
+    UPGRADE,
+    'Verify the upgrade',
+  ]);
+});
