@@ -16,6 +16,7 @@ const instead: ReadonlyMap<string, string> = new Map([
   ['lsof', 'To list sockets, use ss.'],
   ['more', 'To page through text, use less.'],
   ['nft', FIREWALL],
+  ['pager', 'To page through text, use less.'],
   ['rsync', COPY],
   ['sftp', COPY],
   ['top', 'To list processes, use ps.'],
