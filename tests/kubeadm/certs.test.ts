@@ -50,7 +50,7 @@ test('check-expiration and renew match the recording of a running cluster', () =
 test('renewal replaces the key, and keeps the subject and SANs', () => {
   const show = `openssl x509 -in ${PKI}/etcd/peer.crt -noout -subject -issuer -ext subjectAltName`;
   const before = [say(show), say(`cat ${PKI}/etcd/peer.key`)];
-  say('kubeadm certs renew etcd-peer');
+  say('kubeadm certificates renew etcd-peer');
   expect(say(show)).toBe(before[0]);
   expect(say(`cat ${PKI}/etcd/peer.key`)).not.toBe(before[1]);
 });

@@ -20,7 +20,7 @@ export const words: LessonWords = {
       view: 'architecture',
       highlight: ['cp-1'],
       text: 'List the certificates on `cp-1`, with their CAs and expiry dates.',
-      done: 'three CAs, valid for ten years, signed certificates that are valid for one.',
+      done: 'the three CAs last ten years, but the certificates they signed last only one.',
       hints: [
         'kubeadm reads the certificates on the node where you run it.',
         'Look at the subcommands of `kubeadm certs`.',

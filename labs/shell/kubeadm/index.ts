@@ -62,10 +62,12 @@ function findCommand(line: readonly string[]): Found {
   for (;;) {
     const words = [...found.words];
     const name = takeWord(words, [...ownFlags(found.command), ...found.inherited]);
-    const command = found.command.commands?.find((one) => one.name === name);
+    const command = found.command.commands?.find(
+      (one) => name !== undefined && [one.name, one.alias].includes(name),
+    );
     if (command === undefined) return found;
     const inherited = [...found.inherited, ...(found.command.persistentFlags ?? [])];
-    found = { command, path: `${found.path} ${name}`, inherited, words };
+    found = { command, path: `${found.path} ${command.name}`, inherited, words };
   }
 }
 

@@ -27,6 +27,7 @@ export interface Context {
 
 export interface Command {
   readonly name: string;
+  readonly alias?: string;
   /** Its line in the parent's help. */
   readonly short: string;
   /** What its own help starts with. Left out: `short`. */

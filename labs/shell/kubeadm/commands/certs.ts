@@ -39,6 +39,7 @@ const renewCommands: readonly Command[] = [
 
 export const certsCommand: Command = {
   name: 'certs',
+  alias: 'certificates',
   short: 'Commands related to handling Kubernetes certificates',
   commands: [
     { name: 'certificate-key', short: 'Generate certificate keys', run: printCertificateKey },

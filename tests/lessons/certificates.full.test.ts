@@ -1,3 +1,8 @@
+import { expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { playStep } from '../../labs/host/steps/play-step.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { findLack } from './chosen.ts';
 import { testAttempts } from './your-turn.ts';
 
 const PKI = '/etc/kubernetes/pki';
@@ -22,3 +27,13 @@ testAttempts('certificates', [
     needsCleanup: true,
   },
 ]);
+
+test('certificates: Solve renews first for a reader who jumped a year too early', async () => {
+  const session = await openSession({
+    lesson: findLesson('certificates')!,
+    passed: ['authorities'],
+  });
+  session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 366 } });
+  playStep(session, 'user');
+  expect(findLack(session, 'user')).toBe('');
+});
