@@ -1,3 +1,10 @@
+/**
+ * Certificates and trust: the reader issues a user certificate, adds a SAN, lets the control
+ * plane's certificates expire and renews them. One worker is enough to show that it keeps serving.
+ *
+ * The checks read certificates from the nodes' disks (pki.ts), so they accept any way of issuing
+ * them.
+ */
 import { isValidFor, type ConfigMap } from '../../cluster/api/index.ts';
 import { DAY } from '../../cluster/kernel/index.ts';
 import type { Scene } from '../../topology/scene-shape.ts';

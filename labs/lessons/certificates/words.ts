@@ -2,7 +2,7 @@ import type { LessonWords } from '../words.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const MANIFESTS = '/etc/kubernetes/manifests';
-const RESTART = `'mkdir -p off; mv ${MANIFESTS}/*.yaml off/; sleep 20; mv off/*.yaml ${MANIFESTS}/'`;
+const RESTART = `mkdir -p off; mv ${MANIFESTS}/*.yaml off/; sleep 20; mv off/*.yaml ${MANIFESTS}/`;
 
 export const words: LessonWords = {
   id: 'certificates',
@@ -133,7 +133,7 @@ export const words: LessonWords = {
           'them back.',
       ],
       solution: [
-        `for n in 1 2 3; do ssh cp-$n ${RESTART}; sleep 30; done`,
+        `for n in 1 2 3; do ssh cp-$n '${RESTART}'; sleep 30; done`,
         'kubectl -n kube-system get leases',
       ],
     },

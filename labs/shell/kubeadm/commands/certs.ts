@@ -133,7 +133,7 @@ function* findConfiguration(
   const hasFailed = fetched instanceof KubeadmError;
   if (prefix !== undefined) {
     const fallback =
-      'Error reading configuration from the Cluster. ' + 'Falling back to default configuration';
+      'Error reading configuration from the Cluster. Falling back to default configuration';
     yield* process.print(hasFailed ? `[${prefix}] ${fallback}\n\n` : '\n');
   }
   return { ...(hasFailed ? local.cluster : fetched), certificatesDir };
