@@ -98,6 +98,8 @@ class Hosts {
     const got = this.#run(host, `${this.#adapt(line)}; echo "[exit $?]"`);
     this.#hash = /sha256:([0-9a-f]{64})/.exec(this.#hash ? '' : got)?.[1] ?? this.#hash;
     this.#key = /Using certificate key:\n(\w+)/.exec(got)?.[1] ?? this.#key;
+    // The recordings had no load balancer, which needs a moment to notice a node that is gone.
+    if (line.includes('reset')) this.#lab.run('! wait 15s');
     return got.replace('[exit 0]', '');
   }
 
