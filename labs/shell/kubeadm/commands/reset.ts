@@ -44,7 +44,8 @@ For information on how to perform this cleanup manually, please see:
 export const resetCommand: Command = workflowCommand<ResetData>({
   name: 'reset',
   short:
-    "Performs a best effort revert of changes made to this host by 'kubeadm init' or 'kubeadm join'",
+    'Performs a best effort revert of changes made to this host by ' +
+    "'kubeadm init' or 'kubeadm join'",
   flags: [
     flag(
       'cert-dir',

@@ -33,7 +33,8 @@ const createFlags = [
     'string',
     '',
     "When used together with '--print-join-command', print the full 'kubeadm join' flag needed " +
-      'to join the cluster as a control-plane.',
+      'to join the cluster as a control-plane. To create a new certificate key you must use ' +
+      "'kubeadm init phase upload-certs --upload-certs'.",
   ),
   flag('description', 'string', '', 'A human friendly description of how this token is used.'),
   flag(
@@ -60,7 +61,8 @@ const createFlags = [
     'usages',
     'strings',
     TOKEN_USAGES.join(','),
-    'Describes the ways in which this token can be used.',
+    'Describes the ways in which this token can be used. You can pass --usages multiple times ' +
+      'or provide a comma separated list of options. Valid options: [signing,authentication]',
   ),
 ];
 

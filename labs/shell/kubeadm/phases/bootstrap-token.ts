@@ -11,7 +11,8 @@ import { bootstrapRules, clusterInfoManifest } from '../generate/cluster-objects
 const RULE_PURPOSES = {
   getNodes: 'Node Bootstrap tokens to get nodes',
   postCsrs:
-    'Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials',
+    'Node Bootstrap tokens to post CSRs in order for nodes ' +
+    'to get long term certificate credentials',
   approve: 'the csrapprover controller automatically approve CSRs from a Node Bootstrap Token',
   rotate: 'certificate rotation for all node client certificates in the cluster',
 };
