@@ -3,6 +3,7 @@ import { lesson as backup } from './backup/lesson.ts';
 import { lesson as balancerPair } from './balancer-pair/lesson.ts';
 import { lesson as balancer } from './balancer/lesson.ts';
 import { lesson as buildExternal } from './build-external/lesson.ts';
+import { lesson as buildStacked } from './build-stacked/lesson.ts';
 import { lesson as certificates } from './certificates/lesson.ts';
 import { lesson as controllers } from './controllers/lesson.ts';
 import { lesson as etcd } from './etcd/lesson.ts';
@@ -41,6 +42,7 @@ export const kubernetesLessons: readonly Lesson[] = [
   stacked,
   external,
   backup,
+  buildStacked,
   buildExternal,
   certificates,
   upgrade,

@@ -50,6 +50,7 @@ test.each([
   ['stacked', 'member', /etcd on cp-2: stopped/, /kube-apiserver on cp-2: not ready/],
   ['external', 'two-members', /etcd-2: powered off/, /no quorum/],
   ['backup', 'one-alone', /etcd on cp-1: split off/, /quorum: 2 of 3/],
+  ['build-stacked', 'two-members', /cp-2: powered off/, /no quorum/],
   ['build-external', 'members', /etcd on etcd-\d: leader/, /quorum: 3 of 3/],
   ['certificates', 'expire', /kube-apiserver on cp-1: certificate expired/, /web-1: Running/],
 ])('the key moment of %s shows its cause and effect', async (lesson, step, cause, effect) => {

@@ -1,0 +1,68 @@
+/* How far the reader has got with the cluster, read from the hosts' files and the API's objects. */
+import type { Node } from '../../cluster/api/index.ts';
+import type { Scene, SeenEtcd } from '../../topology/scene-shape.ts';
+import { manifestPath } from '../../topology/static-pods.ts';
+import { readObject } from '../api-objects.ts';
+import type { LabView } from '../lesson.ts';
+
+const PACKAGES = ['kubelet', 'kubeadm', 'kubectl'];
+
+const ADMIN_CONF = '/etc/kubernetes/admin.conf';
+
+function read(view: LabView, host: string, path: string): string {
+  return view.file?.(host, path) ?? '';
+}
+
+export function hasPackages(view: LabView, host: string, status = '\\w+'): boolean {
+  const installed = read(view, host, '/var/lib/dpkg/status');
+  return PACKAGES.every((name) =>
+    new RegExp(`Package: ${name}\nStatus: ${status} ok installed`).test(installed),
+  );
+}
+
+export function countBackends({ machines }: Scene): number {
+  const units = machines.flatMap((machine) => machine.units);
+  return units.flatMap(({ balancer }) => balancer?.servers ?? []).length;
+}
+
+export function hasJoined(view: LabView, host: string): boolean {
+  return read(view, host, '/etc/kubernetes/kubelet.conf') !== '';
+}
+
+/** A host that joined without `--control-plane`, or with it by mistake, has the wrong role. */
+export function hasJoinedInRole(view: LabView, host: string): boolean {
+  const isControlPlane = read(view, host, ADMIN_CONF) !== '';
+  return hasJoined(view, host) && isControlPlane === host.startsWith('cp-');
+}
+
+/** The flag that `kubeadm init` was run without, which takes a reset to correct. */
+export function findMissingFlag(view: LabView): string | undefined {
+  if (!hasJoined(view, 'cp-1')) return undefined;
+  if (!/server: https:\/\/(lb|10\.0\.0\.10):6443/.test(read(view, 'cp-1', ADMIN_CONF))) {
+    return '--control-plane-endpoint lb:6443';
+  }
+  const manager = read(view, 'cp-1', manifestPath('kube-controller-manager'));
+  const lacksRange = manager !== '' && !manager.includes('--cluster-cidr');
+  return lacksRange ? '--pod-network-cidr' : undefined;
+}
+
+/** A kubeconfig left from an earlier `kubeadm init` trusts the wrong CA. */
+export function hasKubeconfig(view: LabView): boolean {
+  const authority = /certificate-authority-data: \S+/.exec(read(view, 'cp-1', ADMIN_CONF))?.[0];
+  const own = read(view, 'workstation', '/root/.kube/config');
+  return authority !== undefined && own.includes(authority);
+}
+
+export function findNode(view: LabView, name: string): Node | undefined {
+  return readObject<Node>(view, `/registry/minions/${name}`);
+}
+
+export function isNodeReady(view: LabView, name: string): boolean {
+  const conditions = findNode(view, name)?.status?.conditions ?? [];
+  return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+}
+
+export function memberOn({ machines }: Scene, host: string): SeenEtcd | undefined {
+  const pods = machines.find(({ isOn, name }) => isOn && name === host)?.pods;
+  return pods?.find(({ name }) => name === 'etcd')?.etcd;
+}

@@ -1,0 +1,58 @@
+/* Each step builds on the ones before it, so its start repeats whichever of them are missing. */
+import { findObject } from '../checks.ts';
+import type { LabView } from '../lesson.ts';
+import { doneBy, type Start } from '../starts.ts';
+import { countBackends, findMissingFlag, findNode, hasJoined } from './progress.ts';
+import { hasJoinedInRole, hasKubeconfig, hasPackages } from './progress.ts';
+import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, join, waitFor } from './words.ts';
+
+const HOSTS = ['cp-1', 'cp-2', 'cp-3', 'worker-1'];
+
+function isAbsent(view: LabView, host: string): boolean {
+  return !hasJoined(view, host) && findNode(view, host) === undefined;
+}
+
+function remove(host: string): string[] {
+  return [`ssh ${host} kubeadm reset -f`, `kubectl delete node ${host} --ignore-not-found`];
+}
+
+/** Undoes a join in the wrong role, or deletes the Node that a reset left behind. */
+function joinable(host: string): Start {
+  return doneBy((view) => hasJoinedInRole(view, host) || isAbsent(view, host), remove(host));
+}
+
+function joined(host: string): Start[] {
+  return [joinable(host), doneBy((view) => hasJoined(view, host), [...join(host), waitFor(host)])];
+}
+
+const init = [
+  doneBy((view) => HOSTS.every((host) => hasPackages(view, host)), [install(...HOSTS)]),
+  doneBy(({ scene }) => countBackends(scene) >= 3, [CONFIGURE_BALANCER]),
+  doneBy((view) => findMissingFlag(view) === undefined, ['ssh cp-1 kubeadm reset -f']),
+];
+const network = [
+  ...init,
+  doneBy((view) => hasJoined(view, 'cp-1'), INIT),
+  doneBy(hasKubeconfig, [COPY_KUBECONFIG]),
+];
+const oneNode = [
+  ...network,
+  doneBy(
+    (view) => findObject(view, '/registry/daemonsets/kube-system/lab-cni') !== undefined,
+    ['kubectl apply -f cni.yaml', waitFor('cp-1')],
+  ),
+];
+const twoNodes = [...oneNode, ...joined('cp-2')];
+const threeNodes = [...twoNodes, ...joined('cp-3')];
+const fourNodes = [...threeNodes, ...joined('worker-1')];
+
+export const starts: Readonly<Record<string, readonly Start[]>> = {
+  init,
+  network,
+  second: [...oneNode, joinable('cp-2')],
+  'two-members': [...twoNodes, doneBy((view) => isAbsent(view, 'cp-3'), remove('cp-3'))],
+  third: [...twoNodes, joinable('cp-3')],
+  worker: [...threeNodes, joinable('worker-1')],
+  replace: fourNodes,
+  'your-turn': [...fourNodes, joinable('worker-2')],
+};

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
+import { install, join } from '../../labs/lessons/build-stacked/words.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { findLack } from './chosen.ts';
+import { attempt, testAttempts } from './your-turn.ts';
+
+const addWorker = [install('worker-2'), ...join('worker-2')];
+const selector = '--field-selector type=bootstrap.kubernetes.io/token';
+
+testAttempts('build-stacked', [
+  {
+    what: 'deleting the tokens as Secrets',
+    lines: [...addWorker, `kubectl -n kube-system delete secret ${selector}`],
+  },
+  {
+    what: 'deleting only the token that was used',
+    lines: [...addWorker, 'ssh cp-1 kubeadm token delete $(echo $join | cut -d" " -f5)'],
+    refusal: 'the cluster still has',
+  },
+]);
+
+test('Solve starts over after a wrong init, and after a join in the wrong role', async () => {
+  const session = await openSession({ lesson: findLesson('build-stacked')! });
+  playUpTo(session, 'init', () => undefined);
+  expect(attempt(session, 'init', ['ssh cp-1 kubeadm init'])).toContain('--control-plane-endpoint');
+  for (const id of ['init', 'network']) playStep(session, id);
+  const asWorker = 'ssh cp-2 $(ssh cp-1 kubeadm token create --print-join-command)';
+  expect(attempt(session, 'second', [asWorker])).toContain('joined as a worker');
+  playStep(session, 'second');
+  expect(findLack(session, 'second')).toBe('');
+});
