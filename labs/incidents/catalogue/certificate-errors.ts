@@ -82,7 +82,8 @@ export const incident: Incident = {
       impact: { customers: 'none', api: 'all' },
       hints: [
         'Compare the two dates in the error. Then find out how many certificates are affected.',
-        'Run `kubeadm certs check-expiration` on each control plane node. It works without the API.',
+        'Run `kubeadm certs check-expiration` on each control-plane node. It works without ' +
+          'the API.',
         `Run \`${RENEW}\` on all three nodes and restart their static pods. Your kubeconfig ` +
           'needs the new `admin.conf` too.',
       ],

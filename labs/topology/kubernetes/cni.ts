@@ -3,7 +3,8 @@ import { CNI_IMAGE } from '../../cluster/cni/index.ts';
 /** Where the workstation keeps the network add-on, in labs that start from empty hosts. */
 export const CNI_PATH = '/root/cni.yaml';
 
-export const cniManifest = `# lab-cni is this lab's own minimal CNI plugin. On a real cluster, install one such
+export const cniManifest = `\
+# lab-cni is this lab's own minimal CNI plugin. On a real cluster, install one such
 # as Calico, Cilium or Flannel. Each pod writes its node's file in /etc/cni/net.d.
 apiVersion: v1
 kind: ServiceAccount

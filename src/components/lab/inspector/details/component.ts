@@ -84,7 +84,8 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
     fact(
       'Raft',
       etcd &&
-        `${component.role === 'learner' ? 'learner' : etcd.role}, term ${etcd.term}, commit index ${etcd.commitIndex}`,
+        `${component.role === 'learner' ? 'learner' : etcd.role}, ` +
+          `term ${etcd.term}, commit index ${etcd.commitIndex}`,
     ),
     fact('Revision', etcd && String(etcd.revision)),
     fact('Alarm', etcd?.hasNoSpace && bad('NOSPACE')),
