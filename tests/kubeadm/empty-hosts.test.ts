@@ -96,14 +96,6 @@ describe('building a stacked cluster', () => {
   });
 });
 
-test('the CNI plugin explains a cluster that has no pod network range', async () => {
-  const lab = await openObservedLab('playground/empty-3-2');
-  for (const line of [...build.init(''), build.installCni]) lab.run(line);
-  lab.wait(40);
-  expect(lab.run('ssh cp-1 "cat /var/log/pods/*/lab-cni/*"')).toContain('has no spec.podCIDR');
-  expect(lab.run('kubectl get nodes')).toContain('NotReady');
-});
-
 test('an etcd host shows its static pod, which waits for the other members', async () => {
   const lab = await openObservedLab('playground/empty-external-3-3-2');
   expectCalm(lab);

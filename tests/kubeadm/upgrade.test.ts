@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PREVIOUS_VERSION } from '../../labs/cluster/machine/packages.ts';
 import { lesson } from '../../labs/lessons/upgrade/lesson.ts';
-import { checkSkew } from '../../labs/shell/kubeadm/upgrade/policy.ts';
+import { checkSkew } from '../../labs/shell/kubeadm/commands/upgrade/policy.ts';
 import {
   externalTopology,
   stackedTopology,

@@ -1,12 +1,12 @@
 import { certsCommand } from '../commands/certs.ts';
 import { configCommand } from '../commands/config.ts';
 import { initCommand } from '../commands/init/index.ts';
-import { joinCommand } from '../commands/join.ts';
+import { joinCommand } from '../commands/join/index.ts';
 import { kubeconfigCommand } from '../commands/kubeconfig.ts';
 import { resetCommand } from '../commands/reset.ts';
 import { tokenCommand } from '../commands/token.ts';
 import { versionCommand } from '../commands/version.ts';
-import { upgradeCommand } from '../upgrade/index.ts';
+import { upgradeCommand } from '../commands/upgrade/index.ts';
 import { globalFlags, type Command } from './command.ts';
 import { ROOT_HELP } from './help-table.ts';
 

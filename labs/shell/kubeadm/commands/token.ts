@@ -17,14 +17,14 @@ import { createOrUpdate, openClient, resource, toError } from '../cluster/client
 import { checkToken, generateToken, TOKEN_USAGES, tokenSecret } from '../cluster/tokens.ts';
 import type { BootstrapToken } from '../cluster/tokens.ts';
 import { NODE_TOKEN_GROUP } from '../config/defaults.ts';
-import { ADMIN_KUBECONFIG } from '../join/configuration.ts';
+import { ADMIN_KUBECONFIG } from './join/configuration.ts';
 import {
   TOKEN_CREATE_HELP,
   TOKEN_DELETE_HELP,
   TOKEN_GENERATE_HELP,
   TOKEN_HELP,
   TOKEN_LIST_HELP,
-} from '../join/help-table.ts';
+} from './join/help-table.ts';
 import { listTokens } from './token-list.ts';
 
 const createFlags = [

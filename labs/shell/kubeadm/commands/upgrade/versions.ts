@@ -1,10 +1,10 @@
 /* The versions that a cluster runs. Source: cmd/kubeadm/app/phases/upgrade/versiongetter.go */
-import { nodeKind, podKind, type PodSpec } from '../../../cluster/api/index.ts';
-import { decodeResponse, isFailure } from '../../../cluster/client/rest/resource.ts';
-import { RestError, type RestClient } from '../../../cluster/client/rest/rest.ts';
-import { SECOND, type Task } from '../../../cluster/kernel/index.ts';
-import { KubeadmError } from '../cli/command.ts';
-import { resource, toError } from '../cluster/client.ts';
+import { nodeKind, podKind, type PodSpec } from '../../../../cluster/api/index.ts';
+import { decodeResponse, isFailure } from '../../../../cluster/client/rest/resource.ts';
+import { RestError, type RestClient } from '../../../../cluster/client/rest/rest.ts';
+import { SECOND, type Task } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError } from '../../cli/command.ts';
+import { resource, toError } from '../../cluster/client.ts';
 
 export interface NodeVersion {
   readonly node: string;

@@ -1,13 +1,13 @@
 /* What every upgrade command starts with: its arguments, a client and the configuration. */
-import type { RestClient } from '../../../cluster/client/rest/rest.ts';
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { resolvePath } from '../../../cluster/machine/index.ts';
-import { KubeadmError, type Context } from '../cli/command.ts';
-import { checkSimulatedFlags, givenFlag, notSimulated } from '../cli/flags.ts';
-import { openClient } from '../cluster/client.ts';
-import { fetchNodeConfiguration } from '../cluster/fetch-config.ts';
-import { KUBERNETES_DIR } from '../config/defaults.ts';
-import type { NodeConfiguration } from '../config/types.ts';
+import type { RestClient } from '../../../../cluster/client/rest/rest.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { resolvePath } from '../../../../cluster/machine/index.ts';
+import { KubeadmError, type Context } from '../../cli/command.ts';
+import { checkSimulatedFlags, givenFlag, notSimulated } from '../../cli/flags.ts';
+import { openClient } from '../../cluster/client.ts';
+import { fetchNodeConfiguration } from '../../cluster/fetch-config.ts';
+import { KUBERNETES_DIR } from '../../config/defaults.ts';
+import type { NodeConfiguration } from '../../config/types.ts';
 import { normalizeVersion } from './versions.ts';
 
 export interface Upgrade {

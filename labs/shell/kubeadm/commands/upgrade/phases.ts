@@ -1,13 +1,13 @@
 /* The phases that `upgrade apply` and `upgrade node` share. */
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { formatKlogLine } from '../../../cluster/logging/klog.ts';
-import { KubeadmError } from '../cli/command.ts';
-import type { Phase } from '../cli/phases.ts';
-import { fetchConfigMapKey, isControlPlaneNode } from '../cluster/fetch-config.ts';
-import { describeFileError, writeFile } from '../files.ts';
-import { KUBELET_CONFIG_PATH } from '../generate/kubelet.ts';
-import { applyCoredns, applyKubeProxy } from '../phases/addons.ts';
-import { writeKubeletConfig } from '../phases/kubelet-start.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../../cluster/logging/klog.ts';
+import { KubeadmError } from '../../cli/command.ts';
+import type { Phase } from '../../cli/phases.ts';
+import { fetchConfigMapKey, isControlPlaneNode } from '../../cluster/fetch-config.ts';
+import { describeFileError, writeFile } from '../../files.ts';
+import { KUBELET_CONFIG_PATH } from '../../generate/kubelet.ts';
+import { applyCoredns, applyKubeProxy } from '../../phases/addons.ts';
+import { writeKubeletConfig } from '../../phases/kubelet-start.ts';
 import { temporaryFolder } from './folders.ts';
 import type { Upgrade } from './open.ts';
 import { StaticPodUpgrade } from './static-pods.ts';

@@ -1,10 +1,10 @@
 /* Source: cmd/kubeadm/app/cmd/upgrade/node.go, app/cmd/phases/upgrade/node */
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { formatKlogLine } from '../../../cluster/logging/klog.ts';
-import { KubeadmError, type Command, type Context } from '../cli/command.ts';
-import { workflowCommand } from '../cli/phases.ts';
-import { fetchConfigMapKey, isControlPlaneNode } from '../cluster/fetch-config.ts';
-import { pullImages } from '../preflight/index.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../../cluster/logging/klog.ts';
+import { KubeadmError, type Command, type Context } from '../../cli/command.ts';
+import { workflowCommand } from '../../cli/phases.ts';
+import { fetchConfigMapKey, isControlPlaneNode } from '../../cluster/fetch-config.ts';
+import { pullImages } from '../../preflight/index.ts';
 import { upgradeFlags } from './flag-table.ts';
 import { connect, openUpgrade, type Upgrade } from './open.ts';
 import {

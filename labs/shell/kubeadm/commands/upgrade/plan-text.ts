@@ -1,5 +1,5 @@
 /* The tables of `kubeadm upgrade plan`. Source: cmd/kubeadm/app/cmd/upgrade/plan.go */
-import { alignTabs } from '../../tab-writer.ts';
+import { alignTabs } from '../../../tab-writer.ts';
 import type { NodeVersion } from './versions.ts';
 
 /** What the cluster runs now, by component. Add-ons have one entry, without a node. */

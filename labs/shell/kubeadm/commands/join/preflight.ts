@@ -1,12 +1,12 @@
 /* Source: cmd/kubeadm/app/cmd/phases/join/preflight.go */
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { aggregate } from '../aggregate.ts';
-import { KubeadmError } from '../cli/command.ts';
-import { KUBERNETES_DIR } from '../config/defaults.ts';
-import { describeFileError } from '../files.ts';
-import { loadCertificate } from '../phases/certs.ts';
-import { checkControlPlane, checkFileAvailable, checkNode } from '../preflight/index.ts';
-import { pullImages, reportFindings } from '../preflight/index.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { aggregate } from '../../aggregate.ts';
+import { KubeadmError } from '../../cli/command.ts';
+import { KUBERNETES_DIR } from '../../config/defaults.ts';
+import { describeFileError } from '../../files.ts';
+import { loadCertificate } from '../../phases/certs.ts';
+import { checkControlPlane, checkFileAvailable, checkNode } from '../../preflight/index.ts';
+import { pullImages, reportFindings } from '../../preflight/index.ts';
 import type { JoinData, Joining } from './data.ts';
 
 export function* runPreflight(data: JoinData): Task<KubeadmError | undefined> {

@@ -1,12 +1,12 @@
 /* Source: cmd/kubeadm/app/cmd/join.go `joinData` */
-import { decodeCertificates, encodeCertificate } from '../../../cluster/api/index.ts';
-import { RestClient } from '../../../cluster/client/rest/rest.ts';
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { KubeadmError, type Context } from '../cli/command.ts';
-import { openClient, USER_AGENT } from '../cluster/client.ts';
-import { discover } from '../cluster/discovery.ts';
-import { fetchClusterConfiguration, fetchConfigMapKey } from '../cluster/fetch-config.ts';
-import type { NodeConfiguration } from '../config/types.ts';
+import { decodeCertificates, encodeCertificate } from '../../../../cluster/api/index.ts';
+import { RestClient } from '../../../../cluster/client/rest/rest.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError, type Context } from '../../cli/command.ts';
+import { openClient, USER_AGENT } from '../../cluster/client.ts';
+import { discover } from '../../cluster/discovery.ts';
+import { fetchClusterConfiguration, fetchConfigMapKey } from '../../cluster/fetch-config.ts';
+import type { NodeConfiguration } from '../../config/types.ts';
 import { ADMIN_KUBECONFIG, type JoinConfiguration } from './configuration.ts';
 
 /** A join after discovery. */

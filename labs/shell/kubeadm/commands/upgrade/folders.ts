@@ -1,8 +1,8 @@
 /* An upgrade's working directories and backups. kubeadm never removes the backups. */
-import { formatRfc3339 } from '../../../cluster/kernel/index.ts';
-import { KubeadmError, type Context } from '../cli/command.ts';
-import { KUBERNETES_DIR } from '../config/defaults.ts';
-import { describeFileError } from '../files.ts';
+import { formatRfc3339 } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError, type Context } from '../../cli/command.ts';
+import { KUBERNETES_DIR } from '../../config/defaults.ts';
+import { describeFileError } from '../../files.ts';
 
 const PARENT = `${KUBERNETES_DIR}/tmp`;
 

@@ -1,5 +1,5 @@
-import { KubeadmError, type Command } from '../cli/command.ts';
-import { givenFlag } from '../cli/flags.ts';
+import { KubeadmError, type Command } from '../../cli/command.ts';
+import { givenFlag } from '../../cli/flags.ts';
 import { upgradeFlags } from './flag-table.ts';
 import { printDiff } from './manifests.ts';
 import { connect, openUpgrade, versionArgument } from './open.ts';

@@ -1,5 +1,5 @@
 /* The flags of the upgrade commands, with upstream's help texts. */
-import { flag, type Flag } from '../../../cluster/flags/index.ts';
+import { flag, type Flag } from '../../../../cluster/flags/index.ts';
 
 const flags: readonly Flag[] = [
   flag(

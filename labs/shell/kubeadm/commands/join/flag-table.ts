@@ -1,6 +1,6 @@
 /* The flags of `kubeadm join`, with upstream's help texts. */
-import { flag, type Flag } from '../../../cluster/flags/index.ts';
-import { sharedFlags } from '../cli/flag-table.ts';
+import { flag, type Flag } from '../../../../cluster/flags/index.ts';
+import { sharedFlags } from '../../cli/flag-table.ts';
 
 export const joinFlags: readonly Flag[] = [
   ...sharedFlags(

@@ -1,13 +1,13 @@
 /* Source: cmd/kubeadm/app/cmd/upgrade/apply.go, app/cmd/phases/upgrade/apply */
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { installedVersion } from '../../../cluster/machine/packages.ts';
-import { KubeadmError, type Command, type Context } from '../cli/command.ts';
-import { confirm } from '../cli/confirm.ts';
-import { isFlagSet } from '../cli/flags.ts';
-import { workflowCommand, type Phase } from '../cli/phases.ts';
-import { applyBootstrapRules } from '../phases/bootstrap-token.ts';
-import { uploadKubeadmConfig, uploadKubeletConfig } from '../phases/upload-config.ts';
-import { pullImages } from '../preflight/index.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { installedVersion } from '../../../../cluster/machine/packages.ts';
+import { KubeadmError, type Command, type Context } from '../../cli/command.ts';
+import { confirm } from '../../cli/confirm.ts';
+import { isFlagSet } from '../../cli/flags.ts';
+import { workflowCommand, type Phase } from '../../cli/phases.ts';
+import { applyBootstrapRules } from '../../phases/bootstrap-token.ts';
+import { uploadKubeadmConfig, uploadKubeletConfig } from '../../phases/upload-config.ts';
+import { pullImages } from '../../preflight/index.ts';
 import { upgradeFlags } from './flag-table.ts';
 import { checkClusterHealth } from './health.ts';
 import { connect, openUpgrade, requiredVersion, versionArgument, type Upgrade } from './open.ts';

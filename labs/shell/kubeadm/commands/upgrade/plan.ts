@@ -1,20 +1,20 @@
 /* Source: cmd/kubeadm/app/cmd/upgrade/plan.go, app/phases/upgrade/compute.go */
-import { deploymentKind } from '../../../cluster/api/index.ts';
-import { isFailure } from '../../../cluster/client/rest/resource.ts';
-import type { RestClient } from '../../../cluster/client/rest/rest.ts';
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { formatKlogLine } from '../../../cluster/logging/klog.ts';
+import { deploymentKind } from '../../../../cluster/api/index.ts';
+import { isFailure } from '../../../../cluster/client/rest/resource.ts';
+import type { RestClient } from '../../../../cluster/client/rest/rest.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../../cluster/logging/klog.ts';
 import {
   installedVersion,
   KUBERNETES_VERSIONS,
   LATEST_VERSION,
   minorOf,
-} from '../../../cluster/machine/packages.ts';
-import { KubeadmError, type Command, type Context } from '../cli/command.ts';
-import { isFlagSet } from '../cli/flags.ts';
-import { resource } from '../cluster/client.ts';
-import { controlPlaneComponents } from '../generate/control-plane.ts';
-import { imageOf } from '../generate/images.ts';
+} from '../../../../cluster/machine/packages.ts';
+import { KubeadmError, type Command, type Context } from '../../cli/command.ts';
+import { isFlagSet } from '../../cli/flags.ts';
+import { resource } from '../../cluster/client.ts';
+import { controlPlaneComponents } from '../../generate/control-plane.ts';
+import { imageOf } from '../../generate/images.ts';
 import { upgradeFlags } from './flag-table.ts';
 import { checkClusterHealth } from './health.ts';
 import { connect, openUpgrade, versionArgument, type Upgrade } from './open.ts';

@@ -4,21 +4,21 @@
  * Source:  cmd/kubeadm/app/phases/upgrade/staticpods.go, app/util/apiclient/wait.go
  * Differs: etcd's data is backed up but never rolled back, since its version doesn't change.
  */
-import { podKind, type Status } from '../../../cluster/api/index.ts';
-import { failureText, isFailure } from '../../../cluster/client/rest/resource.ts';
-import type { RestClient, RestError } from '../../../cluster/client/rest/rest.ts';
-import { MINUTE, type Task } from '../../../cluster/kernel/index.ts';
-import { aggregate } from '../aggregate.ts';
-import { renewCertificate } from '../certs/renew.ts';
-import { KubeadmError, type Context } from '../cli/command.ts';
-import { isFlagSet } from '../cli/flags.ts';
-import { resource, withRetry } from '../cluster/client.ts';
-import { connectToEtcd, type EtcdCluster } from '../cluster/etcd.ts';
-import type { NodeConfiguration } from '../config/types.ts';
-import { describeFileError, writeFile } from '../files.ts';
-import { controlPlaneComponents } from '../generate/control-plane.ts';
-import { poll } from '../phases/wait.ts';
-import { runProgram } from '../run-program.ts';
+import { podKind, type Status } from '../../../../cluster/api/index.ts';
+import { failureText, isFailure } from '../../../../cluster/client/rest/resource.ts';
+import type { RestClient, RestError } from '../../../../cluster/client/rest/rest.ts';
+import { MINUTE, type Task } from '../../../../cluster/kernel/index.ts';
+import { aggregate } from '../../aggregate.ts';
+import { renewCertificate } from '../../certs/renew.ts';
+import { KubeadmError, type Context } from '../../cli/command.ts';
+import { isFlagSet } from '../../cli/flags.ts';
+import { resource, withRetry } from '../../cluster/client.ts';
+import { connectToEtcd, type EtcdCluster } from '../../cluster/etcd.ts';
+import type { NodeConfiguration } from '../../config/types.ts';
+import { describeFileError, writeFile } from '../../files.ts';
+import { controlPlaneComponents } from '../../generate/control-plane.ts';
+import { poll } from '../../phases/wait.ts';
+import { runProgram } from '../../run-program.ts';
 import { backupFolder, makeFolder, temporaryFolder } from './folders.ts';
 import { isUpToDate, manifestPath, newManifest, type Component } from './manifests.ts';
 

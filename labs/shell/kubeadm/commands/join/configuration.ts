@@ -1,18 +1,18 @@
 /* Source: cmd/kubeadm/app/cmd/join.go `newJoinData`, app/apis/kubeadm/validation */
-import { BOOTSTRAP_TOKEN_PATTERN } from '../../../cluster/api/index.ts';
-import { parseDuration } from '../../../cluster/flags/index.ts';
-import { parseRange, type Task } from '../../../cluster/kernel/index.ts';
-import { formatKlogLine } from '../../../cluster/logging/klog.ts';
-import { aggregate } from '../aggregate.ts';
-import { KubeadmError, type Context } from '../cli/command.ts';
-import { checkMixedFlags, givenFlag } from '../cli/flags.ts';
-import { isFlagSet, listFlag, notSimulated } from '../cli/flags.ts';
-import type { TokenDiscovery } from '../cluster/discovery.ts';
-import { API_PORT, CRI_SOCKET, KUBERNETES_DIR, PKI_DIR } from '../config/defaults.ts';
-import { defaultTimeouts, loadDocuments } from '../config/load.ts';
-import type { JoinDocument, Timeouts } from '../config/load.ts';
-import type { ApiEndpoint, NodeRegistration } from '../config/types.ts';
-import { checkCertificateKey } from '../phases/upload-certs.ts';
+import { BOOTSTRAP_TOKEN_PATTERN } from '../../../../cluster/api/index.ts';
+import { parseDuration } from '../../../../cluster/flags/index.ts';
+import { parseRange, type Task } from '../../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../../cluster/logging/klog.ts';
+import { aggregate } from '../../aggregate.ts';
+import { KubeadmError, type Context } from '../../cli/command.ts';
+import { checkMixedFlags, givenFlag } from '../../cli/flags.ts';
+import { isFlagSet, listFlag, notSimulated } from '../../cli/flags.ts';
+import type { TokenDiscovery } from '../../cluster/discovery.ts';
+import { API_PORT, CRI_SOCKET, KUBERNETES_DIR, PKI_DIR } from '../../config/defaults.ts';
+import { defaultTimeouts, loadDocuments } from '../../config/load.ts';
+import type { JoinDocument, Timeouts } from '../../config/load.ts';
+import type { ApiEndpoint, NodeRegistration } from '../../config/types.ts';
+import { checkCertificateKey } from '../../phases/upload-certs.ts';
 
 export interface JoinConfiguration {
   readonly caCertPath: string;

@@ -10,7 +10,7 @@
  *
  * Source: cmd/kubeadm/app/cmd/upgrade, app/cmd/phases/upgrade
  */
-import type { Command } from '../cli/command.ts';
+import type { Command } from '../../cli/command.ts';
 import { applyCommand } from './apply.ts';
 import { diffCommand } from './diff.ts';
 import { nodeCommand } from './node.ts';

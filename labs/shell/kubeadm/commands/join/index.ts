@@ -1,17 +1,17 @@
 /* Source: cmd/kubeadm/app/cmd/join.go */
-import { parseDuration } from '../../../cluster/flags/index.ts';
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { KubeadmError, type Command } from '../cli/command.ts';
-import { workflowCommand, type Phase } from '../cli/phases.ts';
-import { loadJoinConfiguration } from '../join/configuration.ts';
-import { checkEtcd, createCertificates, createKubeconfigs } from '../join/control-plane.ts';
-import { createManifests, fetchSharedCerts, joinEtcd, markNode } from '../join/control-plane.ts';
-import { JoinData, type Joining } from '../join/data.ts';
-import { joinFlags } from '../join/flag-table.ts';
-import { JOIN_HELP } from '../join/help-table.ts';
-import { startJoiningKubelet, waitForBootstrap } from '../join/kubelet.ts';
-import { runPreflight } from '../join/preflight.ts';
-import { waitForControlPlane } from '../phases/wait.ts';
+import { parseDuration } from '../../../../cluster/flags/index.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError, type Command } from '../../cli/command.ts';
+import { workflowCommand, type Phase } from '../../cli/phases.ts';
+import { loadJoinConfiguration } from './configuration.ts';
+import { checkEtcd, createCertificates, createKubeconfigs } from './control-plane.ts';
+import { createManifests, fetchSharedCerts, joinEtcd, markNode } from './control-plane.ts';
+import { JoinData, type Joining } from './data.ts';
+import { joinFlags } from './flag-table.ts';
+import { JOIN_HELP } from './help-table.ts';
+import { startJoiningKubelet, waitForBootstrap } from './kubelet.ts';
+import { runPreflight } from './preflight.ts';
+import { waitForControlPlane } from '../../phases/wait.ts';
 
 type Step = (joining: Joining) => Task<KubeadmError | undefined>;
 type Run = NonNullable<Phase<JoinData>['run']>;

@@ -1,5 +1,5 @@
 /* Which upgrades kubeadm allows. Source: cmd/kubeadm/app/phases/upgrade/policy.go */
-import { minorOf } from '../../../cluster/machine/packages.ts';
+import { minorOf } from '../../../../cluster/machine/packages.ts';
 import { isOlder } from './versions.ts';
 
 const KUBELET_SKEW_MAX = 3;

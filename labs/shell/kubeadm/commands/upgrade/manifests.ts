@@ -1,19 +1,19 @@
 /* The manifests that an upgrade writes, and how they differ from those on the node. */
-import { parseOneYaml } from '../../../cluster/encoding/yaml/yaml.ts';
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { compareLines } from '../../coreutils/compare-lines.ts';
-import { formatUnified, splitLines } from '../../coreutils/diff-format.ts';
-import { formatYaml } from '../../kubectl/printers/yaml.ts';
-import { KubeadmError, type Context } from '../cli/command.ts';
-import { MANIFESTS_DIR } from '../config/defaults.ts';
-import type { NodeConfiguration } from '../config/types.ts';
-import { describeFileError } from '../files.ts';
+import { parseOneYaml } from '../../../../cluster/encoding/yaml/yaml.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { compareLines } from '../../../coreutils/compare-lines.ts';
+import { formatUnified, splitLines } from '../../../coreutils/diff-format.ts';
+import { formatYaml } from '../../../kubectl/printers/yaml.ts';
+import { KubeadmError, type Context } from '../../cli/command.ts';
+import { MANIFESTS_DIR } from '../../config/defaults.ts';
+import type { NodeConfiguration } from '../../config/types.ts';
+import { describeFileError } from '../../files.ts';
 import {
   controlPlaneComponents,
   controlPlaneManifest,
   type ControlPlaneName,
-} from '../generate/control-plane.ts';
-import { etcdManifest } from '../generate/etcd.ts';
+} from '../../generate/control-plane.ts';
+import { etcdManifest } from '../../generate/etcd.ts';
 
 export type Component = ControlPlaneName | 'etcd';
 

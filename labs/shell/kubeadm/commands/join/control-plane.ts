@@ -1,18 +1,18 @@
 /* Source: cmd/kubeadm/app/cmd/phases/join/controlplaneprepare.go, checketcd.go; app/phases/etcd */
-import { parseDuration } from '../../../cluster/flags/index.ts';
-import type { Task } from '../../../cluster/kernel/index.ts';
-import { KubeadmError } from '../cli/command.ts';
-import { openClient } from '../cluster/client.ts';
-import { connectToEtcd, findMember, type EtcdCluster } from '../cluster/etcd.ts';
-import { KUBERNETES_DIR, MANIFESTS_DIR } from '../config/defaults.ts';
-import { certificateSpecs } from '../generate/certificates.ts';
-import { controlPlaneComponents } from '../generate/control-plane.ts';
-import { etcdPeerUrl } from '../generate/etcd.ts';
-import { ensureCertificate, ensureServiceAccountKey } from '../phases/certs.ts';
-import { writeControlPlaneManifest, writeEtcdManifest } from '../phases/control-plane.ts';
-import { ensureKubeconfig } from '../phases/kubeconfig.ts';
-import { markControlPlane } from '../phases/mark-control-plane.ts';
-import { downloadCerts } from '../phases/upload-certs.ts';
+import { parseDuration } from '../../../../cluster/flags/index.ts';
+import type { Task } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError } from '../../cli/command.ts';
+import { openClient } from '../../cluster/client.ts';
+import { connectToEtcd, findMember, type EtcdCluster } from '../../cluster/etcd.ts';
+import { KUBERNETES_DIR, MANIFESTS_DIR } from '../../config/defaults.ts';
+import { certificateSpecs } from '../../generate/certificates.ts';
+import { controlPlaneComponents } from '../../generate/control-plane.ts';
+import { etcdPeerUrl } from '../../generate/etcd.ts';
+import { ensureCertificate, ensureServiceAccountKey } from '../../phases/certs.ts';
+import { writeControlPlaneManifest, writeEtcdManifest } from '../../phases/control-plane.ts';
+import { ensureKubeconfig } from '../../phases/kubeconfig.ts';
+import { markControlPlane } from '../../phases/mark-control-plane.ts';
+import { downloadCerts } from '../../phases/upload-certs.ts';
 import { ADMIN_KUBECONFIG } from './configuration.ts';
 import type { Joining } from './data.ts';
 

@@ -1,18 +1,18 @@
 /* Source: cmd/kubeadm/app/cmd/phases/join/kubelet.go */
-import { nodeKind } from '../../../cluster/api/index.ts';
-import { isFailure } from '../../../cluster/client/rest/resource.ts';
-import { parseDuration } from '../../../cluster/flags/index.ts';
-import { SECOND, sleep, type Task } from '../../../cluster/kernel/index.ts';
-import { KubeadmError } from '../cli/command.ts';
-import { hasReason, openClient, resource, toError } from '../cluster/client.ts';
-import { KUBERNETES_DIR, localEndpoint } from '../config/defaults.ts';
-import type { NodeRegistration } from '../config/types.ts';
-import { writeFile } from '../files.ts';
-import { formatKubeconfig } from '../generate/kubeconfigs.ts';
-import { startKubelet, stopKubelet, writeInstanceConfig } from '../phases/kubelet-start.ts';
-import { writeKubeletConfig, writeKubeletFlags } from '../phases/kubelet-start.ts';
-import { formatTaint } from '../phases/mark-control-plane.ts';
-import { KUBELET_HELP, waitForKubelet } from '../phases/wait.ts';
+import { nodeKind } from '../../../../cluster/api/index.ts';
+import { isFailure } from '../../../../cluster/client/rest/resource.ts';
+import { parseDuration } from '../../../../cluster/flags/index.ts';
+import { SECOND, sleep, type Task } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError } from '../../cli/command.ts';
+import { hasReason, openClient, resource, toError } from '../../cluster/client.ts';
+import { KUBERNETES_DIR, localEndpoint } from '../../config/defaults.ts';
+import type { NodeRegistration } from '../../config/types.ts';
+import { writeFile } from '../../files.ts';
+import { formatKubeconfig } from '../../generate/kubeconfigs.ts';
+import { startKubelet, stopKubelet, writeInstanceConfig } from '../../phases/kubelet-start.ts';
+import { writeKubeletConfig, writeKubeletFlags } from '../../phases/kubelet-start.ts';
+import { formatTaint } from '../../phases/mark-control-plane.ts';
+import { KUBELET_HELP, waitForKubelet } from '../../phases/wait.ts';
 import { ADMIN_KUBECONFIG } from './configuration.ts';
 import type { Joining } from './data.ts';
 

@@ -1,15 +1,15 @@
 /* Whether a cluster is fit to be upgraded. Source: cmd/kubeadm/app/phases/upgrade/health.go */
-import { jobKind, nodeKind, type Job, type Node } from '../../../cluster/api/index.ts';
-import { failureText, isFailure } from '../../../cluster/client/rest/resource.ts';
-import type { RestClient } from '../../../cluster/client/rest/rest.ts';
-import { SECOND, type Task } from '../../../cluster/kernel/index.ts';
-import { KubeadmError, type Context } from '../cli/command.ts';
-import { resource, withRetry } from '../cluster/client.ts';
-import type { ClusterConfiguration } from '../config/types.ts';
-import { controlPlaneComponents } from '../generate/control-plane.ts';
-import { poll } from '../phases/wait.ts';
-import { pauseImage } from '../preflight/images.ts';
-import { reportFindings, type Finding } from '../preflight/index.ts';
+import { jobKind, nodeKind, type Job, type Node } from '../../../../cluster/api/index.ts';
+import { failureText, isFailure } from '../../../../cluster/client/rest/resource.ts';
+import type { RestClient } from '../../../../cluster/client/rest/rest.ts';
+import { SECOND, type Task } from '../../../../cluster/kernel/index.ts';
+import { KubeadmError, type Context } from '../../cli/command.ts';
+import { resource, withRetry } from '../../cluster/client.ts';
+import type { ClusterConfiguration } from '../../config/types.ts';
+import { controlPlaneComponents } from '../../generate/control-plane.ts';
+import { poll } from '../../phases/wait.ts';
+import { pauseImage } from '../../preflight/images.ts';
+import { reportFindings, type Finding } from '../../preflight/index.ts';
 import { manifestPath } from './manifests.ts';
 
 const JOB = 'upgrade-health-check';
