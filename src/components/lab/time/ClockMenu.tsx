@@ -3,8 +3,8 @@ import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Relay } from '../../../lab/relay.ts';
 import Dropdown from '../Dropdown.tsx';
 import TimelinePlace from '../timeline/TimelinePlace.tsx';
-import CalendarJump from './CalendarJump.tsx';
 import Clock from './Clock.tsx';
+import LazyCalendarJump from './LazyCalendarJump.tsx';
 import SkipButton from './SkipButton.tsx';
 
 const SPEEDS = [1, 10, 60];
@@ -54,7 +54,7 @@ export default function ClockMenu({ session, relay }: { session: LabSession; rel
         />
         Fast-forward while a command waits
       </label>
-      {session.words.profile !== 'etcd' && <CalendarJump session={session} />}
+      <LazyCalendarJump session={session} />
       <strong>Rewind</strong>
       <p>Go back to before any command or fault.</p>
       <TimelinePlace session={session} relay={relay} />
