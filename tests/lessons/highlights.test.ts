@@ -23,7 +23,9 @@ function subjectsOf({ topology, words }: Lesson, stepIndex: number): string[] {
     ...componentsOf(role, topology).flatMap((component) => [component, `${name}/${component}`]),
   ]);
   const lines = words.steps.slice(0, stepIndex + 1).flatMap(({ solution }) => solution);
-  const script = lines.filter((line) => typeof line === 'string').join('\n');
+  const script = [...(topology.past ?? []), ...lines]
+    .filter((line) => typeof line === 'string')
+    .join('\n');
   const objects = Object.entries(CREATES).flatMap(([kind, pattern]) =>
     [...script.matchAll(pattern)].map(([, name]) => `${kind}/${name}`),
   );

@@ -26,8 +26,12 @@ function upgradeKubelet(node: string): string[] {
   ];
 }
 
+function upgradeNode(node: string): string[] {
+  return [install(node, 'kubeadm'), `ssh ${node} kubeadm upgrade node`];
+}
+
 function upgradeWorker(node: string): string[] {
-  return [install(node, 'kubeadm'), `ssh ${node} kubeadm upgrade node`, ...upgradeKubelet(node)];
+  return [...upgradeNode(node), ...upgradeKubelet(node)];
 }
 
 export const words: LessonWords = {
@@ -98,10 +102,11 @@ export const words: LessonWords = {
         'Only the first node uses `upgrade apply`. The others use `upgrade node`.',
         'Install kubeadm 1.36 and run `kubeadm upgrade node`, on `cp-2` and then on `cp-3`.',
       ],
-      solution: ['cp-2', 'cp-3'].flatMap((node) => [
-        install(node, 'kubeadm'),
-        `ssh ${node} kubeadm upgrade node`,
-      ]),
+      solution: [
+        ...upgradeNode('cp-2'),
+        ...upgradeNode('cp-3'),
+        'kubectl rollout status daemonset/kube-proxy -n kube-system --timeout=2m',
+      ],
     },
     {
       id: 'kubelets',
@@ -142,8 +147,8 @@ export const words: LessonWords = {
       id: 'your-turn',
       title: 'Finish without an outage',
       isUnguided: true,
-      view: 'workloads',
-      highlight: ['worker-2', 'Deployment/shop'],
+      view: 'network',
+      highlight: ['worker-2'],
       text:
         'Upgrade `worker-2` the way you did `worker-1`, without a single failed request in ' +
         '`traffic.log`.',
