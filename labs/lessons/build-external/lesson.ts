@@ -68,11 +68,11 @@ function untilFormed(check: Check): Check {
 
 function checkKubelets({ scene }: LabView): string | undefined {
   const failing = MEMBERS.find((host) => !hasKubelet(hostOf(scene, host)));
-  return failing && `The kubelet on \`${failing}\` isn’t running yet.`;
+  return failing && `The kubelet on \`${failing}\` isn’t running.`;
 }
 
 function checkCertificates(view: LabView): string | undefined {
-  if (!MEMBERS.some((host) => view.file?.(host, `${PKI}/ca.key`))) return 'There’s no etcd CA yet.';
+  if (!MEMBERS.some((host) => view.file?.(host, `${PKI}/ca.key`))) return 'There’s no etcd CA.';
   const problem = MEMBERS.map((host) => findCertificateProblem(view, host)).find(Boolean);
   return problem ?? findCopiedKey(view);
 }
@@ -85,7 +85,7 @@ function findCertificateProblem(view: LabView, host: string): string | undefined
     const certificate = read(host, name);
     const file = `\`${name}.crt\``;
     if (!certificate || !view.file?.(host, `${PKI}/${name}.key`)) {
-      return `\`${host}\` doesn’t have its certificates yet.`;
+      return `\`${host}\` doesn’t have its certificates.`;
     }
     if (!isValidFor(certificate, addressOf(host))) {
       return `The ${file} on \`${host}\` isn’t valid for that host’s IP address.`;
@@ -105,19 +105,19 @@ function findCopiedKey(view: LabView): string | undefined {
 function checkMembers({ scene }: LabView): string | undefined {
   const missing = MEMBERS.find((host) => !memberOn(scene, host));
   if (missing) return `etcd isn’t running on \`${missing}\`.`;
-  return isOneCluster(scene) ? undefined : 'The three members haven’t formed one cluster yet.';
+  return isOneCluster(scene) ? undefined : 'The three members haven’t formed one cluster.';
 }
 
 function checkInit(view: LabView): string | undefined {
   const manifest = view.file?.('cp-1', manifestPath('kube-apiserver'));
-  if (manifest === undefined) return '`cp-1` hasn’t been initialized yet.';
+  if (manifest === undefined) return '`cp-1` hasn’t been initialized.';
   if (!MEMBERS.every((host) => manifest.includes(`https://${addressOf(host)}:2379`))) {
     return (
       'The API server on `cp-1` doesn’t use your three etcd members. Run `kubeadm reset` there, ' +
       'and start again with `kubeadm-config.yaml`.'
     );
   }
-  if (countServing(view.scene, 'kube-apiserver') === 0) return 'The API server isn’t ready yet.';
+  if (countServing(view.scene, 'kube-apiserver') === 0) return 'The API server isn’t ready.';
   if (!hasKubeconfig(view)) return 'Copy `admin.conf` to `.kube/config` on the workstation.';
   if (isReady(view, 'cp-1')) return undefined;
   return hasNetworkPlugin(view) ? 'Wait for `cp-1` to be `Ready`.' : 'Apply `cni.yaml`.';
@@ -125,7 +125,7 @@ function checkInit(view: LabView): string | undefined {
 
 function checkJoin(view: LabView): string | undefined {
   for (const name of ['cp-2', 'worker-1']) {
-    if (!findNode(view, name)) return `\`${name}\` hasn’t joined yet.`;
+    if (!findNode(view, name)) return `\`${name}\` hasn’t joined.`;
     if (!isReady(view, name)) return `Wait for \`${name}\` to be \`Ready\`.`;
   }
   if (!view.file?.('cp-2', manifestPath('kube-apiserver'))) {

@@ -33,7 +33,7 @@ export const words: LessonWords = {
       id: 'kubelets',
       title: 'Start standalone kubelets',
       view: 'architecture',
-      highlight: ['etcd-1', 'etcd-2', 'etcd-3'],
+      highlight: ['etcd'],
       text:
         'Install the folder `kubelet.service.d` on the three etcd hosts, and restart their ' +
         'kubelets.',
@@ -136,9 +136,7 @@ export const words: LessonWords = {
       isUnguided: true,
       view: 'architecture',
       highlight: ['etcd-3'],
-      text:
-        'Make `etcd-3` a working member again, so that etcd has three healthy voting members. ' +
-        'Keep the CA’s key off that host.',
+      text: 'Make `etcd-3` a healthy voting member again, without copying the CA’s key to it.',
       done: 'etcd can survive a failure again. You did by hand what `kubeadm join` does.',
       hints: [
         'A member that has lost its data can’t come back under its old ID. What else did the ' +
