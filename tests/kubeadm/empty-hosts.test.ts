@@ -68,7 +68,18 @@ describe('building a stacked cluster', () => {
   });
 
   test('a host shows the role that it was given, and quorum follows the membership', () => {
-    lab.run(build.joinControlPlane('worker-1'));
+    const { cluster } = lab.session;
+    const join = cluster.runLine(
+      cluster.machine('workstation'),
+      build.joinControlPlane('worker-1'),
+    )!;
+    const members = new Set<number | undefined>();
+    while (join.state !== 'exited') {
+      lab.session.runTo(lab.session.nowUs + SECOND / 20);
+      const { components = [], etcd } = lab.scene().cluster ?? {};
+      if (components.some(({ role }) => role === 'learner')) members.add(etcd?.members);
+    }
+    expect([...members], 'a learner is shown, and does not count').toEqual([1]);
     lab.run(build.joinWorker('cp-2'));
     lab.wait(30);
     expect(lab.scene().cluster?.etcd).toEqual({ members: 2, available: 2, hasQuorum: true });

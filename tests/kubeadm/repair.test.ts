@@ -47,4 +47,13 @@ test('keeps the work of kubeadm, and undoes only what was broken by hand', async
   session.runTo(session.nowUs + SECOND);
   expect(solve()).toContain('ssh cp-1 systemctl start kubelet');
   expect(files.read(SCHEDULER)).toBe(written);
+
+  const { cluster } = session;
+  const half = cluster.machine('cp-2');
+  cluster.runLine(cluster.machine('workstation'), build.joinControlPlane('cp-2'));
+  const endUs = session.nowUs + 60 * SECOND;
+  while (!half.files.isFile(SCHEDULER) && session.nowUs < endUs)
+    session.runTo(session.nowUs + SECOND / 100);
+  shell(session, 'pkill kubeadm', 'cp-2');
+  expect(solve(), 'an interrupted join').toContain('ssh cp-2 kubeadm reset -f');
 });

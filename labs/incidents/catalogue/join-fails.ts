@@ -80,7 +80,7 @@ export const incident: Incident = {
         'Remove it with `kubeadm token delete`.',
     },
   ],
-  chapter: { title: 'HA with stacked etcd', url: '/stacked/' },
+  chapter: { title: 'Build an HA cluster with kubeadm', url: '/build-stacked/' },
   source: {
     title: 'Kubernetes: kubeadm join',
     url: 'https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/',

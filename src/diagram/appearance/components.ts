@@ -1,6 +1,7 @@
 import type { ComponentName, ComponentState } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import type { Appearance } from '../shapes/boxes.ts';
+import { isProblem, type Appearance } from '../shapes/boxes.ts';
+import type { LineStatus } from '../shapes/shapes.ts';
 import type { Wording } from '../shapes/text.ts';
 import { plural, versionWording } from './format.ts';
 
@@ -94,6 +95,12 @@ function withVersion(state: State, version: string | undefined): State {
     ? [...versions.map((text) => `${status[0]} · ${text}`), ...status]
     : versions;
   return { ...state, details: [wording] };
+}
+
+/** The state of the band that stands for a scheduler's or controller manager's work. */
+export function progressOf({ tone }: Appearance): LineStatus {
+  if (tone === 'absent') return 'idle';
+  return isProblem(tone) ? 'failing' : 'ok';
 }
 
 /** Unscheduled pods are on no node, so the scheduler mentions them. */

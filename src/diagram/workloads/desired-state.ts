@@ -1,10 +1,10 @@
 import type { ReplicaSetState, WorkloadState } from '../../../labs/host/protocol/protocol.ts';
-import { leaderAppearance } from '../appearance/components.ts';
+import { leaderAppearance, progressOf } from '../appearance/components.ts';
 import { plural } from '../appearance/format.ts';
 import { apiAppearance } from '../appearance/hosts.ts';
 import { isUnhealthy, replicaSetAppearance, workloadAppearance } from '../appearance/workloads.ts';
 import { isUserObject, type ClusterIndex } from '../cluster-index.ts';
-import { drawBox, drawCard, isProblem, type Appearance } from '../shapes/boxes.ts';
+import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
 import { bottom, CAPTION, centerX, grid, isNarrow, PADDING, rect } from '../shapes/geometry.ts';
 import { right, rowOf, type Rect } from '../shapes/geometry.ts';
 import { drawLine, horizontal, path } from '../shapes/lines.ts';
@@ -61,7 +61,7 @@ export function drawDesiredState(
     { boxes: [drawCard(card, caption, apiAppearance(index, 'Desired state'))] },
     objects,
     { boxes: [drawBox('component', manager, look)] },
-    drawLine('reconcile', 'progress', points, isProblem(look.tone) ? 'failing' : 'ok'),
+    drawLine('reconcile', 'progress', points, progressOf(look)),
   );
   return { ...shapes, owners };
 }

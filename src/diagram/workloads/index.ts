@@ -1,10 +1,9 @@
 /* The Workloads view: from the desired state, through the scheduler, to the pods on each node. */
 import type { ClusterState, PodState, Scene } from '../../../labs/host/protocol/protocol.ts';
-import { leaderAppearance } from '../appearance/components.ts';
+import { leaderAppearance, progressOf } from '../appearance/components.ts';
 import { isOwnedBy } from '../appearance/workloads.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 import { POD_GAP, type DrawnPods } from '../pod-grid.ts';
-import { isProblem } from '../shapes/boxes.ts';
 import { bottom, CAPTION, centerX, centerY, columnCount, columnWidth } from '../shapes/geometry.ts';
 import { fillHeight, grid, GUTTER, isNarrow, PADDING, rect, right } from '../shapes/geometry.ts';
 import type { Point, Rect, Size, Stretch } from '../shapes/geometry.ts';
@@ -100,8 +99,12 @@ function drawBinding(index: ClusterIndex, { nodes, unscheduled, width }: Layout)
   const points = isNarrow(width)
     ? path([BINDING_X, bottom(unscheduled) - CAPTION], { y: nodes[0]!.y })
     : path([right(unscheduled) - PADDING, y], { x: nodes[0]!.x });
-  const isDown = isProblem(leaderAppearance(index, 'kube-scheduler').tone);
-  return drawLine('bind', 'progress', points, isDown ? 'failing' : 'ok');
+  return drawLine(
+    'bind',
+    'progress',
+    points,
+    progressOf(leaderAppearance(index, 'kube-scheduler')),
+  );
 }
 
 /** From a ReplicaSet to its pods. Only one workload gets these lines, or they would tangle. */
