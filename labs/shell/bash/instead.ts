@@ -5,11 +5,14 @@
 const EDIT = 'To edit a file, use nano.';
 const FIREWALL = 'To see the firewall rules, use iptables -S.';
 const COPY = 'To copy a file, use scp.';
+const SSH_KEYS = 'ssh and scp work between all hosts as root, without keys.';
+const NO_SWAP = 'Its hosts have no swap.';
 const DISK_LOAD = 'To find what uses the disk, use ps and df.';
 
 const instead: ReadonlyMap<string, string> = new Map([
   ['ctr', 'To inspect containers, use crictl.'],
   ['emacs', EDIT],
+  ['ifconfig', 'To list interfaces, use ip addr.'],
   ['iostat', DISK_LOAD],
   ['iotop', DISK_LOAD],
   ['md5sum', 'To compare files, use sha256sum.'],
@@ -19,7 +22,12 @@ const instead: ReadonlyMap<string, string> = new Map([
   ['pager', 'To page through text, use less.'],
   ['rsync', COPY],
   ['sftp', COPY],
+  ['ssh-add', SSH_KEYS],
+  ['ssh-agent', SSH_KEYS],
+  ['swapoff', NO_SWAP],
+  ['swapon', NO_SWAP],
   ['top', 'To list processes, use ps.'],
+  ['tree', 'To list the files under a directory, use find.'],
   ['truncate', 'To empty a file, use : > FILE.'],
   ['ufw', FIREWALL],
 ]);
@@ -27,7 +35,7 @@ const instead: ReadonlyMap<string, string> = new Map([
 /** Programs that a real node has. A plain "command not found" would look like a fault. */
 const absent = `cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-restore
   kubeadm last ln lsblk lscpu lsmod mktemp modprobe mount nohup nproc nsenter od paste runc su
-  swapoff swapon sysctl systemd-analyze umount vmstat`.split(/\s+/);
+  sync sysctl systemd-analyze umount vmstat`.split(/\s+/);
 
 /** Shape: a line for the reader, or undefined where there is nothing better to say */
 export function suggestInstead(name: string): string | undefined {
