@@ -139,7 +139,7 @@ describe('with external etcd', () => {
     say('systemctl start kubelet; sleep 30');
   });
 
-  test('an interrupted upgrade can be repeated, and keeps only what the ConfigMaps say', () => {
+  test('an upgrade can be repeated after a power cut, and keeps only what ConfigMaps say', () => {
     const before = serial();
     say(`sed -i 's/^    - kube-scheduler$/&\\n    - --v=3/' ${MANIFESTS}/kube-scheduler.yaml`);
     editConfigMap(
@@ -148,7 +148,9 @@ describe('with external etcd', () => {
     );
     editConfigMap('kubelet-config', 's/^    kind: KubeletConfiguration/&\\n    maxPods: 50/');
     const swapped = `until grep -q v1.36 ${MANIFESTS}/kube-apiserver.yaml; do sleep 0.2; done`;
-    say(`sleep 30; ${APPLY} -y >/dev/null & ${swapped}; kill $!; sleep 40`);
+    say(`sleep 30; ${APPLY} -y >/dev/null & ${swapped}; kill $!`);
+    for (const line of ['power-off cp-1', 'wait 1s', 'power-on cp-1', 'wait 90s'])
+      lab.run(`! ${line}`);
     expect(tags()).toBe('v1.36 v1.35 v1.35');
     const output = say(`${APPLY} -y`);
     expect(output).toMatch(/manifests of kube-apiserver are equal[^]*addon: kube-proxy[^]*SUCCESS/);

@@ -224,6 +224,8 @@ export class StaticPodUpgrade {
 
   #move(from: string, to: string): string | undefined {
     const error = this.#context.machine.files.rename(from, to);
+    // The lab's upgrade ends before Linux's writeback, so a power cut would empty the manifests.
+    this.#context.process.host.disk.syncAll();
     return error && describeFileError('rename', `${from} ${to}`, error);
   }
 
