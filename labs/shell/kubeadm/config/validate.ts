@@ -40,7 +40,7 @@ function checkCluster(cluster: ClusterConfiguration): string[] {
   const { apiServer, certificatesDir, etcd, networking } = cluster;
   const exclusive = 'etcd.Local and etcd.External are mutually exclusive';
   return [
-    ...checkSubnet('networking.serviceSubnet', networking.serviceSubnet),
+    ...checkServiceSubnet(networking.serviceSubnet),
     ...(networking.podSubnet ? checkPodSubnet(networking.podSubnet) : []),
     ...checkNames('apiServer.certSANs', apiServer.certSANs),
     ...checkAbsolute('certificatesDir', certificatesDir),
@@ -83,6 +83,14 @@ function checkSubnet(field: string, subnet: string): string[] {
   const range = parseRange(subnet);
   if (range === undefined) return unless(false, field, subnet, "couldn't parse subnet");
   return unless(range.prefixLength <= 28, field, subnet, 'subnet is too small');
+}
+
+/** The lab's API server has a fixed Service range, and would reject CoreDNS's address in another. */
+function checkServiceSubnet(subnet: string): string[] {
+  const field = 'networking.serviceSubnet';
+  const errors = checkSubnet(field, subnet);
+  if (errors.length > 0 || subnet.startsWith('10.96.0.0/')) return errors;
+  return [`${field}: ${subnet} is not simulated in this lab: use 10.96.0.0/12`];
 }
 
 function checkPodSubnet(subnet: string): string[] {
