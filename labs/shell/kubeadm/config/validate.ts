@@ -85,7 +85,7 @@ function checkSubnet(field: string, subnet: string): string[] {
   return unless(range.prefixLength <= 28, field, subnet, 'subnet is too small');
 }
 
-/** The lab's API server has a fixed Service range, and would reject CoreDNS's address in another. */
+/** The lab's API server has a fixed Service range, so it would reject CoreDNS's address. */
 function checkServiceSubnet(subnet: string): string[] {
   const field = 'networking.serviceSubnet';
   const errors = checkSubnet(field, subnet);
