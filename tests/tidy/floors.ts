@@ -43,7 +43,7 @@ const floorNames = [
 ];
 const componentNames = [
   ...['etcd', 'apiserver', 'scheduler', 'kubelet', 'proxy', 'network', 'balancer'],
-  ...['keepalived', 'images', 'dns', 'cni'],
+  ...['keepalived', 'images', 'dns'],
 ];
 
 /** What the page speaks with a lab, and how it travels. */

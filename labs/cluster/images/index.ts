@@ -21,7 +21,7 @@
  * What it leaves out: layers, and every other name, which fails to be pulled as a name that
  * no registry knows.
  */
-import { CNI_IMAGE, cniImage } from '../cni/index.ts';
+import { CNI_IMAGE, cniImage } from './lab-cni/index.ts';
 import type { Image } from '../machine/index.ts';
 import { agnhostImage } from './agnhost.ts';
 import { makeBusybox } from './busybox.ts';

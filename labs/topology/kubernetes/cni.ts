@@ -1,4 +1,4 @@
-import { CNI_IMAGE } from '../../cluster/cni/index.ts';
+import { CNI_IMAGE } from '../../cluster/images/lab-cni/index.ts';
 
 /** Where the workstation keeps the network add-on, in labs that start from empty hosts. */
 export const CNI_PATH = '/root/cni.yaml';

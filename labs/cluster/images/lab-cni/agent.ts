@@ -1,9 +1,16 @@
-import { nodeKind } from '../api/index.ts';
-import { inClusterConfig } from '../client/rest/in-cluster.ts';
-import { failureText, isFailure, ResourceClient } from '../client/rest/resource.ts';
-import { RestClient } from '../client/rest/rest.ts';
-import { formatRfc3339, never, SECOND, sleep, type Process, type Task } from '../kernel/index.ts';
-import { fileErrorTexts, surroundingsOf } from '../machine/index.ts';
+import { nodeKind } from '../../api/index.ts';
+import { inClusterConfig } from '../../client/rest/in-cluster.ts';
+import { failureText, isFailure, ResourceClient } from '../../client/rest/resource.ts';
+import { RestClient } from '../../client/rest/rest.ts';
+import {
+  formatRfc3339,
+  never,
+  SECOND,
+  sleep,
+  type Process,
+  type Task,
+} from '../../kernel/index.ts';
+import { fileErrorTexts, surroundingsOf } from '../../machine/index.ts';
 
 const CONFIGURATION = '/etc/cni/net.d/10-lab-cni.conflist';
 const RETRY_US = 2 * SECOND;

@@ -3,10 +3,10 @@
  *
  * Like Flannel, it runs as a DaemonSet and writes each node's CNI configuration from the node's
  * `spec.podCIDR`. It installs no binaries and no routes: the lab has the standard plugins built in
- * (../kubelet/runtime/pod-network.ts), and its network already routes between the nodes' ranges.
+ * (kubelet/runtime/pod-network.ts), and its network already routes between the nodes' ranges.
  */
-import { loadModule, type Program } from '../kernel/index.ts';
-import type { Image } from '../machine/index.ts';
+import { loadModule, type Program } from '../../kernel/index.ts';
+import type { Image } from '../../machine/index.ts';
 import type * as agent from './agent.ts';
 
 export const CNI_IMAGE = 'registry.example.com/lab-cni:1.0';
