@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { findLack } from './chosen.ts';
-import { testAttempts } from './your-turn.ts';
+import { attempt, testAttempts } from './your-turn.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const MANIFESTS = '/etc/kubernetes/manifests';
@@ -36,4 +36,20 @@ test('certificates: Solve renews first for a reader who jumped a year too early'
   session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 366 } });
   playStep(session, 'user');
   expect(findLack(session, 'user')).toBe('');
+});
+
+test('certificates: a year that passes after a renewal doesn’t count as an expiry', async () => {
+  const session = await openSession({
+    lesson: findLesson('certificates')!,
+    passed: ['authorities', 'user', 'san'],
+  });
+  const verdict = attempt(session, 'expire', [
+    { kind: 'jump-calendar', days: 30 },
+    'for n in 1 2 3; do ssh cp-$n kubeadm certs renew all; done',
+    'scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config; sleep 2',
+    { kind: 'jump-calendar', days: 340 },
+    'kubectl get nodes',
+    'curl http://worker-1/',
+  ]);
+  expect(verdict ?? 'The check passed.').toContain('haven’t expired');
 });

@@ -111,8 +111,11 @@ function sinceJump({ commands }: LabView): CommandRecord[] {
 function checkExpire(view: LabView): string | undefined {
   if (!isNextYear(view.scene)) return 'The calendar hasn’t moved a year ahead yet.';
   const since = sinceJump(view);
-  if (!since.some(({ line }) => /\bkubectl\b/.test(line)))
-    return 'A year has passed. Try `kubectl`.';
+  const tried = since.filter(({ line }) => /\bkubectl\b/.test(line));
+  if (isRenewed(view) && tried.every(({ code }) => code === 0)) {
+    return 'The certificates were renewed, so they haven’t expired. Jump ahead again.';
+  }
+  if (tried.length === 0) return 'A year has passed. Try `kubectl`.';
   return since.some((command) => command.code === 0 && visitedWorkers(command).length > 0)
     ? undefined
     : 'Now `curl` the web server on `worker-1`.';

@@ -144,11 +144,12 @@ export const words: LessonWords = {
       view: 'architecture',
       highlight: ['cp-2/kube-apiserver'],
       text:
-        'After `renew-by-hand.sh`, the API server on `cp-2` doesn’t start. Get it back into ' +
+        'After `renew-by-hand.sh`, the API server on `cp-2` keeps crashing. Get it back into ' +
         'the load balancer’s rotation, without changing what etcd trusts.',
       done: 'the certificate hadn’t expired. It was signed by a CA that etcd doesn’t trust.',
       hints: [
-        'Which connection is failing? `crictl logs` on `cp-2` shows both ends of it.',
+        'Which connection is failing? Read the logs with `crictl` on `cp-2`. `kubectl logs` ' +
+          'can fail there, because that kubelet depends on the broken API server.',
         '`check-expiration` prints the CA that should have signed each certificate. ' +
           '`openssl x509 -noout -issuer` prints the one that did.',
         'Run `ssh cp-2 kubeadm certs renew apiserver-etcd-client`, then restart the API server ' +
