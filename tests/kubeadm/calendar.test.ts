@@ -8,7 +8,8 @@ import { findFileMoves } from '../../labs/host/repair/files.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { stackedTopology, withKubeadm } from '../../labs/topology/spec.ts';
-import { describeExpiry } from '../../src/components/lab/narration/host-changes.ts';
+import { describeExpiry, hostChanges } from '../../src/components/lab/narration/host-changes.ts';
+import { componentsOf } from '../../src/lab/scene-queries.ts';
 import { run, wait } from '../records/terminal.ts';
 
 const KUBELET_PEM = '/var/lib/kubelet/pki/kubelet-client-current.pem';
@@ -137,6 +138,17 @@ describe('after 366 days', () => {
     expect(describeExpiry({ ...session.takeScene(), cluster: readState() })).toBe(
       'The API server certificate has expired on cp-1.',
     );
+  });
+
+  it('the event line reports when the certificate is valid again', async () => {
+    const cluster = (await parts.observer!('kubernetes'))!(session.cluster)();
+    const expired = { ...session.takeScene(), cluster };
+    const renewed = structuredClone(expired);
+    const server = componentsOf(renewed).find(({ problem }) => problem === 'cert expired');
+    Object.assign(server!, { problem: undefined });
+    expect([...hostChanges(expired, renewed)].map(({ text }) => text)).toEqual([
+      'Every running API server has a valid certificate again.',
+    ]);
   });
 
   it('Solve doesn’t replace a new certificate with the expired original', () => {

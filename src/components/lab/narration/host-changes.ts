@@ -38,6 +38,13 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
   const expiry = describeExpiry(after);
   if (expiry !== undefined && expiry !== describeExpiry(before))
     yield { subject: 'certificates', rank: RANK.outage, text: expiry };
+  const isRenewed = components.some(
+    ([old, now]) => old.problem === 'cert expired' && now.status === 'running',
+  );
+  if (expiry === undefined && isRenewed) {
+    const text = 'Every running API server has a valid certificate again.';
+    yield { subject: 'certificates', rank: RANK.outage, text };
+  }
   for (const [old, now] of hosts) if (old.isOn && now.isOn) yield* configurationChanges(old, now);
 }
 
