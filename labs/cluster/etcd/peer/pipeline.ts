@@ -43,10 +43,14 @@ export class Pipeline {
 
   *#post(message: Message): Task<void> {
     this.#posts++;
+    const startedUs = this.#context.process.nowUs;
     const error = yield* postToPeer(this.#context, this.url, '/raft', message);
     if (error === undefined) this.#status.activate();
     else {
-      this.#status.deactivate(`failed to write ${this.#id} on pipeline (${error})`);
+      // A dial from before the peer came back can time out after its streams have reopened.
+      // Nothing would mark the peer active again, and every `member add` would be refused.
+      const isStale = (this.#status.activeSinceUs ?? 0) > startedUs;
+      if (!isStale) this.#status.deactivate(`failed to write ${this.#id} on pipeline (${error})`);
       this.#context.reportUnreachable(this.#id);
       if (error === MEMBER_REMOVED) this.#context.fail(error);
     }
