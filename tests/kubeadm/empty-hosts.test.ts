@@ -89,6 +89,17 @@ describe('building a stacked cluster', () => {
     expect(placesOf(lab)).toEqual(places);
   });
 
+  test('an empty host that is powered off has no Raft connections', () => {
+    const power = (kind: 'power-off' | 'power-on'): void => {
+      lab.session.input({ type: 'fault', fault: { kind, machine: 'cp-3' } });
+      lab.wait(1);
+    };
+    power('power-off');
+    const peers = lab.scene().cluster!.connections.filter(({ from }) => from.name === 'etcd');
+    power('power-on');
+    expect(peers.map(({ status }) => status)).toEqual(['ok']);
+  });
+
   test('a reset host is empty again', () => {
     lab.run('ssh worker-1 kubeadm reset -f');
     expect(lab.wait(1)).toContain('worker-1 was reset and is empty again.');

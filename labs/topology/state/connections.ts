@@ -87,13 +87,17 @@ export class ConnectionObserver {
     const exists = (end: End): boolean =>
       end.name === 'kubectl' || (find(end)?.status ?? 'absent') !== 'absent';
     const bothExist = ({ from, to }: Route): boolean => exists(from) && exists(to);
+    // A host that is off may hold no member: it's still empty, or its member was removed.
+    const isVacant = (end: End): boolean =>
+      !end.host.machine.isOn && (end.host.isEmpty || find(end)?.problem === 'removed');
+    const peers = this.#peerRoutes.filter(({ from, to }) => !isVacant(from) && !isVacant(to));
     const routes = [
       ...this.#clients.filter(exists).flatMap((one) => this.#routesOf(one)),
       ...this.#nodeRoutes.filter(bothExist),
     ];
     return [
       ...routes.map((route) => stateOf(route, clientStatus(route, find))),
-      ...this.#peerRoutes.filter(bothExist).map((route) => stateOf(route, peerStatus(route, find))),
+      ...peers.filter(bothExist).map((route) => stateOf(route, peerStatus(route, find))),
     ];
   }
 
