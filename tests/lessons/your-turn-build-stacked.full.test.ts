@@ -21,13 +21,20 @@ testAttempts('build-stacked', [
   },
 ]);
 
-test('Solve starts over after a wrong init, and after a join in the wrong role', async () => {
+test('Solve starts over after a wrong init, a join in the wrong role and a failed join', async () => {
   const session = await openSession({ lesson: findLesson('build-stacked')! });
   playUpTo(session, 'init', () => undefined);
   expect(attempt(session, 'init', ['ssh cp-1 kubeadm init'])).toContain('--control-plane-endpoint');
   for (const id of ['init', 'network']) playStep(session, id);
   const asWorker = 'ssh cp-2 $(ssh cp-1 kubeadm token create --print-join-command)';
   expect(attempt(session, 'second', [asWorker])).toContain('joined as a worker');
+  const unfinished = [
+    'ssh cp-2 kubeadm reset -f; kubectl delete node cp-2',
+    ...join('cp-2').slice(0, -1),
+    'ssh cp-2 $join --control-plane --certificate-key $key ' +
+      '--skip-phases etcd-join,kubelet-wait-bootstrap,control-plane-join,wait-control-plane',
+  ];
+  expect(attempt(session, 'second', unfinished)).toContain('hasn’t finished joining');
   playStep(session, 'second');
   expect(findLack(session, 'second')).toBe('');
 });

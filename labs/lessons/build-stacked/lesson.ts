@@ -8,7 +8,7 @@ import { stackedTopology, withEmptyHosts } from '../../topology/spec.ts';
 import { listObjects } from '../api-objects.ts';
 import { controlPlane, countServing, findLoss, podsNamed, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
-import { countBackends, findMissingFlag, findNode, hasJoined } from './progress.ts';
+import { countBackends, findMissingFlag, findNode, hasJoined, isHalfJoined } from './progress.ts';
 import { hasJoinedInRole, hasKubeconfig, hasPackages, isNodeReady, memberOn } from './progress.ts';
 import { starts } from './starts.ts';
 import { words } from './words.ts';
@@ -66,6 +66,9 @@ function checkNetwork(view: LabView): string | undefined {
 
 function checkNode(view: LabView, host: string): string | undefined {
   const isControlPlane = host.startsWith('cp-');
+  if (isHalfJoined(view, host)) {
+    return `\`${host}\` hasn’t finished joining. If the join failed, reset the host and try again.`;
+  }
   if (!hasJoined(view, host)) return `\`${host}\` hasn’t joined the cluster.`;
   if (!hasJoinedInRole(view, host)) {
     const role = isControlPlane ? 'a worker' : 'a control-plane node';

@@ -35,6 +35,11 @@ export function hasJoinedInRole(view: LabView, host: string): boolean {
   return hasJoined(view, host) && isControlPlane === host.startsWith('cp-');
 }
 
+/** A control-plane join that stops before it adds the etcd member leaves the other files behind. */
+export function isHalfJoined(view: LabView, host: string): boolean {
+  return read(view, host, ADMIN_CONF) !== '' && read(view, host, manifestPath('etcd')) === '';
+}
+
 /** The flag that `kubeadm init` was run without, which takes a reset to correct. */
 export function findMissingFlag(view: LabView): string | undefined {
   if (!hasJoined(view, 'cp-1')) return undefined;

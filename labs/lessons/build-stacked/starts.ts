@@ -3,7 +3,7 @@ import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { doneBy, type Start } from '../starts.ts';
 import { countBackends, findMissingFlag, findNode, hasJoined } from './progress.ts';
-import { hasJoinedInRole, hasKubeconfig, hasPackages } from './progress.ts';
+import { hasJoinedInRole, hasKubeconfig, hasPackages, isHalfJoined } from './progress.ts';
 import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, join, waitFor } from './words.ts';
 
 const HOSTS = ['cp-1', 'cp-2', 'cp-3', 'worker-1'];
@@ -16,9 +16,11 @@ function remove(host: string): string[] {
   return [`ssh ${host} kubeadm reset -f`, `kubectl delete node ${host} --ignore-not-found`];
 }
 
-/** Undoes a join in the wrong role, or deletes the Node that a reset left behind. */
+/** Undoes a failed join or one in the wrong role, or deletes the Node that a reset left behind. */
 function joinable(host: string): Start {
-  return doneBy((view) => hasJoinedInRole(view, host) || isAbsent(view, host), remove(host));
+  const isClean = (view: LabView): boolean =>
+    !isHalfJoined(view, host) && (hasJoinedInRole(view, host) || isAbsent(view, host));
+  return doneBy(isClean, remove(host));
 }
 
 function joined(host: string): Start[] {

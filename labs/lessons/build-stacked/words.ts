@@ -120,9 +120,9 @@ export const words: LessonWords = {
     },
     {
       id: 'two-members',
-      title: 'Shut down one of two',
+      title: 'Lose one of two nodes',
       view: 'architecture',
-      highlight: ['etcd'],
+      highlight: ['cp-1/etcd', 'cp-2/etcd'],
       text: 'Shut down `cp-2`, wait 20 seconds and list the nodes.',
       done: 'one of two members isn’t a quorum, so the API is down.',
       hints: [
