@@ -34,7 +34,7 @@ const instead: ReadonlyMap<string, string> = new Map([
 
 /** Programs that a real node has. A plain "command not found" would look like a fault. */
 const absent = `cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-restore
-  kubeadm last ln lsblk lscpu lsmod mktemp modprobe mount nohup nproc nsenter od paste runc su
+  last ln lsblk lscpu lsmod mktemp modprobe mount nohup nproc nsenter od paste runc su
   sync sysctl systemd-analyze umount vmstat`.split(/\s+/);
 
 /** Shape: a line for the reader, or undefined where there is nothing better to say */
