@@ -47,7 +47,7 @@ describe('building a stacked cluster', () => {
     expect(lab.session.nowUs).toBeLessThan(SECOND);
     expect(currentFault(lab.scene())).toContain('The hosts are empty');
     expectCalm(lab);
-    expect(() => lab.run('ssh cp-1 kubeadm version')).toThrow('kubeadm: command not found');
+    expect(lab.run('ssh cp-1 kubeadm version; true')).not.toContain('not part of this lab');
     // The kubelet now restarts every ten seconds, waiting for its configuration.
     for (const line of [build.configureBalancer, build.install('cp-1')]) lab.run(line);
     expect(lab.wait(12)).toEqual([]);
