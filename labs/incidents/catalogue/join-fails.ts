@@ -76,13 +76,20 @@ export const incident: Incident = {
         'any(.items[]; .data.expiration == null)',
       ),
       reason:
-        'A bootstrap token never expires, so anyone who finds it can add a node at any time. ' +
-        'Remove it with `kubeadm token delete`.',
+        'One of the bootstrap tokens never expires, so anyone who finds it can add a node at ' +
+        'any time. Remove it with `kubeadm token delete`.',
+    },
+    {
+      when: `ssh cp-3 cat ${CONFIG} | grep -E '^ *unsafeSkipCAVerification: *true'`,
+      reason:
+        `\`${CONFIG}\` now skips CA verification, so anyone with the token could pose as the ` +
+        'cluster the next time the job runs. Replace `unsafeSkipCAVerification` with the right ' +
+        'hash in `caCertHashes`.',
     },
   ],
   chapter: { title: 'Build an HA cluster with kubeadm', url: '/build-stacked/' },
   source: {
-    title: 'Kubernetes: kubeadm join',
+    title: 'Kubernetes documentation: kubeadm join',
     url: 'https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/',
   },
   causes: [
@@ -179,7 +186,8 @@ export const incident: Incident = {
         'A new node has no CA certificate yet, so it downloads one over an unverified ' +
         'connection. The token’s signature shows that the server knows the token, but so does ' +
         'anyone else who has it. The hash of the CA’s public key is what rules out an ' +
-        'impostor, and kubeadm stops if it doesn’t match.',
+        'impostor, and kubeadm stops if it doesn’t match.\n\n' +
+        'The job’s file was copied from staging, and still had the hash of that cluster’s CA.',
       highlight: ['cp-3'],
       fix: [joinWithNewToken()],
       restart: drill('cp-2', 'etcd'),
@@ -190,6 +198,14 @@ export const incident: Incident = {
         {
           run: ['ssh cp-3 $(ssh cp-1 kubeadm token create --print-join-command)'],
           verdict: 'failed',
+        },
+        {
+          run: [
+            "ssh cp-3 \"sed -i -e /sha256/d -e 's/caCertHashes:/unsafeSkipCAVerification: true/' " +
+              `${CONFIG} && kubeadm join --config ${CONFIG}"`,
+          ],
+          verdict: 'refused',
+          says: 'skips CA verification',
         },
       ],
     },
@@ -230,13 +246,19 @@ export const incident: Incident = {
         'URL of `cp-3` and added no new one, so etcd started with the old member’s ID and an ' +
         'empty log. The leader’s first heartbeat referred to entries that it didn’t have.\n\n' +
         'Without etcd, the local API server couldn’t start, and the kubelet of a control-plane ' +
-        'node requests its certificate from that server.',
+        'node requests its certificate from that server.\n\n' +
+        'Older kubeadm releases stop earlier, at `check-etcd`, because they require every ' +
+        'member to be healthy rather than a quorum.',
       highlight: ['cp-3/etcd'],
       fix: [removeMember, 'ssh cp-3 kubeadm reset -f', joinWithNewToken()],
       restart: drill('cp-2', 'etcd'),
       prevention:
         '`kubeadm reset` removes a node’s etcd member, but a dead host can’t run it. Make ' +
-        '`etcdctl member remove` the first step of replacing one.',
+        '`etcdctl member remove` the first step of replacing such a host.',
+      source: {
+        title: 'Kubernetes documentation: Operating etcd clusters for Kubernetes',
+        url: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member',
+      },
       wrongFixes: [{ run: [removeMember], verdict: 'failed' }],
     },
   ],
