@@ -8,6 +8,10 @@ const RENEW = 'kubeadm certs renew all';
 /** The kubelet starts a new container for each one that stops. */
 const RESTART = `crictl stop $(crictl ps -q --name "^(etcd|kube-(apiserver|sched|controller))")`;
 const COPY_KUBECONFIG = 'scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config';
+const RESTART_NEEDED =
+  'Renewal only rewrites files. The scheduler and controller manager keep using their old ' +
+  'certificates until their containers restart. Neither restarting the kubelet nor deleting ' +
+  'their mirror pods with `kubectl` does that.';
 
 const onEach = (hosts: string, line: string): string =>
   `for host in ${hosts}; do ssh $host '${line}'; done`;
@@ -23,7 +27,7 @@ const allRenewed: Expectation = {
   run:
     `for host in ${API_SERVERS}; do dates=$(ssh $host kubeadm certs check-expiration) && ` +
     `! echo "$dates" | grep -v super-admin | grep -E '<invalid>|MISSING' || exit 1; done`,
-  otherwise: 'A control plane node still has a certificate that isn’t valid.',
+  otherwise: 'A control-plane node still has a certificate that isn’t valid.',
 };
 
 const leaseLogs =
@@ -33,7 +37,9 @@ const countErrors = `$(${onEach(API_SERVERS, leaseLogs)} | grep -cE 'Unauthorize
 /** A standby with an expired certificate looks healthy, but logs an error every few seconds. */
 const componentsConnected: Expectation = {
   run: `before=${countErrors}; sleep 6; test ${countErrors} = $before`,
-  otherwise: 'A scheduler or controller manager can’t use the API, so it couldn’t take over.',
+  otherwise:
+    'A scheduler or controller manager can’t authenticate to the API server. Check its log, and ' +
+    'when its container last started.',
 };
 
 const skipsVerification: Shortcut = {
@@ -44,12 +50,12 @@ const skipsVerification: Shortcut = {
 };
 
 export const incident: Incident = {
-  title: 'kubectl reports x509 errors, and nothing has changed',
+  title: 'kubectl reports x509 errors, but nothing has changed',
   ticket:
     'Since yesterday, `kubectl` commands fail with `x509` errors. Nobody has touched the cluster ' +
     'for weeks, and the shop is still serving.\n\n' +
     'We have a release waiting. Get `kubectl` on `workstation` working, and leave all three ' +
-    'control plane nodes fully working and able to survive a reboot.',
+    'control-plane nodes fully working and able to survive a reboot.',
   difficulty: 'medium',
   components: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'],
   topology: withKubeadm(stackedTopology(3, 2)),
@@ -110,7 +116,8 @@ export const incident: Incident = {
         'theirs.\n\n' +
         'No client could use the API, and the scheduler and controller manager lost their ' +
         'Leases. The shop kept serving because its containers and iptables rules were already in ' +
-        'place, but nothing could have replaced a lost pod.',
+        'place, but nothing could have replaced a lost pod.\n\n' +
+        RESTART_NEEDED,
       highlight: ['kube-apiserver'],
       fix: [onEach(API_SERVERS, RENEW), restartEach(API_SERVERS), COPY_KUBECONFIG],
       restart: reboot('cp-2'),
@@ -133,7 +140,7 @@ export const incident: Incident = {
         { run: { kind: 'jump-calendar', days: 340 } },
         {
           run: onEach('cp-1 $(echo {host} | tr 23 32)', RENEW),
-          note: 'The certificates are renewed 25 days early, from a host list that lacks `{host}`.',
+          note: 'The certificates are renewed 25 days early, but `{host}` is overlooked.',
         },
         {
           run: `${restartEach('cp-1 $(echo {host} | tr 23 32)')}; ${COPY_KUBECONFIG}`,
@@ -170,17 +177,18 @@ export const incident: Incident = {
         },
       ],
       explanation:
-        'Each control plane node has its own certificates, and `kubeadm certs renew` only renews ' +
+        'Each control-plane node has its own certificates, and `kubeadm certs renew` only renews ' +
         'those on the node where it runs. The ones on `{host}` expired weeks after the others ' +
         'were renewed.\n\n' +
-        'HAProxy’s health check doesn’t verify certificates, so it kept sending connections to ' +
-        '`{host}`. Its etcd member stayed in the cluster only through connections that were ' +
-        'already open, and couldn’t have rejoined after a restart.',
+        'HAProxy’s health check is set to `verify none`, so it kept sending connections to ' +
+        '`{host}`. That node’s etcd member stayed in the cluster only through connections that ' +
+        'were already open, and couldn’t have rejoined after a restart.\n\n' +
+        RESTART_NEEDED,
       highlight: ['{host}/kube-apiserver'],
       fix: [`ssh {host} ${RENEW}`, `ssh {host} '${RESTART}'`],
       restart: reboot('{host}'),
       prevention:
-        'After a renewal, run `kubeadm certs check-expiration` on every control plane node. ' +
+        'After a renewal, run `kubeadm certs check-expiration` on every control-plane node. ' +
         'Monitor each API server’s certificate directly, as well as through the load balancer.',
       wrongFixes: [
         {

@@ -27,6 +27,9 @@ const SWITCH_REPOSITORY =
   'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list && apt-get update';
 const APPLY = `kubeadm upgrade apply ${NEW} --yes`;
 const RESTART_KUBELET = 'systemctl daemon-reload && systemctl restart kubelet';
+const DRAIN_OUTAGE =
+  'The brief outage during the upgrade came from draining a node that ran both `shop` replicas. ' +
+  'A PodDisruptionBudget would have made the drain evict them one at a time.';
 
 const drain = (host: string): string => logged(`kubectl drain ${host} --ignore-daemonsets`);
 
@@ -44,11 +47,11 @@ const prepareWorker = (host: string): string =>
 export const incident: Incident = {
   title: 'Part of the cluster still runs 1.35 after the upgrade',
   ticket:
-    `A script upgraded the cluster from ${OLD} to ${NEW} last night, but this morning’s ` +
-    'inventory scan still finds 1.35. The script’s output is in `upgrade.log`.\n\n' +
+    `Last night, a script ran to upgrade the cluster from ${OLD} to ${NEW}, but this morning’s ` +
+    'inventory scan still finds 1.35. The script wrote to `upgrade.log` on `workstation`.\n\n' +
     `Finish the upgrade. The control plane, kube-proxy and every kubelet must run ${NEW}, and ` +
     'every node must be schedulable. The Kubernetes packages must be at that version too, and on ' +
-    'hold, so that patch night leaves them alone.',
+    'hold, so that routine OS updates leave them alone.',
   difficulty: 'medium',
   components: ['kube-apiserver', 'kubelet'],
   topology: withKubeadm(withVersion(stackedTopology(1, 2), OLD)),
@@ -82,11 +85,12 @@ export const incident: Incident = {
         `[ "$(ssh $host dpkg -l | grep -c "^hi.* ${PACKAGE_VERSION}")" = 3 ] || exit 0; ` +
         'done; exit 1',
       reason:
-        `On one node, kubeadm, the kubelet or kubectl isn’t on hold at ${NEW}. A routine ` +
-        '`apt-get upgrade` could then replace it without a drain, and ahead of the control plane.',
+        `On at least one node, kubeadm, kubelet or kubectl isn’t at ${NEW} or isn’t on hold. ` +
+        'Without a hold, a routine `apt-get upgrade` can replace a package before you’ve ' +
+        'upgraded the control plane or drained the node. Check each node with `dpkg -l`.',
     },
   ],
-  chapter: { title: 'Upgrade without downtime', url: '/upgrade/' },
+  chapter: { title: 'Upgrade a cluster without downtime', url: '/upgrade/' },
   source: {
     title: 'Kubernetes documentation: Upgrading kubeadm clusters',
     url: 'https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/',
@@ -94,7 +98,7 @@ export const incident: Incident = {
   causes: [
     {
       id: 'kubelets-first',
-      title: 'A package hold stopped the control plane’s upgrade, and the script carried on',
+      title: 'A held package blocked the control plane upgrade, and the script continued',
       inject: [
         {
           run: `${on('cp-1', `apt-get install -y ${pinned(['kubeadm'])}`)} || true`,
@@ -141,8 +145,9 @@ export const incident: Incident = {
         'kubeadm can’t upgrade a cluster to a minor version newer than its own. The script ' +
         'didn’t release the hold on kubeadm on `cp-1`, and didn’t stop when that step failed. ' +
         'It went on to upgrade every kubelet, so `kubectl get nodes` looked finished.\n\n' +
-        'A kubelet may be older than the API server, but never newer. Nothing broke here, but ' +
-        'the combination is unsupported: a newer kubelet can depend on APIs that the server lacks.',
+        'A kubelet may be up to three minor versions older than the API server, but never ' +
+        'newer, because it can depend on APIs that the server lacks. This time the skew broke ' +
+        `nothing.\n\n${DRAIN_OUTAGE}`,
       highlight: ['cp-1/kube-apiserver'],
       fix: [`ssh cp-1 '${install('kubeadm')}'`, `ssh cp-1 ${APPLY}`],
       restart: restartService('cp-1', 'kubelet'),
@@ -214,14 +219,15 @@ export const incident: Incident = {
         {
           run: 'ssh {host} dpkg -l',
           shows: 'ii  kubelet',
-          note: 'Only kubeadm is marked `h`. The kubelet and kubectl aren’t on hold.',
+          note: 'A held package shows `hi`, but kubelet and kubectl show `ii`.',
         },
       ],
       explanation:
         'Installing a package replaces the binary, but a running process keeps the code it ' +
         'started with. The script ended right after the installation, so the old kubelet on ' +
-        '`{host}` kept running and reporting its version. The node stayed cordoned and its ' +
-        'packages unheld, and every `shop` replica was left on the other worker.',
+        '`{host}` kept running and reporting its version. The script also never put the two ' +
+        'packages back on hold or uncordoned the node, which left every `shop` replica on the ' +
+        `other worker.\n\n${DRAIN_OUTAGE}`,
       highlight: ['{host}/kubelet'],
       fix: [
         'ssh {host} apt-mark hold kubelet kubectl',
