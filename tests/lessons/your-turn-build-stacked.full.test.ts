@@ -21,7 +21,7 @@ testAttempts('build-stacked', [
   },
 ]);
 
-test('Solve starts over after a wrong init, a join in the wrong role and a failed join', async () => {
+test('Solve recovers from a wrong init, a join in the wrong role and a failed join', async () => {
   const session = await openSession({ lesson: findLesson('build-stacked')! });
   playUpTo(session, 'init', () => undefined);
   expect(attempt(session, 'init', ['ssh cp-1 kubeadm init'])).toContain('--control-plane-endpoint');
