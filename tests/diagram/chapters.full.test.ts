@@ -52,6 +52,7 @@ test.each([
   ['backup', 'one-alone', /etcd on cp-1: split off/, /quorum: 2 of 3/],
   ['build-stacked', 'two-members', /cp-2: powered off/, /no quorum/],
   ['build-external', 'members', /etcd on etcd-\d: leader/, /quorum: 3 of 3/],
+  ['build-external', 'reset', /etcd on etcd-3: wiped, but still a member/, /quorum: 2 of 3/],
   ['certificates', 'expire', /kube-apiserver on cp-1: certificate expired/, /web-1: Running/],
 ])('the key moment of %s shows its cause and effect', async (lesson, step, cause, effect) => {
   const { highlight, view = 'architecture' } = chapters

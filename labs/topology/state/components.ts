@@ -65,6 +65,7 @@ function stateOf(host: ObservedHost, name: ComponentName, etcd: EtcdObserver): C
   const obstacle = found === 'starting' ? startFailure(host, name) : undefined;
   const status = obstacle ? 'crashing' : found;
   const exclusion = name === 'etcd' && status !== 'absent' && etcd.exclusionOf(host);
+  const isWiped = name === 'etcd' && status === 'absent' && host.isEmpty && etcd.expects(host);
   return {
     host: host.name,
     name,
@@ -72,6 +73,7 @@ function stateOf(host: ObservedHost, name: ComponentName, etcd: EtcdObserver): C
     ...(status === 'running' && detailsOf(host, name)),
     ...(obstacle && { problem: obstacle }),
     ...(exclusion && { problem: exclusion }),
+    ...(isWiped && { problem: 'wiped' }),
   };
 }
 

@@ -63,6 +63,13 @@ export class EtcdObserver {
     return isAlive && leadsAlone ? 'other cluster' : undefined;
   }
 
+  /** Whether the running cluster still counts on the member that a host last ran. */
+  expects(host: ObservedHost): boolean {
+    const member = this.#members.get(host);
+    const source = this.#source?.state === 'running' && this.source;
+    return member && source ? votersOf(source).includes(member.view.memberId) : false;
+  }
+
   /** Includes a member that has just exited, since it may be the only one with the last writes. */
   #readMembers(): Member[] {
     return this.#hosts.flatMap((host) => {

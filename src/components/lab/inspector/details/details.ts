@@ -63,7 +63,7 @@ export function hostLink(host: string): Value {
 }
 
 export function componentStatus({ name, status, role, problem }: ComponentState): Value {
-  if (status === 'absent') return { text: 'not set up' };
+  if (status === 'absent') return problem ? bad(problem) : { text: 'not set up' };
   if (status === 'crashing' && problem) return bad(problem);
   if (status !== 'running') return bad(status === 'off' ? 'powered off' : status);
   if (problem) return bad(problem);
