@@ -36,7 +36,7 @@ function* quorumChanges({ etcd: old }: ClusterState, { etcd }: ClusterState): Ge
     yield { subject: 'quorum', rank: RANK.outage, text: `etcd ${state}: ${count}.` };
   } else if (old.hasQuorum !== etcd.hasQuorum) {
     const text = etcd.hasQuorum
-      ? `etcd has quorum again: ${count}.`
+      ? `etcd has quorum: ${count}.`
       : `etcd lost quorum: ${count}, so writes fail.`;
     yield { subject: 'quorum', rank: RANK.outage, text };
   } else if (old.members !== etcd.members) {
