@@ -7,6 +7,7 @@ const add = 'ssh etcd-1 etcdctl member add etcd-3 --peer-urls=https://10.0.0.43:
 const asExisting = 'ssh etcd-3 sed -i s/new$/existing/ etcd-3.yaml';
 const start =
   "ssh etcd-3 'kubeadm init phase etcd local --config etcd-3.yaml; systemctl start kubelet'";
+const reset = 'ssh etcd-3 kubeadm reset -f';
 const learner = [issue, remove, `${add} --learner`, asExisting, start, 'sleep 10'];
 
 testAttempts('build-external', [
@@ -20,6 +21,15 @@ testAttempts('build-external', [
     lines: [issue, start, 'sleep 20'],
     refusal: 'etcd isn’t running',
     needsCleanup: true,
+  },
+  {
+    what: 'keeping the data of a start as a new cluster',
+    lines: [issue, remove, add, start, 'sleep 20', asExisting, start, 'sleep 20'],
+    refusal: 'left in `/var/lib/etcd`',
+  },
+  {
+    what: 'resetting again after a start as a new cluster',
+    lines: [issue, remove, add, start, 'sleep 20', reset, issue, asExisting, start, 'sleep 10'],
   },
   {
     what: 'copying the CA’s key',

@@ -15,6 +15,7 @@ import { words } from './words.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 const DROP_IN = '/etc/systemd/system/kubelet.service.d/20-etcd-service-manager.conf';
+const DATABASE = '/var/lib/etcd/member/snap/db';
 const MEMBER_LIST = /etcdctl\b.*\bmember\s+list\b/;
 
 function after(step: string, isSo: (view: LabView) => boolean): Start {
@@ -149,7 +150,11 @@ function checkReplaced(view: LabView): string | undefined {
   if (!view.file?.('etcd-3', manifestPath('etcd'))) return '`etcd-3` has no manifest for etcd.';
   if (!hasKubelet(host)) return '`etcd-3` has a manifest, but nothing is running it.';
   if (!memberOn(scene, 'etcd-3')) {
-    return 'etcd isn’t running on `etcd-3`. If it keeps exiting, `crictl logs` there shows why.';
+    const advice =
+      view.file?.('etcd-3', DATABASE) === undefined
+        ? 'If it keeps exiting, `crictl logs` there shows why.'
+        : 'Check `crictl logs`, and what an earlier start left in `/var/lib/etcd`.';
+    return `etcd isn’t running on \`etcd-3\`. ${advice}`;
   }
   if (!isOneCluster(scene)) {
     return 'etcd is running on `etcd-3`, but the three hosts aren’t one cluster of three voters.';

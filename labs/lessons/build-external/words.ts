@@ -34,9 +34,7 @@ export const words: LessonWords = {
       title: 'Start standalone kubelets',
       view: 'architecture',
       highlight: ['etcd'],
-      text:
-        'Install the folder `kubelet.service.d` on the three etcd hosts, and restart their ' +
-        'kubelets.',
+      text: 'Copy `kubelet.service.d` to the three etcd hosts, and restart their kubelets.',
       done: 'each etcd host has a kubelet that runs static pods without an API server.',
       hints: [
         'systemd looks for your own drop-ins under `/etc/systemd/system`.',
@@ -137,12 +135,13 @@ export const words: LessonWords = {
       view: 'architecture',
       highlight: ['etcd-3'],
       text: 'Make `etcd-3` a healthy voting member again, without copying the CA’s key to it.',
-      done: 'etcd can survive a failure again. You did by hand what `kubeadm join` does.',
+      done: 'etcd can survive a failure again. With stacked etcd, `kubeadm join` does this.',
       hints: [
         'A member that has lost its data can’t come back under its old ID. What else did the ' +
           'reset delete or stop?',
         'Remove the old member and add a new one with `etcdctl`. Issue its certificates again, ' +
-          'set `initial-cluster-state` to `existing`, write the manifest and start the kubelet.',
+          'set `initial-cluster-state` to `existing`, write the manifest and start the kubelet. ' +
+          'If etcd has already run there with `new`, reset the host again first.',
         'On `etcd-1`: `etcdctl member remove ID`, `etcdctl member add etcd-3 ' +
           '--peer-urls=https://10.0.0.43:2380` and `bash issue-certs.sh etcd-3`. On `etcd-3`: ' +
           'change `new` to `existing` in `etcd-3.yaml`, run `kubeadm init phase etcd local ' +
