@@ -32,7 +32,8 @@ export function checkKubelet(view: LabView, name: string): string | undefined {
   const node = findObject(view, `/registry/minions/${name}`);
   if (node === undefined) return `There is no node \`${name}\`.`;
   if (fieldOf(node, 'status.nodeInfo.kubeletVersion') !== LATEST_VERSION) {
-    const restart = `The old kubelet is still running on \`${name}\`. Restart it.`;
+    // A restarted kubelet takes a moment to update its Node.
+    const restart = `\`${name}\` still reports the old kubelet. Restart it if you haven’t yet.`;
     return checkPackage(view, name, 'kubelet') ?? restart;
   }
   return node.spec?.['unschedulable'] ? `\`${name}\` is still cordoned.` : undefined;

@@ -92,7 +92,7 @@ export const words: LessonWords = {
     },
     {
       id: 'control-plane',
-      title: 'Upgrade the other two',
+      title: 'Upgrade cp-2 and cp-3',
       view: 'architecture',
       highlight: ['cp-2', 'cp-3'],
       text: 'Upgrade kubeadm and then the control plane on `cp-2`. Repeat that on `cp-3`.',
@@ -110,7 +110,7 @@ export const words: LessonWords = {
     },
     {
       id: 'kubelets',
-      title: 'Upgrade their kubelets',
+      title: 'Upgrade the kubelets',
       view: 'architecture',
       highlight: ['cp-1/kubelet'],
       text:
@@ -133,12 +133,12 @@ export const words: LessonWords = {
       view: 'workloads',
       highlight: ['worker-1', 'Deployment/shop'],
       text:
-        'Run `kubeadm upgrade node` on `worker-1`. Then drain it, upgrade and restart its ' +
-        'kubelet, and uncordon it.',
+        'On `worker-1`, upgrade kubeadm and run `kubeadm upgrade node`. Then drain it, upgrade ' +
+        'and restart its kubelet, and uncordon it.',
       done: '`worker-1` runs 1.36 and accepts pods again.',
       hints: [
         'A worker needs the new kubeadm too.',
-        'The rest is the same as for the kubelets of the control-plane nodes.',
+        'Upgrade its kubelet as you did on the control-plane nodes.',
         'Run the commands in the chapter, in order.',
       ],
       solution: [...upgradeWorker('worker-1'), 'sleep 15; kubectl get nodes'],
@@ -149,9 +149,7 @@ export const words: LessonWords = {
       isUnguided: true,
       view: 'network',
       highlight: ['worker-2'],
-      text:
-        'Upgrade `worker-2` the way you did `worker-1`, without a single failed request in ' +
-        '`traffic.log`.',
+      text: 'Upgrade `worker-2` without a single failed request in `traffic.log`.',
       done: 'every node runs 1.36, and the shop stayed up while you drained the last one.',
       hints: [
         'Look at where the `shop` pods run. What will a drain do to them?',
