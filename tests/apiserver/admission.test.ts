@@ -118,7 +118,8 @@ describe('admission flags', () => {
 
   test('NodeRestriction and AlwaysPullImages are off by default', () => {
     expect([...selectPlugins([], []).enabled].sort().join(' ')).toBe(
-      'DefaultTolerationSeconds NamespaceLifecycle PodSecurity Priority ServiceAccount',
+      'CertificateApproval CertificateSigning CertificateSubjectRestriction ' +
+        'DefaultTolerationSeconds NamespaceLifecycle PodSecurity Priority ServiceAccount',
     );
   });
 
