@@ -86,7 +86,13 @@ export const incident: Incident = {
         'Starting the kubelet ends this outage. An HTTP health check hides the next one from ' +
         'clients.',
       highlight: ['haproxy', '{host}/etcd'],
-      fix: [editConfig('s/^#//'), reload, 'ssh {host} systemctl start kubelet'],
+      fix: [
+        editConfig('s/^#//'),
+        reload,
+        'ssh {host} systemctl start kubelet',
+        // After a long outage, the API server retries etcd only every two minutes.
+        'sleep 10; kubectl wait --for=condition=Ready node/{host} --timeout=5m',
+      ],
       restart: drill('{host}', 'etcd'),
       prevention:
         'Have the load balancer request `/readyz` over TLS. Test failover with an API server ' +
