@@ -45,7 +45,10 @@ export const parts: readonly Part[] = [
     label: 'Control plane',
     pages: ['wish', 'apiserver', 'etcd', 'scheduler', 'controllers', 'rollouts'],
   },
-  { label: 'Worker nodes', pages: ['kubelet', 'runtime', 'lifecycle', 'proxy', 'names', 'tunnel'] },
+  {
+    label: 'Worker nodes',
+    pages: ['kubelet', 'runtime', 'lifecycle', 'proxy', 'names', 'tunnel', 'storage'],
+  },
   {
     label: 'High availability',
     pages: ['quorum', 'leases', 'balancer', 'stacked', 'external', 'backup'],
@@ -54,7 +57,8 @@ export const parts: readonly Part[] = [
     label: 'Build and maintain',
     pages: ['build-stacked', 'build-external', 'certificates', 'upgrade'],
   },
-  { label: 'Practice', pages: ['incidents', 'playground', 'progress'] },
+  { label: 'Write your own', pages: ['write-scheduler', 'write-operator'] },
+  { label: 'Practice', pages: ['incidents', 'playground', 'your-manifests', 'progress'] },
   { label: 'Components', pages: components },
   {
     label: 'Reference',
@@ -80,6 +84,7 @@ export const unprinted: readonly string[] = [
   ...defaults,
   'incidents',
   'playground',
+  'your-manifests',
   'progress',
   'hosting',
   'webcontainer',

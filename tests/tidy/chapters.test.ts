@@ -25,7 +25,7 @@ test('reference pages are left out of the printable course', () => {
 test('the pages of a team come after the chapters of the course', () => {
   const labels = withOwn(parts, { label: 'Ours', pages: [] }).map(({ label }) => label);
   expect(labels.slice(-5)).toEqual([
-    'Build and maintain',
+    'Write your own',
     'Ours',
     'Practice',
     'Components',

@@ -20,6 +20,7 @@ const folders = [
   'command',
   'content',
   'deploy',
+  'exercises',
   'labs',
   'public',
   'scripts',
