@@ -1,6 +1,4 @@
 // Generates the text of `kubectl explain` for the types in the type table.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 
 const LINE_MAX = 98;
 
@@ -10,9 +8,9 @@ const LINE_MAX = 98;
  */
 export function makeDescriptionTable(packages, names) {
   const [docs, needed, words] = [new Map(), new Set(), new Map()];
-  for (const { folder } of packages) {
-    readDocs(docs, readFileSync(join(folder, 'types_swagger_doc_generated.go'), 'utf8'));
-    readTypes(needed, words, readFileSync(join(folder, 'types.go'), 'utf8'));
+  for (const one of packages) {
+    readDocs(docs, one.docs);
+    readTypes(needed, words, one.types);
   }
   const body = names.flatMap((name) => {
     const known = words.get(name);

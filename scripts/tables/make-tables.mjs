@@ -11,9 +11,11 @@ import { makeTypeTable } from './type-table.mjs';
  */
 export function makeTables(kinds, api, apimachinery) {
   const packages = packagesOf(kinds, api, apimachinery);
-  const { text, names } = makeTypeTable(packages, rootTypesOf(kinds));
+  const eager = kinds.filter(({ module }) => module === undefined);
+  const { text, moreText, names } = makeTypeTable(packages, rootTypesOf(eager), rootTypesOf(kinds));
   return {
     'labs/cluster/api/type-table.ts': text,
+    'labs/cluster/api/more-type-table.ts': moreText,
     'labs/host/serve/proto-table.ts': makeProtoTable(packages, names),
     'labs/shell/kubectl/commands/explain/description-table.ts': makeDescriptionTable(
       packages,

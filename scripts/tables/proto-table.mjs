@@ -1,6 +1,4 @@
 // Generates the protobuf field numbers of the types in the type table.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { wrapFields } from './table-lines.mjs';
 
 /**
@@ -10,8 +8,7 @@ import { wrapFields } from './table-lines.mjs';
 export function makeProtoTable(packages, names) {
   const structs = new Map();
   const places = new Map();
-  for (const { name: place, folder } of packages) {
-    const source = readFileSync(join(folder, 'types.go'), 'utf8');
+  for (const { name: place, types: source } of packages) {
     for (const [, name, fields] of source.matchAll(/^type (\w+) struct \{\n(.*?)^\}/gms)) {
       if (structs.has(name)) continue;
       structs.set(name, fields);

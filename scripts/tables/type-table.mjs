@@ -1,28 +1,44 @@
 // Generates the fields of the served kinds from Kubernetes' Go types.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { wrapFields } from './table-lines.mjs';
 
 /** Types that read their JSON themselves: `decode.ts` knows how. */
 const own = new Set(['Time', 'MicroTime', 'FieldsV1']);
 
-/**
- * Returns the file's text and the names of the types in it.
- * @param {readonly import('./go-packages.mjs').GoPackage[]} packages
- * @param {readonly string[]} roots
+const MORE_HEADER = `/**
+ * The types of the kinds that load on demand, in the format of \`type-table.ts\`.
+ *
+ * \`npm run tables\` writes this file.
+ *
+ * Source: k8s.io/api, release 1.36
  */
-export function makeTypeTable(packages, roots) {
+`;
+
+/**
+ * Returns the text of both files and the names of the types in them.
+ * @param {readonly import('./go-packages.mjs').GoPackage[]} packages
+ * @param {readonly string[]} roots the types of the first download
+ * @param {readonly string[]} moreRoots the types that load on demand
+ */
+export function makeTypeTable(packages, roots, moreRoots) {
   const types = new Map();
-  for (const { folder } of packages)
-    readTypes(types, readFileSync(join(folder, 'types.go'), 'utf8'));
-  const unknown = roots.find((root) => !types.has(root));
+  for (const one of packages) readTypes(types, one.types);
+  const unknown = [...roots, ...moreRoots].find((root) => !types.has(root));
   if (unknown)
     throw new Error(`The Go source has no type ${unknown}. Check its group and version.`);
   const written = new Map();
   for (const root of roots) collect(types, written, root);
-  const body = [...written].map(([name, fields]) => name + fields).join('\n');
-  const text = `${header()}export const typeTable = \`\n${body}\n\`;\n`;
-  return { text, names: [...written.keys()] };
+  const count = written.size;
+  for (const root of moreRoots) collect(types, written, root);
+  const rows = [...written].map(([name, fields]) => name + fields);
+  return {
+    text: header() + formatTable('typeTable', rows.slice(0, count)),
+    moreText: MORE_HEADER + formatTable('moreTypeTable', rows.slice(count)),
+    names: [...written.keys()],
+  };
+}
+
+function formatTable(name, rows) {
+  return `export const ${name} = \`\n${rows.join('\n')}\n\`;\n`;
 }
 
 /** Takes structs with their fields, and names for other types. Of two the first counts. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { defineKind } from '../../labs/cluster/api/kind.ts';
 import { kinds } from '../../labs/cluster/api/kinds/index.ts';
+import { moreTypeTable } from '../../labs/cluster/api/more-type-table.ts';
 import { typeTable } from '../../labs/cluster/api/type-table.ts';
 import { protoTable } from '../../labs/host/serve/proto-table.ts';
 import { descriptionTable } from '../../labs/shell/kubectl/commands/explain/description-table.ts';
@@ -38,7 +39,7 @@ function generate(kind: string, group: string): string[] {
 }
 
 it('generates all three tables from the list of kinds', () => {
-  const [types, proto, descriptions] = generate('Shelf', 'shop.k8s.io');
+  const [types, , proto, descriptions] = generate('Shelf', 'shop.k8s.io');
   expect(types).toContain('Shelf\n  spec ShelfSpec\nShelfSpec\n  size int32\n');
   expect(proto).toContain('ShelfSpec shop/v2\n  size 7*\n');
   expect(descriptions).toContain('ShelfSpec\n  size! | How much fits.\n');
@@ -50,7 +51,7 @@ it('names a kind or group that the Go source lacks', () => {
 });
 
 it('has every served kind in each table: run `npm run tables` if not', () => {
-  for (const table of [typeTable, protoTable, descriptionTable]) {
+  for (const table of [typeTable + moreTypeTable, protoTable, descriptionTable]) {
     expect(kinds.filter(({ kind }) => !new RegExp(`^${kind}\\b`, 'm').test(table))).toEqual([]);
   }
 });

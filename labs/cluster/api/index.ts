@@ -27,10 +27,12 @@ export { applyOperations, findUnknown, readOperations, type Operation } from './
 export { findJsonFault } from './json-fault.ts';
 export { decodeJson, encodeJson, inGoOrder, isFields, type Json, type JsonFields } from './json.ts';
 export {
+  completeKind,
   groupVersionOf,
   type Cell,
   type Column,
   type Kind,
+  type KindRules,
   type Subresource,
   type Verb,
 } from './kind.ts';
@@ -49,6 +51,6 @@ export { diffThreeWays, diffTwoWays } from './strategic-diff.ts';
 export { MergeError, mergeStrategically } from './strategic-merge.ts';
 export { ageOf, humanDuration, parseTimestamp } from './timestamp.ts';
 export { tolerates } from './toleration.ts';
-export { shapeOf } from './type-shape.ts';
+export { addTypes, shapeOf } from './type-shape.ts';
 export { hostPortsOf, isHostPortTaken } from './kinds/host-ports.ts';
 export { parseShared, shareParsed } from './shared-json.ts';

@@ -76,6 +76,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly ttlSeconds?: number;
   /** Most labs never have one, so its watch cache starts at the first request, not at boot. */
   readonly isCachedOnDemand?: boolean;
+  /** The on-demand module with the kind's rules. Until `loadKind` has run, it has only names. */
+  readonly module?: string;
   checkName(name: string): string[];
   setDefaults(draft: T): void;
   validate(object: T, old?: T): FieldError[];
@@ -161,6 +163,45 @@ export function defineKind<T extends KubeObject>(spec: KindSpec<T>): Kind<T> {
     ],
   };
   return kind;
+}
+
+/** What discovery and storage need to know about a kind whose rules load on demand. */
+export type KindNames = Pick<Kind, 'kind'> &
+  Required<Pick<Kind, 'module'>> &
+  Partial<
+    Pick<
+      Kind,
+      | 'group'
+      | 'plural'
+      | 'shortNames'
+      | 'categories'
+      | 'isNamespaced'
+      | 'subresources'
+      | 'storageName'
+      | 'storageVersionHash'
+    >
+  >;
+
+/** The rest of such a kind: columns, defaults, validation and so on. */
+export type KindRules<T extends KubeObject = KubeObject> = Omit<KindSpec<T>, keyof KindNames>;
+
+const incomplete = new Map<Kind, KindNames>();
+
+/** Makes a kind that has only names until `completeKind` adds its rules. */
+export function declareKind<T extends KubeObject>(names: KindNames): Kind<T> {
+  const checkName = (): never => {
+    throw new Error(`Call loadKind before validating a ${names.kind}.`);
+  };
+  const kind = defineKind<T>({ ...names, isCachedOnDemand: true, columns: [], checkName });
+  incomplete.set(kind, names);
+  return kind;
+}
+
+/** Changes the kind in place, because registries and informers already refer to it. */
+export function completeKind(kind: Kind, rules: KindRules): void {
+  const names = incomplete.get(kind);
+  if (names) Object.assign(kind, defineKind({ ...names, isCachedOnDemand: true, ...rules }));
+  incomplete.delete(kind);
 }
 
 /** Gives `to` the field of `from`, or takes it away where `from` has none. */

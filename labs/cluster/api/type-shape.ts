@@ -28,7 +28,8 @@ const shapes = new Map<string, Shape>();
 /** By struct, then by field. */
 const rules = new Map<string, Map<string, MergeRule>>();
 const NO_RULE: MergeRule = {};
-let table: ReadonlyMap<string, string> | undefined;
+const table = new Map<string, string>();
+const addedTables = new Set<string>();
 
 /**
  * What a type is made of.
@@ -98,13 +99,16 @@ function readRule(marks: readonly string[]): MergeRule {
 
 /** Each type's name, and what stands below it. */
 function readTable(): ReadonlyMap<string, string> {
-  table ??= new Map(
-    [...typeTable.matchAll(/^(\w+)( atomic)?\n((?: {2}.*\n)+)/gm)].map(
-      ([, name, atomic = '', fields]) => [
-        name!,
-        (atomic === '' ? '' : 'atomic\n') + fields!.trim(),
-      ],
-    ),
-  );
+  if (!addedTables.has(typeTable)) addTypes(typeTable);
   return table;
+}
+
+/** Adds the types of a table that was loaded on demand. */
+export function addTypes(text: string): void {
+  if (addedTables.has(text)) return;
+  addedTables.add(text);
+  for (const [, name, atomic, fields] of text.matchAll(/^(\w+)( atomic)?\n((?: {2}.*\n)+)/gm)) {
+    table.set(name!, (atomic === undefined ? '' : 'atomic\n') + fields!.trim());
+    shapes.delete(name!);
+  }
 }

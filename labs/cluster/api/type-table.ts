@@ -319,8 +319,8 @@ SecretKeySelector atomic
 FileKeySelector atomic
   volumeName string, path string, key string, optional bool
 ResourceRequirements
-  limits ResourceList, requests ResourceList, claims []ResourceClaim apply name
-ResourceClaim
+  limits ResourceList, requests ResourceList, claims []ResourceClaim_core apply name
+ResourceClaim_core
   name string, request string
 ContainerResizePolicy
   resourceName ResourceName, restartPolicy ResourceResizeRestartPolicy
@@ -848,30 +848,6 @@ CertificateSigningRequestCondition
   lastUpdateTime Time, lastTransitionTime Time
 RequestConditionType
   = string
-Lease
-  kind string, apiVersion string, metadata ObjectMeta, spec LeaseSpec
-LeaseSpec
-  holderIdentity string, leaseDurationSeconds int32, acquireTime *MicroTime, renewTime *MicroTime,
-  leaseTransitions int32, strategy CoordinatedLeaseStrategy, preferredHolder string
-CoordinatedLeaseStrategy
-  = string
-EndpointSlice
-  kind string, apiVersion string, metadata ObjectMeta, addressType AddressType,
-  endpoints []Endpoint, ports []EndpointPort
-AddressType
-  = string
-Endpoint
-  addresses []string apply -, conditions EndpointConditions, hostname string,
-  targetRef ObjectReference, deprecatedTopology map[string]string, nodeName string, zone string,
-  hints EndpointHints
-EndpointConditions
-  ready bool, serving bool, terminating bool
-EndpointHints
-  forZones []ForZone, forNodes []ForNode
-ForZone
-  name string
-ForNode
-  name string
 PodDisruptionBudget
   kind string, apiVersion string, metadata ObjectMeta, spec PodDisruptionBudgetSpec,
   status PodDisruptionBudgetStatus
@@ -904,6 +880,32 @@ Role
 PriorityClass
   kind string, apiVersion string, metadata ObjectMeta, value int32, globalDefault bool,
   description string, preemptionPolicy apiv1.PreemptionPolicy
+Lease
+  kind string, apiVersion string, metadata ObjectMeta, spec LeaseSpec
+LeaseSpec
+  holderIdentity string, leaseDurationSeconds int32, acquireTime *MicroTime, renewTime *MicroTime,
+  leaseTransitions int32, strategy CoordinatedLeaseStrategy, preferredHolder string
+CoordinatedLeaseStrategy
+  = string
+EndpointSlice
+  kind string, apiVersion string, metadata ObjectMeta, addressType AddressType,
+  endpoints []Endpoint, ports []EndpointPort_discovery
+AddressType
+  = string
+Endpoint
+  addresses []string apply -, conditions EndpointConditions, hostname string,
+  targetRef ObjectReference, deprecatedTopology map[string]string, nodeName string, zone string,
+  hints EndpointHints
+EndpointConditions
+  ready bool, serving bool, terminating bool
+EndpointHints
+  forZones []ForZone, forNodes []ForNode
+ForZone
+  name string
+ForNode
+  name string
+EndpointPort_discovery atomic
+  name string, protocol Protocol, port int32, appProtocol string
 Binding
   kind string, apiVersion string, metadata ObjectMeta, target ObjectReference
 Eviction

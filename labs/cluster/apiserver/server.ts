@@ -6,6 +6,7 @@ import {
   leaseKind,
   namespaceKind,
   priorityClassKind,
+  servedKinds,
   serviceKind,
   unknownPath,
   type Kind,
@@ -107,7 +108,7 @@ export class ApiServer {
     this.#config = config;
     this.#log = log;
     this.#storage = new Storage(client, files.transformer);
-    const stored = kinds.filter((kind) => kind.isStored);
+    const stored = servedKinds.filter((kind) => kind.isStored);
     const caches = new Map(
       stored.map((kind) => [kind, new WatchCache(process, this.#storage, kind, log)]),
     );

@@ -1,4 +1,9 @@
+import { addTypes } from '../../cluster/api/index.ts';
+import { moreTypeTable } from '../../cluster/api/more-type-table.ts';
 import { protoTable } from './proto-table.ts';
+
+// Protobuf and OpenAPI need a kind's schema before the request reaches the lab.
+addTypes(moreTypeTable);
 
 /** A field as protobuf knows it. */
 export interface ProtoField {

@@ -234,7 +234,7 @@ FileKeySelector core/v1
   volumeName 1, path 2, key 3, optional 4*
 ResourceRequirements core/v1
   limits 1, requests 2, claims 3
-ResourceClaim core/v1
+ResourceClaim_core core/v1
   name 1, request 2
 ContainerResizePolicy core/v1
   resourceName 1, restartPolicy 2
@@ -592,24 +592,6 @@ CertificateSigningRequestStatus certificates/v1
   conditions 1, certificate 2
 CertificateSigningRequestCondition certificates/v1
   type 1, status 6, reason 2, message 3, lastUpdateTime 4, lastTransitionTime 5
-Lease coordination/v1
-  metadata 1, spec 2
-LeaseSpec coordination/v1
-  holderIdentity 1*, leaseDurationSeconds 2*, acquireTime 3*, renewTime 4*, leaseTransitions 5*,
-  strategy 6*, preferredHolder 7*
-EndpointSlice discovery/v1
-  metadata 1, addressType 4, endpoints 2, ports 3
-Endpoint discovery/v1
-  addresses 1, conditions 2, hostname 3*, targetRef 4*, deprecatedTopology 5, nodeName 6*, zone 7*,
-  hints 8*
-EndpointConditions discovery/v1
-  ready 1*, serving 2*, terminating 3*
-EndpointHints discovery/v1
-  forZones 1, forNodes 2
-ForZone discovery/v1
-  name 1
-ForNode discovery/v1
-  name 1
 PodDisruptionBudget policy/v1
   metadata 1, spec 2, status 3
 PodDisruptionBudgetSpec policy/v1
@@ -635,6 +617,26 @@ Role rbac/v1
   metadata 1, rules 2
 PriorityClass scheduling/v1
   metadata 1, value 2, globalDefault 3, description 4, preemptionPolicy 5*
+Lease coordination/v1
+  metadata 1, spec 2
+LeaseSpec coordination/v1
+  holderIdentity 1*, leaseDurationSeconds 2*, acquireTime 3*, renewTime 4*, leaseTransitions 5*,
+  strategy 6*, preferredHolder 7*
+EndpointSlice discovery/v1
+  metadata 1, addressType 4, endpoints 2, ports 3
+Endpoint discovery/v1
+  addresses 1, conditions 2, hostname 3*, targetRef 4*, deprecatedTopology 5, nodeName 6*, zone 7*,
+  hints 8*
+EndpointConditions discovery/v1
+  ready 1*, serving 2*, terminating 3*
+EndpointHints discovery/v1
+  forZones 1, forNodes 2
+ForZone discovery/v1
+  name 1
+ForNode discovery/v1
+  name 1
+EndpointPort_discovery discovery/v1
+  name 1*, protocol 2*, port 3*, appProtocol 4*
 Binding core/v1
   metadata 1, target 2
 Eviction policy/v1
@@ -658,4 +660,387 @@ ScaleSpec autoscaling/v1
   replicas 1
 ScaleStatus autoscaling/v1
   replicas 1, selector 2
+LimitRange core/v1
+  metadata 1, spec 2
+LimitRangeSpec core/v1
+  limits 1
+LimitRangeItem core/v1
+  type 1, max 2, min 3, default 4, defaultRequest 5, maxLimitRequestRatio 6
+PersistentVolumeClaim core/v1
+  metadata 1, spec 2, status 3
+PersistentVolumeClaimStatus core/v1
+  phase 1, accessModes 2, capacity 3, conditions 4, allocatedResources 5,
+  allocatedResourceStatuses 7, currentVolumeAttributesClassName 8*, modifyVolumeStatus 9*
+PersistentVolumeClaimCondition core/v1
+  type 1, status 2, lastProbeTime 3, lastTransitionTime 4, reason 5, message 6
+ModifyVolumeStatus core/v1
+  targetVolumeAttributesClassName 1, status 2
+PersistentVolume core/v1
+  metadata 1, spec 2, status 3
+PersistentVolumeSpec core/v1
+  capacity 1, .PersistentVolumeSource 2, accessModes 3, claimRef 4*,
+  persistentVolumeReclaimPolicy 5, storageClassName 6, mountOptions 7, volumeMode 8*,
+  nodeAffinity 9*, volumeAttributesClassName 10*
+PersistentVolumeSource core/v1
+  gcePersistentDisk 1*, awsElasticBlockStore 2*, hostPath 3*, glusterfs 4*, nfs 5*, rbd 6*,
+  iscsi 7*, cinder 8*, cephfs 9*, fc 10*, flocker 11*, flexVolume 12*, azureFile 13*,
+  vsphereVolume 14*, quobyte 15*, azureDisk 16*, photonPersistentDisk 17*, portworxVolume 18*,
+  scaleIO 19*, local 20*, storageos 21*, csi 22*
+GlusterfsPersistentVolumeSource core/v1
+  endpoints 1, path 2, readOnly 3, endpointsNamespace 4*
+RBDPersistentVolumeSource core/v1
+  monitors 1, image 2, fsType 3, pool 4, user 5, keyring 6, secretRef 7*, readOnly 8
+SecretReference core/v1
+  name 1, namespace 2
+ISCSIPersistentVolumeSource core/v1
+  targetPortal 1, iqn 2, lun 3, iscsiInterface 4, fsType 5, readOnly 6, portals 7,
+  chapAuthDiscovery 8, chapAuthSession 11, secretRef 10*, initiatorName 12*
+CinderPersistentVolumeSource core/v1
+  volumeID 1, fsType 2, readOnly 3, secretRef 4*
+CephFSPersistentVolumeSource core/v1
+  monitors 1, path 2, user 3, secretFile 4, secretRef 5*, readOnly 6
+FlexPersistentVolumeSource core/v1
+  driver 1, fsType 2, secretRef 3*, readOnly 4, options 5
+AzureFilePersistentVolumeSource core/v1
+  secretName 1, shareName 2, readOnly 3, secretNamespace 4*
+ScaleIOPersistentVolumeSource core/v1
+  gateway 1, system 2, secretRef 3*, sslEnabled 4, protectionDomain 5, storagePool 6,
+  storageMode 7, volumeName 8, fsType 9, readOnly 10
+LocalVolumeSource core/v1
+  path 1, fsType 2*
+StorageOSPersistentVolumeSource core/v1
+  volumeName 1, volumeNamespace 2, fsType 3, readOnly 4, secretRef 5*
+CSIPersistentVolumeSource core/v1
+  driver 1, volumeHandle 2, readOnly 3, fsType 4, volumeAttributes 5,
+  controllerPublishSecretRef 6*, nodeStageSecretRef 7*, nodePublishSecretRef 8*,
+  controllerExpandSecretRef 9*, nodeExpandSecretRef 10*
+VolumeNodeAffinity core/v1
+  required 1*
+PersistentVolumeStatus core/v1
+  phase 1, message 2, reason 3, lastPhaseTransitionTime 4*
+PodTemplate core/v1
+  metadata 1, template 2
+ReplicationController core/v1
+  metadata 1, spec 2, status 3
+ReplicationControllerSpec core/v1
+  replicas 1*, minReadySeconds 4, selector 2, template 3*
+ReplicationControllerStatus core/v1
+  replicas 1, fullyLabeledReplicas 2, readyReplicas 4, availableReplicas 5, observedGeneration 3,
+  conditions 6
+ReplicationControllerCondition core/v1
+  type 1, status 2, lastTransitionTime 3, reason 4, message 5
+ResourceQuota core/v1
+  metadata 1, spec 2, status 3
+ResourceQuotaSpec core/v1
+  hard 1, scopes 2, scopeSelector 3*
+ScopeSelector core/v1
+  matchExpressions 1
+ScopedResourceSelectorRequirement core/v1
+  scopeName 1, operator 2, values 3
+ResourceQuotaStatus core/v1
+  hard 1, used 2
+StatefulSet apps/v1
+  metadata 1, spec 2, status 3
+StatefulSetSpec apps/v1
+  replicas 1*, selector 2*, template 3, volumeClaimTemplates 4, serviceName 5,
+  podManagementPolicy 6, updateStrategy 7, revisionHistoryLimit 8*, minReadySeconds 9,
+  persistentVolumeClaimRetentionPolicy 10*, ordinals 11*
+StatefulSetUpdateStrategy apps/v1
+  type 1, rollingUpdate 2*
+RollingUpdateStatefulSetStrategy apps/v1
+  partition 1*, maxUnavailable 2*
+StatefulSetPersistentVolumeClaimRetentionPolicy apps/v1
+  whenDeleted 1, whenScaled 2
+StatefulSetOrdinals apps/v1
+  start 1
+StatefulSetStatus apps/v1
+  observedGeneration 1, replicas 2, readyReplicas 3, currentReplicas 4, updatedReplicas 5,
+  currentRevision 6, updateRevision 7, collisionCount 9*, conditions 10, availableReplicas 11
+StatefulSetCondition apps/v1
+  type 1, status 2, lastTransitionTime 3, reason 4, message 5
+IngressClass networking/v1
+  metadata 1, spec 2
+IngressClassSpec networking/v1
+  controller 1, parameters 2*
+IngressClassParametersReference networking/v1
+  apiGroup 1*, kind 2, name 3, scope 4*, namespace 5*
+Ingress networking/v1
+  metadata 1, spec 2, status 3
+IngressSpec networking/v1
+  ingressClassName 4*, defaultBackend 1*, tls 2, rules 3
+IngressBackend networking/v1
+  service 4*, resource 3*
+IngressServiceBackend networking/v1
+  name 1, port 2
+ServiceBackendPort networking/v1
+  name 1, number 2
+IngressTLS networking/v1
+  hosts 1, secretName 2
+IngressRule networking/v1
+  host 1, .IngressRuleValue 2
+IngressRuleValue networking/v1
+  http 1*
+HTTPIngressRuleValue networking/v1
+  paths 1
+HTTPIngressPath networking/v1
+  path 1, pathType 3*, backend 2
+IngressStatus networking/v1
+  loadBalancer 1
+IngressLoadBalancerStatus networking/v1
+  ingress 1
+IngressLoadBalancerIngress networking/v1
+  ip 1, hostname 2, ports 4
+IngressPortStatus networking/v1
+  port 1, protocol 2, error 3*
+NetworkPolicy networking/v1
+  metadata 1, spec 2
+NetworkPolicySpec networking/v1
+  podSelector 1, ingress 2, egress 3, policyTypes 4
+NetworkPolicyIngressRule networking/v1
+  ports 1, from 2
+NetworkPolicyPort networking/v1
+  protocol 1*, port 2*, endPort 3*
+NetworkPolicyPeer networking/v1
+  podSelector 1*, namespaceSelector 2*, ipBlock 3*
+IPBlock networking/v1
+  cidr 1, except 2
+NetworkPolicyEgressRule networking/v1
+  ports 1, to 2
+CSIDriver storage/v1
+  metadata 1, spec 2
+CSIDriverSpec storage/v1
+  attachRequired 1*, podInfoOnMount 2*, volumeLifecycleModes 3, storageCapacity 4*,
+  fsGroupPolicy 5*, tokenRequests 6, requiresRepublish 7*, seLinuxMount 8*,
+  nodeAllocatableUpdatePeriodSeconds 9*, serviceAccountTokenInSecrets 10*,
+  preventPodSchedulingIfMissing 11*
+TokenRequest_storage storage/v1
+  audience 1, expirationSeconds 2*
+CSINode storage/v1
+  metadata 1, spec 2
+CSINodeSpec storage/v1
+  drivers 1
+CSINodeDriver storage/v1
+  name 1, nodeID 2, topologyKeys 3, allocatable 4*
+VolumeNodeResources storage/v1
+  count 1*
+CSIStorageCapacity storage/v1
+  metadata 1, nodeTopology 2*, storageClassName 3, capacity 4*, maximumVolumeSize 5*
+StorageClass storage/v1
+  metadata 1, provisioner 2, parameters 3, reclaimPolicy 4*, mountOptions 5,
+  allowVolumeExpansion 6*, volumeBindingMode 7*, allowedTopologies 8
+TopologySelectorTerm core/v1
+  matchLabelExpressions 1
+TopologySelectorLabelRequirement core/v1
+  key 1, values 2
+VolumeAttachment storage/v1
+  metadata 1, spec 2, status 3
+VolumeAttachmentSpec storage/v1
+  attacher 1, source 2, nodeName 3
+VolumeAttachmentSource storage/v1
+  persistentVolumeName 1*, inlineVolumeSpec 2*
+VolumeAttachmentStatus storage/v1
+  attached 1, attachmentMetadata 2, attachError 3*, detachError 4*
+VolumeError storage/v1
+  time 1, message 2, errorCode 3*
+VolumeAttributesClass storage/v1
+  metadata 1, driverName 2, parameters 3
+MutatingAdmissionPolicy admissionregistration/v1
+  metadata 1, spec 2
+MutatingAdmissionPolicySpec admissionregistration/v1
+  paramKind 1*, matchConstraints 2*, variables 3, mutations 4, failurePolicy 5*, matchConditions 6,
+  reinvocationPolicy 7
+ParamKind admissionregistration/v1
+  apiVersion 1, kind 2
+MatchResources admissionregistration/v1
+  namespaceSelector 1*, objectSelector 2*, resourceRules 3, excludeResourceRules 4, matchPolicy 7*
+NamedRuleWithOperations admissionregistration/v1
+  resourceNames 1, .RuleWithOperations 2
+RuleWithOperations admissionregistration/v1
+  operations 1, .Rule 2
+Rule admissionregistration/v1
+  apiGroups 1, apiVersions 2, resources 3, scope 4*
+Variable admissionregistration/v1
+  name 1, expression 2
+Mutation admissionregistration/v1
+  patchType 2, applyConfiguration 3*, jsonPatch 4*
+ApplyConfiguration admissionregistration/v1
+  expression 1
+JSONPatch admissionregistration/v1
+  expression 1
+MatchCondition admissionregistration/v1
+  name 1, expression 2
+MutatingAdmissionPolicyBinding admissionregistration/v1
+  metadata 1, spec 2
+MutatingAdmissionPolicyBindingSpec admissionregistration/v1
+  policyName 1, paramRef 2*, matchResources 3*
+ParamRef admissionregistration/v1
+  name 1, namespace 2, selector 3*, parameterNotFoundAction 4*
+MutatingWebhookConfiguration admissionregistration/v1
+  metadata 1, webhooks 2
+MutatingWebhook admissionregistration/v1
+  name 1, clientConfig 2, rules 3, failurePolicy 4*, matchPolicy 9*, namespaceSelector 5*,
+  objectSelector 11*, sideEffects 6*, timeoutSeconds 7*, admissionReviewVersions 8,
+  reinvocationPolicy 10*, matchConditions 12
+WebhookClientConfig admissionregistration/v1
+  url 3*, service 1*, caBundle 2
+ServiceReference admissionregistration/v1
+  namespace 1, name 2, path 3*, port 4*
+ValidatingAdmissionPolicy admissionregistration/v1
+  metadata 1, spec 2, status 3
+ValidatingAdmissionPolicySpec admissionregistration/v1
+  paramKind 1*, matchConstraints 2*, validations 3, failurePolicy 4*, auditAnnotations 5,
+  matchConditions 6, variables 7
+Validation admissionregistration/v1
+  expression 1, message 2, reason 3*, messageExpression 4
+AuditAnnotation admissionregistration/v1
+  key 1, valueExpression 2
+ValidatingAdmissionPolicyStatus admissionregistration/v1
+  observedGeneration 1, typeChecking 2*, conditions 3
+TypeChecking admissionregistration/v1
+  expressionWarnings 1
+ExpressionWarning admissionregistration/v1
+  fieldRef 2, warning 3
+ValidatingAdmissionPolicyBinding admissionregistration/v1
+  metadata 1, spec 2
+ValidatingAdmissionPolicyBindingSpec admissionregistration/v1
+  policyName 1, paramRef 2*, matchResources 3*, validationActions 4
+ValidatingWebhookConfiguration admissionregistration/v1
+  metadata 1, webhooks 2
+ValidatingWebhook admissionregistration/v1
+  name 1, clientConfig 2, rules 3, failurePolicy 4*, matchPolicy 9*, namespaceSelector 5*,
+  objectSelector 10*, sideEffects 6*, timeoutSeconds 7*, admissionReviewVersions 8,
+  matchConditions 11
+RuntimeClass node/v1
+  metadata 1, handler 2, overhead 3*, scheduling 4*
+Overhead node/v1
+  podFixed 1
+Scheduling node/v1
+  nodeSelector 1, tolerations 2
+DeviceClass resource/v1
+  metadata 1, spec 2
+DeviceClassSpec resource/v1
+  selectors 1, config 2, extendedResourceName 4*
+DeviceSelector resource/v1
+  cel 1*
+CELDeviceSelector resource/v1
+  expression 1
+DeviceClassConfiguration resource/v1
+  .DeviceConfiguration 1
+DeviceConfiguration resource/v1
+  opaque 1*
+OpaqueDeviceConfiguration resource/v1
+  driver 1, parameters 2
+ResourceClaim resource/v1
+  metadata 1, spec 2, status 3
+ResourceClaimSpec resource/v1
+  devices 1
+DeviceClaim resource/v1
+  requests 1, constraints 2, config 3
+DeviceRequest resource/v1
+  name 1, exactly 2*, firstAvailable 3
+ExactDeviceRequest resource/v1
+  deviceClassName 1, selectors 2, allocationMode 3, count 4, adminAccess 5*, tolerations 6,
+  capacity 7*
+DeviceToleration resource/v1
+  key 1, operator 2, value 3, effect 4, tolerationSeconds 5*
+CapacityRequirements resource/v1
+  requests 1
+DeviceSubRequest resource/v1
+  name 1, deviceClassName 2, selectors 3, allocationMode 4, count 5, tolerations 6, capacity 7*
+DeviceConstraint resource/v1
+  requests 1, matchAttribute 2*, distinctAttribute 3*
+DeviceClaimConfiguration resource/v1
+  requests 1, .DeviceConfiguration 2
+ResourceClaimStatus resource/v1
+  allocation 1*, reservedFor 2, devices 4
+AllocationResult resource/v1
+  devices 1, nodeSelector 3*, allocationTimestamp 5*
+DeviceAllocationResult resource/v1
+  results 1, config 2
+DeviceRequestAllocationResult resource/v1
+  request 1, driver 2, pool 3, device 4, adminAccess 5*, tolerations 6, bindingConditions 7,
+  bindingFailureConditions 8, shareID 9*, consumedCapacity 10
+DeviceAllocationConfiguration resource/v1
+  source 1, requests 2, .DeviceConfiguration 3
+ResourceClaimConsumerReference resource/v1
+  apiGroup 1, resource 3, name 4, uid 5
+AllocatedDeviceStatus resource/v1
+  driver 1, pool 2, device 3, shareID 7*, conditions 4, data 5*, networkData 6*
+NetworkDeviceData resource/v1
+  interfaceName 1, ips 2, hardwareAddress 3
+ResourceClaimTemplate resource/v1
+  metadata 1, spec 2
+ResourceClaimTemplateSpec resource/v1
+  metadata 1, spec 2
+ResourceSlice resource/v1
+  metadata 1, spec 2
+ResourceSliceSpec resource/v1
+  driver 1, pool 2, nodeName 3*, nodeSelector 4*, allNodes 5*, devices 6,
+  perDeviceNodeSelection 7*, sharedCounters 8
+ResourcePool resource/v1
+  name 1, generation 2, resourceSliceCount 3
+Device resource/v1
+  name 1, attributes 2, capacity 3, consumesCounters 4, nodeName 5*, nodeSelector 6*, allNodes 7*,
+  taints 8, bindsToNode 9*, bindingConditions 10, bindingFailureConditions 11,
+  allowMultipleAllocations 12*, nodeAllocatableResourceMappings 13
+DeviceAttribute resource/v1
+  int 2*, bool 3*, string 4*, version 5*, ints 6, bools 7, strings 8, versions 9
+DeviceCapacity resource/v1
+  value 1, requestPolicy 2*
+CapacityRequestPolicy resource/v1
+  default 1*, validValues 3, validRange 4*
+CapacityRequestPolicyRange resource/v1
+  min 1*, max 2*, step 3*
+DeviceCounterConsumption resource/v1
+  counterSet 1, counters 2
+Counter resource/v1
+  value 1
+DeviceTaint resource/v1
+  key 1, value 2, effect 3, timeAdded 4*
+NodeAllocatableResourceMapping resource/v1
+  capacityKey 1*, allocationMultiplier 2*
+CounterSet resource/v1
+  name 1, counters 2
+FlowSchema flowcontrol/v1
+  metadata 1, spec 2, status 3
+FlowSchemaSpec flowcontrol/v1
+  priorityLevelConfiguration 1, matchingPrecedence 2, distinguisherMethod 3*, rules 4
+PriorityLevelConfigurationReference flowcontrol/v1
+  name 1
+FlowDistinguisherMethod flowcontrol/v1
+  type 1
+PolicyRulesWithSubjects flowcontrol/v1
+  subjects 1, resourceRules 2, nonResourceRules 3
+Subject_flowcontrol flowcontrol/v1
+  kind 1, user 2*, group 3*, serviceAccount 4*
+UserSubject flowcontrol/v1
+  name 1
+GroupSubject flowcontrol/v1
+  name 1
+ServiceAccountSubject flowcontrol/v1
+  namespace 1, name 2
+ResourcePolicyRule flowcontrol/v1
+  verbs 1, apiGroups 2, resources 3, clusterScope 4, namespaces 5
+NonResourcePolicyRule flowcontrol/v1
+  verbs 1, nonResourceURLs 6
+FlowSchemaStatus flowcontrol/v1
+  conditions 1
+FlowSchemaCondition flowcontrol/v1
+  type 1, status 2, lastTransitionTime 3, reason 4, message 5
+PriorityLevelConfiguration flowcontrol/v1
+  metadata 1, spec 2, status 3
+PriorityLevelConfigurationSpec flowcontrol/v1
+  type 1, limited 2*, exempt 3*
+LimitedPriorityLevelConfiguration flowcontrol/v1
+  nominalConcurrencyShares 1*, limitResponse 2, lendablePercent 3*, borrowingLimitPercent 4*
+LimitResponse flowcontrol/v1
+  type 1, queuing 2*
+QueuingConfiguration flowcontrol/v1
+  queues 1, handSize 2, queueLengthLimit 3
+ExemptPriorityLevelConfiguration flowcontrol/v1
+  nominalConcurrencyShares 1*, lendablePercent 2*
+PriorityLevelConfigurationStatus flowcontrol/v1
+  conditions 1
+PriorityLevelConfigurationCondition flowcontrol/v1
+  type 1, status 2, lastTransitionTime 3, reason 4, message 5
 `;

@@ -5,7 +5,9 @@
  * printer and a pile of validation. Here all that sets a kind apart stands in one value, and one
  * registry serves them all. To add a kind is to add a file and a line below.
  *
- * What is left out: the kinds that no lab needs so far, and conversion between versions.
+ * Kinds that most labs never use have only their names here. The rest is in `../rules/`.
+ *
+ * What is left out: alpha and beta versions, and the few kinds in kubectl's `absent-kinds.ts`.
  */
 import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
@@ -33,6 +35,15 @@ import { clusterRoleKind, roleKind } from './role.ts';
 import { secretKind } from './secret.ts';
 import { serviceKind } from './service.ts';
 import { serviceAccountKind } from './service-account.ts';
+import { inertKinds } from './inert-kind-table.ts';
+import { persistentVolumeKind } from './persistent-volume.ts';
+import { persistentVolumeClaimKind } from './persistent-volume-claim.ts';
+import { storageClassKind } from './storage-class.ts';
+import { statefulSetKind } from './stateful-set.ts';
+import { replicationControllerKind } from './replication-controller.ts';
+import { resourceQuotaKind } from './resource-quota.ts';
+import { limitRangeKind } from './limit-range.ts';
+import { usedKindKind } from './used-kind.ts';
 
 export type * from './affinity.ts';
 export * from './certificate-signing-request.ts';
@@ -128,6 +139,27 @@ export { scaleKind, scaleOf, type Scale } from './scale.ts';
 export { secretKind, type Secret } from './secret.ts';
 export { formatPorts, serviceKind, type Service, type ServicePort } from './service.ts';
 export { serviceAccountKind, serviceAccountUser, type ServiceAccount } from './service-account.ts';
+export * from './persistent-volume.ts';
+export * from './persistent-volume-claim.ts';
+export * from './storage-class.ts';
+export * from './stateful-set.ts';
+export * from './replication-controller.ts';
+export * from './resource-quota.ts';
+export * from './limit-range.ts';
+export * from './used-kind.ts';
+export { inertKinds };
+
+/** API groups in the order of discovery, which decides between resources of the same name. */
+const groupOrder = (
+  ' apps authentication authorization autoscaling batch certificates networking policy rbac ' +
+  'storage admissionregistration apiextensions scheduling coordination node discovery resource ' +
+  'flowcontrol'
+).split(' ');
+
+function compareKinds(a: Kind, b: Kind): number {
+  const rank = ({ group }: Kind): number => groupOrder.indexOf(group.split('.')[0]!);
+  return rank(a) - rank(b) || (a.plural < b.plural ? -1 : 1);
+}
 
 /** In the order of discovery. */
 export const kinds: readonly Kind[] = [
@@ -157,11 +189,22 @@ export const kinds: readonly Kind[] = [
   roleBindingKind,
   roleKind,
   priorityClassKind,
-];
+  persistentVolumeKind,
+  persistentVolumeClaimKind,
+  storageClassKind,
+  statefulSetKind,
+  replicationControllerKind,
+  resourceQuotaKind,
+  limitRangeKind,
+  ...inertKinds,
+].sort(compareKinds);
+
+/** Everything that has a URL, including what discovery doesn't list. */
+export const servedKinds: readonly Kind[] = [...kinds, usedKindKind];
 
 /** Finds a kind by its resource's name. */
 export function findResource(group: string, version: string, plural: string): Kind | undefined {
-  return kinds.find(
+  return servedKinds.find(
     (kind) => kind.group === group && kind.version === version && kind.plural === plural,
   );
 }

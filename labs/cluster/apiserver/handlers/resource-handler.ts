@@ -16,6 +16,7 @@ import type { Task } from '../../kernel/index.ts';
 import { applyPatch } from './apply-patch.ts';
 import { decodeBody } from './decode.ts';
 import { list } from '../registry/list.ts';
+import { prepareKind } from './prepare-kind.ts';
 import { readPatch } from './patch.ts';
 import { answerWith } from '../pipeline/pipeline.ts';
 import { readDeleteOptions, type DeleteOptions } from '../registry/deletion.ts';
@@ -61,7 +62,8 @@ export function* handleResource(
   const needsName = ['get', 'update', 'patch', 'delete', 'create'].includes(info.verb);
   if (!handle || (needsName && isMisplaced)) return answerWith(methodNotAllowed());
   if (readView(request) === undefined) return answerWith(NOT_ACCEPTABLE);
-  if (kind.isCachedOnDemand) yield* registry.cache.start(request.deadlineUs);
+  const failed = kind.isCachedOnDemand && (yield* prepareKind(registry, request, registries));
+  if (failed) return answerWith(failed);
   return yield* handle(registry, request, registries);
 }
 

@@ -27,6 +27,7 @@ import {
   type ControllerContext,
 } from '../../client/controller/index.ts';
 import { allSynced } from '../../client/informer/shared-informers.ts';
+import { onKindUsed } from '../../client/on-demand-kinds/index.ts';
 import { failureText, isFailure, ResourceClient, type Result } from '../../client/rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
 import { isGoing, OwnerGraph, ownersOf, type Item } from './graph.ts';
@@ -44,10 +45,9 @@ export const garbageCollectorController: Controller = {
   *start(context) {
     const graph = new OwnerGraph();
     const queue = new WorkQueue(context.process);
-    const watched = kinds.filter(isWatched);
-    const informers = watched.map((kind) => context.informers.of(kind));
-    yield* allSynced(...informers);
-    for (const [at, kind] of watched.entries()) {
+    const watched = kinds.filter((kind) => isWatched(kind) && kind.module === undefined);
+    yield* allSynced(...watched.map((kind) => context.informers.of(kind)));
+    const follow = (kind: Kind): void => {
       const onAdd = (object: KubeObject): void => {
         const item = { kind, object };
         graph.set(item);
@@ -63,8 +63,10 @@ export const garbageCollectorController: Controller = {
         // Who waits for this one to go may go now.
         for (const owner of ownerReferences) if (graph.get(owner.uid)) queue.add(owner.uid);
       };
-      informers[at]!.onEvent({ onAdd, onUpdate, onDelete });
-    }
+      context.informers.of(kind).onEvent({ onAdd, onUpdate, onDelete });
+    };
+    watched.forEach(follow);
+    onKindUsed(context.informers, kinds, follow);
     for (;;) {
       const uid = yield* queue.get();
       const item = graph.get(uid);

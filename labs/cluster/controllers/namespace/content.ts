@@ -1,4 +1,13 @@
-import { isStatus, kinds, podKind, type Kind, type KubeObject, type Pod } from '../../api/index.ts';
+import {
+  isStatus,
+  kinds,
+  podKind,
+  qualifiedResourceOf,
+  usedKindKind,
+  type Kind,
+  type KubeObject,
+  type Pod,
+} from '../../api/index.ts';
 import { isTerminal } from '../../client/pod-control/index.ts';
 import {
   decodeResponse,
@@ -33,7 +42,11 @@ export function* deleteContent(client: RestClient, namespace: string, age: numbe
   const content: Content = { seconds: 0, objects: new Map(), finalizers: new Map(), errors: [] };
   yield* deleteAll(client, podKind, namespace, age, content);
   if (content.objects.size > 0 || content.errors.length > 0) return content;
+  const marks = yield* new ResourceClient(client, usedKindKind).list();
+  if (isFailure(marks)) return { ...content, errors: [failureText(marks)] };
+  const used = new Set(marks.items.map(({ metadata }) => metadata.name));
   for (const kind of kinds) {
+    if (kind.module !== undefined && !used.has(qualifiedResourceOf(kind))) continue;
     if (!kind.isNamespaced || kind === podKind || !kind.verbs.includes('deletecollection'))
       continue;
     yield* deleteAll(client, kind, namespace, age, content);

@@ -1,10 +1,14 @@
-import { kinds } from '../../../cluster/api/index.ts';
+import { addTypes, kinds } from '../../../cluster/api/index.ts';
+import { moreTypeTable } from '../../../cluster/api/more-type-table.ts';
 import type { Completion, Question } from '../../completion.ts';
 import { commands } from './commands.ts';
 import { completeFields } from '../commands/explain/index.ts';
 import { globalFlags } from './flags.ts';
 
 /** Resources that the word after these verbs may name. */
+// Completion can't wait for a schema to load.
+addTypes(moreTypeTable);
+
 const resources = kinds.flatMap(({ plural, shortNames }) => [plural, ...shortNames]);
 
 /** Commands whose words are a type and then names, or `TYPE/NAME`. */

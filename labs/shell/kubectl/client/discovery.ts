@@ -1,3 +1,5 @@
+import { findResource, kindOf } from '../../../cluster/api/index.ts';
+import { loadKind } from '../../../cluster/client/on-demand-kinds/index.ts';
 import { decodeJson, escapeUrl } from '../../../cluster/api/index.ts';
 import { formatKlogLine } from '../../../cluster/logging/klog.ts';
 import { HOUR, SECOND, type Process, type Task } from '../../../cluster/kernel/index.ts';
@@ -101,12 +103,12 @@ export class Discovery {
     const resources = yield* this.#retry(() => this.resources());
     if (resources instanceof Failure) return resources;
     const found = match(resources, word);
-    if (found) return found;
+    if (found) return yield* withSchema(found);
     if (!this.#isFresh) {
       const fresh = yield* this.refresh();
       if (fresh instanceof Failure) return fresh;
       const now = match(fresh, word);
-      if (now) return now;
+      if (now) return yield* withSchema(now);
     }
     const note = noteAbsentResource(...parseResource(word));
     return new Failure(`the server doesn't have a resource type "${word}"${note}`);
@@ -117,6 +119,7 @@ export class Discovery {
     const fits = (one: Resource): boolean => one.kind === kind && groupVersion(one) === apiVersion;
     const resources = yield* this.#retry(() => this.resources());
     if (resources instanceof Failure) return resources;
+    yield* loadKind(kindOf({ apiVersion, kind, metadata: {} }));
     const found = resources.find(fits);
     if (found || this.#isFresh) return found;
     const fresh = yield* this.refresh();
@@ -210,4 +213,10 @@ function match(resources: readonly Resource[], word: string): Resource | undefin
       [one.name, one.singular, one.kind.toLowerCase(), ...one.shortNames].includes(name) &&
       one.group.startsWith(group),
   );
+}
+
+/** kubectl needs a kind's schema to compute patches and to explain it. */
+function* withSchema(resource: Resource): Task<Resource> {
+  yield* loadKind(findResource(resource.group, resource.version, resource.name));
+  return resource;
 }

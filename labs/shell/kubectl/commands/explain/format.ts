@@ -12,7 +12,8 @@ function nameOfType(type: string): string {
   const shape = shapeOf(type);
   if (shape.is === 'list') return `[]${nameOfType(shape.of)}`;
   if (shape.is === 'map') return `map[string]${nameOfType(shape.of)}`;
-  if (shape.is === 'struct') return type;
+  // The tables add a suffix to a name that two API groups use.
+  if (shape.is === 'struct') return type.replace(/_.*/, '');
   if (shape.is === 'bool') return 'boolean';
   if (shape.is === 'int32' || shape.is === 'int64') return 'integer';
   if (shape.is === 'own' && !type.endsWith('Time')) return type.replace(/^.*\./, '');

@@ -1,0 +1,45 @@
+import {
+  groupVersionOf,
+  inertKinds,
+  isStatus,
+  qualifiedResourceOf,
+  usedKindKind,
+  type Kind,
+  type Status,
+} from '../../api/index.ts';
+import { loadKind } from '../../client/on-demand-kinds/index.ts';
+import type { Task } from '../../kernel/index.ts';
+import type { ApiRequest } from '../pipeline/request.ts';
+import type { Registry } from '../registry/registry.ts';
+
+/** Gets a kind that is cached on demand ready for a request. */
+export function* prepareKind(
+  { kind, cache }: Registry,
+  request: ApiRequest,
+  registries: ReadonlyMap<Kind, Registry>,
+): Task<Status | undefined> {
+  const { info, query, deadlineUs, warnings } = request;
+  yield* loadKind(kind);
+  yield* cache.start(deadlineUs);
+  if (kind.module === undefined || !['create', 'update', 'patch'].includes(info.verb))
+    return undefined;
+  if (inertKinds.includes(kind)) {
+    warnings.push(`the lab stores ${kind.kind} objects, but nothing in it acts on them`);
+  }
+  if (query.has('dryRun')) return undefined;
+  return yield* markUsed(registries.get(usedKindKind)!, kind, deadlineUs);
+}
+
+/** The mark is stored before the object, so that a crash can't leave an object unwatched. */
+function* markUsed(marks: Registry, kind: Kind, deadlineUs: number): Task<Status | undefined> {
+  const name = qualifiedResourceOf(kind);
+  const key = marks.key('', name);
+  if (marks.cache.get(key)) return undefined;
+  const mark = {
+    apiVersion: groupVersionOf(usedKindKind),
+    kind: usedKindKind.kind,
+    metadata: { name },
+  };
+  const stored = yield* marks.storage.create(key, mark, deadlineUs);
+  return stored && isStatus(stored) ? stored : undefined;
+}

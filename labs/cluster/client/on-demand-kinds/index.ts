@@ -1,0 +1,60 @@
+/**
+ * Kinds that most labs never use, such as StatefulSet or Ingress.
+ *
+ * Only their names are in the first download. `loadKind` adds the schema and rules of one. Nothing
+ * watches them at boot: before the first write to such a kind, the API server stores a UsedKind
+ * named after it, and components watch those to learn when to start an informer.
+ *
+ * Differs: real components watch every kind that they handle from the start
+ */
+import {
+  addTypes,
+  completeKind,
+  qualifiedResourceOf,
+  usedKindKind,
+  type Kind,
+  type KindRules,
+} from '../../api/index.ts';
+import type * as moreTypes from '../../api/more-type-table.ts';
+import { Condition, loadModule, wait, type Task } from '../../kernel/index.ts';
+import type { SharedInformers } from '../informer/shared-informers.ts';
+
+/** What the module of a kind exports: rules by the name of the kind. */
+interface RulesModule {
+  readonly kindRules: Readonly<Record<string, KindRules>>;
+}
+
+/** Call it before decoding, merging, validating or printing an object of any kind. */
+export function* loadKind(kind: Kind | undefined): Task<void> {
+  if (kind?.module === undefined) return;
+  addTypes((yield* loadModule<typeof moreTypes>('more-types')).moreTypeTable);
+  const { kindRules } = yield* loadModule<RulesModule>(kind.module);
+  completeKind(kind, kindRules[kind.kind]!);
+}
+
+/** Calls back once for each of these kinds, when the cluster first uses it. */
+export function onKindUsed(
+  informers: SharedInformers,
+  kinds: readonly Kind[],
+  onUsed: (kind: Kind) => void,
+): void {
+  const waiting = new Map(kinds.map((kind) => [qualifiedResourceOf(kind), kind]));
+  informers.of(usedKindKind).onEvent({
+    onAdd: ({ metadata: { name = '' } }) => {
+      const kind = waiting.get(name);
+      waiting.delete(name);
+      if (kind) onUsed(kind);
+    },
+  });
+}
+
+/** Waits until the cluster uses one of these kinds. */
+export function* awaitKindUsed(informers: SharedInformers, ...kinds: readonly Kind[]): Task<void> {
+  const used = new Condition();
+  let isUsed = false;
+  onKindUsed(informers, kinds, () => {
+    isUsed = true;
+    used.notify();
+  });
+  if (!isUsed) yield* wait(used.changed);
+}
