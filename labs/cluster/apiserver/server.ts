@@ -17,6 +17,7 @@ import type { EtcdClient } from '../client/etcd/index.ts';
 import { isStreamEnd, type HttpStream } from '../net/http/http.ts';
 import type { Klog } from '../logging/klog.ts';
 import { Condition, SECOND, sleep, type Process, type Task } from '../kernel/index.ts';
+import { onDemandAccess } from './admission/on-demand-access.ts';
 import { impersonation } from './authentication/impersonation.ts';
 import { anonymous, authentication, type Trust } from './authentication/index.ts';
 import { TokenAuthenticator, type TokenSettings } from './authentication/tokens.ts';
@@ -120,7 +121,8 @@ export class ApiServer {
       cacheOf(kind)
         .list('')
         .map(({ object }) => object as T);
-    this.#reviews = { authorizer, find, listKnown, tokens, usageOf: cacheOf };
+    const onDemand = onDemandAccess(this.#storage, cacheOf);
+    this.#reviews = { authorizer, find, listKnown, tokens, usageOf: cacheOf, ...onDemand };
     this.#tunnel = { ...files.kubelets, cacheOf, find };
     this.registries = new Map(
       [...caches].map(([kind, cache]) => [

@@ -19,6 +19,21 @@ export interface Surroundings {
   ): Task<T | Status | undefined>;
   /** All objects of a kind that the server knows at the moment. */
   listKnown<T extends KubeObject>(kind: Kind<T>): readonly T[];
+  /**
+   * The objects of a kind that loads on demand, in one namespace or, for '', in all. It reads etcd,
+   * but only in a cluster that has used the kind.
+   */
+  listUsed<T extends KubeObject>(
+    kind: Kind<T>,
+    namespace: string,
+    deadlineUs: number,
+  ): Task<readonly T[] | Status>;
+  /** Writes a status as the server itself. Returns undefined if the object has changed meanwhile. */
+  writeStatus(
+    kind: Kind,
+    object: KubeObject,
+    deadlineUs: number,
+  ): Task<KubeObject | Status | undefined>;
   /** The number and stored size of a kind's objects, according to the watch cache. */
   usageOf(kind: Kind): { readonly count: number; readonly bytes: number };
 }

@@ -1,0 +1,31 @@
+import {
+  isStatus,
+  qualifiedResourceOf,
+  usedKindKind,
+  type Kind,
+  type KubeObject,
+} from '../../api/index.ts';
+import type { CacheOf } from '../authorization/index.ts';
+import { storageKey, type Storage } from '../storage/storage.ts';
+import type { Surroundings } from './plugin.ts';
+
+/** How admission plugins reach kinds whose watch cache may not have started. */
+export function onDemandAccess(
+  storage: Storage,
+  cacheOf: CacheOf,
+): Pick<Surroundings, 'listUsed' | 'writeStatus'> {
+  return {
+    *listUsed<T extends KubeObject>(kind: Kind<T>, namespace: string, deadlineUs: number) {
+      const mark = storageKey(usedKindKind, '', qualifiedResourceOf(kind));
+      if (!cacheOf(usedKindKind).get(mark)) return [];
+      const list = yield* storage.list(storageKey(kind, namespace, ''), {}, deadlineUs);
+      return isStatus(list) ? list : list.items.map(({ object }) => object as T);
+    },
+    *writeStatus(kind, object, deadlineUs) {
+      const { namespace = '', name = '', resourceVersion } = object.metadata;
+      const key = storageKey(kind, namespace, name);
+      const stored = yield* storage.update(key, object, Number(resourceVersion), deadlineUs);
+      return stored === undefined || isStatus(stored) ? stored : stored.object;
+    },
+  };
+}
