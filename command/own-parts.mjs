@@ -19,8 +19,8 @@ export const defaultChapters = 'From your team';
 
 /** Each part as HTML; undefined leaves what the course has there. */
 const parts = {
-  head({ colours, firstHost, webContainerKey }, { base }) {
-    const labs = JSON.stringify({ firstHost, webContainerKey });
+  head({ colours, firstHost, webContainer, webContainerKey }, { base }) {
+    const labs = JSON.stringify({ firstHost, webContainer, webContainerKey });
     return [
       colours && `<link rel="stylesheet" href="${base}colours.css">`,
       labs !== '{}' && `<meta name="quorate-labs" content="${escape(labs)}">`,

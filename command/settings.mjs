@@ -14,6 +14,7 @@ import { explainJsonError } from './json-errors.mjs';
  * @property {{github?: string, gitlab?: string, mail?: string}} [reports]
  * @property {string} [edits]
  * @property {'worker' | 'webcontainer'} [firstHost]
+ * @property {'on' | 'off'} [webContainer]
  * @property {string} [webContainerKey]
  */
 
@@ -77,6 +78,9 @@ function read(file, name) {
 export function checkSettings(value) {
   const findings = check(schema, value, '');
   if (findings.length > 0) return findings;
+  if (value.webContainer === 'off' && value.firstHost === 'webcontainer') {
+    return ['firstHost is "webcontainer", but webContainer is "off". Remove one of them.'];
+  }
   return Object.entries(value.colours ?? {}).flatMap(([theme, { accent }]) => {
     const finding = accent && checkAccent(theme, accent);
     return finding ? [`colours.${theme}.accent: ${finding}`] : [];

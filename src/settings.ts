@@ -4,6 +4,7 @@
  */
 export const settings: Settings = {
   firstHost: 'worker',
+  webContainer: 'on',
   webContainerKey: undefined,
   ...readHead(),
 };
@@ -14,8 +15,15 @@ export interface Settings {
    * `webcontainer`, which asks the vendor's servers as soon as a lab opens.
    */
   readonly firstHost: 'worker' | 'webcontainer';
+  /** `off` removes the option, whatever `firstHost` says. */
+  readonly webContainer: 'on' | 'off';
   /** The API key of whoever has a licence: production use by a company needs one. */
   readonly webContainerKey: string | undefined;
+}
+
+export function containerAvailability(): 'available' | 'off' | 'not-isolated' {
+  if (settings.webContainer === 'off') return 'off';
+  return crossOriginIsolated ? 'available' : 'not-isolated';
 }
 
 function readHead(): Partial<Settings> {

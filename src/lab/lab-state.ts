@@ -34,6 +34,8 @@ export class LabState {
   readonly terminals = signal<readonly string[]>([]);
   readonly shownTerminal = signal('');
   readonly isFilesShown = signal(false);
+  /** Set by a chapter's button, until the lab is ready to open the WebContainer's shell. */
+  readonly isContainerWanted = signal(false);
   readonly shownPart: Signal<LabPart>;
   readonly scene = signal<Scene | undefined>(undefined);
   readonly diagram = new DiagramState();

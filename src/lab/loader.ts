@@ -44,6 +44,12 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
     const { detail, target } = event as CustomEvent<RunRequest>;
     handleRunRequest(target as Element, detail, open());
   });
+  document.addEventListener('quorate:container', () => {
+    openSheet();
+    open()
+      .then((session) => (session.isContainerWanted.value = true))
+      .catch(() => undefined);
+  });
   markInView(root);
   whenBeside(() => {
     // Booting takes longest, so start before the first paint. A frame may be scrolled out of view.

@@ -100,6 +100,7 @@ test('every setting in the schema changes the exported site', () => {
     reports: { mail: 'us@team.example' },
     edits: 'https://git.example/edit/',
     firstHost: 'webcontainer',
+    webContainer: 'off',
     webContainerKey: 'key',
   };
   expect(['$schema', ...Object.keys(examples)]).toEqual(Object.keys(schema.properties));

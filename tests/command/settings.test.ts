@@ -45,6 +45,8 @@ test.each([
   [{ footer: 'Ask [us](chat.example)' }, /Write links as \[text\]\(https:/],
   [{ edits: 'https://git.team.example/course/edit/main' }, /trailing slash/],
   [{ firstHost: 'cloud' }, /worker or webcontainer/],
+  [{ webContainer: false }, /"on" or "off"/],
+  [{ webContainer: 'off', firstHost: 'webcontainer' }, /Remove one of them/],
   [['name'], /^the file must be a JSON object/],
 ])('%j is refused with a way out', (settings, message) => {
   const findings = checkSettings(settings);

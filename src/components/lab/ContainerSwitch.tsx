@@ -1,11 +1,11 @@
-import type { Signal } from '@preact/signals';
+import { useSignalEffect, type Signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { LabSession } from '../../lab/lab-session.ts';
 import type { Relay } from '../../lab/relay.ts';
 import type { ContainerRun } from '../../lab/webcontainer/container-run.ts';
 import type { ContainerState } from '../../lab/webcontainer/container-state.ts';
 import { linkTo } from '../../link-to.ts';
-import { settings } from '../../settings.ts';
+import { containerAvailability, settings } from '../../settings.ts';
 
 interface Props {
   session: LabSession;
@@ -19,24 +19,13 @@ interface Props {
  */
 export default function ContainerSwitch({ session, relay, state }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const run = useRef<ContainerRun>();
-  const start = async (): Promise<void> => {
+  const { start, stop } = useContainer({ session, relay, state });
+  const confirm = (): void => {
     dialog.current?.close();
-    state.value = { kind: 'loading' };
-    try {
-      const { ContainerRun: Run } = await import('../../lab/webcontainer/container-run.ts');
-      run.current ??= new Run(session, relay, state);
-    } catch {
-      state.value = { kind: 'failed', failure: unloaded };
-      return;
-    }
-    await run.current.start();
+    void start();
   };
-  useEffect(() => {
-    if (crossOriginIsolated && settings.firstHost === 'webcontainer') void start();
-  }, []);
 
-  if (!crossOriginIsolated) return null;
+  if (containerAvailability() !== 'available') return null;
   const { kind } = state.value;
   const isOn = kind === 'on';
   const isIdle = kind === 'off' || kind === 'failed' || isOn;
@@ -46,7 +35,7 @@ export default function ContainerSwitch({ session, relay, state }: Props) {
         type="button"
         aria-pressed={isOn}
         disabled={!isIdle || session.boot.value !== 'ready'}
-        onClick={() => (isOn ? void run.current?.stop() : dialog.current?.showModal())}
+        onClick={() => (isOn ? stop() : dialog.current?.showModal())}
       >
         Run in a WebContainer
         <small>Adds a Node.js shell with HTTP access to the API.</small>
@@ -62,7 +51,7 @@ export default function ContainerSwitch({ session, relay, state }: Props) {
           <a href={linkTo('/webcontainer/')}>Features, requirements and privacy</a>
         </p>
         <div class="q-row">
-          <button type="button" class="q-primary" onClick={() => void start()}>
+          <button type="button" class="q-primary" onClick={confirm}>
             Load and run
           </button>
           <button type="button" onClick={() => dialog.current?.close()}>
@@ -72,6 +61,34 @@ export default function ContainerSwitch({ session, relay, state }: Props) {
       </dialog>
     </>
   );
+}
+
+/** Also starts the WebContainer when the site's settings or a chapter's button ask for it. */
+function useContainer({ session, relay, state }: Props) {
+  const run = useRef<ContainerRun>();
+  const start = async (): Promise<void> => {
+    state.value = { kind: 'loading' };
+    try {
+      const { ContainerRun: Run } = await import('../../lab/webcontainer/container-run.ts');
+      run.current ??= new Run(session, relay, state);
+    } catch {
+      state.value = { kind: 'failed', failure: unloaded };
+      return;
+    }
+    await run.current.start();
+  };
+  useEffect(() => {
+    const isFirstHost = settings.firstHost === 'webcontainer';
+    if (isFirstHost && containerAvailability() === 'available') void start();
+  }, []);
+  useSignalEffect(() => {
+    if (!session.isContainerWanted.value || !session.isReady.value) return;
+    session.isContainerWanted.value = false;
+    const { kind } = state.peek();
+    const started = kind === 'off' || kind === 'failed' ? start() : Promise.resolve();
+    void started.then(() => run.current?.showShell());
+  });
+  return { start, stop: (): void => void run.current?.stop() };
 }
 
 const unloaded = {

@@ -80,6 +80,13 @@ export class ContainerRun {
     }
   }
 
+  showShell(): void {
+    if (this.#state.peek().kind !== 'on') return;
+    this.#session.shownPart.value = 'terminal';
+    this.#session.isFilesShown.value = false;
+    this.#session.shownTerminal.value = SHELL;
+  }
+
   #settle(container: WebContainer, recording: Recording): void {
     const keeper = new Keeper(this.#relay, recording, () =>
       this.#lose('It hasn’t responded for eight seconds.'),
