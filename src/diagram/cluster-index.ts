@@ -6,6 +6,7 @@ import type {
   ConnectionState,
   NodeState,
   PodState,
+  ProgramState,
   Scene,
   SeenMachine,
 } from '../../labs/host/protocol/protocol.ts';
@@ -64,6 +65,10 @@ export class ClusterIndex {
     return this.components('kube-apiserver').every(
       ({ host, status }) => status === 'absent' || this.host(host)?.isEmpty,
     );
+  }
+
+  get programs(): readonly ProgramState[] {
+    return this.state.programs ?? [];
   }
 
   get isEtcdFull(): boolean {

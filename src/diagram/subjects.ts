@@ -16,6 +16,7 @@ function subjectsOf(target: Target | undefined): string[] {
   switch (target?.type) {
     case 'host':
       return [target.host];
+    case 'program':
     case 'zone':
       return [target.name];
     case 'component':

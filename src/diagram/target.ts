@@ -10,6 +10,8 @@ export type Target =
   | { readonly type: 'host'; readonly host: string }
   | ({ readonly type: 'component' } & ConnectionEnd)
   | { readonly type: 'connection'; readonly from: ConnectionEnd; readonly to: ConnectionEnd }
+  /** A program that the reader wrote. */
+  | { readonly type: 'program'; readonly name: string }
   | { readonly type: 'zone'; readonly name: string }
   | ({ readonly type: 'pod' } & Namespaced)
   /** The pods of a node, drawn as a group. Without a node, the unscheduled pods. */
@@ -38,6 +40,7 @@ function idParts(target: Target): readonly string[] {
       return [target.host, target.name];
     case 'connection':
       return [target.from.host, target.from.name, target.to.host, target.to.name];
+    case 'program':
     case 'zone':
       return [target.name];
     case 'pods':

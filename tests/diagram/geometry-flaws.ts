@@ -15,8 +15,9 @@ export function geometryFlaws(drawing: Drawing): string[] {
 
 function boxFlaws(drawing: Drawing, box: Box): string[] {
   const { id, kind, texts } = box;
-  // Readers choose the names of objects, so only those may be shortened.
-  const isFixedText = kind === 'component' || kind === 'meter' || kind === 'card';
+  // Readers choose the names of objects and programs, so only those may be shortened.
+  const isFixedText =
+    (kind === 'component' && box.target?.type !== 'program') || kind === 'meter' || kind === 'card';
   return [
     ...(contains({ ...drawing, x: 0, y: 0 }, box) ? [] : [`${id} is outside the drawing`]),
     ...texts.flatMap((one, at) => [

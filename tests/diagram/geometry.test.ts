@@ -85,3 +85,29 @@ test.each(['1366×641', '1366×768', '1920×1080', '390×844'] as const)(
     expect(tooTall).toEqual([]);
   },
 );
+
+test.each([1, 2])('%i of the reader’s programs fit beside kubectl in every cluster', (count) => {
+  const programs = ['scheduler.ts', 'a-program-with-a-long-name.ts'].slice(0, count).map(
+    (name) =>
+      ({
+        name,
+        status: 'running',
+        isExternal: false,
+        watches: [],
+        writes: 1,
+        bindings: 1,
+      }) as const,
+  );
+  const flaws = [...shipped, ...teams].flatMap((topology) => {
+    const scene = madeUpScene(topology, 'healthy', 3);
+    return Object.entries(SIZES).flatMap(([name, size]) => {
+      const cluster = { ...scene.cluster!, programs };
+      const drawing = drawView('architecture', { ...scene, cluster }, size);
+      const drawn = drawing.boxes.filter(({ target }) => target?.type === 'program');
+      return [...geometryFlaws(drawing), ...(drawn.length === count ? [] : ['not drawn'])].map(
+        (flaw) => `${topology.name}, ${name}: ${flaw}`,
+      );
+    });
+  });
+  expect(flaws).toEqual([]);
+});

@@ -20,6 +20,7 @@ import { observeHosts } from './hosts.ts';
 import { memoize } from './memoize.ts';
 import { nodeStates } from './nodes.ts';
 import { podStates } from './pods.ts';
+import { ProgramLog } from './programs.ts';
 import { RequestLog } from './requests.ts';
 import { evictionTimes, findRejections, nodeInfos } from './scheduling.ts';
 import { proxyRulesOn, serviceStates } from './services.ts';
@@ -36,6 +37,7 @@ export function observeCluster(cluster: Cluster): StateReader {
   const stored = storedObjects(etcd);
   const connections = new ConnectionObserver(cluster.topology, hosts);
   const requests = new RequestLog(cluster.kernel, hosts, stored.services);
+  const programs = new ProgramLog(cluster.kernel);
   const cached = {
     infos: memoize(nodeInfos),
     rejections: memoize(findRejections),
@@ -62,6 +64,7 @@ export function observeCluster(cluster: Cluster): StateReader {
       pods: cached.pods(pods, owners, cached.rejections(infos, pods), evictions, ...running),
       services: cached.services(stored.services(), stored.endpointSlices(), hosts, ...rules),
       requests: requests.read(),
+      programs: programs.read(),
     };
   };
   let state = build();

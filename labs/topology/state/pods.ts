@@ -27,11 +27,14 @@ export function podStates(
     const { annotations, uid = '' } = pod.metadata;
     const { kind, name } = topOwnerOf(pod, index) ?? {};
     const [rejections, evictionUs] = [rejected.get(pod), evictions[path]];
+    const { nodeName, schedulerName = 'default-scheduler' } = pod.spec;
+    const isForAnother = !nodeName && schedulerName !== 'default-scheduler';
     return {
       ...summary,
       isRunning: unmatched.delete(`${summary.node} ${annotations?.[MIRROR] ? path : uid}`),
       ...(kind && name && { owner: { kind, name } }),
       ...(rejections && { rejections }),
+      ...(isForAnother && { awaitedScheduler: schedulerName }),
       ...(evictionUs !== undefined && !pod.metadata.deletionTimestamp && { evictionUs }),
     };
   });

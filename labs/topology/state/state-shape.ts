@@ -14,6 +14,24 @@ export interface ClusterState {
   readonly services: readonly ServiceState[];
   /** Recent requests and DNS lookups to Services and pods, oldest first. */
   readonly requests: readonly RequestState[];
+  /** The reader's own programs, once one has called the API. */
+  readonly programs?: readonly ProgramState[];
+}
+
+export interface ProgramState {
+  /** Its file name: `scheduler.ts`. */
+  readonly name: string;
+  readonly status: 'running' | 'frozen' | 'stopped';
+  /** It runs under real Node.js, so only its requests show whether it's running. */
+  readonly isExternal: boolean;
+  /** The resources that it's watching: `pods`. */
+  readonly watches: readonly string[];
+  /** Successful writes, and how many of them bound a pod. */
+  readonly writes: number;
+  readonly bindings: number;
+  /** A request and its result: `POST /api/v1/namespaces/default/pods → 201`. */
+  readonly lastWrite?: string;
+  readonly lastError?: string;
 }
 
 export type ComponentName =
@@ -142,6 +160,8 @@ export interface PodState {
   readonly message?: string;
   /** Why each node was rejected, once the scheduler has tried: `Insufficient cpu`. */
   readonly rejections?: Readonly<Record<string, string>>;
+  /** The scheduler that it's waiting for, if that isn't the default one. */
+  readonly awaitedScheduler?: string;
   /** When its toleration of a NoExecute taint runs out. */
   readonly evictionUs?: number;
 }

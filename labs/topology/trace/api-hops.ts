@@ -13,7 +13,7 @@ import {
   type Call,
 } from './call.ts';
 import { connectionHops, isOverdue } from './connection-hops.ts';
-import { blockedHop, component, makeHop, pointOf, programOf } from './hop.ts';
+import { blockedHop, clientOf, component, makeHop, pathOf, pointOf, programOf } from './hop.ts';
 import type { Recorder } from './recorder.ts';
 import type { TraceHop } from './trace-shape.ts';
 
@@ -52,13 +52,13 @@ export function apiHops(recorder: Recorder, state: ClusterState, showsReads: boo
 
   const calls = writes.length > 0 ? writes : [call];
   const action = calls.length > 1 ? `to make ${calls.length} changes` : actionOf(call);
-  const text = `${programOf(call.route[0])} asks the API server ${action}.`;
+  const text = `${clientOf(call)} asks the API server ${action}.`;
   const backend = recorder.backendCalls.filter(
     ({ atUs, route }) =>
       route[0] === serverOf(call) && atUs >= call.atUs && atUs <= (call.answeredUs ?? Infinity),
   );
   const rest = succeeded(call) ? successHops(call, backend) : failureHops(call, backend, state);
-  return [makeHop(call.route.map(pointOf), text, calls.map(formatCall)), ...rest];
+  return [makeHop(pathOf(call), text, calls.map(formatCall)), ...rest];
 }
 
 function actionOf(call: Call): string {
@@ -79,8 +79,8 @@ function successHops(call: Call, backend: readonly Call[]): TraceHop[] {
       ? [makeHop(next.route.map(pointOf), text, [formatCall(next)], pointOf(serverOf(next)))]
       : [];
   const reply = (text: string): TraceHop =>
-    makeHop(call.route.map(pointOf).toReversed(), text, [formatCall(call)]);
-  const client = programOf(call.route[0]);
+    makeHop(pathOf(call).toReversed(), text, [formatCall(call)]);
+  const client = clientOf(call);
   const kubelet = backend.find((one) => programOf(serverOf(one)) === 'kubelet');
   if (kubelet) {
     return [

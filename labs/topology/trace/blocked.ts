@@ -1,7 +1,15 @@
 import type { ClusterState, ComponentName, ComponentState } from '../state/state-shape.ts';
-import { formatCall, isWrite, RBAC_ERROR, succeeded, type Call } from './call.ts';
+import {
+  formatCall,
+  isCustom,
+  isWrite,
+  RBAC_ERROR,
+  serverOf,
+  succeeded,
+  type Call,
+} from './call.ts';
 import { nounOf, writerOf } from './controller-hops.ts';
-import { blockedHop, component, formatCount, pointOf, programOf } from './hop.ts';
+import { blockedHop, component, formatCount, pathOf, pointOf, programOf } from './hop.ts';
 import { hasStopped, type TracedPod } from './objects.ts';
 import { podFailure } from './pod-failure.ts';
 import type { Recorder } from './recorder.ts';
@@ -31,6 +39,14 @@ export function findBlock(recorder: Recorder, state: ClusterState): TraceHop | u
   }
   const [rejected] = recorder.rejectedWrites.values();
   if (rejected) return rejectionBlock(rejected);
+  const custom = requests.find((call) => isWrite(call) && succeeded(call) && isCustom(call));
+  if (custom && custom.method !== 'DELETE' && writes.length === 0) {
+    const consequence = `nothing acts on the ${nounOf(custom)}`;
+    return (
+      programBlock(state, consequence) ??
+      blockedHop([pointOf(serverOf(custom))], `No controller responds, so ${consequence}.`)
+    );
+  }
   const unscheduled = objects.pods.filter(({ isDeleted, node }) => !isDeleted && !node);
   if (unscheduled.length > 0) return schedulingBlock(unscheduled, recorder, state);
   for (const pod of objects.pods) {
@@ -96,16 +112,25 @@ function findDenial(
   return blockedHop([component(host, name)], text, [`403: ${error}`]);
 }
 
+/** Only the reader's own program could take the next step. */
+function programBlock({ programs = [] }: ClusterState, consequence: string): TraceHop | undefined {
+  const program = programs.find(({ status }) => status === 'running') ?? programs.at(-1);
+  if (!program) return undefined;
+  const { name, status } = program;
+  const cause = status === 'running' ? 'has written nothing' : statuses[status];
+  return blockedHop([{ type: 'program', name }], `Your ${name} ${cause}, so ${consequence}.`);
+}
+
 function rejectionBlock(call: Call): TraceHop {
-  const { error = '', method, resource, route, status } = call;
+  const { error = '', method, resource, status } = call;
   const verb = { POST: 'create', DELETE: 'delete' }[method] ?? 'update';
   const object = formatCount(1, nounOf(call));
   const action = `${resource!.subresource === 'binding' ? 'bind' : verb} ${object}`;
   const reason = RBAC_ERROR.test(error)
     ? "RBAC doesn't allow it"
     : error.replace(/^.*? is (forbidden|invalid): /, '').replace(/(, requested: .*|\.)$/, '');
-  const text = `The ${writerOf(call)} can't ${action} (${status}): ${reason}.`;
-  return blockedHop(route.map(pointOf), text, [formatCall(call)]);
+  const text = `${writerOf(call)} can't ${action} (${status}): ${reason}.`;
+  return blockedHop(pathOf(call), text, [formatCall(call)]);
 }
 
 function needsController(call: Call): boolean {
@@ -137,7 +162,9 @@ function schedulingBlock(
     const { schedulerName = 'default-scheduler', schedulingGates = [] } = spec ?? {};
     if (schedulingGates.length > 0) return hop('A scheduling gate is set');
     if (schedulerName !== 'default-scheduler')
-      return hop(`No scheduler named ${schedulerName} responds`);
+      return (
+        programBlock(state, consequence) ?? hop(`No scheduler named ${schedulerName} responds`)
+      );
     return (
       findDenial(recorder, state, 'kube-scheduler', consequence) ??
       hop("kube-scheduler hasn't responded")

@@ -2,6 +2,7 @@ import { kinds, type Pod } from '../../cluster/api/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
 import type { Process } from '../../cluster/kernel/index.ts';
 import { etcdKeyOf } from '../wire/name-message.ts';
+import { readerProgramOf } from '../wire/reader-program.ts';
 
 export interface ApiObject {
   readonly kind: string;
@@ -35,6 +36,8 @@ export interface Call {
   readonly method: string;
   readonly path: string;
   readonly userAgent: string;
+  /** The file name of the reader's program, if that sent it. */
+  readonly readerProgram: string | undefined;
   readonly body: unknown;
   readonly resource: Resource | undefined;
   status?: string;
@@ -62,6 +65,7 @@ export function openCall(route: Call['route'], { data, request }: Frame, isCause
     method: isGrpc ? path.replace(/^.*\//, '') : method,
     path: isGrpc ? etcdKeyOf(data) : path,
     userAgent: headers['user-agent'] ?? '',
+    readerProgram: readerProgramOf(headers['user-agent']),
     body: data,
     resource: plural ? { namespace, plural, name, subresource } : undefined,
   };
@@ -114,6 +118,12 @@ export function isWrite(call: Call): boolean {
 export function kindOf({ object, resource }: Call): string {
   const { plural } = resource!;
   return kinds.find((one) => one.plural === plural)?.kind ?? object?.kind ?? plural;
+}
+
+/** Built-in API groups have no dot, or end in `k8s.io`. */
+export function isCustom({ path }: Call): boolean {
+  const [, group = ''] = /^\/apis\/([^/]+)\//.exec(path) ?? [];
+  return group.includes('.') && !group.endsWith('k8s.io');
 }
 
 /** Treats the deletion of a collection as one call for each object. */

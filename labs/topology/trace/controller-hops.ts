@@ -1,5 +1,5 @@
 import { formatCall, kindOf, perObject, type Call } from './call.ts';
-import { formatCount, formatHosts, makeHop, pointOf, programOf } from './hop.ts';
+import { formatCount, formatHosts, makeHop, pathOf, programOf } from './hop.ts';
 import { boundNodeOf } from './objects.ts';
 import type { Effect, Stage } from './order.ts';
 import type { Recorder } from './recorder.ts';
@@ -22,16 +22,17 @@ export function controllerHops({ writes }: Recorder): Effect[] {
   const groups = new Map<string, Call[]>();
   for (const call of writes) {
     const { plural, subresource } = call.resource!;
-    if (subresource === 'status' || programOf(call.route[0]) === 'kubelet') continue;
+    const isStatus = subresource === 'status';
+    if ((isStatus && !call.readerProgram) || programOf(call.route[0]) === 'kubelet') continue;
     // A cascading deletion is one step, whatever kinds it removes.
     const isCascade = call.method === 'DELETE';
-    const key = `${call.userAgent} ${verbs[call.method]} ${isCascade ? '' : plural}`;
+    const key = `${call.userAgent} ${verbs[call.method]} ${isCascade ? '' : plural} ${isStatus}`;
     if (!groups.has(key)) groups.set(key, []);
     groups.get(key)!.push(call);
   }
   return [...groups.values()].map((calls) => {
-    const { atUs, route } = calls[0]!;
-    const hop = makeHop(route.map(pointOf), describe(calls), calls.map(formatCall));
+    const { atUs } = calls[0]!;
+    const hop = makeHop(pathOf(calls[0]!), describe(calls), calls.map(formatCall));
     return { stage: stageOf(calls), firstUs: atUs, lastUs: calls.at(-1)!.atUs, hop };
   });
 }
@@ -64,18 +65,22 @@ function describe(calls: readonly Call[]): string {
   const objects = counts.join(', ').replace(/, ([^,]*)$/, ' and $1');
   if (last.resource!.subresource === 'binding') {
     const nodes = calls.flatMap((call) => boundNodeOf(call) ?? []);
-    return `The scheduler assigns ${objects} to ${formatHosts(nodes)}.`;
+    return `${writerOf(last)} assigns ${objects} to ${formatHosts(nodes)}.`;
   }
+  if (last.resource!.subresource === 'status')
+    return `${writerOf(last)} updates the status of ${objects}.`;
   const verb = verbs[last.method];
   const replicas = last.object?.spec?.replicas;
   if (!verb && replicas !== undefined && names.get(nounOf(last))?.size === 1) {
     const unit = replicas === 1 ? 'replica' : 'replicas';
-    return `The ${writerOf(last)} sets ${objects} to ${replicas} ${unit}.`;
+    return `${writerOf(last)} sets ${objects} to ${replicas} ${unit}.`;
   }
-  return `The ${writerOf(last)} sees the change and ${verb ?? 'updates'} ${objects}.`;
+  return `${writerOf(last)} sees the change and ${verb ?? 'updates'} ${objects}.`;
 }
 
-export function writerOf({ route, userAgent }: Call): string {
+/** The subject of a sentence: `The Job controller`. */
+export function writerOf({ readerProgram, route, userAgent }: Call): string {
+  if (readerProgram) return `Your ${readerProgram}`;
   const account = /:([\w-]+)$/.exec(userAgent)?.[1] ?? programOf(route[0]).replace('kube-', '');
-  return controllerNames[account] ?? account.replaceAll('-', ' ');
+  return `The ${controllerNames[account] ?? account.replaceAll('-', ' ')}`;
 }

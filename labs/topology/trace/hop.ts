@@ -1,5 +1,6 @@
 import type { Process } from '../../cluster/kernel/index.ts';
 import type { ComponentName } from '../state/state-shape.ts';
+import type { Call } from './call.ts';
 import type { TraceHop, TracePoint } from './trace-shape.ts';
 
 const REQUESTS_SHOWN = 4;
@@ -24,6 +25,16 @@ export function pointOf(process: Process): TracePoint {
   if (COMPONENT.test(program)) return component(host, program as ComponentName);
   // The diagram draws the workstation as kubectl, and no client on other hosts.
   return host === 'workstation' ? component(host, 'kubectl') : { type: 'host', host };
+}
+
+/** From the client to the server. The reader's program has a box of its own. */
+export function pathOf({ readerProgram: name, route }: Call): TracePoint[] {
+  const path = route.map(pointOf);
+  return name ? path.with(0, { type: 'program', name }) : path;
+}
+
+export function clientOf({ readerProgram, route }: Call): string {
+  return readerProgram ?? programOf(route[0]);
 }
 
 /** A hop in the Architecture view. Its actor is the start of the path unless one is given. */

@@ -164,8 +164,8 @@ export class Recorder implements Tap {
     } else if (program === 'kube-apiserver') {
       if (!call.isCaused || this.requests.at(-1)?.status) return undefined;
       this.#keep(this.backendCalls, call);
-    } else if (!RECONCILER.test(program) || !isWrite(call) || BOOKKEEPING.test(call.path)) {
-      this.isSuperseded = isWrite(call) && command.isFromLaterLine(client);
+    } else if (!isReconciling(call)) {
+      this.isSuperseded = isWrite(call) && !call.readerProgram && command.isFromLaterLine(client);
       return undefined;
     }
     this.#proxiedCalls.set(frame, call);
@@ -229,4 +229,12 @@ export class Recorder implements Tap {
     list.push(entry);
     this.activeUs = this.#kernel.nowUs;
   }
+}
+
+/** A write by a controller, the scheduler, a kubelet or the reader's own program. */
+function isReconciling(call: Call): boolean {
+  if (!isWrite(call) || BOOKKEEPING.test(call.path)) return false;
+  const [client, server] = call.route;
+  // A program outside the lab is heard twice: before and after the workstation's `kubectl proxy`.
+  return call.readerProgram ? client.host !== server!.host : RECONCILER.test(programOf(client));
 }

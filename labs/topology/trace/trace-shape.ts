@@ -4,6 +4,7 @@ import type { ConnectionEnd } from '../state/state-shape.ts';
 export type TracePoint =
   | ({ readonly type: 'component' } & ConnectionEnd)
   | { readonly type: 'host'; readonly host: string }
+  | { readonly type: 'program'; readonly name: string }
   | { readonly type: 'requests'; readonly host: string }
   | { readonly type: 'pod'; readonly namespace: string; readonly name: string }
   | {

@@ -9,7 +9,10 @@ export function endOf({ argv, env, host, isolation, netns }: Process): WireEnd {
     return { machine, who: `pod ${pod}` };
   }
   const [program = ''] = (argv[0] ?? '').replace(/^-/, '').split(/[: ]/);
-  return { machine, who: program.replace(/^.*\//, '') };
+  const script = /(^|\/)node$/.test(program)
+    ? argv.find((arg) => /\.m?[jt]s$/.test(arg))
+    : undefined;
+  return { machine, who: (script ?? program).replace(/^.*\//, '') };
 }
 
 /** Who listens at an address; undefined where no program does. */

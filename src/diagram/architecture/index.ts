@@ -11,6 +11,7 @@ import { drawConnections } from './connections.ts';
 import { drawControlPlane } from './control-plane.ts';
 import { drawEtcdHost } from './etcd-host.ts';
 import { layOutArchitecture } from './layout.ts';
+import { drawPrograms } from './programs.ts';
 import { spacingOf } from './spacing.ts';
 import { drawWorker } from './worker.ts';
 
@@ -26,6 +27,7 @@ export function drawArchitecture(scene: Scene, state: ClusterState, size: Size):
     { boxes: [...drawBalancer(index, balancer), ...drawKubectl(index, kubectl)] },
     ...workers.hosts.map((one) => drawWorker(index, one.host, one.card, one.layout)),
     drawConnections(index, layout),
+    drawPrograms(index, layout.programs),
   );
   return { width, height, ...shapes };
 }

@@ -12,6 +12,8 @@ import {
 import { balancerHeight } from './balancer.ts';
 import { layOutControlPlane, type ControlPlaneLayout } from './control-plane.ts';
 import { layOutEtcdHost, type EtcdHostLayout } from './etcd-host.ts';
+import { PROGRAM_LANE, PROGRAM_WIDTH, programsBeside, programsUnder } from './programs.ts';
+import type { PlacedProgram } from './programs.ts';
 import type { Spacing } from './spacing.ts';
 import { Tier } from './tier.ts';
 import { layOutWorker, ONE_ROW_WIDTH, type WorkerLayout } from './worker.ts';
@@ -26,6 +28,7 @@ export interface ArchitectureLayout {
   readonly balancer: Rect;
   readonly workers: Tier<WorkerLayout>;
   readonly kubectl: Rect;
+  readonly programs: readonly PlacedProgram[];
 }
 
 const WORKER_WIDTH_MIN = 136;
@@ -55,7 +58,9 @@ export function layOutArchitecture(
   // The API servers reach the kubelets directly, past the right end of the load balancer.
   const { length: workerCount } = index.hosts('worker');
   const isBelow = narrow && workerCount > 1;
-  const left = isBelow ? 0 : KUBECTL_WIDTH + GUTTER;
+  const { length: programCount } = index.programs;
+  const [lane, clientWidth] = programCount > 0 ? [PROGRAM_LANE, PROGRAM_WIDTH] : [0, KUBECTL_WIDTH];
+  const left = isBelow ? 0 : lane + clientWidth + GUTTER;
   const workerWidth = columnWidth(
     width - left,
     columnCount(workerCount, width - left, WORKER_WIDTH_MIN),
@@ -76,9 +81,10 @@ export function layOutArchitecture(
   );
   const kubectl = isBelow
     ? kubectlBelow(workers)
-    : rect(0, workers.top, KUBECTL_WIDTH, Math.max(KUBECTL_HEIGHT, spacing.box + 6));
-  const height = Math.max(workers.bottom, bottom(kubectl));
-  return { width, height, spacing, etcd, controlPlane, balancer, workers, kubectl };
+    : rect(lane, workers.top, clientWidth, Math.max(KUBECTL_HEIGHT, spacing.box + 6));
+  const programs = (isBelow ? programsBeside : programsUnder)(kubectl, balancer, programCount);
+  const height = Math.max(workers.bottom, bottom(programs.at(-1)?.area ?? kubectl));
+  return { width, height, spacing, etcd, controlPlane, balancer, workers, kubectl, programs };
 }
 
 /** Centred under the first gutter, through which its line runs up to the load balancer. */

@@ -1,8 +1,9 @@
 import { leaderAppearance } from '../appearance/components.ts';
 import { plural } from '../appearance/format.ts';
+import { programAppearance } from '../appearance/programs.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawPods } from '../pod-grid.ts';
-import { drawBox, drawCard, drawNote } from '../shapes/boxes.ts';
+import { drawBox, drawCard, drawNote, type Appearance } from '../shapes/boxes.ts';
 import { bottom, CAPTION, PADDING, rect, rowOf, split, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
 import type { Wording } from '../shapes/text.ts';
@@ -36,7 +37,7 @@ export function drawUnscheduled(index: ClusterIndex, card: Rect, isRow: boolean)
   const pods = drawPods(index, waiting, area, { minWidth: 84, rows });
   const reasons =
     beside ?? rect(inner.x + 2, bottom(area) + 4, inner.width - 2, scheduler.y - bottom(area) - 6);
-  const look = leaderAppearance(index, 'kube-scheduler');
+  const look = schedulerAppearance(index);
 
   const caption = { name: rect(card.x + 10, bottom(card) - CAPTION, card.width - 20, CAPTION - 1) };
   const frame = drawCard(card, caption, {
@@ -54,6 +55,18 @@ export function drawUnscheduled(index: ClusterIndex, card: Rect, isRow: boolean)
       drawBox('component', scheduler, look),
     ],
   };
+}
+
+/** The scheduler that matters now: the one that pods are waiting for, or else the reader's own. */
+function schedulerAppearance(index: ClusterIndex): Appearance {
+  const waiting = index.podsOn(undefined);
+  const awaited = waiting.find((pod) => pod.awaitedScheduler)?.awaitedScheduler;
+  const program =
+    index.programs.find(({ bindings }) => bindings > 0) ??
+    index.programs.find(({ watches }) => awaited && watches.includes('pods'));
+  if (program && (awaited || waiting.length === 0)) return programAppearance(index, program);
+  if (!awaited) return leaderAppearance(index, 'kube-scheduler');
+  return { name: [awaited], tone: 'pending', details: [['no response yet', 'no response']] };
 }
 
 function drawReasons(index: ClusterIndex, area: Rect): Box[] {

@@ -11,6 +11,7 @@ import { workloadChanges } from './workload-changes.ts';
 export function narrate(before: Scene, after: Scene, loops: CrashLoops): Change[] {
   return [
     ...calendarChanges(before, after),
+    ...programChanges(before, after),
     ...hostChanges(before, after),
     ...controlPlaneChanges(before, after),
     ...(before.cluster && after.cluster
@@ -24,4 +25,13 @@ function calendarChanges(before: Scene, { atUs, skippedUs = 0 }: Scene): Change[
   if (days <= 0) return [];
   const text = `The calendar jumped ${plural(days, 'day')}, to ${formatLabDate(atUs, skippedUs)}.`;
   return [{ subject: 'calendar', rank: RANK.cause, text }];
+}
+
+function programChanges(before: Scene, after: Scene): Change[] {
+  return (after.cluster?.programs ?? []).flatMap(({ name, status }) => {
+    const earlier = before.cluster?.programs?.find((one) => one.name === name);
+    if (earlier?.status === status) return [];
+    const text = `Your ${name} is ${status}.`;
+    return [{ subject: `program/${name}`, rank: RANK.cause, text }];
+  });
 }

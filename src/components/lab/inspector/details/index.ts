@@ -6,6 +6,7 @@ import { connectionDetails } from './connection.ts';
 import type { Details } from './details.ts';
 import { hostDetails, zoneDetails } from './host.ts';
 import { endpointDetails, requestDetails, rulesDetails, serviceDetails } from './network.ts';
+import { programDetails } from './program.ts';
 import { podDetails, podGroupDetails, workloadDetails } from './workloads.ts';
 
 /** Returns undefined if the target no longer exists. */
@@ -18,6 +19,8 @@ export function detailsOf(scene: Scene, target: Target): Details | undefined {
       return zoneDetails(scene, target.name);
     case 'component':
       return componentDetails(scene, target);
+    case 'program':
+      return cluster && programDetails(cluster, target.name);
     case 'connection':
       return connectionDetails(scene, target.from, target.to);
     case 'pod':
@@ -43,6 +46,7 @@ export function titleOf(target: Target): string {
   switch (target.type) {
     case 'host':
       return target.host;
+    case 'program':
     case 'zone':
       return target.name;
     case 'component':

@@ -1,0 +1,83 @@
+/* The reader's programs in the diagram and in traces. The tests share one cluster, in order. */
+import { beforeAll, expect, test } from 'vitest';
+import type { Scene } from '../../labs/host/protocol/protocol.ts';
+import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { drawView } from '../../src/diagram/index.ts';
+import { targetId } from '../../src/diagram/target.ts';
+import { SIZES } from '../diagram/sizes.ts';
+import { TracedLab } from './traced-lab.ts';
+
+const lab = new TracedLab();
+const PODS = '/api/v1/namespaces/default/pods';
+const runPod = (name: string): string =>
+  `kubectl run ${name} --image=nginx --overrides='{"spec":{"schedulerName":"mine"}}'`;
+
+function scene(): Scene {
+  const replies = lab.all('scene');
+  const cluster = Object.assign({}, ...replies.map((reply) => reply.cluster));
+  return { ...replies.at(-1)!.scene, cluster };
+}
+
+function labels(view: 'architecture' | 'workloads'): string[] {
+  return drawView(view, scene(), SIZES['1366×768']).boxes.map(({ label }) => label);
+}
+
+/** A request from a program outside the lab, as a WebContainer forwards it. */
+function request(id: number, method: string, path: string, body?: object): void {
+  const headers = {
+    host: 'localhost:8001',
+    'user-agent': 'outside.ts/v1 (exercise)',
+    'content-type': 'application/json',
+  };
+  lab.send({
+    type: 'http',
+    id,
+    method,
+    path,
+    headers,
+    ...(body && { body: JSON.stringify(body) }),
+  });
+  lab.pass(4_000);
+}
+
+beforeAll(() => lab.open({ lesson: 'names' }));
+
+test('a pod for another scheduler is shown waiting for it', () => {
+  expect(lab.trace(runPod('a')).at(-1)).toMatch(/^✕ No scheduler named mine responds/);
+  expect(labels('workloads').join('\n')).toMatch(/^mine.*no response/m);
+});
+
+test('a program outside the lab is drawn once it watches, and blamed for the wait', () => {
+  request(1, 'GET', '/api/v1/pods?watch=true');
+  expect(scene().cluster!.programs).toMatchObject([
+    { name: 'outside.ts', status: 'running', isExternal: true, watches: ['pods'], writes: 0 },
+  ]);
+  for (const view of ['architecture', 'workloads'] as const)
+    expect(labels(view).join('\n')).toContain('Your program outside.ts');
+  expect(lab.sentences.at(-1)).toBe(
+    '✕ Your outside.ts has written nothing, so the pod stays Pending with no node.',
+  );
+});
+
+test('its binding continues the trace, and counts once', () => {
+  const binding = { metadata: { name: 'a' }, target: { kind: 'Node', name: 'worker-2' } };
+  request(2, 'POST', `${PODS}/a/binding`, { apiVersion: 'v1', kind: 'Binding', ...binding });
+  expect(lab.sentences[2]).toBe('Your outside.ts assigns a pod to worker-2.');
+  expect(lab.latest!.hops[2]!.path.map(targetId)).toEqual([
+    'program/outside.ts',
+    'component/lb/haproxy',
+    'component/cp-1/kube-apiserver',
+  ]);
+  request(3, 'POST', `${PODS}/a/binding`, { apiVersion: 'v1', kind: 'Binding', ...binding });
+  const { facts } = detailsOf(scene(), { type: 'program', name: 'outside.ts' })!;
+  const shown = Object.fromEntries(facts.map(({ label, values }) => [label, values[0]?.text]));
+  expect(shown['Writes']).toBe('1');
+  expect(shown['Last error']).toMatch(/binding → 409/);
+});
+
+test('it counts as stopped once its watch has ended', () => {
+  lab.send({ type: 'http-cancel', id: 1 });
+  lab.pass(12_000);
+  expect(scene().cluster!.programs).toMatchObject([{ status: 'stopped', watches: [] }]);
+  expect(lab.trace(runPod('b')).at(-1)).toMatch(/^✕ Your outside.ts is stopped/);
+});
