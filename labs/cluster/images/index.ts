@@ -14,6 +14,7 @@
  *     stress          eats memory, to see what a limit does
  *     storefront      the front end of the shop in incidents
  *     mysql           starts slowly, and without a password crashes
+ *     extra/          Redis, http-echo and the official tutorials' images, loaded on demand
  *
  * An image brings files and programs (`Image` in ../machine). Those of a Linux system are the
  * machine's own, run among the container's files: `machine-programs.ts`.
@@ -22,9 +23,12 @@
  * no registry knows.
  */
 import { CNI_IMAGE, cniImage } from './lab-cni/index.ts';
+import { loadModule, type Task } from '../kernel/index.ts';
 import type { Image } from '../machine/index.ts';
 import { agnhostImage } from './agnhost.ts';
 import { makeBusybox } from './busybox.ts';
+import { released, tagged, type Tags } from './catalogue.ts';
+import type * as extra from './extra/index.ts';
 import { makeAlpine, makeDebian, makeUbuntu } from './distributions.ts';
 import { makeHttpd } from './httpd.ts';
 import { makeMysql } from './mysql.ts';
@@ -36,9 +40,6 @@ import { stressImage } from './stress.ts';
 
 export type { HttpdView } from './httpd.ts';
 export type { NginxView } from './nginx.ts';
-
-/** Releases, with the tags that lead to them. */
-type Tags = Readonly<Record<string, readonly string[]>>;
 
 const nginxTags: Tags = {
   '1.27.5': ['1.27.5', '1.27', '1.27-alpine'],
@@ -134,18 +135,13 @@ export const deliveredImages: ReadonlyMap<string, Image> = new Map(
 export const registry = {
   names: [...applicationImages.keys()],
   missing:
-    'this lab has no registry; its images are nginx, httpd, mysql, busybox, alpine, ubuntu,' +
-    ' debian, agnhost and polinux/stress',
+    'this lab has no registry; its images are nginx, httpd, mysql, redis, busybox, alpine,' +
+    ' ubuntu, debian, agnhost, hashicorp/http-echo and polinux/stress',
   /** Errors: undefined for a name or a version that there is not */
   find(whole: string): Image | undefined {
     return applicationImages.get(whole) ?? findRelease(whole);
   },
+  *loadExtra(): Task<ReadonlyMap<string, Image>> {
+    return (yield* loadModule<typeof extra>('extra-images')).extraImages;
+  },
 };
-
-function released(name: string, tags: Tags, make: (version: string) => Image): [string, Image][] {
-  return Object.entries(tags).flatMap(([version, own]) => tagged(name, own, make(version)));
-}
-
-function tagged(name: string, tags: readonly string[], image: Image): [string, Image][] {
-  return tags.map((tag) => [`${name}:${tag}`, image]);
-}

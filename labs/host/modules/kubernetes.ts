@@ -13,6 +13,7 @@ export const kubernetesModules: ModuleTable = {
   'stateful-set-kind': () => import('../../cluster/api/rules/stateful-set.ts'),
   'pod-security': () => import('../../cluster/apiserver/admission/pod-security/review.ts'),
   etcdctl: () => import('../../shell/etcdctl/index.ts'),
+  'extra-images': () => import('../../cluster/images/extra/index.ts'),
   'lab-cni': () => import('../../cluster/images/lab-cni/agent.ts'),
   'containerd-config': () => import('../../cluster/kubelet/runtime/config.ts'),
   'kubelet-config': () => import('../../cluster/kubelet/config/index.ts'),

@@ -90,7 +90,7 @@ export class ContainerRuntime {
   /** Fetches an image. Units: `size` in bytes. Errors: there is none of that name. */
   *pullImage(image: string): Task<{ readonly size: number } | string> {
     yield* this.#work(400, 900);
-    const pulled = this.images.pull(image);
+    const pulled = yield* this.images.pull(image);
     if (typeof pulled === 'object') yield* sleep((pulled.fetched / BYTES_PER_SECOND) * SECOND);
     return pulled;
   }

@@ -1,3 +1,4 @@
+import type { Task } from '../../kernel/index.ts';
 import type { ImageContent, ImageTable } from './container-command.ts';
 import { digestNameOf, repositoryOf, wholeName } from './image-name.ts';
 
@@ -7,6 +8,8 @@ export interface Registry {
   readonly names: readonly string[];
   /** By the whole name. */
   find(whole: string): ImageContent | undefined;
+  /** The images whose code is loaded only when `find` doesn't have the one that is wanted. */
+  loadExtra?(): Task<ImageTable>;
   /** What is said of a repository that there is not. */
   readonly missing: string;
 }
@@ -21,6 +24,7 @@ export class ImageStore {
   readonly #delivered: ImageTable;
   readonly #registry: Registry | undefined;
   readonly #pulled = new Map<string, ImageContent>();
+  #extra: ImageTable = new Map();
 
   constructor(delivered: ImageTable, registry: Registry | undefined) {
     this.#delivered = delivered;
@@ -41,14 +45,22 @@ export class ImageStore {
     return name === undefined ? undefined : this.get(name);
   }
 
+  /** What pulling an image would give, without pulling it. */
+  *find(image: string): Task<ImageContent | undefined> {
+    const whole = wholeName(image);
+    const nameAmong = (names: Iterable<string>): string =>
+      (whole.includes('@') && [...names].find((name) => digestNameOf(name) === whole)) || whole;
+    const found = this.#registry?.find(nameAmong(this.#registry.names)) ?? this.get(image);
+    if (found !== undefined) return found;
+    if (this.#registry?.loadExtra) this.#extra = yield* this.#registry.loadExtra();
+    return this.#extra.get(nameAmong(this.#extra.keys()));
+  }
+
   /** Units: bytes of the image; 0 where it was there already */
-  pull(image: string): { readonly size: number; readonly fetched: number } | string {
+  *pull(image: string): Task<{ readonly size: number; readonly fetched: number } | string> {
     const whole = wholeName(image);
     const here = this.get(image);
-    const named = whole.includes('@')
-      ? this.#registry?.names.find((name) => digestNameOf(name) === whole)
-      : whole;
-    const found = this.#registry?.find(named ?? whole) ?? here;
+    const found = yield* this.find(image);
     if (found !== undefined) {
       const size = typeof found === 'object' ? found.size : 0;
       if (here === undefined) this.#pulled.set(whole, found);
@@ -56,14 +68,15 @@ export class ImageStore {
     }
     const what = `failed to pull and unpack image "${whole}"`;
     const why = `failed to resolve reference "${whole}": ${whole}: not found`;
-    const lab = this.#registry ? ` (${whyMissing(this.#registry, whole)})` : '';
+    const lab = this.#registry ? ` (${whyMissing(this.#registry, this.#extra, whole)})` : '';
     return `rpc error: code = NotFound desc = ${what}: ${why}${lab}`;
   }
 }
 
 /** A name that the lab lacks may well be a real one. */
-function whyMissing({ missing, names }: Registry, whole: string): string {
-  const known = names.findLast((name) => repositoryOf(name) === repositoryOf(whole));
+function whyMissing({ missing, names }: Registry, extra: ImageTable, whole: string): string {
+  const all = [...names, ...extra.keys()];
+  const known = all.findLast((name) => repositoryOf(name) === repositoryOf(whole));
   if (known === undefined) return missing;
   return `this lab has no registry, and only some tags, such as ${known.split(':').at(-1)}`;
 }

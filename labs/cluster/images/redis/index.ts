@@ -1,0 +1,42 @@
+/**
+ * A minimal Redis: string keys in memory, saved to `/data`, and `redis-cli` to talk to it.
+ *
+ * It exists to show what happens to data when a pod is replaced. Like the real server, it saves on
+ * `SAVE` and on SIGTERM, and after every write with `--appendonly yes`.
+ *
+ * Source:  the image docker.io/library/redis; Redis 8 src/server.c, src/redis-cli.c
+ * Differs: only the commands in commands.ts; no expiry, replication or periodic snapshots; its
+ *          files hold JSON; clients and server exchange whole messages rather than RESP
+ */
+import type { Program } from '../../kernel/index.ts';
+import { surroundingsOf, type Image } from '../../machine/index.ts';
+import { commonNames, machinePrograms } from '../machine-programs.ts';
+import { redisCli } from './cli.ts';
+import { makeServer } from './server.ts';
+
+const BIN = '/usr/local/bin';
+
+/** Options and configuration files go to the server. Any other first word is a program. */
+const entrypoint: Program = function* (process, [, ...args], env) {
+  const words = /^-|\.conf$|^$/.test(args[0] ?? '') ? ['redis-server', ...args] : args;
+  const found = surroundingsOf(process).findProgram(words[0]!, process.cwd, env['PATH']);
+  if (found) return yield* found.program(process, words, env);
+  yield* process.warn(`${BIN}/docker-entrypoint.sh: exec: ${words[0]}: not found\n`);
+  return 127;
+};
+
+export function makeRedis(version: string): Image {
+  return {
+    programs: new Map([
+      [`${BIN}/docker-entrypoint.sh`, entrypoint],
+      [`${BIN}/redis-server`, makeServer(version)],
+      [`${BIN}/redis-cli`, redisCli],
+      ...machinePrograms('/usr/bin', [...commonNames, 'bash', 'getent']),
+    ]),
+    files: {},
+    size: 52_400_000,
+    entrypoint: ['docker-entrypoint.sh'],
+    command: ['redis-server'],
+    workingDir: '/data',
+  };
+}
