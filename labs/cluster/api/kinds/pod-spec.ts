@@ -96,6 +96,8 @@ export interface VolumeMount {
 export interface Volume {
   name: string;
   hostPath?: { path: string; type?: string };
+  nfs?: { server: string; path: string; readOnly?: boolean };
+  persistentVolumeClaim?: { claimName: string; readOnly?: boolean };
   [source: string]: unknown;
 }
 

@@ -1,7 +1,16 @@
 import { declareKind, type Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
 
-export type StorageClass = KubeObject;
+/** Names the provisioner that creates volumes for a claim, and their settings. */
+export interface StorageClass extends KubeObject {
+  provisioner?: string;
+  parameters?: Record<string, string>;
+  reclaimPolicy?: string;
+  mountOptions?: string[];
+  allowVolumeExpansion?: boolean;
+  volumeBindingMode?: string;
+  allowedTopologies?: { matchLabelExpressions?: { key: string; values: string[] }[] }[];
+}
 
 export const storageClassKind: Kind<StorageClass> = declareKind<StorageClass>({
   group: 'storage.k8s.io',

@@ -1,11 +1,49 @@
 import type { KindRules } from '../kind.ts';
-import { ageColumn, nameColumn } from '../kinds/column-table.ts';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../kinds/index.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
+import { claimColumns, classColumns, volumeColumns } from './storage-columns.ts';
+import { checkClaim, checkPersistentVolume, checkStorageClass } from './storage-validation.ts';
 
-const plain: KindRules = { columns: [nameColumn, ageColumn], checkName: isDnsSubdomain };
+const volumeRules: KindRules<PersistentVolume> = {
+  columns: volumeColumns,
+  checkName: isDnsSubdomain,
+  setDefaults: (draft) => {
+    draft.spec ??= {};
+    draft.spec.persistentVolumeReclaimPolicy ??= 'Retain';
+    draft.spec.volumeMode ??= 'Filesystem';
+    if (draft.spec.hostPath) draft.spec.hostPath.type ??= '';
+  },
+  prepareForCreate: (draft) => {
+    draft.status = { phase: 'Pending' };
+  },
+  validate: checkPersistentVolume,
+};
+
+const claimRules: KindRules<PersistentVolumeClaim> = {
+  columns: claimColumns,
+  checkName: isDnsSubdomain,
+  setDefaults: (draft) => {
+    draft.spec ??= {};
+    draft.spec.volumeMode ??= 'Filesystem';
+  },
+  prepareForCreate: (draft) => {
+    draft.status = { phase: 'Pending' };
+  },
+  validate: checkClaim,
+};
+
+const classRules: KindRules<StorageClass> = {
+  columns: classColumns,
+  checkName: isDnsSubdomain,
+  setDefaults: (draft) => {
+    draft.reclaimPolicy ??= 'Delete';
+    draft.volumeBindingMode ??= 'Immediate';
+  },
+  validate: checkStorageClass,
+};
 
 export const kindRules = {
-  PersistentVolume: plain,
-  PersistentVolumeClaim: plain,
-  StorageClass: plain,
+  PersistentVolume: volumeRules,
+  PersistentVolumeClaim: claimRules,
+  StorageClass: classRules,
 };
