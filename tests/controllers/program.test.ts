@@ -55,6 +55,7 @@ test('it tells that it is well, and nothing else to those it does not know', () 
 [+]root-ca-certificate-publisher-controller ok
 [+]certificatesigningrequest-approving-controller ok
 [+]certificatesigningrequest-cleaner-controller ok
+[+]statefulset-controller ok
 healthz check passed
 `,
   );

@@ -4,15 +4,18 @@ import {
   configMapKind,
   csrKind,
   secretKind,
+  statefulSetKind,
   type ConfigMap,
   type Kind,
   type KubeObject,
   type Secret,
 } from '../api/index.ts';
 import type { Controller, ControllerContext } from '../client/controller/index.ts';
+import { awaitKindUsed } from '../client/on-demand-kinds/index.ts';
 import { Condition, loadModule, wait, type Task } from '../kernel/index.ts';
 import type * as bootstrap from './bootstrap/index.ts';
 import type * as certificates from './certificates/index.ts';
+import type * as statefulSets from './statefulset/index.ts';
 
 type Trigger = readonly [Kind, (object: KubeObject) => boolean];
 
@@ -34,6 +37,15 @@ export const onDemandControllers: readonly Controller[] = [
   csrController('cleaner'),
   tokenController('bootstrap-signer', [anyToken, anySignature]),
   tokenController('token-cleaner', [anyToken]),
+  {
+    name: 'statefulset-controller',
+    account: 'statefulset-controller',
+    *start(context) {
+      yield* awaitKindUsed(context.informers, statefulSetKind);
+      const { start } = yield* loadModule<typeof statefulSets>('statefulset-controller');
+      yield* start(context);
+    },
+  },
 ];
 
 function csrController(job: keyof typeof certificates.starters): Controller {

@@ -156,7 +156,8 @@ export class Scheduler {
   #cycleOf(pod: Pod): Cycle {
     const owner = controllerOf(pod);
     const set = owner && this.#replicaSets.lister.get(owner.name, pod.metadata.namespace);
-    const siblings = set?.spec.selector?.matchLabels;
+    const siblings =
+      owner?.kind === 'StatefulSet' ? sharedLabels(pod) : set?.spec.selector?.matchLabels;
     return { pod, nodes: this.#snapshot.nodes, siblings, nominated: this.#nominations.byNode };
   }
 
@@ -276,4 +277,14 @@ export class Scheduler {
     if (hasFailed && latest) this.#queue.retry({ ...queued, pod: latest });
     this.#queue.release(pod);
   }
+}
+
+/**
+ * The labels that a StatefulSet's pod shares with the other replicas.
+ *
+ * Differs: kube-scheduler watches StatefulSets and uses the selector
+ */
+function sharedLabels({ metadata: { labels = {} } }: Pod): Record<string, string> {
+  const isOwn = /^controller-revision-hash$|kubernetes\.io\/pod-(name|index)$/;
+  return Object.fromEntries(Object.entries(labels).filter(([key]) => !isOwn.test(key)));
 }

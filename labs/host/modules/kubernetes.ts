@@ -22,6 +22,7 @@ export const kubernetesModules: ModuleTable = {
   'kubelet-certificates': () => import('../../cluster/kubelet/certificates/index.ts'),
   'csr-controllers': () => import('../../cluster/controllers/certificates/index.ts'),
   'token-controllers': () => import('../../cluster/controllers/bootstrap/index.ts'),
+  'statefulset-controller': () => import('../../cluster/controllers/statefulset/index.ts'),
   'rotate-credentials': () => import('../../topology/kubernetes/rotate-credentials.ts'),
   coredns: () => import('../../cluster/dns/coredns.ts'),
   kubeadm: () => import('../../shell/kubeadm/index.ts'),

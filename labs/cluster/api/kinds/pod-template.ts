@@ -29,13 +29,13 @@ const ALWAYS = 'Always';
 export function checkWorkload(
   { selector, template }: WorkloadSpec,
   old?: WorkloadSpec,
+  kind: 'ReplicaSet' | 'StatefulSet' = 'ReplicaSet',
 ): FieldError[] {
   const errors: FieldError[] = [];
   if (selector === undefined) errors.push(required('spec.selector'));
   else if (asSelector(selector).length === 0) {
-    errors.push(
-      invalidValue('spec.selector', selector, 'empty selector is invalid for deployment'),
-    );
+    const owner = kind === 'StatefulSet' ? 'statefulset' : 'deployment';
+    errors.push(invalidValue('spec.selector', selector, `empty selector is invalid for ${owner}`));
   }
   const labels = template.metadata?.labels ?? null;
   if (selector === undefined || !matchesLabels(asSelector(selector), labels ?? {})) {
@@ -48,7 +48,7 @@ export function checkWorkload(
     errors.push(unsupported('spec.template.spec.restartPolicy', restartPolicy, [ALWAYS]));
   }
   if (activeDeadlineSeconds !== undefined) {
-    const why = 'activeDeadlineSeconds in ReplicaSet is not Supported';
+    const why = `activeDeadlineSeconds in ${kind} is not Supported`;
     errors.push(forbiddenField('spec.template.spec.activeDeadlineSeconds', why));
   }
   if (old && !isSame(selector, old.selector)) {

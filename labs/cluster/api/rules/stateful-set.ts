@@ -1,7 +1,148 @@
+// Source: pkg/apis/apps/v1/defaults.go, pkg/apis/apps/validation/validation.go
+import { forbiddenField, invalidValue, type FieldError } from '../field-error.ts';
 import type { KindRules } from '../kind.ts';
-import { ageColumn, nameColumn } from '../kinds/column-table.ts';
-import { isDnsSubdomain } from '../name-rule.ts';
+import { ageColumn, nameColumn, workloadDescriptions as about } from '../kinds/column-table.ts';
+import { checkLabel, checkNotNegative, checkWord } from '../kinds/field-checks.ts';
+import { setTemplateDefaults } from '../kinds/pod-defaults.ts';
+import {
+  checkWorkload,
+  containerImages,
+  containerNames,
+  type PodTemplate,
+} from '../kinds/pod-template.ts';
+import type { StatefulSet } from '../kinds/stateful-set.ts';
+import { isDnsLabel } from '../name-rule.ts';
+import { isSame } from '../object.ts';
+import { kindRules as storageRules } from './storage.ts';
 
-const plain: KindRules = { columns: [nameColumn, ageColumn], checkName: isDnsSubdomain };
+type Spec = StatefulSet['spec'];
 
-export const kindRules = { StatefulSet: plain };
+const rules: KindRules<StatefulSet> = {
+  hasGeneration: true,
+  columns: [
+    nameColumn,
+    {
+      name: 'Ready',
+      description: about.ready,
+      cell: ({ spec, status }) => `${status?.readyReplicas ?? 0}/${spec.replicas ?? 0}`,
+    },
+    ageColumn,
+    {
+      name: 'Containers',
+      priority: 1,
+      description: about.containers,
+      cell: ({ spec }) => containerNames(spec.template),
+    },
+    {
+      name: 'Images',
+      priority: 1,
+      description: about.images,
+      cell: ({ spec }) => containerImages(spec.template),
+    },
+  ],
+  // The name becomes part of each pod's hostname, so it can't contain dots.
+  checkName: isDnsLabel,
+  setDefaults,
+  validate,
+};
+
+export const kindRules = { StatefulSet: rules };
+
+function setDefaults({ spec }: StatefulSet): void {
+  spec.replicas ??= 1;
+  spec.revisionHistoryLimit ??= 10;
+  spec.podManagementPolicy ||= 'OrderedReady';
+  const strategy = (spec.updateStrategy ??= {});
+  if (!strategy.type) {
+    strategy.type = 'RollingUpdate';
+    strategy.rollingUpdate ??= {};
+  }
+  if (strategy.type === 'RollingUpdate' && strategy.rollingUpdate) {
+    strategy.rollingUpdate.partition ??= 0;
+  }
+  const retention = (spec.persistentVolumeClaimRetentionPolicy ??= {});
+  retention.whenDeleted ||= 'Retain';
+  retention.whenScaled ||= 'Retain';
+  spec.template ??= { spec: { containers: [] } };
+  spec.template.spec ??= { containers: [] };
+  setTemplateDefaults(spec.template);
+  for (const claim of spec.volumeClaimTemplates ?? []) {
+    Object.assign(claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim' });
+    claim.metadata ??= {};
+    claim.spec ??= {};
+    claim.spec.volumeMode ??= 'Filesystem';
+    claim.status = { phase: 'Pending', ...claim.status };
+  }
+}
+
+function validate({ spec }: StatefulSet, old?: StatefulSet): FieldError[] {
+  const { selector, serviceName } = spec;
+  return [
+    ...checkPolicies(spec),
+    ...checkClaimTemplates(spec),
+    ...checkNotNegative(spec.replicas, 'spec.replicas'),
+    ...checkNotNegative(spec.minReadySeconds, 'spec.minReadySeconds'),
+    ...checkNotNegative(spec.ordinals?.start, 'spec.ordinals.start'),
+    ...(serviceName ? checkLabel(serviceName, 'spec.serviceName') : []),
+    ...checkWorkload(
+      { ...(selector && { selector }), template: withClaimVolumes(spec) },
+      undefined,
+      'StatefulSet',
+    ),
+    ...(old ? checkImmutable(spec, old.spec) : []),
+  ];
+}
+
+function checkPolicies(spec: Spec): FieldError[] {
+  const { podManagementPolicy: policy, updateStrategy: strategy = {} } = spec;
+  const errors: FieldError[] = [];
+  if (policy !== 'OrderedReady' && policy !== 'Parallel') {
+    const why = "must be 'OrderedReady' or 'Parallel'";
+    errors.push(invalidValue('spec.podManagementPolicy', policy, why));
+  }
+  const at = 'spec.updateStrategy';
+  const { rollingUpdate, type } = strategy;
+  if (type === 'RollingUpdate') {
+    errors.push(...checkNotNegative(rollingUpdate?.partition, `${at}.rollingUpdate.partition`));
+  } else if (type !== 'OnDelete') {
+    errors.push(invalidValue(at, strategy, "must be 'RollingUpdate' or 'OnDelete'"));
+  } else if (rollingUpdate) {
+    const why = "only allowed for updateStrategy 'RollingUpdate'";
+    errors.push(invalidValue(`${at}.rollingUpdate`, rollingUpdate, why));
+  }
+  for (const when of ['whenDeleted', 'whenScaled'] as const) {
+    const value = spec.persistentVolumeClaimRetentionPolicy?.[when];
+    const field = `spec.persistentVolumeClaimRetentionPolicy.${when}`;
+    errors.push(...checkWord(value, ['Retain', 'Delete'], field));
+  }
+  return errors;
+}
+
+function checkClaimTemplates({ volumeClaimTemplates = [] }: Spec): FieldError[] {
+  return volumeClaimTemplates.flatMap((claim, at) =>
+    (storageRules.PersistentVolumeClaim.validate?.(claim) ?? []).map((error) => ({
+      ...error,
+      field: `spec.volumeClaimTemplates[${at}].${error.field}`,
+    })),
+  );
+}
+
+/** Containers may mount the volumes that the controller will add to each pod. */
+function withClaimVolumes({ template, volumeClaimTemplates = [] }: Spec): PodTemplate {
+  const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata.name ?? ''));
+  const volumes = [
+    ...[...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
+    ...(template.spec.volumes ?? []).filter(({ name }) => !names.has(name)),
+  ];
+  return { ...template, spec: { ...template.spec, volumes } };
+}
+
+function checkImmutable(spec: Spec, old: Spec): FieldError[] {
+  const fixed = ['selector', 'serviceName', 'podManagementPolicy', 'volumeClaimTemplates'] as const;
+  if (fixed.every((field) => isSame(spec[field] || undefined, old[field] || undefined))) return [];
+  const why =
+    "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', " +
+    "'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and " +
+    "'minReadySeconds' are forbidden";
+  return [forbiddenField('spec', why)];
+}

@@ -2,6 +2,7 @@ import {
   deploymentKind,
   jobKind,
   replicaSetKind,
+  statefulSetKind,
   type CronJob,
   type Deployment,
   type HorizontalPodAutoscaler,
@@ -21,7 +22,7 @@ import { formatCount, PODS_MAX } from './storage-limit.ts';
  */
 export const podLimit: Plugin = {
   name: 'LabPodLimit',
-  kinds: ['Deployment', 'ReplicaSet', 'Job', 'CronJob', 'HorizontalPodAutoscaler'],
+  kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'Job', 'CronJob', 'HorizontalPodAutoscaler'],
   *admit(admission) {
     const { object, old } = admission;
     const { kind } = admission.kind;
@@ -84,6 +85,7 @@ function requestedByOthers({ kind: own, name, namespace, surroundings }: Admissi
   const workloads = {
     Deployment: surroundings.listKnown(deploymentKind),
     ReplicaSet: surroundings.listKnown(replicaSetKind),
+    StatefulSet: surroundings.listKnown(statefulSetKind),
     Job: surroundings.listKnown(jobKind),
   };
   let total = 0;

@@ -41,6 +41,7 @@ export const ignoredFields: Readonly<Record<string, string>> = {
   VolumeProjection: 'clusterTrustBundle podCertificate',
   PodAffinityTerm: 'namespaceSelector matchLabelKeys mismatchLabelKeys',
   RollingUpdateDaemonSet: 'maxSurge',
+  RollingUpdateStatefulSetStrategy: 'maxUnavailable=1',
   JobSpec: 'podFailurePolicy successPolicy backoffLimitPerIndex maxFailedIndexes',
   CronJobSpec: 'timeZone=UTC|Etc/UTC',
   HorizontalPodAutoscalerSpec: 'behavior',

@@ -6,6 +6,7 @@
  * Source: pkg/controller/controller_utils.go
  */
 export { controllerOf } from '../controller/ownership.ts';
+export { deleteOldestRevisions, keepHistory, REVISION_LABEL } from './history.ts';
 export { createPod, deletePod, deletePods } from './pods.ts';
 export { isActive, isAvailable, isReady, isTerminal, nodeKey, readySince } from './pod-state.ts';
 export { createSlowly, type Creation } from './slow-start.ts';

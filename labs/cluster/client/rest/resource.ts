@@ -151,3 +151,8 @@ export function* openWatch<T extends KubeObject>(
   const body = typeof head.data === 'string' ? head.data : '';
   return decodeResponse<never>({ status: head.response?.status ?? 0, headers: {}, body });
 }
+
+/** The error message of a failed call, or undefined if it succeeded. */
+export function errorOf(result: Result<unknown>): string | undefined {
+  return isFailure(result) ? failureText(result) : undefined;
+}

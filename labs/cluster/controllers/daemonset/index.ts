@@ -3,7 +3,7 @@
  *
  * Each pod is pinned to its node with node affinity, and tolerates a node that is not ready, under
  * pressure or cordoned. `template.ts` decides which nodes are eligible, `plan.ts` compares them
- * with the pods, `history.ts` keeps the ControllerRevisions and `rolling.ts` picks pods to update.
+ * with the pods, and `rolling.ts` picks pods to update.
  *
  * Not simulated: `maxSurge`, and adopting orphaned ControllerRevisions.
  *
@@ -15,6 +15,7 @@ import {
   isSame,
   nodeKind,
   podKind,
+  type ControllerRevision,
   type DaemonSet,
   type DaemonSetStatus,
   type Node,
@@ -26,6 +27,7 @@ import {
   claim,
   defineController,
   demand,
+  ownedBy,
   ReconcileError,
   recordEvent,
   watch,
@@ -33,18 +35,20 @@ import {
   type ControllerContext,
   type ReconcileContext,
 } from '../../client/controller/index.ts';
-import { objectKey } from '../../client/informer/lister.ts';
+import { inKeyOrder, objectKey } from '../../client/informer/lister.ts';
 import {
   createPod,
+  deleteOldestRevisions,
   deletePod,
   isAvailable,
   isReady,
+  keepHistory,
+  REVISION_LABEL,
   startTogether,
 } from '../../client/pod-control/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { EPOCH_SECONDS, SECOND, type Task } from '../../kernel/index.ts';
 import { FailureBackoff } from './failure-backoff.ts';
-import { keepHistory, trimHistory } from './history.ts';
 import { planPods, type Plan } from './plan.ts';
 import { outdatedPods } from './rolling.ts';
 import { boundTo, nodeOf, podTemplateOf, revisionOf } from './template.ts';
@@ -77,7 +81,13 @@ function affectsPlacement({ object, old }: Change<Node>): boolean {
 function* reconcile(set: DaemonSet, context: ReconcileContext<FailureBackoff>): Task<void> {
   const { expectations, informers, key } = context;
   if (set.metadata.deletionTimestamp !== undefined) return;
-  const { current, old } = yield* keepHistory(context, set);
+  const owned = ownedBy(context, controllerRevisionKind, set).sort(inKeyOrder);
+  const { hash: current, old } = yield* keepHistory(
+    context,
+    set.spec.template,
+    owned,
+    REVISION_LABEL,
+  );
   // It may have been deleted and recreated while its history was being written.
   if (informers.of(daemonSetKind).lister.get(key)?.metadata.uid !== set.metadata.uid) return;
   const template = podTemplateOf(set, current);
@@ -98,6 +108,18 @@ function* reconcile(set: DaemonSet, context: ReconcileContext<FailureBackoff>): 
   // Written even after a failure, so that the status shows how many pods are missing.
   yield* writeStatus(context, set, current, plan, isSettled);
   if (fault !== undefined) throw new ReconcileError(fault);
+}
+
+/** Deletes the oldest revisions that no pod uses. Source: update.go `cleanupHistory` */
+function trimHistory(
+  context: ReconcileContext,
+  { spec }: DaemonSet,
+  old: readonly ControllerRevision[],
+  pods: readonly Pod[],
+): Task<void> {
+  const used = new Set(pods.map(revisionOf));
+  const unused = old.filter(({ metadata }) => !used.has(metadata.labels?.[REVISION_LABEL]));
+  return deleteOldestRevisions(context, unused, old.length - (spec.revisionHistoryLimit ?? 10));
 }
 
 function mayReplace(context: ReconcileContext<FailureBackoff>, pod: Pod): boolean {

@@ -7,9 +7,7 @@ import {
   type PodTemplate,
   type Toleration,
 } from '../../api/index.ts';
-
-/** The label that tells the pods of one template from those of another. */
-export const REVISION_LABEL = 'controller-revision-hash';
+import { REVISION_LABEL } from '../../client/pod-control/index.ts';
 
 /** What such a pod does not mind. Source: daemonset_util.go `AddOrUpdateDaemonPodTolerations` */
 const forgiven: readonly Toleration[] = [

@@ -3,7 +3,10 @@ import {
   formatResource,
   kindOf,
   replicaSetKind,
+  replicationControllerKind,
+  statefulSetKind,
   type Deployment,
+  type Kind,
   type OwnerReference,
   type Pod,
   type PodDisruptionBudget,
@@ -36,8 +39,10 @@ interface Scale {
 export class ExpectedPods {
   readonly #deployments: Informer<Deployment>;
   readonly #replicaSets: Informer<ReplicaSet>;
+  readonly #informers: Pick<SharedInformers, 'of'>;
 
   constructor(informers: Pick<SharedInformers, 'of'>) {
+    this.#informers = informers;
     this.#deployments = informers.of(deploymentKind);
     this.#replicaSets = informers.of(replicaSetKind);
   }
@@ -69,14 +74,22 @@ export class ExpectedPods {
     const owner = controllerOf(pod);
     if (owner === undefined) return undefined;
     const { name = '', namespace } = pod.metadata;
-    if (owner.kind !== replicaSetKind.kind) return describeMisfit(owner);
-    const set = this.#replicaSets.lister.get(owner.name, namespace);
+    const kind = onDemandOwnerKind(pod);
+    if (!kind && owner.kind !== replicaSetKind.kind) return describeMisfit(owner);
+    const sets = kind ? this.#informers.of(kind) : this.#replicaSets;
+    const set = sets.lister.get(owner.name, namespace) as ReplicaSet | undefined;
     if (set?.metadata.uid !== owner.uid) return `found no controllers for pod "${name}"`;
     const above = controllerOf(set);
     const deployment = above && this.#deployments.lister.get(above.name, namespace);
     const wanting = deployment && deployment.metadata.uid === above.uid ? deployment : set;
     return { uid: wanting.metadata.uid ?? '', replicas: wanting.spec.replicas ?? 0 };
   }
+}
+
+/** The kind of the pod's controller, if it has replicas but isn't watched from the start. */
+export function onDemandOwnerKind(pod: Pod): Kind | undefined {
+  const kinds: readonly Kind[] = [statefulSetKind, replicationControllerKind];
+  return kinds.find(({ kind }) => kind === controllerOf(pod)?.kind);
 }
 
 /** Rounded up. Shape: `shareOf('50%', 3)` → 2 */

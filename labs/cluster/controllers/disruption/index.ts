@@ -35,7 +35,7 @@ import { isReady } from '../../client/pod-control/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
-import { ExpectedPods, type Expected } from './expected-pods.ts';
+import { ExpectedPods, onDemandOwnerKind, type Expected } from './expected-pods.ts';
 import { startStaleConditionCleanup } from './stale-conditions.ts';
 
 /** A pod that was to go and is still there after so long counts again. Source: `DeletionTimeout` */
@@ -70,6 +70,9 @@ function* reconcile(budget: PodDisruptionBudget, context: ReconcileContext): Tas
   const inNamespace = context.informers.of(podKind).lister.list(budget.metadata.namespace);
   const pods = inNamespace.filter((pod) => isBudgetOf(budget, pod));
   if (pods.length === 0) recordEvent(context, 'Normal', 'NoPods', 'No matching pods found');
+  for (const kind of new Set(pods.flatMap((pod) => onDemandOwnerKind(pod) ?? []))) {
+    yield* context.informers.of(kind).synced();
+  }
   const expected = new ExpectedPods(context.informers).of(budget, pods);
   if (typeof expected === 'string') {
     const why = `Failed to calculate the number of expected pods: ${expected}`;

@@ -15,7 +15,16 @@ import type * as review from './review.ts';
 
 export const podSecurity: Plugin = {
   name: 'PodSecurity',
-  kinds: ['Namespace', 'Pod', 'Deployment', 'ReplicaSet', 'DaemonSet', 'Job', 'CronJob'],
+  kinds: [
+    'Namespace',
+    'Pod',
+    'Deployment',
+    'ReplicaSet',
+    'DaemonSet',
+    'StatefulSet',
+    'Job',
+    'CronJob',
+  ],
   *admit(admission) {
     const { deadlineUs, kind, object, subresource, surroundings } = admission;
     if (subresource !== '' && subresource !== 'ephemeralcontainers') return undefined;

@@ -32,6 +32,7 @@ import type {
   Secret,
   Service,
   ServiceAccount,
+  StatefulSet,
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure, joinFailures } from '../../cli/failure.ts';
@@ -50,6 +51,7 @@ import { describePodAutoscaler } from './pod-autoscaler.ts';
 import { describePod } from './pod.ts';
 import { describeBudget, describePriorityClass } from './policy.ts';
 import { describeService } from './service.ts';
+import { describeStatefulSet } from './stateful-set.ts';
 import type { View } from './view.ts';
 import { describeDaemonSet, describeDeployment, describeReplicaSet } from './workload.ts';
 
@@ -133,6 +135,8 @@ function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
       return yield* describeReplicaSet(view, object as ReplicaSet);
     case 'apps/v1/DaemonSet':
       return yield* describeDaemonSet(view, object as DaemonSet);
+    case 'apps/v1/StatefulSet':
+      return yield* describeStatefulSet(view, object as StatefulSet);
     case 'batch/v1/CronJob':
       return yield* describeCronJob(view, object as CronJob);
     case 'batch/v1/Job':

@@ -7,6 +7,7 @@ import {
   type KubeList,
   type Pod,
   type ReplicaSet,
+  type StatefulSet,
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
@@ -123,7 +124,11 @@ export function* describeDaemonSet(view: View, set: DaemonSet): Task<string> {
   return page.finish();
 }
 
-function describePhases(page: Page, set: DaemonSet | ReplicaSet, pods: readonly Pod[]): void {
+export function describePhases(
+  page: Page,
+  set: DaemonSet | ReplicaSet | StatefulSet,
+  pods: readonly Pod[],
+): void {
   const { uid } = set.metadata;
   const own = pods.filter((pod) => {
     const isOwn = pod.metadata.ownerReferences?.some((one) => one.controller && one.uid === uid);

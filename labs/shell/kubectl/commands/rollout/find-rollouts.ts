@@ -1,4 +1,9 @@
-import type { DaemonSet, Deployment, KubeObject } from '../../../../cluster/api/index.ts';
+import type {
+  DaemonSet,
+  Deployment,
+  KubeObject,
+  StatefulSet,
+} from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { usageFailure } from '../../objects/change.ts';
 import type { Client } from '../../client/client.ts';
@@ -9,7 +14,7 @@ import type { Session } from '../../client/session.ts';
 import { readTargets, targetPath } from '../../objects/target.ts';
 
 /** What has versions, and changes from one to the next by itself. */
-export type Rollout = Deployment | DaemonSet;
+export type Rollout = Deployment | DaemonSet | StatefulSet;
 
 /** One that the command line names, and its path. */
 export interface Named {
@@ -48,7 +53,7 @@ export function isDeployment(object: KubeObject): object is Deployment {
 }
 
 function isRollout(object: KubeObject): object is Rollout {
-  return isDeployment(object) || object.kind === 'DaemonSet';
+  return isDeployment(object) || object.kind === 'DaemonSet' || object.kind === 'StatefulSet';
 }
 
 const missing: Readonly<Record<string, string>> = {

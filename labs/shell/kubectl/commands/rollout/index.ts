@@ -3,7 +3,7 @@
  *
  * `status.ts` waits and says how far it is, `history.ts` lists the versions, `undo.ts` goes back to
  * one, `toggle.ts` pauses, resumes and restarts. `find-rollouts.ts` finds what they are about:
- * Deployments and DaemonSets, whose versions `versions.ts` reads off two different kinds.
+ * Deployments, DaemonSets and StatefulSets, whose revisions `versions.ts` finds.
  *
  * Source: kubectl pkg/cmd/rollout
  */

@@ -1,4 +1,4 @@
-import type { DaemonSet, Deployment } from '../../../../cluster/api/index.ts';
+import type { DaemonSet, Deployment, StatefulSet } from '../../../../cluster/api/index.ts';
 import { after, select, type Task } from '../../../../cluster/kernel/index.ts';
 import type { Client } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
@@ -76,13 +76,43 @@ interface Said {
 
 /** Source: kubectl pkg/polymorphichelpers/rollout_status.go */
 function judge(rollout: Rollout, wanted: number): Said | Failure {
-  return isDeployment(rollout) ? judgeDeployment(rollout, wanted) : judgeDaemonSet(rollout);
-}
-
-function judgeDaemonSet({ metadata, spec, status }: DaemonSet): Said | Failure {
-  if (spec.updateStrategy?.type !== 'RollingUpdate') {
+  if (isDeployment(rollout)) return judgeDeployment(rollout, wanted);
+  if (rollout.spec.updateStrategy?.type !== 'RollingUpdate') {
     return new Failure('rollout status is only available for RollingUpdate strategy type');
   }
+  return rollout.kind === 'StatefulSet'
+    ? judgeStatefulSet(rollout as StatefulSet)
+    : judgeDaemonSet(rollout as DaemonSet);
+}
+
+function judgeStatefulSet({ metadata, spec, status }: StatefulSet): Said {
+  const waiting = (text: string): Said => ({ text: `${text}...`, isDone: false });
+  const { observedGeneration = 0, readyReplicas = 0, updatedReplicas: updated = 0 } = status ?? {};
+  const { currentReplicas = 0, currentRevision, updateRevision } = status ?? {};
+  const { replicas = 1 } = spec;
+  if (observedGeneration === 0 || (metadata.generation ?? 0) > observedGeneration) {
+    return waiting('Waiting for statefulset spec update to be observed');
+  }
+  if (readyReplicas < replicas) {
+    return waiting(`Waiting for ${replicas - readyReplicas} pods to be ready`);
+  }
+  const rolling = spec.updateStrategy?.rollingUpdate;
+  if (rolling) {
+    const wanted = replicas - (rolling.partition ?? 0);
+    const done = 'new pods have been updated';
+    return updated < wanted
+      ? waiting(`Waiting for partitioned roll out to finish: ${updated} out of ${wanted} ${done}`)
+      : { text: `partitioned roll out complete: ${updated} ${done}...`, isDone: true };
+  }
+  if (updateRevision !== currentRevision) {
+    const progress = `${updated} pods at revision ${updateRevision}`;
+    return waiting(`waiting for statefulset rolling update to complete ${progress}`);
+  }
+  const result = `${currentReplicas} pods at revision ${currentRevision}`;
+  return { text: `statefulset rolling update complete ${result}...`, isDone: true };
+}
+
+function judgeDaemonSet({ metadata, status }: DaemonSet): Said {
   const { desiredNumberScheduled: all = 0, numberAvailable: there = 0 } = status ?? {};
   const { observedGeneration = 0, updatedNumberScheduled: updated = 0 } = status ?? {};
   if ((metadata.generation ?? 0) > observedGeneration) {

@@ -67,7 +67,7 @@ function warnOfApply({ kind, metadata }: Rollout): string {
 function describeVersion({ kind }: Rollout, { template }: Version, wallUs: number): string {
   const page = new Page(wallUs);
   describeTemplate(page, template);
-  return (kind === 'DaemonSet' ? 'will roll back to ' : '') + page.finish();
+  return (kind === 'Deployment' ? '' : 'will roll back to ') + page.finish();
 }
 
 function patchTo(rollout: Rollout, version: Version): { body: object; contentType: string } {

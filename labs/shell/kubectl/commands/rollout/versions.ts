@@ -19,7 +19,7 @@ export interface Version {
   readonly template: PodTemplate;
 }
 
-/** What a Deployment or a DaemonSet was before and is now, by the number of the version. */
+/** A workload's pod templates, by revision number. */
 export function* findVersions(
   client: Client,
   rollout: Rollout,
