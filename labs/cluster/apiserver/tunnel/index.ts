@@ -18,13 +18,11 @@
  * Source: pkg/registry/core/{pod,node,service}; pkg/kubelet/client; apimachinery util/proxy
  */
 import type { Certificate } from '../../api/index.ts';
-import type { Task } from '../../kernel/index.ts';
+import { loadModule, type Task } from '../../kernel/index.ts';
 import type { Surroundings } from '../admission/index.ts';
 import type { CacheOf } from '../authorization/index.ts';
 import type { Answer, ApiRequest, RequestInfo } from '../pipeline/request.ts';
-import { serveLog } from './log.ts';
-import { serveProxy } from './proxy.ts';
-import { serveUpgrade } from './upgrade.ts';
+import type * as handlers from './handlers.ts';
 
 /** How a server comes to its kubelets. */
 export interface KubeletAccess {
@@ -42,17 +40,26 @@ export interface TunnelContext extends KubeletAccess, Pick<Surroundings, 'find'>
 
 type Handle = (request: ApiRequest, context: TunnelContext) => Task<Answer>;
 
-const handlers: Readonly<Record<string, Handle>> = {
-  'pods/attach': serveUpgrade,
-  'pods/exec': serveUpgrade,
-  'pods/log': serveLog,
-  'pods/portforward': serveUpgrade,
-  'nodes/proxy': serveProxy,
-  'pods/proxy': serveProxy,
-  'services/proxy': serveProxy,
+const HANDLER_NAMES: Readonly<Record<string, keyof typeof handlers>> = {
+  'pods/attach': 'serveUpgrade',
+  'pods/exec': 'serveUpgrade',
+  'pods/log': 'serveLog',
+  'pods/portforward': 'serveUpgrade',
+  'nodes/proxy': 'serveProxy',
+  'pods/proxy': 'serveProxy',
+  'services/proxy': 'serveProxy',
 };
 
 /** What serves a path that leads on. Shape: undefined for one that does not */
-export function findTunnel({ group, name, resource, subresource }: RequestInfo) {
-  return group === '' && name !== '' ? handlers[`${resource}/${subresource}`] : undefined;
+export function findTunnel({
+  group,
+  name,
+  resource,
+  subresource,
+}: RequestInfo): Handle | undefined {
+  const handler = group === '' && name !== '' && HANDLER_NAMES[`${resource}/${subresource}`];
+  if (!handler) return undefined;
+  return function* (request, context) {
+    return yield* (yield* loadModule<typeof handlers>('tunnel'))[handler](request, context);
+  };
 }

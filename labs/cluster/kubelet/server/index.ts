@@ -26,15 +26,12 @@ import { parseTarget, type QueryValues } from '../../net/http/query.ts';
 import type { RestClient } from '../../client/rest/rest.ts';
 import { selfSigned } from '../../net/tls/self-signed.ts';
 import { serveHttps } from '../../net/tls/server.ts';
-import { Listener, type Task } from '../../kernel/index.ts';
+import { Listener, loadModule, type Task } from '../../kernel/index.ts';
 import type { KubeletContext } from '../kubelet-context.ts';
 import type { PodWorker } from '../pod-worker.ts';
 import type { PodWorkers } from '../pod-workers.ts';
 import { Access } from './access.ts';
-import { serveAttach } from './attach.ts';
-import { serveContainerLogs } from './container-logs.ts';
-import { serveExec } from './exec.ts';
-import { servePortForward } from './port-forward.ts';
+import type * as streams from './streams.ts';
 
 /** A request that may be answered. */
 export interface NodeRequest {
@@ -47,14 +44,12 @@ export interface NodeRequest {
   find(namespace: string, name: string): PodWorker | undefined;
 }
 
-type Handle = (request: NodeRequest) => Task<void>;
-
-const handlers: Readonly<Record<string, Handle>> = {
-  attach: serveAttach,
-  containerLogs: serveContainerLogs,
-  exec: serveExec,
-  portForward: servePortForward,
-};
+const STREAMS: readonly (keyof typeof streams)[] = [
+  'attach',
+  'containerLogs',
+  'exec',
+  'portForward',
+];
 
 /** Serves until the kubelet ends. Errors: the port is another's */
 export function serveNode(
@@ -78,9 +73,11 @@ export function serveNode(
     if (refusal) return answerText(stream, refusal.status, refusal.text);
     const [path, query] = parseTarget(stream.request?.path ?? '/');
     const [, first = '', ...words] = path.split('/');
-    const handle = handlers[first];
-    if (handle) yield* handle({ context, stream, query, words, find });
-    else if (path === '/healthz') answerText(stream, 200, 'ok');
+    const name = STREAMS.find((one) => one === first);
+    if (name) {
+      const handlers = yield* loadModule<typeof streams>('kubelet-streams');
+      yield* handlers[name]({ context, stream, query, words, find });
+    } else if (path === '/healthz') answerText(stream, 200, 'ok');
     else if (path === '/pods') answerPods(stream, workers.all);
     else if (path === '/configz') answerText(stream, 501, '/configz is not modelled in this lab\n');
     else answerText(stream, 404, '404 page not found\n');

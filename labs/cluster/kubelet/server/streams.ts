@@ -1,0 +1,5 @@
+/* The requests that reach into a container. Loaded on demand, since a cluster boots without them. */
+export { serveAttach as attach } from './attach.ts';
+export { serveContainerLogs as containerLogs } from './container-logs.ts';
+export { serveExec as exec } from './exec.ts';
+export { servePortForward as portForward } from './port-forward.ts';
