@@ -30,6 +30,8 @@ const site = readSite();
  */
 const noSitemap = { name: '@astrojs/sitemap', hooks: {} };
 
+const quickJs = '@jitl/quickjs-singlefile-browser-release-sync';
+
 const own = useOwnSettings();
 
 /**
@@ -125,7 +127,9 @@ export default defineConfig({
   vite: {
     resolve: { alias: teamAlias },
     // Found only once a lab runs, it would have the served page load again.
-    optimizeDeps: { include: ['re2js', 'unbash'] },
+    optimizeDeps: {
+      include: ['re2js', 'sucrase', 'unbash', `${quickJs}/emscripten-module`, `${quickJs}/ffi`],
+    },
     plugins: [labProgram()],
     worker: {
       format: 'es',

@@ -69,6 +69,8 @@ const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/shell\//, /^unbash$/],
   [/^labs\/shell\/regex\//, /^re2js$/],
   [/^labs\/(?:lessons\/team|incidents\/index|host\/incident\/download-lab)\.ts$/, /^#team\//],
+  [/^labs\/shell\/node\//, /^sucrase$/],
+  [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],
   [/^labs\/host\/(?:node|webcontainer)\//, /^node:/],
   [/^labs\/host\/serve\//, /^(?:node:.*|node-forge|ws)$/],
 ];

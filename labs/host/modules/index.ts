@@ -29,13 +29,18 @@ export async function runLoading<T>(table: ModuleTable, task: HostTask<T>): Prom
   }
 }
 
+/** Half the size of a whole lab, and most labs never run it. */
+const NEVER_PREFETCHED = ['node'];
+
 /**
- * Loads every module in the background, so that an open lab keeps working if the network drops or
+ * Loads the modules in the background, so that an open lab keeps working if the network drops or
  * the site is updated. One at a time, to leave bandwidth for a module that a command waits for.
  */
 export async function prefetchModules(table: ModuleTable): Promise<void> {
   try {
-    for (const name of Object.keys(table)) await supplyModule(table, name);
+    for (const name of Object.keys(table)) {
+      if (!NEVER_PREFETCHED.includes(name)) await supplyModule(table, name);
+    }
   } catch {
     // The failure is reported if a program ever needs the module.
   }

@@ -29,5 +29,6 @@ export const kubernetesModules: ModuleTable = {
   coredns: () => import('../../cluster/dns/coredns.ts'),
   kubeadm: () => import('../../shell/kubeadm/index.ts'),
   apt: () => import('../../shell/apt/index.ts'),
+  node: () => import('../quickjs/index.ts').then(({ loadNode }) => loadNode()),
   crictl: () => import('../../shell/crictl/index.ts'),
 };

@@ -13,7 +13,7 @@ import {
   type ImageContent,
   type ImageTable,
 } from '../../cluster/kubelet/index.ts';
-import { SECOND, type Program } from '../../cluster/kernel/index.ts';
+import { loadModule, SECOND, type Program } from '../../cluster/kernel/index.ts';
 import { PKI_DIR } from '../../shell/kubeadm/config/defaults.ts';
 import { etcdTlsFlags } from '../../shell/kubeadm/generate/etcd.ts';
 import { ETCD_IMAGE } from '../../shell/kubeadm/generate/images.ts';
@@ -84,6 +84,11 @@ const emptyHostPrograms = new Map<string, Program>([
  */
 const SETTLE_US = 20 * SECOND;
 
+/** The host builds this program around its JavaScript engine. */
+const node: Program = function* (...args) {
+  return yield* (yield* loadModule<Program>('node'))(...args);
+};
+
 /** A whole Kubernetes cluster. */
 export const profile: Profile = {
   daemons: {
@@ -91,6 +96,7 @@ export const profile: Profile = {
     worker: nodePrograms,
     balancer: haproxyPrograms,
     etcd: etcdPrograms,
+    workstation: new Map([['/usr/bin/node', node]]),
   },
   emptyHostDaemons: {
     'control-plane': emptyHostPrograms,

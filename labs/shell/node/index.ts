@@ -1,0 +1,102 @@
+/*
+ * `node`: runs the reader's TypeScript or JavaScript as a process of the lab.
+ *
+ * It isn't Node.js. Sucrase strips the types (`modules.ts`) and a sandboxed engine, which the host
+ * hands in, runs the result. `guest/` defines the globals inside the sandbox. They can only make
+ * requests to `event-loop.ts`, which answers with virtual time and the simulated network.
+ *
+ * Left out: Node's built-in modules, packages, CommonJS, standard input and the REPL.
+ *
+ * Source: https://nodejs.org/api/cli.html, docs/reader-code.md
+ */
+import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
+import { resolvePath } from '../../cluster/machine/index.ts';
+import { EventLoop } from './event-loop.ts';
+import { Modules } from './modules.ts';
+import type { MakeSandbox } from './sandbox.ts';
+
+const VERSION = "Quorate's stand-in for Node.js: QuickJS, with types stripped by Sucrase\n";
+
+const USAGE = `Usage: node [--watch] FILE [arguments]
+       node -e CODE
+
+Runs a .ts, .js or .mjs file as an ES module.
+
+Options:
+  -e, --eval CODE    run CODE
+  -p, --print CODE   run CODE and print its value
+  --watch            restart the program when one of its files is saved
+  -v, --version      say what this program is
+  -h, --help         show this text
+`;
+
+/** Older versions of Node.js need these to run TypeScript. */
+const IGNORED = /^--(experimental-(strip|transform)-types|no-warnings|watch-preserve-output)$/;
+
+interface Invocation {
+  /** The file as it was typed. */
+  readonly file: string;
+  readonly code?: string;
+  readonly args: readonly string[];
+  readonly isWatching: boolean;
+}
+
+type Answer = { readonly text: string; readonly status: number };
+
+export function makeNode(makeSandbox: MakeSandbox): Program {
+  return function* (process, argv, env) {
+    process.meter();
+    const invocation = parseArguments(argv.slice(1));
+    if ('status' in invocation) {
+      yield* process.writeTo(invocation.status === 0 ? 1 : 2, invocation.text);
+      return invocation.status;
+    }
+    const { args, code, file, isWatching } = invocation;
+    const entry = resolvePath(process.cwd, file);
+    const programArgv = ['/usr/bin/node', ...(code === undefined ? [entry] : []), ...args];
+    const run = (modules: Modules): Task<number> =>
+      new EventLoop(process, modules, env).run(makeSandbox, programArgv);
+    if (!isWatching) return yield* run(new Modules(process, entry, code));
+    for (;;) yield* runUntilSaved(process, file, new Modules(process, entry), run);
+  };
+}
+
+function parseArguments(words: readonly string[]): Invocation | Answer {
+  let isWatching = false;
+  for (const [index, word] of words.entries()) {
+    const rest = words.slice(index + 1);
+    if (word === '-v' || word === '--version') return { text: VERSION, status: 0 };
+    if (word === '-h' || word === '--help') return { text: USAGE, status: 0 };
+    if (/^(-e|--eval|-p|--print)$/.test(word)) {
+      const [text, ...args] = rest;
+      if (text === undefined) return { text: `node: ${word} requires an argument\n`, status: 9 };
+      const code = word.includes('p') ? `console.log((0, eval)(${JSON.stringify(text)}))` : text;
+      return { file: '[eval]', code, args, isWatching: false };
+    }
+    if (!word.startsWith('-')) return { file: word, args: rest, isWatching };
+    if (word === '--watch') isWatching = true;
+    else if (!IGNORED.test(word)) {
+      return { text: `node: ${word} isn't supported in this lab. See node --help.\n`, status: 9 };
+    }
+  }
+  return { text: `node: this lab has no REPL. Name a file to run.\n\n${USAGE}`, status: 9 };
+}
+
+/** One round of `--watch`. Source: Node.js lib/internal/main/watch_mode.js */
+function* runUntilSaved(
+  process: Process,
+  file: string,
+  modules: Modules,
+  run: (modules: Modules) => Task<number>,
+): Task<void> {
+  const program = process.go(
+    (function* () {
+      const outcome = (yield* run(modules)) === 0 ? 'Completed' : 'Failed';
+      const waiting = 'Waiting for file changes before restarting...';
+      yield* process.print(`${outcome} running '${file}'. ${waiting}\n`);
+    })(),
+  );
+  yield* modules.changed();
+  program.cancel();
+  yield* process.print(`Restarting '${file}'\n`);
+}

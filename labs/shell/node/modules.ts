@@ -1,0 +1,127 @@
+/* Finds a program's files on the lab's disk, and turns them into JavaScript. */
+import { transform } from 'sucrase';
+import {
+  Condition,
+  limitMessage,
+  MIB,
+  MILLISECOND,
+  select,
+  sleep,
+  type Process,
+  type Task,
+} from '../../cluster/kernel/index.ts';
+import {
+  machineOf,
+  parentPath,
+  resolvePath,
+  type FileSystem,
+} from '../../cluster/machine/index.ts';
+import type { ImportFailure } from './sandbox.ts';
+
+/** Stripping types can't be paused or metered. Units: characters, over all of a program's files */
+const SOURCE_MAX = MIB;
+
+/** An editor empties a file before it writes it. */
+const SETTLE_US = 200 * MILLISECOND;
+
+const AVAILABLE =
+  "The lab's node has no built-in modules or packages. A program can import its own files, " +
+  "such as './kube.ts', and use fetch, console, timers and process.";
+
+export class Modules {
+  readonly entry: string;
+  readonly #files: FileSystem;
+  readonly #code: string | undefined;
+  /** Each file that was asked for, as it was then. */
+  readonly #read = new Map<string, string | undefined>();
+  readonly #hasRead = new Condition();
+  readonly #importers = new Map<string, { parent: string; specifier: string }>();
+  #size = 0;
+
+  /** `code` stands in for the entry file's contents. */
+  constructor(process: Process, entry: string, code?: string) {
+    this.#files = machineOf(process).files;
+    this.entry = entry;
+    this.#code = code;
+  }
+
+  resolve(specifier: string, parent: string): string {
+    const isFile = /^\.{0,2}\//.test(specifier);
+    const name = isFile ? resolvePath(parentPath(parent), specifier) : specifier;
+    if (name !== this.entry) this.#importers.set(name, { parent, specifier });
+    return name;
+  }
+
+  load(path: string): string | ImportFailure {
+    const fail = (message: string): ImportFailure => {
+      return { name: 'Error', message, stack: this.importerFrame(path) };
+    };
+    if (!path.startsWith('/')) return fail(`Cannot import '${path}'. ${AVAILABLE}`);
+    const text = (path === this.entry ? this.#code : undefined) ?? this.#files.read(path);
+    this.#read.set(path, text);
+    this.#hasRead.notify();
+    if (text === undefined) {
+      const hint = this.#files.isFile(`${path}.ts`) ? ' Add the extension .ts to its name.' : '';
+      return fail(`Cannot find module '${path}'.${hint}`);
+    }
+    if (/\.(?!m?[jt]s$)\w+$/.test(path)) {
+      return fail(`Cannot run '${path}'. Only .ts, .js and .mjs files are supported.`);
+    }
+    this.#size += text.length;
+    if (this.#size > SOURCE_MAX) return fail('The program is too large (lab limit: 1 MiB).');
+    const source = clean(text);
+    return /\.m?js$/.test(path) ? source : stripTypes(source, path);
+  }
+
+  /** A line of a file as the program loaded it, counting from 1. */
+  lineOf(path: string, line: number): string | undefined {
+    return this.#linesOf(path)?.[line - 1];
+  }
+
+  /** A stack frame for the statement that imported a module, or '' if there was none. */
+  importerFrame(path: string): string {
+    const { parent = '', specifier = '' } = this.#importers.get(path) ?? {};
+    const isImport = (line: string): boolean =>
+      line.split(/['"`]/).slice(1).includes(specifier) && /\b(import|from)\b/.test(line);
+    const index = this.#linesOf(parent)?.findIndex(isImport) ?? -1;
+    return index === -1 ? '' : `    at ${parent}:${index + 1}\n`;
+  }
+
+  /** Returns once a file that the program has loaded has different contents. */
+  *changed(): Task<void> {
+    const files = this.#files;
+    while ([...this.#read].every(([path, text]) => files.read(path) === text)) {
+      const folders = [...this.#read.keys()].map(parentPath);
+      const watches = Object.fromEntries(folders.map((folder) => [folder, files.watch(folder)]));
+      yield* select({ ...watches, more: this.#hasRead.changed });
+    }
+    yield* sleep(SETTLE_US);
+  }
+
+  #linesOf(path: string): string[] | undefined {
+    const text = this.#read.get(path);
+    return text === undefined ? undefined : clean(text).split('\n');
+  }
+}
+
+function clean(text: string): string {
+  return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+}
+
+/** Keeps every line where it was. Unused imports stay, as they do in Node.js. */
+function stripTypes(source: string, path: string): string | ImportFailure {
+  try {
+    return transform(source, {
+      transforms: ['typescript'],
+      disableESTransforms: true,
+      keepUnusedImports: true,
+    }).code;
+  } catch (error) {
+    const { loc, message } = error as Error & { loc?: { line: number; column: number } };
+    return {
+      name: 'SyntaxError',
+      message: limitMessage(error) ?? message.replace(/ \(\d+:\d+\)$/, ''),
+      stack: `    at ${path}${loc ? `:${loc.line}:${loc.column}` : ''}\n`,
+    };
+  }
+}
