@@ -1,4 +1,5 @@
 import { batch, computed, signal, type Signal } from '@preact/signals';
+import type { FileLocation } from '../../labs/host/protocol/files.ts';
 import type {
   BootState,
   ClockState,
@@ -34,6 +35,8 @@ export class LabState {
   readonly terminals = signal<readonly string[]>([]);
   readonly shownTerminal = signal('');
   readonly isFilesShown = signal(false);
+  /** A file that the chapter's text has asked the Files pane to open. */
+  readonly wantedFile = signal<FileLocation | undefined>(undefined);
   /** Set by a chapter's button, until the lab is ready to open the WebContainer's shell. */
   readonly isContainerWanted = signal(false);
   readonly shownPart: Signal<LabPart>;
@@ -82,6 +85,14 @@ export class LabState {
     this.shownPart = signal(words.steps.length > 0 ? 'step' : withoutSteps);
     this.firstStep = addressed.step;
     this.isBeside = addressed.step !== undefined || addressed.link !== undefined;
+  }
+
+  showFile(location: FileLocation): void {
+    batch(() => {
+      this.shownPart.value = 'terminal';
+      this.isFilesShown.value = true;
+      this.wantedFile.value = location;
+    });
   }
 
   /** Clears everything that belongs to the previous run. */

@@ -50,6 +50,15 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
       .then((session) => (session.isContainerWanted.value = true))
       .catch(() => undefined);
   });
+  for (const button of document.querySelectorAll<HTMLElement>('[data-open-file]')) {
+    const { machine = '', openFile: path = '' } = button.dataset;
+    button.addEventListener('click', () => {
+      openSheet();
+      open()
+        .then((session) => session.showFile({ machine, path }))
+        .catch(() => undefined);
+    });
+  }
   markInView(root);
   whenBeside(() => {
     // Booting takes longest, so start before the first paint. A frame may be scrolled out of view.

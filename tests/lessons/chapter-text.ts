@@ -25,7 +25,10 @@ export interface Chapter {
 
 const FOLDERS = ['content', teamPages];
 const VALUE = String.raw`"[^"]*"|'[^']*'|\{[^{}]*\}`;
-const TAG = new RegExp(String.raw`<(Run|Fault)((?:\s+\w+(?:=(?:${VALUE}))?)*)\s*/>`, 'g');
+const TAG = new RegExp(
+  String.raw`<(Run|Fault|OpenFile(?=[^>]* solution=))((?:\s+\w+(?:=(?:${VALUE}))?)*)\s*/>`,
+  'g',
+);
 const PROP = new RegExp(String.raw`(\w+)(?:=(${VALUE}))?`, 'g');
 const entities = { '&quot;': '"', '&apos;': "'", '&lt;': '<', '&gt;': '>', '&amp;': '&' };
 
@@ -52,7 +55,7 @@ function readParts(file: string, text: string): Chapter[] {
 /** Errors: throws for a tag that it cannot read, so that none is passed over. */
 export function readChapter(file: string, text: string): Chapter {
   const actions = readActions(text);
-  const tags = text.match(/^\s*<(Run|Fault)\b/gm)?.length ?? 0;
+  const tags = text.match(/^\s*<(Run|Fault|OpenFile(?=[^>]* solution=))\b/gm)?.length ?? 0;
   if (actions.length !== tags) {
     throw new Error(`${file}: ${tags} tags Run or Fault, of which ${actions.length} can be read`);
   }
@@ -66,6 +69,9 @@ function readActions(text: string): Action[] {
     const values = Object.fromEntries(
       [...props.matchAll(PROP)].map(([, prop = '', value]) => [prop, readValue(value)]),
     );
+    // The pause lets `node --watch` notice the change.
+    if (name === 'OpenFile')
+      return { run: { command: `cp ${values['solution']} ${values['path']}; sleep 1` } };
     return name === 'Run' ? { run: values as never } : { fault: values as never };
   });
 }

@@ -10,12 +10,12 @@ export default function FileEditor({ browser }: { browser: FileBrowser }) {
   const hasFailed = useSignal(false);
   useLayoutEffect(() => {
     import('./code-editor.ts').then(
-      ({ openEditor }) => {
-        if (parent.current === null) return;
+      async ({ loadLanguage, openEditor }) => {
         const name = formatLocation(browser.location.value);
-        editor.current = openEditor(parent.current, name, browser.text ?? '', (text) =>
-          browser.edit(text),
-        );
+        const language = await loadLanguage(name);
+        if (parent.current === null) return;
+        const edit = (text: string): void => browser.edit(text);
+        editor.current = openEditor(parent.current, name, browser.text ?? '', edit, language);
         const hasFocus = parent.current.closest('.q-files')?.contains(document.activeElement);
         // On a phone, the keyboard would cover a file that the reader may only want to read.
         if (hasFocus && !matchMedia('(pointer: coarse)').matches) editor.current.focus();

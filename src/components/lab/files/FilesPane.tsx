@@ -45,6 +45,12 @@ export default function FilesPane({ session, shells, drafts, dropped }: FilesPan
     const timer = setInterval(() => document.hidden || void browser.refresh(), REFRESH_MS);
     return () => clearInterval(timer);
   }, [isShown, isReady]);
+  const wanted = session.wantedFile.value;
+  useLayoutEffect(() => {
+    if (wanted === undefined || !isShown || !isReady) return;
+    void browser.open(wanted);
+    session.wantedFile.value = undefined;
+  }, [wanted, isShown, isReady]);
   useEffect(() => {
     if (dropped.value.length === 0 || !isReady) return;
     void browser.upload(dropped.value);

@@ -36,22 +36,30 @@ const theme = EditorView.theme({
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.5em 0 0.75em' },
   '.cm-activeLineGutter': { background: 'none' },
   '&.cm-focused .cm-activeLineGutter': { background: 'var(--q-accent-soft)' },
+  '&.cm-focused .cm-matchingBracket': { background: 'var(--q-accent-soft)' },
   '.cm-specialChar': { color: 'var(--q-bad)' },
 });
 
 /** Keeps the cursor and undo history while the reader visits the terminal or enlarges the pane. */
 let previous: { readonly name: string; readonly state: EditorState } | undefined;
 
+/** The language of a script, if the file is one. Without it, the editor shows plain text. */
+export async function loadLanguage(name: string): Promise<Extension | undefined> {
+  if (!/\.m?[jt]s$/.test(name)) return undefined;
+  return (await import('./script-language.ts').catch(() => undefined))?.scriptLanguage;
+}
+
 export function openEditor(
   parent: HTMLElement,
   name: string,
   text: string,
   onChange: (text: string) => void,
+  language?: Extension,
 ): CodeEditor {
   const state =
     previous?.name === name && previous.state.sliceDoc() === text
       ? previous.state
-      : EditorState.create({ doc: text, extensions: extensionsFor(name, text) });
+      : EditorState.create({ doc: text, extensions: extensionsFor(name, text, language) });
   const view: EditorView = new EditorView({
     parent,
     state,
@@ -84,9 +92,10 @@ export function openEditor(
   };
 }
 
-function extensionsFor(name: string, text: string): Extension {
+function extensionsFor(name: string, text: string, script: Extension | undefined): Extension {
   // A kubeconfig is YAML too, whatever it is called.
   const isYaml = /\.(?:ya?ml|json)$/i.test(name) || /^apiVersion:/m.test(text);
+  const language = script ?? (isYaml ? yaml() : undefined);
   return [
     theme,
     lineNumbers(),
@@ -102,7 +111,7 @@ function extensionsFor(name: string, text: string): Extension {
       'aria-describedby': 'q-editor-help',
       tabindex: '0',
     }),
-    // Wrapping would obscure YAML's indentation.
-    isYaml ? [yaml(), syntaxHighlighting(highlightStyle)] : EditorView.lineWrapping,
+    // Wrapping would obscure indentation.
+    language ? [language, syntaxHighlighting(highlightStyle)] : EditorView.lineWrapping,
   ];
 }
