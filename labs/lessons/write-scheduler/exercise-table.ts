@@ -259,4 +259,292 @@ async function* lines(response: Response): AsyncGenerator<string> {
   }
 }
 `,
+  'scheduler-tests/batch.yaml': `apiVersion: batch/v1
+kind: Job
+metadata:
+  name: batch
+spec:
+  completions: 12
+  parallelism: 12
+  # One failed pod fails the whole Job.
+  backoffLimit: 0
+  template:
+    spec:
+      schedulerName: my-scheduler
+      restartPolicy: Never
+      containers:
+        - name: work
+          image: busybox
+          command: [sleep, '5']
+          resources:
+            requests:
+              cpu: '1'
+`,
+  'scheduler-tests/bind.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: mine
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: mine
+  template:
+    metadata:
+      labels:
+        app: mine
+    spec:
+      schedulerName: my-scheduler
+      containers:
+        - name: nginx
+          image: nginx
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: theirs
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: theirs
+  template:
+    metadata:
+      labels:
+        app: theirs
+    spec:
+      schedulerName: other-scheduler
+      containers:
+        - name: nginx
+          image: nginx
+`,
+  'scheduler-tests/binding.json': `{
+  "apiVersion": "v1",
+  "kind": "Binding",
+  "metadata": { "name": "hello" },
+  "target": { "kind": "Node", "name": "worker-3" }
+}
+`,
+  'scheduler-tests/filter.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: careful
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app: careful
+  template:
+    metadata:
+      labels:
+        app: careful
+    spec:
+      schedulerName: my-scheduler
+      containers:
+        - name: nginx
+          image: nginx
+`,
+  'scheduler-tests/hello.yaml': `apiVersion: v1
+kind: Pod
+metadata:
+  name: hello
+spec:
+  schedulerName: my-scheduler
+  containers:
+    - name: nginx
+      image: nginx
+`,
+  'scheduler-tests/score.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: spread
+spec:
+  replicas: 9
+  selector:
+    matchLabels:
+      app: spread
+  template:
+    metadata:
+      labels:
+        app: spread
+    spec:
+      schedulerName: my-scheduler
+      containers:
+        - name: nginx
+          image: nginx
+`,
+  'scheduler.ts': `// Your scheduler. Start it with \`node --watch scheduler.ts &\`, and it restarts when you save.
+import { ApiError, kube, Node, Pod } from './kube.ts';
+
+const NAME = 'my-scheduler';
+
+async function schedule(pod: Pod): Promise<void> {
+  const nodes = await kube.list(Node);
+
+  // 2. Filter: keep the nodes that can take a new pod.
+
+  // 3. Score: pick the node with the fewest pods.
+
+  // 1. Bind: call kube.bind with the pod and a node's name.
+  console.log(\`\${pod.metadata.name} needs one of \${nodes.length} nodes\`);
+}
+
+console.log(\`\${NAME} is watching for pods\`);
+await kube.watch(Pod, async (type, pod) => {
+  if (type === 'DELETED' || pod.spec.nodeName) return;
+  // 1. Bind: return here if the pod asks for another scheduler.
+  try {
+    await schedule(pod);
+  } catch (error) {
+    // The pod may have been bound or deleted since this event was sent.
+    if (!(error instanceof ApiError)) throw error;
+    console.error(error.message);
+  }
+});
+`,
+  'solutions/scheduler-bind.ts': `// Binds every pod to the first node.
+import { ApiError, kube, Node, Pod } from '../kube.ts';
+
+const NAME = 'my-scheduler';
+
+async function schedule(pod: Pod): Promise<void> {
+  const nodes = await kube.list(Node);
+  const node = nodes[0];
+  if (!node) return console.log(\`no node fits \${pod.metadata.name}\`);
+  await kube.bind(pod, node.metadata.name);
+  console.log(\`\${pod.metadata.name} -> \${node.metadata.name}\`);
+}
+
+console.log(\`\${NAME} is watching for pods\`);
+await kube.watch(Pod, async (type, pod) => {
+  if (type === 'DELETED' || pod.spec.nodeName) return;
+  if (pod.spec.schedulerName !== NAME) return;
+  try {
+    await schedule(pod);
+  } catch (error) {
+    // The pod may have been bound or deleted since this event was sent.
+    if (!(error instanceof ApiError)) throw error;
+    console.error(error.message);
+  }
+});
+`,
+  'solutions/scheduler-filter.ts': `// Binds every pod to the first feasible node.
+import { ApiError, kube, Node, Pod } from '../kube.ts';
+
+const NAME = 'my-scheduler';
+
+function isFeasible({ spec, status }: Node): boolean {
+  const isReady = status.conditions.some((c) => c.type === 'Ready' && c.status === 'True');
+  const isTainted = spec.taints?.some((taint) => taint.effect !== 'PreferNoSchedule');
+  return isReady && !spec.unschedulable && !isTainted;
+}
+
+async function schedule(pod: Pod): Promise<void> {
+  const nodes = (await kube.list(Node)).filter(isFeasible);
+  const node = nodes[0];
+  if (!node) return console.log(\`no node fits \${pod.metadata.name}\`);
+  await kube.bind(pod, node.metadata.name);
+  console.log(\`\${pod.metadata.name} -> \${node.metadata.name}\`);
+}
+
+console.log(\`\${NAME} is watching for pods\`);
+await kube.watch(Pod, async (type, pod) => {
+  if (type === 'DELETED' || pod.spec.nodeName) return;
+  if (pod.spec.schedulerName !== NAME) return;
+  try {
+    await schedule(pod);
+  } catch (error) {
+    // The pod may have been bound or deleted since this event was sent.
+    if (!(error instanceof ApiError)) throw error;
+    console.error(error.message);
+  }
+});
+`,
+  'solutions/scheduler-score.ts': `// Binds every pod to the feasible node with the fewest pods.
+import { ApiError, kube, Node, Pod } from '../kube.ts';
+
+const NAME = 'my-scheduler';
+
+function isFeasible({ spec, status }: Node): boolean {
+  const isReady = status.conditions.some((c) => c.type === 'Ready' && c.status === 'True');
+  const isTainted = spec.taints?.some((taint) => taint.effect !== 'PreferNoSchedule');
+  return isReady && !spec.unschedulable && !isTainted;
+}
+
+async function schedule(pod: Pod): Promise<void> {
+  const nodes = (await kube.list(Node)).filter(isFeasible);
+  const pods = (await kube.list(Pod)).filter((p) => !p.metadata.deletionTimestamp);
+  const count = (n: Node) => pods.filter((p) => p.spec.nodeName === n.metadata.name).length;
+  const node = nodes.sort((a, b) => count(a) - count(b))[0];
+  if (!node) return console.log(\`no node fits \${pod.metadata.name}\`);
+  await kube.bind(pod, node.metadata.name);
+  console.log(\`\${pod.metadata.name} -> \${node.metadata.name}\`);
+}
+
+console.log(\`\${NAME} is watching for pods\`);
+await kube.watch(Pod, async (type, pod) => {
+  if (type === 'DELETED' || pod.spec.nodeName) return;
+  if (pod.spec.schedulerName !== NAME) return;
+  try {
+    await schedule(pod);
+  } catch (error) {
+    // The pod may have been bound or deleted since this event was sent.
+    if (!(error instanceof ApiError)) throw error;
+    console.error(error.message);
+  }
+});
+`,
+  'solutions/scheduler.ts': `// The finished scheduler. It also respects CPU requests, and retries pods that didn't fit.
+import { ApiError, kube, Node, Pod } from '../kube.ts';
+
+const NAME = 'my-scheduler';
+
+function isFeasible({ spec, status }: Node): boolean {
+  const isReady = status.conditions.some((c) => c.type === 'Ready' && c.status === 'True');
+  const isTainted = spec.taints?.some((taint) => taint.effect !== 'PreferNoSchedule');
+  return isReady && !spec.unschedulable && !isTainted;
+}
+
+const isWaiting = ({ spec }: Pod) => !spec.nodeName && spec.schedulerName === NAME;
+const isFinished = ({ status }: Pod) => ['Succeeded', 'Failed'].includes(status.phase);
+const millicores = (cpu = '0') => parseFloat(cpu) * (cpu.endsWith('m') ? 1 : 1000);
+
+function requested(pods: Pod[]): number {
+  const containers = pods.flatMap((p) => p.spec.containers);
+  return containers.reduce((sum, c) => sum + millicores(c.resources?.requests?.['cpu']), 0);
+}
+
+async function scheduleWaitingPods(): Promise<void> {
+  const nodes = (await kube.list(Node)).filter(isFeasible);
+  const pods = (await kube.list(Pod)).filter((p) => !isFinished(p));
+  const podsOn = (n: Node) => pods.filter((p) => p.spec.nodeName === n.metadata.name);
+  // A terminating pod still holds its CPU, but it's about to leave, so the score ignores it.
+  const count = (n: Node) => podsOn(n).filter((p) => !p.metadata.deletionTimestamp).length;
+
+  for (const pod of pods.filter(isWaiting)) {
+    const node = nodes
+      .filter((n) => requested([...podsOn(n), pod]) <= millicores(n.status.allocatable['cpu']))
+      .sort((a, b) => count(a) - count(b))[0];
+    if (!node) continue;
+    await kube.bind(pod, node.metadata.name);
+    // The list is older than this binding, so record it for the pods that follow.
+    pod.spec.nodeName = node.metadata.name;
+    console.log(\`\${pod.metadata.name} -> \${node.metadata.name}\`);
+  }
+}
+
+console.log(\`\${NAME} is watching for pods\`);
+await kube.watch(Pod, async (type, pod) => {
+  // A pod that finishes or is deleted makes room for one that's waiting.
+  const isGone = type === 'DELETED' || isFinished(pod);
+  if (!isGone && !isWaiting(pod)) return;
+  try {
+    await scheduleWaitingPods();
+  } catch (error) {
+    // A pod may have been bound or deleted since it was listed.
+    if (!(error instanceof ApiError)) throw error;
+    console.error(error.message);
+  }
+});
+`,
 };
