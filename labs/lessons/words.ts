@@ -28,7 +28,7 @@ export interface StepWords {
   readonly view?: ViewName;
   /**
    * What the diagram highlights: a host (`worker-1`), a component (`etcd`), both (`cp-2/etcd`), or
-   * an object (`Deployment/shop`, `Service/shop`).
+   * an object (`Deployment/shop`, `Service/shop`, `PersistentVolumeClaim/data-db-0`).
    */
   readonly highlight?: readonly string[];
 }

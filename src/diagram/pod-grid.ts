@@ -40,6 +40,10 @@ export function drawPods(
   const slots = podSlots(area, pods.length + reserved, options);
   return fitPods(index, pods, slots.length - reserved).map((group, at) => {
     const box = drawBox('pod', slots[at]!, restyle(group));
+    // A force-deleted pod of a StatefulSet can still be running when its namesake starts.
+    const [pod] = group.pods as [PodState];
+    const isTwin = pod.isOrphan && index.state.pods.find(({ name }) => name === pod.name) !== pod;
+    if (isTwin) return { ...group, box: { ...box, id: `${box.id}#${pod.node}/${at}` } };
     // A node's groups share one target.
     return { ...group, box: group.pods.length > 1 ? { ...box, id: `${box.id}#${at}` } : box };
   });

@@ -12,7 +12,7 @@ export function objectSubjects(kind: string, { name, namespace }: Namespaced): s
   return [`${kind}/${name}`, `${kind}/${namespace}/${name}`];
 }
 
-function subjectsOf(target: Target | undefined): string[] {
+export function subjectsOf(target: Target | undefined): string[] {
   switch (target?.type) {
     case 'host':
       return [target.host];
@@ -24,6 +24,7 @@ function subjectsOf(target: Target | undefined): string[] {
     case 'pod':
       return objectSubjects('Pod', target);
     case 'workload':
+    case 'storage':
       return objectSubjects(target.kind, target);
     case 'service':
       return objectSubjects('Service', target);

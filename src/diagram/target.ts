@@ -16,8 +16,10 @@ export type Target =
   | ({ readonly type: 'pod' } & Namespaced)
   /** The pods of a node, drawn as a group. Without a node, the unscheduled pods. */
   | { readonly type: 'pods'; readonly node?: string }
-  /** A Deployment, ReplicaSet, DaemonSet, Job or CronJob. */
+  /** A built-in workload, a ReplicaSet or a custom resource. */
   | ({ readonly type: 'workload'; readonly kind: string } & Namespaced)
+  /** A PersistentVolumeClaim, or a PersistentVolume, whose namespace is ''. */
+  | ({ readonly type: 'storage'; readonly kind: string } & Namespaced)
   | ({ readonly type: 'service' } & Namespaced)
   /** The EndpointSlices of the named Service. */
   | ({ readonly type: 'endpoints' } & Namespaced)
@@ -46,6 +48,7 @@ function idParts(target: Target): readonly string[] {
     case 'pods':
       return [target.node ?? 'unscheduled'];
     case 'workload':
+    case 'storage':
       return [target.kind, target.namespace, target.name];
     case 'rules':
       return [target.node, target.namespace, target.name];

@@ -8,8 +8,7 @@
  * Attach it before the first input. Requests, and the data of an etcd member that exits, are
  * recorded as they happen, so a replay ends in the same state however often it was observed.
  *
- * Left out: StatefulSets and other kinds that the labs don't serve, and TLS or RBAC errors on a
- * connection.
+ * Left out: TLS or RBAC errors on a connection.
  */
 import { isSame } from '../../cluster/api/index.ts';
 import type { Cluster } from '../cluster.ts';
@@ -25,6 +24,7 @@ import { RequestLog } from './requests.ts';
 import { evictionTimes, findRejections, nodeInfos } from './scheduling.ts';
 import { proxyRulesOn, serviceStates } from './services.ts';
 import type { ClusterState } from './state-shape.ts';
+import { storageStates } from './storage.ts';
 import { storedObjects } from './stored-objects.ts';
 import { workloadStates } from './workloads.ts';
 
@@ -45,6 +45,7 @@ export function observeCluster(cluster: Cluster): StateReader {
     workloads: memoize(workloadStates),
     pods: memoize(podStates),
     services: memoize(serviceStates),
+    storage: memoize(storageStates),
   };
   let evictions: Readonly<Record<string, number>> = {};
   const build = (): ClusterState => {
@@ -60,9 +61,10 @@ export function observeCluster(cluster: Cluster): StateReader {
       connections: connections.read(components),
       etcd: quorum,
       nodes: cached.nodes(infos),
-      workloads: cached.workloads(owners, pods),
+      workloads: cached.workloads(owners, pods, stored.dependents()),
       pods: cached.pods(pods, owners, cached.rejections(infos, pods), evictions, ...running),
       services: cached.services(stored.services(), stored.endpointSlices(), hosts, ...rules),
+      storage: cached.storage(stored.claims(), stored.volumes(), pods),
       requests: requests.read(),
       programs: programs.read(),
     };

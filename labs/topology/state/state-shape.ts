@@ -12,6 +12,7 @@ export interface ClusterState {
   readonly workloads: readonly WorkloadState[];
   readonly pods: readonly PodState[];
   readonly services: readonly ServiceState[];
+  readonly storage?: readonly StorageState[];
   /** Recent requests and DNS lookups to Services and pods, oldest first. */
   readonly requests: readonly RequestState[];
   /** The reader's own programs, once one has called the API. */
@@ -106,7 +107,7 @@ export interface NodeState {
   readonly podCIDR?: string;
 }
 
-/** A Deployment, DaemonSet, Job, CronJob, or a ReplicaSet without an owner. */
+/** A built-in workload that isn't part of another one, or a custom resource. */
 export interface WorkloadState {
   readonly kind: string;
   readonly namespace: string;
@@ -114,7 +115,7 @@ export interface WorkloadState {
   readonly desired?: number;
   /** Counted from its pods, because the status is stale while its controller is down. */
   readonly ready: number;
-  /** A Deployment's pods that have its current template. */
+  /** A Deployment's pods that have its current template, or a StatefulSet's during a rollout. */
   readonly updated?: number;
   /** The reason of a failure condition, such as `ProgressDeadlineExceeded`. */
   readonly problem?: string;
@@ -127,6 +128,49 @@ export interface WorkloadState {
   readonly schedule?: string;
   /** A Deployment's ReplicaSets that have or want pods, newest first. */
   readonly replicaSets: readonly ReplicaSetState[];
+  readonly custom?: CustomResourceState;
+}
+
+export interface CustomResourceState {
+  readonly group: string;
+  /** The workloads, pods, Services, ConfigMaps and claims that name it as an owner. */
+  readonly owned: readonly {
+    readonly kind: string;
+    readonly namespace: string;
+    readonly name: string;
+  }[];
+  /** Top-level fields with plain values: `replicas: 2`. */
+  readonly spec: readonly string[];
+  readonly status: readonly string[];
+  readonly isTerminating: boolean;
+}
+
+/** A claim with the volume that it's bound to, or either one alone. */
+export interface StorageState {
+  readonly claim?: ClaimState;
+  readonly volume?: VolumeState;
+  /** The node that holds the data, or that the scheduler has selected for a pending claim. */
+  readonly node?: string;
+}
+
+export interface ClaimState {
+  readonly namespace: string;
+  readonly name: string;
+  /** The STATUS column of `kubectl get`. */
+  readonly status: string;
+  readonly size: string;
+  readonly accessModes: readonly string[];
+  readonly storageClass: string;
+  readonly pods: readonly string[];
+}
+
+export interface VolumeState {
+  readonly name: string;
+  readonly status: string;
+  readonly size: string;
+  readonly reclaimPolicy: string;
+  /** A directory, an NFS export or a CSI driver. */
+  readonly source: string;
 }
 
 export interface ReplicaSetState {

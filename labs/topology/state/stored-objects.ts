@@ -1,5 +1,6 @@
 import { decodeAs, isFields } from '../../cluster/api/index.ts';
 import type { EndpointSlice, KubeObject, Node, Pod, Service } from '../../cluster/api/index.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from '../../cluster/api/index.ts';
 import type { EtcdObserver } from './etcd.ts';
 import { hasSameItems, memoize } from './memoize.ts';
 
@@ -11,25 +12,62 @@ interface StoredObjects {
   readonly pods: List<Pod>;
   /** Every object of a kind that can own pods, directly or not. */
   readonly owners: List<KubeObject>;
+  /** Other objects that a custom resource may own. Empty while there is no custom resource. */
+  readonly dependents: List<KubeObject>;
+  readonly claims: List<PersistentVolumeClaim>;
+  readonly volumes: List<PersistentVolume>;
   readonly services: List<Service>;
   readonly endpointSlices: List<EndpointSlice>;
 }
 
-const OWNER_KINDS = ['Deployment', 'ReplicaSet', 'DaemonSet', 'Job', 'CronJob'];
+const OWNER_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'];
+const NEEDS_SPEC = /^(Service|PersistentVolume(Claim)?)$/;
 
 export function storedObjects(etcd: EtcdObserver): StoredObjects {
   const owners = OWNER_KINDS.map((kind) => listOf(etcd, kind, `${kind.toLowerCase()}s`));
-  const join = memoize((...lists: (readonly KubeObject[])[]) => lists.flat());
+  owners.push(listOf(etcd, 'ReplicationController', 'controllers'));
+  const custom = customResources(etcd);
+  const services = listOf<Service>(etcd, 'Service', 'services/specs');
+  const claims = listOf<PersistentVolumeClaim>(
+    etcd,
+    'PersistentVolumeClaim',
+    'persistentvolumeclaims',
+  );
+  const configMaps = listOf(etcd, 'ConfigMap', 'configmaps');
   return {
     nodes: listOf<Node>(etcd, 'Node', 'minions'),
     pods: listOf<Pod>(etcd, 'Pod', 'pods'),
-    owners: () => join(...owners.map((list) => list())),
-    services: listOf<Service>(etcd, 'Service', 'services/specs'),
+    owners: joined(() => [custom, ...owners]),
+    dependents: joined(() => (custom().length > 0 ? [services, configMaps, claims] : [])),
+    claims,
+    volumes: listOf<PersistentVolume>(etcd, 'PersistentVolume', 'persistentvolumes'),
+    services,
     endpointSlices: listOf<EndpointSlice>(etcd, 'EndpointSlice', 'endpointslices'),
   };
 }
 
-function listOf<T extends KubeObject>(etcd: EtcdObserver, kind: string, folder: string): List<T> {
+function joined(listsOf: () => readonly List<KubeObject>[]): List<KubeObject> {
+  const join = memoize((...lists: (readonly KubeObject[])[]) => lists.flat());
+  return () => join(...listsOf().map((list) => list()));
+}
+
+/** The definition `websites.example.com` has its objects under `example.com/websites`. */
+function customResources(etcd: EtcdObserver): List<KubeObject> {
+  const definitions = listOf(etcd, undefined, 'apiextensions.k8s.io/customresourcedefinitions');
+  const listsOf = memoize((all: readonly KubeObject[]) =>
+    all.map(({ metadata: { name = '' } }) =>
+      listOf(etcd, undefined, name.replace(/^([^.]*)\.(.*)$/, '$2/$1')),
+    ),
+  );
+  return joined(() => listsOf(definitions()));
+}
+
+/** Without a kind, only the metadata is checked, and each object keeps the kind that it names. */
+function listOf<T extends KubeObject>(
+  etcd: EtcdObserver,
+  kind: string | undefined,
+  folder: string,
+): List<T> {
   const prefix = `/registry/${folder}/`;
   let parsed = new Map<string, { readonly value: string; readonly object: T | undefined }>();
   let values: readonly string[] = [];
@@ -62,22 +100,29 @@ function listOf<T extends KubeObject>(etcd: EtcdObserver, kind: string, folder: 
 }
 
 /** A reader can write anything with etcdctl. Returns undefined unless it's a usable object. */
-function parse(kind: string, path: string, text: string): KubeObject | undefined {
+function parse(kind: string | undefined, path: string, text: string): KubeObject | undefined {
   try {
     const json: unknown = JSON.parse(text);
     if (!isFields(json) || !isFields(json['metadata'])) return undefined;
     // Managed fields are about half of an object, and nothing here reads them.
-    const decoded = decodeAs<Pod>(kind, {
-      ...json,
+    const decoded = decodeAs<Pod>(kind ?? 'Namespace', {
+      ...(kind !== undefined && json),
       metadata: { ...json['metadata'], managedFields: null },
     });
     if (typeof decoded === 'string') return undefined;
     const { metadata, spec } = decoded.value;
     const { name, namespace, uid } = metadata;
-    if (!uid || !name || path !== (kind === 'Node' ? name : `${namespace}/${name}`))
-      return undefined;
+    const isNamespaced = kind ? kind !== 'Node' && kind !== 'PersistentVolume' : namespace;
+    if (!uid || !name || path !== (isNamespaced ? `${namespace}/${name}` : name)) return undefined;
+    if (kind === undefined)
+      return {
+        ...json,
+        apiVersion: String(json['apiVersion']),
+        kind: String(json['kind']),
+        metadata,
+      };
     if (kind === 'Pod' && !Array.isArray(spec.containers)) return undefined;
-    if (kind === 'Service' && !isFields(spec)) return undefined;
+    if (NEEDS_SPEC.test(kind) && !isFields(spec)) return undefined;
     return { ...decoded.value, kind };
   } catch {
     return undefined;

@@ -6,8 +6,10 @@ import type {
   KubeObject,
   OwnerReference,
   Pod,
+  StatefulSet,
 } from '../../cluster/api/index.ts';
 import { controllerOf } from '../../cluster/client/pod-control/index.ts';
+import { customResourceState, isCustom } from './custom-resources.ts';
 import { isActive, isReady } from './pod-status.ts';
 import type { ReplicaSetState, WorkloadState } from './state-shape.ts';
 
@@ -17,30 +19,44 @@ export function indexOwners(owners: readonly KubeObject[]): OwnerIndex {
   return new Map(owners.map((owner) => [owner.metadata.uid, owner]));
 }
 
-/** The highest owner that still exists. No chain is longer than Deployment, ReplicaSet, pod. */
+/** Whether it's drawn as part of its owner, like a Deployment's ReplicaSet or a CronJob's Job. */
+function isPart(object: KubeObject, index: OwnerIndex): boolean {
+  const parent = index.get(controllerOf(object)?.uid);
+  return parent !== undefined && !isCustom(parent) && !isCustom(object);
+}
+
+/** The pod's workload. No chain is longer than Deployment, ReplicaSet, pod. */
 export function topOwnerOf(pod: Pod, index: OwnerIndex): OwnerReference | undefined {
   const reference = controllerOf(pod);
   const parent = index.get(reference?.uid);
   if (!parent) return reference?.kind === 'Node' ? reference : undefined;
-  const above = controllerOf(parent);
-  return index.has(above?.uid) ? above : reference;
+  return isPart(parent, index) ? controllerOf(parent) : reference;
 }
 
 export function workloadStates(
   owners: readonly KubeObject[],
   pods: readonly Pod[],
+  dependents: readonly KubeObject[],
 ): WorkloadState[] {
   const index = indexOwners(owners);
   const [childrenOf, podsOf] = [groupByController(owners), groupByController(pods)];
   return owners
-    .filter((owner) => !index.has(controllerOf(owner)?.uid))
+    .filter((owner) => !isPart(owner, index))
     .map((workload) => {
       const { kind = '', metadata } = workload;
+      const identity = { kind, namespace: metadata.namespace ?? '', name: metadata.name ?? '' };
+      if (isCustom(workload)) {
+        const custom = customResourceState(workload, [...owners, ...pods, ...dependents]);
+        return {
+          ...identity,
+          ready: podsOf(workload).filter(isReady).length,
+          replicaSets: [],
+          custom,
+        };
+      }
       const [children, desired] = [childrenOf(workload), desiredOf(workload)];
       return {
-        kind,
-        namespace: metadata.namespace ?? '',
-        name: metadata.name ?? '',
+        ...identity,
         ...(desired !== undefined && { desired }),
         ready: [workload, ...children].flatMap(podsOf).filter(isReady).length,
         ...progressOf(workload),
@@ -58,6 +74,12 @@ function progressOf(
   if (workload.kind === 'CronJob') {
     const { spec } = workload as Partial<CronJob>;
     return spec ? { schedule: spec.suspend ? 'suspended' : spec.schedule } : {};
+  }
+  if (workload.kind === 'StatefulSet') {
+    const { status } = workload as StatefulSet;
+    const updated = status?.updatedReplicas ?? 0;
+    const isOld = status?.currentRevision !== status?.updateRevision;
+    return isOld && updated < (desiredOf(workload) ?? 0) ? { updated } : {};
   }
   const conditions = (workload as Deployment).status?.conditions ?? [];
   const find = (type: string, status: string) =>

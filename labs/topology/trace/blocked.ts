@@ -138,7 +138,9 @@ function needsController(call: Call): boolean {
   const { method, object, resource } = call;
   if (resource!.plural === 'services') return object?.spec?.selector !== undefined;
   if (resource!.plural !== 'pods')
-    return /^(deployments|replicasets|daemonsets|jobs)$/.test(resource!.plural);
+    return /^(deployments|replicasets|replicationcontrollers|statefulsets|daemonsets|jobs)$/.test(
+      resource!.plural,
+    );
   const owners = object?.metadata.ownerReferences ?? [];
   return method === 'DELETE' && owners.some(({ kind }) => kind !== 'Node');
 }

@@ -8,6 +8,11 @@ import type { Recorder } from './recorder.ts';
 const controllerNames: Readonly<Record<string, string>> = {
   'deployment-controller': 'Deployment controller',
   'replicaset-controller': 'ReplicaSet controller',
+  'replication-controller': 'ReplicationController controller',
+  'statefulset-controller': 'StatefulSet controller',
+  'persistent-volume-binder': 'PersistentVolume controller',
+  'pvc-protection-controller': 'claim protection controller',
+  'pv-protection-controller': 'volume protection controller',
   'daemon-set-controller': 'DaemonSet controller',
   'endpointslice-controller': 'EndpointSlice controller',
   'job-controller': 'Job controller',

@@ -21,7 +21,7 @@ export function formatCountdown(remainingUs: number): string {
 
 /** An object's name, with its namespace unless that is a built-in one. */
 export function qualifiedName({ name, namespace }: { name: string; namespace: string }): string {
-  return namespace === 'default' || namespace === 'kube-system' ? name : `${namespace}/${name}`;
+  return ['', 'default', 'kube-system'].includes(namespace) ? name : `${namespace}/${name}`;
 }
 
 /** `v1.35.7`, or `1.35` where that doesn't fit. */

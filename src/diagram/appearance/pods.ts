@@ -4,6 +4,7 @@ import type { Appearance } from '../shapes/boxes.ts';
 import type { Tone } from '../shapes/shapes.ts';
 import type { Wording } from '../shapes/text.ts';
 import { plural, qualifiedName } from './format.ts';
+import { isOwnedBy } from './workloads.ts';
 
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 
@@ -31,11 +32,20 @@ export function podAppearance(index: ClusterIndex, pod: PodState): Appearance {
   const isReplica = replicaSet && owner && name.startsWith(`${replicaSet}-`);
   const short = isReplica ? owner.name + name.slice(replicaSet.length) : name;
   return {
-    name: owner?.name === 'coredns' ? ['CoreDNS'] : [short],
+    name:
+      owner?.name === 'coredns'
+        ? ['CoreDNS']
+        : [short, ...(isReplica && isOnlyReplica(index, pod) ? [owner.name] : [])],
     fullName: `Pod ${qualifiedName(pod)}`,
     target: { type: 'pod', namespace, name },
     ...stateOf(index, pod),
   };
+}
+
+/** In a small box, such a pod is easier to recognize by its Deployment's name. */
+function isOnlyReplica(index: ClusterIndex, pod: PodState): boolean {
+  const workload = index.state.workloads.find((one) => isOwnedBy(pod, one));
+  return workload?.desired === 1 && workload.replicaSets.length === 1;
 }
 
 function stateOf(index: ClusterIndex, pod: PodState): State {

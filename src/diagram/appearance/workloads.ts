@@ -1,4 +1,5 @@
 import type {
+  CustomResourceState,
   PodState,
   ReplicaSetState,
   WorkloadState,
@@ -19,7 +20,8 @@ export function workloadAppearance(pods: readonly PodState[], workload: Workload
 }
 
 function stateOf(pods: readonly PodState[], workload: WorkloadState): State {
-  const { desired, job, problem, ready, schedule, updated } = workload;
+  const { custom, desired, job, problem, ready, schedule, updated } = workload;
+  if (custom) return customStateOf(custom);
   const { length: down } = pods.filter(
     (pod) => pod.isReady && !pod.isRunning && isOwnedBy(pod, workload),
   );
@@ -44,7 +46,10 @@ function stateOf(pods: readonly PodState[], workload: WorkloadState): State {
   if (desired === undefined)
     return { details: [[schedule ?? `${plural(ready, 'pod')} ready`]], tone: 'normal' };
   const wording = [`${desired} desired · ${ready} ready`, `${ready} of ${desired} ready`];
-  if (workload.replicaSets.length > 1 && updated !== undefined) {
+  if (
+    (workload.replicaSets.length > 1 || workload.kind === 'StatefulSet') &&
+    updated !== undefined
+  ) {
     const progress = `${updated} of ${desired} updated`;
     return {
       details: [[`${progress} · ${ready} ready`, progress, `${updated} updated`]],
@@ -54,6 +59,32 @@ function stateOf(pods: readonly PodState[], workload: WorkloadState): State {
   }
   if (ready < desired) return { details: [wording], tone: 'pending', icon: 'warning' };
   return { details: [wording], tone: 'normal' };
+}
+
+function customStateOf({ isTerminating, owned }: CustomResourceState): State {
+  if (isTerminating) return { details: [['Terminating']], tone: 'pending' };
+  if (owned.length === 0) return { details: [['owns nothing']], tone: 'normal' };
+  const kinds = [...new Set(owned.map(({ kind }) => kind))];
+  const wording = [
+    `owns ${kinds.join(', ')}`,
+    `owns ${plural(owned.length, 'object')}`,
+    `owns ${owned.length}`,
+  ];
+  return { details: [wording], tone: 'normal' };
+}
+
+/** Stands for the workloads that don't fit. Selecting it brings the next one into view. */
+export function moreWorkloadsAppearance(hidden: readonly WorkloadState[]): Appearance {
+  const [next] = hidden;
+  if (!next) return { name: ['No Deployments yet'], details: [], tone: 'inactive' };
+  const { length: unhealthy } = hidden.filter(isUnhealthy);
+  return {
+    name: [plural(hidden.length, 'more workload'), `${hidden.length} more`],
+    target: { type: 'workload', kind: next.kind, namespace: next.namespace, name: next.name },
+    ...(unhealthy > 0
+      ? { details: [[`${unhealthy} not ready`]], tone: 'pending', icon: 'warning' }
+      : { details: [], tone: 'inactive' }),
+  };
 }
 
 export function replicaSetAppearance(workload: WorkloadState, set: ReplicaSetState): Appearance {
@@ -76,9 +107,21 @@ export function replicaSetAppearance(workload: WorkloadState, set: ReplicaSetSta
 
 export function isOwnedBy({ namespace, owner }: PodState, workload: WorkloadState): boolean {
   return (
-    namespace === workload.namespace &&
+    [namespace, ''].includes(workload.namespace) &&
     owner?.kind === workload.kind &&
     owner.name === workload.name
+  );
+}
+
+/** The custom resource that owns a workload, if there is one. */
+export function customOwnerOf(
+  all: readonly WorkloadState[],
+  { kind, name, namespace }: WorkloadState,
+): WorkloadState | undefined {
+  return all.find(({ custom }) =>
+    custom?.owned.some(
+      (one) => one.kind === kind && one.namespace === namespace && one.name === name,
+    ),
   );
 }
 

@@ -1,15 +1,16 @@
 import type { ReplicaSetState, WorkloadState } from '../../../labs/host/protocol/protocol.ts';
 import { leaderAppearance, progressOf } from '../appearance/components.ts';
-import { plural } from '../appearance/format.ts';
 import { apiAppearance } from '../appearance/hosts.ts';
-import { isUnhealthy, replicaSetAppearance, workloadAppearance } from '../appearance/workloads.ts';
+import { customOwnerOf, isUnhealthy, moreWorkloadsAppearance } from '../appearance/workloads.ts';
+import { replicaSetAppearance, workloadAppearance } from '../appearance/workloads.ts';
 import { isUserObject, type ClusterIndex } from '../cluster-index.ts';
-import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
+import { drawBox, drawCard } from '../shapes/boxes.ts';
 import { bottom, CAPTION, centerX, grid, isNarrow, PADDING, rect } from '../shapes/geometry.ts';
 import { right, rowOf, type Rect } from '../shapes/geometry.ts';
 import { drawLine, horizontal, path } from '../shapes/lines.ts';
 import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
 import { isAmong, objectSubjects, rankByFocus } from '../subjects.ts';
+import { drawOverview, overviewHeight } from './overview.ts';
 
 const CELL_GAP = 16;
 const CELL_WIDTH_MIN = 118;
@@ -19,6 +20,7 @@ const CELL_WIDTH_MAX = 215;
 const MANAGER_WIDTH = 172;
 const ARROW_ROOM = 26;
 const MANAGER_ROW_GAP = 20;
+const OVERVIEW_FROM = 5;
 
 /** A box that owns pods directly. */
 export interface PodOwner {
@@ -31,8 +33,51 @@ interface Chain extends Shapes {
   readonly owners: readonly PodOwner[];
 }
 
-export function desiredStateHeight(width: number, box: number): number {
-  return CAPTION + box + PADDING + (isNarrow(width) ? box + MANAGER_ROW_GAP : 0);
+/** The workloads to draw: in the order of the diagram, and with the most important first. */
+export interface Selection {
+  readonly all: readonly WorkloadState[];
+  readonly ranked: readonly WorkloadState[];
+  /** The first of `ranked` with the custom resource that owns it, and all else that this owns. */
+  readonly family: readonly WorkloadState[];
+  /** Whether they are listed above the row, which then shows only `family`. */
+  readonly hasOverview: boolean;
+}
+
+export function selectWorkloads(
+  index: ClusterIndex,
+  width: number,
+  focus: readonly string[],
+): Selection {
+  const subjects = (one: WorkloadState): string[] => [
+    ...objectSubjects(one.kind, one),
+    ...one.replicaSets.flatMap(({ name }) => objectSubjects('ReplicaSet', { ...one, name })),
+  ];
+  const wanted = index.state.workloads.filter(
+    (one) => isUserObject(one) || isAmong(subjects(one), focus) || one.problem !== undefined,
+  );
+  const owners = wanted.filter(({ custom }) => custom);
+  const rootOf = (one: WorkloadState): WorkloadState =>
+    (one.custom ? undefined : customOwnerOf(owners, one)) ?? one;
+  const families = new Map(wanted.map(rootOf).map((root) => [root, [root]]));
+  for (const one of wanted) if (!families.has(one)) families.get(rootOf(one))!.push(one);
+  const all = [...families.values()].flat();
+  const ranked = rankByFocus(all, focus, subjects, isUnhealthy);
+  const family = ranked[0] ? families.get(rootOf(ranked[0]))! : [];
+  const isMany = all.length >= OVERVIEW_FROM || owners.length > 0;
+  const hasOverview = isMany && all.length > cellLimit(rowWidth(width), all.length, family);
+  return { all, ranked, family, hasOverview };
+}
+
+export function desiredStateHeight(width: number, box: number, selection: Selection): number {
+  return rowTop(width, selection) + box + PADDING + (isNarrow(width) ? box + MANAGER_ROW_GAP : 0);
+}
+
+function rowTop(width: number, { all, hasOverview }: Selection): number {
+  return CAPTION + (hasOverview ? overviewHeight(all.length, width - 2 * PADDING) : 0);
+}
+
+function rowWidth(width: number): number {
+  return width - 2 * PADDING - (isNarrow(width) ? 0 : MANAGER_WIDTH + ARROW_ROOM);
 }
 
 /** The card of workload objects, with the controller manager that reconciles them. */
@@ -40,17 +85,18 @@ export function drawDesiredState(
   index: ClusterIndex,
   card: Rect,
   boxHeight: number,
-  focus: readonly string[],
+  selection: Selection,
 ): Chain {
+  const { all, hasOverview, ranked } = selection;
   const isStacked = isNarrow(card.width);
-  const first = rowOf(card, CAPTION, boxHeight);
+  const first = rowOf(card, rowTop(card.width, selection), boxHeight);
   const manager = isStacked
     ? first
     : { ...first, x: right(first) - MANAGER_WIDTH, width: MANAGER_WIDTH };
   const area = isStacked
     ? { ...first, y: bottom(first) + MANAGER_ROW_GAP }
-    : { ...first, width: first.width - MANAGER_WIDTH - ARROW_ROOM };
-  const { owners, ...objects } = drawWorkloads(index, area, focus);
+    : { ...first, width: rowWidth(card.width) };
+  const { owners, ...objects } = drawWorkloads(index, area, selection);
   const look = leaderAppearance(index, 'kube-controller-manager');
 
   const caption = { name: rect(card.x + 10, card.y + 1, card.width - 20, CAPTION - 1) };
@@ -59,6 +105,7 @@ export function drawDesiredState(
     : horizontal(manager, objects.boxes.at(-1)!);
   const shapes = combine(
     { boxes: [drawCard(card, caption, apiAppearance(index, 'Desired state'))] },
+    { boxes: hasOverview ? drawOverview(index, rowOf(card, CAPTION, 0), all, ranked) : [] },
     objects,
     { boxes: [drawBox('component', manager, look)] },
     drawLine('reconcile', 'progress', points, progressOf(look)),
@@ -66,13 +113,17 @@ export function drawDesiredState(
   return { ...shapes, owners };
 }
 
-function drawWorkloads(index: ClusterIndex, area: Rect, focus: readonly string[]): Chain {
-  const subjects = (one: WorkloadState): string[] => objectSubjects(one.kind, one);
-  const all = index.state.workloads.filter(
-    (one) => isUserObject(one) || isAmong(subjects(one), focus) || one.problem !== undefined,
-  );
-  const ranked = rankByFocus(all, focus, subjects, isUnhealthy);
-  const most = cellLimit(area.width, ranked);
+function drawWorkloads(index: ClusterIndex, area: Rect, selection: Selection): Chain {
+  const { family, hasOverview } = selection;
+  const all = hasOverview ? family : selection.all;
+  const ranked = [
+    ...new Set([
+      ...selection.ranked.slice(0, 1),
+      ...family,
+      ...(hasOverview ? [] : selection.ranked),
+    ]),
+  ];
+  const most = cellLimit(area.width, all.length, family);
   const hidden = all.length > most ? ranked.slice(most - 1) : [];
   const shown = all.filter((one) => !hidden.includes(one));
   // Cells that are left over go to ReplicaSets, those of the workload in focus first.
@@ -89,34 +140,27 @@ function drawWorkloads(index: ClusterIndex, area: Rect, focus: readonly string[]
     const own = sets.get(workload)!;
     return drawChain(index, workload, own, cells.splice(0, 1 + own.length));
   });
-  const rest = cells.map((cell) => drawBox('plain', cell, restAppearance(hidden)));
+  const rest = cells.map((cell) => drawBox('plain', cell, moreWorkloadsAppearance(hidden)));
+  const heads = chains.map(({ boxes }) => boxes[0]!);
+  const custom = shown.flatMap((workload, at) => {
+    const above = shown.findIndex((one) => customOwnerOf([one], workload));
+    return above >= 0 && above < at
+      ? drawOwnerLine(heads[above]!, heads[at]!, above + 1 === at)
+      : [];
+  });
   const owners = chains
     .flatMap((chain) => chain.owners)
-    .filter(({ workload }) => workload === ranked[0]);
-  return { ...combine(...chains, { boxes: rest }), owners };
+    .filter(({ workload }) => family.includes(workload));
+  return { ...combine(...chains, ...custom, { boxes: rest }), owners };
 }
 
-/** How many boxes share the row. They get narrower if that makes room for a whole rollout. */
-function cellLimit(width: number, ranked: readonly WorkloadState[]): number {
+/** How many boxes share the row. They get narrower if that makes room for a whole chain. */
+function cellLimit(width: number, count: number, family: readonly WorkloadState[]): number {
   const fitting = (cell: number): number => Math.floor((width + CELL_GAP) / (cell + CELL_GAP));
-  const isRollingOut = (ranked[0]?.replicaSets.length ?? 0) > 1;
-  const withBothSets = ranked.length + 2;
-  const least = isRollingOut && withBothSets <= fitting(CELL_WIDTH_TIGHT) ? withBothSets : 2;
+  const sets = Math.min(2, family.flatMap(({ replicaSets }) => replicaSets).length);
+  const isLong = family.length + sets > 2;
+  const least = isLong && count + sets <= fitting(CELL_WIDTH_TIGHT) ? count + sets : 2;
   return Math.max(least, fitting(CELL_WIDTH_MIN));
-}
-
-/** Stands for the workloads that don't fit. Selecting it brings the next one into view. */
-function restAppearance(hidden: readonly WorkloadState[]): Appearance {
-  const [next] = hidden;
-  if (!next) return { name: ['No Deployments yet'], details: [], tone: 'inactive' };
-  const { length: unhealthy } = hidden.filter(isUnhealthy);
-  return {
-    name: [plural(hidden.length, 'more workload'), `${hidden.length} more`],
-    target: { type: 'workload', kind: next.kind, namespace: next.namespace, name: next.name },
-    ...(unhealthy > 0
-      ? { details: [[`${unhealthy} not ready`]], tone: 'pending', icon: 'warning' }
-      : { details: [], tone: 'inactive' }),
-  };
 }
 
 function drawChain(
@@ -133,19 +177,20 @@ function drawChain(
     sets.length === 0
       ? [{ box: head, workload }]
       : sets.map(({ name }, at) => ({ box: children[at]!, workload, replicaSet: name }));
-  const lines = children.map((child, at) => {
-    // Older ReplicaSets are reached underneath the newest.
-    const points =
-      at === 0
-        ? horizontal(head, child)
-        : path(
-            [right(head) - 12, bottom(head)],
-            { y: bottom(head) + 4 },
-            { x: child.x - 9 },
-            { y: bottom(child) - 8 },
-            { x: child.x },
-          );
-    return drawLine(`owner-${child.id}`, 'reference', points);
-  });
+  const lines = children.map((child, at) => drawOwnerLine(head, child, at === 0));
   return { ...combine({ boxes: [head, ...children] }, ...lines), owners };
+}
+
+/** A box that isn't next to its owner is reached underneath the boxes between them. */
+function drawOwnerLine(owner: Box, child: Box, isNext: boolean): Partial<Shapes> {
+  const points = isNext
+    ? horizontal(owner, child)
+    : path(
+        [right(owner) - 12, bottom(owner)],
+        { y: bottom(owner) + 4 },
+        { x: child.x - 9 },
+        { y: bottom(child) - 8 },
+        { x: child.x },
+      );
+  return drawLine(`owner-${child.id}`, 'reference', points);
 }

@@ -11,7 +11,9 @@ import { drawLine, path } from '../shapes/lines.ts';
 import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
 import { isAmong, objectSubjects } from '../subjects.ts';
 import { desiredStateHeight, drawDesiredState, type PodOwner } from './desired-state.ts';
+import { selectWorkloads, type Selection } from './desired-state.ts';
 import { drawNode, nodeBaseHeight } from './node.ts';
+import { drawRemoteStorage, placeOf, REMOTE_CARD_HEIGHT, STORAGE_ROW } from './storage.ts';
 import { drawUnscheduled, UNSCHEDULED_ROW_HEIGHT } from './unscheduled.ts';
 
 const ARROW_ROOM = 24;
@@ -26,6 +28,17 @@ interface Layout extends Size {
   readonly desired: Rect;
   readonly unscheduled: Rect;
   readonly nodes: readonly Rect[];
+  readonly remote: Rect | undefined;
+}
+
+/** What the layout has to make room for. */
+interface Contents {
+  readonly hosts: number;
+  readonly selection: Selection;
+  /** The height of each node's row of claims and volumes, or 0. */
+  readonly storageRow: number;
+  readonly hasRemoteStorage: boolean;
+  readonly hasFewPods: boolean;
 }
 
 export function drawWorkloads(
@@ -41,44 +54,62 @@ export function drawWorkloads(
       isAmong(objectSubjects(pod.owner.kind, { ...pod, ...pod.owner }), focus));
   const index = new ClusterIndex(scene, state, isShown);
   const workers = index.hosts('worker');
+  const places = (state.storage ?? []).map((one) => placeOf(index, one));
   // Control-plane nodes are tainted, so they only get a card if a pod is placed there anyway.
   const hosts = [
     ...workers,
     ...index
       .hosts('control-plane')
-      .filter(({ name }) => workers.length === 0 || index.podsOn(name).length > 0),
+      .filter(
+        ({ name }) =>
+          workers.length === 0 || index.podsOn(name).length > 0 || places.includes(name),
+      ),
   ];
-  const layout = fillHeight(size.height, (stretch) => layOut(hosts.length, size.width, stretch));
-  const { owners, ...desired } = drawDesiredState(index, layout.desired, layout.box, focus);
+  const selection = selectWorkloads(index, size.width, focus);
+  const storageRow = places.some((place) => place !== 'remote') ? STORAGE_ROW : 0;
+  const contents = {
+    hosts: hosts.length,
+    selection,
+    storageRow,
+    hasRemoteStorage: places.includes('remote'),
+    hasFewPods: state.pods.filter(isShown).length <= 2 * hosts.length,
+  };
+  const layout = fillHeight(size.height, (stretch) => layOut(contents, size.width, stretch));
+  const { owners, ...desired } = drawDesiredState(index, layout.desired, layout.box, selection);
   const cards = [
     {
       card: layout.unscheduled,
-      ...drawUnscheduled(index, layout.unscheduled, isNarrow(size.width)),
+      ...drawUnscheduled(index, layout.unscheduled, isNarrow(size.width), focus),
     },
     ...hosts.map((host, at) => ({
       card: layout.nodes[at]!,
-      ...drawNode(index, host, layout.nodes[at]!),
+      ...drawNode(index, host, layout.nodes[at]!, storageRow, focus),
     })),
   ];
   const ownership = cards.flatMap(({ card, pods }) =>
     pods.map((group) => drawOwnership(layout, owners, card, group)),
   );
   const { width, height } = layout;
-  return { width, height, ...combine(desired, ...cards, ...ownership, drawBinding(index, layout)) };
+  const remote = layout.remote ? drawRemoteStorage(index, layout.remote, focus) : {};
+  const binding = drawBinding(index, layout);
+  return { width, height, ...combine(desired, ...cards, remote, ...ownership, binding) };
 }
 
-function layOut(count: number, width: number, stretch: Stretch): Layout {
+function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
+  const { hasFewPods, hasRemoteStorage, hosts: count, selection, storageRow } = contents;
   const box = stretch(34, 46);
-  const desired = rect(0, 0, width, desiredStateHeight(width, box));
+  const desired = rect(0, 0, width, desiredStateHeight(width, box, selection));
   const top = bottom(desired) + BUS_ROOM;
   const narrow = isNarrow(width);
   const queueWidth = Math.min(200, Math.max(172, Math.round(width / 4)));
   const left = narrow ? 0 : queueWidth + ARROW_ROOM;
   const columns = columnCount(count, width - left, 160);
   const cardWidth = columnWidth(width - left, columns);
-  const height = nodeBaseHeight(cardWidth) + stretch(76, 200);
+  // Storage takes the place of a second row of pods, if they don't need it.
+  const podsMin = hasFewPods && (storageRow > 0 || hasRemoteStorage) ? 36 : 76;
+  const height = nodeBaseHeight(cardWidth) + storageRow + stretch(podsMin, 200 - storageRow);
   const unscheduled = narrow
-    ? rect(0, top, width - LANE, UNSCHEDULED_ROW_HEIGHT)
+    ? rect(0, top, width - LANE, UNSCHEDULED_ROW_HEIGHT + storageRow)
     : rect(0, top, queueWidth, height);
   const firstRow = rect(
     left,
@@ -90,7 +121,18 @@ function layOut(count: number, width: number, stretch: Stretch): Layout {
     ...card,
     width: cardWidth,
   }));
-  return { width, height: bottom(nodes.at(-1)!), box, desired, unscheduled, nodes };
+  const remote = hasRemoteStorage
+    ? rect(0, bottom(nodes.at(-1)!) + 6, width, REMOTE_CARD_HEIGHT)
+    : undefined;
+  return {
+    width,
+    height: bottom(remote ?? nodes.at(-1)!),
+    box,
+    desired,
+    unscheduled,
+    nodes,
+    remote,
+  };
 }
 
 /** The scheduler only writes a node's name into the pod, so this is progress and not a call. */

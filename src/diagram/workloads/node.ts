@@ -9,11 +9,12 @@ import { formatCountdown, formatCpu, formatMemory } from '../appearance/format.t
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
-import { drawPods, type DrawnPods } from '../pod-grid.ts';
+import { drawPods, podSlots, type DrawnPods } from '../pod-grid.ts';
 import { drawBox, drawNote } from '../shapes/boxes.ts';
 import { bottom, PADDING, rowOf, split, type Rect } from '../shapes/geometry.ts';
-import type { Box } from '../shapes/shapes.ts';
+import type { Box, Line } from '../shapes/shapes.ts';
 import { fitText, LINE_HEIGHT, listing, type Wording } from '../shapes/text.ts';
+import { drawStorage, STORAGE_HEIGHT, storageAt } from './storage.ts';
 
 const METER = 18;
 const METERS = 2 * METER + 3;
@@ -25,6 +26,7 @@ const WIDE = 230;
 
 export interface DrawnCard {
   readonly boxes: readonly Box[];
+  readonly lines?: readonly Line[];
   readonly pods: readonly DrawnPods[];
 }
 
@@ -34,15 +36,27 @@ export function nodeBaseHeight(width: number): number {
   return PADDING + NOTE + agents + captionHeight(width);
 }
 
-/** Pods on top of the node that runs them: its kubelet, its capacity and its name. */
-export function drawNode(index: ClusterIndex, host: SeenMachine, card: Rect): DrawnCard {
+/** Pods on top of the node that runs them: its volumes, its kubelet, its capacity and its name. */
+export function drawNode(
+  index: ClusterIndex,
+  host: SeenMachine,
+  card: Rect,
+  storageRow: number,
+  focus: readonly string[],
+): DrawnCard {
   const { name } = host;
   const node = index.node(name);
   const area = rowOf(card, PADDING, card.height - nodeBaseHeight(card.width));
-  const rows = Math.max(2, Math.floor(area.height / 48));
+  const podArea = { ...area, height: area.height - storageRow };
+  const rows = podArea.height < 76 ? 1 : Math.max(2, Math.floor(podArea.height / 48));
   // Replicas go first, where the lines from their owner reach them without passing other pods.
   const ordered = index.podsOn(name).toSorted((a, b) => Number(!a.owner) - Number(!b.owner));
-  const pods = drawPods(index, ordered, area, { minWidth: card.width < 200 ? 72 : 76, rows });
+  const options = { minWidth: card.width < 200 ? 72 : 76, rows };
+  const pods = drawPods(index, ordered, podArea, options);
+  const slots = podSlots(podArea, ordered.length, options)
+    .filter(({ y }) => y === area.y)
+    .map((slot) => ({ ...slot, y: bottom(area) - STORAGE_HEIGHT, height: STORAGE_HEIGHT }));
+  const storage = drawStorage(index, storageAt(index, name), slots, focus, pods);
   const note = {
     ...area,
     x: area.x + 2,
@@ -62,9 +76,11 @@ export function drawNode(index: ClusterIndex, host: SeenMachine, card: Rect): Dr
   const look = hostAppearance(index, host, { drawn: ['kubelet'], note: role });
   return {
     pods,
+    lines: storage.lines,
     boxes: [
       ...drawHostCard(host, card, captionOf(card, 'bottom'), look),
       ...pods.map(({ box }) => box),
+      ...storage.boxes,
       ...(node ? drawNodeNote(index, node, note) : []),
       drawBox('component', kubelet!, componentAppearance(index, index.component(name, 'kubelet'))),
       ...(node ? drawMeters(node, meters!) : []),

@@ -2,12 +2,13 @@ import { leaderAppearance } from '../appearance/components.ts';
 import { plural } from '../appearance/format.ts';
 import { programAppearance } from '../appearance/programs.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { drawPods } from '../pod-grid.ts';
+import { drawPods, podSlots } from '../pod-grid.ts';
 import { drawBox, drawCard, drawNote, type Appearance } from '../shapes/boxes.ts';
 import { bottom, CAPTION, PADDING, rect, rowOf, split, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
 import type { Wording } from '../shapes/text.ts';
 import type { DrawnCard } from './node.ts';
+import { drawStorage, STORAGE_HEIGHT, STORAGE_ROW, storageAt } from './storage.ts';
 
 const SCHEDULER = 35;
 const REASON = 15;
@@ -26,8 +27,13 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/free ports/, 'host port in use'],
 ];
 
-/** Pods without a node, why each node rejects the first of them, and the scheduler. */
-export function drawUnscheduled(index: ClusterIndex, card: Rect, isRow: boolean): DrawnCard {
+/** Pods without a node, claims without a volume, why each node rejects a pod, and the scheduler. */
+export function drawUnscheduled(
+  index: ClusterIndex,
+  card: Rect,
+  isRow: boolean,
+  focus: readonly string[],
+): DrawnCard {
   const inner = rowOf(card, PADDING, card.height - PADDING - CAPTION);
   const [own, beside] = isRow ? split(inner, [1, 1], 8) : [inner];
   const scheduler = { ...own!, y: bottom(inner) - SCHEDULER, height: SCHEDULER };
@@ -35,8 +41,11 @@ export function drawUnscheduled(index: ClusterIndex, card: Rect, isRow: boolean)
   const area = { ...own!, height: rows * (POD + 6) - 6 };
   const waiting = index.podsOn(undefined);
   const pods = drawPods(index, waiting, area, { minWidth: 84, rows });
-  const reasons =
-    beside ?? rect(inner.x + 2, bottom(area) + 4, inner.width - 2, scheduler.y - bottom(area) - 6);
+  const claims = storageAt(index, 'unbound');
+  const top = bottom(area) + (claims.length > 0 ? STORAGE_ROW : 0);
+  const row = { ...own!, y: top - STORAGE_HEIGHT, height: STORAGE_HEIGHT };
+  const storage = drawStorage(index, claims, podSlots(row, claims.length, { minWidth: 72 }), focus);
+  const reasons = beside ?? rect(inner.x + 2, top + 4, inner.width - 2, scheduler.y - top - 6);
   const look = schedulerAppearance(index);
 
   const caption = { name: rect(card.x + 10, bottom(card) - CAPTION, card.width - 20, CAPTION - 1) };
@@ -51,6 +60,7 @@ export function drawUnscheduled(index: ClusterIndex, card: Rect, isRow: boolean)
     boxes: [
       frame,
       ...pods.map(({ box }) => box),
+      ...storage.boxes,
       ...drawReasons(index, reasons),
       drawBox('component', scheduler, look),
     ],
@@ -75,7 +85,7 @@ function drawReasons(index: ClusterIndex, area: Rect): Box[] {
     const [, reason = message] = REASONS.find(([pattern]) => pattern.test(message)) ?? [];
     return { node, reason };
   });
-  const room = Math.floor(area.height / REASON);
+  const room = Math.max(0, Math.floor(area.height / REASON));
   const lines: Wording[] =
     reasons.length <= room
       ? reasons.map(({ node, reason }) => [`${node}: ${reason}`])

@@ -80,7 +80,7 @@ function* specChanges(
   for (const workload of without(before, after, workloadKey).filter(isTopLevel))
     yield say(workload, 'is gone from the API');
   for (const [old, now] of paired(before, after, workloadKey)) {
-    if (now.kind !== 'Deployment' && now.kind !== 'ReplicaSet') continue;
+    if (now.kind === 'DaemonSet') continue;
     const [added] = without(now.replicaSets, old.replicaSets, nameKey);
     if (old.desired !== now.desired)
       yield say(now, `was scaled from ${old.desired} to ${plural(now.desired ?? 0, 'replica')}`);

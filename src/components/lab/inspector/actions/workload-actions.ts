@@ -18,7 +18,7 @@ export function scaleActions(
   { kind, name, namespace, desired }: WorkloadState,
   verb = 'Scale',
 ): Action[] {
-  if (desired === undefined || (kind !== 'Deployment' && kind !== 'ReplicaSet')) return [];
+  if (desired === undefined || kind === 'DaemonSet') return [];
   return [...new Set([desired + 1, desired - 1, 0])]
     .filter((replicas) => replicas >= 0 && replicas !== desired)
     .map((replicas) => ({
@@ -30,14 +30,15 @@ export function scaleActions(
 }
 
 export function workloadActions(workload: WorkloadState): Action[] {
-  const { kind, name, namespace } = workload;
+  const { custom, kind, name } = workload;
+  const namespace = workload.namespace || 'default';
   const object = `${kind.toLowerCase()} ${name}`;
   const restart: Action = {
     label: 'Rolling restart',
     command: kubectl(`rollout restart ${object}`, namespace),
     isMain: true,
   };
-  const hasRollouts = kind === 'Deployment' || kind === 'DaemonSet';
+  const hasRollouts = !custom && ['Deployment', 'DaemonSet', 'StatefulSet'].includes(kind);
   return [
     ...scaleActions(workload),
     ...(hasRollouts ? [restart] : []),

@@ -7,6 +7,7 @@ import type { Details } from './details.ts';
 import { hostDetails, zoneDetails } from './host.ts';
 import { endpointDetails, requestDetails, rulesDetails, serviceDetails } from './network.ts';
 import { programDetails } from './program.ts';
+import { storageDetails } from './storage.ts';
 import { podDetails, podGroupDetails, workloadDetails } from './workloads.ts';
 
 /** Returns undefined if the target no longer exists. */
@@ -29,6 +30,8 @@ export function detailsOf(scene: Scene, target: Target): Details | undefined {
       return cluster && podGroupDetails(cluster, target.node);
     case 'workload':
       return cluster && workloadDetails(cluster, target);
+    case 'storage':
+      return storageDetails(scene, target);
     case 'requests':
       return cluster && requestDetails(scene, cluster, target.host);
   }
@@ -61,6 +64,7 @@ export function titleOf(target: Target): string {
     case 'pods':
       return target.node === undefined ? 'Unscheduled pods' : `Pods on ${target.node}`;
     case 'workload':
+    case 'storage':
       return `${target.kind} ${qualifiedName(target)}`;
     case 'service':
       return `Service ${qualifiedName(target)}`;

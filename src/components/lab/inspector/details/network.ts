@@ -184,7 +184,7 @@ function backendActions(cluster: ClusterState, service: ServiceState): Action[] 
   const fallback = service.name === 'kube-dns' ? 'coredns' : service.name;
   const owner = endpoint ? podsByIP(cluster, service).get(endpoint.ip)?.owner?.name : fallback;
   const workload = cluster.workloads.find(
-    ({ namespace, name }) => namespace === service.namespace && name === owner,
+    ({ custom, namespace, name }) => !custom && namespace === service.namespace && name === owner,
   );
   return workload ? scaleActions(workload, `Scale ${workload.name}`) : [];
 }

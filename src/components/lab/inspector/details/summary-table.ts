@@ -42,6 +42,8 @@ export const CONNECTION_SUMMARIES: Readonly<Partial<Record<Name | `${Name} ${Nam
 export const WORKLOAD_SUMMARIES: Readonly<Record<string, string>> = {
   Deployment: 'Declares how many replicas to run, and rolls out changes through ReplicaSets.',
   ReplicaSet: 'Keeps a set number of identical pods running, replacing any that are deleted.',
+  ReplicationController: 'Keeps a set number of pods running. Deployments have superseded it.',
+  StatefulSet: 'Runs pods with stable names, and gives each its own PersistentVolumeClaims.',
   DaemonSet: 'Runs one pod on every eligible node.',
   Job: 'Runs pods until enough of them complete successfully.',
   CronJob: 'Creates Jobs on a schedule.',

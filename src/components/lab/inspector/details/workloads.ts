@@ -1,10 +1,11 @@
 import type {
   ClusterState,
+  CustomResourceState,
   PodState,
   Scene,
   WorkloadState,
 } from '../../../../../labs/host/protocol/protocol.ts';
-import { workloadAppearance } from '../../../../diagram/appearance/workloads.ts';
+import { customOwnerOf, workloadAppearance } from '../../../../diagram/appearance/workloads.ts';
 import type { Target } from '../../../../diagram/target.ts';
 import { findHost } from '../../../../lab/scene-queries.ts';
 import { formatClock } from '../../clock.ts';
@@ -24,10 +25,13 @@ import {
   type Feed,
   type Value,
 } from './details.ts';
+import { claimLink } from './storage.ts';
 import { WORKLOAD_SUMMARIES } from './summary-table.ts';
 
 export function podDetails(scene: Scene, namespace: string, name: string): Details | undefined {
-  const pod = scene.cluster?.pods.find((one) => one.namespace === namespace && one.name === name);
+  // After a force deletion, a StatefulSet's old pod can outlive its entry in the API.
+  const [pod, twin] =
+    scene.cluster?.pods.filter((one) => one.namespace === namespace && one.name === name) ?? [];
   if (!pod) return undefined;
   const { node, owner, replicaSet, evictionUs } = pod;
   const isStatic = owner?.kind === 'Node';
@@ -38,6 +42,7 @@ export function podDetails(scene: Scene, namespace: string, name: string): Detai
       : 'A pod is one or more containers that run together on a node and share an IP address.',
     facts: [
       ...mismatchFacts(scene, pod),
+      fact('Old pod', twin && bad(`still running on ${twin.node}`)),
       ...Object.entries(pod.rejections ?? {}).map(([host, reason]) => fact(host, bad(reason))),
       fact('Reason', !pod.rejections && pod.message),
       fact(
@@ -53,6 +58,7 @@ export function podDetails(scene: Scene, namespace: string, name: string): Detai
           workloadLink('ReplicaSet', namespace, replicaSet),
         !owner && !pod.isOrphan && 'none, so nothing replaces it if it’s deleted',
       ),
+      fact('Claims', ...claimLinks(scene.cluster!, [pod])),
       fact('Namespace', namespace),
       fact('Pod IP', pod.ip),
       fact('Restarts', String(pod.restarts)),
@@ -131,7 +137,9 @@ export function workloadDetails(
     ? { ...owned, kind, namespace, replicaSets: [] }
     : workloads.find((one) => one.kind === kind && isNamed(one));
   if (!workload) return undefined;
+  if (workload.custom) return customDetails(cluster, workload, workload.custom);
   const { replicaSets } = workload;
+  const owner = parent ?? customOwnerOf(cluster.workloads, workload);
   const pods = cluster.pods.filter(
     (pod) =>
       pod.namespace === namespace &&
@@ -144,7 +152,7 @@ export function workloadDetails(
     summary: WORKLOAD_SUMMARIES[kind] ?? 'Owns a group of pods.',
     facts: [
       fact('On the nodes', dead > 0 && bad(`${dead} listed as ready but not running`)),
-      fact('Owner', parent && workloadLink(parent.kind, namespace, parent.name)),
+      fact('Owner', owner && workloadLink(owner.kind, owner.namespace, owner.name)),
       fact(
         'ReplicaSets',
         ...replicaSets.map((set) => ({
@@ -154,11 +162,48 @@ export function workloadDetails(
         })),
       ),
       fact('Pods', ...pods.map(podLink), pods.length === 0 && 'none'),
+      fact('Claims', ...claimLinks(cluster, pods)),
     ],
     command: kubectl(`describe ${kind.toLowerCase()} ${name}`, namespace),
     events: eventFeed(kind, name, namespace),
     actions: workloadActions(workload),
   };
+}
+
+function customDetails(
+  cluster: ClusterState,
+  workload: WorkloadState,
+  { group, isTerminating, owned, spec, status }: CustomResourceState,
+): Details {
+  const { kind, name } = workload;
+  const namespace = workload.namespace || 'default';
+  const links = owned.map((one) =>
+    cluster.workloads.some((other) => other.kind === one.kind)
+      ? workloadLink(one.kind, one.namespace, one.name)
+      : `${one.kind} ${one.name}`,
+  );
+  return {
+    status: { text: workloadAppearance([], workload).details[0]![0]!, isBad: isTerminating },
+    summary: 'A custom resource. The API server stores it, and only an operator acts on it.',
+    facts: [
+      fact('API group', group),
+      fact('Spec', ...spec),
+      fact('Status', ...status),
+      fact('Owns', ...links, links.length === 0 && 'nothing'),
+    ],
+    command: kubectl(`get ${kind.toLowerCase()} ${name} -o yaml`, namespace),
+    events: eventFeed(kind, name, namespace),
+    actions: workloadActions(workload),
+  };
+}
+
+function claimLinks({ storage = [] }: ClusterState, pods: readonly PodState[]): Value[] {
+  return storage.flatMap(({ claim }) =>
+    claim &&
+    pods.some(({ name, namespace }) => namespace === claim.namespace && claim.pods.includes(name))
+      ? claimLink(claim)
+      : [],
+  );
 }
 
 function workloadLink(kind: string, namespace: string, name: string): Value {

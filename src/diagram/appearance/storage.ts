@@ -1,0 +1,52 @@
+import type {
+  ClaimState,
+  StorageState,
+  VolumeState,
+} from '../../../labs/host/protocol/protocol.ts';
+import type { ClusterIndex } from '../cluster-index.ts';
+import type { Appearance } from '../shapes/boxes.ts';
+import type { Target } from '../target.ts';
+import { qualifiedName } from './format.ts';
+
+export function claimTarget({ name, namespace }: ClaimState): Target {
+  return { type: 'storage', kind: 'PersistentVolumeClaim', namespace, name };
+}
+
+export function volumeTarget({ name }: VolumeState): Target {
+  return { type: 'storage', kind: 'PersistentVolume', namespace: '', name };
+}
+
+export function claimAppearance(claim: ClaimState): Appearance {
+  const { name, pods, status } = claim;
+  const users = pods.length > 0 ? ` of ${pods.join(', ')}` : '';
+  return {
+    name: [`PVC ${name}`, name],
+    fullName: `PersistentVolumeClaim ${qualifiedName(claim)}${users}`,
+    target: claimTarget(claim),
+    details: [[status]],
+    ...toneOf(status),
+  };
+}
+
+export function volumeAppearance(
+  index: ClusterIndex,
+  volume: VolumeState,
+  node: StorageState['node'],
+): Appearance {
+  const { name, size, status } = volume;
+  const look = {
+    name: [`PV ${name}`, 'PV'],
+    fullName: `PersistentVolume ${name}${node ? ` on ${node}` : ''}`,
+    target: volumeTarget(volume),
+  };
+  if (index.host(node)?.isOn === false)
+    return { ...look, details: [['node is down', 'down']], tone: 'degraded', icon: 'cross' };
+  return { ...look, details: [[`${size} · ${status}`, status]], ...toneOf(status) };
+}
+
+function toneOf(status: string): Pick<Appearance, 'tone' | 'icon'> {
+  if (status === 'Bound') return { tone: 'normal' };
+  if (status === 'Available' || status === 'Released') return { tone: 'inactive' };
+  if (status === 'Lost' || status === 'Failed') return { tone: 'fault', icon: 'cross' };
+  return { tone: 'pending', icon: 'clock' };
+}

@@ -1,0 +1,121 @@
+import type { StorageState } from '../../../labs/host/protocol/protocol.ts';
+import { claimAppearance, claimTarget } from '../appearance/storage.ts';
+import { volumeAppearance, volumeTarget } from '../appearance/storage.ts';
+import type { ClusterIndex } from '../cluster-index.ts';
+import { sideCaption } from '../host-card.ts';
+import { podSlots, type DrawnPods } from '../pod-grid.ts';
+import { drawBox, drawCard } from '../shapes/boxes.ts';
+import { centerX, PADDING, rect, type Rect } from '../shapes/geometry.ts';
+import { drawLine, vertical } from '../shapes/lines.ts';
+import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
+import { rankByFocus, subjectsOf } from '../subjects.ts';
+import type { Target } from '../target.ts';
+
+const HALF = 18;
+/** A claim on top of its volume. */
+export const STORAGE_HEIGHT = 2 * HALF;
+/** With room for the line from the pod above. */
+export const STORAGE_ROW = STORAGE_HEIGHT + 8;
+export const REMOTE_CARD_HEIGHT = STORAGE_HEIGHT + 10;
+const CAPTION_WIDTH = 88;
+
+/** A node's name, 'unbound' for a claim that waits for a volume, or 'remote'. */
+export function placeOf(index: ClusterIndex, { node, volume }: StorageState): string {
+  return index.host(node)?.name ?? (volume ? 'remote' : 'unbound');
+}
+
+export function storageAt(index: ClusterIndex, place: string): StorageState[] {
+  return (index.state.storage ?? []).filter((one) => placeOf(index, one) === place);
+}
+
+/** Fills a row of slots. A claim goes below the pod that uses it, if that slot is free. */
+export function drawStorage(
+  index: ClusterIndex,
+  all: readonly StorageState[],
+  slots: readonly Rect[],
+  focus: readonly string[],
+  pods: readonly DrawnPods[] = [],
+): Shapes {
+  const subjects = (one: StorageState): string[] => targetsOf(one).flatMap(subjectsOf);
+  const ranked = rankByFocus(all, focus, subjects, ({ claim }) => claim?.status !== 'Bound');
+  const hidden = all.length > slots.length ? ranked.slice(slots.length - 1) : [];
+  const free = new Set(slots);
+  const parts = hidden.length > 0 ? [drawRest(hidden, take(free, slots.at(-1)))] : [];
+  const homeless: StorageState[] = [];
+  for (const item of all.filter((one) => !hidden.includes(one))) {
+    const user = pods.find((group) => isUsedBy(item, group))?.box;
+    const slot = [...free].find(({ x }) => x === user?.x);
+    if (!user || !slot) homeless.push(item);
+    else parts.push(drawPair(index, item, take(free, slot)), drawUse(user, slot, pods));
+  }
+  return combine(...parts, ...homeless.map((item) => drawPair(index, item, take(free))));
+}
+
+/** Volumes whose data isn't on any node, such as NFS exports. */
+export function drawRemoteStorage(
+  index: ClusterIndex,
+  card: Rect,
+  focus: readonly string[],
+): Shapes {
+  const items = storageAt(index, 'remote');
+  const left = CAPTION_WIDTH + 2 * PADDING;
+  const row = rect(card.x + left, card.y + 5, card.width - left - PADDING, STORAGE_HEIGHT);
+  const frame = drawCard(card, sideCaption(card, CAPTION_WIDTH), {
+    name: ['Storage'],
+    details: [['not on a node']],
+    tone: 'normal',
+  });
+  const slots = podSlots(row, items.length, { minWidth: 76 });
+  return combine({ boxes: [frame] }, drawStorage(index, items, slots, focus));
+}
+
+function take(free: Set<Rect>, slot = [...free][0]!): Rect {
+  free.delete(slot);
+  return slot;
+}
+
+function targetsOf({ claim, volume }: StorageState): Target[] {
+  return [...(claim ? [claimTarget(claim)] : []), ...(volume ? [volumeTarget(volume)] : [])];
+}
+
+function isUsedBy({ claim }: StorageState, { pods }: DrawnPods): boolean {
+  return pods.some((pod) => pod.namespace === claim?.namespace && claim.pods.includes(pod.name));
+}
+
+function drawPair(index: ClusterIndex, item: StorageState, slot: Rect): Partial<Shapes> {
+  const { claim, node, volume } = item;
+  const looks = [
+    ...(claim ? [claimAppearance(claim)] : []),
+    ...(volume ? [volumeAppearance(index, volume, node)] : []),
+  ];
+  const height = STORAGE_HEIGHT / looks.length;
+  return {
+    boxes: looks.map((look, at) =>
+      drawBox('object', { ...slot, y: slot.y + at * height, height }, look),
+    ),
+  };
+}
+
+/** The line is left out if another pod is in its way. */
+function drawUse(user: Box, slot: Rect, pods: readonly DrawnPods[]): Partial<Shapes> {
+  if (pods.some(({ box }) => box.x === user.x && box.y > user.y)) return {};
+  return drawLine(
+    `claim-${user.id}`,
+    'reference',
+    vertical(user, slot, centerX(user)),
+    'ok',
+    false,
+  );
+}
+
+/** Selecting it brings the next one into view. */
+function drawRest(hidden: readonly StorageState[], slot: Rect): Partial<Shapes> {
+  const { length } = hidden;
+  const box = drawBox('plain', slot, {
+    name: [`${length} more volumes`, `${length} more`],
+    details: [],
+    tone: 'inactive',
+    target: targetsOf(hidden[0]!)[0],
+  });
+  return { boxes: [box] };
+}
