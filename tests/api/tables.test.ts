@@ -52,6 +52,7 @@ it('names a kind or group that the Go source lacks', () => {
 
 it('has every served kind in each table: run `npm run tables` if not', () => {
   for (const table of [typeTable + moreTypeTable, protoTable, descriptionTable]) {
-    expect(kinds.filter(({ kind }) => !new RegExp(`^${kind}\\b`, 'm').test(table))).toEqual([]);
+    const typed = kinds.filter(({ group }) => group !== 'apiextensions.k8s.io');
+    expect(typed.filter(({ kind }) => !new RegExp(`^${kind}\\b`, 'm').test(table))).toEqual([]);
   }
 });

@@ -5,8 +5,10 @@ import {
   kinds,
 } from '../../labs/cluster/api/index.ts';
 import { resourcePath } from '../../labs/cluster/client/rest/resource.ts';
+import { definition } from './custom-resources.ts';
 
 const time = '2026-11-02T08:00:00Z';
+const cronTabs = definition('CronTab');
 const labels = { a: 'b' };
 const metadata = {
   name: 'x',
@@ -93,6 +95,7 @@ const fields: Readonly<Record<string, object>> = {
   RoleBinding: { subjects, roleRef },
   Secret: { data: { a: 'aGk=' }, type: 'Opaque' },
   Service: { spec: { selector: labels, ports: [{ port: 80, targetPort: 'http' }] } },
+  CustomResourceDefinition: { ...cronTabs, metadata: { ...metadata, ...cronTabs.metadata } },
   ServiceAccount: { secrets: [{ name: 's' }] },
 };
 

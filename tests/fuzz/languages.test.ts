@@ -4,7 +4,7 @@ import { LimitError } from '../../labs/cluster/kernel/index.ts';
 import { language } from '../../labs/shell/bash/language.ts';
 import { functions } from '../../labs/shell/jq/functions.ts';
 import { fillTemplate } from '../../labs/shell/kubectl/printers/go-template/index.ts';
-import { runTemplate } from '../../labs/shell/kubectl/printers/jsonpath.ts';
+import { runTemplate } from '../../labs/cluster/encoding/jsonpath/jsonpath.ts';
 import { shellPrograms } from '../shell/run.ts';
 import { checkCommand } from './command.ts';
 import * as grammars from './grammar-table.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runTemplate } from '../../labs/shell/kubectl/printers/jsonpath.ts';
+import { runTemplate } from '../../labs/cluster/encoding/jsonpath/jsonpath.ts';
 
 const data = {
   items: [

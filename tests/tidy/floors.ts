@@ -68,6 +68,7 @@ const offline: [folder: RegExp, file: string] = [
 const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/shell\//, /^unbash$/],
   [/^labs\/shell\/regex\//, /^re2js$/],
+  [/^labs\/cluster\/apiserver\/custom-resources\/pattern\.ts$/, /^re2js$/],
   [/^labs\/(?:lessons\/team|incidents\/index|host\/incident\/download-lab)\.ts$/, /^#team\//],
   [/^labs\/shell\/node\//, /^sucrase$/],
   [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],

@@ -18,7 +18,8 @@ export function decodeObject(
   complain: Complain = () => undefined,
   duplicates: readonly string[] = [],
 ): KubeObject | string {
-  const decoded = decodeAs<Partial<KubeObject>>(kind.kind, json ?? {});
+  const decoded =
+    kind.schema?.decode(json ?? {}) ?? decodeAs<Partial<KubeObject>>(kind.kind, json ?? {});
   if (typeof decoded === 'string') return decoded;
   const { unknown, value } = decoded;
   return complain([...duplicates, ...unknown.map(describeUnknown)]) ?? complete(value, kind);
@@ -34,7 +35,8 @@ export function complete(object: Partial<KubeObject>, kind: Kind): KubeObject {
   const { metadata: written = {}, ...rest } = object;
   const metadata = withoutEmpty(written);
   const whole = { ...rest, apiVersion: groupVersionOf(kind), kind: kind.kind, metadata };
-  return hasField(kind.kind, 'spec') ? { ...whole, spec: object.spec ?? {} } : whole;
+  const hasSpec = !kind.schema && hasField(kind.kind, 'spec');
+  return hasSpec ? { ...whole, spec: object.spec ?? {} } : whole;
 }
 
 /** Every list and every map of an object's metadata is `omitempty`. */

@@ -51,6 +51,6 @@ export { diffThreeWays, diffTwoWays } from './strategic-diff.ts';
 export { MergeError, mergeStrategically } from './strategic-merge.ts';
 export { ageOf, humanDuration, parseTimestamp } from './timestamp.ts';
 export { tolerates } from './toleration.ts';
-export { addTypes, shapeOf } from './type-shape.ts';
+export { addTypes, shapeOf, UNSTRUCTURED } from './type-shape.ts';
 export { hostPortsOf, isHostPortTaken } from './kinds/host-ports.ts';
 export { parseShared, shareParsed } from './shared-json.ts';

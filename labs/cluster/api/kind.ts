@@ -1,4 +1,5 @@
 import { checkMeta } from './meta-rule.ts';
+import type { Decoded } from './decode.ts';
 import type { FieldError } from './field-error.ts';
 import type { KubeObject } from './object.ts';
 import { fieldOf } from './selector.ts';
@@ -12,7 +13,7 @@ export type Cell = string | number | boolean | null;
 /** One column that `kubectl get` prints. `cell` is given the time in seconds since 1970. */
 export interface Column<T extends KubeObject = KubeObject> {
   readonly name: string;
-  readonly type?: 'string' | 'integer' | 'boolean' | 'date';
+  readonly type?: 'string' | 'integer' | 'number' | 'boolean' | 'date';
   readonly format?: string;
   readonly description: string;
   /** 0 is always printed, 1 with `-o wide`. */
@@ -78,6 +79,18 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly isCachedOnDemand?: boolean;
   /** The on-demand module with the kind's rules. Until `loadKind` has run, it has only names. */
   readonly module?: string;
+  /** Takes the place of the type table for a definition and its custom resources. */
+  readonly schema?: {
+    decode(json: unknown): Decoded<Partial<KubeObject>> | string;
+    warningsOf?(object: KubeObject): string[];
+  };
+  /** Only a custom resource has one. */
+  readonly customListKind?: string;
+  /** Where `/scale` finds the replicas, if not in `spec.replicas`. */
+  readonly scale?: {
+    read(object: KubeObject): KubeObject;
+    write(object: KubeObject, replicas: number): KubeObject;
+  };
   checkName(name: string): string[];
   setDefaults(draft: T): void;
   validate(object: T, old?: T): FieldError[];

@@ -24,6 +24,9 @@ export interface MergeRule {
   readonly retainsKeys?: boolean;
 }
 
+/** The type of an object that a schema describes instead of the table. */
+export const UNSTRUCTURED = 'unstructured';
+
 const shapes = new Map<string, Shape>();
 /** By struct, then by field. */
 const rules = new Map<string, Map<string, MergeRule>>();

@@ -14,7 +14,7 @@
  * One registry serves all kinds; their differences are data in `api/kinds/`. Without etcd, requests
  * time out as the real server's do and /readyz fails. At startup it exits after 20 s without etcd.
  *
- * Not simulated: webhooks, audit, OpenAPI, aggregation, protobuf, and kinds outside `api/kinds/`.
+ * Not simulated: webhooks, audit, OpenAPI, aggregation, protobuf, and some built-in kinds.
  *
  * Source: kubernetes/kubernetes v1.36: cmd/kube-apiserver, staging/src/k8s.io/apiserver,
  *         pkg/controlplane; timeouts and messages recorded from the real server

@@ -1,4 +1,4 @@
-import { groupVersionOf, kinds, type Kind, type Subresource } from '../api/index.ts';
+import { groupVersionOf, type Kind, type Subresource } from '../api/index.ts';
 import { buildOf, minorOf } from '../machine/index.ts';
 import { answerWith } from './pipeline/pipeline.ts';
 import { healthPaths } from './health.ts';
@@ -25,7 +25,9 @@ function versionInfo(gitVersion: string): Readonly<Record<string, string>> {
   };
 }
 
-const groups = [...new Set(kinds.map(({ group }) => group))].filter(Boolean);
+function groupsOf(kinds: readonly Kind[]): string[] {
+  return [...new Set(kinds.map(({ group }) => group))].filter(Boolean);
+}
 
 /**
  * Tells clients which kinds there are: the paths without a resource below `/api` and `/apis`.
@@ -34,6 +36,7 @@ const groups = [...new Set(kinds.map(({ group }) => group))].filter(Boolean);
  * Source:  apiserver endpoints/discovery, endpoints/discovery/aggregated
  */
 export function discover(
+  kinds: readonly Kind[],
   request: ApiRequest,
   address: string,
   version: string,
@@ -41,48 +44,53 @@ export function discover(
   const { path } = request.info;
   const isAggregated = /as=APIGroupDiscoveryList/.test(request.head.headers['accept'] ?? '');
   const clean = path === '/' ? path : path.replace(/\/$/, '');
+  const groups = groupsOf(kinds);
   switch (clean) {
     case '/':
-      return answerWith({ paths: rootPaths() });
+      return answerWith({ paths: rootPaths(kinds) });
     case '/version':
       return answerWith(versionInfo(version));
     case '/api':
-      if (isAggregated) return aggregated(['']);
+      if (isAggregated) return aggregated(kinds, ['']);
       return answerWith({
         kind: 'APIVersions',
         versions: ['v1'],
         serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress: address }],
       });
     case '/apis':
-      if (isAggregated) return aggregated(groups);
-      return answerWith({ kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(groupOf) });
+      if (isAggregated) return aggregated(kinds, groups);
+      return answerWith({
+        kind: 'APIGroupList',
+        apiVersion: 'v1',
+        groups: groups.map((name) => groupOf(kinds, name)),
+      });
     default:
-      return discoverGroup(clean);
+      return discoverGroup(kinds, clean);
   }
 }
 
-function discoverGroup(path: string): Answer | undefined {
+function discoverGroup(kinds: readonly Kind[], path: string): Answer | undefined {
   const [prefix, first = '', second] = path.split('/').slice(1);
-  if (prefix === 'api' && second === undefined) return resourcesOf('', first);
-  if (prefix !== 'apis' || !groups.includes(first)) return undefined;
-  if (second !== undefined) return resourcesOf(first, second);
-  return answerWith({ ...groupOf(first), kind: 'APIGroup', apiVersion: 'v1' });
+  if (prefix === 'api' && second === undefined) return resourcesOf(kinds, '', first);
+  if (prefix !== 'apis' || !groupsOf(kinds).includes(first)) return undefined;
+  if (second !== undefined) return resourcesOf(kinds, first, second);
+  return answerWith({ ...groupOf(kinds, first), kind: 'APIGroup', apiVersion: 'v1' });
 }
 
-function versionsOf(name: string): readonly string[] {
+function versionsOf(kinds: readonly Kind[], name: string): readonly string[] {
   const found = kinds.filter(({ group }) => group === name);
   return [...new Set(found.map(({ version }) => version))];
 }
 
-function groupOf(name: string) {
-  const versions = versionsOf(name).map((one) => ({
+function groupOf(kinds: readonly Kind[], name: string) {
+  const versions = versionsOf(kinds, name).map((one) => ({
     groupVersion: `${name}/${one}`,
     version: one,
   }));
   return { name, versions, preferredVersion: versions[0] };
 }
 
-function resourcesOf(group: string, version: string): Answer | undefined {
+function resourcesOf(kinds: readonly Kind[], group: string, version: string): Answer | undefined {
   const found = kinds.filter((kind) => kind.group === group && kind.version === version);
   if (found.length === 0) return undefined;
   return answerWith({
@@ -116,15 +124,15 @@ function below({ plural, isNamespaced, kind }: Kind) {
   });
 }
 
-function aggregated(names: readonly string[]): Answer {
+function aggregated(kinds: readonly Kind[], names: readonly string[]): Answer {
   const answer = answerWith({
     kind: 'APIGroupDiscoveryList',
     apiVersion: 'apidiscovery.k8s.io/v2',
     metadata: {},
     items: names.map((name) => ({
       metadata: name === '' ? {} : { name },
-      versions: versionsOf(name).map((version) => ({
-        ...{ version, resources: aggregatedOf(name, version), freshness: 'Current' },
+      versions: versionsOf(kinds, name).map((version) => ({
+        ...{ version, resources: aggregatedOf(kinds, name, version), freshness: 'Current' },
       })),
     })),
   }) as Extract<Answer, { body: unknown }>;
@@ -132,7 +140,7 @@ function aggregated(names: readonly string[]): Answer {
   return { ...answer, headers: { 'content-type': type } };
 }
 
-function aggregatedOf(name: string, version: string): object[] {
+function aggregatedOf(kinds: readonly Kind[], name: string, version: string): object[] {
   return kinds
     .filter((kind) => kind.group === name && kind.version === version)
     .map((kind) => {
@@ -156,9 +164,12 @@ function aggregatedOf(name: string, version: string): object[] {
     });
 }
 
-function rootPaths(): string[] {
-  const ofGroups = groups.flatMap((name) => {
-    return [`/apis/${name}`, ...versionsOf(name).map((version) => `/apis/${name}/${version}`)];
+function rootPaths(kinds: readonly Kind[]): string[] {
+  const ofGroups = groupsOf(kinds).flatMap((name) => {
+    return [
+      `/apis/${name}`,
+      ...versionsOf(kinds, name).map((version) => `/apis/${name}/${version}`),
+    ];
   });
   return ['/api', '/api/v1', '/apis', '/apis/', ...ofGroups, ...healthPaths, '/version'].sort();
 }

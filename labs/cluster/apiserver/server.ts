@@ -26,6 +26,7 @@ import { authorization, Authorizer, type CacheOf } from './authorization/index.t
 import { compactor } from './storage/compactor.ts';
 import { checkTimeout, timeoutOf } from './pipeline/deadline.ts';
 import { runningVersion } from '../machine/index.ts';
+import { CustomResourceGate, type ServerParts } from './custom-resources/gate.ts';
 import { discover } from './discovery.ts';
 import { fairness, type InFlight } from './pipeline/fairness.ts';
 import type { ApiServerConfig } from './flags.ts';
@@ -90,6 +91,7 @@ export class ApiServer {
   readonly #storage: Storage;
   readonly #reviews: ReviewContext;
   readonly #tunnel: TunnelContext;
+  readonly #custom: CustomResourceGate;
   readonly #service: KubernetesService;
   #open = 0;
   #areInformersSynced = false;
@@ -121,15 +123,25 @@ export class ApiServer {
       cacheOf(kind)
         .list('')
         .map(({ object }) => object as T);
+    const usageOf = (kind: Kind) => this.#custom.loaded?.usageOf(kind) ?? cacheOf(kind);
     const onDemand = onDemandAccess(this.#storage, cacheOf);
-    this.#reviews = { authorizer, find, listKnown, tokens, usageOf: cacheOf, ...onDemand };
+    this.#reviews = { authorizer, find, listKnown, tokens, usageOf, ...onDemand };
     this.#tunnel = { ...files.kubelets, cacheOf, find };
+    const makeRegistry: ServerParts['makeRegistry'] = (storage, cache) =>
+      new Registry(process, storage, cache, config.admissionPlugins.enabled, this.#reviews);
     this.registries = new Map(
-      [...caches].map(([kind, cache]) => [
-        kind,
-        new Registry(process, this.#storage, cache, config.admissionPlugins.enabled, this.#reviews),
-      ]),
+      [...caches].map(([kind, cache]) => [kind, makeRegistry(this.#storage, cache)]),
     );
+    const { registries: builtIn } = this;
+    const { transformer } = files;
+    this.#custom = new CustomResourceGate({
+      process,
+      client,
+      transformer,
+      log,
+      builtIn,
+      makeRegistry,
+    });
     this.#health = new Health(process, client, () => this.#healthState(), log);
     const registries = {
       services: this.#registryOf(serviceKind),
@@ -231,6 +243,7 @@ export class ApiServer {
   /** Ends all watches: their clients go on at another server. */
   endWatches(): void {
     for (const { cache } of this.registries.values()) cache.watchers.endAll();
+    for (const cache of this.#custom.loaded?.caches ?? []) cache.watchers.endAll();
   }
 
   #healthState() {
@@ -246,10 +259,19 @@ export class ApiServer {
     if (review) return yield* handleReview(review, request, this.#reviews);
     const tunnel = info.isResourceRequest ? findTunnel(info) : undefined;
     if (tunnel) return yield* tunnel(request, this.#tunnel);
-    if (info.isResourceRequest) return yield* handleResource(this.registries, request);
-    if (Health.serves(info.path)) return yield* this.#health.handle(request);
+    if (!info.isResourceRequest && Health.serves(info.path))
+      return yield* this.#health.handle(request);
+    const extension = yield* this.#custom.openFor(request);
+    if (info.isResourceRequest) {
+      const custom = extension?.find(info);
+      if (isStatus(custom)) return answerWith(custom);
+      return yield* handleResource(this.registries, request, custom);
+    }
+    const description = extension?.describe(info.path);
+    if (description) return answerWith(description);
     const { advertiseAddress, securePort } = this.#config;
     const found = discover(
+      [...kinds, ...(extension?.kinds ?? [])],
       request,
       `${advertiseAddress}:${securePort}`,
       runningVersion(this.process),

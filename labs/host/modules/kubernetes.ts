@@ -20,6 +20,7 @@ export const kubernetesModules: ModuleTable = {
   'containerd-config': () => import('../../cluster/kubelet/runtime/config.ts'),
   'kubelet-config': () => import('../../cluster/kubelet/config/index.ts'),
   'kubelet-eviction': () => import('../../cluster/kubelet/eviction/reclaim.ts'),
+  'custom-resources': () => import('../../cluster/apiserver/custom-resources/index.ts'),
   encryption: () => import('../../cluster/apiserver/encryption/index.ts'),
   'kubelet-certificates': () => import('../../cluster/kubelet/certificates/index.ts'),
   'csr-controllers': () => import('../../cluster/controllers/certificates/index.ts'),

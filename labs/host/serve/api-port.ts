@@ -203,11 +203,15 @@ function withText(head: Omit<HttpRequest, 'id'>, bytes: Buffer): Omit<HttpReques
   return { ...head, headers, body: JSON.stringify(object) };
 }
 
-/** Describes the API to whoever may ask: the lab's servers have no description of it. */
+/** Describes the API to whoever may ask: the lab's servers describe only custom resources. */
 function addDescription(path: string, piece: HttpPiece): HttpPiece {
-  if (piece.status !== 404 || !path.startsWith('/openapi/v3')) return piece;
-  const description = describeApi(path.replace(/\/?(\?.*)?$/, ''));
+  if (![200, 404].includes(piece.status ?? 0) || !path.startsWith('/openapi/v3')) return piece;
+  let description = describeApi(path.replace(/\/?(\?.*)?$/, '')) as { paths: object } | undefined;
   if (!description) return piece;
+  if (piece.status === 200) {
+    const custom = JSON.parse(piece.text ?? '{}') as { paths?: object };
+    description = { ...description, paths: { ...description.paths, ...custom.paths } };
+  }
   const headers = { ...piece.headers, 'content-type': 'application/json' };
   const { 'content-length': _length, ...others } = headers as Record<string, string>;
   return { ...piece, status: 200, headers: others, text: JSON.stringify(description) };

@@ -1,4 +1,4 @@
-import { groupVersionOf, kinds, shapeOf, type Kind } from '../../cluster/api/index.ts';
+import { crdKind, groupVersionOf, kinds, shapeOf, type Kind } from '../../cluster/api/index.ts';
 import {
   descriptionOf,
   isNeeded,
@@ -20,7 +20,7 @@ export function describeApi(path: string): object | undefined {
     const paths = groups.map((group) => [group, { serverRelativeURL: `${path}/${group}` }]);
     return { paths: Object.fromEntries(paths) };
   }
-  const served = kinds.filter((kind) => path === `/openapi/v3/${pathOf(kind)}`);
+  const served = kinds.filter((kind) => kind !== crdKind && path === `/openapi/v3/${pathOf(kind)}`);
   return served.length > 0 ? documentOf(served) : undefined;
 }
 

@@ -11,10 +11,12 @@
  */
 import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
+import { UNSTRUCTURED } from '../type-shape.ts';
 import { csrKind } from './certificate-signing-request.ts';
 import { configMapKind } from './config-map.ts';
 import { controllerRevisionKind } from './controller-revision.ts';
 import { cronJobKind } from './cron-job.ts';
+import { crdKind } from './custom-resource-definition.ts';
 import { daemonSetKind } from './daemon-set.ts';
 import { deploymentKind } from './deployment.ts';
 import { endpointSliceKind } from './endpoint-slice.ts';
@@ -50,6 +52,7 @@ export * from './certificate-signing-request.ts';
 export { configMapKind, type ConfigMap } from './config-map.ts';
 export { controllerRevisionKind, type ControllerRevision } from './controller-revision.ts';
 export { cronJobKind, type CronJob, type CronJobStatus } from './cron-job.ts';
+export * from './custom-resource-definition.ts';
 export { daemonSetKind, type DaemonSet, type DaemonSetStatus } from './daemon-set.ts';
 export { deploymentKind, type Deployment, type DeploymentStatus } from './deployment.ts';
 export {
@@ -196,6 +199,7 @@ export const kinds: readonly Kind[] = [
   replicationControllerKind,
   resourceQuotaKind,
   limitRangeKind,
+  crdKind,
   ...inertKinds,
 ].sort(compareKinds);
 
@@ -214,4 +218,11 @@ export function kindOf({ apiVersion, kind: name }: KubeObject): Kind | undefined
   return kinds.find((kind) => {
     return kind.kind === name && (kind.group ? `${kind.group}/` : '') + kind.version === apiVersion;
   });
+}
+
+/** An object's type in the type table. A custom kind has none, even if it is named `Service`. */
+export function typeNameOf({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): string {
+  if (!apiVersion.includes('.')) return kind;
+  const known = kindOf({ apiVersion, kind, metadata: {} });
+  return known === undefined || known === crdKind ? UNSTRUCTURED : kind;
 }

@@ -1,4 +1,5 @@
 import type { JsonFields } from '../json.ts';
+import { typeNameOf } from '../kinds/index.ts';
 import { isSame, type KubeObject, type ManagedFieldsEntry } from '../object.ts';
 import { failure, type Status } from '../status.ts';
 import { compareObjects, fieldsOf } from './compare.ts';
@@ -28,7 +29,7 @@ export function applyFields(
   current: KubeObject | undefined,
   { by, isForced, object }: Applied,
 ): KubeObject | Status {
-  const { kind } = object;
+  const kind = typeNameOf(object);
   const entries = current?.metadata.managedFields ?? [];
   const applied = fieldsOf(kind, object as unknown as JsonFields);
   const own = entries.find((entry) => isEntryOf(entry, 'Apply', by));
@@ -65,7 +66,7 @@ function lastAppliedFields(current: KubeObject | undefined): FieldSet {
   const text = current?.metadata.annotations?.[LAST_APPLIED];
   if (current === undefined || text === undefined) return {};
   try {
-    return fieldsOf(current.kind, JSON.parse(text) as JsonFields);
+    return fieldsOf(typeNameOf(current), JSON.parse(text) as JsonFields);
   } catch {
     return {};
   }

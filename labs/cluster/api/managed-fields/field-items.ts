@@ -1,5 +1,5 @@
 import { isFields, type Json, type JsonFields } from '../json.ts';
-import { mergeRuleOf, shapeOf, type MergeRule, type Shape } from '../type-shape.ts';
+import { mergeRuleOf, shapeOf, UNSTRUCTURED, type MergeRule, type Shape } from '../type-shape.ts';
 
 /**
  * How a value is taken: field by field, item by item, or as one.
@@ -29,6 +29,10 @@ export function grainOf(type: string, struct: string, field: string): Grain {
 function makeGrain(type: string, { applyKeys, isAtomic = false }: MergeRule): Grain {
   const shape = shapeOf(type);
   if (isAtomic) return ONE;
+  if (type === UNSTRUCTURED) {
+    const typeOf = (name: string): string => (name === 'metadata' ? 'ObjectMeta' : type);
+    return { is: 'fields', typeOf, isMap: false };
+  }
   if (shape.is === 'map') return { is: 'fields', typeOf: () => shape.of, isMap: true };
   if (shape.is === 'struct' && !shape.isAtomic) {
     return { is: 'fields', typeOf: (name) => typeOfField(shape, name), isMap: false };

@@ -1,4 +1,5 @@
 import type { JsonFields } from '../json.ts';
+import { typeNameOf } from '../kinds/index.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../object.ts';
 import { compareObjects } from './compare.ts';
 import { covers, isEmpty, meets, union, without, type FieldSet } from './field-set.ts';
@@ -20,7 +21,7 @@ export interface Writer {
 export function trackWrite(before: KubeObject | undefined, after: KubeObject, by: Writer): void {
   const entries = startFrom(before, after, by);
   const [old, next] = [before, after] as unknown[] as (JsonFields | undefined)[];
-  const { changed, removed } = compareObjects(after.kind, old, next!);
+  const { changed, removed } = compareObjects(typeNameOf(after), old, next!);
   const isChanged = !isEmpty(changed);
   const renewed = isEmpty(removed) ? renewOwn(entries, changed, by) : undefined;
   if (renewed) {

@@ -12,7 +12,7 @@
  *
  * Source: apiserver admission; plugin/pkg/admission
  */
-import type { Status } from '../../api/index.ts';
+import { typeNameOf, type Status } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import type { Admission, Plugin } from './plugin.ts';
 import { checkIgnoredFields } from '../handlers/ignored-fields.ts';
@@ -67,14 +67,15 @@ export function* admit(
 ): Task<Status | undefined> {
   const { kind, object, old, user, warnings } = admission;
   for (const plugin of phases[phase]) {
-    if (plugin.kinds && !plugin.kinds.includes(kind.kind)) continue;
+    if (plugin.kinds && (kind.schema || !plugin.kinds.includes(kind.kind))) continue;
     if (!enabled.has(plugin.name) && !builtIn.includes(plugin)) continue;
     const refusal = yield* plugin.admit(admission);
     if (refusal) return refusal;
   }
   // Components write all the time, and nobody reads their warnings.
   if (phase === 'afterValidation' && !user.name.startsWith('system:')) {
-    warnings.push(...checkIgnoredFields(kind.kind, object, old));
+    warnings.push(...checkIgnoredFields(typeNameOf(object), object, old));
+    warnings.push(...(kind.schema?.warningsOf?.(object) ?? []));
   }
   return undefined;
 }

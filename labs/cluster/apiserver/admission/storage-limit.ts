@@ -9,6 +9,7 @@ const OBJECTS_MAX_BY_KIND: Readonly<Record<string, number>> = {
   Pod: PODS_MAX,
   Event: 20_000,
   // Each of these adds other objects, or work on every node.
+  CustomResourceDefinition: 200,
   Namespace: 500,
   Node: 500,
   Service: 500,

@@ -9,7 +9,7 @@
  *
  * Source: apiserver storage/value/transformer.go, server/options/encryptionconfig
  */
-import { kinds, type Kind } from '../../api/index.ts';
+import { kinds, usedKindKind, type Kind } from '../../api/index.ts';
 import { MINUTE, type Process } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
 import { readerOf } from '../../machine/index.ts';
@@ -45,7 +45,7 @@ export function loadEncryption(
   if (typeof rules === 'string') return rules;
   log.plain('W', 'lab', 'This lab does not model real ciphers: values in etcd are only scrambled');
   const providersOf = (key: string): readonly Provider[] | undefined => {
-    const kind = kinds.find((one) => key.startsWith(storageKey(one, '', '')));
+    const kind = kinds.find((one) => key.startsWith(storageKey(one, '', ''))) ?? customAt(key);
     return kind && rules().find(({ resources }) => covers(resources, kind))?.providers;
   };
   return {
@@ -57,7 +57,16 @@ export function loadEncryption(
   };
 }
 
-function covers(resources: readonly string[], { group, plural }: Kind): boolean {
+/** Custom resources are stored under their group, which always contains a dot. */
+function customAt(key: string): Pick<Kind, 'group' | 'plural'> | undefined {
+  const [group = '', plural = ''] = key.split('/').slice(2);
+  return group.includes('.') && group !== usedKindKind.group ? { group, plural } : undefined;
+}
+
+function covers(
+  resources: readonly string[],
+  { group, plural }: Pick<Kind, 'group' | 'plural'>,
+): boolean {
   const names = [`${plural}.${group}`, `*.${group}`, '*.*'];
   return resources.some((name) => names.includes(name.includes('.') ? name : `${name}.`));
 }

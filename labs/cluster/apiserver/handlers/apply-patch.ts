@@ -93,7 +93,11 @@ function readApplied(
     // Upstream's answer has the same words, but 500 as its code.
     return failure(422, '', `failed to create typed patch object (${what}): ${object}`);
   }
-  return checkPlace(object, kind, info) ?? object;
+  // Decoding with a schema also fills in defaults, which the applier must not come to own.
+  const applied = kind.schema
+    ? { ...json, apiVersion, kind: called, metadata: object.metadata }
+    : object;
+  return checkPlace(applied, kind, info) ?? applied;
 }
 
 /** Shape: `unknown field "spec.foo"` → `.spec.foo: field not declared in schema` */

@@ -47,6 +47,11 @@ export function readPatch(
   const tooLarge = checkSize(body);
   if (tooLarge) return tooLarge;
   const isKnown = /^application\/(json|merge|strategic-merge)-patch\+json$/.test(type);
+  // Only a Go type says how to merge its lists.
+  if (kind.customListKind && (!isKnown || type.includes('strategic'))) {
+    const accepted = UNKNOWN_TYPE.replace(/, application\/(strategic|apply-patch\+cbor)[^,]*/g, '');
+    return failure(415, 'UnsupportedMediaType', accepted);
+  }
   if (!isKnown) return failure(415, 'UnsupportedMediaType', UNKNOWN_TYPE);
   const json = parseJson(body);
   if ('error' in json) {
@@ -86,7 +91,9 @@ function decode(
   strategic?: Json,
 ): KubeObject | Status {
   const describe = strategic === undefined ? undefined : describeUnstructured;
-  const decoded = decodeAs<Partial<KubeObject>>(kind.kind, json ?? {}, describe);
+  const decoded =
+    kind.schema?.decode(json ?? {}) ??
+    decodeAs<Partial<KubeObject>>(kind.kind, json ?? {}, describe);
   const why =
     typeof decoded === 'string'
       ? decoded

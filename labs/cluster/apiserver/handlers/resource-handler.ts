@@ -47,11 +47,12 @@ const handlers: Readonly<Record<string, Handle>> = {
 export function* handleResource(
   registries: ReadonlyMap<Kind, Registry>,
   request: ApiRequest,
+  custom?: Registry,
 ): Task<Answer> {
   const { info } = request;
-  const kind = findResource(info.group, info.version, info.resource);
-  const registry = kind && registries.get(kind);
-  if (!registry) return answerWith(unknownPath());
+  const kind = custom?.kind ?? findResource(info.group, info.version, info.resource);
+  const registry = custom ?? (kind && registries.get(kind));
+  if (!kind || !registry) return answerWith(unknownPath());
   if (kind.deprecation !== undefined) request.warnings.push(kind.deprecation);
   const below = kind.subresources.find(({ name }) => name === info.subresource);
   if (info.subresource !== '' && !below) return answerWith(unknownPath());

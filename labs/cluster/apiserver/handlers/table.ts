@@ -55,6 +55,7 @@ export function viewList(
   if (isTable(view)) return tableOf(view, kind, items, metadata, nowSeconds, true);
   if (view === 'object') {
     const apiVersion = kind.group === '' ? kind.version : `${kind.group}/${kind.version}`;
+    if (kind.customListKind) return { kind: kind.customListKind, apiVersion, metadata, items };
     // Items of a typed list say neither kind nor version of their own.
     const bare = items.map(({ kind: _kind, apiVersion: _version, ...item }) => item);
     return { kind: `${kind.kind}List`, apiVersion, metadata, items: bare };

@@ -4,6 +4,7 @@ import {
   notFound,
   scaleKind,
   scaleOf,
+  type Kind,
   type KubeObject,
   type Scale,
   type Status,
@@ -20,36 +21,46 @@ import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
 
 type Scalable = Parameters<typeof scaleOf>[0];
 
+const inSpec: NonNullable<Kind['scale']> = {
+  read: (object) => scaleOf(object as Scalable),
+  write: (object, replicas) => ({ ...object, spec: { ...object.spec, replicas } }),
+};
+
 /** Reads or changes how many copies an object wants. */
 export function* handleScale(registry: Registry, request: ApiRequest): Task<Answer> {
   const { info, deadlineUs, user } = request;
   const { name, namespace } = info;
+  const { read, write } = registry.kind.scale ?? inSpec;
+  const shown = (result: KubeObject | Status): Answer => {
+    if (isStatus(result)) return answerWith(result);
+    const now = wallSeconds(request.stream.link.connection.process);
+    return answerWith(viewObject(readView(request)!, scaleKind, read(result), now));
+  };
   if (info.verb === 'get') {
     const stored = yield* registry.storage.get(registry.key(namespace, name), deadlineUs);
     if (stored === undefined) return answerWith(notFound(registry.resource, name));
-    return shown(request, isStatus(stored) ? stored : stored.object);
+    return shown(isStatus(stored) ? stored : stored.object);
   }
   const options = readWriteOptions(request);
   if (isStatus(options)) return answerWith(options);
   const patch = readChange(request, complainTo(request, options.validation));
   if (isStatus(patch)) return answerWith(patch);
   const change = (current: KubeObject): KubeObject | Status => {
-    const scale = patch(scaleOf(current as Scalable));
+    const scale = patch(read(current));
     if (isStatus(scale)) return scale;
     const { metadata, spec } = scale as Scale;
     const errors = scaleKind.validate(scale as Scale);
     if (errors.length > 0) return invalid(scaleKind, name, errors);
     const { resourceVersion = current.metadata.resourceVersion } = metadata;
     const expected = resourceVersion === undefined ? {} : { resourceVersion };
-    return {
-      ...current,
-      metadata: { ...current.metadata, ...expected },
-      spec: { ...current.spec, replicas: spec?.replicas ?? 0 },
-    };
+    return write(
+      { ...current, metadata: { ...current.metadata, ...expected } },
+      spec?.replicas ?? 0,
+    );
   };
   const { fieldManager: manager, isDryRun } = options;
   const context = { user, deadlineUs, isDryRun, manager };
-  return shown(request, yield* registry.update(namespace, name, 'scale', change, context));
+  return shown(yield* registry.update(namespace, name, 'scale', change, context));
 }
 
 function readChange(
@@ -63,11 +74,4 @@ function readChange(
   }
   const sent = decodeBody(request, scaleKind, complain);
   return isStatus(sent) ? sent : () => sent;
-}
-
-function shown(request: ApiRequest, result: KubeObject | Status): Answer {
-  if (isStatus(result)) return answerWith(result);
-  const now = wallSeconds(request.stream.link.connection.process);
-  const scale = scaleOf(result as Scalable);
-  return answerWith(viewObject(readView(request)!, scaleKind, scale, now));
 }

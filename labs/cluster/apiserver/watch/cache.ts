@@ -25,6 +25,7 @@ import {
   sleep,
   type Process,
   type Task,
+  type Thread,
 } from '../../kernel/index.ts';
 import { EventLines } from './event-lines.ts';
 import {
@@ -80,6 +81,7 @@ export class WatchCache {
   #history = new WatchHistory<Change>();
   readonly #changed = new Condition();
   #watch: Watch | undefined;
+  #thread: Thread | undefined;
   #revision = 0;
   #changes = 0;
   /** The revision of the list that the history begins after. */
@@ -96,14 +98,28 @@ export class WatchCache {
     this.#log = log;
     this.#prefix = storageKey(kind, '', '');
     this.#isStarted = !kind.isCachedOnDemand;
-    if (this.#isStarted) process.go(this.#run());
+    if (this.#isStarted) this.#thread = process.go(this.#run());
   }
 
   /** Starts a cache that is filled on demand, and gives it time to become ready. */
   *start(deadlineUs: number): Task<void> {
-    if (!this.#isStarted) this.#process.go(this.#run());
+    if (!this.#isStarted) this.#thread = this.#process.go(this.#run());
     this.#isStarted = true;
     if (this.#listRevision === 0) yield* this.waitReady(deadlineUs);
+  }
+
+  /** For a custom resource whose definition has changed or is gone. */
+  stop(): void {
+    this.#isStarted = true;
+    this.#thread?.cancel();
+    this.#watch?.cancel();
+    this.#setReady(false);
+    this.watchers.endAll();
+  }
+
+  /** Fires when the cache has heard from etcd. */
+  get changed(): Condition['changed'] {
+    return this.#changed.changed;
   }
 
   get isReady(): boolean {

@@ -1,4 +1,5 @@
 import type { Kind, KubeObject, OwnerReference } from '../../api/index.ts';
+import { CustomKinds } from './custom-kinds.ts';
 
 /** An object, and what it is. */
 export interface Item {
@@ -8,6 +9,7 @@ export interface Item {
 
 /** Who owns whom, by uid. Source: pkg/controller/garbagecollector/graph_builder.go */
 export class OwnerGraph {
+  readonly customKinds = new CustomKinds();
   readonly #items = new Map<string, Item>();
   readonly #dependents = new Map<string, Set<string>>();
 

@@ -13,10 +13,13 @@
  * Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go
  */
 import {
+  crdKind,
   isSame,
   isStatus,
   kindOf,
   kinds,
+  typeNameOf,
+  UNSTRUCTURED,
   type Kind,
   type KubeObject,
   type OwnerReference,
@@ -47,7 +50,7 @@ export const garbageCollectorController: Controller = {
     const queue = new WorkQueue(context.process);
     const watched = kinds.filter((kind) => isWatched(kind) && kind.module === undefined);
     yield* allSynced(...watched.map((kind) => context.informers.of(kind)));
-    const follow = (kind: Kind): void => {
+    const follow = (kind: Kind, informer = context.informers.of(kind)): void => {
       const onAdd = (object: KubeObject): void => {
         const item = { kind, object };
         graph.set(item);
@@ -63,9 +66,10 @@ export const garbageCollectorController: Controller = {
         // Who waits for this one to go may go now.
         for (const owner of ownerReferences) if (graph.get(owner.uid)) queue.add(owner.uid);
       };
-      context.informers.of(kind).onEvent({ onAdd, onUpdate, onDelete });
+      informer.onEvent({ onAdd, onUpdate, onDelete });
     };
-    watched.forEach(follow);
+    for (const kind of watched) follow(kind);
+    onKindUsed(context.informers, [crdKind], () => graph.customKinds.watch(context, follow));
     onKindUsed(context.informers, kinds, follow);
     for (;;) {
       const uid = yield* queue.get();
@@ -142,7 +146,7 @@ function* classify(
   const others: string[] = [];
   for (const owner of ownersOf(item)) {
     const known = graph.get(owner.uid);
-    const isThere = known ? true : yield* exists(client, item, owner);
+    const isThere = known ? true : yield* exists(client, graph, item, owner);
     if (typeof isThere === 'string') return { solid: isThere, others };
     if (isThere && !(known && isGoing(known, 'foregroundDeletion'))) solid++;
     else others.push(owner.uid);
@@ -153,10 +157,13 @@ function* classify(
 /** Asks the server whether an owner is there that the graph does not know. */
 function* exists(
   client: ResourceClient<KubeObject>['client'],
+  graph: OwnerGraph,
   { object }: Item,
-  { apiVersion, kind: name, name: owner, uid }: OwnerReference,
+  reference: OwnerReference,
 ): Task<boolean | string> {
-  const kind = kindOf({ apiVersion, kind: name, metadata: {} });
+  const { apiVersion, kind: name, name: owner, uid } = reference;
+  const kind =
+    kindOf({ apiVersion, kind: name, metadata: {} }) ?? graph.customKinds.kindOf(reference);
   if (kind === undefined) return `no matches for kind "${name}" in version "${apiVersion}"`;
   const namespace = kind.isNamespaced ? object.metadata.namespace : undefined;
   const found = yield* new ResourceClient(client, kind, namespace).get(owner);
@@ -170,9 +177,14 @@ function* release(
   { kind, object }: Item,
   owners: readonly string[],
 ): Task<string | undefined> {
-  const { name = '', namespace, uid } = object.metadata;
-  const ownerReferences = owners.map((owner) => ({ $patch: 'delete', uid: owner }));
+  const { name = '', namespace, resourceVersion, uid } = object.metadata;
   const objects = new ResourceClient(client, kind, namespace);
+  if (typeNameOf(object) === UNSTRUCTURED) {
+    const left = ownersOf({ kind, object }).filter((owner) => !owners.includes(owner.uid));
+    const metadata = { resourceVersion, ownerReferences: left };
+    return faultOf(yield* objects.patch(name, { metadata }, 'merge'));
+  }
+  const ownerReferences = owners.map((owner) => ({ $patch: 'delete', uid: owner }));
   const patch = { metadata: { uid, ownerReferences } };
   return faultOf(yield* objects.patch(name, patch, 'strategic'));
 }

@@ -1,8 +1,10 @@
 import {
+  crdKind,
   isStatus,
   kinds,
   podKind,
   qualifiedResourceOf,
+  servedKindOf,
   usedKindKind,
   type Kind,
   type KubeObject,
@@ -45,7 +47,13 @@ export function* deleteContent(client: RestClient, namespace: string, age: numbe
   const marks = yield* new ResourceClient(client, usedKindKind).list();
   if (isFailure(marks)) return { ...content, errors: [failureText(marks)] };
   const used = new Set(marks.items.map(({ metadata }) => metadata.name));
-  for (const kind of kinds) {
+  const custom: Kind[] = [];
+  if (used.has(qualifiedResourceOf(crdKind))) {
+    const definitions = yield* new ResourceClient(client, crdKind).list();
+    if (isFailure(definitions)) return { ...content, errors: [failureText(definitions)] };
+    custom.push(...definitions.items.flatMap((crd) => servedKindOf(crd) ?? []));
+  }
+  for (const kind of [...kinds, ...custom]) {
     if (kind.module !== undefined && !used.has(qualifiedResourceOf(kind))) continue;
     if (!kind.isNamespaced || kind === podKind || !kind.verbs.includes('deletecollection'))
       continue;

@@ -4,13 +4,6 @@ type Row = readonly [apiVersion: string, kind: string, ...names: string[]];
 const rows: readonly Row[] = [
   ['v1', 'Binding', 'bindings'],
   ['v1', 'ComponentStatus', 'componentstatuses', 'cs'],
-  [
-    'apiextensions.k8s.io/v1',
-    'CustomResourceDefinition',
-    'customresourcedefinitions',
-    'crd',
-    'crds',
-  ],
   ['apiregistration.k8s.io/v1', 'APIService', 'apiservices'],
   ['events.k8s.io/v1', 'Event', 'events', 'ev'],
   ['networking.k8s.io/v1', 'IPAddress', 'ipaddresses', 'ip'],

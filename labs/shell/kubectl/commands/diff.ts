@@ -2,6 +2,7 @@ import { isSame, type KubeObject, type Secret } from '../../../cluster/api/index
 import { exitStatus, wait, type Process, type Task } from '../../../cluster/kernel/index.ts';
 import { machineOf } from '../../../cluster/machine/index.ts';
 import { spawnChild } from '../../procps/spawn-child.ts';
+import { patchTypeOf } from '../objects/patch-type.ts';
 import { patchFor } from './apply/object.ts';
 import { applyOnServer } from './apply/server-side.ts';
 import { usageFailure } from '../objects/change.ts';
@@ -114,9 +115,9 @@ function* rehearse(
   if (before === undefined) {
     return yield* client.call('POST', resourcePath(resource, namespace), { query, body: object! });
   }
-  const body = patchFor(resource.kind, withoutNote(object!), before);
+  const { type, contentType } = patchTypeOf(resource);
+  const body = patchFor(type, withoutNote(object!), before);
   if (Object.keys(body).length === 0) return before;
-  const contentType = 'application/strategic-merge-patch+json';
   return yield* client.call('PATCH', targetPath(target), { query, body, contentType });
 }
 

@@ -127,5 +127,9 @@ function* patchThere(
   const below = session.text('subresource');
   const path = targetPath(target) + (below === '' ? '' : `/${below}`);
   const call = { query: writeQuery(session, dryRun), body, contentType };
-  return yield* client.call<KubeObject>('PATCH', path, call);
+  const patched = yield* client.call<KubeObject>('PATCH', path, call);
+  if (!(patched instanceof Failure) || patched.status?.code !== 415) return patched;
+  const { group, version, kind } = target.resource;
+  const what = `${contentType} is not supported by ${group}/${version}, Kind=${kind}`;
+  return new Failure(`${what}: ${patched.status.message}`);
 }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../cluster/api/index.ts';
 import { Failure } from '../cli/failure.ts';
-import { sortKeys, walk } from './jsonpath.ts';
-import { isPathError, parseRelaxed, type Path } from './jsonpath-syntax.ts';
+import { sortKeys, walk } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
+import { isPathError, parseRelaxed, type Path } from '../../../cluster/encoding/jsonpath/syntax.ts';
 import { alignTabs, tableStyle } from '../../tab-writer.ts';
 
 /**

@@ -2,8 +2,8 @@ import { encodeJson, type KubeObject } from '../../../cluster/api/index.ts';
 import { formatColumns } from './custom-columns.ts';
 import { Failure } from '../cli/failure.ts';
 import { fillTemplate } from './go-template/index.ts';
-import { runTemplate, sortKeys } from './jsonpath.ts';
-import { isPathError } from './jsonpath-syntax.ts';
+import { runTemplate, sortKeys } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
+import { isPathError } from '../../../cluster/encoding/jsonpath/syntax.ts';
 import type { Session } from '../client/session.ts';
 import { formatYaml } from './yaml.ts';
 

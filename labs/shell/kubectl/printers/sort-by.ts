@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../cluster/api/index.ts';
 import { Failure } from '../cli/failure.ts';
-import { walk } from './jsonpath.ts';
-import { isPathError, parseRelaxed } from './jsonpath-syntax.ts';
+import { walk } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
+import { isPathError, parseRelaxed } from '../../../cluster/encoding/jsonpath/syntax.ts';
 
 /**
  * Puts things in the order of a field of their objects, those without it first.

@@ -11,6 +11,7 @@ import type { Client } from '../../client/client.ts';
 import { annotateApplied, lastApplied, postObject } from '../create/create.ts';
 import { Failure, statusFailure } from '../../cli/failure.ts';
 import { isMap } from '../../objects/json-map.ts';
+import { patchTypeOf } from '../../objects/patch-type.ts';
 import type { Session } from '../../client/session.ts';
 import { targetPath, type Target } from '../../objects/target.ts';
 import { waitDeleted } from '../wait/deleted.ts';
@@ -66,17 +67,16 @@ function* change(
   found: KubeObject,
   dryRun: DryRun,
 ): Task<Applied | Failure> {
-  const { kind } = target.resource;
+  const { type, contentType } = patchTypeOf(target.resource);
   let current = found;
   for (let retry = 0; ; retry++) {
-    const patch = patchFor(kind, wanted, current);
+    const patch = patchFor(type, wanted, current);
     if (Object.keys(patch).length === 0) return { object: current, operation: 'unchanged' };
     if (dryRun === 'client') {
-      const object = mergeStrategically(kind, current as unknown as JsonFields, patch);
+      const object = mergeStrategically(type, current as unknown as JsonFields, patch);
       if (object instanceof Error) return new Failure(object.message);
       return { object: object as unknown as KubeObject, operation: 'configured' };
     }
-    const contentType = 'application/strategic-merge-patch+json';
     const call = { query: writeQuery(session, dryRun), body: patch, contentType };
     const changed = yield* client.call<KubeObject>('PATCH', targetPath(target), call);
     if (!(changed instanceof Failure)) return { object: changed, operation: 'configured' };

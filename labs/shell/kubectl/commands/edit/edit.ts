@@ -25,6 +25,7 @@ import { isMap } from '../../objects/json-map.ts';
 import { launchEditor } from './launch-editor.ts';
 import { listOf, withoutManagers } from '../../printers/output.ts';
 import { recordFlag, withCause } from '../../objects/record.ts';
+import { patchTypeOf } from '../../objects/patch-type.ts';
 import type { Session } from '../../client/session.ts';
 import { targetPath } from '../../objects/target.ts';
 import { formatYaml } from '../../printers/yaml.ts';
@@ -150,15 +151,15 @@ function* patchOne(
     after.kind === before.kind &&
     after.metadata.name === before.metadata.name;
   if (!isIt) return new Failure('At least one of apiVersion, kind and name was changed');
-  const { kind, group, name } = target.resource;
+  const { group, name } = target.resource;
+  const { type, contentType } = patchTypeOf(target.resource);
   const [old, next] = [before, after] as unknown[] as JsonFields[];
-  const patch = diffTwoWays(kind, old!, next!);
+  const patch = diffTwoWays(type, old!, next!);
   if (session.isOn('output-patch')) {
     yield* session.process.print(`Patch: ${JSON.stringify(patch)}\n`);
   }
   const below = session.text('subresource');
   const path = targetPath(target) + (below === '' ? '' : `/${below}`);
-  const contentType = 'application/strategic-merge-patch+json';
   const call = { query: writeQuery(session, 'none'), body: patch, contentType };
   const patched = yield* client.call<KubeObject>('PATCH', path, call);
   if (patched instanceof Failure) {

@@ -2,6 +2,8 @@ import { shapeOf } from '../../../../cluster/api/index.ts';
 import { descriptionOf, isNeeded, wordsOf } from './descriptions.ts';
 import { fieldsOf, structWithin } from './fields.ts';
 
+export { typesOfSchema } from './schema-types.ts';
+
 /** How wide a page is. Source: kubectl pkg/explain/v2/templates/plaintext.tmpl */
 const WIDTH = 78;
 /** So many words a list of fields shows. */
@@ -19,6 +21,18 @@ function nameOfType(type: string): string {
   if (shape.is === 'own' && !type.endsWith('Time')) return type.replace(/^.*\./, '');
   return 'string';
 }
+
+export const builtInTypes = {
+  nameOfType,
+  descriptionOf,
+  isNeeded,
+  wordsOf,
+  fieldsOf,
+  structWithin,
+};
+
+/** What a page needs to know about types, each of which has a name. */
+export type Types = typeof builtInTypes;
 
 function wrap(text: string, width: number): string {
   return text
@@ -40,65 +54,77 @@ function indent(text: string, by: number): string {
 }
 
 /** One field, with what is said of it. */
-function formatField(struct: string, name: string, type: string): string {
-  const said = descriptionOf(struct, name) ?? '<no description>';
-  return `${formatLine(struct, name, type, 1)}${indent(wrap(said, WIDTH - 2), 4)}\n\n`;
+function formatField(types: Types, struct: string, name: string, type: string): string {
+  const said = types.descriptionOf(struct, name) ?? '<no description>';
+  return `${formatLine(types, struct, name, type, 1)}${indent(wrap(said, WIDTH - 2), 4)}\n\n`;
 }
 
-function formatLine(struct: string, name: string, type: string, level: number): string {
+function formatLine(
+  types: Types,
+  struct: string,
+  name: string,
+  type: string,
+  level: number,
+): string {
   const margin = ' '.repeat(2 * level);
-  const mark = isNeeded(struct, name) ? ' -required-' : '';
-  const known = wordsOf(type).map((word) => (word === '' ? '""' : word));
+  const mark = types.isNeeded(struct, name) ? ' -required-' : '';
+  const known = types.wordsOf(type).map((word) => (word === '' ? '""' : word));
   const more = known.length > WORDS_MAX ? ', ....' : '';
   const words = `\n${margin}enum: ${known.slice(0, WORDS_MAX).join(', ')}${more}`;
-  return `${margin}${name}\t<${nameOfType(type)}>${mark}${known.length > 0 ? words : ''}\n`;
+  return `${margin}${name}\t<${types.nameOfType(type)}>${mark}${known.length > 0 ? words : ''}\n`;
 }
 
 /** All fields below a type, each on its line. A type within itself is not opened again. */
 function formatTree(
+  types: Types,
   struct: string,
   depthMax: number,
   level = 1,
   above: readonly string[] = [],
 ): string {
-  const lines = fieldsOf(struct).map(([name, type]) => {
-    const line = formatLine(struct, name, type, level);
-    const inner = structWithin(type);
+  const lines = types.fieldsOf(struct).map(([name, type]) => {
+    const line = formatLine(types, struct, name, type, level);
+    const inner = types.structWithin(type);
     const isOpen = inner !== undefined && inner !== struct && !above.includes(inner);
     if (!isOpen || (depthMax > 0 && level >= depthMax)) return line;
-    return line + formatTree(inner, depthMax, level + 1, [...above, struct]);
+    return line + formatTree(types, inner, depthMax, level + 1, [...above, struct]);
   });
   return lines.join('');
 }
 
 /** Shape: `depthMax` for all fields below, 0 for no end. Errors: undefined for no such field */
 export function formatPage(
+  types: Types,
   kind: string,
   path: readonly string[],
   depthMax: number | undefined,
 ): string | undefined {
-  let [type, said, head] = [kind, [descriptionOf(kind)], ''];
+  let [type, said, head] = [kind, [types.descriptionOf(kind)], ''];
   for (const name of path) {
-    const struct = structWithin(type) ?? '';
-    const field = fieldsOf(struct).find(([other]) => other === name);
+    const struct = types.structWithin(type) ?? '';
+    const field = types.fieldsOf(struct).find(([other]) => other === name);
     if (field === undefined) return undefined;
     type = field[1];
-    const inner = structWithin(type);
-    said = [descriptionOf(struct, name), inner === undefined ? undefined : descriptionOf(inner)];
-    const words = wordsOf(type).map((word) => `\n    ${word === '' ? '""' : word}`);
+    const inner = types.structWithin(type);
+    said = [
+      types.descriptionOf(struct, name),
+      inner === undefined ? undefined : types.descriptionOf(inner),
+    ];
+    const words = types.wordsOf(type).map((word) => `\n    ${word === '' ? '""' : word}`);
     const listed = words.length > 0 ? `ENUM:${words.join('')}` : '';
-    head = `FIELD: ${name} <${nameOfType(type)}>\n${listed}\n\n`;
+    head = `FIELD: ${name} <${types.nameOfType(type)}>\n${listed}\n\n`;
   }
   const texts = said.filter((text) => text !== undefined).map((text) => `${text}\n`);
   const description = indent(wrap(texts.join('') || '<empty>', 76), 4);
-  const struct = structWithin(type);
+  const struct = types.structWithin(type);
   const fields =
     struct === undefined
       ? ''
       : depthMax === undefined
-        ? fieldsOf(struct)
-            .map(([name, of]) => formatField(struct, name, of))
+        ? types
+            .fieldsOf(struct)
+            .map(([name, of]) => formatField(types, struct, name, of))
             .join('')
-        : formatTree(struct, depthMax);
+        : formatTree(types, struct, depthMax);
   return `${head}DESCRIPTION:\n${description}\n${fields === '' ? '' : `FIELDS:\n${fields}`}\n`;
 }

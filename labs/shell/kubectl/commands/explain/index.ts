@@ -5,13 +5,15 @@
  * descriptions.ts knows the words of Kubernetes' own source, format.ts lays them out as the
  * template of the real program does.
  *
- * What it leaves out: the server is only asked which kinds there are, as it publishes no OpenAPI;
+ * What it leaves out: OpenAPI from the server, except for custom resources;
  * `-o plaintext-openapiv2`.
  *
  * Source: kubectl pkg/cmd/explain/explain.go, pkg/explain/v2
  */
 import { loadModule, type Task } from '../../../../cluster/kernel/index.ts';
-import type { Resource } from '../../client/discovery.ts';
+import { UNSTRUCTURED, type Schema } from '../../../../cluster/api/index.ts';
+import { groupVersion, type Resource } from '../../client/discovery.ts';
+import { patchTypeOf } from '../../objects/patch-type.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
@@ -46,11 +48,30 @@ export function* explain(session: Session): Task<number | Failure> {
   if (resource instanceof Failure) return new Failure(resource.text, resource.text);
   const path = readPath(asked, resource);
   yield* session.process.print(formatHead(resource));
-  const { formatPage } = yield* loadModule<typeof format>('kubectl-explain');
-  const page = formatPage(resource.kind, path, isRecursive ? depthMax : undefined);
+  const { builtInTypes, formatPage, typesOfSchema } =
+    yield* loadModule<typeof format>('kubectl-explain');
+  const { type } = patchTypeOf(resource);
+  const schema = type === UNSTRUCTURED ? yield* fetchSchema(session, resource) : undefined;
+  if (schema instanceof Failure) return schema;
+  const types = schema ? typesOfSchema(type, schema, builtInTypes) : builtInTypes;
+  const page = formatPage(types, type, path, isRecursive ? depthMax : undefined);
   if (page === undefined) return new Failure(`field "${path.at(-1)}" does not exist`);
   yield* session.process.print(page);
   return 0;
+}
+
+function* fetchSchema(session: Session, resource: Resource): Task<Schema | Failure> {
+  const client = yield* session.client();
+  if (client instanceof Failure) return client;
+  const path = `/openapi/v3/apis/${groupVersion(resource)}`;
+  const document = yield* client.get<{ components: { schemas: Record<string, Schema> } }>(path);
+  if (document instanceof Failure) return document;
+  const schemas = Object.entries(document.components.schemas);
+  const found = schemas.find(([name]) => name.endsWith(`.${resource.kind}`));
+  return (
+    found?.[1] ??
+    new Failure(`couldn't find resource for "${groupVersion(resource)}, Resource=${resource.name}"`)
+  );
 }
 
 /** The group may stand behind the whole name of a resource: `daemonsets.apps.spec`. */

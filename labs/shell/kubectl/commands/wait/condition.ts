@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../cluster/api/index.ts';
 import { Failure } from '../../cli/failure.ts';
-import { isPathError, parseRelaxed } from '../../printers/jsonpath-syntax.ts';
-import { walk } from '../../printers/jsonpath.ts';
+import { isPathError, parseRelaxed } from '../../../../cluster/encoding/jsonpath/syntax.ts';
+import { walk } from '../../../../cluster/encoding/jsonpath/jsonpath.ts';
 
 /** What `kubectl wait` is to wait for: that something is there, is gone, or is so. */
 export type WaitCondition = 'create' | 'delete' | ((object: KubeObject) => boolean | Failure);

@@ -7,7 +7,7 @@
  * Source:  client-go util/jsonpath
  * Differs: a failing template does not dump the object
  */
-import { charge, COST, limitCount, limitLength } from '../../../cluster/kernel/index.ts';
+import { charge, COST, limitCount, limitLength } from '../../kernel/index.ts';
 import {
   isPathError,
   parseTemplate,
@@ -17,7 +17,7 @@ import {
   type PathError,
   type Step,
   type TemplateNode,
-} from './jsonpath-syntax.ts';
+} from './syntax.ts';
 
 /** Fills a template in. Errors: the template is wrong, or an index is out of bounds */
 export function runTemplate(template: string, data: unknown): string | PathError {

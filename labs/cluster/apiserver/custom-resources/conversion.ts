@@ -1,0 +1,30 @@
+import {
+  decodeJson,
+  groupVersionOf,
+  isFields,
+  type JsonFields,
+  type Kind,
+} from '../../api/index.ts';
+import type { Transformer } from '../storage/transformer.ts';
+
+/**
+ * Stores objects under the storage version, and reads them as `kind`. Reading also prunes and
+ * defaults, so a changed schema applies to objects that were written before the change.
+ */
+export function converting(inner: Transformer, kind: Kind, storageVersion: string): Transformer {
+  const stored = groupVersionOf({ group: kind.group, version: storageVersion });
+  return {
+    toStorage(key, text) {
+      const object = JSON.parse(text) as JsonFields;
+      return inner.toStorage(key, JSON.stringify({ ...object, apiVersion: stored }));
+    },
+    fromStorage(key, value) {
+      const plain = inner.fromStorage(key, value);
+      const json = 'error' in plain ? undefined : decodeJson(plain.text);
+      if (!isFields(json)) return plain;
+      const decoded = kind.schema!.decode(json);
+      const object = typeof decoded === 'string' ? json : decoded.value;
+      return { ...plain, text: JSON.stringify({ ...object, apiVersion: groupVersionOf(kind) }) };
+    },
+  };
+}

@@ -1,0 +1,69 @@
+// The only file of this folder that every lab downloads.
+import {
+  crdKind,
+  findResource,
+  qualifiedResourceOf,
+  usedKindKind,
+  type Kind,
+} from '../../api/index.ts';
+import type { EtcdClient } from '../../client/etcd/index.ts';
+import { loadKind } from '../../client/on-demand-kinds/index.ts';
+import { loadModule, wait, type Process, type Task } from '../../kernel/index.ts';
+import type { Klog } from '../../logging/klog.ts';
+import type { ApiRequest } from '../pipeline/request.ts';
+import type { Registry } from '../registry/registry.ts';
+import type { Storage } from '../storage/storage.ts';
+import type { Transformer } from '../storage/transformer.ts';
+import type { WatchCache } from '../watch/cache.ts';
+import type * as extension from './index.ts';
+
+/** What custom resources need from their API server. */
+export interface ServerParts {
+  readonly process: Process;
+  readonly client: EtcdClient;
+  readonly transformer: Transformer;
+  readonly log: Klog;
+  readonly builtIn: ReadonlyMap<Kind, Registry>;
+  makeRegistry(this: void, storage: Storage, cache: WatchCache): Registry;
+}
+
+/** Loads the code for custom resources once the cluster has had a definition. */
+export class CustomResourceGate {
+  loaded: extension.CustomResources | undefined;
+  readonly #parts: ServerParts;
+
+  constructor(parts: ServerParts) {
+    this.#parts = parts;
+    parts.process.go(this.#awaitUse());
+  }
+
+  /** The custom resources, if the request could concern them. */
+  *openFor({ info, deadlineUs }: ApiRequest): Task<extension.CustomResources | undefined> {
+    if (info.isResourceRequest && findResource(info.group, info.version, info.resource))
+      return undefined;
+    if (!this.#isUsed() && !info.path.startsWith(`/openapi/v3/apis/${crdKind.group}`))
+      return undefined;
+    yield* this.#load();
+    // Until the definitions are listed, a resource that exists would be reported as missing.
+    yield* this.#parts.builtIn.get(crdKind)!.cache.start(deadlineUs);
+    return this.loaded;
+  }
+
+  #isUsed(): boolean {
+    const marks = this.#parts.builtIn.get(usedKindKind)!;
+    return marks.cache.get(marks.key('', qualifiedResourceOf(crdKind))) !== undefined;
+  }
+
+  *#awaitUse(): Task<void> {
+    const { cache } = this.#parts.builtIn.get(usedKindKind)!;
+    while (!this.#isUsed()) yield* wait(cache.changed);
+    yield* this.#load();
+  }
+
+  *#load(): Task<void> {
+    if (this.loaded) return;
+    yield* loadKind(crdKind);
+    const { CustomResources } = yield* loadModule<typeof extension>('custom-resources');
+    this.loaded ??= new CustomResources(this.#parts);
+  }
+}

@@ -1,0 +1,45 @@
+import { RE2JS, RE2JSSyntaxException } from 're2js';
+import { charge, LimitError } from '../../kernel/index.ts';
+
+/** Units: characters */
+const PATTERN_MAX = 4_096;
+/** RE2's worst case is the program's size times the text's length. Units: steps */
+const STEPS_MAX = 10_000_000;
+/** Units: work */
+const STEP_WORK = 1 / 32;
+/** Units: patterns */
+const CACHED_MAX = 256;
+
+const compiled = new Map<string, RE2JS>();
+
+/** Why a schema's `pattern` isn't valid in RE2, the syntax that Go uses. */
+export function checkPattern(pattern: string): string | undefined {
+  try {
+    compile(pattern);
+    return undefined;
+  } catch (error) {
+    if (error instanceof RE2JSSyntaxException) return error.message;
+    throw error;
+  }
+}
+
+/** Errors: throws a LimitError if the match could take too long */
+export function matchesPattern(pattern: string, text: string): boolean {
+  const regex = compile(pattern);
+  const steps = regex.programSize() * text.length;
+  if (steps > STEPS_MAX) throw new LimitError('value too long for its pattern', STEPS_MAX, 'steps');
+  charge(steps * STEP_WORK);
+  return regex.matcher(text).find();
+}
+
+function compile(pattern: string): RE2JS {
+  if (pattern.length > PATTERN_MAX) {
+    throw new LimitError('pattern too long', PATTERN_MAX, 'characters');
+  }
+  const regex = compiled.get(pattern) ?? RE2JS.compile(pattern);
+  // Charged on a hit too, so that one lab's timing doesn't depend on what another has compiled.
+  charge(regex.programSize());
+  if (compiled.size >= CACHED_MAX) compiled.clear();
+  compiled.set(pattern, regex);
+  return regex;
+}

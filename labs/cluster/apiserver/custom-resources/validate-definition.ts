@@ -1,0 +1,178 @@
+import {
+  invalidValue,
+  isSame,
+  required,
+  unsupported,
+  type CustomNames,
+  type CustomResourceDefinition,
+  type CustomVersion,
+  type FieldError,
+  type PrinterColumn,
+  type ScalePaths,
+} from '../../api/index.ts';
+import { isDnsSubdomain } from '../../api/name-rule.ts';
+import { checkSchema, schemasIn } from './validate-schema.ts';
+
+const SCOPES = ['Cluster', 'Namespaced'];
+const STRATEGIES = ['None', 'Webhook'];
+const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
+const APPROVAL = 'api-approved.kubernetes.io';
+const NOT_A_LABEL =
+  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an " +
+  "alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', " +
+  "regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')";
+
+/** Source: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go */
+export function checkDefinition(
+  crd: CustomResourceDefinition,
+  old?: CustomResourceDefinition,
+): FieldError[] {
+  const { name = '' } = crd.metadata;
+  const { group, names, scope, conversion, preserveUnknownFields } = crd.spec;
+  const errors: FieldError[] = [];
+  if (name !== '' && name !== `${names.plural}.${group}`) {
+    errors.push(invalidValue('metadata.name', name, 'must be spec.names.plural+"."+spec.group'));
+  }
+  errors.push(...checkGroup(crd));
+  if (scope === '') errors.push(required('spec.scope'));
+  else if (!SCOPES.includes(scope)) errors.push(unsupported('spec.scope', scope, SCOPES));
+  if (!isSame(crd.spec.versions, old?.spec.versions)) errors.push(...checkVersions(crd));
+  errors.push(...checkNames(names));
+  const strategy = conversion?.strategy ?? '';
+  if (!STRATEGIES.includes(strategy)) {
+    errors.push(unsupported('spec.conversion.strategy', strategy, STRATEGIES));
+  }
+  if (preserveUnknownFields) {
+    const instead = 'set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema';
+    const why = `cannot set to true, ${instead} instead`;
+    errors.push(invalidValue('spec.preserveUnknownFields', true, why));
+  }
+  if (old && scope !== old.spec.scope) {
+    errors.push(invalidValue('spec.scope', scope, 'field is immutable'));
+  }
+  if (old && names.kind !== old.spec.names.kind) {
+    errors.push(invalidValue('spec.names.kind', names.kind, 'field is immutable'));
+  }
+  for (const [at, stored] of (crd.status?.storedVersions ?? []).entries()) {
+    if (crd.spec.versions.some((version) => version.name === stored)) continue;
+    errors.push(
+      invalidValue(`status.storedVersions[${at}]`, stored, 'must appear in spec.versions'),
+    );
+  }
+  return errors;
+}
+
+/** A warning for each feature that the definition uses and the lab doesn't have. */
+export function checkUnmodelled({ spec }: CustomResourceDefinition): string[] {
+  const schemas = spec.versions.flatMap(({ schema }) => [
+    ...schemasIn(schema?.openAPIV3Schema ?? {}, ''),
+  ]);
+  const warnings: string[] = [];
+  if (schemas.some(([schema]) => schema['x-kubernetes-validations']?.length)) {
+    warnings.push(
+      'x-kubernetes-validations is not modelled in this lab: CEL rules are not checked',
+    );
+  }
+  if (spec.conversion?.strategy === 'Webhook') {
+    warnings.push(
+      'spec.conversion.webhook is not modelled in this lab: only apiVersion is converted',
+    );
+  }
+  return warnings;
+}
+
+function checkGroup({ metadata, spec: { group } }: CustomResourceDefinition): FieldError[] {
+  if (group === '') return [required('spec.group')];
+  const problems = isDnsSubdomain(group);
+  if (problems.length > 0) return [invalidValue('spec.group', group, problems.join(','))];
+  if (!group.includes('.')) {
+    return [invalidValue('spec.group', group, 'should be a domain with at least one dot')];
+  }
+  if (!/(^|\.)(k8s|kubernetes)\.io$/.test(group) || metadata.annotations?.[APPROVAL]) return [];
+  const see = 'see https://github.com/kubernetes/enhancements/pull/1111';
+  const why = `protected groups must have approval annotation "${APPROVAL}", ${see}`;
+  return [required(`metadata.annotations[${APPROVAL}]`, why)];
+}
+
+function checkLabel(path: string, name: string, isMixedCase = false): FieldError[] {
+  if (name === '') return [required(path)];
+  if (name.length > 63) return [invalidValue(path, name, 'must be no more than 63 characters')];
+  if (/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(isMixedCase ? name.toLowerCase() : name)) return [];
+  const prefix = isMixedCase ? 'may have mixed case, but should otherwise match: ' : '';
+  return [invalidValue(path, name, prefix + NOT_A_LABEL)];
+}
+
+function checkNames(names: CustomNames): FieldError[] {
+  const { plural, singular = '', kind, listKind = '' } = names;
+  const at = 'spec.names';
+  return [
+    ...checkLabel(`${at}.plural`, plural),
+    ...checkLabel(`${at}.singular`, singular),
+    ...checkLabel(`${at}.kind`, kind, true),
+    ...checkLabel(`${at}.listKind`, listKind, true),
+    ...(['shortNames', 'categories'] as const).flatMap((field) =>
+      (names[field] ?? []).flatMap((name, index) => checkLabel(`${at}.${field}[${index}]`, name)),
+    ),
+    ...(kind !== '' && kind === listKind
+      ? [invalidValue(`${at}.listKind`, listKind, 'kind and listKind may not be the same')]
+      : []),
+  ];
+}
+
+/** Differs: an error about the whole list shows the versions' names, not their Go values */
+function checkVersions({ spec: { versions } }: CustomResourceDefinition): FieldError[] {
+  const names = versions.map(({ name }) => name);
+  const errors = versions.flatMap((version, at) => [
+    ...checkLabel(`spec.versions[${at}].name`, version.name),
+    ...checkVersion(version, at, versions),
+  ]);
+  if (new Set(names).size < names.length) {
+    errors.push(invalidValue('spec.versions', names, 'must contain unique version names'));
+  }
+  if (versions.filter(({ storage }) => storage).length !== 1) {
+    const why = 'must have exactly one version marked as storage version';
+    errors.push(invalidValue('spec.versions', names, why));
+  }
+  return errors;
+}
+
+function checkVersion(version: CustomVersion, at: number, all: CustomVersion[]): FieldError[] {
+  // Upstream validates its internal type, which hoists whatever all versions have in common.
+  const pathOf = (field: keyof CustomVersion, hoisted: string = field): string =>
+    all.every((other) => isSame(other[field], version[field]))
+      ? `spec.${hoisted}`
+      : `spec.versions[${at}].${field}`;
+  const schema = version.schema?.openAPIV3Schema;
+  const scale = version.subresources?.scale;
+  return [
+    ...(schema
+      ? checkSchema(schema, `${pathOf('schema', 'validation')}.openAPIV3Schema`)
+      : [required(`spec.versions[${at}].schema.openAPIV3Schema`, 'schemas are required')]),
+    ...(scale ? checkScale(scale, `${pathOf('subresources')}.scale`) : []),
+    ...(version.additionalPrinterColumns ?? []).flatMap((column, index) =>
+      checkColumn(column, `${pathOf('additionalPrinterColumns')}[${index}]`),
+    ),
+  ];
+}
+
+function checkScale(scale: ScalePaths, path: string): FieldError[] {
+  return (['spec', 'status'] as const).flatMap((part) => {
+    const field = `${part}ReplicasPath` as const;
+    if (scale[field] === '') return [required(`${path}.${field}`)];
+    if (scale[field].startsWith(`.${part}.`)) return [];
+    return [invalidValue(`${path}.${field}`, scale[field], `should be a json path under .${part}`)];
+  });
+}
+
+function checkColumn({ name, type, jsonPath }: PrinterColumn, path: string): FieldError[] {
+  const errors = name === '' ? [required(`${path}.name`)] : [];
+  const known = `must be one of ${COLUMN_TYPES.join(',')}`;
+  if (type === '') errors.push(required(`${path}.type`, known));
+  else if (!COLUMN_TYPES.includes(type)) errors.push(invalidValue(`${path}.type`, type, known));
+  if (jsonPath === '') errors.push(required(`${path}.JSONPath`));
+  else if (!jsonPath.startsWith('.')) {
+    const why = 'must be a simple json path starting with .';
+    errors.push(invalidValue(`${path}.JSONPath`, jsonPath, why));
+  }
+  return errors;
+}

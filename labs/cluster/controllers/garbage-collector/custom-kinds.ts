@@ -1,0 +1,59 @@
+import {
+  crdKind,
+  groupVersionOf,
+  servedKindOf,
+  type CustomResourceDefinition,
+  type Kind,
+  type KubeObject,
+  type OwnerReference,
+} from '../../api/index.ts';
+import type { ControllerContext } from '../../client/controller/index.ts';
+import { Informer } from '../../client/informer/informer.ts';
+
+/**
+ * Keeps one informer for each custom resource.
+ *
+ * Differs: upstream polls discovery every 30 seconds; this watches the definitions
+ */
+export class CustomKinds {
+  readonly #informers = new Map<string, { key: string; informer: Informer<KubeObject> }>();
+  /** By group and kind. A deleted definition stays, so that its objects' dependents still go. */
+  readonly #kinds = new Map<string, Kind>();
+
+  watch(
+    context: ControllerContext,
+    follow: (kind: Kind, from: Informer<KubeObject>) => void,
+  ): void {
+    const sync = (
+      { metadata: { name = '', uid } }: CustomResourceDefinition,
+      kind?: Kind,
+    ): void => {
+      const key = `${uid}/${kind && groupVersionOf(kind)}`;
+      const known = this.#informers.get(name);
+      if (known?.key === key) return;
+      this.#informers.delete(name);
+      known?.informer.stop();
+      // Its last events may never arrive, so have the dependents of all its objects checked.
+      known?.informer.replace([]);
+      if (!kind) return;
+      const informer = new Informer(context.process, context.client, kind, { log: context.log });
+      this.#informers.set(name, { key, informer });
+      this.#kinds.set(`${kind.group}/${kind.kind}`, kind);
+      follow(kind, informer);
+    };
+    context.informers.of(crdKind).onEvent({
+      onAdd: (crd) => sync(crd, servedKindOf(crd)),
+      onUpdate: (_old, crd) => {
+        const kind = servedKindOf(crd);
+        // With no version served, a 404 doesn't mean that an owner is gone.
+        if (!kind) this.#kinds.delete(`${crd.spec.group}/${crd.spec.names.kind}`);
+        sync(crd, kind);
+      },
+      onDelete: (crd) => sync(crd),
+    });
+  }
+
+  kindOf({ apiVersion, kind }: OwnerReference): Kind | undefined {
+    return this.#kinds.get(`${apiVersion.split('/')[0]}/${kind}`);
+  }
+}
