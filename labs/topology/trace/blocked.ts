@@ -154,7 +154,7 @@ function schedulingBlock(
   const consequence = `${subject} Pending with no node`;
   const outage = findOutage(state, 'kube-scheduler', consequence);
   if (outage) return outage;
-  const { rejection, spec } = pods[0]!;
+  const { name, rejection, spec } = pods[0]!;
   if (!rejection) {
     const host = activeHostOf(state, 'kube-scheduler');
     const hop = (cause: string): TraceHop | undefined =>
@@ -167,6 +167,8 @@ function schedulingBlock(
       return (
         programBlock(state, consequence) ?? hop(`No scheduler named ${schedulerName} responds`)
       );
+    if (state.storage?.some(({ claim, volume }) => !volume && claim?.pods.includes(name)))
+      return hop('No volume is bound to a claim yet');
     return (
       findDenial(recorder, state, 'kube-scheduler', consequence) ??
       hop("kube-scheduler hasn't responded")

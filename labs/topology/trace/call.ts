@@ -8,12 +8,14 @@ export interface ApiObject {
   readonly kind: string;
   readonly metadata: Pod['metadata'];
   readonly spec?: {
+    readonly claimRef?: { readonly uid?: string };
     readonly nodeName?: string;
     readonly replicas?: number;
     readonly restartPolicy?: string;
     readonly schedulerName?: string;
     readonly schedulingGates?: readonly object[];
     readonly selector?: object;
+    readonly volumeName?: string;
   };
   readonly status?: Pod['status'];
 }

@@ -3,6 +3,7 @@ import { formatCount, formatHosts, makeHop, pathOf, programOf } from './hop.ts';
 import { boundNodeOf } from './objects.ts';
 import type { Effect, Stage } from './order.ts';
 import type { Recorder } from './recorder.ts';
+import { PROVISIONER, storageStepOf } from './storage-hops.ts';
 
 /** By the ServiceAccount that ends each controller's user agent. */
 const controllerNames: Readonly<Record<string, string>> = {
@@ -11,8 +12,8 @@ const controllerNames: Readonly<Record<string, string>> = {
   'replication-controller': 'ReplicationController controller',
   'statefulset-controller': 'StatefulSet controller',
   'persistent-volume-binder': 'PersistentVolume controller',
-  'pvc-protection-controller': 'claim protection controller',
-  'pv-protection-controller': 'volume protection controller',
+  'pvc-protection-controller': 'PVC protection controller',
+  [PROVISIONER]: `provisioner (${PROVISIONER})`,
   'daemon-set-controller': 'DaemonSet controller',
   'endpointslice-controller': 'EndpointSlice controller',
   'job-controller': 'Job controller',
@@ -29,9 +30,11 @@ export function controllerHops({ writes }: Recorder): Effect[] {
     const { plural, subresource } = call.resource!;
     const isStatus = subresource === 'status';
     if ((isStatus && !call.readerProgram) || programOf(call.route[0]) === 'kubelet') continue;
+    const step = storageStepOf(call);
+    if (step === 'skip') continue;
     // A cascading deletion is one step, whatever kinds it removes.
     const isCascade = call.method === 'DELETE';
-    const key = `${call.userAgent} ${verbs[call.method]} ${isCascade ? '' : plural} ${isStatus}`;
+    const key = `${call.userAgent} ${step?.stage ?? verbs[call.method]} ${isCascade ? '' : plural} ${isStatus}`;
     if (!groups.has(key)) groups.set(key, []);
     groups.get(key)!.push(call);
   }
@@ -44,6 +47,8 @@ export function controllerHops({ writes }: Recorder): Effect[] {
 
 function stageOf(calls: readonly Call[]): Stage {
   const { method, resource } = calls[0]!;
+  const step = storageStepOf(calls[0]!);
+  if (typeof step === 'object') return step.stage;
   const plurals = new Set(calls.map((call) => call.resource!.plural));
   if (resource!.subresource === 'binding') return 'bind';
   if (plurals.size === 1 && plurals.has('endpointslices')) return 'slice';
@@ -66,6 +71,8 @@ function describe(calls: readonly Call[]): string {
       (names.get(noun) ?? new Set<string>()).add(call.object?.metadata.name ?? call.resource!.name),
     );
   }
+  const step = storageStepOf(last);
+  if (typeof step === 'object') return `${writerOf(last)} ${step.describe(names.get(nounOf(last))!.size)}.`;
   const counts = [...names].map(([noun, { size }]) => formatCount(size, noun));
   const objects = counts.join(', ').replace(/, ([^,]*)$/, ' and $1');
   if (last.resource!.subresource === 'binding') {

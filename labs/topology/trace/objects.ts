@@ -76,6 +76,8 @@ export class TracedObjects {
     if (key === '' || (method !== 'POST' && method !== 'DELETE')) return;
     const [namespace = '', name = ''] = key.split('/');
     const isDeleted = method === 'DELETE' || subresource === 'eviction';
+    // A StatefulSet reuses the name, and the trace should still show how the old pod stopped.
+    if (pod?.isDeleted && !isDeleted) this.#pods.set(`${key} ${pod.changedUs}`, pod);
     const node = object?.spec?.nodeName ?? boundNodeOf(call);
     const spec = object?.spec ?? pod?.spec;
     const changedUs = call.atUs;
@@ -111,8 +113,8 @@ export class TracedObjects {
     for (const pod of this.#pods.values()) if (!hasAllContainers(pod)) findContainers(pod);
   }
 
-  #isRelated({ metadata }: ApiObject): boolean {
-    return [metadata, ...(metadata.ownerReferences ?? [])].some(
+  #isRelated({ metadata, spec }: ApiObject): boolean {
+    return [metadata, spec?.claimRef ?? {}, ...(metadata.ownerReferences ?? [])].some(
       ({ uid }) => uid && this.#uids.has(uid),
     );
   }

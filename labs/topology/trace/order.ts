@@ -2,7 +2,7 @@ import type { TraceHop } from './trace-shape.ts';
 
 /** The steps of each chain of effects, from cause to result. */
 const chains = {
-  start: ['create', 'bind', 'start'],
+  start: ['claim', 'create', 'select', 'request', 'provision', 'bind-claim', 'bind', 'start'],
   stop: ['delete', 'stop'],
   endpoints: ['slice', 'proxy'],
 } as const;

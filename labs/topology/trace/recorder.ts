@@ -33,6 +33,7 @@ import {
 import { TracedCommand } from './command.ts';
 import { programOf } from './hop.ts';
 import { TracedObjects, type WatchEvent } from './objects.ts';
+import { PROVISIONER } from './storage-hops.ts';
 
 /** Entries in each list: enough for the writes behind 1,000 pods. */
 const KEPT_MAX = 10_000;
@@ -231,10 +232,11 @@ export class Recorder implements Tap {
   }
 }
 
-/** A write by a controller, the scheduler, a kubelet or the reader's own program. */
+/** A write by a controller, the scheduler, a kubelet, the provisioner or the reader's own program. */
 function isReconciling(call: Call): boolean {
   if (!isWrite(call) || BOOKKEEPING.test(call.path)) return false;
   const [client, server] = call.route;
+  if (programOf(client) === PROVISIONER) return call.resource!.plural === 'persistentvolumes';
   // A program outside the lab is heard twice: before and after the workstation's `kubectl proxy`.
   return call.readerProgram ? client.host !== server!.host : RECONCILER.test(programOf(client));
 }
