@@ -104,3 +104,18 @@ test.each(LAPTOP_AND_PHONE)('twelve Deployments all show their ready replicas at
   );
   expect(Math.max(...boxes.map(bottom))).toBeLessThanOrEqual(SIZES[size].height);
 });
+
+test.each(LAPTOP_AND_PHONE)(
+  'the controller manager never points at a custom resource at %s',
+  (size) => {
+    const pointedAt = (scene: Scene): string[] => {
+      const { boxes, lines } = drawView('workloads', scene, SIZES[size]);
+      const end = lines.find(({ id }) => id === 'reconcile')?.points.at(-1);
+      return boxes
+        .filter((box) => end && touches(box, end))
+        .map(({ label }) => label.split(' ')[0]!);
+    };
+    expect(pointedAt(sceneWith(2, 'healthy', website('empty')))).toEqual([]);
+    expect(pointedAt(sceneWith(2, 'healthy', blog)).join()).toMatch(/^(Deployment|ReplicaSet)$/);
+  },
+);

@@ -72,7 +72,8 @@ function describe(calls: readonly Call[]): string {
     );
   }
   const step = storageStepOf(last);
-  if (typeof step === 'object') return `${writerOf(last)} ${step.describe(names.get(nounOf(last))!.size)}.`;
+  if (typeof step === 'object')
+    return `${writerOf(last)} ${step.describe(names.get(nounOf(last))!.size)}.`;
   const counts = [...names].map(([noun, { size }]) => formatCount(size, noun));
   const objects = counts.join(', ').replace(/, ([^,]*)$/, ' and $1');
   if (last.resource!.subresource === 'binding') {

@@ -60,9 +60,9 @@ export function fitText(area: Rect, spec: TextSpec): Text {
   return { x, y, width, height: LINE_HEIGHT, text, style, anchor, icon, tone };
 }
 
-/** Names lose their middle, because generated ones differ only at the end. */
+/** Names with a suffix lose their middle, because generated ones differ only at the end. */
 function shorten(text: string, room: number, style: TextStyle): string {
-  const tail = style === 'detail' ? 0 : 5;
+  const tail = style === 'detail' || /[a-z]{7}$/.test(text) ? 0 : 5;
   for (let kept = text.length - 1; kept > 0; kept--) {
     const end = Math.min(tail, Math.floor(kept / 2));
     const short = `${text.slice(0, kept - end).trimEnd()}…${text.slice(text.length - end)}`;

@@ -100,15 +100,19 @@ export function drawDesiredState(
   const look = leaderAppearance(index, 'kube-controller-manager');
 
   const caption = { name: rect(card.x + 10, card.y + 1, card.width - 20, CAPTION - 1) };
-  const points = isStacked
-    ? path([centerX(objects.boxes[0]!), bottom(manager)], { y: area.y })
-    : horizontal(manager, objects.boxes.at(-1)!);
+  // The controller manager doesn't reconcile custom resources, so its arrow mustn't point at one.
+  const isBuiltIn = ({ target }: Box): boolean =>
+    target?.type !== 'workload' || !all.some(({ custom, kind }) => custom && kind === target.kind);
+  const end = (isStacked ? objects.boxes : objects.boxes.slice(-1)).find(isBuiltIn);
+  const points =
+    end &&
+    (isStacked ? path([centerX(end), bottom(manager)], { y: area.y }) : horizontal(manager, end));
   const shapes = combine(
     { boxes: [drawCard(card, caption, apiAppearance(index, 'Desired state'))] },
     { boxes: hasOverview ? drawOverview(index, rowOf(card, CAPTION, 0), all, ranked) : [] },
     objects,
     { boxes: [drawBox('component', manager, look)] },
-    drawLine('reconcile', 'progress', points, progressOf(look)),
+    points ? drawLine('reconcile', 'progress', points, progressOf(look)) : {},
   );
   return { ...shapes, owners };
 }
@@ -169,7 +173,11 @@ function drawChain(
   sets: readonly ReplicaSetState[],
   cells: readonly Rect[],
 ): Chain {
-  const head = drawBox('object', cells[0]!, workloadAppearance(index.state.pods, workload));
+  const look = workloadAppearance(index.state.pods, workload);
+  // Next to an owner of the same name, the kind says more than the name.
+  const isNamesake = customOwnerOf(index.state.workloads, workload)?.name === workload.name;
+  const name = isNamesake ? [look.name[0]!, workload.kind] : look.name;
+  const head = drawBox('object', cells[0]!, { ...look, name });
   const children = sets.map((set, at) =>
     drawBox('object', cells[at + 1]!, replicaSetAppearance(workload, set)),
   );

@@ -51,12 +51,16 @@ export function drawNode(
   const rows = podArea.height < 76 ? 1 : Math.max(2, Math.floor(podArea.height / 48));
   // Replicas go first, where the lines from their owner reach them without passing other pods.
   const ordered = index.podsOn(name).toSorted((a, b) => Number(!a.owner) - Number(!b.owner));
-  const options = { minWidth: card.width < 200 ? 72 : 76, rows };
+  const stored = storageAt(index, name);
+  // A claim's name needs a wider slot than a pod's.
+  const hasRoom =
+    storageRow > 0 && card.width >= WIDE && Math.max(stored.length, ordered.length) <= 2;
+  const options = { minWidth: hasRoom ? 104 : card.width < 200 ? 72 : 76, rows };
   const pods = drawPods(index, ordered, podArea, options);
   const slots = podSlots(podArea, ordered.length, options)
     .filter(({ y }) => y === area.y)
     .map((slot) => ({ ...slot, y: bottom(area) - STORAGE_HEIGHT, height: STORAGE_HEIGHT }));
-  const storage = drawStorage(index, storageAt(index, name), slots, focus, pods);
+  const storage = drawStorage(index, stored, slots, focus, pods);
   const note = {
     ...area,
     x: area.x + 2,

@@ -44,7 +44,8 @@ export function drawUnscheduled(
   const claims = storageAt(index, 'unbound');
   const top = bottom(area) + (claims.length > 0 ? STORAGE_ROW : 0);
   const row = { ...own!, y: top - STORAGE_HEIGHT, height: STORAGE_HEIGHT };
-  const storage = drawStorage(index, claims, podSlots(row, claims.length, { minWidth: 72 }), focus);
+  const slots = claims.length > 1 ? podSlots(row, claims.length, { minWidth: 72 }) : [row];
+  const storage = drawStorage(index, claims, slots, focus);
   const reasons = beside ?? rect(inner.x + 2, top + 4, inner.width - 2, scheduler.y - top - 6);
   const look = schedulerAppearance(index);
 
