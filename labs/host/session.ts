@@ -247,6 +247,10 @@ export class Session {
     return this.#controls?.gateway.take() ?? [];
   }
 
+  isRequestOpen(id: number): boolean {
+    return this.#reach.gateway.isOpen(id);
+  }
+
   /** How clients outside would find each API server. */
   seeEntrances(): Entrance[] {
     return this.#reach.seeEntrances();

@@ -77,6 +77,10 @@ export class Gateway {
     carrier?.cancel();
   }
 
+  isOpen(id: number): boolean {
+    return this.#carriers.has(id);
+  }
+
   /** What has come back since it was last asked. */
   take(): HttpPiece[] {
     return this.#pieces.length === 0 ? [] : this.#pieces.splice(0);

@@ -59,6 +59,28 @@ describe('in a lab', () => {
     secondsAfter('exit\r', 500);
   });
 
+  it('leaves a program outside the lab the real time that a command waits', () => {
+    const watch = (id: number, agent: string): void => {
+      const path = '/api/v1/pods?watch=1';
+      const headers = { host: 'localhost:8001', 'user-agent': agent };
+      desk.send({ type: 'http', id, method: 'GET', path, headers });
+    };
+    const sleepFor = (ms: number): number => {
+      const passed = secondsAfter('sleep 30\r', ms);
+      secondsAfter('\u0003', 200);
+      return passed;
+    };
+    watch(1, 'kubectl/v1.36.0');
+    expect(sleepFor(2_000)).toBeGreaterThan(20);
+    watch(2, 'scheduler.ts/v1 (exercise)');
+    desk.pass(31_000);
+    expect(sleepFor(2_000)).toBeCloseTo(2, 0);
+    for (const id of [1, 2]) desk.send({ type: 'http-cancel', id });
+    expect(sleepFor(2_000), 'it may be restarting').toBeCloseTo(2, 0);
+    desk.pass(30_000);
+    expect(sleepFor(2_000)).toBeGreaterThan(20);
+  });
+
   it('counts down, and yields to Pause, the setting and Ctrl-C', () => {
     secondsAfter('sleep 100\r', 300);
     const { fromUs, untilUs } = clock().fastForward!;

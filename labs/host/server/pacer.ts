@@ -1,6 +1,7 @@
 import { HOUR, MILLISECOND } from '../../cluster/kernel/index.ts';
 import type { ClockState } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
+import { OutsidePrograms } from './outside-programs.ts';
 import { deadlineOf, findWait, speedOf, waitForCheck, type Wait } from '../waits/index.ts';
 
 /** The longest that a host works without letting its page, or its process, do anything else. */
@@ -36,6 +37,7 @@ export interface HostClock {
  * Keeps:   no slice is longer than `SLICE_MS` by more than `STEPS_PER_LOOK` steps
  */
 export class Pacer {
+  readonly outsidePrograms: OutsidePrograms;
   readonly #session: Session;
   readonly #clock: HostClock;
   readonly #afterSlice: () => void;
@@ -62,6 +64,7 @@ export class Pacer {
   constructor(session: Session, clock: HostClock, speed: number, afterSlice: () => void) {
     this.#session = session;
     this.#clock = clock;
+    this.outsidePrograms = new OutsidePrograms((id) => session.isRequestOpen(id), clock);
     this.#speed = speed;
     this.#afterSlice = afterSlice;
     this.#lastMs = this.#seenMs = clock.now();
@@ -172,7 +175,8 @@ export class Pacer {
     const isOn =
       (this.isFastForwardOn ?? (isSolving || check !== undefined)) &&
       nowUs - this.#seenUs < FAST_FORWARD_MAX_US;
-    const wait = isRunning && isOn ? (waitForCheck(check) ?? findWait(cluster)) : undefined;
+    const findCommand = () => (this.outsidePrograms.isActive() ? undefined : findWait(cluster));
+    const wait = isRunning && isOn ? (waitForCheck(check) ?? findCommand()) : undefined;
     // Time that was due at the wait's speed must not spill into what follows it.
     if (this.#wait && this.#wait.process !== wait?.process) this.#targetUs = nowUs;
     this.#wait = wait;

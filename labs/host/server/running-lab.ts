@@ -75,6 +75,7 @@ export class RunningLab {
       case 'http-word':
       case 'http-cancel':
         session.input(request);
+        if (request.type === 'http') pacer.outsidePrograms.note(request);
         pacer.hurry();
         break;
       case 'read-path':

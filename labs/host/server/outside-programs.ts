@@ -1,0 +1,40 @@
+import type { HttpRequest } from '../protocol/protocol.ts';
+import type { HostClock } from './pacer.ts';
+
+/** A program that polls, or is being restarted, has no open request for a while. */
+const QUIET_MS = 30_000;
+
+/** A person drives these, so they have no control loop that could fall behind. */
+const INTERACTIVE = /^(kubectl|k9s|helm|curl)\b/i;
+
+/**
+ * Tracks whether a program outside the lab is using its API. Such a program runs on the wall clock,
+ * so a fast-forwarded `sleep 30` would leave it two or three seconds to do 30 seconds' work.
+ */
+export class OutsidePrograms {
+  readonly #isOpen: (id: number) => boolean;
+  readonly #clock: HostClock;
+  readonly #requests = new Set<number>();
+  #lastActiveMs = -Infinity;
+
+  constructor(isOpen: (id: number) => boolean, clock: HostClock) {
+    this.#isOpen = isOpen;
+    this.#clock = clock;
+  }
+
+  note({ headers, id }: HttpRequest): void {
+    if (INTERACTIVE.test(headers['user-agent'] ?? '')) return;
+    this.#requests.add(id);
+    this.#update();
+  }
+
+  isActive(): boolean {
+    this.#update();
+    return this.#clock.now() - this.#lastActiveMs < QUIET_MS;
+  }
+
+  #update(): void {
+    if (this.#requests.size > 0) this.#lastActiveMs = this.#clock.now();
+    for (const id of this.#requests) if (!this.#isOpen(id)) this.#requests.delete(id);
+  }
+}
