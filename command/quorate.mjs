@@ -15,6 +15,7 @@ const usage = `Usage: quorate [serve]          Serve the course
        quorate lab NAME         Open a lab in this terminal
        quorate lab incident     Get paged for a random incident
        quorate lab list         List the labs and incidents
+       quorate run FILE.ts      Run your program against a lab started with --serve
 
 Options for serve:
   --host ADDRESS    IP address to listen on (default: 127.0.0.1; 0.0.0.0 for all interfaces)
@@ -58,8 +59,8 @@ try {
 }
 
 async function run(args) {
-  // A lab has its own arguments, and its own answers to wrong ones.
-  if (args[0] === 'lab') return openLab(args.slice(1));
+  // These two parse their own arguments.
+  if (args[0] === 'lab' || args[0] === 'run') return runPacked(args[0], args.slice(1));
   const { values, positionals } = parse(args);
   if (values.help) return console.log(usage.trimEnd());
   if (values.version) return console.log(readVersion());
@@ -82,10 +83,11 @@ function parse(args) {
   }
 }
 
-async function openLab(args) {
-  const program = `${packed}lab.mjs`;
+async function runPacked(command, args) {
+  const program = `${packed}${command}.mjs`;
+  const script = command === 'lab' ? 'lab -- NAME' : 'program -- FILE.ts';
   if (!existsSync(program))
-    throw new Error('No packed labs found. In a clone, use `npm run lab -- NAME`.');
+    throw new Error(`No packed labs found. In a clone, use \`npm run ${script}\`.`);
   process.argv.splice(1, Infinity, program, ...args);
   await import(pathToFileURL(program).href);
 }

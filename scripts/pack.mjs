@@ -44,6 +44,7 @@ async function pack() {
   // Both need packages of the build.
   const { bundleLab } = await import('./site/lab-program.mjs');
   writeFileSync(`${packed}lab.mjs`, await bundleLab('node'));
+  writeFileSync(`${packed}run.mjs`, await bundleLab('runner'));
   const { readOwnSettings } = await import('./site/own-settings.mjs');
   writeFileSync(`${packed}settings.json`, JSON.stringify(readOwnSettings()));
 }

@@ -73,6 +73,7 @@ const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/shell\/node\//, /^sucrase$/],
   [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],
   [/^labs\/host\/(?:node|webcontainer)\//, /^node:/],
+  [/^labs\/host\/runner\//, /^(?:node:.*|sucrase)$/],
   [/^labs\/host\/serve\//, /^(?:node:.*|node-forge|ws)$/],
 ];
 

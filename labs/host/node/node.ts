@@ -10,17 +10,19 @@
  * others. A line at the top of each step says what to do; Ctrl-] leads to the lab's own prompt
  * (prompt.ts), where it also ends. What `--serve` does stands in serve/.
  */
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { findLesson, labs } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { entrancesOf } from '../../topology/entrances.ts';
 import { chooseByShortName, chooseIncident, listOfIncidents } from './incidents.ts';
+import { copyLabFiles, exerciseOf } from './lab-files.ts';
 import { runInTerminal } from './terminal.ts';
 
 /** The package has this file as one program, which its own command runs. */
 const call = process.argv[1]?.endsWith('.ts') ? 'npm run lab --' : 'quorate lab';
+const runCall = call === 'quorate lab' ? 'quorate run' : 'npm run program --';
 
 const USAGE = `Usage: ${call} <lesson>            open a lab in this terminal
        ${call} <lesson> --serve    also serve its API to a real kubectl
@@ -38,6 +40,9 @@ const HELP = `
                        real time; press Ctrl-] to change the speed. It has its own date, so ages
                        that kubectl calculates itself are too long.
   --kubeconfig FILE    Writes the kubeconfig to FILE, which must not already exist.
+  --files DIR          Copies the lab's files, such as an exercise's skeleton, to DIR. Existing
+                       files are kept. Without --serve, it then exits. To run a program:
+                         ${runCall} DIR/scheduler.ts --kubeconfig FILE
 
 With --serve, the lab runs until you quit (Ctrl-], then quit) or stop the process. It then closes
 the ports and deletes the kubeconfig. No terminal is required: in a script, standard input is typed
@@ -50,6 +55,7 @@ into the lab, which keeps running after the input ends.
 `;
 
 const options = {
+  files: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
   kubeconfig: { type: 'string' },
   serve: { type: 'boolean' },
@@ -84,17 +90,45 @@ function readArguments() {
   }
 }
 
-async function open({ topology, words }: Lesson, kubeconfig: string | undefined): Promise<void> {
+/** npm runs this in the project's folder, wherever it was started. */
+function fromCaller(path: string): string {
+  return resolve(process.env['INIT_CWD'] ?? '.', path);
+}
+
+function copyFiles(lesson: Lesson, folder: string): boolean {
+  try {
+    process.stdout.write(copyLabFiles(lesson, fromCaller(folder)));
+    return true;
+  } catch (error) {
+    complain(`Could not copy the files: ${(error as Error).message}`);
+    return false;
+  }
+}
+
+/** How to run the reader's program from outside, if the lab has one. */
+function formatRunHint(lesson: Lesson, folder: string | undefined, kubeconfig: string): string {
+  const exercise = exerciseOf(lesson);
+  if (exercise === undefined) return '';
+  const words = [join(folder ?? 'DIR', exercise), '--kubeconfig', kubeconfig];
+  const quoted = words.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ');
+  const copy = `Get the exercise's files: ${call} ${lesson.words.id} --files DIR\n`;
+  const run = `Where a step says to run ${exercise}, run it in another terminal:\n`;
+  return `${folder === undefined ? copy : ''}${run}  ${runCall} ${quoted}\n`;
+}
+
+async function open(lesson: Lesson, kubeconfig?: string, folder?: string): Promise<void> {
+  const { topology, words } = lesson;
   if (entrancesOf(topology).length === 0) {
     complain(`The lab '${words.id}' has no API server to serve: it only runs etcd.`);
     return;
   }
   const { ApiHost, checkPlace } = await import('../serve/index.ts');
-  // npm runs this in the project's folder, wherever it was started.
-  const file = kubeconfig && resolve(process.env['INIT_CWD'] ?? '.', kubeconfig);
+  const file = kubeconfig && fromCaller(kubeconfig);
   const fault = file && checkPlace(file);
-  if (fault) complain(fault);
-  else runInTerminal(words, (ask, say) => new ApiHost(ask, say, file));
+  if (fault) return complain(fault);
+  if (folder !== undefined && !copyFiles(lesson, folder)) return;
+  const formatHint = (written: string): string => formatRunHint(lesson, folder, written);
+  runInTerminal(words, (ask, say) => new ApiHost(ask, say, file, formatHint));
 }
 
 const given = readArguments();
@@ -110,7 +144,8 @@ if (typeof given === 'string') {
   else if (!lesson) complain(`There is no lab named '${id}'.`, `\n${USAGE}\n${list()}`);
   else if (typeof lesson === 'string') complain(lesson);
   else if (rest.length > 0) complain(`Unexpected '${rest.join(' ')}'.`, `\n${USAGE}`);
-  else if (values.serve) await open(lesson, values.kubeconfig);
+  else if (values.serve) await open(lesson, values.kubeconfig, values.files);
   else if (values.kubeconfig !== undefined) complain('--kubeconfig requires --serve.');
+  else if (values.files !== undefined) copyFiles(lesson, values.files);
   else runInTerminal(lesson.words);
 }

@@ -40,6 +40,8 @@ const people: readonly Subject[] = [
 export class ApiHost {
   readonly #exchange: Exchange;
   readonly #say: (text: string) => void;
+  /** What else to tell the reader, given the kubeconfig's path. */
+  readonly #formatHint: (file: string) => string;
   readonly #ports = new Map<string, ApiPort>();
   /** Made while the lab boots. */
   readonly #authority = Authority.make();
@@ -55,7 +57,9 @@ export class ApiHost {
     ask: (request: LabRequest) => void,
     say: (text: string) => void,
     file: string | undefined,
+    formatHint: (file: string) => string = () => '',
   ) {
+    this.#formatHint = formatHint;
     this.#exchange = new Exchange(ask);
     this.#say = say;
     this.#wanted = file;
@@ -107,7 +111,7 @@ export class ApiHost {
     const file = this.#write(text);
     const list = places.map(({ name, url }) => `  ${url}  ${name}\n`).join('');
     const hint = `In another terminal: kubectl --kubeconfig ${file} get nodes\n`;
-    this.#say(`Serving the API on localhost only:\n${list}${hint}`);
+    this.#say(`Serving the API on localhost only:\n${list}${hint}${this.#formatHint(file)}`);
   }
 
   /** Errors: throws where the file is there, as somebody else's may be */
