@@ -6,20 +6,26 @@ import { parseHeaders } from './serve.mjs';
 /**
  * @param {Map<string, () => Buffer>} files  of the site, `_headers` among them
  * @param {import('./own-parts.mjs').Place} place
+ * @param {import('./settings.mjs').Settings} [settings]
  */
-export function describeToNginx(files, { base, site }) {
+export function describeToNginx(files, { base, site }, settings = {}) {
   const pages = [...files].filter(([path]) => path.endsWith('.html'));
-  const policy = formatPolicy(pages.map(([, read]) => read().toString()));
+  const policy = formatPolicy(
+    pages.map(([, read]) => read().toString()),
+    settings,
+  );
   const [everywhere] = parseHeaders(files.get('_headers')?.().toString() ?? '');
   const headers = [...(everywhere?.headers ?? []), ['Content-Security-Policy', policy]];
   return formatNginx(base, site && new URL(site).hostname, headers);
 }
 
 /**
- * What a browser may load and run on these pages. All of it comes from the site itself.
+ * What a browser may load and run on these pages. All of it comes from the site itself, except
+ * for the frame of a WebContainer, which a reader has to ask for.
  * @param {readonly string[]} pages  their HTML
+ * @param {import('./settings.mjs').Settings} [settings]
  */
-export function formatPolicy(pages) {
+export function formatPolicy(pages, { webContainer = 'on' } = {}) {
   const hashes = new Set(pages.flatMap(inlineScripts).map(hash));
   return [
     "default-src 'self'",
@@ -29,6 +35,7 @@ export function formatPolicy(pages) {
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data:",
     "font-src 'self' data:",
+    ...(webContainer === 'on' ? ["frame-src 'self' https://stackblitz.com"] : []),
     "object-src 'none'",
     "base-uri 'self'",
     "form-action 'self'",

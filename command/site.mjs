@@ -39,7 +39,7 @@ export function openSite(settings, place, folder = `${packed}site/`) {
       return placeFile(own, place);
     });
   }
-  files.set('nginx.conf', () => Buffer.from(describeToNginx(files, place)));
+  files.set('nginx.conf', () => Buffer.from(describeToNginx(files, place, settings)));
   // Without this file, Jekyll drops _astro/ when GitHub Pages publishes from a branch.
   files.set('.nojekyll', () => Buffer.alloc(0));
   for (const [path, text] of ownFiles(settings)) files.set(path, () => Buffer.from(text));

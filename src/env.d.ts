@@ -1,9 +1,9 @@
 /// <reference types="astro/client" />
 /// <reference types="@astrojs/starlight" />
 
-/** The lab's program for a WebContainer, as one module: see scripts/site/lab-program.mjs. */
+/** The programs for a WebContainer, by file name: see scripts/site/lab-program.mjs. */
 declare module 'virtual:lab-program' {
-  export default function loadProgram(): Promise<string>;
+  export default function loadPrograms(): Promise<Record<string, string>>;
 }
 
 /** What whoever hosts the course has set; undefined in the package's site. */

@@ -1,8 +1,8 @@
-// Bundles the program that a WebContainer runs, labs/host/webcontainer/webcontainer.ts, into one
-// file. The page only copies it into the container, so the build emits it as a text asset rather
-// than as a script:
+// Bundles the two programs that a WebContainer runs, the lab and the runner for the reader's code,
+// from labs/host/webcontainer/. The page only copies them into the container, so the build emits
+// them as a text asset rather than as scripts:
 //
-//     import loadProgram from 'virtual:lab-program';
+//     import loadPrograms from 'virtual:lab-program';
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -20,8 +20,12 @@ export function labProgram() {
       const { command, base, consumer } = this.environment.config;
       // Rendering a page never starts a WebContainer.
       if (consumer === 'server') return 'export default undefined;';
-      const source = await bundleLab('webcontainer');
-      if (command === 'serve') return `export default async () => ${JSON.stringify(source)};`;
+      const programs = {
+        'lab.mjs': await bundleLab('webcontainer'),
+        'run.mjs': await bundleLab('webcontainer', 'run'),
+      };
+      const source = JSON.stringify(programs);
+      if (command === 'serve') return `export default async () => (${source});`;
       const hash = createHash('sha256').update(source).digest('hex').slice(0, 8);
       // command/offline.mjs leaves out files with this prefix.
       const fileName = `_astro/container-run-program.${hash}.txt`;
@@ -33,19 +37,19 @@ export function labProgram() {
 
 /** @param {string} url @returns {string} */
 function formatLoader(url) {
-  return `export default async function loadProgram() {
+  return `export default async function loadPrograms() {
     const response = await fetch(${JSON.stringify(url)});
-    if (response.ok) return response.text();
+    if (response.ok) return response.json();
     throw new Error('The lab program could not be downloaded (HTTP ' + response.status + ').');
   }`;
 }
 
 /**
  * A program of labs/host as one module that imports nothing but what Node has.
- * @param {'webcontainer' | 'node'} host
+ * @param {'webcontainer' | 'node' | 'runner'} host @param {string} file  in that folder
  */
-export async function bundleLab(host) {
-  const entry = fileURLToPath(new URL(`../../labs/host/${host}/${host}.ts`, import.meta.url));
+export async function bundleLab(host, file = host) {
+  const entry = fileURLToPath(new URL(`../../labs/host/${host}/${file}.ts`, import.meta.url));
   const result = await build({
     configFile: false,
     logLevel: 'warn',

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describeToNginx } from '../../command/nginx.mjs';
 import { listForOffline } from '../../command/offline.mjs';
 import { listFiles } from '../../command/site.mjs';
+import { readOwnSettings } from './own-settings.mjs';
 import { readSite } from './site-base.mjs';
 
 /**
@@ -26,7 +27,7 @@ export function webServerFiles() {
           listFiles(folder).map((path) => [path, () => readFileSync(folder + path)]),
         );
         const place = { base, site: readSite() };
-        writeFileSync(`${folder}nginx.conf`, describeToNginx(files, place));
+        writeFileSync(`${folder}nginx.conf`, describeToNginx(files, place, readOwnSettings()));
         writeFileSync(`${folder}.nojekyll`, '');
         writeFileSync(`${folder}offline.json`, listForOffline(files));
       },

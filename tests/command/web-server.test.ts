@@ -28,6 +28,14 @@ test('nginx is told the path, the headers, and which scripts stand in the pages'
   );
 });
 
+test('the policy allows the frame of a WebContainer, unless the settings turn it off', () => {
+  expect(describeToNginx(site(), { base: '/' })).toContain(
+    "frame-src 'self' https://stackblitz.com;",
+  );
+  const off = describeToNginx(site(), { base: '/' }, { webContainer: 'off' });
+  expect(off).not.toContain('stackblitz');
+});
+
 test('nginx knows the path without its last slash, and a name without its port', () => {
   const config = describeToNginx(site(), { base: '/k8s/', site: 'https://learn.example:8443' });
   expect(config).toMatch(/location = \/k8s \{[^}]*return 301 \/k8s\//);

@@ -1,64 +1,13 @@
-import { afterEach, describe, expect, it } from 'vitest';
-import { encodeFrame, FrameDecoder } from '../../labs/host/protocol/frames.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
-import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { lessons } from '../../labs/lessons/index.ts';
-import { programFile, TerminalProcess } from '../browser/webcontainer/terminal-process.ts';
+import { ContainerProgram } from './container-program.ts';
 
-/** The program of the WebContainer host, on a terminal of the worst kind. */
-class Program {
-  readonly replies: LabReply[] = [];
-  diagnostics = '';
-  readonly exit: Promise<number>;
-  readonly terminal: TerminalProcess;
-  readonly #decoder = new FrameDecoder('lab');
-  readonly #text = new TextDecoder();
-  #heard: () => void = () => undefined;
-
-  constructor(echoesAlways: boolean) {
-    let ended: (code: number) => void;
-    this.exit = new Promise((resolve) => {
-      ended = resolve;
-    });
-    this.terminal = new TerminalProcess({
-      command: 'node',
-      args: [programFile],
-      cwd: process.cwd(),
-      env: { PORT: '0' },
-      echoesAlways,
-      onOutput: (chunk) => this.#take(this.#text.decode(chunk)),
-      onExit: (code) => ended(code),
-    });
-  }
-
-  send(request: LabRequest): void {
-    this.terminal.write(encodeFrame('page', request));
-  }
-
-  async wait(isWanted: (reply: LabReply) => boolean): Promise<LabReply> {
-    for (;;) {
-      const found = this.replies.find(isWanted);
-      if (found) return found;
-      await new Promise<void>((resolve) => {
-        this.#heard = resolve;
-      });
-    }
-  }
-
-  #take(chunk: string): void {
-    const { diagnostics, messages } = this.#decoder.push(chunk);
-    this.diagnostics += diagnostics;
-    this.replies.push(...(messages as LabReply[]));
-    this.#heard();
-  }
-}
-
-let program: Program;
-afterEach(() => program.terminal.kill());
-
-async function start({ echoesAlways = false } = {}): Promise<Program> {
-  program = new Program(echoesAlways);
+async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {
+  const program = new ContainerProgram({ echoesAlways });
   await program.wait(({ type }) => type === 'hello');
   return program;
 }
@@ -86,6 +35,25 @@ describe("the WebContainer host's program", () => {
     expect(there.replies[0]).toMatchObject({ type: 'hello' });
     expect(there.terminal.isRaw).toBe(true);
     expect(there.diagnostics).toContain('a note of the runtime');
+  });
+
+  it('includes the last edit from the shell in the record that it hands over', async () => {
+    const there = await start();
+    there.send({ type: 'open', lesson: 'quorum', speed: 0 });
+    there.send({ type: 'ask-record' });
+    await there.wait(({ type }) => type === 'record');
+    const save = { machine: 'workstation', path: '/root/a.ts', text: '// saved' };
+    there.send({ type: 'save-file', id: 0, ...save });
+    const file = join(there.folder, 'a.ts');
+    await expect.poll(() => readFileSync(file, 'utf8')).toBe('// saved');
+
+    writeFileSync(file, '// edited');
+    there.replies.length = 0;
+    there.send({ type: 'ask-record', since: 1 });
+    expect(await there.wait(({ type }) => type === 'record')).toMatchObject({
+      record: [{ input: { type: 'write-file', ...save, text: '// edited' } }],
+    });
+    expect(there.replies.filter(({ type }) => type === 'file')).toEqual([]);
   });
 
   it('ends when its terminal goes away', async () => {

@@ -13,7 +13,7 @@ const words = {
 /** Where the lab runs, where that is not the page alone; or why it does not. */
 export default function ContainerNote({ state }: { state: Signal<ContainerState> }) {
   const now = state.value;
-  if (now.kind !== 'failed') {
+  if (now.kind !== 'failed' && now.kind !== 'slow') {
     return (
       <p class="q-container" role="status">
         {words[now.kind]}
@@ -21,10 +21,15 @@ export default function ContainerNote({ state }: { state: Signal<ContainerState>
     );
   }
   const { advice, detail, what } = now.failure;
+  const isSlow = now.kind === 'slow';
+  const meanwhile = isSlow
+    ? 'You can keep using the lab while you wait.'
+    : 'The lab is running in the page instead.';
+  const close = isSlow ? now.cancel : () => (state.value = { kind: 'off' });
   return (
     <div class="q-container is-failed" role="status">
       <p>
-        <strong>{what}</strong> The lab is running in the page instead. {advice}
+        <strong>{what}</strong> {meanwhile} {advice}
       </p>
       {detail !== undefined && (
         <details>
@@ -32,8 +37,8 @@ export default function ContainerNote({ state }: { state: Signal<ContainerState>
           <code>{detail}</code>
         </details>
       )}
-      <button type="button" onClick={() => (state.value = { kind: 'off' })}>
-        Close
+      <button type="button" onClick={close}>
+        {isSlow ? 'Stop waiting' : 'Close'}
       </button>
     </div>
   );

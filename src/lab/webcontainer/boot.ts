@@ -1,16 +1,17 @@
 /*
- * Boots the WebContainer of this page: there can be one. The vendor's client never says that it
- * failed, it only stays silent, so there is a limit; and what went wrong is found out afterwards.
+ * Boots the page's one WebContainer. The vendor's client never reports a failure: it just doesn't
+ * answer. So a slow boot and a failed one look alike, and the reader decides how long to wait.
  */
 import { configureAPIKey, WebContainer } from '@webcontainer/api';
 import { settings } from '../../settings.ts';
 import type { Failure } from '../lab-failure.ts';
 
-const BOOT_LIMIT_MS = 10_000;
-/** How long one waits to learn whether the vendor's host answers at all. */
-const LOOK_LIMIT_MS = 3_000;
+const SLOW_AFTER_MS = 10_000;
+/** How long to wait to learn whether the vendor's host answers at all. */
+const PROBE_LIMIT_MS = 3_000;
+/** A violation is reported in a later task than the request that it blocked. */
+const VIOLATION_DELAY_MS = 100;
 
-/** A WebContainer that did not come about: what a reader can do about it. */
 export class BootError extends Error {
   readonly failure: Failure;
 
@@ -20,62 +21,93 @@ export class BootError extends Error {
   }
 }
 
-/** The boot under way: a second one would only wait behind it. */
-let booting: Promise<WebContainer | Error> | undefined;
+/** The boot under way. It outlives a reader's cancellation, and a second would queue behind it. */
+let booting: Promise<WebContainer | BootError> | undefined;
 
-/** Errors: a BootError with its reason */
-export async function bootContainer(): Promise<WebContainer> {
+/**
+ * Returns undefined once `signal` is aborted. After ten seconds, `onSlow` gets the likely reason.
+ *
+ * Errors:  a BootError
+ */
+export async function bootContainer(
+  signal: AbortSignal,
+  onSlow: (reason: Failure) => void,
+): Promise<WebContainer | undefined> {
   if (!crossOriginIsolated) throw new BootError(failures.notIsolated);
   if (!('serviceWorker' in navigator) || typeof SharedArrayBuffer === 'undefined') {
     throw new BootError(failures.unsupported);
   }
-  booting ??= boot();
-  const container = await Promise.race([booting, pause(BOOT_LIMIT_MS)]);
-  if (container === undefined) throw new BootError(await findReason());
-  booting = undefined;
-  if (container instanceof Error) {
-    throw new BootError({ ...failures.crashed, detail: container.message });
-  }
-  return container;
-}
-
-function pause(ms: number): Promise<undefined> {
-  return new Promise((resolve) => {
-    setTimeout(() => resolve(undefined), ms);
+  booting ??= Promise.race([whenFrameBlocked(), boot()]);
+  const cancelled = new Promise<undefined>((resolve) => {
+    signal.addEventListener('abort', () => resolve(undefined));
   });
+  let isWaiting = true;
+  const timer = setTimeout(async () => {
+    const reason = await findReason();
+    if (isWaiting) onSlow(reason);
+  }, SLOW_AFTER_MS);
+  const result = await Promise.race([booting, cancelled]);
+  isWaiting = false;
+  clearTimeout(timer);
+  // The client never retries a frame that was blocked, so that result stands until a reload.
+  if (result !== undefined && result !== blocked) booting = undefined;
+  if (result instanceof BootError) throw result;
+  return result;
 }
 
-/** Errors: as a value, for whoever asks again */
-async function boot(): Promise<WebContainer | Error> {
+async function boot(): Promise<WebContainer | BootError> {
   try {
     configureOnce();
     return await WebContainer.boot({ coep: 'require-corp', workdirName: 'lab' });
   } catch (error) {
-    return error instanceof Error ? error : new Error(String(error));
+    const detail = error instanceof Error ? error.message : String(error);
+    return new BootError({ ...failures.crashed, detail });
   }
 }
 
 let isConfigured = false;
 
-/** The client takes a key before its first boot, and no later. */
+/** The client accepts a key only before its first boot. */
 function configureOnce(): void {
   if (!isConfigured && settings.webContainerKey) configureAPIKey(settings.webContainerKey);
   isConfigured = true;
 }
 
-/** Ten seconds have passed: asks whether anybody is there. */
+function frameUrl(): string {
+  return document.querySelector<HTMLIFrameElement>('iframe[src*="/headless?"]')?.src ?? '';
+}
+
+/** Resolves if the site's Content Security Policy blocks the vendor's host for this directive. */
+function whenBlocked(directive: 'frame-src' | 'connect-src'): Promise<void> {
+  return new Promise((resolve) => {
+    document.addEventListener('securitypolicyviolation', (event) => {
+      const isVendor = event.blockedURI !== '' && frameUrl().startsWith(event.blockedURI);
+      const isEnforced = event.disposition === 'enforce';
+      if (isVendor && isEnforced && event.effectiveDirective === directive) resolve();
+    });
+  });
+}
+
+function whenFrameBlocked(): Promise<BootError> {
+  return whenBlocked('frame-src').then(() => blocked);
+}
+
 async function findReason(): Promise<Failure> {
-  const frame = document.querySelector<HTMLIFrameElement>('iframe[src*="/headless?"]');
+  // The policy in nginx.conf allows the frame but not this request, which then proves nothing.
+  const unknown = whenBlocked('connect-src').then(() => failures.unknown);
   try {
-    await fetch(frame?.src ?? '', {
+    await fetch(frameUrl(), {
       mode: 'no-cors',
       credentials: 'omit',
       cache: 'no-store',
-      signal: AbortSignal.timeout(LOOK_LIMIT_MS),
+      signal: AbortSignal.timeout(PROBE_LIMIT_MS),
     });
     return failures.refused;
   } catch {
-    return failures.unreachable;
+    const unreachable = new Promise<Failure>((resolve) => {
+      setTimeout(() => resolve(failures.unreachable), VIOLATION_DELAY_MS);
+    });
+    return Promise.race([unknown, unreachable]);
   }
 }
 
@@ -89,19 +121,30 @@ const failures = {
     advice: 'Try a recent desktop version of Chrome, Edge or Firefox, outside private browsing.',
   },
   unreachable: {
-    what: 'The WebContainer didn’t start within ten seconds: StackBlitz is unreachable.',
+    what: 'The WebContainer hasn’t started yet: StackBlitz is unreachable.',
     advice:
       'You may be offline, or behind a firewall, VPN or content blocker. Reload the page to' +
       ' try again.',
   },
   refused: {
-    what: 'The WebContainer didn’t start within ten seconds, although StackBlitz is reachable.',
+    what: 'The WebContainer hasn’t started yet, although StackBlitz is reachable.',
     advice:
-      'This site may need a StackBlitz licence, or your browser may be blocking third-party' +
-      ' storage. Allow StackBlitz’s cookies, then reload the page to try again.',
+      'Your connection may be slow, this site may need a StackBlitz licence, or your browser may' +
+      ' be blocking third-party storage.',
+  },
+  unknown: {
+    what: 'The WebContainer hasn’t started yet.',
+    advice:
+      'StackBlitz may be slow or unreachable from your network, this site may need a licence, or' +
+      ' your browser may be blocking third-party storage.',
   },
   crashed: {
     what: 'The WebContainer crashed during startup.',
     advice: 'Reload the page to try again.',
   },
 } satisfies Record<string, Failure>;
+
+const blocked = new BootError({
+  what: 'This site’s Content Security Policy blocks the WebContainer.',
+  advice: 'Whoever hosts the site needs to add https://stackblitz.com to frame-src.',
+});

@@ -4,8 +4,8 @@
  * the lab comes back into the page as it was.
  */
 import type { Signal } from '@preact/signals';
-import type { WebContainer } from '@webcontainer/api';
-import loadProgram from 'virtual:lab-program';
+import type { FileSystemTree, WebContainer } from '@webcontainer/api';
+import loadPrograms from 'virtual:lab-program';
 import type { LabHost, Recording } from '../../../labs/host/protocol/protocol.ts';
 import type { Failure } from '../lab-failure.ts';
 import type { LabSession } from '../lab-session.ts';
@@ -27,10 +27,7 @@ const SHELL = 'WebContainer';
 /** How much of what the container says beside the protocol is kept. Units: characters. */
 const NOTES_MAX = 8_192;
 
-const files = {
-  'README.md': { file: { contents: readme } },
-  'watch-nodes.mjs': { file: { contents: watchNodes } },
-};
+const examples = { 'README.md': readme, 'watch-nodes.mjs': watchNodes };
 
 export class ContainerRun {
   readonly #session: LabSession;
@@ -53,12 +50,13 @@ export class ContainerRun {
   async start(): Promise<void> {
     try {
       this.#state.value = { kind: 'booting' };
-      const program = await loadProgram();
-      const container = await bootContainer();
+      const programs = await loadPrograms();
+      const container = await this.#boot();
+      if (container === undefined) return;
       this.#container = container;
       container.on('error', ({ message }) => this.#lose(message));
-      await container.mount({ 'lab.mjs': { file: { contents: program } }, ...files });
       this.#state.value = { kind: 'moving' };
+      await container.mount(toFileTree({ ...programs, ...examples }));
       const host = processHost(container, (text) => this.#note(text));
       const recording = await moveLab(this.#relay, host);
       this.#settle(container, recording);
@@ -85,6 +83,18 @@ export class ContainerRun {
     this.#session.shownPart.value = 'terminal';
     this.#session.isFilesShown.value = false;
     this.#session.shownTerminal.value = SHELL;
+  }
+
+  /** Returns undefined if the reader stops waiting. */
+  #boot(): Promise<WebContainer | undefined> {
+    const waiting = new AbortController();
+    const cancel = (): void => {
+      waiting.abort();
+      this.#state.value = { kind: 'off' };
+    };
+    return bootContainer(waiting.signal, (failure) => {
+      this.#state.value = { kind: 'slow', failure, cancel };
+    });
   }
 
   #settle(container: WebContainer, recording: Recording): void {
@@ -150,6 +160,12 @@ export class ContainerRun {
       detail: `${why}\n${this.#notes}`.trim(),
     };
   }
+}
+
+function toFileTree(files: Readonly<Record<string, string>>): FileSystemTree {
+  return Object.fromEntries(
+    Object.entries(files).map(([name, contents]) => [name, { file: { contents } }]),
+  );
 }
 
 function describe(error: unknown): string {

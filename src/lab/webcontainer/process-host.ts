@@ -6,9 +6,12 @@ import type {
   LabReply,
   LabRequest,
 } from '../../../labs/host/protocol/protocol.ts';
+import { readUntilExit } from './process-output.ts';
 
-/** How long the lab's program may take to say hello. */
-const HELLO_LIMIT_MS = 10_000;
+/** The runtime has to parse several megabytes of JavaScript before the lab can say hello. */
+const HELLO_LIMIT_MS = 45_000;
+/** A replay can be megabytes long, which is too much for one write to a terminal. In characters. */
+export const WRITE_MAX = 4_096;
 
 /**
  * Labs as processes of a WebContainer: one for each start. `note` gets what is said on a process's
@@ -53,7 +56,7 @@ class LabProcess implements LabConnection {
 
   async #run(container: WebContainer): Promise<void> {
     this.#helloTimer = setTimeout(
-      () => this.#crash('The lab process didn’t respond within ten seconds.'),
+      () => this.#crash('The lab process didn’t respond within 45 seconds.'),
       HELLO_LIMIT_MS,
     );
     const process = await container.spawn('node', ['lab.mjs'], {
@@ -65,16 +68,12 @@ class LabProcess implements LabConnection {
     }
     this.#process = process;
     this.#input = process.input.getWriter();
-    const reader = process.output.getReader();
-    for (;;) {
-      const { done, value } = await reader.read();
-      if (done || this.#isOver) break;
-      this.#take(value);
-    }
-    this.#crash(`The lab process exited with code ${await process.exit}.`);
+    const code = await readUntilExit(process, (chunk) => this.#take(chunk));
+    this.#crash(`The lab process exited with code ${code}.`);
   }
 
   #take(chunk: string): void {
+    if (this.#isOver) return;
     const { diagnostics, messages } = this.#decoder.push(chunk);
     if (diagnostics !== '') this.#note(diagnostics);
     for (const message of messages) {
@@ -92,8 +91,11 @@ class LabProcess implements LabConnection {
   }
 
   #write(request: LabRequest): void {
-    // A process that has ended says so by its exit.
-    this.#input?.write(encodeFrame('page', request)).catch(() => undefined);
+    const frame = encodeFrame('page', request);
+    for (let at = 0; at < frame.length; at += WRITE_MAX) {
+      // A write fails only if the process has ended, which its exit reports.
+      this.#input?.write(frame.slice(at, at + WRITE_MAX)).catch(() => undefined);
+    }
   }
 
   #crash(message: string): void {

@@ -1,7 +1,11 @@
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
 import type { ExternalTerminal } from '../lab-session.ts';
 import { TerminalFeed } from '../terminal-feed.ts';
+import { readUntilExit } from './process-output.ts';
 
+const GREETING =
+  'This shell shares source files with the workstation.\r\n' +
+  'Run one with `node run.mjs FILE.ts`. See README.md for more.\r\n';
 const ENDED = '\r\nThe shell exited. Press any key to start a new one.\r\n';
 
 /** The WebContainer's own shell, as a terminal: with `node`, and the files beside the lab. */
@@ -15,6 +19,7 @@ export class Shell implements ExternalTerminal {
 
   constructor(container: WebContainer) {
     this.#container = container;
+    this.feed.push(GREETING);
     this.#start();
   }
 
@@ -43,12 +48,7 @@ export class Shell implements ExternalTerminal {
   async #run(): Promise<void> {
     this.#process = await this.#container.spawn('jsh', { terminal: this.#size });
     this.#input = this.#process.input.getWriter();
-    const reader = this.#process.output.getReader();
-    for (;;) {
-      const { done, value } = await reader.read();
-      if (done) break;
-      this.feed.push(value);
-    }
+    await readUntilExit(this.#process, (chunk) => this.feed.push(chunk));
     this.feed.push(ENDED);
   }
 }

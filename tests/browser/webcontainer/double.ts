@@ -42,6 +42,8 @@ interface Tree {
 export class Double {
   /** Set before the page boots: the command that runs in the place of the lab's program. */
   instead: Run | undefined;
+  /** Set before the page boots: the boot doesn't finish until this resolves. */
+  bootDelay: Promise<void> | undefined;
   readonly #server: Server;
   readonly #processes = new Map<number, { command: string; terminal: TerminalProcess }>();
   readonly #folders = new Set<string>();
@@ -98,6 +100,7 @@ export class Double {
       response.end(readFileSync(fileURLToPath(script)));
     } else {
       const body = await readBody(request);
+      if (url.pathname === '/build') await this.bootDelay;
       this.#carryOut(url, body, response);
     }
   }
@@ -151,7 +154,7 @@ export class Double {
       command,
       args,
       cwd: folder,
-      env: { PORT: String(this.#port) },
+      env: { PORT: String(this.#port), KUBE_API: `http://localhost:${this.#port}` },
       onOutput: (chunk) => say({ out: Buffer.from(chunk).toString('base64') }),
       onExit: (code) => {
         this.#processes.delete(id);

@@ -1,5 +1,7 @@
 // What can go wrong with a WebContainer: the page says why, and the lab goes on in it.
-import { expect } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
+import { dist } from '../../../scripts/site/built-site.mjs';
 import { LabPage } from '../lab-page.ts';
 import { ContainerPage, test } from './container-page.ts';
 
@@ -10,12 +12,12 @@ async function expectUnharmed(lab: ContainerPage, why: RegExp): Promise<void> {
   await expect(lab.screen).toContainText('kept afterwards');
 }
 
-/** Nobody answers: the lab goes on, until the page's clock has passed ten seconds. */
-async function expectPatience(lab: ContainerPage, state: RegExp): Promise<void> {
+/** Nobody answers: the lab goes on, until the page's clock has passed the limit. */
+async function expectPatience(lab: ContainerPage, state: RegExp, limitMs = 10_000): Promise<void> {
   await expect(lab.state).toContainText(state);
   await lab.runHere('echo meanwhile');
   await expect(lab.state).toContainText(state);
-  await lab.page.clock.fastForward(10_000);
+  await lab.page.clock.fastForward(limitMs);
 }
 
 async function openMarked(lab: ContainerPage): Promise<void> {
@@ -39,11 +41,12 @@ test.describe('a vendor', () => {
     await lab.expectAccessible();
     await lab.agree();
     await expectPatience(lab, /^The WebContainer is booting\./);
-    await expectUnharmed(lab, /didn’t start within ten seconds: StackBlitz is unreachable/);
+    await expectUnharmed(lab, /hasn’t started yet: StackBlitz is unreachable/);
     expect(double.running).toEqual([]);
     await lab.expectAccessible();
-    await lab.state.getByRole('button', { name: 'Close' }).click();
+    await lab.state.getByRole('button', { name: 'Stop waiting' }).click();
     await expect(lab.state).toHaveText('');
+    await expect(lab.switch).toBeEnabled();
   });
 });
 
@@ -54,9 +57,47 @@ test.describe('a vendor', () => {
     const lab = new ContainerPage(page);
     await openAndAsk(lab);
     await expectPatience(lab, /^The WebContainer is booting\./);
-    await expectUnharmed(lab, /within ten seconds, although StackBlitz is reachable/);
+    await expectUnharmed(lab, /hasn’t started yet, although StackBlitz is reachable/);
     expect(double.running).toEqual([]);
   });
+});
+
+/** Serves the lab's page with the policy of nginx.conf, after `change` has edited it. */
+async function usePolicy(page: Page, change: (policy: string) => string): Promise<void> {
+  const config = readFileSync(`${dist}nginx.conf`, 'utf8');
+  const policy = change(/Content-Security-Policy "([^"]+)"/.exec(config)![1]!);
+  await page.route('**/quorum/', async (route) => {
+    const response = await route.fetch();
+    const headers = { ...response.headers(), 'content-security-policy': policy };
+    await route.fulfill({ response, headers });
+  });
+}
+
+test('a slow boot under the policy of nginx.conf: the reader keeps waiting', async ({
+  double,
+  page,
+}) => {
+  const { promise, resolve: finishBoot } = Promise.withResolvers<void>();
+  double.bootDelay = promise;
+  await usePolicy(page, (policy) => policy.replace('https://stackblitz.com', double.origin));
+  const lab = new ContainerPage(page);
+  await openAndAsk(lab);
+  await expectPatience(lab, /^The WebContainer is booting\./);
+  // The policy blocks the probe, so the page can't say that the vendor is unreachable.
+  await expectUnharmed(lab, /hasn’t started yet\. You can keep using the lab/);
+  finishBoot();
+  await lab.expectInside();
+});
+
+test('a policy that blocks the frame is named at once', async ({ double, page }) => {
+  await usePolicy(page, (policy) => policy.replace(/frame-src[^;]*;/, ''));
+  const lab = new ContainerPage(page);
+  await openAndAsk(lab);
+  await expectUnharmed(lab, /Content Security Policy blocks the WebContainer/);
+  await lab.state.getByRole('button', { name: 'Close' }).click();
+  await lab.ask();
+  await lab.expectInPage(/Content Security Policy blocks/);
+  expect(double.running).toEqual([]);
 });
 
 test('a program that ends before it says hello', async ({ double, page }) => {
@@ -79,7 +120,7 @@ test('a program that never says hello', async ({ double, page }) => {
   double.instead = { command: 'node', args: ['-e', 'setInterval(() => {}, 1000)'] };
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
-  await expectPatience(lab, /^Starting the lab in the WebContainer/);
+  await expectPatience(lab, /^Starting the lab in the WebContainer/, 45_000);
   await expectUnharmed(lab, /The lab didn’t start in the WebContainer/);
   await expect.poll(() => double.running).toEqual([]);
 });

@@ -35,12 +35,9 @@ async function startProcess(path, { command, args }, output) {
   const pump = async () => {
     for await (const { code, out } of lines) {
       if (out !== undefined) output?.(Uint8Array.from(atob(out), (char) => char.charCodeAt(0)));
-      if (code !== undefined) {
-        output?.(null);
-        return code;
-      }
+      // The output stream stays open, because the API doesn't promise to close it.
+      if (code !== undefined) return code;
     }
-    output?.(null);
     return 1;
   };
   return {

@@ -48,6 +48,8 @@ export class TerminalProcess {
         NODE_OPTIONS,
         ...env,
       },
+      // Its own process group, so that signals also reach what a shell has started.
+      detached: true,
       stdio: ['pipe', 'pipe', 'inherit', 'ipc'],
     });
     this.#child.stdout!.on('data', (data: Buffer) => this.#print(data));
@@ -60,6 +62,7 @@ export class TerminalProcess {
   }
 
   write(text: string): void {
+    if (!this.isRaw && text === '\u0003') return this.#signal('SIGINT');
     if (!this.isRaw || this.#options.echoesAlways) {
       this.#print(Buffer.from(text.replaceAll('\r', '\n')));
     }
@@ -72,7 +75,12 @@ export class TerminalProcess {
   }
 
   kill(): void {
-    this.#child.kill('SIGKILL');
+    this.#signal('SIGKILL');
+  }
+
+  #signal(signal: NodeJS.Signals): void {
+    const { exitCode, pid, signalCode } = this.#child;
+    if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid, signal);
   }
 
   #print(data: Buffer): void {

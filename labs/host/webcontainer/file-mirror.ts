@@ -1,0 +1,140 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { EDIT_SIZE_MAX } from '../protocol/files.ts';
+import type { FileResult, ReadRequest, SaveRequest } from '../protocol/files.ts';
+
+export type FileAccess = (request: ReadRequest | SaveRequest) => Promise<FileResult>;
+
+type Files = Map<string, string>;
+
+const MACHINE = 'workstation';
+const HOME = '/root';
+/** Only source files: a growing log would use up the record's room for saved files. */
+const SOURCE_FILE = /\.(m?[jt]s|ya?ml)$/;
+const IGNORED = /^(\..*|node_modules|lab\.mjs|run\.mjs)$/;
+const DEPTH_MAX = 3;
+/** Lists the mirrored files for the next lab process, which a rewind or a restart starts. */
+const INDEX = '.mirrored.json';
+
+/**
+ * Mirrors the source files in the workstation's home directory to a folder of the WebContainer.
+ *
+ * The lab holds the real files. An edit in the folder becomes a save in the lab, like one from the
+ * Files pane, so it is in the record and survives a reload and the move back to the page.
+ */
+export class FileMirror {
+  readonly #folder: string;
+  readonly #access: FileAccess;
+  /** Each side as of the last sync. */
+  #inLab: Files | undefined;
+  #onDisk: Files = new Map();
+
+  constructor(folder: string, access: FileAccess) {
+    this.#folder = folder;
+    this.#access = access;
+  }
+
+  /** Calls must not overlap. */
+  async sync(): Promise<void> {
+    const lab: Files = new Map();
+    if (!(await this.#readLab('', lab))) return;
+    const disk = new Map(this.#readDisk(''));
+    if (this.#inLab === undefined) this.#start(disk);
+    const previous = this.#inLab!;
+    const names = [...previous.keys()].join();
+    for (const path of new Set([...lab.keys(), ...previous.keys(), ...disk.keys()])) {
+      const text = disk.get(path);
+      const isEdited = text !== undefined && text !== this.#onDisk.get(path);
+      if (lab.get(path) !== previous.get(path) || text === undefined) {
+        if (isEdited && text !== lab.get(path)) this.#write(conflictPath(path), text);
+        this.#copyToDisk(path, lab.get(path));
+      } else if (isEdited) {
+        await this.#saveInLab(path, text);
+      }
+    }
+    if ([...previous.keys()].join() !== names) {
+      this.#write(INDEX, JSON.stringify([...previous.keys()]));
+    }
+  }
+
+  /** What an earlier lab left in the folder isn't an edit, and goes unless this lab has it too. */
+  #start(disk: Files): void {
+    const index = join(this.#folder, INDEX);
+    const paths = existsSync(index) ? (JSON.parse(readFileSync(index, 'utf8')) as string[]) : [];
+    this.#onDisk = new Map(disk);
+    this.#inLab = new Map([...disk].filter(([path]) => paths.includes(path)));
+  }
+
+  #copyToDisk(path: string, text: string | undefined): void {
+    const file = join(this.#folder, path);
+    // Anything else at that path was put there in the shell, and the lab has no copy of it.
+    if (existsSync(file) && !isSmallFile(file)) return;
+    if (text === undefined) {
+      rmSync(file, { force: true });
+      this.#inLab!.delete(path);
+      this.#onDisk.delete(path);
+    } else {
+      this.#write(path, text);
+      this.#remember(path, text);
+    }
+  }
+
+  /** A refused save is tried again at the next sync. */
+  async #saveInLab(path: string, text: string): Promise<void> {
+    const expected = this.#inLab!.get(path) ?? null;
+    const location = { machine: MACHINE, path: `${HOME}/${path}` };
+    const { kind } = await this.#access({ type: 'save-file', ...location, text, expected });
+    if (kind === 'saved') this.#remember(path, text);
+  }
+
+  #remember(path: string, text: string): void {
+    this.#inLab!.set(path, text);
+    this.#onDisk.set(path, text);
+  }
+
+  #write(path: string, text: string): void {
+    const file = join(this.#folder, path);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text);
+  }
+
+  /** Returns false if the workstation is off, when its files are unknown rather than deleted. */
+  async #readLab(path: string, files: Files): Promise<boolean> {
+    const location = { machine: MACHINE, path: path === '' ? HOME : `${HOME}/${path}` };
+    const result = await this.#access({ type: 'read-path', ...location, sizeMax: EDIT_SIZE_MAX });
+    if (result.kind === 'file') files.set(path, result.text);
+    for (const { isDirectory, name } of result.kind === 'directory' ? result.entries : []) {
+      const child = mirroredPath(path, name, isDirectory);
+      if (child !== undefined && !(await this.#readLab(child, files))) return false;
+    }
+    return result.kind !== 'powered-off';
+  }
+
+  *#readDisk(path: string): Generator<[path: string, text: string]> {
+    for (const entry of readdirSync(join(this.#folder, path), { withFileTypes: true })) {
+      const child = mirroredPath(path, entry.name, entry.isDirectory());
+      if (child === undefined) continue;
+      const file = join(this.#folder, child);
+      if (entry.isDirectory()) yield* this.#readDisk(child);
+      else if (isSmallFile(file)) yield [child, readFileSync(file, 'utf8')];
+    }
+  }
+}
+
+/** Undefined for an entry that isn't mirrored. */
+function mirroredPath(parent: string, name: string, isDirectory: boolean): string | undefined {
+  const path = parent === '' ? name : `${parent}/${name}`;
+  const isWanted = isDirectory ? path.split('/').length <= DEPTH_MAX : SOURCE_FILE.test(name);
+  return isWanted && !IGNORED.test(name) ? path : undefined;
+}
+
+/** It keeps the extension, so that the next sync saves it in the lab too. */
+function conflictPath(path: string): string {
+  return path.replace(SOURCE_FILE, '.conflict$&');
+}
+
+function isSmallFile(file: string): boolean {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return stats?.isFile() === true && stats.size <= EDIT_SIZE_MAX;
+}

@@ -1,0 +1,56 @@
+import { onTestFinished } from 'vitest';
+import { encodeFrame, FrameDecoder } from '../../labs/host/protocol/frames.ts';
+import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
+import { programFile, TerminalProcess } from '../browser/webcontainer/terminal-process.ts';
+import { makeTestFolder } from './test-folder.ts';
+
+/** The program of the WebContainer host, on a terminal of the worst kind. */
+export class ContainerProgram {
+  /** Its working directory, to which it mirrors the workstation's files. */
+  readonly folder = makeTestFolder();
+  readonly replies: LabReply[] = [];
+  diagnostics = '';
+  readonly exit: Promise<number>;
+  readonly terminal: TerminalProcess;
+  readonly #decoder = new FrameDecoder('lab');
+  readonly #text = new TextDecoder();
+  #heard: () => void = () => undefined;
+
+  constructor({ echoesAlways = false, port = 0 } = {}) {
+    let ended: (code: number) => void;
+    this.exit = new Promise((resolve) => {
+      ended = resolve;
+    });
+    this.terminal = new TerminalProcess({
+      command: 'node',
+      args: [programFile],
+      cwd: this.folder,
+      env: { PORT: String(port) },
+      echoesAlways,
+      onOutput: (chunk) => this.#take(this.#text.decode(chunk)),
+      onExit: (code) => ended(code),
+    });
+    onTestFinished(() => this.terminal.kill());
+  }
+
+  send(request: LabRequest): void {
+    this.terminal.write(encodeFrame('page', request));
+  }
+
+  async wait(isWanted: (reply: LabReply) => boolean): Promise<LabReply> {
+    for (;;) {
+      const found = this.replies.find(isWanted);
+      if (found) return found;
+      await new Promise<void>((resolve) => {
+        this.#heard = resolve;
+      });
+    }
+  }
+
+  #take(chunk: string): void {
+    const { diagnostics, messages } = this.#decoder.push(chunk);
+    this.diagnostics += diagnostics;
+    this.replies.push(...(messages as LabReply[]));
+    this.#heard();
+  }
+}
