@@ -11,6 +11,8 @@ const MANIFESTS = staticPodNames.map(manifestPath);
 
 /** Files that the kubeadm guides have the reader edit, or that the kubelet renews by itself. */
 const UNMANAGED = /^\/(etc\/apt|var\/lib\/(apt|dpkg|kubelet\/pki)|root\/\.kube)\//;
+/** A skeleton that the reader completes. The client and the solutions are restored as usual. */
+const EXERCISE = /^\/root\/(?!kube\.ts$)[^/]+\.ts$/;
 const REMOVED_BY_RESET = /^\/(etc\/kubernetes|var\/lib\/kubelet)\//;
 
 interface Run {
@@ -53,6 +55,7 @@ export class Baseline {
     if (known) return known;
     const { topology } = this.#cluster;
     const isManaged = (path: string): boolean =>
+      !EXERCISE.test(path) &&
       !(usesKubeadm(topology) && UNMANAGED.test(path)) &&
       !(topology.isEmpty && path === '/etc/haproxy/haproxy.cfg');
     const delivered = Object.entries(this.#cluster.deliveredFiles(name));

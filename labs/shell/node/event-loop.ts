@@ -169,7 +169,7 @@ export class EventLoop {
       yield* task;
       threads.delete(id);
     };
-    threads.set(id, this.#process.go(tracked()));
+    threads.set(id, startThread(this.#process, tracked()));
   }
 
   *#wait(id: number, delayMs: number): Task<void> {
@@ -194,6 +194,13 @@ export class EventLoop {
     this.#fetcher.close();
     recordMemory(this.#process, 'variables', 0);
   }
+}
+
+/** A trace then credits the program's work to the event that woke it, not to `node` being typed. */
+export function startThread(process: Process, task: Task<unknown>): Thread {
+  const thread = process.go(task);
+  thread.cause = undefined;
+  return thread;
 }
 
 function exitAtLimit({ frames, limit }: LimitReached): Exit {

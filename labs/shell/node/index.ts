@@ -9,9 +9,9 @@
  *
  * Source: https://nodejs.org/api/cli.html, docs/reader-code.md
  */
-import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
+import type { Program, Task } from '../../cluster/kernel/index.ts';
 import { resolvePath } from '../../cluster/machine/index.ts';
-import { EventLoop } from './event-loop.ts';
+import { EventLoop, startThread } from './event-loop.ts';
 import { Modules } from './modules.ts';
 import type { MakeSandbox } from './sandbox.ts';
 
@@ -54,10 +54,22 @@ export function makeNode(makeSandbox: MakeSandbox): Program {
     const { args, code, file, isWatching } = invocation;
     const entry = resolvePath(process.cwd, file);
     const programArgv = ['/usr/bin/node', ...(code === undefined ? [entry] : []), ...args];
-    const run = (modules: Modules): Task<number> =>
-      new EventLoop(process, modules, env).run(makeSandbox, programArgv);
-    if (!isWatching) return yield* run(new Modules(process, entry, code));
-    for (;;) yield* runUntilSaved(process, file, new Modules(process, entry), run);
+    for (;;) {
+      const modules = new Modules(process, entry, code);
+      let status = 0;
+      const run = function* (): Task<void> {
+        status = yield* new EventLoop(process, modules, env).run(makeSandbox, programArgv);
+        if (isWatching) yield* process.print(formatOutcome(file, status));
+      };
+      const program = startThread(process, run());
+      if (!isWatching) {
+        yield program.done;
+        return status;
+      }
+      yield* modules.changed();
+      program.cancel();
+      yield* process.print(`Restarting '${file}'\n`);
+    }
   };
 }
 
@@ -82,21 +94,8 @@ function parseArguments(words: readonly string[]): Invocation | Answer {
   return { text: `node: this lab has no REPL. Name a file to run.\n\n${USAGE}`, status: 9 };
 }
 
-/** One round of `--watch`. Source: Node.js lib/internal/main/watch_mode.js */
-function* runUntilSaved(
-  process: Process,
-  file: string,
-  modules: Modules,
-  run: (modules: Modules) => Task<number>,
-): Task<void> {
-  const program = process.go(
-    (function* () {
-      const outcome = (yield* run(modules)) === 0 ? 'Completed' : 'Failed';
-      const waiting = 'Waiting for file changes before restarting...';
-      yield* process.print(`${outcome} running '${file}'. ${waiting}\n`);
-    })(),
-  );
-  yield* modules.changed();
-  program.cancel();
-  yield* process.print(`Restarting '${file}'\n`);
+/** Source: Node.js lib/internal/main/watch_mode.js */
+function formatOutcome(file: string, status: number): string {
+  const outcome = status === 0 ? 'Completed' : 'Failed';
+  return `${outcome} running '${file}'. Waiting for file changes before restarting...\n`;
 }
