@@ -201,7 +201,7 @@ interface OwnType {
   convert?(json: unknown): unknown;
 }
 
-const NO_QUANTITY =
+export const NO_QUANTITY =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
 /** Differs: a time that is none is shown as if its first digits were wrong */

@@ -20,7 +20,7 @@ export { escapeUrl } from './escape.ts';
 export * from './certificate.ts';
 export { complete, decodeObject, describeUnknown, type Complain } from './decode-object.ts';
 export { parseSchedule, type CronSchedule } from './cron-schedule.ts';
-export { decodeAs, goType, type Decoded } from './decode.ts';
+export { decodeAs, goType, NO_QUANTITY, type Decoded } from './decode.ts';
 export * from './field-error.ts';
 export { describeGo, describeUnstructured } from './go-value.ts';
 export { applyOperations, findUnknown, readOperations, type Operation } from './json-patch.ts';

@@ -74,3 +74,9 @@ function checkRequirement(
   }
   return errors;
 }
+
+/** The pod selector of a workload. A ReplicationController's is a plain map of labels. */
+export function selectorOf({ kind, spec }: { kind?: string; spec?: object }): MetaSelector {
+  const { selector = {} } = (spec ?? {}) as { selector?: object };
+  return kind === 'ReplicationController' ? { matchLabels: { ...selector } } : selector;
+}

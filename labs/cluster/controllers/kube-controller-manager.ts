@@ -38,7 +38,8 @@ import { onDemandControllers } from './on-demand.ts';
 import { podAutoscalerController } from './pod-autoscaler/index.ts';
 import { podGarbageCollectorController } from './pod-garbage-collector/index.ts';
 import { RateLimitedClient, TokenBucket } from './rate-limited-client.ts';
-import { replicaSetController } from './replicaset/index.ts';
+import { replicaSetController, replicationController } from './replicaset/index.ts';
+import { resourceQuotaController } from './resource-quota/index.ts';
 import { rootCaPublisherController } from './root-ca-publisher/index.ts';
 import { serviceAccountController } from './service-account/index.ts';
 import { serviceAccountTokenController } from './service-account-token/index.ts';
@@ -88,6 +89,8 @@ const controllers: readonly Controller[] = [
   rootCaPublisherController,
   serviceAccountTokenController,
   ...onDemandControllers,
+  replicationController,
+  resourceQuotaController,
 ];
 
 /** How long the program takes before it asks for anything: keys are made meanwhile. */

@@ -1,5 +1,5 @@
 import { defineKind, type Kind, type Subresource } from '../kind.ts';
-import { formatSelector, type MetaSelector } from '../meta-selector.ts';
+import { formatSelector, selectorOf } from '../meta-selector.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn } from './column-table.ts';
@@ -28,13 +28,14 @@ export const scaleSubresource: Subresource = {
 
 /** What has copies. */
 interface Scalable extends KubeObject {
-  spec: { replicas?: number; selector?: MetaSelector };
+  spec: { replicas?: number };
   status?: { replicas?: number };
 }
 
-export function scaleOf({ metadata, spec, status }: Scalable): Scale {
+export function scaleOf(object: Scalable): Scale {
+  const { metadata, spec, status } = object;
   const { creationTimestamp, name, namespace, resourceVersion, uid } = metadata;
-  const selector = formatSelector(spec.selector ?? {});
+  const selector = formatSelector(selectorOf(object));
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',

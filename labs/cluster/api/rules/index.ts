@@ -6,16 +6,48 @@
  *
  * Source: pkg/apis/GROUP/validation, pkg/apis/GROUP/v1/defaults.go, pkg/printers/internalversion
  */
-import type { KindRules } from '../kind.ts';
-import { ageColumn, nameColumn } from '../kinds/column-table.ts';
-import { inertKinds } from '../kinds/inert-kind-table.ts';
-import { isDnsSubdomain } from '../name-rule.ts';
-
-const plain: KindRules = { columns: [nameColumn, ageColumn], checkName: isDnsSubdomain };
+import {
+  bindingRules,
+  mutatingPolicyRules,
+  validatingPolicyRules,
+  webhookRules,
+} from './admission-registration.ts';
+import * as csi from './csi.ts';
+import * as devices from './devices.ts';
+import { flowSchemaRules, priorityLevelRules } from './flow-control.ts';
+import { limitRangeRules } from './limit-range.ts';
+import { ingressClassRules, ingressRules, networkPolicyRules } from './networking.ts';
+import { defineRules, fieldColumn } from './paths.ts';
+import { podTemplateRules, replicationControllerRules } from './pod-templates.ts';
+import { resourceQuotaRules } from './resource-quota.ts';
 
 export const kindRules = {
-  ...Object.fromEntries(inertKinds.map(({ kind }) => [kind, plain])),
-  ReplicationController: plain,
-  ResourceQuota: plain,
-  LimitRange: plain,
+  CSIDriver: csi.csiDriverRules,
+  CSINode: csi.csiNodeRules,
+  CSIStorageCapacity: csi.storageCapacityRules,
+  DeviceClass: devices.deviceClassRules,
+  FlowSchema: flowSchemaRules,
+  Ingress: ingressRules,
+  IngressClass: ingressClassRules,
+  LimitRange: limitRangeRules,
+  MutatingAdmissionPolicy: mutatingPolicyRules,
+  MutatingAdmissionPolicyBinding: bindingRules(),
+  MutatingWebhookConfiguration: webhookRules({ 'webhooks[].reinvocationPolicy': 'Never' }),
+  NetworkPolicy: networkPolicyRules,
+  PodTemplate: podTemplateRules,
+  PriorityLevelConfiguration: priorityLevelRules,
+  ReplicationController: replicationControllerRules,
+  ResourceClaim: devices.resourceClaimRules,
+  ResourceClaimTemplate: devices.resourceClaimTemplateRules,
+  ResourceQuota: resourceQuotaRules,
+  ResourceSlice: devices.resourceSliceRules,
+  RuntimeClass: defineRules(
+    { columns: [fieldColumn('Handler', 'handler')], required: ['handler'] },
+    { hasGeneration: false },
+  ),
+  ValidatingAdmissionPolicy: validatingPolicyRules,
+  ValidatingAdmissionPolicyBinding: bindingRules('spec.validationActions'),
+  ValidatingWebhookConfiguration: webhookRules(),
+  VolumeAttachment: csi.volumeAttachmentRules,
+  VolumeAttributesClass: csi.volumeAttributesClassRules,
 };

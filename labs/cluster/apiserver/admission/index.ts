@@ -7,8 +7,7 @@
  * here: that a namespace which is going takes nothing new, that a kubelet writes only about itself,
  * that nobody hands out rights which he does not have.
  *
- * What it leaves out: webhooks, policies in CEL, quotas and limit ranges, and all plugins for kinds
- * that there are not.
+ * What it leaves out: webhooks, policies in CEL, and the other plugins that `selection.ts` lists.
  *
  * Source: apiserver admission; plugin/pkg/admission
  */
@@ -30,6 +29,7 @@ import { defaultTolerationSeconds } from './pod-defaults.ts';
 import { podLimit } from './pod-limit.ts';
 import { podSecurity } from './pod-security/index.ts';
 import { priority } from './priority.ts';
+import { limitRangerBounds, limitRangerDefaults, resourceQuota } from './quota/index.ts';
 import { serviceAccount } from './service-account.ts';
 import { storageLimit } from './storage-limit.ts';
 
@@ -38,6 +38,7 @@ export type { Admission, Surroundings } from './plugin.ts';
 /** Plugins that the admission flags can turn on and off, in upstream's order. */
 const mutating = [
   namespaceLifecycle,
+  limitRangerDefaults,
   serviceAccount,
   nodeRestriction,
   alwaysPullImages,
@@ -50,10 +51,12 @@ const builtIn = [escalation, podLimit, storageLimit, csrRequester];
 const phases = {
   beforeValidation: [...mutating, ...builtIn],
   afterValidation: [
+    limitRangerBounds,
     podSecurity,
     certificateApproval,
     certificateSigning,
     certificateSubjectRestriction,
+    resourceQuota,
   ],
 } satisfies Record<string, readonly Plugin[]>;
 

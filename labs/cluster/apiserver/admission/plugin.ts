@@ -43,6 +43,7 @@ export interface Admission {
   readonly kind: Kind;
   readonly operation: 'create' | 'update' | 'delete';
   readonly subresource: string;
+  readonly isDryRun: boolean;
   readonly user: User;
   readonly namespace: string;
   readonly name: string;

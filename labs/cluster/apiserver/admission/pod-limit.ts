@@ -2,6 +2,7 @@ import {
   deploymentKind,
   jobKind,
   replicaSetKind,
+  replicationControllerKind,
   statefulSetKind,
   type CronJob,
   type Deployment,
@@ -22,7 +23,15 @@ import { formatCount, PODS_MAX } from './storage-limit.ts';
  */
 export const podLimit: Plugin = {
   name: 'LabPodLimit',
-  kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'Job', 'CronJob', 'HorizontalPodAutoscaler'],
+  kinds: [
+    'Deployment',
+    'ReplicaSet',
+    'ReplicationController',
+    'StatefulSet',
+    'Job',
+    'CronJob',
+    'HorizontalPodAutoscaler',
+  ],
   *admit(admission) {
     const { object, old } = admission;
     const { kind } = admission.kind;
@@ -86,6 +95,7 @@ function requestedByOthers({ kind: own, name, namespace, surroundings }: Admissi
     Deployment: surroundings.listKnown(deploymentKind),
     ReplicaSet: surroundings.listKnown(replicaSetKind),
     StatefulSet: surroundings.listKnown(statefulSetKind),
+    ReplicationController: surroundings.listKnown(replicationControllerKind),
     Job: surroundings.listKnown(jobKind),
   };
   let total = 0;

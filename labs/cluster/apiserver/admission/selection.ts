@@ -4,16 +4,17 @@ const simulatedByDefault = [
   ...['NamespaceLifecycle', 'ServiceAccount', 'PodSecurity', 'Priority'],
   ...['DefaultTolerationSeconds', 'CertificateApproval', 'CertificateSigning'],
   'CertificateSubjectRestriction',
+  ...['LimitRanger', 'ResourceQuota'],
 ];
 const simulated = [...simulatedByDefault, 'AlwaysPullImages', 'NodeRestriction'];
 const notSimulated = `AlwaysAdmit AlwaysDeny ClusterTrustBundleAttest DefaultIngressClass
   DefaultStorageClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
-  ImagePolicyWebhook JobValidation LimitPodHardAntiAffinityTopology LimitRanger
+  ImagePolicyWebhook JobValidation LimitPodHardAntiAffinityTopology
   MutatingAdmissionPolicy MutatingAdmissionWebhook
   NamespaceAutoProvision NamespaceExists NodeDeclaredFeatureValidator
   OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize PodGroupProtection
   PodGroupWorkloadExists PodNodeSelector PodResizeValidator PodTolerationRestriction
-  PodTopologyLabels ResourceQuota RuntimeClass StorageObjectInUseProtection TaintNodesByCondition
+  PodTopologyLabels RuntimeClass StorageObjectInUseProtection TaintNodesByCondition
   ValidatingAdmissionPolicy ValidatingAdmissionWebhook`.split(/\s+/);
 
 export interface PluginSelection {

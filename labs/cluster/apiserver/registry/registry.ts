@@ -359,14 +359,15 @@ export class Registry {
     subresource: string,
     object: KubeObject,
     old: KubeObject | undefined,
-    { deadlineUs, user, warnings = [] }: CallContext,
+    { deadlineUs, isDryRun, user, warnings = [] }: CallContext,
     phase: Phase = 'beforeValidation',
   ): Task<Status | undefined> {
     const { namespace = '', name = '' } = object.metadata;
     const about = { kind: this.kind, operation, subresource, user, namespace, name, object, old };
     const random = (): Random => this.#randomFor(`admission/${namespace}/${name}`);
     const surroundings = this.#surroundings;
-    return admit(phase, { ...about, deadlineUs, random, surroundings, warnings }, this.#plugins);
+    const call = { deadlineUs, isDryRun, random, surroundings, warnings };
+    return admit(phase, { ...about, ...call }, this.#plugins);
   }
 }
 

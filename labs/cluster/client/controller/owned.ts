@@ -1,7 +1,13 @@
-import { asSelector, matchesLabels, type Kind, type KubeObject } from '../../api/index.ts';
+import {
+  asSelector,
+  matchesLabels,
+  selectorOf,
+  type Kind,
+  type KubeObject,
+} from '../../api/index.ts';
 import { objectKey } from '../informer/lister.ts';
 import type { WatchContext } from './context.ts';
-import { controllerOf, ownerKey, selectorOf } from './ownership.ts';
+import { controllerOf, ownerKey } from './ownership.ts';
 import type { Change, Watch } from './watch.ts';
 
 /**

@@ -2,9 +2,9 @@ import {
   asSelector,
   groupVersionOf,
   matchesLabels,
+  selectorOf,
   type Kind,
   type KubeObject,
-  type MetaSelector,
   type OwnerReference,
 } from '../../api/index.ts';
 import type { ControllerContext, ReconcileContext } from './context.ts';
@@ -48,10 +48,6 @@ export function candidatesOf<T extends KubeObject>(context: ReconcileContext, ki
   const { informers, object } = context;
   const owned = ownedBy(context, kind, object);
   return [...owned, ...informers.of(kind).byIndex(controllerKey, `${object.metadata.namespace}/`)];
-}
-
-export function selectorOf(owner: KubeObject): MetaSelector {
-  return (owner as { spec?: { selector?: MetaSelector } }).spec?.selector ?? {};
 }
 
 export function controllerRef(owner: KubeObject, kind: Kind): OwnerReference {

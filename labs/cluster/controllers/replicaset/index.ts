@@ -3,10 +3,17 @@
  *
  * It creates missing pods without a node, which the scheduler assigns later, and deletes surplus
  * pods in the order of `pod-control/victims.ts`. A failed pod is replaced, never repaired.
+ * As upstream, the same code runs ReplicationControllers.
  *
  * Source: pkg/controller/replicaset/replica_set.go, replica_set_utils.go
  */
-import { podKind, replicaSetKind, type Pod, type ReplicaSet } from '../../api/index.ts';
+import {
+  podKind,
+  replicaSetKind,
+  replicationControllerKind,
+  type Pod,
+  type ReplicaSet,
+} from '../../api/index.ts';
 import {
   candidatesOf,
   claim,
@@ -14,9 +21,12 @@ import {
   defineController,
   ownedBy,
   ReconcileError,
+  startReconciler,
+  type Controller,
   type ReconcileContext,
   type ReconcileResult,
 } from '../../client/controller/index.ts';
+import { awaitKindUsed } from '../../client/on-demand-kinds/index.ts';
 import {
   createPod,
   createSlowly,
@@ -32,15 +42,24 @@ import { updateStatus } from './status.ts';
 /** The most pods created or deleted in one reconcile. Source: `BurstReplicas` */
 const BURST = 500;
 
+const shared = { owns: [podKind], adopts: true, workers: 5, reconcile };
+
 export const replicaSetController = defineController({
   name: 'replicaset-controller',
   account: 'replicaset-controller',
   for: replicaSetKind,
-  owns: [podKind],
-  adopts: true,
-  workers: 5,
-  reconcile,
+  ...shared,
 });
+
+export const replicationController: Controller = {
+  name: 'replicationcontroller-controller',
+  account: 'replication-controller',
+  eventSource: 'replication-controller',
+  *start(context) {
+    yield* awaitKindUsed(context.informers, replicationControllerKind);
+    yield* startReconciler(context, { name: this.name, for: replicationControllerKind, ...shared });
+  },
+};
 
 function* reconcile(set: ReplicaSet, context: ReconcileContext): Task<ReconcileResult> {
   const mayScale = context.expectations.isMet(context.key) && !set.metadata.deletionTimestamp;

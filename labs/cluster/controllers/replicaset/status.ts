@@ -3,12 +3,13 @@ import {
   isSame,
   matchesLabels,
   replicaSetKind,
+  type Kind,
   type Pod,
   type ReplicaSet,
   type ReplicaSetStatus,
   type WorkloadCondition,
 } from '../../api/index.ts';
-import { demand, isControlledBy, type ControllerContext } from '../../client/controller/index.ts';
+import { demand, isControlledBy, type ReconcileContext } from '../../client/controller/index.ts';
 import { isAvailable, isReady, isTerminal } from '../../client/pod-control/index.ts';
 import { isFailure, ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
@@ -20,7 +21,7 @@ import { wallSeconds } from '../../net/tls/tls.ts';
  * Source: replica_set_utils.go `calculateStatus`, `updateReplicaSetStatus`
  */
 export function* updateStatus(
-  { client, process }: ControllerContext,
+  { client, kind, process }: ReconcileContext,
   set: ReplicaSet,
   pods: readonly Pod[],
   all: readonly Pod[],
@@ -35,12 +36,12 @@ export function* updateStatus(
   const status: ReplicaSetStatus = withoutZeros({
     replicas: pods.length,
     ...countPods(set, pods, wallSeconds(process)),
-    terminatingReplicas: all.filter(isEnding).length,
+    ...(kind === replicaSetKind && { terminatingReplicas: all.filter(isEnding).length }),
     observedGeneration: metadata.generation ?? 0,
     ...(conditions.length > 0 && { conditions }),
   });
   if (isSame(status, set.status)) return;
-  const sets = new ResourceClient(client, replicaSetKind, metadata.namespace);
+  const sets = new ResourceClient(client, kind as Kind<ReplicaSet>, metadata.namespace);
   const updated = yield* sets.updateStatus({ ...set, status });
   if (!isFailure(updated)) return;
   const fresh = demand(yield* sets.get(metadata.name ?? ''));

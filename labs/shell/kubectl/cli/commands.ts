@@ -10,6 +10,8 @@ import { serviceCommands } from '../commands/create/service.ts';
 import { create, createFlags, generatorFlags } from '../commands/create/create.ts';
 import { createRoleBinding, roleBindingFlags } from '../commands/create/binding.ts';
 import { budgetFlags, createBudget } from '../commands/create/budget.ts';
+import { createIngress, ingressFlags } from '../commands/create/ingress.ts';
+import { createQuota, quotaFlags } from '../commands/create/quota.ts';
 import { createPriorityClass, priorityClassFlags } from '../commands/create/priority-class.ts';
 import {
   clusterRoleFlags,
@@ -88,6 +90,7 @@ export const commands: readonly Command[] = [
     flags: deploymentFlags,
     run: createDeployment,
   },
+  { name: 'create ingress', aliases: ['create ing'], flags: ingressFlags, run: createIngress },
   { name: 'create job', flags: jobFlags, run: createJob },
   {
     name: 'create namespace',
@@ -107,6 +110,7 @@ export const commands: readonly Command[] = [
     flags: priorityClassFlags,
     run: createPriorityClass,
   },
+  { name: 'create quota', aliases: ['create resourcequota'], flags: quotaFlags, run: createQuota },
   { name: 'create role', flags: roleFlags, run: createRole },
   { name: 'create rolebinding', flags: roleBindingFlags, run: createRoleBinding },
   { name: 'create secret generic', flags: secretFlags, run: createGenericSecret },

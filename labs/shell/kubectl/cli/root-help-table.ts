@@ -99,8 +99,6 @@ export const absentCommands: readonly (readonly [name: string, alias?: string])[
   ['auth reconcile'],
   ['cluster-info dump'],
   ['config set'],
-  ['create ingress', 'create ing'],
-  ['create quota', 'create resourcequota'],
   ['create secret docker-registry'],
   ['set subject'],
 ];

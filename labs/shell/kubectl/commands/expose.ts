@@ -83,7 +83,7 @@ function serviceFor(session: Session, object: KubeObject): Service | Failure {
   const inherited =
     kind === 'Pod'
       ? metadata.labels
-      : kind === 'Service'
+      : kind === 'Service' || kind === 'ReplicationController'
         ? (spec.selector as Record<string, string> | undefined)
         : spec.selector?.matchLabels;
   const selector = parseLabels(session.text('selector')) ?? inherited;

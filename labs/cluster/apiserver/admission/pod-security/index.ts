@@ -20,6 +20,7 @@ export const podSecurity: Plugin = {
     'Pod',
     'Deployment',
     'ReplicaSet',
+    'ReplicationController',
     'DaemonSet',
     'StatefulSet',
     'Job',

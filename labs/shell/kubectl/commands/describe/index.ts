@@ -21,12 +21,14 @@ import type {
   HorizontalPodAutoscaler,
   Job,
   KubeObject,
+  LimitRange,
   Namespace,
   Node,
   Pod,
   PodDisruptionBudget,
   PriorityClass,
   ReplicaSet,
+  ResourceQuota,
   Role,
   RoleBinding,
   Secret,
@@ -44,12 +46,14 @@ import { readTargets, type Target } from '../../objects/target.ts';
 import { describeBinding, describeRole, describeSecret, describeServiceAccount } from './access.ts';
 import { describeCsr } from './csr.ts';
 import { describeEndpoints, describeEndpointSlice } from './endpoints.ts';
+import { describeIngress } from './ingress.ts';
 import { describeCronJob, describeJob } from './job.ts';
 import { describeNode } from './node.ts';
 import { describeConfigMap, describeNamespace, describeOther } from './other.ts';
 import { describePodAutoscaler } from './pod-autoscaler.ts';
 import { describePod } from './pod.ts';
 import { describeBudget, describePriorityClass } from './policy.ts';
+import { describeLimitRange, describeQuota } from './quota.ts';
 import { describeService } from './service.ts';
 import { describeStatefulSet } from './stateful-set.ts';
 import type { View } from './view.ts';
@@ -132,6 +136,7 @@ function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
     case 'apps/v1/Deployment':
       return yield* describeDeployment(view, object as Deployment);
     case 'apps/v1/ReplicaSet':
+    case 'v1/ReplicationController':
       return yield* describeReplicaSet(view, object as ReplicaSet);
     case 'apps/v1/DaemonSet':
       return yield* describeDaemonSet(view, object as DaemonSet);
@@ -156,7 +161,13 @@ function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
     case 'certificates.k8s.io/v1/CertificateSigningRequest':
       return yield* describeCsr(view, object);
     case 'v1/Namespace':
-      return describeNamespace(object as Namespace, wallUs);
+      return yield* describeNamespace(view, object as Namespace);
+    case 'v1/ResourceQuota':
+      return describeQuota(object as ResourceQuota, wallUs);
+    case 'v1/LimitRange':
+      return describeLimitRange(object as LimitRange, wallUs);
+    case 'networking.k8s.io/v1/Ingress':
+      return yield* describeIngress(view, object);
     case 'v1/ConfigMap':
       return yield* describeConfigMap(view, object as ConfigMap);
     case 'v1/Secret':

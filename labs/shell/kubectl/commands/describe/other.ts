@@ -1,29 +1,37 @@
 import type {
   ConfigMap,
+  KubeList,
   KubeObject,
+  LimitRange,
   Namespace,
   NamespaceCondition,
+  ResourceQuota,
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
+import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
+import { describeLimitRanges, describeQuotas } from './quota.ts';
 import type { View } from './view.ts';
 
-/**
- * Source:  kubectl pkg/describe/describe.go `describeNamespace`
- * Differs: the lab has neither quotas nor limit ranges, so it says that there are none
- */
-export function describeNamespace({ metadata, status }: Namespace, wallUs: number): string {
+/** Source: kubectl pkg/describe/describe.go `describeNamespace` */
+export function* describeNamespace(
+  { client, wallUs }: View,
+  { metadata, status }: Namespace,
+): Task<string | Failure> {
+  const path = `/api/v1/namespaces/${metadata.name}`;
+  const quotas = yield* client.get<KubeList<ResourceQuota>>(`${path}/resourcequotas`);
+  if (quotas instanceof Failure) return quotas;
+  const ranges = yield* client.get<KubeList<LimitRange>>(`${path}/limitranges`);
+  if (ranges instanceof Failure) return ranges;
   const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);
   page.line(0, 'Status:', status?.phase);
   describeConditions(page, status?.conditions ?? []);
-  page.line(0, '');
-  page.line(0, 'No resource quota.');
-  page.line(0, '');
-  page.line(0, 'No LimitRange resource.');
+  describeQuotas(page, quotas.items);
+  describeLimitRanges(page, ranges.items);
   return page.finish();
 }
 

@@ -55,7 +55,7 @@ export function* describeService(view: View, service: Service): Task<string> {
 }
 
 /** Shape: `10.244.1.2:80,10.244.2.2:80 + 2 more...` */
-function formatEndpoints(slices: readonly EndpointSlice[], name: string): string {
+export function formatEndpoints(slices: readonly EndpointSlice[], name: string): string {
   const all = slices.flatMap(({ endpoints = [], ports = [] }) => {
     const port = ports.find((one) => (one.name ?? '') === name)?.port;
     const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false);

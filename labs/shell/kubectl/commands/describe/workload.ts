@@ -2,6 +2,7 @@ import {
   asSelector,
   formatSelector,
   matchesLabels,
+  selectorOf,
   type DaemonSet,
   type Deployment,
   type KubeList,
@@ -74,11 +75,11 @@ export function* describeReplicaSet(view: View, set: ReplicaSet): Task<string> {
   const { metadata, spec, status } = set;
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);
-  const events = yield* fetchEvents(view, { kind: 'ReplicaSet', name, namespace, uid });
+  const events = yield* fetchEvents(view, { kind: set.kind, name, namespace, uid });
   const page = new Page(wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
-  page.line(0, 'Selector:', formatSelector(spec.selector ?? {}));
+  page.line(0, 'Selector:', formatSelector(selectorOf(set)));
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);
   const owner = metadata.ownerReferences?.find(({ controller }) => controller);
@@ -132,7 +133,7 @@ export function describePhases(
   const { uid } = set.metadata;
   const own = pods.filter((pod) => {
     const isOwn = pod.metadata.ownerReferences?.some((one) => one.controller && one.uid === uid);
-    return isOwn && matchesLabels(asSelector(set.spec.selector ?? {}), pod.metadata.labels);
+    return isOwn && matchesLabels(asSelector(selectorOf(set)), pod.metadata.labels);
   });
   const count = (phase: string): number => own.filter((pod) => pod.status?.phase === phase).length;
   const [running, waiting] = [count('Running'), count('Pending')];

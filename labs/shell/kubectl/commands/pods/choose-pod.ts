@@ -44,7 +44,7 @@ function selectorOf(object: KubeObject, what: string): string | Failure {
   const { selector } = (object as Owner).spec ?? {};
   if (owners.includes(kind)) return formatSelector((selector ?? {}) as MetaSelector);
   const type = `*${apiVersion.split('/').at(-1)}.${kind}`;
-  if (kind !== 'Service') {
+  if (kind !== 'Service' && kind !== 'ReplicationController') {
     return new Failure(`cannot ${what} ${type}: selector for ${type} not implemented`);
   }
   if (selector && Object.keys(selector).length > 0) {

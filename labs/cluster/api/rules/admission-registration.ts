@@ -1,0 +1,111 @@
+import { invalidValue, required, type FieldError } from '../field-error.ts';
+import type { KindRules } from '../kind.ts';
+import { formatSelector, type MetaSelector } from '../meta-selector.ts';
+import type { KubeObject } from '../object.ts';
+import {
+  column,
+  countAt,
+  countColumn,
+  defineRules,
+  expand,
+  fieldColumn,
+  read,
+  type PathRules,
+} from './paths.ts';
+
+const failurePolicies = ['Fail', 'Ignore'];
+
+function matchDefaults(at: string): Record<string, unknown> {
+  return {
+    [`${at}.matchPolicy`]: 'Equivalent',
+    [`${at}.namespaceSelector`]: {},
+    [`${at}.objectSelector`]: {},
+    [`${at}.resourceRules[].scope`]: '*',
+  };
+}
+
+export function webhookRules(defaults: PathRules['defaults'] = {}): KindRules {
+  const ofRules = ['operations', 'apiGroups', 'apiVersions', 'resources'];
+  return defineRules({
+    columns: [countColumn('Webhooks', 'webhooks')],
+    defaults: {
+      ...matchDefaults('webhooks[]'),
+      'webhooks[].failurePolicy': 'Fail',
+      'webhooks[].timeoutSeconds': 10,
+      'webhooks[].rules[].scope': '*',
+      'webhooks[].clientConfig.service.port': 443,
+      ...defaults,
+    },
+    required: ['webhooks[].name', ...ofRules.map((field) => `webhooks[].rules[].${field}`)],
+    words: {
+      'webhooks[].failurePolicy': failurePolicies,
+      'webhooks[].sideEffects?': ['None', 'NoneOnDryRun'],
+    },
+    validate: (object) => expand(object, 'webhooks[]').flatMap((at) => checkWebhook(object, at)),
+  });
+}
+
+function checkWebhook(object: KubeObject, at: string): FieldError[] {
+  const has = (field: string): boolean => read(object, `${at}.${field}`) !== undefined;
+  const name = read(object, `${at}.name`);
+  const errors: FieldError[] = [];
+  if (name && name.split('.').length < 3) {
+    const why = 'should be a domain with at least three segments separated by dots';
+    errors.push(invalidValue(`${at}.name`, name, why));
+  }
+  if (!has('sideEffects'))
+    errors.push(required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun'));
+  if (has('clientConfig.url') === has('clientConfig.service')) {
+    errors.push(required(`${at}.clientConfig`, 'exactly one of url or service is required'));
+  }
+  if (countAt(object, `${at}.admissionReviewVersions`) === 0) {
+    errors.push(required(`${at}.admissionReviewVersions`, 'must specify one of v1, v1beta1'));
+  }
+  return errors;
+}
+
+const paramKindColumn = column('ParamKind', (policy) => {
+  const found = read<Record<string, string>>(policy, 'spec.paramKind');
+  return found ? `${found['apiVersion']}/${found['kind']}` : '<unset>';
+});
+const policyDefaults = { 'spec.failurePolicy': 'Fail', ...matchDefaults('spec.matchConstraints') };
+
+export const validatingPolicyRules = defineRules({
+  columns: [countColumn('Validations', 'spec.validations'), paramKindColumn],
+  defaults: policyDefaults,
+  required: ['spec.matchConstraints', 'spec.validations[].expression'],
+  words: { 'spec.failurePolicy': failurePolicies },
+  validate: (policy) => {
+    const fields = ['spec.validations', 'spec.auditAnnotations'];
+    if (fields.some((field) => countAt(policy, field) > 0)) return [];
+    const why = 'validations or auditAnnotations must contain at least one item';
+    return fields.map((field) => required(field, why));
+  },
+});
+
+export const mutatingPolicyRules = defineRules({
+  columns: [countColumn('Mutations', 'spec.mutations'), paramKindColumn],
+  defaults: policyDefaults,
+  required: ['spec.matchConstraints', 'spec.mutations'],
+  words: {
+    'spec.failurePolicy': failurePolicies,
+    'spec.reinvocationPolicy': ['IfNeeded', 'Never'],
+    'spec.mutations[].patchType': ['ApplyConfiguration', 'JSONPatch'],
+  },
+});
+
+export function bindingRules(...needed: readonly string[]): KindRules {
+  return defineRules({
+    columns: [fieldColumn('PolicyName', 'spec.policyName'), column('ParamRef', formatParamRef)],
+    defaults: matchDefaults('spec.matchResources'),
+    required: ['spec.policyName', 'spec.paramRef?.parameterNotFoundAction', ...needed],
+    words: { 'spec.validationActions[]': ['Audit', 'Deny', 'Warn'] },
+  });
+}
+
+function formatParamRef(binding: KubeObject): string {
+  const selector = read<MetaSelector>(binding, 'spec.paramRef.selector');
+  const name = read(binding, 'spec.paramRef.name');
+  if (name) return `${read(binding, 'spec.paramRef.namespace') ?? '*'}/${name}`;
+  return selector ? formatSelector(selector) : '<unset>';
+}
