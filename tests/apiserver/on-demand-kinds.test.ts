@@ -1,0 +1,164 @@
+/* One cluster for the whole file: each test continues from the one before it. */
+import { beforeAll, expect, test } from 'vitest';
+import { groupVersionOf, inertKinds, kinds } from '../../labs/cluster/api/index.ts';
+import { openObserved, type ObservedLab } from '../topology/observed-lab.ts';
+
+let lab: ObservedLab;
+
+const sh = (line: string): string => lab.sh(`{ ${line}\n} 2>&1`).join('\n');
+
+function apply(kind: string, fields: object, flags = ''): string {
+  const apiVersion = groupVersionOf(kinds.find((one) => one.kind === kind)!);
+  const object = JSON.stringify({ apiVersion, kind, metadata: { name: 'x' }, ...fields });
+  return sh(`echo '${object}' | kubectl apply ${flags} -f -`);
+}
+
+const template = {
+  metadata: { labels: { app: 'old' } },
+  spec: { containers: [{ name: 'web', image: 'nginx', ports: [{ containerPort: 80 }] }] },
+};
+const webhooks = [
+  {
+    name: 'check.example.com',
+    clientConfig: { url: 'https://check.example.com' },
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  },
+];
+const matchConstraints = { resourceRules: [{ resources: ['pods'] }] };
+const mutations = [{ patchType: 'JSONPatch', jsonPatch: { expression: '[]' } }];
+const devices = { requests: [{ name: 'gpu', exactly: { deviceClassName: 'gpu' } }] };
+const backend = { service: { name: 'web', port: { number: 80 } } };
+
+/** A valid object of each kind, and its cells in `kubectl get` without the name and the age. */
+const samples: Readonly<Record<string, readonly [fields: object, cells: string]>> = {
+  PodTemplate: [{ template }, 'web nginx app=old'],
+  MutatingAdmissionPolicy: [
+    { spec: { matchConstraints, mutations, reinvocationPolicy: 'Never' } },
+    '1 <unset>',
+  ],
+  MutatingAdmissionPolicyBinding: [{ spec: { policyName: 'p' } }, 'p <unset>'],
+  MutatingWebhookConfiguration: [{ webhooks }, '1'],
+  ValidatingAdmissionPolicy: [
+    { spec: { matchConstraints, validations: [{ expression: 'false' }] } },
+    '1 <unset>',
+  ],
+  ValidatingAdmissionPolicyBinding: [
+    { spec: { policyName: 'p', validationActions: ['Deny'] } },
+    'p <unset>',
+  ],
+  ValidatingWebhookConfiguration: [{ webhooks }, '1'],
+  FlowSchema: [{ spec: { priorityLevelConfiguration: { name: 'low' } } }, 'low 1000 <none> ?'],
+  PriorityLevelConfiguration: [
+    { spec: { type: 'Limited', limited: { limitResponse: { type: 'Queue', queuing: {} } } } },
+    'Limited 30 64 8 50',
+  ],
+  IngressClass: [{ spec: { controller: 'example.com/lb' } }, 'example.com/lb <none>'],
+  Ingress: [{ spec: { defaultBackend: backend } }, '<none> * 80'],
+  NetworkPolicy: [{ spec: { podSelector: { matchLabels: { app: 'db' } } } }, 'app=db'],
+  RuntimeClass: [{ handler: 'runsc' }, 'runsc'],
+  DeviceClass: [{}, ''],
+  ResourceClaim: [{ spec: { devices } }, 'pending'],
+  ResourceClaimTemplate: [{ spec: { spec: { devices } } }, ''],
+  ResourceSlice: [{ spec: { driver: 'd', nodeName: 'n', pool: { name: 'p' } } }, 'n d p'],
+  CSIDriver: [{}, 'true false false <unset> false Persistent'],
+  CSINode: [{ spec: { drivers: [{ name: 'd', nodeID: 'n' }] } }, '1'],
+  CSIStorageCapacity: [{ storageClassName: 'gold', capacity: '1Gi' }, 'gold 1Gi'],
+  VolumeAttachment: [
+    { spec: { attacher: 'd', nodeName: 'n', source: { persistentVolumeName: 'v' } } },
+    'd v n false',
+  ],
+  VolumeAttributesClass: [{ driverName: 'd', parameters: { iops: '5' } }, 'd'],
+};
+
+beforeAll(async () => {
+  lab = await openObserved('stacked-1-2');
+  sh('kubectl create ns team; kubectl config set-context --current --namespace=team');
+});
+
+test('reads and dry runs leave a kind unused, so that no controller watches it', () => {
+  const usedKinds = (): string => sh('kubectl get --raw /apis/lab.quorate/v1/usedkinds');
+  sh('kubectl get all,ingress');
+  apply('RuntimeClass', { handler: 'runsc' }, '--dry-run=server');
+  expect(usedKinds()).toContain('"items":[]');
+  apply('Ingress', samples['Ingress']![0]);
+  expect(usedKinds()).toContain('"name":"ingresses.networking.k8s.io"');
+  expect(sh('kubectl api-resources')).not.toContain('usedkinds');
+});
+
+test.each(inertKinds)(
+  'a $kind is stored with a warning, listed and explained',
+  ({ kind, plural }) => {
+    const [fields, cells] = samples[kind]!;
+    expect(apply(kind, { ...fields, metadata: { name: 'x', labels: { a: 'b' } } })).toMatch(
+      new RegExp(
+        `^Warning: the lab stores ${kind} objects, but nothing in it acts on them\n.*/x c`,
+      ),
+    );
+    const row = sh(`kubectl get ${plural} --no-headers`).split(/ +/);
+    expect(
+      row
+        .slice(1)
+        .filter((cell) => !/^\d+s$/.test(cell))
+        .join(' '),
+    ).toBe(cells);
+    expect(sh(`kubectl explain ${plural}`)).toMatch(
+      /DESCRIPTION:\n +[^<\s].*metadata\t<ObjectMeta>/s,
+    );
+  },
+);
+
+test.each([
+  ['Ingress', { spec: { backend } }, 'unknown field "spec.backend"'],
+  ['RuntimeClass', { handler: 5 }, 'cannot unmarshal number into Go struct field'],
+  ['RuntimeClass', {}, 'handler: Required value'],
+  [
+    'Ingress',
+    { spec: { rules: [{ http: { paths: [{ path: '/', backend }] } }] } },
+    'spec.rules[0].http.paths[0].pathType: Required value: pathType must be specified',
+  ],
+  ['NetworkPolicy', { spec: { policyTypes: ['ingress'] } }, 'Unsupported value: "ingress"'],
+  ['NetworkPolicy', { spec: { egress: [{ to: [{}] }] } }, 'must specify a peer'],
+  ['MutatingWebhookConfiguration', { webhooks: [{ name: 'a.b.c' }] }, 'sideEffects: Required'],
+  ['ReplicationController', {}, 'spec.selector: Required value'],
+])('a bad %s is refused: %j', (kind, fields, message) => {
+  expect(apply(kind, { ...fields, metadata: { name: 'bad' } })).toContain(message);
+});
+
+test('kubectl create ingress groups the rules by host', () => {
+  sh(
+    'kubectl create ingress shop --rule=a.example/*=web:80,tls=cert --rule=a.example/api=api:http',
+  );
+  expect(sh('kubectl get ing shop')).toMatch(/shop +<none> +a.example +80, 443/);
+  expect(sh(`kubectl get ing shop -o jsonpath='{..pathType}'`)).toBe('Prefix Exact');
+  expect(sh('kubectl describe ing shop')).toMatch(
+    /cert terminates a.example\n.*\/api +api:http \(<error: services "api" not found>\)/s,
+  );
+  expect(sh('kubectl create ingress bad --rule=web:80')).toContain('rule web:80 is invalid');
+});
+
+test('a ReplicationController runs, scales and exposes only its own pods', () => {
+  sh('kubectl run bystander --image=nginx');
+  apply('ReplicationController', { spec: { replicas: 2, template } });
+  sh('kubectl scale rc x --replicas=3; kubectl expose rc x; sleep 20');
+  expect(sh('kubectl get rc -o wide')).toMatch(/x +3 +3 +3 +\S+ +web +nginx +app=old/);
+  expect(sh('kubectl describe rc x')).toMatch(/3 Running.*replication-controller +Created pod/s);
+  expect(sh('kubectl get service x -o jsonpath={.spec.selector}')).toBe('{"app":"old"}');
+  expect(sh('kubectl exec rc/x -- hostname')).toMatch(/^x-/);
+  sh('kubectl delete rc x; sleep 10');
+  expect(sh('kubectl get pods -o name')).toBe('pod/bystander');
+});
+
+test('after a restart, the controllers still collect these kinds and empty a namespace', () => {
+  const uid = sh('kubectl get ingress shop -o jsonpath={.metadata.uid}');
+  const ownerReferences = [
+    { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', name: 'shop', uid },
+  ];
+  apply('NetworkPolicy', { metadata: { name: 'owned', ownerReferences } });
+  const manifests = '/etc/kubernetes/manifests';
+  sh(`ssh cp-1 'mv ${manifests}/kube-* .; sleep 30; mv kube-* ${manifests}'; sleep 60`);
+  sh('kubectl delete ingress shop; sleep 2');
+  expect(sh('kubectl get netpol -o name')).toBe('networkpolicy.networking.k8s.io/x');
+  sh('kubectl delete ns team');
+  expect(sh('kubectl get ing,netpol,podtemplates,resourceclaims -A')).toBe('No resources found');
+});
