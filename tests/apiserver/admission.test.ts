@@ -119,12 +119,13 @@ describe('admission flags', () => {
   test('NodeRestriction and AlwaysPullImages are off by default', () => {
     expect([...selectPlugins([], []).enabled].sort().join(' ')).toBe(
       'CertificateApproval CertificateSigning CertificateSubjectRestriction ' +
-        'DefaultTolerationSeconds NamespaceLifecycle PodSecurity Priority ServiceAccount',
+        'DefaultTolerationSeconds LimitRanger NamespaceLifecycle PodSecurity Priority ' +
+        'ResourceQuota ServiceAccount',
     );
   });
 
   test('a plugin is turned on, turned off, or logged as ignored', () => {
-    const flags = '&,AlwaysPullImages,LimitRanger\\n    - --disable-admission-plugins=PodSecurity';
+    const flags = '&,AlwaysPullImages,AlwaysAdmit\\n    - --disable-admission-plugins=PodSecurity';
     const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
     const edit = `sed -i 's/=NodeRestriction/${flags}/' ${manifest}`;
     run(`ssh cp-1 "${edit}"; sleep 60`);
@@ -132,7 +133,7 @@ describe('admission flags', () => {
       'imagePullPolicy: Always',
     );
     expect(run('kubectl -n kube-system logs kube-apiserver-cp-1')).toContain(
-      'This lab does not model the admission plugin LimitRanger: ignored',
+      'This lab does not model the admission plugin AlwaysAdmit: ignored',
     );
   });
 });

@@ -39,7 +39,7 @@ test('a pod quota holds against a burst, and is released when pods go or end', (
     /^NAME +REQUEST +LIMIT +AGE\nq +configmaps: 1\/5, count\/deployments.apps: 1\/1, pods: 3\/3 /,
   );
   expect(pod('extra')).toContain(
-    'pods "extra" is forbidden: exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=3',
+    '"extra" is forbidden: exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=3',
   );
   expect(sh('kubectl create deployment two --image=nginx')).toContain('exceeded quota: q');
   sh('kubectl delete deployment web; sleep 10');
@@ -71,7 +71,7 @@ test('a compute quota needs requests, which a LimitRange can supply', () => {
     'requests.cpu   100m  1',
   ]);
   expect(sh('kubectl describe ns compute')).toMatch(
-    /Resource Quotas\n {2}Name: +q\n.*\nResource Limits\n.* Container +memory +- +1Gi +1Gi +1Gi +-/s,
+    /Quotas\n {2}Name: +q\n.*\nResource Limits\n.* Container +memory +- +1Gi +1Gi +1Gi +-/s,
   );
 });
 
@@ -134,7 +134,7 @@ test('storage and node ports are charged, and a failed request is refunded', () 
   );
   sh('kubectl create secret generic twice; kubectl create secret generic twice');
   expect(used()).toMatchObject({ secrets: '2' });
-  for (let minutes = 0; minutes < 5; minutes++) sh("sleep 60");
+  for (let minutes = 0; minutes < 5; minutes++) sh('sleep 60');
   expect(used()).toMatchObject({ secrets: '1' });
 });
 

@@ -145,15 +145,15 @@ test('a context is changed, and kubectl works in its namespace from then on', ()
 });
 
 test.each([
-  'get sts',
-  'describe StatefulSet.v1.apps/db',
-  'explain statefulsets.spec',
-  'auth can-i get sts',
-  'create role a --verb=get --resource=statefulsets',
+  'get servicecidr',
+  'describe ServiceCIDR.v1.networking/db',
+  'explain servicecidrs.spec',
+  'auth can-i get servicecidr',
+  'create role a --verb=get --resource=servicecidrs',
   'apply -f -',
 ])('kubectl %s says that it is the lab which lacks the kind', (line) => {
-  expect(say(`kubectl ${line}`, 'apiVersion: apps/v1\nkind: StatefulSet\n')).toContain(
-    '\nStatefulSet (apps/v1) is built into Kubernetes, but is not part of this lab\n',
+  expect(say(`kubectl ${line}`, 'apiVersion: networking.k8s.io/v1\nkind: ServiceCIDR\n')).toContain(
+    '\nServiceCIDR (networking.k8s.io/v1) is built into Kubernetes, but is not part of this lab\n',
   );
 });
 

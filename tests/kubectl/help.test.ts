@@ -6,7 +6,7 @@ const desk = new Desk(new ApiLab('help').start());
 
 test.each([
   ['run --help', /Options:.*--image=''.*-i, --stdin=false.*Not part of this lab:.*--detach-keys/s],
-  ['create -h', /Commands:.*deployment.*--filename.*Not part of this lab:\s+ingress\s+quota\s+--/s],
+  ['create -h', /Commands:.*deployment.*ingress.*quota.*--filename.*Not part of this lab:\s+--/s],
   ['create svc --help', /Commands:\s+clusterip\s+externalname\s+loadbalancer\s+nodeport\n\n/],
   ['help create secret tls', /--cert=/],
   ['rollout -h', /Commands:\s+history/],
@@ -20,7 +20,6 @@ test.each([
 test.each([
   ['set', 'Available Commands:\n  env\n'],
   ['create svc frob', 'unknown command "frob"\nSee \'kubectl create service -h\''],
-  ['create ing web --rule=a', 'kubectl create ing is not part of this lab'],
   ['create secret docker-registry a', 'kubectl create secret docker-registry is not part'],
 ])('kubectl %s has nothing to run, and says why', (line, said) => {
   const { code, stderr } = desk.run(`kubectl ${line}`);

@@ -174,7 +174,13 @@ const ENV_NAME =
   'a valid environment variable name must consist only of printable ASCII characters other ' +
   "than '='";
 
-const ENV_SOURCES = ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef'] as const;
+const ENV_SOURCES = [
+  'fieldRef',
+  'resourceFieldRef',
+  'configMapKeyRef',
+  'secretKeyRef',
+  'fileKeyRef',
+] as const;
 
 function checkEnv({ env = [] }: Container, at: string): FieldError[] {
   const errors: FieldError[] = [];
@@ -186,7 +192,8 @@ function checkEnv({ env = [] }: Container, at: string): FieldError[] {
     const sources = ENV_SOURCES.filter((source) => source in valueFrom);
     const refuse = (why: string): FieldError => invalidValue(`${path}.valueFrom`, '', why);
     if (sources.length === 0) {
-      const known = '`fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`';
+      const known =
+        '`fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`';
       errors.push(refuse(`must specify one of: ${known}`));
     } else if (value) errors.push(refuse('may not be specified when `value` is not empty'));
     else if (sources.length > 1) {

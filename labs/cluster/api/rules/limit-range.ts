@@ -47,7 +47,7 @@ export const limitRangeRules: KindRules<LimitRange> = {
     }),
 };
 
-/** A container's default limit is the maximum, and its default request is the limit or the minimum. */
+/** The default limit falls back to the maximum, and the request to that limit or the minimum. */
 function setItemDefaults(item: LimitRangeItem): void {
   if (item.type === 'Container') {
     item.default = { ...item.max, ...item.default };

@@ -28,7 +28,7 @@ export interface Surroundings {
     namespace: string,
     deadlineUs: number,
   ): Task<readonly T[] | Status>;
-  /** Writes a status as the server itself. Returns undefined if the object has changed meanwhile. */
+  /** Writes a status as the server itself. Returns undefined if the object has changed. */
   writeStatus(
     kind: Kind,
     object: KubeObject,

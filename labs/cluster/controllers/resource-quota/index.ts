@@ -1,10 +1,11 @@
 /**
  * The ResourceQuota controller keeps each quota's status up to date.
  *
- * It copies `spec.hard` to `status.hard`, which is what admission enforces, and counts `status.used`.
- * Admission adds to that count as objects are created, so the controller only recounts when the spec
- * changes, when something is released, and every five minutes. That last pass corrects a request
- * that was charged and then failed. Its code is loaded when the cluster gets its first quota.
+ * It copies `spec.hard` to `status.hard`, which is what admission enforces, and counts
+ * `status.used`. Admission adds to that count as objects are created, so the controller only
+ * recounts when the spec changes, when something is released, and every five minutes. That last
+ * pass corrects a request that was charged and then failed. Its code is loaded when the cluster
+ * gets its first quota.
  *
  * Source: pkg/controller/resourcequota
  */

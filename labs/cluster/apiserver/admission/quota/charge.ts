@@ -40,7 +40,7 @@ export function* chargeQuotas(admission: Admission): Task<Status | undefined> {
   }
 }
 
-/** Retries after a conflict with another API server or the controller, until the request's deadline. */
+/** Retries after a conflict with another API server or the controller, until the deadline. */
 function* chargeAll(admission: Admission): Task<Status | undefined> {
   const { deadlineUs, isDryRun, kind, name, namespace, surroundings } = admission;
   const charged = new Set<string | undefined>();

@@ -1,10 +1,10 @@
 /*
  * The LimitRanger and ResourceQuota admission plugins.
  *
- * LimitRanger fills in a container's missing requests and limits, and rejects a pod or claim that is
- * out of bounds. ResourceQuota runs last, adds what the object uses to each quota's `status.used`,
- * and rejects it if that would exceed `status.hard`. The quota controller subtracts what is deleted.
- * This file loads the rest when a namespace has such an object.
+ * LimitRanger fills in a container's missing requests and limits, and rejects a pod or claim that
+ * is out of bounds. ResourceQuota runs last, adds what the object uses to each quota's
+ * `status.used`, and rejects it if that would exceed `status.hard`. The quota controller subtracts
+ * what is deleted. This file loads the rest when a namespace has such an object.
  *
  * Source: plugin/pkg/admission/limitranger; apiserver admission/plugin/resourcequota
  */

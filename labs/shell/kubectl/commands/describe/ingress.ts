@@ -54,7 +54,8 @@ function* formatBackend(
   { resource, service }: IngressBackend,
 ): Task<string> {
   if (!service) {
-    return `APIGroup: ${resource?.apiGroup ?? '<none>'}, Kind: ${resource?.kind}, Name: ${resource?.name}`;
+    const { apiGroup = '<none>', kind, name } = resource ?? {};
+    return `APIGroup: ${apiGroup}, Kind: ${kind}, Name: ${name}`;
   }
   const wanted = service.port.number ?? service.port.name;
   const target = `${service.name}:${wanted}`;
