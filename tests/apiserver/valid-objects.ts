@@ -6,6 +6,7 @@ import {
 } from '../../labs/cluster/api/index.ts';
 import { resourcePath } from '../../labs/cluster/client/rest/resource.ts';
 import { definition } from './custom-resources.ts';
+import { samples } from './inert-objects.ts';
 
 const time = '2026-11-02T08:00:00Z';
 const cronTabs = definition('CronTab');
@@ -34,12 +35,14 @@ const copies = {
   selector: { matchLabels: labels },
   template: { metadata: { labels }, spec: podSpec },
 };
+const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
 const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }];
 const subjects = [{ kind: 'User', name: 'u', apiGroup: 'rbac.authorization.k8s.io' }];
 const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'r' };
 
 /** What makes a valid object of each kind, besides its metadata. */
 const fields: Readonly<Record<string, object>> = {
+  ...Object.fromEntries(Object.entries(samples).map(([kind, [own]]) => [kind, own])),
   ClusterRole: { rules },
   ClusterRoleBinding: { subjects, roleRef },
   ConfigMap: { data: { a: 'b' }, binaryData: { c: 'aGk=' } },
@@ -78,6 +81,8 @@ const fields: Readonly<Record<string, object>> = {
     },
   },
   Lease: { spec: { holderIdentity: 'h', leaseDurationSeconds: 5, renewTime: time } },
+  // A custom type, so that a range that is left behind doesn't reject the other objects.
+  LimitRange: { spec: { limits: [{ type: 'example.com/a', min: { cpu: 1 }, max: { cpu: 2 } }] } },
   Namespace: { spec: { finalizers: ['kubernetes'] } },
   Node: {
     spec: { taints: [{ key: 'k', effect: 'NoSchedule', timeAdded: time }] },
@@ -87,16 +92,38 @@ const fields: Readonly<Record<string, object>> = {
       addresses: [{ type: 'InternalIP', address: '10.0.0.1' }],
     },
   },
+  PersistentVolume: {
+    spec: {
+      accessModes: claim.accessModes,
+      capacity: { storage: '1Gi' },
+      hostPath: { path: '/v' },
+    },
+  },
+  PersistentVolumeClaim: { spec: claim },
   Pod: { spec: { ...podSpec, tolerations: [{ operator: 'Exists' }] } },
   PodDisruptionBudget: { spec: { minAvailable: '50%', selector: copies.selector } },
   PriorityClass: { value: 5, description: 'd' },
   ReplicaSet: { spec: copies },
+  ReplicationController: { spec: { ...copies, selector: labels } },
+  ResourceQuota: {
+    spec: {
+      hard: { pods: 1 },
+      scopes: ['Terminating'],
+      scopeSelector: {
+        matchExpressions: [{ scopeName: 'PriorityClass', operator: 'In', values: ['a'] }],
+      },
+    },
+  },
   Role: { rules },
   RoleBinding: { subjects, roleRef },
   Secret: { data: { a: 'aGk=' }, type: 'Opaque' },
   Service: { spec: { selector: labels, ports: [{ port: 80, targetPort: 'http' }] } },
   CustomResourceDefinition: { ...cronTabs, metadata: { ...metadata, ...cronTabs.metadata } },
   ServiceAccount: { secrets: [{ name: 's' }] },
+  StatefulSet: {
+    spec: { ...copies, volumeClaimTemplates: [{ metadata: { name: 'd' }, spec: claim }] },
+  },
+  StorageClass: { provisioner: 'example.com/p' },
 };
 
 /** Reviews are answered and not kept. */

@@ -56,6 +56,8 @@ test('it tells that it is well, and nothing else to those it does not know', () 
 [+]certificatesigningrequest-approving-controller ok
 [+]certificatesigningrequest-cleaner-controller ok
 [+]statefulset-controller ok
+[+]replicationcontroller-controller ok
+[+]resourcequota-controller ok
 healthz check passed
 `,
   );
