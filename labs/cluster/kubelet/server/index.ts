@@ -26,7 +26,7 @@ import { parseTarget, type QueryValues } from '../../net/http/query.ts';
 import type { RestClient } from '../../client/rest/rest.ts';
 import { selfSigned } from '../../net/tls/self-signed.ts';
 import { serveHttps } from '../../net/tls/server.ts';
-import { Listener, loadModule, type Task } from '../../kernel/index.ts';
+import { Listener, loadModule } from '../../kernel/index.ts';
 import type { KubeletContext } from '../kubelet-context.ts';
 import type { PodWorker } from '../pod-worker.ts';
 import type { PodWorkers } from '../pod-workers.ts';
