@@ -1,3 +1,5 @@
+export { withStorage } from './with-storage.ts';
+
 /** What a machine is for. It decides its files, its units and its daemons. */
 export type MachineRole = 'etcd' | 'workstation' | 'control-plane' | 'worker' | 'balancer';
 

@@ -26,11 +26,9 @@ test('whoever sets a field that has no effect in the lab is told so', () => {
     spec: { containers: [container], volumes: [{ name: 'v', emptyDir: {} }] },
   });
   expect(lab.run(`$ kubectl run c --image=nginx --overrides='${spec}'`).toSorted()).toEqual([
-    ...[
-      'readinessProbe.httpGet.httpHeaders',
-      'volumeMounts[0].readOnly',
-      'volumeMounts[0].subPathExpr',
-    ].map((path) => `Warning: spec.containers[0].${path} is not modelled in this lab`),
+    ...['readinessProbe.httpGet.httpHeaders', 'volumeMounts[0].subPathExpr'].map(
+      (path) => `Warning: spec.containers[0].${path} is not modelled in this lab`,
+    ),
     'pod/c created',
   ]);
   expect(lab.run('$ kubectl get pod user -o name')).toEqual(['pod/user']);
@@ -47,20 +45,15 @@ test.each(Object.entries(ignoredFields))('the ignored fields of %s exist', (type
   expect(names.filter((name) => shape.is !== 'struct' || !shape.fields.has(name))).toEqual([]);
 });
 
-const mounting = (mountPath: string): object => ({
-  spec: { containers: [{ volumeMounts: [{ mountPath, readOnly: true }] }] },
-});
-
 test.each<[string, object, string[]]>([
   ['Pod', { spec: { hostUsers: false, hostIPC: false } }, ['spec.hostUsers']],
   ['Pod', { spec: { hostUsers: true, securityContext: { sysctls: [] } } }, []],
   [
     'Pod',
-    { spec: { volumes: [{ secret: { defaultMode: 420 } }, { nfs: {} }] } },
-    ['spec.volumes[1].nfs'],
+    { spec: { volumes: [{ secret: { defaultMode: 420 } }, { iscsi: {} }] } },
+    ['spec.volumes[1].iscsi'],
   ],
-  ['Pod', mounting('/data'), ['spec.containers[0].volumeMounts[0].readOnly']],
-  ['Pod', mounting('/var/run/secrets/kubernetes.io/serviceaccount'), []],
+  ['Pod', { spec: { volumes: [{ nfs: {} }, { persistentVolumeClaim: {} }] } }, []],
   ['Deployment', { spec: { strategy: { rollingUpdate: { maxSurge: 1 } } } }, []],
   [
     'DaemonSet',

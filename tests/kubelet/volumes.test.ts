@@ -94,7 +94,11 @@ describe('setting up volumes', () => {
     ['/run/app.sock', []],
   ])('a directory with a mount of %s lists %j', (from, expected) => {
     const own = newMachine().files;
-    const files = new MountedFiles(() => own, newMachine().files, [{ at: '/srv/file', from }]);
+    const files = new MountedFiles(
+      () => own,
+      () => newMachine().files,
+      [{ at: '/srv/file', from }],
+    );
     expect(files.list('/srv')).toEqual(expected);
   });
 
@@ -123,7 +127,9 @@ describe('setting up volumes', () => {
     [{ name: 'other', emptyDir: {} }, '', 'cannot find volume "v" to mount into container "c"'],
   ])('%j with subPath "%s" is mounted as %j', (volume, subPath, expected) => {
     const volumeMounts = [{ name: 'v', mountPath: '/m', subPath }];
-    expect(mountsOf(webPod({ volumes: [volume] }), { name: 'c', volumeMounts })).toEqual(expected);
+    expect(
+      mountsOf(newMachine(), objects, webPod({ volumes: [volume] }), { name: 'c', volumeMounts }),
+    ).toEqual(expected);
   });
 });
 

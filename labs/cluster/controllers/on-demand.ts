@@ -3,6 +3,8 @@ import {
   BOOTSTRAP_SECRET_TYPE,
   configMapKind,
   csrKind,
+  persistentVolumeClaimKind,
+  persistentVolumeKind,
   secretKind,
   statefulSetKind,
   type ConfigMap,
@@ -15,6 +17,7 @@ import { awaitKindUsed } from '../client/on-demand-kinds/index.ts';
 import { Condition, loadModule, wait, type Task } from '../kernel/index.ts';
 import type * as bootstrap from './bootstrap/index.ts';
 import type * as certificates from './certificates/index.ts';
+import type * as volumes from './persistent-volume/index.ts';
 import type * as statefulSets from './statefulset/index.ts';
 
 type Trigger = readonly [Kind, (object: KubeObject) => boolean];
@@ -46,7 +49,25 @@ export const onDemandControllers: readonly Controller[] = [
       yield* start(context);
     },
   },
+  {
+    ...volumeController('persistentvolume-binder-controller', 'persistent-volume-binder'),
+    eventSource: 'persistentvolume-controller',
+  },
+  volumeController('persistentvolumeclaim-protection-controller', 'pvc-protection-controller'),
+  volumeController('persistentvolume-protection-controller', 'pv-protection-controller'),
 ];
+
+function volumeController(name: string, account: keyof typeof volumes.starters): Controller {
+  return {
+    name,
+    account,
+    *start(context) {
+      yield* awaitKindUsed(context.informers, persistentVolumeClaimKind, persistentVolumeKind);
+      const { starters } = yield* loadModule<typeof volumes>('volume-controllers');
+      yield* starters[account](context, name);
+    },
+  };
+}
 
 function csrController(job: keyof typeof certificates.starters): Controller {
   const name = `certificatesigningrequest-${job}-controller`;

@@ -31,6 +31,7 @@ import { released, tagged, type Tags } from './catalogue.ts';
 import type * as extra from './extra/index.ts';
 import { makeAlpine, makeDebian, makeUbuntu } from './distributions.ts';
 import { makeHttpd } from './httpd.ts';
+import { PROVISIONER_IMAGE, provisionerImage } from './lab-provisioner/index.ts';
 import { makeMysql } from './mysql.ts';
 import { makeNginx } from './nginx.ts';
 import { pauseImage } from './pause.ts';
@@ -124,6 +125,7 @@ export const applicationImages: ReadonlyMap<string, Image> = new Map([
   ...tagged('docker.io/polinux/stress', ['latest', '1.0.4'], stressImage),
   ['registry.example.com/storefront:1.4', storefrontImage],
   [CNI_IMAGE, cniImage],
+  [PROVISIONER_IMAGE, provisionerImage],
 ]);
 
 /** What the machines of a lab have from the start: its own web servers run it. */

@@ -47,6 +47,9 @@ export interface Mount {
   readonly at: string;
   /** Where it stands on the machine's disk. */
   readonly from: string;
+  /** Set for NFS: `from` is then a path on this host. */
+  readonly server?: Host;
+  readonly isReadOnly?: boolean;
 }
 
 /**

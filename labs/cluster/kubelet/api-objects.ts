@@ -1,23 +1,30 @@
-import type { Pod } from '../api/index.ts';
+import type { Pod, Volume } from '../api/index.ts';
 import type { Klog } from '../logging/klog.ts';
 import type { RestClient } from '../client/rest/rest.ts';
-import type { Process, Task } from '../kernel/index.ts';
+import { loadModule, type Process, type Task } from '../kernel/index.ts';
+import type { Machine } from '../machine/index.ts';
+import type * as persistent from './volumes/persistent.ts';
 import { Tokens, type TokenSource } from './volumes/tokens.ts';
+import type { Place } from './volumes/volumes.ts';
 import { WatchedObjects, type DataObject } from './volumes/watched-objects.ts';
 
 const ALONE = 'this kubelet has no API server configured';
 
 /**
- * What pods of this machine name of the API: ConfigMaps, Secrets, and tokens of their accounts.
+ * What pods of this machine name of the API: ConfigMaps, Secrets, claims and tokens.
  *
  * Errors: why there is none, as the kubelet says it in an event
  */
 export class ApiObjects {
   readonly #objects: WatchedObjects | undefined;
   readonly #tokens: Tokens | undefined;
+  readonly #client: RestClient | undefined;
+  /** Mounted claims and NFS volumes, by pod UID and volume name. */
+  readonly #places = new Map<string, Map<string, Place>>();
 
   /** Shape: without a client, the kubelet runs alone */
   constructor(process: Process, client: RestClient | undefined, log: Klog) {
+    this.#client = client;
     this.#objects = client && new WatchedObjects(process, client, log);
     this.#tokens = client && new Tokens(process, client, log);
   }
@@ -31,8 +38,24 @@ export class ApiObjects {
     return this.#tokens ? yield* this.#tokens.get(pod, source) : ALONE;
   }
 
-  /** A pod is gone: its tokens are of no use. */
+  /** Mounts a claim or an NFS volume, once for each pod. */
+  *mount(machine: Machine, pod: Pod, volume: Volume): Task<string | undefined> {
+    if (this.placeOf(pod, volume)) return undefined;
+    const { mountPersistent } = yield* loadModule<typeof persistent>('kubelet-volumes');
+    const place = yield* mountPersistent(machine, this.#client, pod, volume);
+    if (typeof place === 'string') return place;
+    const { uid = '' } = pod.metadata;
+    this.#places.set(uid, (this.#places.get(uid) ?? new Map()).set(volume.name, place));
+    return undefined;
+  }
+
+  placeOf({ metadata: { uid = '' } }: Pod, { name }: Volume): Place | undefined {
+    return this.#places.get(uid)?.get(name);
+  }
+
+  /** A pod is gone: its tokens and mounts are of no use. */
   forget(podUid: string): void {
+    this.#places.delete(podUid);
     this.#tokens?.forget(podUid);
   }
 }

@@ -36,7 +36,7 @@ export function* startContainer(
   for (const old of runtime.store.containersOf(pod.metadata.uid!)) {
     if (old.name === spec.name && old.attempt < attempt - 1) runtime.store.removeContainer(old);
   }
-  const volumes = mountsOf(pod, spec);
+  const volumes = mountsOf(machineOf(context.process), context.objects, pod, spec);
   const misfit = (message: string): SyncFault => {
     reasons.set(spec.name, { reason: 'CreateContainerConfigError', message });
     note('Warning', 'Failed', `Error: ${message}`);

@@ -12,7 +12,7 @@ import { networkFaultOf } from './runtime-health.ts';
 import type { ContainerRuntime, PortMapping, Sandbox } from './runtime/index.ts';
 import { startContainer } from './start-container.ts';
 import { latest, shouldRun, syncContainer } from './sync-container.ts';
-import { isFilled, setUpVolumes } from './volumes/volumes.ts';
+import { isFilled, isPersistent, setUpVolumes } from './volumes/volumes.ts';
 
 /** Source: util/goroutinemap/exponentialbackoff */
 const MOUNT_PAUSE_MIN_US = 500 * MILLISECOND;
@@ -53,7 +53,10 @@ export function* syncPod(sync: PodSync): Task<SyncFault[]> {
   const unready = pod.spec.hostNetwork ? undefined : networkFaultOf(runtime);
   if (unready !== undefined) return [failNetwork(sync, unready)];
   let sandbox = runtime.store.readySandboxOf(pod.metadata.uid!);
-  if (sandbox === undefined || pod.spec.volumes?.some(isFilled)) {
+  if (
+    sandbox === undefined ||
+    pod.spec.volumes?.some((one) => isFilled(one) || isPersistent(one))
+  ) {
     const why = yield* setUpVolumes(machineOf(context.process), context.objects, pod);
     if (why !== undefined && sandbox === undefined) return [failMount(sync, why)];
   }

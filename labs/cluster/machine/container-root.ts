@@ -1,6 +1,7 @@
 import { Disk, type Mount, type NetworkNamespace, type Process } from '../kernel/index.ts';
 import { FileSystem } from './files.ts';
 import { findProgram, type FoundProgram } from './find-program.ts';
+import { filesBehind } from './guarded-files.ts';
 import { resolveHostName } from './hosts-file.ts';
 import type { Image } from './image.ts';
 import type { Machine } from './machine.ts';
@@ -55,13 +56,14 @@ export class ContainerRoot implements ContainerSurroundings {
     this.netns = netns;
     this.#whole = within ?? this;
     this.pids = pids ?? new PidNamespace(machine);
-    this.mounts = mounts.map(({ at, from }) => ({ at: resolvePath('/', at), from }));
+    this.mounts = mounts.map((mount) => ({ ...mount, at: resolvePath('/', mount.at) }));
     this.#machine = machine;
     this.#image = image;
     this.#memoryLimit = memoryLimit ?? Infinity;
     const { files } = machine;
     const own = image ? () => (this.#own ??= this.#unpack(image)) : () => files;
-    this.files = new MountedFiles(own, files, this.mounts, (path) => this.#seeThrough(path));
+    const behind = (mount: Mount): Files => filesBehind(machine, mount);
+    this.files = new MountedFiles(own, behind, this.mounts, (path) => this.#seeThrough(path));
   }
 
   get processes(): ReadonlyMap<number, Process> {
@@ -134,7 +136,7 @@ export class ContainerRoot implements ContainerSurroundings {
 
   /** Lays out the image's files, and what volumes are mounted over. */
   #unpack({ files, programs }: Image): FileSystem {
-    const { files: outside, kernel } = this.#machine;
+    const { kernel } = this.#machine;
     let isThere = false;
     // An image is older than whoever runs it.
     const clock = {
@@ -151,9 +153,9 @@ export class ContainerRoot implements ContainerSurroundings {
     put('/etc/hostname', `${this.name}\n`, 0o644);
     for (const path of programs.keys()) put(path, '\u007fELF\n', 0o755);
     for (const [path, text] of Object.entries(files)) put(path, text, 0o644);
-    for (const { at, from } of this.mounts) {
-      if (outside.isFile(from)) put(at, '', 0o644);
-      else own.makeDirectory(at, true);
+    for (const mount of this.mounts) {
+      if (filesBehind(this.#machine, mount).isFile(mount.from)) put(mount.at, '', 0o644);
+      else own.makeDirectory(mount.at, true);
     }
     isThere = true;
     return own;

@@ -12,7 +12,7 @@ import { baseName, parentPath } from './path.ts';
 
 /** Linux's own names, for the programs to put into words. */
 export type FileError =
-  'ENOENT' | 'ENOTDIR' | 'EISDIR' | 'EEXIST' | 'ENOTEMPTY' | 'EBUSY' | 'ENOSPC' | 'EIO';
+  'ENOENT' | 'ENOTDIR' | 'EISDIR' | 'EEXIST' | 'ENOTEMPTY' | 'EBUSY' | 'ENOSPC' | 'EIO' | 'EROFS';
 
 /** What `strerror` says for each: `cat: x: No such file or directory`. */
 export const fileErrorTexts: Record<FileError, string> = {
@@ -24,6 +24,7 @@ export const fileErrorTexts: Record<FileError, string> = {
   EBUSY: 'Device or resource busy',
   ENOSPC: 'No space left on device',
   EIO: 'Input/output error',
+  EROFS: 'Read-only file system',
 };
 
 export interface FileStatus {

@@ -8,6 +8,7 @@ export {
   type FileStatus,
 } from './files.ts';
 export type { FoundProgram, ProgramTable } from './find-program.ts';
+export { canReach, filesBehind } from './guarded-files.ts';
 export type { Image } from './image.ts';
 export { findInterpreter, interpreterWords } from './interpreter.ts';
 export { Job, type JobResult } from './job.ts';

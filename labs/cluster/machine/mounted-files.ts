@@ -10,26 +10,26 @@ export type SeeThrough = (path: string) => [files: Files, place: string] | undef
 /**
  * A tree of files in which other trees are mounted: what a container sees.
  *
- * Shape:   paths as the container knows them; the mounts lead to files of its machine
+ * Shape:   paths as the container knows them; the mounts lead to files of its machine or an NFS server
  * Keeps:   the deepest mount holds for a path
  * Differs: a folder cannot be moved out of its tree
  */
 export class MountedFiles implements Files {
   readonly #own: () => Files;
-  readonly #machine: Files;
+  readonly #behind: (mount: Mount) => Files;
   readonly #mounts: readonly Mount[];
   readonly #seeThrough: SeeThrough;
 
   /** `own` is asked for when the first path is that no mount holds. */
   constructor(
     own: () => Files,
-    machine: Files,
+    behind: (mount: Mount) => Files,
     mounts: readonly Mount[],
     seeThrough: SeeThrough = () => undefined,
   ) {
     this.#own = own;
     this.#seeThrough = seeThrough;
-    this.#machine = machine;
+    this.#behind = behind;
     this.#mounts = [...mounts].sort((a, b) => b.at.length - a.at.length);
   }
 
@@ -91,7 +91,7 @@ export class MountedFiles implements Files {
     const prefix = path === '/' ? path : `${path}/`;
     // A mount of a socket or a deleted file has nothing to stat, so it can't be listed.
     const isDangling = (name: string): boolean =>
-      this.#mounts.some(({ at, from }) => at === prefix + name && !this.#machine.stat(from));
+      this.#mounts.some((one) => one.at === prefix + name && !this.#behind(one).stat(one.from));
     return files.list(place)?.filter((name) => !isDangling(name));
   }
 
@@ -138,7 +138,7 @@ export class MountedFiles implements Files {
   #find(path: string): [files: Files, place: string] {
     const mount = this.#mounts.find((one) => isBelow(path, one.at));
     if (mount === undefined) return this.#seeThrough(path) ?? [this.#own(), path];
-    return [this.#machine, placeBelow(mount, path)];
+    return [this.#behind(mount), placeBelow(mount, path)];
   }
 }
 

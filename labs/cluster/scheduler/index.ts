@@ -17,7 +17,7 @@
  *     snapshot.ts         the cluster as it will be when all that was decided has happened
  *     preemption.ts       where less important pods would have to make room
  *
- * Not simulated: volumes, devices, extenders, gang scheduling and plugin settings in `--config`.
+ * Not simulated: devices, extenders, gang scheduling and plugin settings in `--config`.
  *
  * Source: Kubernetes v1.36 pkg/scheduler, cmd/kube-scheduler
  */

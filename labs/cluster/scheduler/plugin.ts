@@ -1,9 +1,16 @@
 import type { Pod } from '../api/index.ts';
+import type { Task } from '../kernel/index.ts';
 import type { NodeInfo } from './node-info.ts';
 
 /** A change in the cluster that may make an unschedulable pod schedulable. */
 export type ClusterEvent =
-  'node-added' | 'node-changed' | 'node-deleted' | 'pod-assigned' | 'pod-changed' | 'pod-deleted';
+  | 'node-added'
+  | 'node-changed'
+  | 'node-deleted'
+  | 'pod-assigned'
+  | 'pod-changed'
+  | 'pod-deleted'
+  | 'storage-changed';
 
 /** The input of one scheduling attempt. */
 export interface Cycle {
@@ -13,6 +20,18 @@ export interface Cycle {
   readonly siblings: Readonly<Record<string, string>> | undefined;
   /** Pending pods that have preempted others, by the name of their nominated node. */
   readonly nominated?: ReadonlyMap<string, readonly Pod[]>;
+  /** Set for a pod that uses claims. */
+  readonly volumes?: Volumes | undefined;
+}
+
+/** The scheduler's view of claims, volumes and classes. See volumes/index.ts. */
+export interface Volumes {
+  /** Why the pod's claims rule out every node. */
+  preFilter(pod: Pod): string | undefined;
+  checkExclusive(cycle: Cycle): Refusal | undefined;
+  filter(pod: Pod, node: NodeInfo): Refusal | undefined;
+  /** Holds the volumes at once. The task then gets the claims bound, or returns why it couldn't. */
+  reserve(pod: Pod, node: NodeInfo, isGone: () => boolean): Task<string | undefined>;
 }
 
 /** Why a pod can't run on a node. */

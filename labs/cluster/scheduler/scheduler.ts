@@ -1,4 +1,5 @@
 import {
+  claimNamesOf,
   isSame,
   nodeKind,
   podDisruptionBudgetKind,
@@ -16,17 +17,25 @@ import { controllerOf } from '../client/pod-control/index.ts';
 import { decodeResponse, failureText, isFailure, resourcePath } from '../client/rest/resource.ts';
 import { RestError, type RestClient } from '../client/rest/rest.ts';
 import { allSynced } from '../client/informer/shared-informers.ts';
-import { MILLISECOND, SECOND, sleep, type Process, type Task } from '../kernel/index.ts';
+import {
+  loadModule,
+  MILLISECOND,
+  SECOND,
+  sleep,
+  type Process,
+  type Task,
+} from '../kernel/index.ts';
 import { decide, type Rejection } from './framework.ts';
 import { describeMisfit } from './misfit.ts';
 import { Nominations } from './nominations.ts';
-import { priorityOf, type Cycle } from './plugin.ts';
+import { priorityOf, type Cycle, type Volumes } from './plugin.ts';
 import { plugins } from './plugins/index.ts';
 import { findVictims, type Preemption } from './preemption.ts';
 import { SchedulingQueue, type QueuedPod } from './queue.ts';
 import { Reporter } from './reporter.ts';
 import { affectsScheduling, shouldRequeue, type Change } from './requeue.ts';
 import { Snapshot } from './snapshot.ts';
+import type * as volumeBinding from './volumes/index.ts';
 
 export const SCHEDULER_NAME = 'default-scheduler';
 /** What one decision takes. */
@@ -35,6 +44,8 @@ const CYCLE_US = MILLISECOND;
 const FLUSH_US = 30 * SECOND;
 /** Source: plugins/dynamicresources `PostFilter`, which speaks first */
 const NO_CLAIMS = 'no new claims to deallocate';
+/** What that plugin says instead if another plugin's `PreFilter` has rejected the pod. */
+const NO_STATE = 'not found';
 
 /**
  * Finds a node for each pod that has none: one pod at a time, on a picture of the cluster that
@@ -55,6 +66,7 @@ export class Scheduler {
   readonly #snapshot = new Snapshot();
   readonly #nominations = new Nominations();
   readonly #queue: SchedulingQueue;
+  #volumes: Volumes | undefined;
 
   constructor(
     process: Process,
@@ -96,8 +108,15 @@ export class Scheduler {
     for (;;) {
       const queued = yield* this.#queue.next();
       yield* sleep(CYCLE_US);
+      if (claimNamesOf(queued.pod).length > 0) this.#volumes ??= yield* this.#watchVolumes();
       yield* this.#schedule(queued);
     }
+  }
+
+  *#watchVolumes(): Task<Volumes> {
+    const { watchVolumes } = yield* loadModule<typeof volumeBinding>('scheduler-volumes');
+    const onChange = (): void => this.#requeue({ event: 'storage-changed' });
+    return yield* watchVolumes(this.#process, this.#client, this.#log, onChange);
   }
 
   *#remember(forgottenUs: number): Task<never> {
@@ -158,7 +177,9 @@ export class Scheduler {
     const set = owner && this.#replicaSets.lister.get(owner.name, pod.metadata.namespace);
     const siblings =
       owner?.kind === 'StatefulSet' ? sharedLabels(pod) : set?.spec.selector?.matchLabels;
-    return { pod, nodes: this.#snapshot.nodes, siblings, nominated: this.#nominations.byNode };
+    const volumes = claimNamesOf(pod).length > 0 ? this.#volumes : undefined;
+    const nominated = this.#nominations.byNode;
+    return { pod, nodes: this.#snapshot.nodes, siblings, nominated, volumes };
   }
 
   *#schedule(popped: QueuedPod): Task<void> {
@@ -174,19 +195,28 @@ export class Scheduler {
       yield* this.#reporter.fail(pod, 'Unschedulable', 'no nodes available to schedule pods', '');
       return;
     }
+    const obstacle = cycle.volumes?.preFilter(pod);
+    if (obstacle !== undefined) {
+      this.#nominate(pod, '');
+      this.#queue.refuse(queued, new Set(['VolumeBinding']));
+      const message = `0/${cycle.nodes.length} nodes are available: ${obstacle}. ${NO_STATE}`;
+      return yield* this.#reporter.fail(pod, 'Unschedulable', message, '');
+    }
     const nominated = this.#nominations.nodeOf(pod);
     const { best, rejections } = decide(cycle, nominated);
     if (best.length === 0) return yield* this.#handleUnschedulable(queued, cycle, rejections);
     const { kernel, random } = this.#process;
     const isOnlyChoice = cycle.nodes.length - rejections.size === 1;
-    const { name: nodeName } = isOnlyChoice
+    const node = isOnlyChoice
       ? best[0]!
       : kernel.keyed.of(`node/${pod.metadata.uid}`, random).pick(best);
+    const { name: nodeName } = node;
     const assumed = { ...pod, spec: { ...pod.spec, nodeName } };
     this.#snapshot.setPod(assumed);
     if (nodeName === nominated) this.#nominations.set(pod, '');
     else this.#nominate(pod, '');
-    this.#process.go(this.#bind(queued, assumed));
+    const preBind = cycle.volumes?.reserve(pod, node, () => !this.#latest(pod));
+    this.#process.go(this.#bind(queued, assumed, preBind));
   }
 
   *#handleUnschedulable(
@@ -226,7 +256,9 @@ export class Scheduler {
   }
 
   /** Tells the API server. Source: plugins/defaultbinder */
-  *#bind(queued: QueuedPod, assumed: Pod): Task<void> {
+  *#bind(queued: QueuedPod, assumed: Pod, preBind?: Task<string | undefined>): Task<void> {
+    const why = preBind && (yield* preBind);
+    if (why !== undefined) return yield* this.#handleBindError(queued, assumed, why);
     const { name = '', namespace = '', uid = '' } = assumed.metadata;
     const { nodeName = '' } = assumed.spec;
     const target = { kind: 'Node', name: nodeName };
@@ -239,8 +271,13 @@ export class Scheduler {
       this.#reporter.record(assumed, 'Normal', 'Scheduled', message);
       return;
     }
-    this.#snapshot.deletePod(assumed);
     const err = `running Bind plugin "DefaultBinder": ${failureText(result)}`;
+    yield* this.#handleBindError(queued, assumed, err);
+  }
+
+  *#handleBindError(queued: QueuedPod, assumed: Pod, err: string): Task<void> {
+    const { name, namespace } = assumed.metadata;
+    this.#snapshot.deletePod(assumed);
     this.#log.error('schedule_one.go:1094', 'Error scheduling pod; retrying', err, {
       pod: `${namespace}/${name}`,
     });

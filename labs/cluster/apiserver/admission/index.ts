@@ -31,6 +31,7 @@ import { podSecurity } from './pod-security/index.ts';
 import { priority } from './priority.ts';
 import { limitRangerBounds, limitRangerDefaults, resourceQuota } from './quota/index.ts';
 import { serviceAccount } from './service-account.ts';
+import { claimResize, storagePlugins } from './storage.ts';
 import { storageLimit } from './storage-limit.ts';
 
 export type { Admission, Surroundings } from './plugin.ts';
@@ -44,6 +45,7 @@ const mutating = [
   alwaysPullImages,
   priority,
   defaultTolerationSeconds,
+  ...storagePlugins,
 ];
 /** Checks that aren't plugins upstream, so no flag disables them. */
 const builtIn = [escalation, podLimit, storageLimit, csrRequester];
@@ -53,6 +55,7 @@ const phases = {
   afterValidation: [
     limitRangerBounds,
     podSecurity,
+    claimResize,
     certificateApproval,
     certificateSigning,
     certificateSubjectRestriction,

@@ -5,16 +5,17 @@ const simulatedByDefault = [
   ...['DefaultTolerationSeconds', 'CertificateApproval', 'CertificateSigning'],
   'CertificateSubjectRestriction',
   ...['LimitRanger', 'ResourceQuota'],
+  ...['DefaultStorageClass', 'StorageObjectInUseProtection', 'PersistentVolumeClaimResize'],
 ];
 const simulated = [...simulatedByDefault, 'AlwaysPullImages', 'NodeRestriction'];
 const notSimulated = `AlwaysAdmit AlwaysDeny ClusterTrustBundleAttest DefaultIngressClass
-  DefaultStorageClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
+  DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
   ImagePolicyWebhook JobValidation LimitPodHardAntiAffinityTopology
   MutatingAdmissionPolicy MutatingAdmissionWebhook
   NamespaceAutoProvision NamespaceExists NodeDeclaredFeatureValidator
-  OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize PodGroupProtection
+  OwnerReferencesPermissionEnforcement PodGroupProtection
   PodGroupWorkloadExists PodNodeSelector PodResizeValidator PodTolerationRestriction
-  PodTopologyLabels RuntimeClass StorageObjectInUseProtection TaintNodesByCondition
+  PodTopologyLabels RuntimeClass TaintNodesByCondition
   ValidatingAdmissionPolicy ValidatingAdmissionWebhook`.split(/\s+/);
 
 export interface PluginSelection {

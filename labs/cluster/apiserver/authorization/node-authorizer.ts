@@ -1,4 +1,10 @@
-import { podKind, type Pod, type PolicyRule } from '../../api/index.ts';
+import {
+  persistentVolumeClaimKind,
+  podKind,
+  type PersistentVolumeClaim,
+  type Pod,
+  type PolicyRule,
+} from '../../api/index.ts';
 import type { User } from '../pipeline/request.ts';
 import { storageKey } from '../storage/storage.ts';
 import { ALLOWED, undecided, valueOf, type Attributes, type Decision } from './attributes.ts';
@@ -58,6 +64,8 @@ export class NodeAuthorizer {
     'secrets.': (node, asked) => this.#judgeRead(node, asked),
     'configmaps.': (node, asked) => this.#judgeRead(node, asked),
     'serviceaccounts.': (node, asked) => this.#judgeAccount(node, asked),
+    'persistentvolumeclaims.': (node, asked) => this.#judgeGet(node, asked),
+    'persistentvolumes.': (node, asked) => this.#judgeGet(node, asked),
     'pods.': (node, asked) => this.#judgePod(node, asked),
     'nodes.': judgeNode,
     'leases.coordination.k8s.io': judgeLease,
@@ -69,6 +77,12 @@ export class NodeAuthorizer {
     }
     if (asked.subresource !== '') return no('cannot read subresource');
     if (asked.namespace === '') return no('can only read namespaced object of this type');
+    return this.#judgeRelated(node, asked);
+  }
+
+  #judgeGet(node: string, asked: Attributes): Decision {
+    if (asked.verb !== 'get') return no('can only get individual resources of this type');
+    if (asked.subresource !== '') return no('cannot get subresource');
     return this.#judgeRelated(node, asked);
   }
 
@@ -104,7 +118,11 @@ export class NodeAuthorizer {
   }
 
   /** True for a pod on the node, and for what one of those uses. */
-  #isRelated(node: string, { name, namespace, resource }: Attributes): boolean {
+  #isRelated(
+    node: string,
+    { name, namespace, resource }: Pick<Attributes, 'name' | 'namespace' | 'resource'>,
+  ): boolean {
+    if (resource === 'persistentvolumes') return this.#usesVolume(node, name);
     const pods = this.#cacheOf(podKind);
     if (resource === 'pods') {
       const pod = pods.get(storageKey(podKind, namespace, name))?.object;
@@ -115,6 +133,23 @@ export class NodeAuthorizer {
       if (pod.spec.nodeName === node && uses(pod, resource, name)) return true;
     }
     return false;
+  }
+
+  /** Goes by the claim, whose cache the kubelet's previous request has started on this server. */
+  #usesVolume(node: string, volumeName: string): boolean {
+    return this.#cacheOf(persistentVolumeClaimKind)
+      .list('')
+      .some(({ object }) => {
+        const {
+          metadata: { name = '', namespace = '' },
+          spec,
+          status,
+        } = object as PersistentVolumeClaim;
+        const isBound = spec.volumeName === volumeName && status?.phase === 'Bound';
+        return (
+          isBound && this.#isRelated(node, { name, namespace, resource: 'persistentvolumeclaims' })
+        );
+      });
   }
 }
 

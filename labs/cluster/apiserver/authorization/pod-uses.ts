@@ -1,4 +1,4 @@
-import type { Pod } from '../../api/index.ts';
+import { claimNamesOf, type Pod } from '../../api/index.ts';
 
 const MIRROR = 'kubernetes.io/config.mirror';
 
@@ -17,6 +17,7 @@ export function uses(pod: Pod, resource: string, name: string): boolean {
   const { metadata, spec } = pod;
   if (metadata.annotations?.[MIRROR] !== undefined) return false;
   if (resource === 'serviceaccounts') return spec.serviceAccountName === name;
+  if (resource === 'persistentvolumeclaims') return claimNamesOf(pod).includes(name);
   const isSecret = resource === 'secrets';
   const isNamed = (one: Reference | undefined): boolean =>
     one !== undefined && (one.name === name || one.secretName === name);

@@ -27,10 +27,17 @@ export const ignoredFields: Readonly<Record<string, string>> = {
   EnvVarSource: 'fileKeyRef',
   Lifecycle: 'stopSignal',
   HTTPGetAction: 'httpHeaders',
-  VolumeMount: 'readOnly recursiveReadOnly=Disabled mountPropagation=None subPathExpr',
+  VolumeMount: 'recursiveReadOnly=Disabled mountPropagation=None subPathExpr',
   Volume: `awsElasticBlockStore azureDisk azureFile cephfs cinder csi ephemeral fc flexVolume
-    flocker gcePersistentDisk gitRepo glusterfs image iscsi nfs persistentVolumeClaim
+    flocker gcePersistentDisk gitRepo glusterfs image iscsi
     photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume`,
+  PersistentVolumeSpec: `awsElasticBlockStore azureDisk azureFile cephfs cinder csi fc flexVolume
+    flocker gcePersistentDisk glusterfs iscsi photonPersistentDisk portworxVolume quobyte rbd
+    scaleIO storageos vsphereVolume mountOptions volumeAttributesClassName volumeMode=Filesystem
+    persistentVolumeReclaimPolicy=Retain|Delete`,
+  PersistentVolumeClaimSpec:
+    'dataSource dataSourceRef volumeAttributesClassName volumeMode=Filesystem',
+  StorageClass: 'allowVolumeExpansion mountOptions',
   EmptyDirVolumeSource: 'medium sizeLimit',
   ConfigMapVolumeSource: 'defaultMode=420',
   SecretVolumeSource: 'defaultMode=420',

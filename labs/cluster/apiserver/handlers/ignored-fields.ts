@@ -1,8 +1,6 @@
 import { isFields, isSame, shapeOf, type KubeObject } from '../../api/index.ts';
 import { ignoredFields, ignoredKeys } from './ignored-field-table.ts';
 
-const TOKEN_MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
-
 /** Maps `Type.field` to the values that need no warning, if the table gives any. */
 const harmlessValues: ReadonlyMap<string, string | undefined> = new Map(
   Object.entries(ignoredFields).flatMap(([type, fields]) =>
@@ -36,8 +34,7 @@ function findIgnored(type: string, value: unknown, path: string): Setting[] {
   if (path.endsWith('.limits') && 'ephemeral-storage' in value) {
     return [[`${path}[ephemeral-storage]`, value['ephemeral-storage']]];
   }
-  // Admission adds the token mount to nearly every pod, so its settings aren't the author's.
-  if (shape.is !== 'struct' || value['mountPath'] === TOKEN_MOUNT_PATH) return [];
+  if (shape.is !== 'struct') return [];
   return Object.entries(value).flatMap(([field, inner]): Setting[] => {
     const at = path === '' ? field : `${path}.${field}`;
     if (at === 'status') return [];

@@ -64,10 +64,13 @@ export function serveNode(
   if (listener === 'EADDRINUSE') return `listen tcp 0.0.0.0:${port}: bind: address already in use`;
   const certificate = selfSigned(process, nodeName, process.random.fork('server certificate'));
   const access = new Access(context, client);
-  const find = (namespace: string, name: string): PodWorker | undefined =>
-    workers.all.findLast(({ pod: { metadata } }) => {
+  const find = (namespace: string, name: string): PodWorker | undefined => {
+    const named = workers.all.filter(({ pod: { metadata } }) => {
       return metadata.namespace === namespace && metadata.name === name;
     });
+    // After a restart, the worker that cleans up an earlier pod of this name comes last.
+    return named.findLast(({ isEnding }) => !isEnding) ?? named.at(-1);
+  };
   serveHttps(process, listener, certificate, function* (stream) {
     const refusal = yield* access.judge(stream);
     if (refusal) return answerText(stream, refusal.status, refusal.text);

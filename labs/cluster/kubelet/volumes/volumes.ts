@@ -9,16 +9,20 @@
  *       payload.ts ── what ConfigMaps, Secrets and the pod itself put into files
  *         watched-objects.ts ── those ConfigMaps and Secrets, as the API has them now
  *         tokens.ts ── by which pods prove who they are
+ *       persistent.ts ── claims and NFS
  *
- * What it leaves out: storage from elsewhere, sizes, owners and modes of files.
+ * What it leaves out: CSI and block volumes, sizes, owners and modes of files.
  *
  * Source: Kubernetes v1.36 pkg/volume
  */
 import type { Container as ContainerSpec, Pod, Volume } from '../../api/index.ts';
 import type { Mount, Task } from '../../kernel/index.ts';
-import { parentPath, type Machine } from '../../machine/index.ts';
+import { filesBehind, parentPath, resolvePath, type Machine } from '../../machine/index.ts';
 import type { ApiObjects } from '../api-objects.ts';
 import { payloadOf, type Source } from './payload.ts';
+
+/** Where a volume's data is. */
+export type Place = Omit<Mount, 'at'>;
 
 /**
  * Makes a pod's volumes ready on its machine: a `hostPath` is what it names, an `emptyDir` a folder
@@ -28,7 +32,7 @@ import { payloadOf, type Source } from './payload.ts';
  * Errors:  the event's words for the first volume that cannot be had
  * Source:  pkg/volume/hostpath/host_path.go `checkTypeInternal`; containerd makes a missing folder
  *          where the type is left out
- * Differs: no volumes that need storage; files are written one by one
+ * Differs: files are written one by one
  */
 export function* setUpVolumes(
   machine: Machine,
@@ -36,12 +40,21 @@ export function* setUpVolumes(
   pod: Pod,
 ): Task<string | undefined> {
   for (const volume of pod.spec.volumes ?? []) {
+    if (isPersistent(volume)) {
+      const failure = yield* objects.mount(machine, pod, volume);
+      if (failure !== undefined) return failure;
+      continue;
+    }
     const why = isFilled(volume)
       ? yield* fill(machine, objects, pod, volume)
       : setUp(machine, pod, volume);
     if (why !== undefined) return `MountVolume.SetUp failed for volume "${volume.name}" : ${why}`;
   }
   return undefined;
+}
+
+export function isPersistent({ nfs, persistentVolumeClaim }: Volume): boolean {
+  return Boolean(nfs ?? persistentVolumeClaim);
 }
 
 /** True for a volume whose files come from the API. */
@@ -72,7 +85,7 @@ function* fill(
   return undefined;
 }
 
-function setUp({ files, sockets }: Machine, pod: Pod, volume: Volume): string | undefined {
+export function setUp({ files, sockets }: Machine, pod: Pod, volume: Volume): string | undefined {
   const path = pathOf(pod, volume);
   if (path === undefined) {
     const kind = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
@@ -129,15 +142,28 @@ export function podFolder({ metadata }: Pod): string {
  *
  * Source: pkg/kubelet/kubelet_pods.go `makeMounts`
  */
-export function mountsOf(pod: Pod, { name, volumeMounts = [] }: ContainerSpec): Mount[] | string {
+export function mountsOf(
+  machine: Machine,
+  objects: ApiObjects,
+  pod: Pod,
+  { name, volumeMounts = [] }: ContainerSpec,
+): Mount[] | string {
   const mounts: Mount[] = [];
-  for (const { mountPath, name: wanted, subPath } of volumeMounts) {
+  for (const { mountPath, name: wanted, readOnly, subPath } of volumeMounts) {
     const volume = pod.spec.volumes?.find((one) => one.name === wanted);
-    const from = volume && pathOf(pod, volume);
-    if (from === undefined) {
+    const place =
+      volume &&
+      (isPersistent(volume) ? objects.placeOf(pod, volume) : { from: pathOf(pod, volume) });
+    if (!volume || place?.from === undefined) {
       return `cannot find volume "${wanted}" to mount into container "${name}"`;
     }
-    mounts.push({ at: mountPath, from: subPath ? `${from}/${subPath}` : from });
+    const from = subPath ? resolvePath(place.from, subPath) : place.from;
+    const mount = { ...place, at: mountPath, from };
+    if (subPath && !isFilled(volume)) {
+      // It fails harmlessly if a file is already there.
+      filesBehind(machine, { ...mount, isReadOnly: false }).makeDirectory(from, true);
+    }
+    mounts.push(readOnly ? { ...mount, isReadOnly: true } : mount);
   }
   return mounts;
 }

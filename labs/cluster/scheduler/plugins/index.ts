@@ -3,7 +3,7 @@
  * are left, and says which news might change its mind. The order is that in which they are asked;
  * the first that refuses a node is the one that is heard of.
  *
- * Left out: volumes, images that are there already, and claims for devices.
+ * Left out: images that are there already, and claims for devices.
  *
  * Source: pkg/scheduler/apis/config/v1/default_plugins.go
  */
@@ -14,6 +14,7 @@ import { podAffinity } from './pod-affinity.ts';
 import { balancedAllocation, nodeResourcesFit } from './resources.ts';
 import { nodeUnschedulable, taintToleration } from './taints.ts';
 import { topologySpread } from './topology-spread.ts';
+import { volumeBinding, volumeRestrictions } from './volumes.ts';
 
 export const plugins: readonly Plugin[] = [
   nodeUnschedulable,
@@ -21,6 +22,8 @@ export const plugins: readonly Plugin[] = [
   nodeAffinity,
   nodePorts,
   nodeResourcesFit,
+  volumeRestrictions,
+  volumeBinding,
   topologySpread,
   podAffinity,
   balancedAllocation,

@@ -24,6 +24,8 @@ import type {
   LimitRange,
   Namespace,
   Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
   Pod,
   PodDisruptionBudget,
   PriorityClass,
@@ -56,6 +58,7 @@ import { describeBudget, describePriorityClass } from './policy.ts';
 import { describeLimitRange, describeQuota } from './quota.ts';
 import { describeService } from './service.ts';
 import { describeStatefulSet } from './stateful-set.ts';
+import { describeClaim, describePersistentVolume, describeStorageClass } from './storage.ts';
 import type { View } from './view.ts';
 import { describeDaemonSet, describeDeployment, describeReplicaSet } from './workload.ts';
 
@@ -160,6 +163,12 @@ function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
       return yield* describePriorityClass(view, object as PriorityClass);
     case 'certificates.k8s.io/v1/CertificateSigningRequest':
       return yield* describeCsr(view, object);
+    case 'v1/PersistentVolume':
+      return yield* describePersistentVolume(view, object as PersistentVolume);
+    case 'v1/PersistentVolumeClaim':
+      return yield* describeClaim(view, object as PersistentVolumeClaim);
+    case 'storage.k8s.io/v1/StorageClass':
+      return yield* describeStorageClass(view, object);
     case 'v1/Namespace':
       return yield* describeNamespace(view, object as Namespace);
     case 'v1/ResourceQuota':

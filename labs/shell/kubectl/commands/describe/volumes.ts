@@ -1,4 +1,4 @@
-import type { Volume } from '../../../../cluster/api/index.ts';
+import type { PersistentVolume, Volume } from '../../../../cluster/api/index.ts';
 import type { Page } from './page.ts';
 
 /** What a volume may be filled with, as far as it is told. */
@@ -22,7 +22,7 @@ interface FieldFile {
 
 /**
  * Source:  kubectl pkg/describe/describe.go `describeVolumes`
- * Differs: volumes that need storage are not told
+ * Differs: sources that the lab can't mount, except CSI, are shown as unknown
  */
 export function describeVolumes(page: Page, volumes: readonly Volume[], isTemplate = false): void {
   const level = isTemplate ? 1 : 0;
@@ -37,12 +37,42 @@ export function describeVolumes(page: Page, volumes: readonly Volume[], isTempla
   }
 }
 
-function describeVolume(page: Page, { hostPath, ...volume }: Volume): void {
-  const { configMap, downwardAPI, emptyDir, projected, secret } = volume as Source;
+/** Describes the sources that a PersistentVolume can have. Returns false for any other. */
+export function describeStorage(
+  page: Page,
+  { csi, hostPath, local, nfs }: PersistentVolume['spec'],
+): boolean {
   if (hostPath) {
     page.line(2, 'Type:', 'HostPath (bare host directory volume)');
     page.line(2, 'Path:', hostPath.path);
     page.line(2, 'HostPathType:', hostPath.type ?? '<none>');
+  } else if (local) {
+    page.line(2, 'Type:', 'LocalVolume (a persistent volume backed by local storage on a node)');
+    page.line(2, 'Path:', local.path);
+  } else if (nfs) {
+    page.line(2, 'Type:', 'NFS (an NFS mount that lasts the lifetime of a pod)');
+    page.line(2, 'Server:', nfs.server);
+    page.line(2, 'Path:', nfs.path);
+    page.line(2, 'ReadOnly:', nfs.readOnly ?? false);
+  } else if (csi) {
+    page.line(2, 'Type:', 'CSI (a Container Storage Interface (CSI) volume source)');
+    page.line(2, 'Driver:', csi.driver);
+    page.line(2, 'FSType:', csi.fsType);
+    if (csi.volumeHandle) page.line(2, 'VolumeHandle:', csi.volumeHandle);
+    page.line(2, 'ReadOnly:', csi.readOnly ?? false);
+  } else return false;
+  return true;
+}
+
+function describeVolume(page: Page, volume: Volume): void {
+  if (describeStorage(page, volume)) return;
+  const { configMap, downwardAPI, emptyDir, projected, secret } = volume as Source;
+  const { persistentVolumeClaim: claim } = volume;
+  if (claim) {
+    const what = 'a reference to a PersistentVolumeClaim in the same namespace';
+    page.line(2, 'Type:', `PersistentVolumeClaim (${what})`);
+    page.line(2, 'ClaimName:', claim.claimName);
+    page.line(2, 'ReadOnly:', claim.readOnly ?? false);
   } else if (emptyDir) {
     page.line(2, 'Type:', "EmptyDir (a temporary directory that shares a pod's lifetime)");
     page.line(2, 'Medium:', emptyDir.medium ?? '');

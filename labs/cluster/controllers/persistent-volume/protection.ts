@@ -1,0 +1,48 @@
+import {
+  claimNamesOf,
+  persistentVolumeClaimKind,
+  persistentVolumeKind,
+  podKind,
+  type KubeObject,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+} from '../../api/index.ts';
+import { CLAIM_PROTECTION, VOLUME_PROTECTION } from '../../api/volume-binding.ts';
+import { demand, on, watch, type ReconcileContext } from '../../client/controller/index.ts';
+import type { Reconciler } from '../../client/controller/reconciler.ts';
+import { ResourceClient } from '../../client/rest/resource.ts';
+import type { Task } from '../../kernel/index.ts';
+
+/** A pod without a node doesn't hold a claim: the scheduler refuses one that is being deleted. */
+export const claimProtection: Omit<Reconciler<PersistentVolumeClaim>, 'name'> = {
+  for: persistentVolumeClaimKind,
+  watches: [
+    watch(
+      podKind,
+      (pod) => claimNamesOf(pod).map((name) => `${pod.metadata.namespace}/${name}`),
+      on('delete'),
+    ),
+  ],
+  reconcile({ metadata: { name = '', namespace } }, context) {
+    const pods = context.informers.of(podKind).lister.list(namespace);
+    const isInUse = pods.some((pod) => pod.spec.nodeName && claimNamesOf(pod).includes(name));
+    return protect(context, CLAIM_PROTECTION, isInUse);
+  },
+};
+
+export const volumeProtection: Omit<Reconciler<PersistentVolume>, 'name'> = {
+  for: persistentVolumeKind,
+  reconcile: ({ status }, context) =>
+    protect(context, VOLUME_PROTECTION, status?.phase === 'Bound'),
+};
+
+/** Admission normally adds the finalizer. It's put back here if that's off or a user removed it. */
+function* protect(context: ReconcileContext, finalizer: string, isInUse: boolean): Task<void> {
+  const { client, kind, object } = context;
+  const { deletionTimestamp, finalizers: old = [], namespace } = object.metadata;
+  const isProtected = old.includes(finalizer);
+  if (deletionTimestamp ? isInUse || !isProtected : isProtected) return;
+  const finalizers = isProtected ? old.filter((one) => one !== finalizer) : [...old, finalizer];
+  const updated: KubeObject = { ...object, metadata: { ...object.metadata, finalizers } };
+  demand(yield* new ResourceClient(client, kind, namespace).update(updated));
+}
