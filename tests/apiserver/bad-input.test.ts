@@ -74,8 +74,11 @@ test('whatever is sent gets an answer, and what is refused leaves nothing behind
   let runs = 0;
   fc.assert(
     fc.property(changes, ({ body: text, patch, path, valid }) => {
-      const name = `x${runs++}`;
-      const named = (json: string): string => json.replace('"name":"x"', `"name":"${name}"`);
+      const id = `x${runs++}`;
+      // A CustomResourceDefinition must be named after its plural.
+      const named = (json: string): string =>
+        json.replace('"name":"x"', `"name":"${id}"`).replaceAll('crontabs', id);
+      const { name } = (JSON.parse(named(JSON.stringify(valid))) as KubeObject).metadata;
       const created = ask('POST', path, { body: named(text) });
       const own = `${path}/${name}`;
       if (created.code !== 201 || created.said.metadata?.name !== name) {

@@ -1,6 +1,7 @@
 /* One cluster for the whole file, with a namespace for each test. */
 import { beforeAll, expect, test } from 'vitest';
 import { openObserved, type ObservedLab } from '../topology/observed-lab.ts';
+import { cronTab, definition } from './custom-resources.ts';
 
 let lab: ObservedLab;
 
@@ -136,6 +137,17 @@ test('storage and node ports are charged, and a failed request is refunded', () 
   expect(used()).toMatchObject({ secrets: '2' });
   for (let minutes = 0; minutes < 5; minutes++) sh('sleep 60');
   expect(used()).toMatchObject({ secrets: '1' });
+});
+
+test('a quota counts a custom resource that is defined after it', () => {
+  enter('custom', '--hard=count/crontabs.example.com=1');
+  const apply = (object: object): string =>
+    sh(`echo '${JSON.stringify(object)}' | kubectl apply -f -; sleep 2`);
+  apply(definition('CronTab'));
+  expect(apply(cronTab('one'))).toContain('one created');
+  expect(apply(cronTab('two'))).toContain('exceeded quota: q, requested: count/crontabs.example');
+  sh('kubectl delete crontab one');
+  expect(used()).toEqual({ 'count/crontabs.example.com': '0' });
 });
 
 test.each([

@@ -1,7 +1,10 @@
 import {
+  crdKind,
   isSame,
   kinds,
+  qualifiedResourceOf,
   resourceQuotaKind,
+  servedKindOf,
   type Kind,
   type KubeObject,
   type ResourceQuota,
@@ -22,6 +25,7 @@ import {
   type ReconcileContext,
   type ReconcileResult,
 } from '../../client/controller/index.ts';
+import type { EventHandler } from '../../client/informer/informer.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
@@ -29,8 +33,9 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 /** Source: `--resource-quota-sync-period` */
 const RESYNC_US = 300 * SECOND;
 
-/** For each kind that some quota counts, how to queue those quotas, by their key. */
-type Counters = Map<Kind, Map<string, () => void>>;
+/** For each resource that some quota counts, how to queue those quotas, by their key. */
+type Counters = Map<string, Map<string, () => void>>;
+type Context = ReconcileContext<Counters>;
 
 export function start(context: ControllerContext, name: string): Task<void> {
   return startReconciler<ResourceQuota, Counters>(context, {
@@ -44,15 +49,12 @@ export function start(context: ControllerContext, name: string): Task<void> {
   });
 }
 
-function* reconcile(
-  quota: ResourceQuota,
-  context: ReconcileContext<Counters>,
-): Task<ReconcileResult> {
+function* reconcile(quota: ResourceQuota, context: Context): Task<ReconcileResult> {
   const { client, informers, process } = context;
   const { namespace } = quota.metadata;
   const { hard = {} } = quota.spec;
   let used: Amounts = {};
-  for (const kind of kinds) {
+  for (const kind of [...kinds, ...(yield* customKindsFor(Object.keys(hard), context))]) {
     const names = Object.keys(hard).filter((name) => isUsedBy(kind, name));
     if (names.length === 0) continue;
     recountOnRelease(context, kind);
@@ -76,21 +78,38 @@ function* reconcile(
   return { requeueAfterUs: RESYNC_US };
 }
 
+/** A quota may name a custom resource before it is defined, so it follows the definitions too. */
+function* customKindsFor(names: readonly string[], context: Context): Task<Kind[]> {
+  if (names.every((name) => kinds.some((kind) => isUsedBy(kind, name)))) return [];
+  const definitions = context.informers.of(crdKind);
+  follow(context, crdKind, (recount) => ({ onAdd: recount, onUpdate: recount, onDelete: recount }));
+  yield* definitions.synced();
+  return definitions.lister.list().flatMap((crd) => servedKindOf(crd) ?? []);
+}
+
+function recountOnRelease(context: Context, kind: Kind): void {
+  follow(context, kind, (recount) => ({
+    onDelete: recount,
+    onUpdate: (old, object) => {
+      if (!isSame(usageOf(kind, old), usageOf(kind, object))) recount(object);
+    },
+  }));
+}
+
 /** The kinds to watch depend on the quotas, so they can't be declared as `watches`. */
-function recountOnRelease(
-  { informers, key, requeueAfter, state }: ReconcileContext<Counters>,
+function follow(
+  { informers, key, requeueAfter, state }: Context,
   kind: Kind,
+  handlerOf: (recount: (changed: KubeObject) => void) => EventHandler<KubeObject>,
 ): void {
-  if (!state.has(kind)) {
+  const resource = qualifiedResourceOf(kind);
+  if (!state.has(resource)) {
     const quotas = new Map<string, () => void>();
-    state.set(kind, quotas);
-    const onDelete = ({ metadata }: KubeObject): void => {
-      for (const [one, queue] of quotas) if (one.startsWith(`${metadata.namespace}/`)) queue();
+    state.set(resource, quotas);
+    const recount = ({ metadata: { namespace } }: KubeObject): void => {
+      for (const [one, queue] of quotas) if (!namespace || one.startsWith(`${namespace}/`)) queue();
     };
-    const onUpdate = (old: KubeObject, object: KubeObject): void => {
-      if (!isSame(usageOf(kind, old), usageOf(kind, object))) onDelete(object);
-    };
-    informers.of(kind).onEvent({ onDelete, onUpdate });
+    informers.of(kind).onEvent(handlerOf(recount));
   }
-  state.get(kind)!.set(key, () => requeueAfter(0));
+  state.get(resource)!.set(key, () => requeueAfter(0));
 }
