@@ -16,6 +16,8 @@ export const differing: Readonly<Record<string, string>> = {
   '170-apply-ssa-force': hollow,
   '113-apply-pod-immutable': 'upstream appends the difference of two pods as Go holds them',
   '190-kustomize-missing': 'the folder of the recording had a name of its own',
+  '236-quota-deploy-exceed': 'a refused pod keeps its generated name, so the events are merged',
+  '306-netpol-ingress': 'the lab warns that nothing acts on an Ingress',
   '307-self-heal': 'a real kubelet takes a second longer to see that a pod has ended',
   'etcd-210-removed-log': 'who hears of a removal first, the others or the removed, is random',
 };

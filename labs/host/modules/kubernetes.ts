@@ -7,6 +7,7 @@ export const kubernetesModules: ModuleTable = {
   'kubectl-commands': () => import('../../shell/kubectl/cli/commands.ts'),
   'kubectl-complete': () => import('../../shell/kubectl/cli/complete.ts'),
   'kubectl-explain': () => import('../../shell/kubectl/commands/explain/format.ts'),
+  'kubectl-describe': () => import('../../shell/kubectl/commands/describe/index.ts'),
   'more-types': () => import('../../cluster/api/more-type-table.ts'),
   'more-kinds': () => import('../../cluster/api/rules/index.ts'),
   'storage-kinds': () => import('../../cluster/api/rules/storage.ts'),

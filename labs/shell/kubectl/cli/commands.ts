@@ -36,7 +36,7 @@ import { createDeployment, deploymentFlags } from '../commands/create/deployment
 import { createCronJob, createJob, cronJobFlags, jobFlags } from '../commands/create/job.ts';
 import { debug, debugFlags } from '../commands/debug/index.ts';
 import { deleteCommand, deleteFlags } from '../commands/delete.ts';
-import { describe, describeFlags } from '../commands/describe/index.ts';
+import { describe, describeFlags } from '../commands/describe/command.ts';
 import { diff, diffFlags } from '../commands/diff.ts';
 import { cordon, cordonFlags, uncordon } from '../commands/drain/cordon.ts';
 import { drain, drainFlags } from '../commands/drain/index.ts';

@@ -40,7 +40,6 @@ import type {
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure, joinFailures } from '../../cli/failure.ts';
-import { fileFlags, make, selectorFlags, type Flag } from '../../cli/flags.ts';
 import { fetchObjects } from '../get/get.ts';
 import { readManifests } from '../../objects/manifest.ts';
 import type { Session } from '../../client/session.ts';
@@ -61,13 +60,6 @@ import { describeStatefulSet } from './stateful-set.ts';
 import { describeClaim, describePersistentVolume, describeStorageClass } from './storage.ts';
 import type { View } from './view.ts';
 import { describeDaemonSet, describeDeployment, describeReplicaSet } from './workload.ts';
-
-export const describeFlags: readonly Flag[] = [
-  ...selectorFlags,
-  ...fileFlags,
-  { ...make.choice('show-events'), initial: 'true' },
-  make.count('chunk-size', '500'),
-];
 
 const NO_TYPE =
   'You must specify the type of resource to describe. Use "kubectl api-resources" for a ' +
