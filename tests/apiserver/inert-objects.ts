@@ -15,7 +15,7 @@ const mutations = [{ patchType: 'JSONPatch', jsonPatch: { expression: '[]' } }];
 const devices = { requests: [{ name: 'gpu', exactly: { deviceClassName: 'gpu' } }] };
 export const backend = { service: { name: 'web', port: { number: 80 } } };
 
-/** A valid object of each inert kind, and its cells in `kubectl get` without the name and the age. */
+/** A valid object of each inert kind, and its cells in `kubectl get` besides name and age. */
 export const samples: Readonly<Record<string, readonly [fields: object, cells: string]>> = {
   PodTemplate: [{ template }, 'web nginx app=old'],
   MutatingAdmissionPolicy: [
