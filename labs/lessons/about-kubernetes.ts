@@ -21,6 +21,7 @@ import { lesson as stacked } from './stacked/lesson.ts';
 import { lesson as tunnel } from './tunnel/lesson.ts';
 import { lesson as upgrade } from './upgrade/lesson.ts';
 import { lesson as wish } from './wish/lesson.ts';
+import { lesson as writeScheduler } from './write-scheduler/lesson.ts';
 
 /** The lessons about a whole cluster, in the order of the course. */
 export const kubernetesLessons: readonly Lesson[] = [
@@ -46,4 +47,5 @@ export const kubernetesLessons: readonly Lesson[] = [
   buildExternal,
   certificates,
   upgrade,
+  writeScheduler,
 ];

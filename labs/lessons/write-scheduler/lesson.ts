@@ -1,0 +1,141 @@
+/**
+ * The lab in which the reader writes a scheduler. Each step has a workload in
+ * exercises/scheduler-tests/, and its check looks only at where those pods ended up. The program
+ * may therefore run in the lab, in a WebContainer or on the reader's computer.
+ */
+import type { Node, Pod } from '../../cluster/api/index.ts';
+import { stackedTopology, withFiles } from '../../topology/spec.ts';
+import { findPod, livePods } from '../api-objects.ts';
+import { hasRun } from '../checks.ts';
+import type { LabView, Lesson } from '../lesson.ts';
+import { seen, type Start } from '../starts.ts';
+import { exerciseFiles } from './exercise-table.ts';
+import { findMisplaced, findUnscheduled, listNodes, SCHEDULER, whyUnfit } from './placement.ts';
+import { words } from './words.ts';
+import { checkYourTurn } from './your-turn.ts';
+
+const TAINT = 'node-role.kubernetes.io/control-plane';
+
+const usualNodes: readonly Start[] = [
+  seen(
+    (view) => !listNodes(view).some(({ spec }) => spec?.unschedulable),
+    'kubectl uncordon cp-1 worker-1 worker-2 worker-3',
+  ),
+  seen(
+    (view) => listNodes(view).some(({ spec }) => spec?.taints?.some(({ key }) => key === TAINT)),
+    `kubectl taint node cp-1 ${TAINT}:NoSchedule`,
+  ),
+  seen((view) => findUnfitWorker(view) === undefined, 'sleep 20'),
+];
+
+export const lesson: Lesson = {
+  words,
+  seed: 'write-scheduler-1',
+  topology: withFiles(stackedTopology(1, 3), exerciseFiles),
+  checks: {
+    'by-hand': checkByHand,
+    bind: checkBind,
+    filter: checkFilter,
+    score: checkScore,
+    'your-turn': checkYourTurn,
+  },
+  starts: {
+    'by-hand': [seen((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
+    filter: usualNodes,
+    score: usualNodes,
+    'your-turn': usualNodes,
+  },
+};
+
+function retry(app: string): string {
+  return `Fix your code, then run \`kubectl delete pods -l app=${app} --wait=false\`.`;
+}
+
+function checkByHand(view: LabView): string | undefined {
+  const pod = findPod(view, 'hello');
+  if (pod === undefined) return 'Apply `scheduler-tests/hello.yaml`.';
+  const { nodeName, schedulerName } = pod.spec;
+  const again = 'Delete the pod and apply `scheduler-tests/hello.yaml` again.';
+  if (schedulerName !== SCHEDULER) return `\`hello\` must ask for \`${SCHEDULER}\`. ${again}`;
+  if (!nodeName) return '`hello` is `Pending`. Create a Binding for it.';
+  const exists = listNodes(view).some(({ metadata }) => metadata.name === nodeName);
+  return exists ? undefined : `There is no node named \`${nodeName}\`. ${again}`;
+}
+
+function checkBind(view: LabView): string | undefined {
+  const theirs = livePods(view, 'theirs-');
+  if (theirs.some(({ spec }) => spec.nodeName)) {
+    const problem = 'A `theirs` pod was bound, but its `schedulerName` is `other-scheduler`.';
+    return `${problem} ${retry('theirs')}`;
+  }
+  const mine = livePods(view, 'mine-');
+  if (mine.length < 2 || theirs.length === 0) return 'Apply `scheduler-tests/bind.yaml`.';
+  const names = listNodes(view).map(({ metadata }) => metadata.name);
+  const lost = mine.find(({ spec }) => spec.nodeName && !names.includes(spec.nodeName));
+  if (lost) return `There is no node named \`${lost.spec.nodeName}\`. ${retry('mine')}`;
+  // Waiting for the containers also gives a wrong program time to bind the other pod.
+  const isRunning = mine.every(({ status }) => status?.phase === 'Running');
+  return findUnscheduled(view, mine) ?? (isRunning ? undefined : 'The `mine` pods are starting.');
+}
+
+function checkFilter(view: LabView): string | undefined {
+  const pods = livePods(view, 'careful-');
+  const isOnFeasible = pods.length > 0 && pods.every(({ spec }) => spec.nodeName === 'worker-3');
+  const missing = findMissingFault(view);
+  // The reader may have restored the workers already.
+  const wasSetUp = hasRun(view, /\bcordon\b/) && hasRun(view, /\bstop\s+kubelet\b/);
+  if (missing !== undefined && !(isOnFeasible && wasSetUp)) return missing;
+  if (pods.length < 3) return 'Apply `scheduler-tests/filter.yaml`.';
+  const misplaced = findMisplaced(view, pods);
+  if (misplaced !== undefined) return `${misplaced} ${retry('careful')}`;
+  const stray = pods.find(({ spec }) => spec.nodeName && spec.nodeName !== 'worker-3');
+  if (stray) return `\`${stray.spec.nodeName}\` has lost its taint. Restore \`${TAINT}\`.`;
+  return findUnscheduled(view, pods);
+}
+
+function findMissingFault(view: LabView): string | undefined {
+  const why = (name: string): string | undefined =>
+    whyUnfit(listNodes(view).find(({ metadata }) => metadata.name === name));
+  if (why('worker-1') === undefined) return 'Run `kubectl cordon worker-1`.';
+  if (why('worker-2') === undefined) {
+    return 'Run `ssh worker-2 systemctl stop kubelet`, and wait until the node is `NotReady`.';
+  }
+  return undefined;
+}
+
+function checkScore(view: LabView): string | undefined {
+  const unfit = findUnfitWorker(view);
+  if (unfit !== undefined) {
+    return `\`${unfit.metadata.name}\` ${whyUnfit(unfit)}. This step needs all three workers.`;
+  }
+  const pods = livePods(view, 'spread-');
+  if (pods.length < 9) return 'Apply `scheduler-tests/score.yaml`, which has nine replicas.';
+  const problem = findMisplaced(view, pods) ?? findImbalance(view, pods);
+  return problem === undefined ? findUnscheduled(view, pods) : `${problem} ${retry('spread')}`;
+}
+
+/** Choosing the emptiest node never leaves a chosen one two pods ahead of another. */
+function findImbalance(view: LabView, placed: readonly Pod[]): string | undefined {
+  const all = livePods(view, '').filter(({ metadata }) => !metadata.name?.startsWith('batch-'));
+  const loads = listWorkers(view)
+    .map(({ metadata: { name } }) => {
+      const isHere = ({ spec }: Pod): boolean => spec.nodeName === name;
+      return { name, count: all.filter(isHere).length, isChosen: placed.some(isHere) };
+    })
+    .sort((a, b) => a.count - b.count);
+  const [emptiest, fullest] = [loads[0], loads.findLast(({ isChosen }) => isChosen)];
+  if (!emptiest || !fullest || fullest.count - emptiest.count <= 1) return undefined;
+  return (
+    `In \`default\`, \`${fullest.name}\` has ${fullest.count} pods and \`${emptiest.name}\` has ` +
+    `${emptiest.count}. Count the pods you’ve just bound, which aren’t running yet, and skip ` +
+    'terminating ones.'
+  );
+}
+
+function listWorkers(view: LabView): Node[] {
+  return listNodes(view).filter(({ metadata }) => metadata.name?.startsWith('worker-'));
+}
+
+function findUnfitWorker(view: LabView): Node | undefined {
+  return listWorkers(view).find((node) => whyUnfit(node) !== undefined);
+}

@@ -1,0 +1,49 @@
+/* What every step asks about a test workload's pods. */
+import type { Node, Pod } from '../../cluster/api/index.ts';
+import { listObjects } from '../api-objects.ts';
+import { findObject } from '../checks.ts';
+import type { LabView } from '../lesson.ts';
+
+export const SCHEDULER = 'my-scheduler';
+
+export function listNodes(view: LabView): readonly Node[] {
+  return listObjects<Node>(view, '/registry/minions/');
+}
+
+/** Shape: `is cordoned`, or undefined for a node that can take a pod without tolerations */
+export function whyUnfit(node: Node | undefined): string | undefined {
+  if (node === undefined) return 'doesn’t exist';
+  const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
+  if (ready?.status !== 'True') return 'is `NotReady`';
+  if (node.spec?.unschedulable) return 'is cordoned';
+  const taint = node.spec?.taints?.find(({ effect }) => effect !== 'PreferNoSchedule');
+  return taint && `has the taint \`${taint.key}\``;
+}
+
+export function findMisplaced(view: LabView, pods: readonly Pod[]): string | undefined {
+  const nodes = listNodes(view);
+  for (const { metadata, spec } of pods.filter((pod) => pod.spec.nodeName)) {
+    const why = whyUnfit(nodes.find((node) => node.metadata.name === spec.nodeName));
+    if (why !== undefined) return `\`${metadata.name}\` is on \`${spec.nodeName}\`, which ${why}.`;
+  }
+  return undefined;
+}
+
+/** Also refuses pods that got their node without `my-scheduler`. */
+export function findUnscheduled(view: LabView, pods: readonly Pod[]): string | undefined {
+  if (pods.some((pod) => pod.spec.schedulerName !== SCHEDULER || isPinned(view, pod))) {
+    return `The pods must ask for \`${SCHEDULER}\` and set no \`nodeName\`. Restore the manifest.`;
+  }
+  const waiting = pods.find(({ spec }) => !spec.nodeName);
+  return (
+    waiting &&
+    `\`${waiting.metadata.name}\` has no node. Is your scheduler running, and has it printed an ` +
+      'error? `node --watch scheduler.ts &` starts it.'
+  );
+}
+
+function isPinned(view: LabView, { metadata }: Pod): boolean {
+  const { kind = '', name = '' } = metadata.ownerReferences?.[0] ?? {};
+  const owner = findObject(view, `/registry/${kind.toLowerCase()}s/default/${name}`);
+  return Boolean((owner?.spec?.['template'] as Pod | undefined)?.spec.nodeName);
+}

@@ -1,0 +1,42 @@
+/*
+ * The task: run a Job that needs twice the cluster's CPU. The kubelet fails a pod that doesn't fit,
+ * so the Job only completes if the scheduler adds up requests and retries the pods that wait.
+ */
+import type { Job, Pod } from '../../cluster/api/index.ts';
+import { livePods, readObject } from '../api-objects.ts';
+import type { LabView } from '../lesson.ts';
+import { findMisplaced, findUnscheduled } from './placement.ts';
+
+const PODS = 12;
+const RETRY = 'Fix your code, then run `kubectl replace --force -f scheduler-tests/batch.yaml`.';
+
+export function checkYourTurn(view: LabView): string | undefined {
+  const job = readObject<Job>(view, '/registry/jobs/default/batch');
+  if (job === undefined) return 'Create the Job in `scheduler-tests/batch.yaml`.';
+  const { backoffLimit, completions, parallelism, template } = job.spec;
+  const cpu = template.spec.containers[0]?.resources?.requests?.['cpu'];
+  if (completions !== PODS || parallelism !== PODS || backoffLimit !== 0 || cpu !== '1') {
+    return 'The Job must run 12 one-CPU pods in parallel, with no retries. Restore its manifest.';
+  }
+  const pods = livePods(view, 'batch-').filter(
+    ({ metadata }) => metadata.ownerReferences?.[0]?.uid === job.metadata.uid,
+  );
+  const problem = findRejected(pods) ?? findMisplaced(view, pods);
+  if (problem !== undefined) return `${problem} ${RETRY}`;
+  if ((job.status?.failed ?? 0) > 0) return `One of the Job’s pods failed. ${RETRY}`;
+  const succeeded = job.status?.succeeded ?? 0;
+  const progress = `${succeeded} of ${PODS} pods have completed.`;
+  if (succeeded > 0 && pods.some(({ spec }) => !spec.nodeName)) {
+    return `${progress} Pods that didn’t fit at first need another try when there’s room.`;
+  }
+  return findUnscheduled(view, pods) ?? (succeeded < PODS ? progress : undefined);
+}
+
+function findRejected(pods: readonly Pod[]): string | undefined {
+  const pod = pods.find(({ status }) => status?.reason === 'OutOfcpu');
+  return (
+    pod &&
+    `The kubelet on \`${pod.spec.nodeName}\` rejected a pod with \`OutOfcpu\`. Add up the requests ` +
+      'of each node’s pods, including those you’ve just bound.'
+  );
+}

@@ -1,0 +1,92 @@
+/* Schedulers that a reader might write, and what the checks say about each. */
+import { expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { playStep } from '../../labs/host/steps/play-step.ts';
+import { exerciseFiles } from '../../labs/lessons/write-scheduler/exercise-table.ts';
+import { lesson } from '../../labs/lessons/write-scheduler/lesson.ts';
+import { attempt, testAttempts } from './your-turn.ts';
+
+type Edit = readonly [from: string, to: string];
+
+/** Command lines that save a solution, with some edits, as `scheduler.ts` and start it. */
+function start(solution: string, ...edits: Edit[]): string[] {
+  let source = exerciseFiles[`solutions/${solution}.ts`]!.replace('../kube', './kube');
+  for (const [from, to] of edits) {
+    if (!source.includes(from)) throw new Error(`${solution} doesn't contain: ${from}`);
+    source = source.replace(from, to);
+  }
+  return [`pkill node; cat > scheduler.ts <<'END'\n${source}END`, 'node scheduler.ts & sleep 1'];
+}
+
+test('each step explains typical mistakes, and passes once they are fixed', async () => {
+  const session = await openSession({ lesson, passed: ['by-hand'] });
+  const run = (step: string, ...lines: string[]) => attempt(session, step, lines) ?? 'passed';
+  const recreate = (app: string) => `kubectl delete pods -l app=${app} --wait=false; sleep 3`;
+
+  expect(run('bind', 'kubectl apply -f scheduler-tests/bind.yaml')).toContain('has no node');
+  const steals: Edit = ['pod.spec.schedulerName !== NAME', 'false'];
+  expect(run('bind', ...start('scheduler-bind', steals))).toContain('`other-scheduler`');
+  expect(run('bind', ...start('scheduler-bind'), recreate('theirs'))).toBe('passed');
+
+  expect(run('filter', 'kubectl apply -f scheduler-tests/filter.yaml')).toContain('cordon');
+  const faults = 'kubectl cordon worker-1; ssh worker-2 systemctl stop kubelet; sleep 60';
+  expect(run('filter', faults)).toContain('`cp-1`, which has the taint');
+  const filterBy = (condition: string) => {
+    const edit: Edit = ['isReady && !spec.unschedulable && !isTainted', condition];
+    return run('filter', ...start('scheduler-filter', edit), recreate('careful'));
+  };
+  const isWorker = "!spec.taints?.some((taint) => taint.key.includes('control-plane'))";
+  expect(filterBy(`isReady && ${isWorker}`)).toContain('`worker-1`, which is cordoned');
+  expect(filterBy(`!spec.unschedulable && ${isWorker}`)).toContain('which is `NotReady`');
+  expect(filterBy('!isTainted')).toBe('passed');
+
+  expect(run('score', 'kubectl uncordon worker-1')).toContain('needs all three workers');
+  const restore = 'ssh worker-2 systemctl start kubelet; sleep 20';
+  const firstNode = run('score', restore, 'kubectl apply -f scheduler-tests/score.yaml');
+  expect(firstNode).toContain('`worker-1` has 10 pods and `worker-2` has 1');
+  const scoreWith = (...edits: Edit[]) =>
+    run('score', ...start('scheduler-score', ...edits), recreate('spread'));
+  const onlyRunning: Edit = ['(p) => !p.meta', "(p) => p.status.phase === 'Running' && !p.meta"];
+  expect(scoreWith(onlyRunning)).toContain('Count the pods you’ve just bound');
+  expect(scoreWith()).toBe('passed');
+
+  const { files } = session.cluster.machine('workstation');
+  const own = files.read('/root/scheduler.ts');
+  playStep(session, 'your-turn');
+  expect(session.isDone('your-turn')).toBe(true);
+  expect(files.read('/root/scheduler.ts'), 'Solve keeps the reader’s file').toBe(own);
+});
+
+const RUN_JOB = 'kubectl replace --force -f scheduler-tests/batch.yaml; sleep 20';
+
+testAttempts('write-scheduler', [
+  {
+    what: 'polling instead of watching',
+    lines: [
+      ...start('scheduler', [
+        'await kube.watch(',
+        'for (;;) await scheduleWaitingPods(), await new Promise((r) => setTimeout(r, 1000));\n(',
+      ]),
+      RUN_JOB,
+    ],
+  },
+  {
+    what: 'not counting its own bindings',
+    lines: [
+      'kubectl apply -f scheduler-tests/batch.yaml; sleep 2',
+      ...start('scheduler', ['pod.spec.nodeName = node.metadata.name;', '']),
+    ],
+    refusal: 'OutOfcpu',
+    needsCleanup: true,
+  },
+  {
+    what: 'never retrying',
+    lines: [...start('scheduler', ['!isGone && ', '']), RUN_JOB],
+    refusal: '6 of 12 pods have completed. Pods that didn’t fit at first need another try',
+  },
+  {
+    what: 'handing the Job to kube-scheduler',
+    lines: ['grep -v schedulerName scheduler-tests/batch.yaml | kubectl apply -f -; sleep 20'],
+    refusal: 'must ask for `my-scheduler`',
+  },
+]);

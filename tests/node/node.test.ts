@@ -1,0 +1,173 @@
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { loadedModules, type Program } from '../../labs/cluster/kernel/index.ts';
+import { prefetchModules } from '../../labs/host/modules/index.ts';
+import { makeMachine, runBash, shellPrograms } from '../shell/run.ts';
+import { Seat } from '../shell/terminal.ts';
+
+const node = new Map([['/usr/bin/node', loadedModules.get('node') as Program]]);
+
+function run(source: string, line = 'node a.ts') {
+  const machine = makeMachine({ '/srv/a.ts': source, '/srv/b.ts': 'export const b: number = 2;' });
+  machine.addPrograms(node);
+  return { ...runBash(line, machine), work: machine.kernel.cpu.work, machine };
+}
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.unstubAllGlobals();
+});
+
+describe('a program', () => {
+  test.each([
+    ["import { b } from './b.ts'; console.log(b as number)", '2'],
+    ['\uFEFFconst a = 1;\r\n\tconsole.log(`${a}\r\n`.length)\r\n', '2'],
+    ["console.log('%s: %d', 'a', 1, [{ 'b-c': null }])", "a: 1 [ { 'b-c': null } ]"],
+    [
+      'console.log({ a: { b: { c: {} } } }, new Set([1]))',
+      '{ a: { b: { c: [Object] } } } Set(1) { 1 }',
+    ],
+    [
+      'setTimeout(console.log, 9, 3); setTimeout(console.log, 2, 2); await 0; console.log(1)',
+      '1\n2\n3',
+    ],
+    ['const t = setInterval(() => (console.log(1), clearInterval(t)), 50)', '1'],
+    ['try { await (async () => { throw 1; })(); } catch { console.log("caught"); }', 'caught'],
+    ['console.log(structuredClone({ a: [new Map([[1, 2]])] }))', '{ a: [ Map(1) { 1 => 2 } ] }'],
+    ["console.log(`${new URLSearchParams({ a: 'b=c d' })}`)", 'a=b%3Dc+d'],
+    [
+      `const decoder = new TextDecoder();
+       const bytes = [...new TextEncoder().encode('é😀')];
+       console.log(bytes.map((b) => decoder.decode(Uint8Array.of(b), { stream: true })).join(''))`,
+      'é😀',
+    ],
+  ])('runs %s', (source, out) => {
+    expect(run(source)).toMatchObject({ out: `${out}\n`, err: '', code: 0 });
+  });
+
+  test('gets its arguments and environment, and sets its exit status', () => {
+    const source = 'console.log(process.argv.slice(1), process.env.A); process.exit(3); b()';
+    expect(run(source, 'A=1 node a.ts x')).toMatchObject({
+      out: "[ '/srv/a.ts', 'x' ] 1\n",
+      code: 3,
+    });
+    expect(run('', 'node -p 6*7; node --version').out).toMatch(/^42\n.*QuickJS/);
+  });
+
+  test('has virtual time in UTC, and seeded random numbers', () => {
+    vi.stubEnv('TZ', 'Asia/Tokyo');
+    const source = `await new Promise((done) => setTimeout(done, 60_000));
+      console.log(String(new Date()), Math.random())`;
+    const { out } = run(source, 'node a.ts & node a.ts; wait');
+    const [first, second] = out.split('\n');
+    expect(first).toMatch(/^Mon Nov 02 2026 08:01:00 GMT\+0000 0\.\d+$/);
+    expect(second).not.toBe(first);
+    expect(run(source, 'node a.ts & node a.ts; wait').out).toBe(out);
+  });
+
+  test('sees nothing of its host, and its fetch stays in the lab', () => {
+    const realFetch = vi.fn();
+    vi.stubGlobal('fetch', realFetch);
+    const { out } = run(`
+      const root = fetch.constructor.constructor('return globalThis')();
+      const names = ['document', 'postMessage', 'XMLHttpRequest', 'WebSocket', 'WebAssembly', 'Buffer'];
+      console.log(names.filter((name) => name in root), root === globalThis);
+      await fetch('http://outside.invalid/').catch((error) => console.log(error.cause.message));`);
+    expect(out).toBe('[] true\ngetaddrinfo ENOTFOUND outside.invalid\n');
+    expect(realFetch).not.toHaveBeenCalled();
+  });
+});
+
+test.each([
+  ['let a = (;', 'SyntaxError: Unexpected token'],
+  ['let a; let a;', 'SyntaxError: invalid redefinition'],
+  ['console.log(“a”)', 'smart quotes'],
+  ['console.log(‘a b’)', 'smart quotes'],
+  ['const a: any = {}; a.b.c;', "TypeError: cannot read property 'c' of undefined"],
+  ["setTimeout(() => { throw new Error('late'); }, 5)", 'Error: late'],
+  [
+    "(async () => { await 0; throw new Error('lost'); })(); setInterval(() => 0, 99)",
+    'Error: lost',
+  ],
+  ["await fetch('http://10.0.0.1:81/')", 'connect ECONNREFUSED 10.0.0.1:81'],
+  ["import 'node:fs'", 'no built-in modules or packages'],
+  ["require('fs')", 'Use import'],
+  ["import './b'", 'Add the extension .ts'],
+  ["import { B } from './b.ts'", 'import { type B }'],
+  ['function f() { f(); } f()', 'RangeError: Maximum call stack size exceeded'],
+])('%s is reported with its file and line', (line, message) => {
+  const { code, err } = run(`interface A {\r\n}\r\n${line}\r\n`);
+  expect(err).toContain(message);
+  expect(err.split('\n').slice(0, 2)).toEqual(['/srv/a.ts:3', line]);
+  expect(code).toBe(1);
+});
+
+describe('a runaway', () => {
+  test.each([
+    ['while (true) try { for (;;); } catch {}', 'ran for too long'],
+    ['for (;;) await 0', 'ran for too long'],
+    ["/(a+)+b/.test('a'.repeat(99))", 'ran for too long'],
+    ['const a = new Uint8Array(2e7); for (;;) a.slice()', 'ran for too long'],
+    ['setInterval(() => 0, 0)', 'never pauses'],
+    ['const a = []; for (;;) try { a.push(new ArrayBuffer(1e6)); } catch {}', 'out of memory'],
+    ["for (;;) console.log('a')", 'too much output'],
+    ['for (;;) setTimeout(() => 0, 99)', 'too many timers'],
+    ["for (;;) fetch('http://10.0.0.1/')", 'too many open requests'],
+    ["eval('('.repeat(1e5))", 'nested too deeply'],
+  ])('%s ends alone', (source, message) => {
+    const { err, out } = run(source, 'node a.ts > /dev/null; echo $?; node -p 6*7');
+    expect(err).toContain(message);
+    expect(out).toBe('1\n42\n');
+  });
+
+  test('stops at the same point every time, and pays for its work', () => {
+    const source = "for (let i = 0; ; i++) if (i % 997 === 0) console.log(i + '')";
+    const [first, second] = [run(source), run(source)];
+    expect(second.out).toBe(first.out);
+    expect(second.work).toBe(first.work);
+    expect(first.work).toBeGreaterThan(500_000);
+  });
+});
+
+describe('as a process', () => {
+  const TICK = `"setInterval(() => console.log('tick'), 1000)"`;
+  const openTerminal = () => new Seat(200, new Map(), new Map([...shellPrograms, ...node]));
+
+  test('it ends on Ctrl-C and pkill, and gives its memory back', () => {
+    const seat = openTerminal();
+    // Seventeen programs that all kept their memory would be over the lab's total.
+    for (let round = 0; round < 9; round++) {
+      seat.type(`node -e ${TICK}\n`).wait(1.5).type('\u0003');
+      seat.type(`node -e ${TICK} & sleep 1.5; pkill node\n`).wait(3);
+    }
+    seat.type('clear; node -p 6*7; pgrep -c node\n').wait(3);
+    expect(seat.text).toMatch(/^42\n0$/m);
+    expect(seat.text).not.toMatch(/^tick|out of memory/m);
+  });
+
+  test('--watch restarts it when an import is saved, even after an error', () => {
+    const edit = (text: string) => `sleep 1; echo '${text}' > b.ts`;
+    const { err, out } = run(
+      "import { b } from './b.ts'; console.log(b); setInterval(() => 0, 99)",
+      `node --watch a.ts & ${edit('(')}; ${edit('export const b = 3')}; sleep 1; kill %1`,
+    );
+    expect(out).toMatch(/^2\nRestarting 'a.ts'\nFailed running .*\nRestarting 'a.ts'\n3\n$/);
+    expect(err).toContain('SyntaxError');
+  });
+
+  test('it runs as a systemd unit, and can handle SIGTERM', () => {
+    const { out } = run(
+      "setInterval(() => 0, 99); process.on('SIGTERM', () => (console.log('bye'), process.exit()))",
+      `mkdir -p /etc/systemd/system
+       printf '[Service]\\nExecStart=/usr/bin/node /srv/a.ts\\n' > /etc/systemd/system/a.service
+       systemctl daemon-reload; systemctl start a; sleep 1; systemctl stop a; journalctl -u a`,
+    );
+    expect(out).toMatch(/node\[\d+\]: bye/);
+  });
+});
+
+test('the engine is not prefetched', async () => {
+  const [engine, other] = [vi.fn(), vi.fn()];
+  await prefetchModules({ node: engine, other });
+  loadedModules.delete('other');
+  expect([engine.mock.calls.length, other.mock.calls.length]).toEqual([0, 1]);
+});
