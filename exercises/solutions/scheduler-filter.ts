@@ -1,5 +1,5 @@
 // Binds every pod to the first feasible node.
-import { ApiError, kube, Node, Pod } from '../kube.ts';
+import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';
 

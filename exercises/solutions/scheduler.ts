@@ -1,5 +1,5 @@
 // The finished scheduler. It also respects CPU requests, and retries pods that didn't fit.
-import { ApiError, kube, Node, Pod } from '../kube.ts';
+import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';
 

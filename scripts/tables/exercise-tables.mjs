@@ -6,7 +6,7 @@ const folder = fileURLToPath(new URL('../../exercises/', import.meta.url));
 
 /** Which files of exercises/ each lesson's workstation starts with. */
 const lessons = {
-  'write-scheduler': /^kube\.ts$|scheduler/,
+  'write-scheduler': /\bkube\.ts$|scheduler/,
   'write-operator': /^kube\.ts$|operator|website/,
 };
 

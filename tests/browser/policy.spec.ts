@@ -1,21 +1,10 @@
 // The content policy that dist/nginx.conf sends: a lab, the search and the themes work under it.
-import { readFileSync } from 'node:fs';
-import { dist } from '../../scripts/site/built-site.mjs';
+import { enforcePolicy } from './content-policy.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('nothing that a page needs is against its content policy', async ({ page }) => {
-  const config = readFileSync(`${dist}nginx.conf`, 'utf8');
-  const policy = /Content-Security-Policy "([^"]+)"/.exec(config)![1]!;
-  const errors: string[] = [];
-  page.on('console', (message) => {
-    if (message.type() === 'error') errors.push(message.text());
-  });
-  await page.route('**/*', async (route) => {
-    const response = await route.fetch();
-    const headers = { ...response.headers(), 'content-security-policy': policy };
-    await route.fulfill({ response, headers });
-  });
+  const errors = await enforcePolicy(page);
   const lab = new LabPage(page);
   await lab.open();
   await lab.solve();

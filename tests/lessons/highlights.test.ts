@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { kubernetesLessons } from '../../labs/lessons/about-kubernetes.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
@@ -30,7 +29,7 @@ function subjectsOf({ topology, words }: Lesson, stepIndex: number): string[] {
     [...script.matchAll(pattern)].map(([, name]) => `${kind}/${name}`),
   );
   const applied = Object.entries(topology.files ?? {})
-    .filter(([path]) => script.includes(`-f ${basename(path)}`))
+    .filter(([path]) => script.includes(`-f ${path.replace('/root/', '')}`))
     .flatMap(([, text]) => [...text.matchAll(MANIFEST)].map(([, kind, name]) => `${kind}/${name}`));
   return [...hosts, ...objects, ...applied, ...PREINSTALLED];
 }

@@ -10,7 +10,7 @@ type Edit = readonly [from: string, to: string];
 
 /** Command lines that save a solution, with some edits, as `scheduler.ts` and start it. */
 function start(solution: string, ...edits: Edit[]): string[] {
-  let source = exerciseFiles[`solutions/${solution}.ts`]!.replace('../kube', './kube');
+  let source = exerciseFiles[`solutions/${solution}.ts`]!;
   for (const [from, to] of edits) {
     if (!source.includes(from)) throw new Error(`${solution} doesn't contain: ${from}`);
     source = source.replace(from, to);

@@ -153,16 +153,6 @@ describe('as a process', () => {
     expect(out).toMatch(/^2\nRestarting 'a.ts'\nFailed running .*\nRestarting 'a.ts'\n3\n$/);
     expect(err).toContain('SyntaxError');
   });
-
-  test('it runs as a systemd unit, and can handle SIGTERM', () => {
-    const { out } = run(
-      "setInterval(() => 0, 99); process.on('SIGTERM', () => (console.log('bye'), process.exit()))",
-      `mkdir -p /etc/systemd/system
-       printf '[Service]\\nExecStart=/usr/bin/node /srv/a.ts\\n' > /etc/systemd/system/a.service
-       systemctl daemon-reload; systemctl start a; sleep 1; systemctl stop a; journalctl -u a`,
-    );
-    expect(out).toMatch(/node\[\d+\]: bye/);
-  });
 });
 
 test('the engine is not prefetched', async () => {

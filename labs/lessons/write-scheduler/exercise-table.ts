@@ -402,8 +402,11 @@ await kube.watch(Pod, async (type, pod) => {
   }
 });
 `,
+  'solutions/kube.ts': `// Lets a solution import './kube.ts', so that it also works when it's copied over a skeleton.
+export * from '../kube.ts';
+`,
   'solutions/scheduler-bind.ts': `// Binds every pod to the first node.
-import { ApiError, kube, Node, Pod } from '../kube.ts';
+import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';
 
@@ -429,7 +432,7 @@ await kube.watch(Pod, async (type, pod) => {
 });
 `,
   'solutions/scheduler-filter.ts': `// Binds every pod to the first feasible node.
-import { ApiError, kube, Node, Pod } from '../kube.ts';
+import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';
 
@@ -461,7 +464,7 @@ await kube.watch(Pod, async (type, pod) => {
 });
 `,
   'solutions/scheduler-score.ts': `// Binds every pod to the feasible node with the fewest pods.
-import { ApiError, kube, Node, Pod } from '../kube.ts';
+import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';
 
@@ -495,7 +498,7 @@ await kube.watch(Pod, async (type, pod) => {
 });
 `,
   'solutions/scheduler.ts': `// The finished scheduler. It also respects CPU requests, and retries pods that didn't fit.
-import { ApiError, kube, Node, Pod } from '../kube.ts';
+import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';
 

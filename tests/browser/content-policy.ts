@@ -1,0 +1,19 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { dist } from '../../scripts/site/built-site.mjs';
+
+/** Serves everything with the policy in dist/nginx.conf. Returns the console's errors, live. */
+export async function enforcePolicy(page: Page): Promise<string[]> {
+  const config = readFileSync(`${dist}nginx.conf`, 'utf8');
+  const policy = /Content-Security-Policy "([^"]+)"/.exec(config)![1]!;
+  const errors: string[] = [];
+  page.on('console', (message) => {
+    if (message.type() === 'error') errors.push(message.text());
+  });
+  await page.route('**/*', async (route) => {
+    const response = await route.fetch();
+    const headers = { ...response.headers(), 'content-security-policy': policy };
+    await route.fulfill({ response, headers });
+  });
+  return errors;
+}

@@ -1,0 +1,50 @@
+import { readFileSync } from 'node:fs';
+import { enforcePolicy } from './content-policy.ts';
+import { expect, test } from './fixtures.ts';
+import { LabPage } from './lab-page.ts';
+
+test('a scheduler saved in the editor passes, and survives a reload and a rewind', async ({
+  page,
+}) => {
+  test.slow();
+  const errors = await enforcePolicy(page);
+  const lab = new LabPage(page);
+  const editor = lab.lab.getByRole('textbox', { name: 'Contents of workstation:/root/scheduler' });
+  const run = (command: string) => page.getByRole('button', { name: `Run ${command}` }).click();
+  const expectPlaced = async (count: number): Promise<void> => {
+    await lab.terminal('workstation').focus();
+    await lab.run('clear; echo placed=$(kubectl get pods -l app=mine -o wide | grep -c worker)');
+    await expect(lab.screen).toContainText(`placed=${count}`);
+  };
+  await lab.open('/write-scheduler/');
+  await lab.solve();
+  await lab.expectDone(1);
+  await run('node --watch scheduler.ts &');
+  await run('kubectl apply -f scheduler-tests/bind.yaml');
+  await expect(lab.screen).toContainText('needs one of 4 nodes', { timeout: 30_000 });
+
+  await page.getByRole('button', { name: 'Open scheduler.ts' }).first().click();
+  await expect(editor.locator('span', { hasText: /^import$/ })).toBeVisible();
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText(readFileSync('exercises/solutions/scheduler.ts', 'utf8'));
+  await editor.press('ControlOrMeta+s');
+  await lab.expectDone(2, 60_000);
+
+  await page.reload();
+  await lab.expectPrompt();
+  await lab.terminal('workstation').focus();
+  await lab.type('kubectl scale deployment mine --replicas=3');
+  await expect(lab.screen).toContainText(/scaled[^]*mine-\S+ -> worker/);
+  await expectPlaced(3);
+
+  await lab.openClock();
+  await lab.lab.getByRole('button', { name: /^Before kubectl scale/ }).press('Enter');
+  await expect(lab.lab.getByRole('button', { name: 'Previous runs' })).toBeFocused();
+  await expectPlaced(2);
+  await lab.type('node -e "for (;;);"');
+  await expect(lab.screen).toContainText('ran for too long', { timeout: 30_000 });
+  await run('kubectl replace --force -f scheduler-tests/batch.yaml');
+  await expect(lab.screen).toContainText(/batch-\S+ -> worker/);
+  expect(errors).toEqual([]);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+});
