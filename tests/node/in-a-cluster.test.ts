@@ -36,11 +36,14 @@ test('a program talks to the API server, runs under systemd and replays exactly'
   expect(followText(session, actions, 0)).toEqual([]);
 
   const replayed = await openSession({ lesson });
-  for (const input of session.record) runPreloaded(replayed.repeat(input));
+  for (const input of session.record) {
+    replayed.runTo(input.atUs);
+    runPreloaded(replayed.repeat(input));
+  }
   const endUs = session.nowUs + SECOND;
   const [first, second] = [session, replayed].map((one) => {
     one.runTo(endUs);
-    return one.cluster.kernel.trace.digest;
+    return one.cluster.kernel.trace.hash;
   });
   expect(second).toBe(first);
 });

@@ -1,16 +1,9 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { loadedModules, type Program } from '../../labs/cluster/kernel/index.ts';
+import { loadedModules } from '../../labs/cluster/kernel/index.ts';
 import { prefetchModules } from '../../labs/host/modules/index.ts';
-import { makeMachine, runBash, shellPrograms } from '../shell/run.ts';
+import { shellPrograms } from '../shell/run.ts';
 import { Seat } from '../shell/terminal.ts';
-
-const node = new Map([['/usr/bin/node', loadedModules.get('node') as Program]]);
-
-function run(source: string, line = 'node a.ts') {
-  const machine = makeMachine({ '/srv/a.ts': source, '/srv/b.ts': 'export const b: number = 2;' });
-  machine.addPrograms(node);
-  return { ...runBash(line, machine), work: machine.kernel.cpu.work, machine };
-}
+import { node, run } from './run-node.ts';
 
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -99,33 +92,6 @@ test.each([
   expect(err).toContain(message);
   expect(err.split('\n').slice(0, 2)).toEqual(['/srv/a.ts:3', line]);
   expect(code).toBe(1);
-});
-
-describe('a runaway', () => {
-  test.each([
-    ['while (true) try { for (;;); } catch {}', 'ran for too long'],
-    ['for (;;) await 0', 'ran for too long'],
-    ["/(a+)+b/.test('a'.repeat(99))", 'ran for too long'],
-    ['const a = new Uint8Array(2e7); for (;;) a.slice()', 'ran for too long'],
-    ['setInterval(() => 0, 0)', 'never pauses'],
-    ['const a = []; for (;;) try { a.push(new ArrayBuffer(1e6)); } catch {}', 'out of memory'],
-    ["for (;;) console.log('a')", 'too much output'],
-    ['for (;;) setTimeout(() => 0, 99)', 'too many timers'],
-    ["for (;;) fetch('http://10.0.0.1/')", 'too many open requests'],
-    ["eval('('.repeat(1e5))", 'nested too deeply'],
-  ])('%s ends alone', (source, message) => {
-    const { err, out } = run(source, 'node a.ts > /dev/null; echo $?; node -p 6*7');
-    expect(err).toContain(message);
-    expect(out).toBe('1\n42\n');
-  });
-
-  test('stops at the same point every time, and pays for its work', () => {
-    const source = "for (let i = 0; ; i++) if (i % 997 === 0) console.log(i + '')";
-    const [first, second] = [run(source), run(source)];
-    expect(second.out).toBe(first.out);
-    expect(second.work).toBe(first.work);
-    expect(first.work).toBeGreaterThan(500_000);
-  });
 });
 
 describe('as a process', () => {
