@@ -168,7 +168,7 @@ function schedulingBlock(
         programBlock(state, consequence) ?? hop(`No scheduler named ${schedulerName} responds`)
       );
     if (state.storage?.some(({ claim, volume }) => !volume && claim?.pods.includes(name)))
-      return hop('No volume is bound to a claim yet');
+      return hop('A claim is still waiting for its volume');
     return (
       findDenial(recorder, state, 'kube-scheduler', consequence) ??
       hop("kube-scheduler hasn't responded")

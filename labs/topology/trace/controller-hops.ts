@@ -11,7 +11,7 @@ const controllerNames: Readonly<Record<string, string>> = {
   'replicaset-controller': 'ReplicaSet controller',
   'replication-controller': 'ReplicationController controller',
   'statefulset-controller': 'StatefulSet controller',
-  'persistent-volume-binder': 'PersistentVolume controller',
+  'persistent-volume-binder': 'PersistentVolume controller (the binder)',
   'pvc-protection-controller': 'PVC protection controller',
   [PROVISIONER]: `provisioner (${PROVISIONER})`,
   'daemon-set-controller': 'DaemonSet controller',

@@ -22,7 +22,7 @@ const steps = {
     describe: (n) => `asks a provisioner for ${formatCount(n, 'volume')}`,
   },
   provision: { stage: 'provision', describe: (n) => `creates ${volumes(n)}` },
-  bind: { stage: 'bind-claim', describe: (n) => `(the binder) binds ${claims(n)}` },
+  bind: { stage: 'bind-claim', describe: (n) => `binds ${claims(n)}` },
   release: { stage: 'other', describe: (n) => `removes its finalizer from ${claims(n)}` },
 } satisfies Record<string, StorageStep>;
 
