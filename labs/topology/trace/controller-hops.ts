@@ -34,7 +34,8 @@ export function controllerHops({ writes }: Recorder): Effect[] {
     if (step === 'skip') continue;
     // A cascading deletion is one step, whatever kinds it removes.
     const isCascade = call.method === 'DELETE';
-    const key = `${call.userAgent} ${step?.stage ?? verbs[call.method]} ${isCascade ? '' : plural} ${isStatus}`;
+    const action = step?.stage ?? verbs[call.method];
+    const key = `${call.userAgent} ${action} ${isCascade ? '' : plural} ${isStatus}`;
     if (!groups.has(key)) groups.set(key, []);
     groups.get(key)!.push(call);
   }

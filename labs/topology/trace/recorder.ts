@@ -232,7 +232,7 @@ export class Recorder implements Tap {
   }
 }
 
-/** A write by a controller, the scheduler, a kubelet, the provisioner or the reader's own program. */
+/** A write by a controller, the scheduler, a kubelet, the provisioner or the reader's program. */
 function isReconciling(call: Call): boolean {
   if (!isWrite(call) || BOOKKEEPING.test(call.path)) return false;
   const [client, server] = call.route;

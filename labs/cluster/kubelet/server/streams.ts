@@ -1,4 +1,4 @@
-/* The requests that reach into a container. Loaded on demand, since a cluster boots without them. */
+/* Requests that reach into a container. Loaded on demand, since a cluster boots without them. */
 export { serveAttach as attach } from './attach.ts';
 export { serveContainerLogs as containerLogs } from './container-logs.ts';
 export { serveExec as exec } from './exec.ts';
