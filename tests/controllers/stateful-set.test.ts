@@ -3,6 +3,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { openObserved, type ObservedLab } from '../topology/observed-lab.ts';
 import { statefulSet } from './stateful-sets.ts';
 
+const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute';
+
 let lab: ObservedLab;
 
 const sh = (line: string): string[] => lab.sh(`{ ${line}\n} 2>&1`);
@@ -58,6 +60,9 @@ test('invalid and immutable fields are refused', () => {
   expect(apply(statefulSet('bad', { podManagementPolicy: 'parallel' }))[0]).toContain(
     "must be 'OrderedReady' or 'Parallel'",
   );
+  expect(sh('kubectl expose sts db --port=80')).toEqual([
+    'error: cannot expose a StatefulSet.apps',
+  ]);
   expect(sh('kubectl scale sts db --replicas=100000').join()).toContain('too many pods');
 });
 
@@ -108,9 +113,7 @@ test('a pod on an unresponsive node is not replaced until someone confirms that 
   expect(sh('kubectl get pods -l app=db --no-headers').join()).toMatch(/(Terminating.*){3}/);
   sh('kubectl delete pod db-0 --force; sleep 10');
   expect(field('pods -l app=db', '.spec.nodeName')).toEqual(['worker-1', 'worker-2', 'worker-2']);
-  sh(
-    'kubectl taint node worker-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; sleep 40',
-  );
+  sh(`kubectl taint node worker-2 ${OUT_OF_SERVICE}; sleep 40`);
   expect(field('pods -l app=db', '.spec.nodeName')).toEqual(Array(3).fill('worker-1'));
   sh('kubectl delete sts db; sleep 5');
   expect(sh('kubectl get pods,controllerrevisions -o name')).toEqual([]);

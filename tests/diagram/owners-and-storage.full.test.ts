@@ -99,10 +99,9 @@ test('a custom resource is drawn before and after it owns something', () => {
   const ownerReferences = [
     { ...type, name: 'blog', uid: field('website blog', '.metadata.uid'), controller: true },
   ];
+  const patch = JSON.stringify({ metadata: { ownerReferences } });
   sh('kubectl create deployment blog --image=nginx');
-  sh(
-    `kubectl patch deployment blog -p '${JSON.stringify({ metadata: { ownerReferences } })}'; sleep 8`,
-  );
+  sh(`kubectl patch deployment blog -p '${patch}'; sleep 8`);
   expect(summary()).toMatch(/Website blog: owns Deployment. Deployment blog: 1 desired, 1 ready/);
   expect(inspect('Website')).toMatchObject({
     Owns: 'Deployment blog',

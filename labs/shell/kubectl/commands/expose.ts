@@ -75,6 +75,7 @@ export function* expose(session: Session): Task<number | Failure> {
 
 function serviceFor(session: Session, object: KubeObject): Service | Failure {
   const { kind, metadata } = object;
+  if (kind === 'StatefulSet') return new Failure('cannot expose a StatefulSet.apps');
   const spec = (object.spec ?? {}) as {
     selector?: { matchLabels?: Record<string, string> } & Record<string, unknown>;
     template?: PodTemplate;
