@@ -38,6 +38,7 @@ export class ServedLab {
       { now: () => performance.now(), later: (run, ms) => void setTimeout(run, ms) },
       (reply) => {
         if (reply.type === 'http') this.#host.take(reply.piece);
+        if (reply.type === 'clock') this.#host.followClock(reply.clock);
         if (reply.type === 'entrances') this.#host.follow(reply.entrances);
       },
       parts,

@@ -1,9 +1,22 @@
+/**
+ * Files and streams hold text. A byte that isn't valid UTF-8 is kept as this plus its value: a lone
+ * surrogate, which no real text contains.
+ *
+ * Source: PEP 383, `surrogateescape`
+ */
+export const RAW_BYTE_BASE = 0xdc00;
+
+export function isRawByte(codePoint: number): boolean {
+  return codePoint >= RAW_BYTE_BASE + 0x80 && codePoint <= RAW_BYTE_BASE + 0xff;
+}
+
 /** A text's bytes: what real programs count, hash and encode. */
 export function utf8(text: string): number[] {
   const bytes: number[] = [];
   for (const character of text) {
     const code = character.codePointAt(0)!;
     if (code < 0x80) bytes.push(code);
+    else if (isRawByte(code)) bytes.push(code - RAW_BYTE_BASE);
     else if (code < 0x800) bytes.push(0xc0 | (code >> 6), 0x80 | (code & 63));
     else if (code < 0x10000) {
       bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));

@@ -35,10 +35,9 @@ const HELP = `
   --serve              Serves the load balancer and each API server on a free port on 127.0.0.1,
                        writes a kubeconfig and prints its path:
                          kubectl --kubeconfig FILE get nodes
-                       It has contexts for the administrator, for alice (no permissions yet), and
-                       for the administrator on each individual API server. The cluster runs in
-                       real time; press Ctrl-] to change the speed. It has its own date, so ages
-                       that kubectl calculates itself are too long.
+                       It has contexts for the administrator, for alice (no permissions yet), for
+                       a real kube-scheduler, and for the administrator on each individual API
+                       server. The cluster runs in real time; press Ctrl-] to change the speed.
   --kubeconfig FILE    Writes the kubeconfig to FILE, which must not already exist.
   --files DIR          Copies the lab's files, such as an exercise's skeleton, to DIR. Existing
                        files are kept. Without --serve, it then exits. To run a program:

@@ -158,7 +158,10 @@ class NodeTerminal {
 
   #show(reply: LabReply): void {
     if (reply.type === 'opened') this.#machines = reply.terminals;
-    if (reply.type === 'clock') this.#skippedUs = reply.clock.skippedUs ?? 0;
+    if (reply.type === 'clock') {
+      this.#skippedUs = reply.clock.skippedUs ?? 0;
+      this.#api?.followClock(reply.clock);
+    }
     if (reply.type === 'output' && reply.terminal === this.#words.firstTerminal) {
       process.stdout.write(reply.text);
       const at = reply.text.lastIndexOf('\n');

@@ -7,6 +7,7 @@ import { decodeCertificates, encodeCertificate, type Subject } from '../../clust
 import { signClient } from '../../topology/kubernetes/pki.ts';
 import type { Entrance, HttpPiece, HttpRequest } from '../protocol/protocol.ts';
 import type { KeyPair } from './certificates.ts';
+import { ClockOffset } from './clock-offset.ts';
 import { converse } from './conversation.ts';
 import type { Exchange } from './exchange.ts';
 import { describeApi } from './openapi.ts';
@@ -21,6 +22,8 @@ export interface PortOptions {
   readonly authority: string;
   /** The certificate, as PEM, by which the lab knows somebody. */
   readonly identify?: (subject: Subject) => string;
+  /** Where left out, clients see the lab's own dates. */
+  readonly offset?: ClockOffset;
   /** A free one where left out. */
   readonly port?: number;
 }
@@ -44,6 +47,7 @@ const PLAIN_HTTP =
 export class ApiPort {
   readonly #exchange: Exchange;
   readonly #identify: (subject: Subject) => string;
+  readonly #offset: ClockOffset;
   readonly #speaker: ReturnType<typeof createSecureServer>;
   /** By the client's port. */
   readonly #sockets = new Map<number, Socket>();
@@ -53,7 +57,9 @@ export class ApiPort {
   #listener: Server | undefined;
   #port: number;
 
-  constructor(entrance: Entrance, { authority, exchange, identify, pair, port }: PortOptions) {
+  constructor(entrance: Entrance, options: PortOptions) {
+    const { authority, exchange, identify, offset, pair, port } = options;
+    this.#offset = offset ?? new ClockOffset();
     this.#entrance = entrance;
     this.#exchange = exchange;
     this.#identify = identify ?? ((subject) => signClient(subject).certificate);
@@ -154,8 +160,8 @@ export class ApiPort {
     }
     const head = this.#headOf(request);
     const asked = { ...withText(head, bytes), to: this.#addressFor(request) };
-    const call = this.#exchange.open(asked, (piece) => {
-      answer(response, addDescription(head.path, piece));
+    const call = this.#exchange.open(this.#offset.toLab(asked), (piece) => {
+      answer(response, addDescription(head.path, this.#offset.toClient(head.path, piece)));
       // As where a server has died: HTTP/2 would take leave before.
       if (piece.end === 'broken') this.#sockets.get(socketOf(request).remotePort ?? 0)?.destroy();
     });

@@ -1,11 +1,11 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { StringDecoder } from 'node:string_decoder';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { ChannelMessage, ChannelName } from '../../cluster/net/http/channels.ts';
 import type { HttpPiece, HttpRequest } from '../protocol/protocol.ts';
+import { ByteDecoder, ByteEncoder } from './binary-text.ts';
 import type { Call, Exchange } from './exchange.ts';
-import { PortForwarder } from './port-forwarder.ts';
+import { PortForwarder, type ByteStream } from './port-forwarder.ts';
 import { SpdySession, type SpdyStream } from './spdy.ts';
 
 /** What clients call a conversation with a command, newest first. */
@@ -13,6 +13,8 @@ const CHANNELS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
 /** The same for connections to a pod: SPDY, within a WebSocket or not. */
 const FORWARDING = 'portforward.k8s.io';
 const TUNNEL = `SPDY/3.1+${FORWARDING}`;
+/** What the JavaScript and Python clients forward ports over. */
+const PORT_CHANNELS = 'v4.channel.k8s.io';
 
 /** Source: apimachinery util/remotecommand/constants.go */
 const channels: readonly ChannelName[] = ['stdin', 'stdout', 'stderr', 'error', 'resize'];
@@ -31,7 +33,7 @@ websockets.on('headers', (headers, request) => {
 
 /** A way to tell a client what comes on each channel. */
 interface Listener {
-  tell(channel: ChannelName, text: string): void;
+  tell(channel: ChannelName, bytes: Buffer): void;
   close(): void;
 }
 
@@ -86,12 +88,16 @@ function begin(
   }
   const { 'sec-websocket-protocol': offered = '', ...others } = request.headers;
   const names = offered.split(/,\s*/);
-  agreed.set(request, [...CHANNELS, TUNNEL].find((name) => names.includes(name)) ?? names[0]!);
+  const known = isForwarding ? [TUNNEL, PORT_CHANNELS] : CHANNELS;
+  const protocol = known.find((name) => names.includes(name)) ?? names[0]!;
+  agreed.set(request, protocol);
   request.headers = others;
   let take: (piece: HttpPiece) => void = () => undefined;
   const early: HttpPiece[] = [];
   websockets.handleUpgrade(request, socket, head, (websocket) => {
-    take = isForwarding ? tunnel(call, websocket) : overWebSocket(call, websocket);
+    if (!isForwarding) take = overWebSocket(call, websocket);
+    else if (protocol === TUNNEL) take = tunnel(call, websocket);
+    else take = forwardChannels(call, websocket, portsOf(request));
     for (const piece of early) take(piece);
   });
   return (piece) => take(piece);
@@ -104,7 +110,60 @@ function tunnel(call: Call, websocket: WebSocket): (piece: HttpPiece) => void {
 }
 
 function forward(call: Call, session: SpdySession, end: () => void): (piece: HttpPiece) => void {
-  const forwarder = new PortForwarder(call, session);
+  const forwarder = new PortForwarder(call);
+  const errors = new Map<string, SpdyStream>();
+  session.onStream = (stream) => {
+    const { port = '', requestid = '', streamtype } = stream.headers;
+    if (streamtype === 'error') errors.set(requestid, stream);
+    else forwarder.open(stream, Number(port), errors.get(requestid));
+  };
+  return passTo(forwarder, end);
+}
+
+function portsOf({ url = '' }: IncomingMessage): number[] {
+  const lists = new URLSearchParams(url.split('?')[1]).getAll('ports');
+  const ports = lists.flatMap((list) => list.split(',')).map(Number);
+  return ports.filter((port) => Number.isInteger(port) && port > 0 && port <= 0xffff);
+}
+
+/**
+ * Each port has one connection, with a data channel and an error channel. The first message on
+ * both is the port's number. The WebSocket closes when all connections have ended.
+ *
+ * Source: k8s.io/kubelet pkg/cri/streaming/portforward/websocket.go
+ */
+function forwardChannels(
+  call: Call,
+  websocket: WebSocket,
+  ports: readonly number[],
+): (piece: HttpPiece) => void {
+  const forwarder = new PortForwarder(call);
+  const open = new Map<number, ByteStream>();
+  const closeIfDone = (): void => {
+    if (open.size === 0) websocket.close(1000);
+  };
+  const openChannel = (channel: number, port: number): ByteStream => {
+    websocket.send(Buffer.from([channel, port & 0xff, port >> 8]));
+    return {
+      onData: () => undefined,
+      onEnd: () => undefined,
+      send: (data, isEnd) => {
+        if (data.length > 0) websocket.send(Buffer.concat([Buffer.of(channel), Buffer.from(data)]));
+        if (isEnd && open.delete(channel)) closeIfDone();
+      },
+    };
+  };
+  for (const [at, port] of ports.entries()) {
+    const data = openChannel(2 * at, port);
+    open.set(2 * at, data);
+    forwarder.open(data, port, openChannel(2 * at + 1, port));
+  }
+  websocket.on('message', (bytes) => open.get(bytes[0]!)?.onData(bytes.subarray(1)));
+  closeIfDone();
+  return passTo(forwarder, () => websocket.close(1000));
+}
+
+function passTo(forwarder: PortForwarder, end: () => void): (piece: HttpPiece) => void {
   return ({ data, end: how }) => {
     if (data !== undefined) forwarder.take(data);
     if (how !== undefined) end();
@@ -119,9 +178,9 @@ function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpPiece) => 
     else input.take(channels[first], bytes.subarray(1));
   });
   return hear(call, {
-    tell: (channel, text) => {
+    tell: (channel, bytes) => {
       const number = Buffer.from([channels.indexOf(channel)]);
-      websocket.send(Buffer.concat([number, Buffer.from(text)]));
+      websocket.send(Buffer.concat([number, bytes]));
     },
     close: () => websocket.close(1000),
   });
@@ -131,7 +190,7 @@ function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpPiece) => 
 function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: HttpPiece) => void {
   const input = new Input(call);
   const open = new Map<ChannelName, SpdyStream>();
-  const early = new Map<ChannelName, string>();
+  const early = new Map<ChannelName, Buffer[]>();
   let isOver = false;
   const finish = (): void => {
     for (const stream of open.values()) stream.send('', true);
@@ -142,15 +201,15 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
     open.set(channel, stream);
     stream.onData = (bytes) => input.take(channel, bytes);
     stream.onEnd = () => input.end(channel);
-    stream.send(early.get(channel) ?? '');
+    stream.send(Buffer.concat(early.get(channel) ?? []));
     early.delete(channel);
     if (isOver) finish();
   };
   return hear(call, {
-    tell: (channel, text) => {
+    tell: (channel, bytes) => {
       const stream = open.get(channel);
-      if (stream) stream.send(text);
-      else early.set(channel, (early.get(channel) ?? '') + text);
+      if (stream) stream.send(bytes);
+      else early.set(channel, [...(early.get(channel) ?? []), bytes]);
     },
     close: () => {
       isOver = true;
@@ -161,11 +220,12 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
 
 /** Passes on what the lab says, and tells it how much was read. */
 function hear(call: Call, { close, tell }: Listener): (piece: HttpPiece) => void {
+  const stdout = new ByteEncoder();
   let unread = 0;
   return ({ data, end }) => {
     if (data !== undefined && 'channel' in (data as object)) {
       const { channel, text } = data as ChannelMessage;
-      tell(channel, text);
+      tell(channel, channel === 'stdout' ? stdout.write(text) : Buffer.from(text));
       unread += text.length;
       if (unread >= CREDIT) {
         call.say({ credit: unread });
@@ -179,7 +239,7 @@ function hear(call: Call, { close, tell }: Listener): (piece: HttpPiece) => void
 /** What a client sends, as text: a character may come in two pieces. */
 class Input {
   readonly #call: Call;
-  readonly #decoder = new StringDecoder('utf8');
+  readonly #decoder = new ByteDecoder();
 
   constructor(call: Call) {
     this.#call = call;
@@ -192,6 +252,9 @@ class Input {
   }
 
   end(channel: ChannelName | undefined): void {
-    if (channel === 'stdin') this.#call.say({ channel, text: '', isEnd: true });
+    if (channel !== 'stdin') return;
+    const text = this.#decoder.end();
+    if (text !== '') this.#call.say({ channel, text });
+    this.#call.say({ channel, text: '', isEnd: true });
   }
 }

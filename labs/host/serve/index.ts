@@ -16,25 +16,27 @@
  *
  * The lab speaks JSON and describes nothing. So `protobuf.ts` reads what Go clients send, and
  * `openapi.ts` describes the API for `kubectl explain` and `kubectl apply`.
+ * `clock-offset.ts` translates dates, and `binary-text.ts` carries binary files as text.
  *
- * What it leaves out: answers in protobuf, files that are no text, and certificates that the
- * cluster's own authority has signed.
+ * What it leaves out: answers in protobuf, and certificates signed by the cluster's own CA.
  */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import type { Subject } from '../../cluster/api/index.ts';
-import type { Entrance, HttpPiece, LabRequest } from '../protocol/protocol.ts';
+import type { ClockState, Entrance, HttpPiece, LabRequest } from '../protocol/protocol.ts';
 import { ApiPort } from './api-port.ts';
 import { Authority } from './certificates.ts';
+import { ClockOffset } from './clock-offset.ts';
 import { Exchange } from './exchange.ts';
 import { formatKubeconfig, type Person } from './kubeconfig.ts';
 
-/** The administrator that kubeadm makes, and a user whom nobody has given any right. */
+/** kubeadm's administrator, a user without permissions, and the identity of a real scheduler. */
 const people: readonly Subject[] = [
   { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'] },
   { commonName: 'alice', organizations: ['developers'] },
+  { commonName: 'system:kube-scheduler', organizations: [] },
 ];
 
 export class ApiHost {
@@ -43,6 +45,7 @@ export class ApiHost {
   /** What else to tell the reader, given the kubeconfig's path. */
   readonly #formatHint: (file: string) => string;
   readonly #ports = new Map<string, ApiPort>();
+  readonly #offset = new ClockOffset();
   /** Made while the lab boots. */
   readonly #authority = Authority.make();
   readonly #wanted: string | undefined;
@@ -70,6 +73,10 @@ export class ApiHost {
     this.#exchange.take(piece);
   }
 
+  followClock(clock: ClockState): void {
+    this.#offset.follow(clock, Date.now());
+  }
+
   /** Opens a port for each entrance, and from then on lets it be as its server is. */
   follow(entrances: readonly Entrance[]): void {
     this.#work = this.#work
@@ -93,6 +100,7 @@ export class ApiHost {
     const options = {
       authority: authority.certificate,
       exchange: this.#exchange,
+      offset: this.#offset,
       pair: await authority.signServer(),
     };
     for (const one of entrances) {

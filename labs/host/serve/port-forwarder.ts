@@ -3,13 +3,19 @@ import { Duplex } from 'node:stream';
 import type { ForwardedPiece } from '../../cluster/net/http/forwarding.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
 import type { Call } from './exchange.ts';
-import type { SpdySession, SpdyStream } from './spdy.ts';
+
+/** One stream of bytes to and from a client: a SPDY stream or a WebSocket channel. */
+export interface ByteStream {
+  onData: (bytes: Buffer) => void;
+  onEnd: () => void;
+  send(data: string | Buffer, isEnd?: boolean): void;
+}
 
 /** A connection to a port of the pod, and those who wait for an answer on it. */
 interface Connection {
   readonly port: number;
   readonly number: number;
-  readonly errors: SpdyStream | undefined;
+  readonly errors: ByteStream | undefined;
   readonly socket: Duplex;
   readonly answers: Map<number, ServerResponse>;
 }
@@ -25,17 +31,10 @@ interface Connection {
 export class PortForwarder {
   readonly #call: Call;
   readonly #connections = new Map<number, Connection>();
-  /** Where a client hears what went wrong, by his number for the connection. */
-  readonly #errors = new Map<string, SpdyStream>();
   #count = 0;
 
-  constructor(call: Call, session: SpdySession) {
+  constructor(call: Call) {
     this.#call = call;
-    session.onStream = (stream) => {
-      const { port = '', requestid = '', streamtype } = stream.headers;
-      if (streamtype === 'error') this.#errors.set(requestid, stream);
-      else this.#open(stream, Number(port), this.#errors.get(requestid));
-    };
   }
 
   /** A piece has come back from the pod. */
@@ -51,7 +50,8 @@ export class PortForwarder {
     }
   }
 
-  #open(stream: SpdyStream, port: number, errors: SpdyStream | undefined): void {
+  /** Connects `stream` to a port of the pod. What goes wrong is written to `errors`. */
+  open(stream: ByteStream, port: number, errors: ByteStream | undefined): void {
     const number = this.#count++;
     const head = { connection: number, port };
     const socket = new Duplex({

@@ -53,8 +53,8 @@ function* readMessage(bytes: Buffer): Generator<Piece> {
   }
 }
 
-function readStruct(type: string, bytes: Buffer): Fields {
-  const shape = shapeOf(type);
+/** Shape: an inlined message has its own field numbers, but the `shape` of the struct around it */
+function readStruct(type: string, bytes: Buffer, shape = shapeOf(type)): Fields {
   const fields = protoFieldsOf(type);
   const result: Fields = {};
   for (const [number, value] of readMessage(bytes)) {
@@ -62,7 +62,7 @@ function readStruct(type: string, bytes: Buffer): Fields {
     if (!field) continue;
     const { isPointer, name } = field;
     if (name.startsWith('.')) {
-      Object.assign(result, readStruct(name.slice(1), asBytes(value)));
+      Object.assign(result, readStruct(name.slice(1), asBytes(value), shape));
       continue;
     }
     const of = (shape.is === 'struct' && shape.fields.get(name)) || 'string';

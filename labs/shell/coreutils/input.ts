@@ -1,3 +1,4 @@
+import { isRawByte } from '../../cluster/encoding/utf8.ts';
 import {
   charge,
   COST,
@@ -112,7 +113,7 @@ export function byteLength(text: string): number {
   let bytes = 0;
   for (const char of text) {
     const code = char.codePointAt(0)!;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+    bytes += code < 0x80 || isRawByte(code) ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
   }
   return bytes;
 }

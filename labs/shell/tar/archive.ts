@@ -44,7 +44,7 @@ function writeEntry({ mode, modifiedAtUs, name, text }: Member, kind: string): s
   return head(`${octal(sumOf(head(' '.repeat(8))), 7)} `) + pad(text, BLOCK);
 }
 
-/** Errors: undefined where the text is no archive, or one whose files are no text */
+/** Errors: undefined where the text isn't an archive */
 export function readArchive(archive: string): Member[] | undefined {
   const members: Member[] = [];
   let rest = archive;

@@ -4,8 +4,7 @@
  * `kubectl cp` needs it: it runs `tar` in the container, and reads what that writes, or writes what
  * that reads. An image without it can't be copied from. archive.ts knows the format.
  *
- * What it leaves out: compression, links, appending, and files that are no text, which no machine
- * of a lab has.
+ * What it leaves out: compression, links and appending.
  *
  * Source: GNU tar 1.34 of Debian 12
  */

@@ -52,7 +52,7 @@ export function* deleteCommand(session: Session): Task<number | Failure> {
       failures.push(target.source === undefined ? uid : withSource(uid, 'deleting', target.source));
     }
   }
-  if (gone.length + failures.length + read.failures.length === 0) {
+  if (targets.length + read.failures.length === 0) {
     yield* session.process.print('No resources found\n');
     return 0;
   }

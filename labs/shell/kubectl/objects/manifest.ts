@@ -137,9 +137,7 @@ export function* readSources(session: Session): Task<readonly SourceText[] | Fai
       });
       continue;
     }
-    if (/^https?:\/\//.test(name)) {
-      return new Failure(`reading "${name}" is not part of this lab: -f takes files, not URLs`);
-    }
+    if (/^https?:\/\//.test(name)) return offline(name);
     const { files } = machineOf(session.process);
     const path = resolvePath(session.process.cwd, name);
     if (files.isFile(path)) sources.push({ name, text: files.read(path)! });
@@ -155,6 +153,15 @@ export function* readSources(session: Session): Task<readonly SourceText[] | Fai
     }
   }
   return sources;
+}
+
+function offline(url: string): Failure {
+  const file = /\/([\w.-]+\.(?:ya?ml|json))(?:[?#]|$)/.exec(url)?.[1] ?? 'manifest.yaml';
+  return new Failure(
+    `unable to read URL "${url}": this lab is offline\n` +
+      'Open the URL in your browser, and save its text as a file in the Files pane.\n' +
+      `Then run the command again with -f ${file}`,
+  );
 }
 
 /** Items of a list come one by one. Shape: `fault` is why nothing more was read of the file */

@@ -1,0 +1,79 @@
+import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import type { ClockState, HttpPiece, HttpRequest } from '../protocol/protocol.ts';
+
+type Request = Omit<HttpRequest, 'id'>;
+
+/**
+ * The offset stays fixed within this drift, so that a timestamp reads the same from one request to
+ * the next. Units: seconds
+ */
+const DRIFT_MAX = 5;
+
+const STRING = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
+const DATE = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`;
+/** Maps whose keys and values belong to the user, whatever they look like. */
+const USER_MAP = String.raw`"(?:annotations|data|labels|stringData)":\s*\{(?:\s*${STRING}[:,]?)*`;
+const TIME_KEY = String.raw`"(?:\w+(?:Time|Timestamp|At)|time|timeAdded)":\s*"`;
+const TIME_FIELD = new RegExp(`${USER_MAP}|(${TIME_KEY})(${DATE})`, 'g');
+const LOG_LINE = new RegExp(`^${DATE}`, 'gm');
+
+/**
+ * Translates between the lab's date and this machine's.
+ *
+ * Every lab starts on the same date, but clients compute ages and write timestamps with their own
+ * clock. Timestamps are therefore shifted on the way out, and shifted back on the way in.
+ */
+export class ClockOffset {
+  /** How far this machine is ahead of the lab. */
+  #seconds = 0;
+
+  /** Follows the lab's clock, which can be paused, sped up or moved forward. */
+  follow({ nowUs, skippedUs = 0 }: Pick<ClockState, 'nowUs' | 'skippedUs'>, realMs: number): void {
+    const seconds = Math.floor(realMs / 1_000 - EPOCH_SECONDS - (nowUs + skippedUs) / SECOND);
+    if (Math.abs(seconds - this.#seconds) > DRIFT_MAX) this.#seconds = seconds;
+  }
+
+  toLab(request: Request): Request {
+    const seconds = -this.#seconds;
+    const path = request.path.replace(/(?<=[?&]sinceTime=)[^&]+/, (value) => {
+      const time = value.replace(/%3A/gi, ':');
+      return time.replace(new RegExp(`^${DATE}`), (date) => shift(date, seconds));
+    });
+    const { body } = request;
+    return { ...request, path, ...(body !== undefined && { body: shiftFields(body, seconds) }) };
+  }
+
+  /** Shape: `path` is that of the request which `piece` answers */
+  toClient(path: string, piece: HttpPiece): HttpPiece {
+    const { headers, text } = piece;
+    const date = Date.parse(headers?.['date'] ?? '') + this.#seconds * 1_000;
+    return {
+      ...piece,
+      ...(!Number.isNaN(date) && { headers: { ...headers, date: new Date(date).toUTCString() } }),
+      ...(text !== undefined && { text: this.#shiftBody(path, text) }),
+    };
+  }
+
+  /** What a container prints or serves is passed on unchanged. */
+  #shiftBody(path: string, text: string): string {
+    const below = /^\/api\/v1\/(?:namespaces\/[^/]+\/)?\w+\/[^/]+\/(log|proxy)\b/.exec(path)?.[1];
+    if (below === undefined) return shiftFields(text, this.#seconds);
+    const hasTimestamps = below === 'log' && /[?&]timestamps=true/.test(path);
+    return hasTimestamps ? text.replace(LOG_LINE, (date) => shift(date, this.#seconds)) : text;
+  }
+}
+
+/** Edits the text in place, so that its formatting and length stay the same. */
+function shiftFields(json: string, seconds: number): string {
+  return json.replace(TIME_FIELD, (all, key?: string, date?: string) =>
+    date === undefined ? all : key + shift(date, seconds),
+  );
+}
+
+/** Leaves invalid dates for the API server to reject, and Go's zero time as it is. */
+function shift(date: string, seconds: number): string {
+  const ms = Date.parse(`${date}Z`);
+  if (!(ms > 0)) return date;
+  const shifted = new Date(ms + seconds * 1_000).toISOString();
+  return /^\d{4}-/.test(shifted) ? shifted.slice(0, date.length) : date;
+}
