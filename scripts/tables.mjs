@@ -1,7 +1,7 @@
 // `npm run tables -- API APIMACHINERY` regenerates every table that describes the served kinds.
 // The arguments are checkouts of kubernetes/api and kubernetes/apimachinery at v0.36.
 import { writeFileSync } from 'node:fs';
-import { crdKind, kinds } from '../labs/cluster/api/kinds/index.ts';
+import { apiServiceKind, crdKind, derivedKinds, kinds } from '../labs/cluster/api/kinds/index.ts';
 import { makeTables } from './tables/make-tables.mjs';
 
 const [api, apimachinery] = process.argv.slice(2);
@@ -11,8 +11,8 @@ if (api === undefined || apimachinery === undefined) {
   process.exit(2);
 }
 
-// Its Go type is in another repository, so the API server has a handwritten schema for it.
-const typed = kinds.filter((kind) => kind !== crdKind);
+// Their Go types are in other repositories, so the API server has handwritten schemas for them.
+const typed = [...kinds, ...derivedKinds].filter((one) => ![crdKind, apiServiceKind].includes(one));
 
 try {
   for (const [path, text] of Object.entries(makeTables(typed, api, apimachinery))) {

@@ -8,7 +8,9 @@ import { join } from 'node:path';
 /** The served kinds, then the kinds of their subresources. @param {readonly Kind[]} kinds */
 function withSubresources(kinds) {
   const answers = kinds.flatMap(({ group, version, subresources }) =>
-    subresources.flatMap((one) => (one.answers ? [{ group, version, ...one.answers }] : [])),
+    subresources.flatMap((one) =>
+      one.answers ? [{ group, version, typeName: undefined, ...one.answers }] : [],
+    ),
   );
   // Options such as PodExecOptions are read from the query string, not from a body.
   return [...kinds, ...answers.filter(({ kind }) => !kind.endsWith('Options'))];
@@ -16,7 +18,8 @@ function withSubresources(kinds) {
 
 /** The types that a request body can have. @param {readonly Kind[]} kinds */
 export function rootTypesOf(kinds) {
-  return ['TypeMeta', ...withSubresources(kinds).map(({ kind }) => kind), 'DeleteOptions'];
+  const names = withSubresources(kinds).map((one) => one.typeName ?? one.kind);
+  return ['TypeMeta', ...names, 'DeleteOptions'];
 }
 
 /**

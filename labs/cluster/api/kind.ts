@@ -48,6 +48,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
+  /** Its name in the type tables, where another group or version has a kind of the same name. */
+  readonly typeName?: string;
   readonly plural: string;
   readonly singular: string;
   readonly shortNames: readonly string[];

@@ -536,4 +536,42 @@ PriorityLevelConfigurationCondition
   reason string, message string
 PriorityLevelConfigurationConditionType
   = string
+ComponentStatus
+  kind string, apiVersion string, metadata ObjectMeta, conditions []ComponentCondition by type
+ComponentCondition
+  type ComponentConditionType, status ConditionStatus, message string, error string
+ComponentConditionType
+  = string
+IPAddress
+  kind string, apiVersion string, metadata ObjectMeta, spec IPAddressSpec
+IPAddressSpec
+  parentRef ParentReference
+ParentReference
+  group string, resource string, namespace string, name string
+ServiceCIDR
+  kind string, apiVersion string, metadata ObjectMeta, spec ServiceCIDRSpec,
+  status ServiceCIDRStatus
+ServiceCIDRSpec
+  cidrs []string
+ServiceCIDRStatus
+  conditions []Condition by type
+Event_events
+  kind string, apiVersion string, metadata ObjectMeta, eventTime MicroTime,
+  series EventSeries_events, reportingController string, reportingInstance string, action string,
+  reason string, regarding ObjectReference, related ObjectReference, note string, type string,
+  deprecatedSource EventSource, deprecatedFirstTimestamp Time, deprecatedLastTimestamp Time,
+  deprecatedCount int32
+EventSeries_events
+  count int32, lastObservedTime MicroTime
+HorizontalPodAutoscaler_autoscaling
+  kind string, apiVersion string, metadata ObjectMeta,
+  spec HorizontalPodAutoscalerSpec_autoscaling, status HorizontalPodAutoscalerStatus_autoscaling
+HorizontalPodAutoscalerSpec_autoscaling
+  scaleTargetRef CrossVersionObjectReference_autoscaling, minReplicas int32, maxReplicas int32,
+  targetCPUUtilizationPercentage int32
+CrossVersionObjectReference_autoscaling atomic
+  kind string, name string, apiVersion string
+HorizontalPodAutoscalerStatus_autoscaling
+  observedGeneration int64, lastScaleTime *Time, currentReplicas int32, desiredReplicas int32,
+  currentCPUUtilizationPercentage int32
 `;

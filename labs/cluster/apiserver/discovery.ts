@@ -110,7 +110,7 @@ function resourceOf(kind: Kind): object {
     verbs: kind.verbs,
     ...(kind.shortNames.length > 0 && { shortNames: kind.shortNames }),
     ...(kind.categories.length > 0 && { categories: kind.categories }),
-    ...(kind.isStored && { storageVersionHash: kind.storageVersionHash }),
+    ...(kind.storageVersionHash !== '' && { storageVersionHash: kind.storageVersionHash }),
   };
 }
 

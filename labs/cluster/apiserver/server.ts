@@ -1,9 +1,12 @@
 import {
+  derivedKinds,
+  findResource,
   kinds,
   isStatus,
   endpointsKind,
   endpointSliceKind,
   leaseKind,
+  listedKinds,
   namespaceKind,
   priorityClassKind,
   servedKinds,
@@ -16,7 +19,7 @@ import {
 import type { EtcdClient } from '../client/etcd/index.ts';
 import { isStreamEnd, type HttpStream } from '../net/http/http.ts';
 import type { Klog } from '../logging/klog.ts';
-import { Condition, SECOND, sleep, type Process, type Task } from '../kernel/index.ts';
+import { Condition, loadModule, SECOND, sleep, type Process, type Task } from '../kernel/index.ts';
 import { onDemandAccess } from './admission/on-demand-access.ts';
 import { impersonation } from './authentication/impersonation.ts';
 import { anonymous, authentication, type Trust } from './authentication/index.ts';
@@ -27,6 +30,7 @@ import { compactor } from './storage/compactor.ts';
 import { checkTimeout, timeoutOf } from './pipeline/deadline.ts';
 import { runningVersion } from '../machine/index.ts';
 import { CustomResourceGate, type ServerParts } from './custom-resources/gate.ts';
+import type * as derived from './derived/index.ts';
 import { discover } from './discovery.ts';
 import { fairness, type InFlight } from './pipeline/fairness.ts';
 import type { ApiServerConfig } from './flags.ts';
@@ -259,6 +263,13 @@ export class ApiServer {
     if (review) return yield* handleReview(review, request, this.#reviews);
     const tunnel = info.isResourceRequest ? findTunnel(info) : undefined;
     if (tunnel) return yield* tunnel(request, this.#tunnel);
+    const kind = findResource(info.group, info.version, info.resource);
+    if (kind && derivedKinds.includes(kind)) {
+      const { handleDerived } = yield* loadModule<typeof derived>('derived-kinds');
+      const customKinds = this.#custom.loaded?.kinds ?? [];
+      const context = { config: this.#config, registries: this.registries, customKinds };
+      return yield* handleDerived(kind, request, context);
+    }
     if (!info.isResourceRequest && Health.serves(info.path))
       return yield* this.#health.handle(request);
     const extension = yield* this.#custom.openFor(request);
@@ -271,7 +282,7 @@ export class ApiServer {
     if (description) return answerWith(description);
     const { advertiseAddress, securePort } = this.#config;
     const found = discover(
-      [...kinds, ...(extension?.kinds ?? [])],
+      [...listedKinds, ...(extension?.kinds ?? [])],
       request,
       `${advertiseAddress}:${securePort}`,
       runningVersion(this.process),

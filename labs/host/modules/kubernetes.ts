@@ -20,6 +20,7 @@ export const kubernetesModules: ModuleTable = {
   'quota-admission': () => import('../../cluster/apiserver/admission/quota/charge.ts'),
   'limit-ranger': () => import('../../cluster/apiserver/admission/quota/limit-ranger.ts'),
   'quota-controller': () => import('../../cluster/controllers/resource-quota/recount.ts'),
+  'derived-kinds': () => import('../../cluster/apiserver/derived/index.ts'),
   'pod-security': () => import('../../cluster/apiserver/admission/pod-security/review.ts'),
   tunnel: () => import('../../cluster/apiserver/tunnel/handlers.ts'),
   'kubelet-streams': () => import('../../cluster/kubelet/server/streams.ts'),

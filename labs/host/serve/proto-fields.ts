@@ -1,9 +1,11 @@
+import { apiServiceTypes } from '../../cluster/api/api-service-types.ts';
 import { addTypes } from '../../cluster/api/index.ts';
 import { moreTypeTable } from '../../cluster/api/more-type-table.ts';
 import { protoTable } from './proto-table.ts';
 
 // Protobuf and OpenAPI need a kind's schema before the request reaches the lab.
 addTypes(moreTypeTable);
+addTypes(apiServiceTypes);
 
 /** A field as protobuf knows it. */
 export interface ProtoField {

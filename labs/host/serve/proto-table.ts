@@ -1043,4 +1043,35 @@ PriorityLevelConfigurationStatus flowcontrol/v1
   conditions 1
 PriorityLevelConfigurationCondition flowcontrol/v1
   type 1, status 2, lastTransitionTime 3, reason 4, message 5
+ComponentStatus core/v1
+  metadata 1, conditions 2
+ComponentCondition core/v1
+  type 1, status 2, message 3, error 4
+IPAddress networking/v1
+  metadata 1, spec 2
+IPAddressSpec networking/v1
+  parentRef 1*
+ParentReference networking/v1
+  group 1, resource 2, namespace 3, name 4
+ServiceCIDR networking/v1
+  metadata 1, spec 2, status 3
+ServiceCIDRSpec networking/v1
+  cidrs 1
+ServiceCIDRStatus networking/v1
+  conditions 1
+Event_events events/v1
+  metadata 1, eventTime 2, series 3*, reportingController 4, reportingInstance 5, action 6,
+  reason 7, regarding 8, related 9*, note 10, type 11, deprecatedSource 12,
+  deprecatedFirstTimestamp 13, deprecatedLastTimestamp 14, deprecatedCount 15
+EventSeries_events events/v1
+  count 1, lastObservedTime 2
+HorizontalPodAutoscaler_autoscaling autoscaling/v1
+  metadata 1, spec 2, status 3
+HorizontalPodAutoscalerSpec_autoscaling autoscaling/v1
+  scaleTargetRef 1, minReplicas 2*, maxReplicas 3, targetCPUUtilizationPercentage 4*
+CrossVersionObjectReference_autoscaling autoscaling/v1
+  kind 1, name 2, apiVersion 3
+HorizontalPodAutoscalerStatus_autoscaling autoscaling/v1
+  observedGeneration 1*, lastScaleTime 2*, currentReplicas 3, desiredReplicas 4,
+  currentCPUUtilizationPercentage 5*
 `;

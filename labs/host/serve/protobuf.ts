@@ -1,4 +1,4 @@
-import { shapeOf } from '../../cluster/api/index.ts';
+import { kindOf, shapeOf } from '../../cluster/api/index.ts';
 import { protoFieldsOf } from './proto-fields.ts';
 
 /** What stands before every object. Source: apimachinery runtime/serializer/protobuf */
@@ -22,8 +22,9 @@ export function decodeProtobuf(bytes: Buffer): object | undefined {
     const unknown = new Map(readMessage(bytes.subarray(MAGIC.length)));
     const typeMeta = new Map(readMessage(asBytes(unknown.get(1))));
     const [apiVersion, kind] = [1, 2].map((number) => asBytes(typeMeta.get(number)).toString());
-    if (!protoFieldsOf(kind!)) return undefined;
-    return { apiVersion, kind, ...readStruct(kind!, asBytes(unknown.get(2))) };
+    const type = kindOf({ apiVersion: apiVersion!, kind: kind!, metadata: {} })?.typeName ?? kind!;
+    if (!protoFieldsOf(type)) return undefined;
+    return { apiVersion, kind, ...readStruct(type, asBytes(unknown.get(2))) };
   } catch {
     return undefined;
   }

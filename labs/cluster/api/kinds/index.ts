@@ -19,6 +19,7 @@ import { cronJobKind } from './cron-job.ts';
 import { crdKind } from './custom-resource-definition.ts';
 import { daemonSetKind } from './daemon-set.ts';
 import { deploymentKind } from './deployment.ts';
+import { derivedKinds } from './derived-kind-table.ts';
 import { endpointSliceKind } from './endpoint-slice.ts';
 import { endpointsKind } from './endpoints.ts';
 import { eventKind } from './event.ts';
@@ -150,18 +151,19 @@ export * from './replication-controller.ts';
 export * from './resource-quota.ts';
 export * from './limit-range.ts';
 export * from './used-kind.ts';
+export * from './derived-kind-table.ts';
 export { inertKinds };
 
 /** API groups in the order of discovery, which decides between resources of the same name. */
 const groupOrder = (
-  ' apps authentication authorization autoscaling batch certificates networking policy rbac ' +
-  'storage admissionregistration apiextensions scheduling coordination node discovery resource ' +
-  'flowcontrol'
+  ' apiregistration apps events authentication authorization autoscaling batch certificates ' +
+  'networking policy rbac storage admissionregistration apiextensions scheduling coordination ' +
+  'node discovery resource flowcontrol'
 ).split(' ');
 
 function compareKinds(a: Kind, b: Kind): number {
   const rank = ({ group }: Kind): number => groupOrder.indexOf(group.split('.')[0]!);
-  return rank(a) - rank(b) || (a.plural < b.plural ? -1 : 1);
+  return rank(a) - rank(b) || (a.plural < b.plural ? -1 : Number(a.plural > b.plural));
 }
 
 /** In the order of discovery. */
@@ -203,8 +205,11 @@ export const kinds: readonly Kind[] = [
   ...inertKinds,
 ].sort(compareKinds);
 
+/** What discovery lists. A group's preferred version comes first. */
+export const listedKinds: readonly Kind[] = [...kinds, ...derivedKinds].sort(compareKinds);
+
 /** Everything that has a URL, including what discovery doesn't list. */
-export const servedKinds: readonly Kind[] = [...kinds, usedKindKind];
+export const servedKinds: readonly Kind[] = [...listedKinds, usedKindKind];
 
 /** Finds a kind by its resource's name. */
 export function findResource(group: string, version: string, plural: string): Kind | undefined {
@@ -215,7 +220,7 @@ export function findResource(group: string, version: string, plural: string): Ki
 
 /** Finds the kind of an object. */
 export function kindOf({ apiVersion, kind: name }: KubeObject): Kind | undefined {
-  return kinds.find((kind) => {
+  return listedKinds.find((kind) => {
     return kind.kind === name && (kind.group ? `${kind.group}/` : '') + kind.version === apiVersion;
   });
 }

@@ -93,7 +93,7 @@ function decode(
   const describe = strategic === undefined ? undefined : describeUnstructured;
   const decoded =
     kind.schema?.decode(json ?? {}) ??
-    decodeAs<Partial<KubeObject>>(kind.kind, json ?? {}, describe);
+    decodeAs<Partial<KubeObject>>(kind.typeName ?? kind.kind, json ?? {}, describe);
   const why =
     typeof decoded === 'string'
       ? decoded

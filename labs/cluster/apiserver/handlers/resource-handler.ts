@@ -75,7 +75,10 @@ const NOT_ACCEPTABLE = failure(
     'application/vnd.kubernetes.protobuf',
 );
 
-function contextOf({ user, deadlineUs, warnings }: ApiRequest, options: WriteOptions): CallContext {
+export function contextOf(
+  { user, deadlineUs, warnings }: ApiRequest,
+  options: WriteOptions,
+): CallContext {
   const { fieldManager: manager, isDryRun } = options;
   return { user, deadlineUs, isDryRun, manager, warnings };
 }
@@ -86,7 +89,12 @@ function deletionContext(request: ApiRequest, { dryRun = [] }: DeleteOptions): C
 }
 
 /** An object or a failure, in the form asked for. */
-function shown(request: ApiRequest, kind: Kind, result: KubeObject | Status, status = 200): Answer {
+export function shown(
+  request: ApiRequest,
+  kind: Kind,
+  result: KubeObject | Status,
+  status = 200,
+): Answer {
   if (isStatus(result)) return answerWith(result);
   const now = wallSeconds(request.stream.link.connection.process);
   return answerWith(viewObject(readView(request)!, kind, result, now), status);

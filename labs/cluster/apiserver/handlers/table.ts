@@ -1,4 +1,10 @@
-import type { Column, Kind, KubeObject, ListMeta } from '../../api/index.ts';
+import {
+  inGoOrder,
+  type Column,
+  type Kind,
+  type KubeObject,
+  type ListMeta,
+} from '../../api/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 
 /** A table's name ends in what of each object its row holds; its metadata where nothing is said. */
@@ -81,7 +87,7 @@ const rowObjects: Readonly<Record<TableView, (object: KubeObject) => object | nu
 };
 
 function partial({ metadata }: KubeObject): object {
-  return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
+  return inGoOrder({ kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata });
 }
 
 /** Source: apiserver registry/rest/table.go; printers */

@@ -36,6 +36,8 @@ export interface ApiRequest {
   readonly deadlineUs: number;
   /** What the client is told beside the answer. */
   readonly warnings: string[];
+  /** Converts what a watch sends, where the client asked for a version that isn't stored. */
+  readonly convert?: (object: object) => object;
   user: User;
   /** Asks whether the user may do something else with the same. Errors: the answer, if not */
   mayAlso: (verb: Verb) => Answer | undefined;

@@ -146,7 +146,7 @@ export class WatchStream implements Watcher {
       return;
     }
     const { view } = this.#options;
-    if (view === 'object') {
+    if (view === 'object' && !this.#request.convert) {
       this.#isFirst = false;
       this.#sendLine(type, this.#cache.lines.of(type, object));
       return;
@@ -158,7 +158,8 @@ export class WatchStream implements Watcher {
   }
 
   #write(event: { readonly type: WatchEvent['type']; readonly object: object }): void {
-    this.#sendLine(event.type, formatEvent(event.type, event.object));
+    const object = this.#request.convert?.(event.object) ?? event.object;
+    this.#sendLine(event.type, formatEvent(event.type, object));
   }
 
   #sendLine(type: WatchEvent['type'], data: string): void {

@@ -20,6 +20,8 @@ export interface Resource {
   readonly categories: readonly string[];
   readonly verbs: readonly string[];
   readonly isNamespaced: boolean;
+  /** Set where its group prefers another version. */
+  readonly isOtherVersion?: boolean;
 }
 
 /** The parts of an APIGroupDiscoveryList that kubectl reads. */
@@ -184,7 +186,7 @@ function readResources({ items }: GroupList): Resource[] {
     return left < right ? -1 : left > right ? 1 : 0;
   });
   return groups.flatMap(({ metadata, versions }) =>
-    versions.slice(0, 1).flatMap(({ version, resources = [] }) =>
+    versions.flatMap(({ version, resources = [] }, at) =>
       resources.map((one) => ({
         group: metadata.name ?? '',
         version,
@@ -195,6 +197,7 @@ function readResources({ items }: GroupList): Resource[] {
         categories: one.categories ?? [],
         verbs: one.verbs,
         isNamespaced: one.scope === 'Namespaced',
+        ...(at > 0 && { isOtherVersion: true }),
       })),
     ),
   );
@@ -208,8 +211,10 @@ function parseResource(word: string): [name: string, group: string] {
 
 function match(resources: readonly Resource[], word: string): Resource | undefined {
   const [name, group] = parseResource(word);
+  const version = /^[^.]+\.(v\d\w*)\./.exec(word)?.[1];
   return resources.find(
     (one) =>
+      (version === undefined || one.version === version) &&
       [one.name, one.singular, one.kind.toLowerCase(), ...one.shortNames].includes(name) &&
       one.group.startsWith(group),
   );

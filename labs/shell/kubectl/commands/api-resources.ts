@@ -43,6 +43,7 @@ export function* apiResources(session: Session): Task<number | Failure> {
 
 function isWanted(session: Session, resource: Resource): boolean {
   const words = (name: string): string[] => session.text(name).split(',').filter(Boolean);
+  if (resource.isOtherVersion) return false;
   if (session.isGiven('api-group') && session.text('api-group') !== resource.group) return false;
   if (session.isGiven('namespaced') && session.isOn('namespaced') !== resource.isNamespaced) {
     return false;

@@ -93,7 +93,8 @@ function* readTypes(
 /** `all` stands for every resource of that category. */
 function* expand(discovery: Discovery, word: string): Task<readonly Resource[] | Failure> {
   const all = yield* discovery.resources();
-  const members = all instanceof Failure ? [] : all.filter((one) => one.categories.includes(word));
+  const preferred = all instanceof Failure ? [] : all.filter((one) => !one.isOtherVersion);
+  const members = preferred.filter((one) => one.categories.includes(word));
   if (members.length > 0) return members;
   const resource = yield* discovery.find(word);
   return resource instanceof Failure ? resource : [resource];

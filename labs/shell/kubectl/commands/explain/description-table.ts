@@ -6817,4 +6817,145 @@ PriorityLevelConfigurationCondition
     status to another.
   reason | \`reason\` is a unique, one-word, CamelCase reason for the condition's last transition.
   message | \`message\` is a human-readable message indicating details about last transition.
+ComponentStatus
+   | ComponentStatus (and ComponentStatusList) holds the cluster validation info. Deprecated: This
+    API is deprecated in v1.19+
+  metadata | Standard object's metadata. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
+  conditions | List of component conditions observed
+ComponentCondition
+   | Information about the condition of a component.
+  type! | Type of condition for a component. Valid value: "Healthy"
+  status! | Status of the condition for a component. Valid values for "Healthy": "True", "False",
+    or "Unknown".
+  message | Message about the condition for a component. For example, information about a health
+    check.
+  error | Condition error code for a component. For example, a health check error code.
+IPAddress
+   | IPAddress represents a single IP of a single IP Family. The object is designed to be used by
+    APIs that operate on IP addresses. The object is used by the Service core API for allocation
+    of IP addresses. An IP address can be represented in different formats, to guarantee the
+    uniqueness of the IP, the name of the object is the IP address in canonical format, four
+    decimal digits separated by dots suppressing leading zeros for IPv4 and the representation
+    defined by RFC 5952 for IPv6. Valid: 192.168.1.5 or 2001:db8::1 or
+    2001:db8:aaaa:bbbb:cccc:dddd:eeee:1 Invalid: 10.01.2.3 or 2001:db8:0:0:0::1
+  metadata | Standard object's metadata. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
+  spec | spec is the desired state of the IPAddress. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
+IPAddressSpec
+   | IPAddressSpec describe the attributes in an IP Address.
+  parentRef | ParentRef references the resource that an IPAddress is attached to. An IPAddress
+    must reference a parent object.
+ParentReference
+   | ParentReference describes a reference to a parent object.
+  group | Group is the group of the object being referenced.
+  resource | Resource is the resource of the object being referenced.
+  namespace | Namespace is the namespace of the object being referenced.
+  name | Name is the name of the object being referenced.
+ServiceCIDR
+   | ServiceCIDR defines a range of IP addresses using CIDR format (e.g. 192.168.0.0/24 or
+    2001:db2::/64). This range is used to allocate ClusterIPs to Service objects.
+  metadata | Standard object's metadata. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
+  spec | spec is the desired state of the ServiceCIDR. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
+  status | status represents the current state of the ServiceCIDR. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
+ServiceCIDRSpec
+   | ServiceCIDRSpec define the CIDRs the user wants to use for allocating ClusterIPs for
+    Services.
+  cidrs | CIDRs defines the IP blocks in CIDR notation (e.g. "192.168.0.0/24" or "2001:db8::/64")
+    from which to assign service cluster IPs. Max of two CIDRs is allowed, one of each IP family.
+    This field is immutable.
+ServiceCIDRStatus
+   | ServiceCIDRStatus describes the current state of the ServiceCIDR.
+  conditions | conditions holds an array of metav1.Condition that describe the state of the
+    ServiceCIDR. Current service state
+Event_events
+   | Event is a report of an event somewhere in the cluster. It generally denotes some state
+    change in the system. Events have a limited retention time and triggers and messages may
+    evolve with time. Event consumers should not rely on the timing of an event with a given
+    Reason reflecting a consistent underlying trigger, or the continued existence of events with
+    that Reason. Events should be treated as informative, best-effort, supplemental data.
+  metadata | Standard object's metadata. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
+  eventTime! | eventTime is the time when this Event was first observed. It is required.
+  series | series is data about the Event series this event represents or nil if it's a singleton
+    Event.
+  reportingController | reportingController is the name of the controller that emitted this Event,
+    e.g. \`kubernetes.io/kubelet\`. This field cannot be empty for new Events.
+  reportingInstance | reportingInstance is the ID of the controller instance, e.g. \`kubelet-xyzf\`.
+    This field cannot be empty for new Events and it can have at most 128 characters.
+  action | action is what action was taken/failed regarding to the regarding object. It is
+    machine-readable. This field cannot be empty for new Events and it can have at most 128
+    characters.
+  reason | reason is why the action was taken. It is human-readable. This field cannot be empty
+    for new Events and it can have at most 128 characters.
+  regarding | regarding contains the object this Event is about. In most cases it's an Object
+    reporting controller implements, e.g. ReplicaSetController implements ReplicaSets and this
+    event is emitted because it acts on some changes in a ReplicaSet object.
+  related | related is the optional secondary object for more complex actions. E.g. when regarding
+    object triggers a creation or deletion of related object.
+  note | note is a human-readable description of the status of this operation. Maximal length of
+    the note is 1kB, but libraries should be prepared to handle values up to 64kB.
+  type | type is the type of this event (Normal, Warning), new types could be added in the future.
+    It is machine-readable. This field cannot be empty for new Events.
+  deprecatedSource | deprecatedSource is the deprecated field assuring backward compatibility with
+    core.v1 Event type.
+  deprecatedFirstTimestamp | deprecatedFirstTimestamp is the deprecated field assuring backward
+    compatibility with core.v1 Event type.
+  deprecatedLastTimestamp | deprecatedLastTimestamp is the deprecated field assuring backward
+    compatibility with core.v1 Event type.
+  deprecatedCount | deprecatedCount is the deprecated field assuring backward compatibility with
+    core.v1 Event type.
+EventSeries_events
+   | EventSeries contain information on series of events, i.e. thing that was/is happening
+    continuously for some time. How often to update the EventSeries is up to the event reporters.
+    The default event reporter in "k8s.io/client-go/tools/events/event_broadcaster.go" shows how
+    this struct is updated on heartbeats and can guide customized reporter implementations.
+  count! | count is the number of occurrences in this series up to the last heartbeat time.
+  lastObservedTime! | lastObservedTime is the time when last Event from the series was seen before
+    last heartbeat.
+HorizontalPodAutoscaler_autoscaling
+   | configuration of a horizontal pod autoscaler.
+  metadata | Standard object metadata. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
+  spec | spec defines the behaviour of autoscaler. More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status.
+  status | status is the current information about the autoscaler.
+HorizontalPodAutoscalerSpec_autoscaling
+   | specification of a horizontal pod autoscaler.
+  scaleTargetRef! | reference to scaled resource; horizontal pod autoscaler will learn the current
+    resource consumption and will set the desired number of pods by using its Scale subresource.
+  minReplicas | minReplicas is the lower limit for the number of replicas to which the autoscaler
+    can scale down. It defaults to 1 pod. minReplicas is allowed to be 0 if the alpha feature gate
+    HPAScaleToZero is enabled and at least one Object or External metric is configured. Scaling is
+    active as long as at least one metric value is available.
+  maxReplicas! | maxReplicas is the upper limit for the number of pods that can be set by the
+    autoscaler; cannot be smaller than MinReplicas.
+  targetCPUUtilizationPercentage | targetCPUUtilizationPercentage is the target average CPU
+    utilization (represented as a percentage of requested CPU) over all the pods; if not specified
+    the default autoscaling policy will be used.
+CrossVersionObjectReference_autoscaling
+   | CrossVersionObjectReference contains enough information to let you identify the referred
+    resource.
+  kind! | kind is the kind of the referent; More info:
+    https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+  name! | name is the name of the referent; More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+  apiVersion | apiVersion is the API version of the referent
+HorizontalPodAutoscalerStatus_autoscaling
+   | current status of a horizontal pod autoscaler
+  observedGeneration | observedGeneration is the most recent generation observed by this
+    autoscaler.
+  lastScaleTime | lastScaleTime is the last time the HorizontalPodAutoscaler scaled the number of
+    pods; used by the autoscaler to control how often the number of pods is changed.
+  currentReplicas! | currentReplicas is the current number of replicas of pods managed by this
+    autoscaler.
+  desiredReplicas! | desiredReplicas is the desired number of replicas of pods managed by this
+    autoscaler.
+  currentCPUUtilizationPercentage | currentCPUUtilizationPercentage is the current average CPU
+    utilization over all pods, represented as a percentage of requested CPU, e.g. 70 means that an
+    average pod is using now 70% of its requested CPU.
 `;

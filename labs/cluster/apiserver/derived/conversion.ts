@@ -1,0 +1,114 @@
+import {
+  groupVersionOf,
+  invalid,
+  isStatus,
+  type FieldError,
+  type Kind,
+  type KubeObject,
+  type Status,
+} from '../../api/index.ts';
+import type { Task } from '../../kernel/index.ts';
+import { decodeBody } from '../handlers/decode.ts';
+import { readPatch } from '../handlers/patch.ts';
+import { contextOf, handleResource, shown } from '../handlers/resource-handler.ts';
+import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
+import { answerWith } from '../pipeline/pipeline.ts';
+import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import type { Registry } from '../registry/registry.ts';
+
+/** How a served version differs from the stored one. */
+export interface Conversion {
+  readonly stored: Kind;
+  fromStored(object: KubeObject): KubeObject;
+  /** Shape: `old` is the stored object, whose fields this version can't express are kept */
+  toStored(object: KubeObject, old?: KubeObject): KubeObject;
+  /** Rules for new objects that only this version has. */
+  checkNew?(object: KubeObject): FieldError[];
+  toStoredSelector?(fieldSelector: string): string;
+}
+
+const APPLY = 'application/apply-patch+yaml';
+
+/**
+ * Converts a request to the stored version, and its answer back.
+ *
+ * Differs: `managedFields` and validation errors name the fields of the stored version
+ */
+export function* handleConverted(
+  kind: Kind,
+  conversion: Conversion,
+  request: ApiRequest,
+  registries: ReadonlyMap<Kind, Registry>,
+): Task<Answer> {
+  const { stored, toStoredSelector } = conversion;
+  const query = new Map(request.query);
+  const selector = query.get('fieldSelector');
+  if (selector && toStoredSelector) query.set('fieldSelector', toStoredSelector(selector));
+  const info = { ...request.info, group: stored.group, version: stored.version };
+  const convert = (body: object): object => convertAnswer(kind, conversion, body);
+  const inner = { ...request, info, query, convert };
+  const answer = ['create', 'update', 'patch'].includes(info.verb)
+    ? yield* write(kind, conversion, inner, registries)
+    : yield* handleResource(registries, inner);
+  if (answer === 'abort' || 'serve' in answer || typeof answer.body === 'string') return answer;
+  return { ...answer, body: convert(answer.body) };
+}
+
+function* write(
+  kind: Kind,
+  conversion: Conversion,
+  request: ApiRequest,
+  registries: ReadonlyMap<Kind, Registry>,
+): Task<Answer> {
+  const { head, info } = request;
+  const { name, namespace, subresource } = info;
+  const registry = registries.get(conversion.stored)!;
+  const options = readWriteOptions(request);
+  if (isStatus(options)) return answerWith(options);
+  const toStored = (object: KubeObject, old?: KubeObject): KubeObject => ({
+    ...conversion.toStored(object, old),
+    apiVersion: groupVersionOf(conversion.stored),
+  });
+  const type = (head.headers['content-type'] ?? 'application/json').split(';')[0]!.trim();
+  const complain = complainTo(request, type === APPLY ? 'Strict' : options.validation);
+  if (info.verb === 'patch' && type !== APPLY) {
+    const patch = readPatch(type, request.body, kind, complain);
+    if (typeof patch !== 'function') return answerWith(patch);
+    const change = (current: KubeObject): KubeObject | Status => {
+      const patched = patch(convertAnswer(kind, conversion, current) as KubeObject);
+      return isStatus(patched) ? patched : toStored(patched, current);
+    };
+    const context = contextOf(request, options);
+    const result = yield* registry.update(namespace, name, subresource, change, context);
+    return shown(request, registry.kind, result);
+  }
+  const headers = { ...head.headers, 'content-type': type === APPLY ? 'application/yaml' : type };
+  const object = decodeBody({ ...request, head: { ...head, headers } }, kind, complain);
+  if (isStatus(object)) return answerWith(object);
+  const errors = info.verb === 'create' ? (conversion.checkNew?.(object) ?? []) : [];
+  if (errors.length > 0) return answerWith(invalid(kind, object.metadata.name ?? '', errors));
+  const old = info.verb === 'update' && registry.cache.get(registry.key(namespace, name));
+  const body = JSON.stringify(toStored(object, old ? old.object : undefined));
+  return yield* handleResource(registries, { ...request, body });
+}
+
+interface Answered {
+  readonly kind?: string;
+  readonly items?: readonly KubeObject[];
+  readonly rows?: readonly { readonly object: object | null }[];
+}
+
+/** Shape: `body` is an object, a list or a table; anything else stays as it is */
+function convertAnswer(kind: Kind, conversion: Conversion, body: Answered): object {
+  const apiVersion = groupVersionOf(kind);
+  if (body.kind === kind.kind) return { ...conversion.fromStored(body as KubeObject), apiVersion };
+  if (body.kind === `${kind.kind}List`) {
+    return { ...body, apiVersion, items: body.items?.map(conversion.fromStored) };
+  }
+  if (body.kind !== 'Table') return body;
+  const rows = body.rows?.map((row) => ({
+    ...row,
+    object: row.object && convertAnswer(kind, conversion, row.object),
+  }));
+  return { ...body, rows };
+}

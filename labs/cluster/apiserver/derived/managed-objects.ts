@@ -1,0 +1,99 @@
+import {
+  apiServiceKind,
+  groupVersionOf,
+  ipAddressKind,
+  isStatus,
+  listedKinds,
+  namespaceKind,
+  serviceKind,
+  type Kind,
+  type KubeObject,
+  type Service,
+  type Status,
+} from '../../api/index.ts';
+import type { Task } from '../../kernel/index.ts';
+import { makeUuid } from '../housekeeping/identity.ts';
+import type { ApiRequest } from '../pipeline/request.ts';
+import { storageKey } from '../storage/storage.ts';
+import type { DerivedContext } from './index.ts';
+
+type Draft = Omit<KubeObject, 'apiVersion' | 'kind'>;
+
+const IP_MANAGER = 'ipaddress.kubernetes.io/managed-by';
+
+/**
+ * Stores the objects of a kind that the API server manages itself, and deletes stale IPAddresses.
+ *
+ * Differs: it happens before each request for the kind, so that other labs don't pay for it at
+ *          boot. A watch therefore sees a new IPAddress only when somebody else asks
+ */
+export function* syncManagedObjects(
+  kind: Kind,
+  { deadlineUs, info, stream, warnings }: ApiRequest,
+  context: DerivedContext,
+): Task<Status | undefined> {
+  if (['create', 'update', 'patch'].includes(info.verb)) {
+    warnings.push(`the lab stores ${kind.kind} objects, but nothing in it acts on them`);
+  }
+  const { cache, storage } = context.registries.get(kind)!;
+  yield* cache.start(deadlineUs);
+  const prefix = storageKey(kind, '', '');
+  const revision = yield* storage.currentRevision(prefix, deadlineUs);
+  const late = isStatus(revision) ? revision : yield* cache.waitFresh(revision);
+  if (late) return late;
+  const wanted = new Map(draftsOf(kind, context).map((draft) => [draft.metadata.name!, draft]));
+  for (const { object } of cache.list(prefix)) {
+    const { labels, name = '', resourceVersion } = object.metadata;
+    if (wanted.delete(name) || !labels?.[IP_MANAGER]) continue;
+    const deleted = yield* storage.delete(prefix + name, Number(resourceVersion), deadlineUs);
+    if (isStatus(deleted)) return deleted;
+  }
+  for (const [name, draft] of wanted) {
+    const metadata = { ...draft.metadata, uid: makeUuid(stream.link.connection.process.random) };
+    const object = { apiVersion: groupVersionOf(kind), kind: kind.kind, ...draft, metadata };
+    const created = yield* storage.create(prefix + name, object, deadlineUs);
+    if (isStatus(created)) return created;
+  }
+  return undefined;
+}
+
+function draftsOf(kind: Kind, { config, registries }: DerivedContext): Draft[] {
+  if (kind === ipAddressKind) {
+    const services = registries.get(serviceKind)!.cache.list('');
+    return services.flatMap(({ object }) => ipAddressOf(object as Service));
+  }
+  // On a real cluster, these are as old as the first namespace.
+  const namespaces = registries.get(namespaceKind)!;
+  const first = namespaces.cache.get(namespaces.key('', 'kube-system'));
+  const time = first?.object.metadata.creationTimestamp ?? '';
+  if (kind === apiServiceKind) return listedKinds.map((one) => apiServiceOf(one, time));
+  const message = 'Kubernetes default Service CIDR is ready';
+  const ready = { type: 'Ready', status: 'True', lastTransitionTime: time, reason: '', message };
+  const metadata = { name: 'kubernetes', creationTimestamp: time };
+  return [{ metadata, spec: { cidrs: config.serviceRanges }, status: { conditions: [ready] } }];
+}
+
+/** Differs: all groups have the same priority */
+function apiServiceOf({ group, version }: Kind, time: string): Draft {
+  const labels = { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' };
+  const available = {
+    ...{ type: 'Available', status: 'True', lastTransitionTime: time },
+    ...{ reason: 'Local', message: 'Local APIServices are always available' },
+  };
+  return {
+    metadata: { name: `${version}.${group}`, creationTimestamp: time, labels },
+    spec: { ...(group && { group }), version, groupPriorityMinimum: 18_000, versionPriority: 15 },
+    status: { conditions: [available] },
+  };
+}
+
+function ipAddressOf({ metadata, spec: { clusterIP } }: Service): Draft[] {
+  if (!clusterIP || clusterIP === 'None') return [];
+  const { creationTimestamp = '', name, namespace } = metadata;
+  const labels = {
+    'ipaddress.kubernetes.io/ip-family': 'IPv4',
+    [IP_MANAGER]: 'ipallocator.k8s.io',
+  };
+  const parentRef = { group: '', resource: 'services', namespace, name };
+  return [{ metadata: { name: clusterIP, creationTimestamp, labels }, spec: { parentRef } }];
+}

@@ -1,0 +1,66 @@
+import { addTypes, type Column, type KindRules, type KubeObject } from '../../api/index.ts';
+import { apiServiceTypes } from '../../api/api-service-types.ts';
+import { ageColumn, nameColumn } from '../../api/kinds/column-table.ts';
+import { isDnsSubdomain, isPathSegment } from '../../api/name-rule.ts';
+
+addTypes(apiServiceTypes);
+
+interface Reference {
+  readonly resource?: string;
+  readonly namespace?: string;
+  readonly name?: string;
+}
+
+/** An APIService with a Service behind it never gets a condition: the lab has no aggregator. */
+function availabilityOf({ status }: KubeObject): string {
+  const conditions = (status?.['conditions'] ?? []) as { type: string; status: string }[];
+  return conditions.find(({ type }) => type === 'Available')?.status ?? 'Unknown';
+}
+
+function formatReference(reference: unknown): string | undefined {
+  if (!reference) return undefined;
+  const { resource, namespace, name } = reference as Reference;
+  return [resource, namespace, name].filter(Boolean).join('/');
+}
+
+function between(...columns: Column[]): Column[] {
+  return [nameColumn, ...columns, ageColumn];
+}
+
+/** The other derived kinds are complete from the start. */
+export const kindRules: Readonly<Record<string, KindRules>> = {
+  APIService: {
+    checkName: isPathSegment,
+    columns: between(
+      {
+        name: 'Service',
+        description: 'The reference to the service that hosts this API endpoint.',
+        cell: ({ spec }) => formatReference(spec?.['service']) ?? 'Local',
+      },
+      {
+        name: 'Available',
+        description: 'Whether this service is available.',
+        cell: availabilityOf,
+      },
+    ),
+  },
+  IPAddress: {
+    checkName: isPathSegment,
+    columns: [
+      nameColumn,
+      {
+        name: 'ParentRef',
+        description: 'The resource that this IP address is attached to.',
+        cell: ({ spec }) => formatReference(spec?.['parentRef']) ?? '<none>',
+      },
+    ],
+  },
+  ServiceCIDR: {
+    checkName: isDnsSubdomain,
+    columns: between({
+      name: 'CIDRs',
+      description: 'The IP ranges from which Services get their cluster IPs.',
+      cell: ({ spec }) => ((spec?.['cidrs'] ?? []) as string[]).join(','),
+    }),
+  },
+};
