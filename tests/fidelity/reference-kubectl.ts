@@ -1,5 +1,5 @@
 import { kubeApiserver, type ApiServerView } from '../../labs/cluster/apiserver/apiserver.ts';
-import type { Subject } from '../../labs/cluster/api/index.ts';
+import { encodeCertificate, type Subject } from '../../labs/cluster/api/index.ts';
 import { serveHttp } from '../../labs/cluster/net/http/http.ts';
 import { kubeControllerManager } from '../../labs/cluster/controllers/index.ts';
 import { etcdPrograms } from '../../labs/cluster/etcd/index.ts';
@@ -209,6 +209,10 @@ function deskFiles(): Record<string, string> {
         ...pemFiles(`${FOLDER}/pki/${name}`, sign(subject)),
         [`${FOLDER}/${name}.conf`]: kubeconfig(name, SERVER),
       })),
+    ),
+    // The recording host had Debian's bundle of public CAs, none of which is the cluster's.
+    '/etc/ssl/certs/ca-certificates.crt': encodeCertificate(
+      sign({ commonName: 'Public CA', organizations: [] }),
     ),
     [`${FOLDER}/huge.json`]: largeFile('huge', 1_200_000),
     [`${FOLDER}/huge2.json`]: largeFile('huge2', 3_200_000),

@@ -6,6 +6,7 @@ export const kubernetesModules: ModuleTable = {
   ...shellModules,
   'kubectl-commands': () => import('../../shell/kubectl/cli/commands.ts'),
   'kubectl-complete': () => import('../../shell/kubectl/cli/complete.ts'),
+  'kubectl-request-log': () => import('../../shell/kubectl/client/request-log.ts'),
   'kubectl-explain': () => import('../../shell/kubectl/commands/explain/format.ts'),
   'kubectl-describe': () => import('../../shell/kubectl/commands/describe/index.ts'),
   'more-types': () => import('../../cluster/api/more-type-table.ts'),

@@ -11,6 +11,7 @@ import { ClockOffset } from './clock-offset.ts';
 import { converse } from './conversation.ts';
 import type { Exchange } from './exchange.ts';
 import { describeApi } from './openapi.ts';
+import { describeApiV2 } from './openapi-v2.ts';
 import { decodeProtobuf } from './protobuf.ts';
 
 /** What a port needs besides the server that stands behind it. */
@@ -161,6 +162,12 @@ export class ApiPort {
     const head = this.#headOf(request);
     const asked = { ...withText(head, bytes), to: this.#addressFor(request) };
     const call = this.#exchange.open(this.#offset.toLab(asked), (piece) => {
+      // The lab answers 404 only to a client that it has authenticated and authorized.
+      if (piece.status === 404 && /^\/openapi\/v2(\?|$)/.test(head.path)) {
+        const { body, type } = describeApiV2(request.headers.accept ?? '');
+        response.writeHead(200, { 'content-type': type }).end(body);
+        return;
+      }
       answer(response, addDescription(head.path, this.#offset.toClient(head.path, piece)));
       // As where a server has died: HTTP/2 would take leave before.
       if (piece.end === 'broken') this.#sockets.get(socketOf(request).remotePort ?? 0)?.destroy();

@@ -15,7 +15,7 @@
  * `port-forwarder.ts` makes requests of the lab out of a connection's bytes.
  *
  * The lab speaks JSON and describes nothing. So `protobuf.ts` reads what Go clients send, and
- * `openapi.ts` describes the API for `kubectl explain` and `kubectl apply`.
+ * `openapi.ts` and `openapi-v2.ts` describe the API for `kubectl explain` and `kubectl apply`.
  * `clock-offset.ts` translates dates, and `binary-text.ts` carries binary files as text.
  *
  * What it leaves out: answers in protobuf, and certificates signed by the cluster's own CA.

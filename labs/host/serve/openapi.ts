@@ -1,10 +1,49 @@
-import { crdKind, groupVersionOf, kinds, shapeOf, type Kind } from '../../cluster/api/index.ts';
+import {
+  crdKind,
+  groupVersionOf,
+  listedKinds as kinds,
+  shapeOf,
+  type Kind,
+} from '../../cluster/api/index.ts';
+import { mergeRuleOf } from '../../cluster/api/type-shape.ts';
 import {
   descriptionOf,
   isNeeded,
   wordsOf,
 } from '../../shell/kubectl/commands/explain/descriptions.ts';
 import { placeOf } from './proto-fields.ts';
+
+export interface Schema {
+  readonly $ref?: string;
+  readonly type?: string;
+  readonly format?: string;
+  readonly description?: string;
+  readonly enum?: readonly string[];
+  readonly required?: readonly string[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema;
+  readonly items?: Schema;
+  readonly allOf?: readonly Schema[];
+  readonly oneOf?: readonly Schema[];
+}
+
+export interface Operation {
+  readonly parameters?: readonly { readonly name: string }[];
+  readonly requestBody?: { readonly content: object };
+}
+
+export interface Document {
+  readonly info: { readonly title: string; readonly version: string };
+  readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
+  readonly components: { readonly schemas: Readonly<Record<string, Schema>> };
+}
+
+const PATCH_TYPES = [
+  'application/apply-patch+yaml',
+  'application/json-patch+json',
+  'application/merge-patch+json',
+  'application/strategic-merge-patch+json',
+];
 
 /**
  * The description of the API that clients ask for: `kubectl explain` prints it, and `kubectl apply`
@@ -14,7 +53,7 @@ import { placeOf } from './proto-fields.ts';
  * Errors:  undefined for a path that has none
  * Differs: the lab's own API servers publish nothing; of each kind the paths that clients look at
  */
-export function describeApi(path: string): object | undefined {
+export function describeApi(path: string): { readonly paths: object } | undefined {
   const groups = [...new Set(kinds.map(pathOf))];
   if (path === '/openapi/v3') {
     const paths = groups.map((group) => [group, { serverRelativeURL: `${path}/${group}` }]);
@@ -28,12 +67,12 @@ function pathOf(kind: Kind): string {
   return `${kind.group === '' ? 'api' : 'apis'}/${groupVersionOf(kind)}`;
 }
 
-function documentOf(served: readonly Kind[]): object {
+function documentOf(served: readonly Kind[]) {
   const schemas: Record<string, object> = {};
-  for (const { group, kind, version } of served) {
-    addSchema(schemas, kind);
+  for (const { group, kind, typeName = kind, version } of served) {
+    addSchema(schemas, typeName);
     const known = { 'x-kubernetes-group-version-kind': [{ group, version, kind }] };
-    schemas[nameOf(kind)] = { ...schemas[nameOf(kind)], ...known };
+    schemas[nameOf(typeName)] = { ...schemas[nameOf(typeName)], ...known };
   }
   return {
     openapi: '3.0.0',
@@ -52,9 +91,11 @@ function operationsOf(kind: Kind): object {
     ...{ name: option, in: 'query', schema: { type: 'string', uniqueItems: true } },
   }));
   if (!verbs.includes('get')) return { [base]: { post: { ...about, parameters } } };
+  const requestBody = { content: Object.fromEntries(PATCH_TYPES.map((type) => [type, {}])) };
+  const patch = verbs.includes('patch') && { patch: { ...about, parameters, requestBody } };
   return {
     [base]: { get: about },
-    [`${base}/{name}`]: { get: about, patch: { ...about, parameters } },
+    [`${base}/{name}`]: { get: about, ...patch },
   };
 }
 
@@ -64,8 +105,12 @@ function nameOf(type: string): string {
   const machinery = 'io.k8s.apimachinery.pkg';
   if (own === 'Quantity') return `${machinery}.api.resource.${own}`;
   if (own === 'IntOrString') return `${machinery}.util.intstr.${own}`;
+  const bare = own.replace(/_.*/, '');
+  if (/^APIService|_apiregistration$/.test(own)) {
+    return `io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.${bare}`;
+  }
   const [group, version] = placeOf(own).split('/');
-  return `${group === 'meta' ? `${machinery}.apis` : 'io.k8s.api'}.${group}.${version}.${own}`;
+  return `${group === 'meta' ? `${machinery}.apis` : 'io.k8s.api'}.${group}.${version}.${bare}`;
 }
 
 /** Describes a type, and all that it is made of. */
@@ -81,13 +126,24 @@ function addSchema(schemas: Record<string, object>, type: string): void {
   const required = fields.map(([field]) => field).filter((field) => isNeeded(type, field));
   const properties = fields.map(([field, of]) => {
     const text = descriptionOf(type, field);
-    return [field, { ...(text !== undefined && { description: text }), ...refer(schemas, of) }];
+    const described = text === undefined ? {} : { description: text };
+    return [field, { ...described, ...refer(schemas, of), ...patchStrategyOf(type, field) }];
   });
   schemas[name] = {
     ...said,
     type: 'object',
     properties: Object.fromEntries(properties),
     ...(required.length > 0 && { required }),
+  };
+}
+
+/** `kubectl apply` computes its patch from these. Without them it would replace whole lists. */
+function patchStrategyOf(type: string, field: string): object {
+  const { mergeKey, retainsKeys } = mergeRuleOf(type, field);
+  const strategy = [mergeKey !== undefined && 'merge', retainsKeys && 'retainKeys'].filter(Boolean);
+  return {
+    ...(strategy.length > 0 && { 'x-kubernetes-patch-strategy': strategy.join(',') }),
+    ...(mergeKey && { 'x-kubernetes-patch-merge-key': mergeKey }),
   };
 }
 

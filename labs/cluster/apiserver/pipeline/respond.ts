@@ -7,6 +7,14 @@ import { makeUuid } from '../housekeeping/identity.ts';
 import { formatWarnings } from './warning.ts';
 
 /**
+ * Go's server knows the length only of a body that fits in its buffer.
+ *
+ * Units:  bytes
+ * Source: x/net/http2 `handlerChunkWriteSize`
+ */
+const BUFFERED_MAX = 4_096;
+
+/**
  * Sends an answer, with the headers that every answer of an API server has.
  *
  * Source: apiserver endpoints/handlers/responsewriters/writers.go
@@ -17,6 +25,7 @@ export function send(request: ApiRequest, answer: Exclude<Answer, 'abort' | { se
   const isText = typeof answer.body === 'string';
   const body = isText ? (answer.body as string) : encode(request, answer.body as object);
   const warning = formatWarnings(request.warnings);
+  const length = utf8Length(body);
   const headers: Headers = {
     'audit-id': auditId(request),
     'cache-control': 'no-cache, private',
@@ -25,7 +34,7 @@ export function send(request: ApiRequest, answer: Exclude<Answer, 'abort' | { se
     ...(isText && { 'x-content-type-options': 'nosniff' }),
     ...(warning !== undefined && { warning }),
     ...flowHeaders(request),
-    'content-length': String(utf8Length(body)),
+    ...(length <= BUFFERED_MAX && { 'content-length': String(length) }),
     date: httpDate(process.wallUs),
   };
   const response = { status: answer.status, headers };

@@ -119,15 +119,9 @@ export class RestClient {
     const url = this.config.server + pathWithQuery(path, options.query);
     const link = yield* this.#connect(deadline);
     if (!(link instanceof HttpLink)) return new RestError(method, url, link.cause, link.error);
-    const { body, contentType = 'application/json', isUpgrade = false } = options;
+    const { body, isUpgrade = false } = options;
     const data = typeof body === 'object' ? JSON.stringify(body) : body;
-    const headers = {
-      ...this.#identity(),
-      accept: options.accept ?? 'application/json',
-      ...(data !== undefined && { 'content-type': contentType }),
-      ...(isUpgrade && { connection: 'Upgrade', upgrade: 'websocket' }),
-      ...options.headers,
-    };
+    const headers = this.headersFor(options);
     const head = { method, path: pathWithQuery(path, options.query), headers };
     const frame = { request: head, isEnd: !isUpgrade, ...(data !== undefined && { data }) };
     const stream = link.open(`http/${method} ${path}`, frame);
@@ -135,6 +129,16 @@ export class RestClient {
     if (first.which === 'readable') return stream;
     stream.cancel();
     return new RestError(method, url, 'deadline', TIMED_OUT);
+  }
+
+  headersFor({ accept, body, contentType, headers, isUpgrade }: RestOptions): Headers {
+    return {
+      ...this.#identity(),
+      accept: accept ?? 'application/json',
+      ...(body !== undefined && { 'content-type': contentType ?? 'application/json' }),
+      ...(isUpgrade && { connection: 'Upgrade', upgrade: 'websocket' }),
+      ...headers,
+    };
   }
 
   close(): void {

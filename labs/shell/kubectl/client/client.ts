@@ -5,7 +5,6 @@ import {
   type Status,
   type WatchEvent,
 } from '../../../cluster/api/index.ts';
-import { statusTexts } from '../../../cluster/net/http/status.ts';
 import {
   isStreamEnd,
   type Frame,
@@ -20,9 +19,11 @@ import {
   RestError,
   type Method,
   type RestClient,
+  type RestOptions,
 } from '../../../cluster/client/rest/rest.ts';
-import { SECOND, type Task } from '../../../cluster/kernel/index.ts';
+import { loadModule, SECOND, type Task } from '../../../cluster/kernel/index.ts';
 import { connectionFailure, Failure, statusFailure } from '../cli/failure.ts';
+import type * as requestLog from './request-log.ts';
 
 export type Query = Readonly<Record<string, string>>;
 
@@ -89,7 +90,7 @@ export class Client {
     const whole = { ...query, ...this.#timeoutQuery(), watch: 'true' };
     const options = { query: whole, ...(accept !== undefined && { accept }) };
     const watch = yield* openWatch(this.#rest, path, options);
-    yield* this.#log('GET', path, whole, isStatus(watch) ? watch.code : 200, 0);
+    yield* this.#log('GET', path, options, { status: isStatus(watch) ? watch.code : 200 }, 0);
     if (watch instanceof RestError) return connectionFailure(watch, this.server);
     if (isStatus(watch)) return statusFailure(watch);
     const { process } = this.#rest;
@@ -120,7 +121,7 @@ export class Client {
     const first = yield* next();
     if (first instanceof Failure) return first;
     const status = first.response?.status ?? 0;
-    yield* this.#log('GET', path, query, status, startUs);
+    yield* this.#log('GET', path, { query }, { ...first.response, status }, startUs);
     if (status >= 400) {
       const body = typeof first.data === 'string' ? first.data : '';
       const value = decodeJson(body);
@@ -156,7 +157,7 @@ export class Client {
       const first = yield* stream.receive();
       if (isStreamEnd(first)) return new Failure(describeStreamEnd(first, stream).text);
       const status = first.response?.status ?? 0;
-      yield* this.#log(method, path, {}, status, startUs);
+      yield* this.#log(method, path, { isUpgrade: true }, { ...first.response, status }, startUs);
       if (status === 101) return stream;
       const body = typeof first.data === 'string' ? first.data : '';
       const value = decodeJson(body);
@@ -174,10 +175,10 @@ export class Client {
     const timeoutUs = this.#limit?.us ?? call.timeoutUs;
     const result = yield* this.#rest.request(method, path, { ...call, query, timeoutUs });
     if (result instanceof RestError) {
-      yield* this.#log(method, path, query, 0, startUs);
+      yield* this.#log(method, path, { ...call, query }, { status: 0 }, startUs);
       return connectionFailure(result, this.server);
     }
-    yield* this.#log(method, path, query, result.status, startUs);
+    yield* this.#log(method, path, { ...call, query }, result, startUs);
     for (const [, said = ''] of (result.headers['warning'] ?? '').matchAll(WARNING)) {
       const warning = `Warning: ${said.replace(/\\(.)/g, '$1')}\n`;
       if (!this.#warned.has(warning)) yield* process.warn(warning);
@@ -190,14 +191,30 @@ export class Client {
     return this.#limit === undefined ? {} : { timeout: this.#limit.text };
   }
 
-  *#log(method: Method, path: string, query: Query, status: number, startUs: number): Task<void> {
+  *#log(
+    method: Method,
+    path: string,
+    options: RestOptions,
+    { status, headers: received = {}, body }: Partial<HttpResponse> & { status: number },
+    startUs: number,
+  ): Task<void> {
     if (this.#verbosity < 6) return;
     const { process } = this.#rest;
-    const took = startUs === 0 ? 0 : Math.floor((process.nowUs - startUs) / (SECOND / 1_000));
-    const url = this.server + pathWithQuery(path, query);
-    const answer = status === 0 ? '' : `${status} ${statusTexts[status] ?? ''}`;
-    const text = `"Response" verb="${method}" url="${url}" status="${answer}" milliseconds=${took}`;
-    yield* process.warn(formatKlogLine(process, 'I', 'round_trippers.go:632', text));
+    const { formatRequestLog } = yield* loadModule<typeof requestLog>('kubectl-request-log');
+    const { body: sent = '', query } = options;
+    const lines = formatRequestLog(this.#verbosity, {
+      method,
+      url: this.server + pathWithQuery(path, query),
+      sent: this.#rest.headersFor(options),
+      sentBody: typeof sent === 'string' ? sent : JSON.stringify(sent),
+      status,
+      received,
+      ...(body !== undefined && { receivedBody: body }),
+      milliseconds: startUs === 0 ? 0 : Math.floor((process.nowUs - startUs) / (SECOND / 1_000)),
+    });
+    for (const [source, text] of lines) {
+      yield* process.warn(formatKlogLine(process, 'I', source, text));
+    }
   }
 }
 

@@ -1,0 +1,67 @@
+import type { Headers } from '../../../cluster/net/http/http.ts';
+import { statusTexts } from '../../../cluster/net/http/status.ts';
+
+/** A request and its answer. Shape: `status` is 0 where there was no answer */
+export interface Logged {
+  readonly method: string;
+  readonly url: string;
+  readonly sent: Headers;
+  readonly sentBody: string;
+  readonly status: number;
+  readonly received?: Headers;
+  readonly receivedBody?: string;
+  readonly milliseconds: number;
+}
+
+type Line = readonly [source: string, text: string];
+
+/** How much of a body `-v=8` shows. Units: characters */
+const BODY_MAX = 1_024;
+
+/**
+ * The klog lines for one request: its URL at `-v=6`, the request's headers at 7, and bodies and
+ * the response's headers at 8.
+ *
+ * Source:  client-go transport/round_trippers.go, rest/request.go `logBody`
+ * Differs: higher levels log the same as 8, but with whole bodies
+ */
+export function formatRequestLog(verbosity: number, logged: Logged): Line[] {
+  const { method, url, status, received = {}, receivedBody, milliseconds } = logged;
+  const target = `verb="${method}" url="${url}"`;
+  const answer = `status="${status === 0 ? '' : `${status} ${statusTexts[status] ?? ''}`}"`;
+  const response = (text: string): Line => [
+    'round_trippers.go:632',
+    `"Response" ${text} milliseconds=${milliseconds}`,
+  ];
+  if (verbosity === 6) return [response(`${target} ${answer}`)];
+  const request: Line = [
+    'round_trippers.go:527',
+    `"Request" ${target} ${formatHeaders(logged.sent)}`,
+  ];
+  if (verbosity === 7) return [request, response(answer)];
+  const body = (name: string, text: string): Line => {
+    const extra = verbosity === 8 ? text.length - BODY_MAX : 0;
+    const shown = extra > 0 ? `${text.slice(0, BODY_MAX)} [truncated ${extra} chars]` : text;
+    return ['helper.go:113', `"${name} Body" body=${formatValue(shown)}`];
+  };
+  return [
+    body('Request', logged.sentBody),
+    request,
+    response(`${answer} ${formatHeaders(received)}`),
+    ...(receivedBody === undefined ? [] : [body('Response', receivedBody)]),
+  ];
+}
+
+function formatHeaders(headers: Headers): string {
+  const lines = Object.entries(headers).map(([name, value]) => {
+    const canonical = name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
+    return `${canonical}: ${name === 'authorization' ? 'Bearer <masked>' : value}\n`;
+  });
+  return `headers=${formatValue(lines.sort().join(''))}`;
+}
+
+/** klog quotes one line, and indents several between angle brackets. */
+function formatValue(text: string): string {
+  if (!text.includes('\n')) return JSON.stringify(text);
+  return `<\n${text.replace(/\n$/, '').replace(/^/gm, '\t')}\n >`;
+}
