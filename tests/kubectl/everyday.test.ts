@@ -161,3 +161,27 @@ test('what no cluster serves is not blamed on the lab', () => {
   const old = 'apiVersion: extensions/v1beta1\nkind: Ingress\n';
   expect(say('kubectl apply -f -; kubectl get sts.batch', old)).not.toContain('this lab');
 });
+
+test.each(['apply', 'create', 'delete', 'diff', 'get', 'replace'])(
+  'kubectl %s -f URL says that the lab is offline, and what to do instead',
+  (command) => {
+    const { code, stderr } = desk.run(`kubectl ${command} -f https://shop.example/k8s/shop.yaml`);
+    expect(stderr).toMatch(/unable to read URL .*this lab is offline\n.*Files pane.*-f shop.yaml/s);
+    expect(code).not.toBe(0);
+  },
+);
+
+test('kubectl delete --ignore-not-found is silent about a missing object', () => {
+  const run = desk.run('kubectl delete configmap gone --ignore-not-found');
+  expect(run).toMatchObject({ stdout: '', stderr: '', code: 0 });
+});
+
+test('kubectl logs headers at -v=7, and bodies at -v=8', () => {
+  const headers = say('kubectl get namespace default -v=7');
+  expect(headers).toMatch(/"Request" verb="GET" url=\S+ headers=<\n\tAccept: /);
+  expect(headers).not.toContain('Body');
+  const bodies = say('kubectl get clusterroles -v=8');
+  expect(bodies).toMatch(/"Response Body" body=".*\[truncated \d+ chars\]"/);
+  expect(bodies).toContain('\tContent-Type: application/json\n');
+  expect(say('kubectl --kubeconfig badtoken.conf get ns -v=7')).toContain('Bearer <masked>');
+});

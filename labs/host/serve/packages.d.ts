@@ -36,6 +36,12 @@ declare module 'ws' {
     on(event: 'message', listener: (data: Buffer) => void): void;
     on(event: 'close' | 'error', listener: () => void): void;
   }
+  /** Only tests are clients. */
+  export default class Client {
+    constructor(url: string, protocols: readonly string[], options: object);
+    send(data: Uint8Array): void;
+    on(event: 'message' | 'open' | 'close', listener: (data: Buffer) => void): void;
+  }
   export class WebSocketServer {
     constructor(options: { readonly noServer: true; readonly perMessageDeflate?: boolean });
     on(event: 'headers', listener: (headers: string[], request: IncomingMessage) => void): void;

@@ -31,7 +31,7 @@ export function decodeProtobuf(bytes: Buffer): object | undefined {
 }
 
 /** Errors: throws where the bytes are no message */
-function* readMessage(bytes: Buffer): Generator<Piece> {
+export function* readMessage(bytes: Buffer): Generator<Piece> {
   let at = 0;
   const readVarint = (): bigint => {
     let value = 0n;

@@ -66,7 +66,10 @@ function draftsOf(kind: Kind, { config, registries }: DerivedContext): Draft[] {
   const namespaces = registries.get(namespaceKind)!;
   const first = namespaces.cache.get(namespaces.key('', 'kube-system'));
   const time = first?.object.metadata.creationTimestamp ?? '';
-  if (kind === apiServiceKind) return listedKinds.map((one) => apiServiceOf(one, time));
+  if (kind === apiServiceKind) {
+    // The aggregator doesn't register its own group.
+    return listedKinds.filter((one) => one !== kind).map((one) => apiServiceOf(one, time));
+  }
   const message = 'Kubernetes default Service CIDR is ready';
   const ready = { type: 'Ready', status: 'True', lastTransitionTime: time, reason: '', message };
   const metadata = { name: 'kubernetes', creationTimestamp: time };
