@@ -19,7 +19,8 @@ export function decodeObject(
   duplicates: readonly string[] = [],
 ): KubeObject | string {
   const decoded =
-    kind.schema?.decode(json ?? {}) ?? decodeAs<Partial<KubeObject>>(kind.typeName ?? kind.kind, json ?? {});
+    kind.schema?.decode(json ?? {}) ??
+    decodeAs<Partial<KubeObject>>(kind.typeName ?? kind.kind, json ?? {});
   if (typeof decoded === 'string') return decoded;
   const { unknown, value } = decoded;
   return complain([...duplicates, ...unknown.map(describeUnknown)]) ?? complete(value, kind);

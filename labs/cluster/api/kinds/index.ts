@@ -7,7 +7,7 @@
  *
  * Kinds that most labs never use have only their names here. The rest is in `../rules/`.
  *
- * What is left out: alpha and beta versions, and the few kinds in kubectl's `absent-kinds.ts`.
+ * What is left out: alpha and beta versions.
  */
 import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
@@ -227,7 +227,7 @@ export function kindOf({ apiVersion, kind: name }: KubeObject): Kind | undefined
 
 /** An object's type in the type table. A custom kind has none, even if it is named `Service`. */
 export function typeNameOf({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): string {
-  if (!apiVersion.includes('.')) return kind;
   const known = kindOf({ apiVersion, kind, metadata: {} });
-  return known === undefined || known === crdKind ? UNSTRUCTURED : kind;
+  const isTyped = known ? known !== crdKind : !apiVersion.includes('.');
+  return isTyped ? (known?.typeName ?? kind) : UNSTRUCTURED;
 }

@@ -37,6 +37,7 @@ export { kindRules } from './rules.ts';
 export interface DerivedContext {
   readonly config: ApiServerConfig;
   readonly registries: ReadonlyMap<Kind, Registry>;
+  readonly customKinds: readonly Kind[];
 }
 
 export function* handleDerived(

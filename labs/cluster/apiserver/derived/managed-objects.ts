@@ -19,10 +19,11 @@ import type { DerivedContext } from './index.ts';
 
 type Draft = Omit<KubeObject, 'apiVersion' | 'kind'>;
 
+const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 const IP_MANAGER = 'ipaddress.kubernetes.io/managed-by';
 
 /**
- * Stores the objects of a kind that the API server manages itself, and deletes stale IPAddresses.
+ * Stores the objects of a kind that the API server manages itself, and deletes the stale ones.
  *
  * Differs: it happens before each request for the kind, so that other labs don't pay for it at
  *          boot. A watch therefore sees a new IPAddress only when somebody else asks
@@ -44,7 +45,7 @@ export function* syncManagedObjects(
   const wanted = new Map(draftsOf(kind, context).map((draft) => [draft.metadata.name!, draft]));
   for (const { object } of cache.list(prefix)) {
     const { labels, name = '', resourceVersion } = object.metadata;
-    if (wanted.delete(name) || !labels?.[IP_MANAGER]) continue;
+    if (wanted.delete(name) || !(labels?.[IP_MANAGER] ?? labels?.[AUTOMANAGED])) continue;
     const deleted = yield* storage.delete(prefix + name, Number(resourceVersion), deadlineUs);
     if (isStatus(deleted)) return deleted;
   }
@@ -57,7 +58,7 @@ export function* syncManagedObjects(
   return undefined;
 }
 
-function draftsOf(kind: Kind, { config, registries }: DerivedContext): Draft[] {
+function draftsOf(kind: Kind, { config, customKinds, registries }: DerivedContext): Draft[] {
   if (kind === ipAddressKind) {
     const services = registries.get(serviceKind)!.cache.list('');
     return services.flatMap(({ object }) => ipAddressOf(object as Service));
@@ -68,7 +69,8 @@ function draftsOf(kind: Kind, { config, registries }: DerivedContext): Draft[] {
   const time = first?.object.metadata.creationTimestamp ?? '';
   if (kind === apiServiceKind) {
     // The aggregator doesn't register its own group.
-    return listedKinds.filter((one) => one !== kind).map((one) => apiServiceOf(one, time));
+    const all = [...listedKinds.filter((one) => one !== kind), ...customKinds];
+    return all.map((one) => apiServiceOf(one, time, customKinds.includes(one)));
   }
   const message = 'Kubernetes default Service CIDR is ready';
   const ready = { type: 'Ready', status: 'True', lastTransitionTime: time, reason: '', message };
@@ -76,9 +78,9 @@ function draftsOf(kind: Kind, { config, registries }: DerivedContext): Draft[] {
   return [{ metadata, spec: { cidrs: config.serviceRanges }, status: { conditions: [ready] } }];
 }
 
-/** Differs: all groups have the same priority */
-function apiServiceOf({ group, version }: Kind, time: string): Draft {
-  const labels = { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' };
+/** Differs: all groups have the same priority and age */
+function apiServiceOf({ group, version }: Kind, time: string, isCustom: boolean): Draft {
+  const labels = { [AUTOMANAGED]: isCustom ? 'true' : 'onstart' };
   const available = {
     ...{ type: 'Available', status: 'True', lastTransitionTime: time },
     ...{ reason: 'Local', message: 'Local APIServices are always available' },

@@ -4,7 +4,6 @@ import { decodeJson, escapeUrl } from '../../../cluster/api/index.ts';
 import { formatKlogLine } from '../../../cluster/logging/klog.ts';
 import { HOUR, SECOND, type Process, type Task } from '../../../cluster/kernel/index.ts';
 import { machineOf, parentPath } from '../../../cluster/machine/index.ts';
-import { noteAbsentResource } from './absent-kinds.ts';
 import type { Client } from './client.ts';
 import { Failure } from '../cli/failure.ts';
 
@@ -112,8 +111,7 @@ export class Discovery {
       const now = match(fresh, word);
       if (now) return yield* withSchema(now);
     }
-    const note = noteAbsentResource(...parseResource(word));
-    return new Failure(`the server doesn't have a resource type "${word}"${note}`);
+    return new Failure(`the server doesn't have a resource type "${word}"`);
   }
 
   /** Finds the resource of an object's kind. */

@@ -1,7 +1,6 @@
 import type { KubeObject, PolicyRule, UserInfo } from '../../../cluster/api/index.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { alignTabs, tableStyle } from '../../tab-writer.ts';
-import { noteAbsentResource } from '../client/absent-kinds.ts';
 import type { Client } from '../client/client.ts';
 import { Failure } from '../cli/failure.ts';
 import { make, printFlags, type Flag } from '../cli/flags.ts';
@@ -87,8 +86,7 @@ function* readResource(session: Session, verb: string, what: string): Task<objec
   if (found instanceof Failure && !['users', 'groups'].includes(type)) {
     const [, resource, group] = /^([^.]*)\.?(.*)$/.exec(type.toLowerCase())!;
     const where = group === '' ? '' : ` in group '${group}'`;
-    const note = noteAbsentResource(resource!, group!);
-    yield* warn(session, `the server doesn't have a resource type '${resource}'${where}${note}`);
+    yield* warn(session, `the server doesn't have a resource type '${resource}'${where}`);
   }
   const isEverywhere = session.isOn('all-namespaces');
   if (!isEverywhere) {

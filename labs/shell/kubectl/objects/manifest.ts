@@ -3,7 +3,6 @@ import { parseDocuments } from '../../../cluster/encoding/yaml/yaml.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { machineOf, resolvePath } from '../../../cluster/machine/index.ts';
 import { readAll } from '../../coreutils/input.ts';
-import { noteAbsentKind } from '../client/absent-kinds.ts';
 import type { Discovery } from '../client/discovery.ts';
 import { Failure, joinFailures } from '../cli/failure.ts';
 import { isMap } from './json-map.ts';
@@ -211,7 +210,7 @@ function noMatch(source: string, { apiVersion, kind, metadata }: KubeObject): Fa
   const text =
     `resource mapping not found for name: "${name}" namespace: "${namespace}" from "${source}": ` +
     `no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`;
-  return new Failure(text + noteAbsentKind(apiVersion, kind));
+  return new Failure(text);
 }
 
 function wrongNamespace(own: string, wanted: string): Failure {
