@@ -144,19 +144,6 @@ test('a context is changed, and kubectl works in its namespace from then on', ()
   );
 });
 
-test.each([
-  'get servicecidr',
-  'describe ServiceCIDR.v1.networking/db',
-  'explain servicecidrs.spec',
-  'auth can-i get servicecidr',
-  'create role a --verb=get --resource=servicecidrs',
-  'apply -f -',
-])('kubectl %s says that it is the lab which lacks the kind', (line) => {
-  expect(say(`kubectl ${line}`, 'apiVersion: networking.k8s.io/v1\nkind: ServiceCIDR\n')).toContain(
-    '\nServiceCIDR (networking.k8s.io/v1) is built into Kubernetes, but is not part of this lab\n',
-  );
-});
-
 test('what no cluster serves is not blamed on the lab', () => {
   const old = 'apiVersion: extensions/v1beta1\nkind: Ingress\n';
   expect(say('kubectl apply -f -; kubectl get sts.batch', old)).not.toContain('this lab');

@@ -267,8 +267,7 @@ export class ApiServer {
     if (kind && derivedKinds.includes(kind)) {
       const { handleDerived } = yield* loadModule<typeof derived>('derived-kinds');
       const customKinds = this.#custom.loaded?.kinds ?? [];
-      const context = { config: this.#config, registries: this.registries, customKinds };
-      return yield* handleDerived(kind, request, context);
+      return yield* handleDerived(kind, request, { registries: this.registries, customKinds });
     }
     if (!info.isResourceRequest && Health.serves(info.path))
       return yield* this.#health.handle(request);

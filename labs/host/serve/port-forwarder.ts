@@ -115,7 +115,11 @@ export class PortForwarder {
     const response = answers.get(parcel.stream ?? 0);
     if (parcel.isReset) response?.destroy();
     const { data, isEnd, response: head } = parcel.frame ?? {};
-    if (head) response?.writeHead(head.status, { ...head.headers });
+    if (head) {
+      // Node chooses this header, so that it closes the connection if the client asked for that.
+      const headers = Object.entries(head.headers).filter(([name]) => !/^connection$/i.test(name));
+      response?.writeHead(head.status, Object.fromEntries(headers));
+    }
     if (typeof data === 'string' && data !== '') response?.write(data);
     if (!isEnd) return;
     response?.end();

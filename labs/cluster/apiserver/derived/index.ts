@@ -20,7 +20,6 @@ import {
 } from '../../api/index.ts';
 import { loadKind } from '../../client/on-demand-kinds/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import type { ApiServerConfig } from '../flags.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { handleResource } from '../handlers/resource-handler.ts';
 import { answerWith } from '../pipeline/pipeline.ts';
@@ -35,7 +34,6 @@ import { conversions } from './versions.ts';
 export { kindRules } from './rules.ts';
 
 export interface DerivedContext {
-  readonly config: ApiServerConfig;
   readonly registries: ReadonlyMap<Kind, Registry>;
   readonly customKinds: readonly Kind[];
 }

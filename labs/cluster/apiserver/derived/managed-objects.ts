@@ -19,6 +19,9 @@ import type { DerivedContext } from './index.ts';
 
 type Draft = Omit<KubeObject, 'apiVersion' | 'kind'>;
 
+/** The lab allocates from kubeadm's range, whatever `--service-cluster-ip-range` says. */
+const SERVICE_RANGE = '10.96.0.0/12';
+
 const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 const IP_MANAGER = 'ipaddress.kubernetes.io/managed-by';
 
@@ -58,7 +61,7 @@ export function* syncManagedObjects(
   return undefined;
 }
 
-function draftsOf(kind: Kind, { config, customKinds, registries }: DerivedContext): Draft[] {
+function draftsOf(kind: Kind, { customKinds, registries }: DerivedContext): Draft[] {
   if (kind === ipAddressKind) {
     const services = registries.get(serviceKind)!.cache.list('');
     return services.flatMap(({ object }) => ipAddressOf(object as Service));
@@ -75,7 +78,7 @@ function draftsOf(kind: Kind, { config, customKinds, registries }: DerivedContex
   const message = 'Kubernetes default Service CIDR is ready';
   const ready = { type: 'Ready', status: 'True', lastTransitionTime: time, reason: '', message };
   const metadata = { name: 'kubernetes', creationTimestamp: time };
-  return [{ metadata, spec: { cidrs: config.serviceRanges }, status: { conditions: [ready] } }];
+  return [{ metadata, spec: { cidrs: [SERVICE_RANGE] }, status: { conditions: [ready] } }];
 }
 
 /** Differs: all groups have the same priority and age */

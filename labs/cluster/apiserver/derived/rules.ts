@@ -11,9 +11,13 @@ interface Reference {
   readonly name?: string;
 }
 
+function fieldOf(part: unknown, name: string): unknown {
+  return (part as Readonly<Record<string, unknown>> | undefined)?.[name];
+}
+
 /** An APIService with a Service behind it never gets a condition: the lab has no aggregator. */
 function availabilityOf({ status }: KubeObject): string {
-  const conditions = (status?.['conditions'] ?? []) as { type: string; status: string }[];
+  const conditions = (fieldOf(status, 'conditions') ?? []) as { type: string; status: string }[];
   return conditions.find(({ type }) => type === 'Available')?.status ?? 'Unknown';
 }
 
@@ -35,7 +39,7 @@ export const kindRules: Readonly<Record<string, KindRules>> = {
       {
         name: 'Service',
         description: 'The reference to the service that hosts this API endpoint.',
-        cell: ({ spec }) => formatReference(spec?.['service']) ?? 'Local',
+        cell: ({ spec }) => formatReference(fieldOf(spec, 'service')) ?? 'Local',
       },
       {
         name: 'Available',
@@ -51,7 +55,7 @@ export const kindRules: Readonly<Record<string, KindRules>> = {
       {
         name: 'ParentRef',
         description: 'The resource that this IP address is attached to.',
-        cell: ({ spec }) => formatReference(spec?.['parentRef']) ?? '<none>',
+        cell: ({ spec }) => formatReference(fieldOf(spec, 'parentRef')) ?? '<none>',
       },
     ],
   },
@@ -60,7 +64,7 @@ export const kindRules: Readonly<Record<string, KindRules>> = {
     columns: between({
       name: 'CIDRs',
       description: 'The IP ranges from which Services get their cluster IPs.',
-      cell: ({ spec }) => ((spec?.['cidrs'] ?? []) as string[]).join(','),
+      cell: ({ spec }) => ((fieldOf(spec, 'cidrs') ?? []) as string[]).join(','),
     }),
   },
 };

@@ -50,6 +50,8 @@ const events: Conversion = {
     selector.replace(/(?<=^|,)(regarding|reportingController)\b/g, (name) => toCore.get(name)!),
 };
 
+type LooseObject = KubeObject & Partial<Record<'spec' | 'status', Record<string, unknown>>>;
+
 function isCpuUtilization({ resource }: MetricSpec): boolean {
   return resource?.name === 'cpu' && resource.target.averageUtilization !== undefined;
 }
@@ -73,7 +75,7 @@ const autoscalers: Conversion = {
       status: { currentReplicas: 0, desiredReplicas: 0, ...counts },
     };
   },
-  toStored(object, old) {
+  toStored(object: LooseObject, old?: LooseObject) {
     const { targetCPUUtilizationPercentage: averageUtilization, ...spec } = object.spec ?? {};
     const { currentCPUUtilizationPercentage: _percent, ...status } = object.status ?? {};
     const before = (old as HorizontalPodAutoscaler | undefined)?.spec.metrics ?? [];
