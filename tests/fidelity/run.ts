@@ -1,17 +1,11 @@
 /*
- * Runs recorded cases in the lab's shell, in their order, on the reference topology that they were
- * recorded on, and writes what it got beside them, in the same shape:
+ * Replays recordings of the real programs in the lab's shell, in order, on the topology that they
+ * were recorded on. See `USAGE`, and docs/testing.md for the method.
  *
- *     npm run fidelity -- etcdctl|kubectl --cases DIR --out DIR
- *
- * `kubeadm --cases DIR` replays recordings of kubeadm instead: see kubeadm/replay.ts.
- *
- * With `--with PROGRAM` a real kubectl runs them, against the lab's API server.
- *
- * It prints the cases that differ, with the reason where one is known, and how many match; it ends
- * with 1 where a difference has no reason, or a reason no difference.
+ * It prints the cases that differ and how many match. The exit code is 1 if a difference has no
+ * reason in differing.ts, or a reason has no difference.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { comparable, isComparable } from './compare.ts';
 import { differing } from './differing.ts';
@@ -20,56 +14,70 @@ import { readCases, type RecordedCase } from './recorded-case.ts';
 import { RealKubectl } from './real-kubectl.ts';
 import { ReferenceEtcd } from './reference-etcd.ts';
 import { ReferenceKubectl } from './reference-kubectl.ts';
-import { partOf } from './waiting.ts';
 
 const references = {
   etcdctl: () => new ReferenceEtcd(),
   kubectl: () => new ReferenceKubectl(),
 };
 
-const { positionals, values } = parseArgs({
-  allowPositionals: true,
-  options: { cases: { type: 'string' }, out: { type: 'string' }, with: { type: 'string' } },
-});
+const USAGE = `Usage: npm run fidelity -- etcdctl|kubectl|kubeadm --cases DIR [OPTIONS]
+
+  --cases DIR      Recordings of the real program: one JSON file per command, like those in
+                   tests/kubectl/recorded/. The complete set isn't in this repository, and a part
+                   of it won't do, because each command runs on what the earlier ones left.
+                   npm test replays the recordings that are here.
+  --out DIR        Writes the lab's output there in the same format, to compare the two.
+  --with PROGRAM   Runs the commands with this real kubectl, against the lab's API server.
+`;
+
+function refuse(why: string): never {
+  process.stderr.write(`${why}\n\n${USAGE}`);
+  process.exit(2);
+}
+
+function readArguments() {
+  const text = { type: 'string' } as const;
+  try {
+    return parseArgs({ allowPositionals: true, options: { cases: text, out: text, with: text } });
+  } catch (error) {
+    return refuse((error as Error).message);
+  }
+}
+
+const { positionals, values } = readArguments();
 const [suite = ''] = positionals;
-if (suite === 'kubeadm' && values.cases !== undefined) {
+if (suite !== 'kubeadm' && !Object.hasOwn(references, suite))
+  refuse('Name the program to compare.');
+if (values.cases === undefined) refuse(`This needs a folder of recordings of the real ${suite}.`);
+if (!existsSync(values.cases)) refuse(`No such directory: ${values.cases}`);
+if (suite === 'kubeadm') {
   replayKubeadm(values.cases);
   process.exit(0);
 }
-if (!(suite in references) || values.cases === undefined || values.out === undefined) {
-  const suites = Object.keys(references).join('|');
-  process.stderr.write(`usage: npm run fidelity -- ${suites} --cases DIR --out DIR\n`);
-  process.exit(2);
-}
+const cases = readCases(values.cases);
+if (cases.size === 0) refuse(`${values.cases} has no recordings.`);
 
 const reference = values.with
   ? await RealKubectl.start(values.with)
   : references[suite as keyof typeof references]();
-mkdirSync(values.out, { recursive: true });
+if (values.out) mkdirSync(values.out, { recursive: true });
 const all = { compared: 0, matched: 0 };
-const ready = { compared: 0, matched: 0 };
-for (const [file, recorded] of readCases(values.cases)) {
+for (const [file, recorded] of cases) {
   const { stdout, stderr, code, seconds } = await reference.run(recorded);
   const got = { ...recorded, stdout, stderr, code, seconds };
-  writeFileSync(`${values.out}/${file}`, `${JSON.stringify(got, null, 1)}\n`);
+  if (values.out) writeFileSync(`${values.out}/${file}`, `${JSON.stringify(got, null, 1)}\n`);
   if (isComparable(recorded)) judge(recorded, got);
 }
 process.stdout.write(`matched ${share(all)}\n`);
 if (reference instanceof RealKubectl) reference.close();
-if (ready.compared < all.compared) {
-  process.stdout.write(`matched ${share(ready)} of those that wait for no other part\n`);
-}
 
 function judge(recorded: RecordedCase, got: RecordedCase): void {
   const { id } = recorded;
   const [left, right] = [recorded, got].map((of) => JSON.stringify(comparable(recorded, of)));
   const isSame = left === right;
-  const part = partOf(id);
-  for (const count of part === undefined ? [all, ready] : [all]) {
-    count.compared++;
-    if (isSame) count.matched++;
-  }
-  const reason = differing[id] ?? (part && `waits for ${part}`);
+  all.compared++;
+  if (isSame) all.matched++;
+  const reason = differing[id];
   // The reasons are those of the lab's own kubectl: the real one may do better.
   if (isSame && (reason === undefined || values.with)) return;
   const said = isSame ? `matches, and is listed: ${reason}` : (reason ?? 'differs');

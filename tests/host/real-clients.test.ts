@@ -117,6 +117,7 @@ describe('real clients of a served lab', () => {
     const archive = await exec('cd /tmp; cat > a.bin; tar cf - a.bin; rm a.bin', binary);
     expect(archive.subarray(512, 512 + binary.length)).toEqual(binary);
     expect(Number.parseInt(archive.toString('ascii', 124, 135), 8)).toBe(binary.length);
+    expect(String(await exec('base64 -w 0', binary)).trim()).toBe(binary.toString('base64'));
     const sum = await exec('cd /tmp; tar xf -; sha256sum a.bin', archive);
     expect(String(sum)).toBe(`${createHash('sha256').update(binary).digest('hex')}  a.bin\n`);
   });

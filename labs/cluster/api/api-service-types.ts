@@ -17,3 +17,12 @@ APIServiceStatus
 APIServiceCondition
   type string, status string, lastTransitionTime Time, reason string, message string
 `;
+
+/** For `kubectl explain`, in the format of `description-table.ts`. */
+export const apiServiceDescriptions = `
+APIService
+   | APIService registers the server of one API group and version. Its name is "version.group".
+  metadata | Standard object metadata.
+  spec | Which group and version this is, and how to reach the server.
+  status | Whether the server is available.
+`;

@@ -1,5 +1,3 @@
-import { utf8 } from '../encoding/utf8.ts';
-
 /** Texts that are the same bytes in UTF-8: nearly all that is encoded here. */
 const ASCII = /^[\0-\x7f]*$/;
 
@@ -10,9 +8,9 @@ const CHUNK_BYTES = 4_096;
 export function encodeBase64(text: string): string {
   if (ASCII.test(text)) return btoa(text);
   let bytes = '';
-  const encoded = utf8(text);
+  const encoded = new TextEncoder().encode(text);
   for (let at = 0; at < encoded.length; at += CHUNK_BYTES) {
-    bytes += Reflect.apply(String.fromCharCode, undefined, encoded.slice(at, at + CHUNK_BYTES));
+    bytes += Reflect.apply(String.fromCharCode, undefined, encoded.subarray(at, at + CHUNK_BYTES));
   }
   return btoa(bytes);
 }

@@ -10,6 +10,10 @@ export function isRawByte(codePoint: number): boolean {
   return codePoint >= RAW_BYTE_BASE + 0x80 && codePoint <= RAW_BYTE_BASE + 0xff;
 }
 
+export function hasRawBytes(text: string): boolean {
+  return /[\udc80-\udcff]/u.test(text);
+}
+
 /** A text's bytes: what real programs count, hash and encode. */
 export function utf8(text: string): number[] {
   const bytes: number[] = [];

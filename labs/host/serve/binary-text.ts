@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { RAW_BYTE_BASE, utf8 } from '../../cluster/encoding/utf8.ts';
+import { hasRawBytes, RAW_BYTE_BASE, utf8 } from '../../cluster/encoding/utf8.ts';
 
 /** Turns a stream of any bytes into the lab's text without loss: see `RAW_BYTE_BASE`. */
 export class ByteDecoder {
@@ -29,7 +29,7 @@ export class ByteEncoder {
     const text = this.#held + chunk;
     this.#held = /[\ud800-\udbff]/.test(text.slice(-1)) ? text.slice(-1) : '';
     const whole = text.slice(0, text.length - this.#held.length);
-    return /[\udc80-\udcff]/u.test(whole) ? Buffer.from(utf8(whole)) : Buffer.from(whole);
+    return hasRawBytes(whole) ? Buffer.from(utf8(whole)) : Buffer.from(whole);
   }
 }
 

@@ -29,7 +29,8 @@ export class ClockOffset {
 
   /** Follows the lab's clock, which can be paused, sped up or moved forward. */
   follow({ nowUs, skippedUs = 0 }: Pick<ClockState, 'nowUs' | 'skippedUs'>, realMs: number): void {
-    const seconds = Math.floor(realMs / 1_000 - EPOCH_SECONDS - (nowUs + skippedUs) / SECOND);
+    const wallUs = nowUs + skippedUs;
+    const seconds = Math.floor(realMs / 1_000 - EPOCH_SECONDS - wallUs / SECOND);
     if (Math.abs(seconds - this.#seconds) > DRIFT_MAX) this.#seconds = seconds;
   }
 

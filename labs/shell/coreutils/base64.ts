@@ -1,5 +1,6 @@
 import { limitCount } from '../../cluster/kernel/index.ts';
 import { decodeBase64, encodeBase64 } from '../../cluster/api/base64.ts';
+import { hasRawBytes, utf8 } from '../../cluster/encoding/utf8.ts';
 import { eachInput, readAll } from './input.ts';
 import { makeTool } from './tool.ts';
 
@@ -20,7 +21,7 @@ export const base64 = makeTool(
     const status = yield* eachInput(tool, operands, function* ({ stream }) {
       const text = yield* readAll(stream, tool.process);
       if (!tool.has('decode')) {
-        yield* process.print(wrapLines(encodeBase64(text), Number(wrap)));
+        yield* process.print(wrapLines(encode(text), Number(wrap)));
         return;
       }
       const letters = text.replace(tool.has('ignore-garbage') ? /[^\w+/=]|_/g : /\n/g, '');
@@ -39,4 +40,9 @@ function wrapLines(text: string, width: number): string {
   let wrapped = '';
   for (let at = 0; at < text.length; at += width) wrapped += `${text.slice(at, at + width)}\n`;
   return wrapped;
+}
+
+function encode(text: string): string {
+  if (!hasRawBytes(text)) return encodeBase64(text);
+  return btoa(Array.from(utf8(text), (byte) => String.fromCharCode(byte)).join(''));
 }

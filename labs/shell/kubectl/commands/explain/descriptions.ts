@@ -1,3 +1,4 @@
+import { apiServiceDescriptions } from '../../../../cluster/api/api-service-types.ts';
 import { descriptionTable } from './description-table.ts';
 
 interface TypeNotes {
@@ -12,7 +13,7 @@ const words = new Map<string, readonly string[]>();
 function readTable(): Map<string, TypeNotes> {
   const read = new Map<string, TypeNotes>();
   let [type, field]: [TypeNotes | undefined, string] = [undefined, ''];
-  for (const line of descriptionTable.split('\n')) {
+  for (const line of (descriptionTable + apiServiceDescriptions).split('\n')) {
     const listed = /^(\w+) = (.*)$/.exec(line);
     const started = /^ {2}(\w*)(!?) \| (.*)$/.exec(line);
     if (listed) words.set(listed[1]!, listed[2]!.split(' '));
