@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import WebSocket from 'ws';
+import WebSocketClient from 'ws';
 import { EPOCH_SECONDS } from '../../labs/cluster/kernel/index.ts';
 import { ByteDecoder, ByteEncoder } from '../../labs/host/serve/binary-text.ts';
 import { ClockOffset } from '../../labs/host/serve/clock-offset.ts';
@@ -57,7 +57,7 @@ describe('real clients of a served lab', () => {
   function converse(path: string, messages: readonly Buffer[]): Promise<Buffer[]> {
     const { host, port, ...tls } = admin();
     const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
-    const socket = new WebSocket(`wss://${host}:${port}${PODS}/web/${path}`, protocols, tls);
+    const socket = new WebSocketClient(`wss://${host}:${port}${PODS}/web/${path}`, protocols, tls);
     const channels = Array.from({ length: 4 }, () => Buffer.alloc(0));
     socket.on('open', () => messages.forEach((message) => socket.send(message)));
     socket.on('message', (bytes) => {
