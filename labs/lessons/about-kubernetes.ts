@@ -18,6 +18,7 @@ import { lesson as rollouts } from './rollouts/lesson.ts';
 import { lesson as runtime } from './runtime/lesson.ts';
 import { lesson as scheduler } from './scheduler/lesson.ts';
 import { lesson as stacked } from './stacked/lesson.ts';
+import { lesson as storage } from './storage/lesson.ts';
 import { lesson as tunnel } from './tunnel/lesson.ts';
 import { lesson as upgrade } from './upgrade/lesson.ts';
 import { lesson as wish } from './wish/lesson.ts';
@@ -37,6 +38,7 @@ export const kubernetesLessons: readonly Lesson[] = [
   proxy,
   names,
   tunnel,
+  storage,
   leases,
   balancer,
   balancerPair,

@@ -124,6 +124,19 @@ export const podProblems: readonly Problem[] = [
     message: 'MountVolume.SetUp failed for volume "config" : configmap "site" not found',
   },
   {
+    id: 'claim-pending',
+    title: 'PersistentVolumeClaim stuck in Pending',
+    topology: 'stacked-1-2',
+    setup: [
+      "printf 'apiVersion: v1\\nkind: PersistentVolumeClaim\\nmetadata: {name: data}\\nspec: " +
+        "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}' > claim.yaml",
+      'kubectl apply -f claim.yaml',
+      'sleep 5',
+    ],
+    command: 'kubectl events --for pvc/data',
+    message: 'no persistent volumes available for this claim and no storage class is set',
+  },
+  {
     id: 'failed-create',
     title: 'FailedCreate: Deployment has no pods',
     topology: 'stacked-1-2',

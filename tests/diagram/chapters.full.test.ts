@@ -45,6 +45,12 @@ test.each([
   ['proxy', 'stale', /kube-proxy on worker-1: frozen/, /shop on worker-1: [\d., ]+stale/],
   ['names', 'stale', /kube-dns on worker-1: [\d., ]+stale/, /DNS lookup failed/],
   ['tunnel', 'closed', /firewall blocks port 10250/, /10250, Ready/],
+  [
+    'storage',
+    'unreachable',
+    /kubelet on worker-1: stopped|worker-1: NotReady/,
+    /db-0: Terminating/,
+  ],
   ['leases', 'cannot-renew', /kube-apiserver on cp-1: frozen/, /manager on cp-[23]: leader/],
   ['balancer', 'dark', /haproxy on lb: powered off/, /worker-1: NotReady/],
   ['stacked', 'member', /etcd on cp-2: stopped/, /kube-apiserver on cp-2: not ready/],

@@ -1,0 +1,110 @@
+import type { Node } from '../../cluster/api/index.ts';
+import { STORAGE_MANIFEST } from '../../topology/with-storage.ts';
+import { findPod, isReady, livePods, readObject } from '../api-objects.ts';
+import { findObject } from '../checks.ts';
+import type { LabView } from '../lesson.ts';
+import { seen, stopped, type Start } from '../starts.ts';
+import { findClaim, oldVolumes } from './volumes.ts';
+
+export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
+export const DB = '/registry/statefulsets/default/db';
+
+const APPLY_DB = 'kubectl apply -f db.yaml; sleep 5; kubectl rollout status sts db --timeout=2m';
+const DELETE_DB =
+  'kubectl delete sts db --ignore-not-found; ' +
+  'kubectl delete pvc data-db-0 data-db-1 --ignore-not-found --timeout=2m; sleep 5';
+
+export function findNode(view: LabView, name: string): Node | undefined {
+  return readObject<Node>(view, `/registry/minions/${name}`);
+}
+
+export function isOutOfService(view: LabView): boolean {
+  return (
+    findNode(view, 'worker-1')?.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE) ?? false
+  );
+}
+
+export function isProvisionerUp(view: LabView): boolean {
+  const deployment = findObject(view, '/registry/deployments/kube-system/lab-provisioner');
+  return Boolean(deployment?.status?.['readyReplicas']);
+}
+
+function schedulable(node: string): Start {
+  return seen((view) => !findNode(view, node)?.spec?.unschedulable, `kubectl uncordon ${node}`);
+}
+
+/** What every step needs. */
+const working: readonly Start[] = [
+  seen((view) => !isOutOfService(view), `kubectl taint node worker-1 ${OUT_OF_SERVICE}-`),
+  schedulable('worker-1'),
+  seen(
+    (view) =>
+      isProvisionerUp(view) &&
+      ['local', 'nfs'].every((name) => findObject(view, `/registry/storageclasses/${name}`)),
+    `kubectl apply -f ${STORAGE_MANIFEST}; sleep 15`,
+  ),
+];
+
+const cacheRunning = seen(
+  (view) => livePods(view, 'cache-').some(isReady),
+  'kubectl apply -f claim.yaml -f cache.yaml; kubectl rollout status deploy cache --timeout=2m',
+);
+
+const dbRunning = seen((view) => isReady(findPod(view, 'db-0')), APPLY_DB);
+
+/** The pods run on worker-1, or did until they were evicted, and worker-2 could take them. */
+function onWorker1(...names: string[]): Start[] {
+  const isThere = (view: LabView, name: string): boolean => {
+    const pod = findPod(view, name);
+    return pod?.spec.nodeName === 'worker-1' && pod.status?.phase === 'Running';
+  };
+  return [
+    ...working,
+    seen(
+      (view) => names.every((name) => isThere(view, name)),
+      `kubectl cordon worker-2; kubectl delete pod -l app=db; ${APPLY_DB}`,
+    ),
+    schedulable('worker-2'),
+  ];
+}
+
+function evicted(name: string): Start[] {
+  return [
+    ...onWorker1(name),
+    stopped('worker-1', 'kubelet'),
+    seen(
+      (view) => Boolean(findPod(view, name)?.metadata.deletionTimestamp),
+      `kubectl wait --for=jsonpath='{.metadata.deletionTimestamp}' pod/${name} --timeout=7m`,
+    ),
+  ];
+}
+
+const retained = seen(
+  (view) => oldVolumes(view).length > 0,
+  [
+    APPLY_DB,
+    'kubectl exec db-0 -- redis-cli incr orders',
+    "kubectl patch pv $(kubectl get pvc data-db-0 -o jsonpath='{.spec.volumeName}') " +
+      `-p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`,
+    DELETE_DB,
+  ].join('; '),
+);
+
+export const starts: Readonly<Record<string, readonly Start[]>> = {
+  'no-volume': [
+    ...working,
+    seen((view) => !findPod(view, 'scratch'), 'kubectl delete pod scratch'),
+  ],
+  claim: working,
+  outlive: [...working, cacheRunning],
+  statefulset: working,
+  unreachable: onWorker1('db-0', 'db-1'),
+  'force-delete': evicted('db-0'),
+  'out-of-service': evicted('db-1'),
+  reclaim: [...working, dbRunning],
+  'your-turn': [
+    ...working,
+    seen((view) => !findObject(view, DB) && !findClaim(view, 'data-db-0'), DELETE_DB),
+    retained,
+  ],
+};

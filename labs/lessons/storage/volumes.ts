@@ -1,0 +1,23 @@
+import type { PersistentVolume, PersistentVolumeClaim } from '../../cluster/api/index.ts';
+import { listObjects, readObject } from '../api-objects.ts';
+import type { LabView } from '../lesson.ts';
+
+export function findClaim(view: LabView, name: string): PersistentVolumeClaim | undefined {
+  return readObject(view, `/registry/persistentvolumeclaims/default/${name}`);
+}
+
+export function listVolumes(view: LabView): readonly PersistentVolume[] {
+  return listObjects(view, '/registry/persistentvolumes/');
+}
+
+/**
+ * The volumes that hold the data of an earlier `data-db-0`. They're recognized by their directory,
+ * which is named after that claim, so that a PersistentVolume written by hand counts too.
+ */
+export function oldVolumes(view: LabView): PersistentVolume[] {
+  const current = findClaim(view, 'data-db-0')?.metadata.uid;
+  return listVolumes(view).filter(({ metadata, spec }) => {
+    const uid = /\/default-data-db-0-pvc-([\w-]+)/.exec(spec.nfs?.path ?? '')?.[1];
+    return uid !== undefined && uid !== current && !metadata.deletionTimestamp;
+  });
+}
