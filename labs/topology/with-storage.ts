@@ -75,6 +75,7 @@ spec:
       labels: {app: lab-provisioner}
     spec:
       serviceAccountName: lab-provisioner
+      priorityClassName: system-cluster-critical
       nodeSelector: {node-role.kubernetes.io/control-plane: ""}
       tolerations:
       - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
