@@ -45,6 +45,10 @@ export interface LessonWords {
   /** The machine whose terminal is shown first. */
   readonly firstTerminal: string;
   readonly steps: readonly StepWords[];
+  /** The page doesn't offer placeholders, because an image is meant to fail to pull. */
+  readonly teachesPullFailure?: true;
+  /** Files dropped on the lab are applied, and it has an Availability tab. */
+  readonly takesManifests?: true;
 }
 
 /** The same for the lab of a team, which is called after its folder. */

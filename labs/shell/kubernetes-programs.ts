@@ -5,6 +5,7 @@ import type * as kubeadm from './kubeadm/index.ts';
 import type * as kubectl from './kubectl/cli/complete.ts';
 import { kubectlPrograms } from './kubectl/index.ts';
 import { lazyCompletions, lazyPrograms } from './on-demand.ts';
+import type * as placeholders from './placeholders/index.ts';
 import { toolbox as base, type Toolbox } from './programs.ts';
 
 /** The toolbox of a Kubernetes cluster's machines: the common one, and what speaks Kubernetes. */
@@ -19,6 +20,11 @@ export const toolbox: Toolbox = {
       ['apt', 'apt-cache', 'apt-get', 'apt-mark', 'dpkg', 'gpg'].map((name) => `/usr/bin/${name}`),
     ),
     ...lazyPrograms<typeof crictl>('crictl', (code) => code.crictlPrograms, ['/usr/bin/crictl']),
+    ...lazyPrograms<typeof placeholders>(
+      'placeholders-command',
+      (code) => code.placeholderPrograms,
+      ['/usr/local/bin/placeholders'],
+    ),
     ...lazyPrograms<typeof kubeadm>('kubeadm', (code) => code.kubeadmPrograms, [
       '/usr/bin/kubeadm',
     ]),

@@ -29,6 +29,8 @@ export interface TopologySpec {
   readonly isEmpty?: true;
   /** True where the API holds kubeadm's ConfigMaps and RBAC, so nodes can join and upgrade. */
   readonly hasKubeadm?: true;
+  /** True where the default namespace starts empty, and its workloads' outages are tracked. */
+  readonly isForManifests?: true;
   /** What lies on the workstation besides, by path. */
   readonly files?: Readonly<Record<string, string>>;
   /** What was typed at the workstation before a reader comes. */
@@ -116,12 +118,12 @@ export function virtualTopology(controlPlanes: number, workers: number): Topolog
 }
 
 /**
- * Stacked etcd on three control-plane machines, with two workers, in two zones (two of the three
+ * Stacked etcd on three control-plane machines, with some workers, in two zones (two of the three
  * control-plane machines are in the first) or in three. Balancer and workstation are in none: a
  * cloud's balancer is the region's, and it outlives a zone.
  */
-export function zonedTopology(zones: 2 | 3): TopologySpec {
-  const { profile, machines } = stackedTopology(3, 2);
+export function zonedTopology(zones: 2 | 3, workers = 2): TopologySpec {
+  const { profile, machines } = stackedTopology(3, workers);
   const zoneOf = (machine: MachineSpec): string => {
     const alike = machines.filter(({ role }) => role === machine.role);
     return zoneNames[Math.floor((alike.indexOf(machine) * zones) / alike.length)]!;

@@ -6,7 +6,7 @@ import type { DiagramTrace } from '../diagram/trace.ts';
 
 /** What the reader is looking at in a lab's diagram. */
 export class DiagramState {
-  readonly tab = signal<ViewName | 'requests'>('architecture');
+  readonly tab = signal<ViewName | 'requests' | 'availability'>('architecture');
   /** The subject of the step on screen: see `StepWords.highlight`. */
   readonly highlight = signal<readonly string[]>([]);
   readonly selected = signal<Target | undefined>(undefined);

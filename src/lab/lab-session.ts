@@ -174,14 +174,14 @@ export class LabSession extends LabState {
     const send = (): void => this.#send({ type: 'type', terminal, text });
     if (external !== undefined) external.type(text);
     // A Run command that waits for the boot clears the line first, so later keys queue behind it.
-    else if (this.#waitingForPrompt.length > 0) this.#whenReady(send);
+    else if (this.#waitingForPrompt.length > 0) this.whenReady(send);
     else send();
   }
 
   /** Types a whole command line, as soon as there is a prompt to type it at. */
   runCommand(command: string, machine = this.words.firstTerminal, onTyped?: () => void): void {
     this.shownPart.value = 'terminal';
-    this.#whenReady(() => {
+    this.whenReady(() => {
       if (!this.terminals.value.includes(machine)) return;
       this.shownTerminal.value = machine;
       this.isFilesShown.value = false;
@@ -202,7 +202,7 @@ export class LabSession extends LabState {
 
   fault(fault: Fault, said: string, onDone?: (isInjected: boolean) => void): void {
     this.shownPart.value = 'picture';
-    this.#whenReady(() => {
+    this.whenReady(() => {
       // A chapter with two clusters names machines of both.
       const missing = placesOf(fault).find((name) => !this.terminals.value.includes(name));
       if (missing !== undefined) {
@@ -242,7 +242,7 @@ export class LabSession extends LabState {
   solve(step: string): void {
     this.isFilesShown.value = false;
     this.shownPart.value = 'terminal';
-    this.#whenReady(() => {
+    this.whenReady(() => {
       this.shownTerminal.value = this.words.firstTerminal;
       this.said.value = '';
       this.#navigator.handleSolve();
@@ -274,7 +274,8 @@ export class LabSession extends LabState {
     return prompt;
   }
 
-  #whenReady(act: () => void): void {
+  /** Calls `act` once the lab has booted and finished any replay. */
+  whenReady(act: () => void): void {
     this.#waitingForPrompt.push(act);
     this.#runWaiting();
   }

@@ -19,7 +19,9 @@ export async function loadWords(lab: string): Promise<LessonWords> {
   if (load === undefined) throw new Error(`There is no lesson “${lesson}” in labs/lessons`);
   const { words, choices } = await load();
   const choice = choices?.find(({ id }) => id === chosen);
-  return choice ? { ...words, id: lab, title: choice.title, profile: choice.profile } : words;
+  if (choice === undefined) return words;
+  const { profile, takesManifests, title } = choice;
+  return { ...words, id: lab, title, profile, ...(takesManifests && { takesManifests }) };
 }
 
 async function loadOwn(file: string): Promise<TeamWords> {

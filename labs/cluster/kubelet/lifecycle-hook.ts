@@ -28,6 +28,7 @@ export function* runHook(
   const { name, namespace, uid } = pod.metadata;
   const whose = `for Container "${spec.name}" in Pod "${name}_${namespace}(${uid})"`;
   if (exec) {
+    if (container.placeholder) return undefined;
     const { command = [] } = exec;
     const done = yield* runtime.execSync(container, command, PATIENCE_SECONDS * SECOND);
     if (typeof done === 'object' && done.code === 0) return undefined;

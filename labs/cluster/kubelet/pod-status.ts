@@ -7,6 +7,7 @@ import type {
   PodStatus,
 } from '../api/index.ts';
 import { formatRfc3339, type Calendar } from '../kernel/index.ts';
+import { PLACEHOLDER_IMAGE_ID } from '../machine/index.ts';
 import { EXCEEDED } from './active-deadline.ts';
 import { withContainersEnded } from './final-status.ts';
 import { conditionsOf, hasCompletedInit } from './pod-conditions.ts';
@@ -146,7 +147,7 @@ function containerStatusOf(
   const known = {
     name,
     image,
-    imageID: digestNameOf(image),
+    imageID: now.placeholder ? PLACEHOLDER_IMAGE_ID : digestNameOf(image),
     restartCount: now.attempt,
     containerID: `containerd://${now.id}`,
   };

@@ -1,6 +1,7 @@
 import { isSame, type Pod, type PodStatus } from '../api/index.ts';
-import { after, Condition, MINUTE, SECOND, select, sleep, wait } from '../kernel/index.ts';
+import { after, Condition, MINUTE, never, SECOND, select, sleep, wait } from '../kernel/index.ts';
 import type { Task, Thread } from '../kernel/index.ts';
+import { placeholdersOf } from '../machine/index.ts';
 import { deadlineUsOf, EXCEEDED, startedUsOf } from './active-deadline.ts';
 import { asEvicted, pastEvictionOf, type Eviction } from './eviction/evicted-status.ts';
 import { killContainers } from './kill-container.ts';
@@ -136,12 +137,17 @@ export class PodWorker {
   *#run(predecessor: PodWorker | undefined): Task<void> {
     if (predecessor) yield* wait(predecessor.#thread.done);
     if (this.#graceSeconds === undefined) this.#prober.start();
+    const placeholders = placeholdersOf(this.#context.process.kernel);
     while (this.#graceSeconds === undefined) {
       this.#isWoken = false;
+      const wasOn = placeholders.isOn;
       const pauseUs = yield* this.#sync();
-      if (this.#isWoken) continue;
+      if (this.#isWoken || placeholders.isOn !== wasOn) continue;
       const leftUs = this.#isExpired ? Infinity : Math.max(this.#leftUs, SECOND);
-      yield* select({ woken: this.#wake.changed, due: after(Math.min(pauseUs, leftUs)) });
+      const due = after(Math.min(pauseUs, leftUs));
+      // Turning placeholders on ends the back-off of a pod whose image failed to pull.
+      const switched = this.#reasons.size > 0 ? placeholders.changed : never;
+      yield* select({ woken: this.#wake.changed, due, switched });
     }
     yield* this.#end();
   }

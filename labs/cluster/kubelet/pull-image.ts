@@ -1,8 +1,11 @@
 import type { Container as ContainerSpec } from '../api/index.ts';
 import { formatDuration } from '../logging/zap.ts';
-import { MILLISECOND, type Task } from '../kernel/index.ts';
+import { loadModule, MILLISECOND, type Task } from '../kernel/index.ts';
+import { canBePlaceholder, placeholdersOf, type Image } from '../machine/index.ts';
+import type * as placeholder from './placeholder/index.ts';
 import { checkImageName } from './runtime/index.ts';
 import { startFault, type Note } from './start-container.ts';
+import { isStatic } from './static-pods.ts';
 import type { PodSync, SyncFault } from './sync-pod.ts';
 
 /**
@@ -61,4 +64,18 @@ export function* pullImage(
   const how = `in ${took} (${took} including waiting). Image size: ${pulled.size} bytes.`;
   note('Normal', 'Pulled', `Successfully pulled image "${image}" ${how}`);
   return undefined;
+}
+
+/** The placeholder for an image that the lab doesn't have, if the reader has turned them on. */
+export function* maybeUsePlaceholder(
+  { context, pod, runtime }: PodSync,
+  spec: ContainerSpec,
+  note: Note,
+): Task<Image | undefined> {
+  const image = spec.image ?? '';
+  if (!placeholdersOf(context.process.kernel).isOn || isStatic(pod)) return undefined;
+  if (checkImageName(image) !== undefined || !canBePlaceholder(image)) return undefined;
+  if ((yield* runtime.images.find(image)) !== undefined) return undefined;
+  note('Warning', 'Placeholder', `Running a placeholder: this lab doesn't have image "${image}"`);
+  return (yield* loadModule<typeof placeholder>('placeholder')).makePlaceholder(pod, spec);
 }

@@ -7,7 +7,7 @@ import { runHook } from './lifecycle-hook.ts';
 import { memoryLimitOf } from './memory-limit.ts';
 import { nameMounts } from './name-files.ts';
 import { referenceTo } from './probes/index.ts';
-import { pullImage } from './pull-image.ts';
+import { maybeUsePlaceholder, pullImage } from './pull-image.ts';
 import { podIpOf, type Container, type Sandbox } from './runtime/index.ts';
 import { isStatic } from './static-pods.ts';
 import { formatPod } from './sync-container.ts';
@@ -31,7 +31,8 @@ export function* startContainer(
   const image = spec.image ?? '';
   const note: Note = (type, reason, message) =>
     context.events?.record(referenceTo(pod, spec.name), type, reason, message);
-  const pulled = yield* pullImage(sync, spec, note);
+  const placeholder = yield* maybeUsePlaceholder(sync, spec, note);
+  const pulled = placeholder ? undefined : yield* pullImage(sync, spec, note);
   if (pulled) return pulled;
   for (const old of runtime.store.containersOf(pod.metadata.uid!)) {
     if (old.name === spec.name && old.attempt < attempt - 1) runtime.store.removeContainer(old);
@@ -52,7 +53,7 @@ export function* startContainer(
   if (typeof command === 'string') return misfit(command);
   const args = expandWords(spec.args ?? [], env);
   if (typeof args === 'string') return misfit(args);
-  const root = whyNotAsRoot(pod, spec);
+  const root = whyNotAsRoot(pod, spec, placeholder !== undefined);
   if (root !== undefined) return misfit(root);
   const target = targetOf(sync, spec);
   if (typeof target === 'string') return misfit(target);
@@ -63,8 +64,7 @@ export function* startContainer(
   const container = yield* runtime.createContainer(sandbox, {
     name: spec.name,
     image,
-    command,
-    args,
+    ...(placeholder ? { placeholder, command: [], args: [] } : { command, args }),
     ...(spec.workingDir && { workingDir: spec.workingDir }),
     hasInput: spec.stdin ?? false,
     hasTerminal: spec.tty ?? false,
@@ -91,9 +91,11 @@ export function* startContainer(
  *
  * Source: pkg/kubelet/kuberuntime/security_context.go `verifyRunAsNonRoot`
  */
-function whyNotAsRoot(pod: Pod, spec: ContainerSpec): string | undefined {
+function whyNotAsRoot(pod: Pod, spec: ContainerSpec, isPlaceholder: boolean): string | undefined {
   const context = { ...pod.spec.securityContext, ...spec.securityContext };
   const { runAsNonRoot, runAsUser } = context as { runAsNonRoot?: boolean; runAsUser?: number };
+  // The real image may well name a user of its own.
+  if (isPlaceholder && runAsUser === undefined) return undefined;
   if (!runAsNonRoot || (runAsUser ?? 0) !== 0) return undefined;
   const what =
     runAsUser === undefined

@@ -59,3 +59,4 @@ export type { UnitFile } from './unit-file.ts';
 export { splitWords } from './unit-keys.ts';
 export { unitName, type UnitFileState } from './unit-store.ts';
 export { UnixSockets, type SocketError } from './unix-sockets.ts';
+export { canBePlaceholder, PLACEHOLDER_IMAGE_ID, placeholdersOf } from './placeholders.ts';

@@ -1,4 +1,5 @@
 import { SECOND, type HostTask, type TraceEvent } from '../../cluster/kernel/index.ts';
+import { placeholdersOf } from '../../cluster/machine/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { Scenario } from '../../incidents/incident.ts';
 import { deployShop } from '../../incidents/shop.ts';
@@ -126,6 +127,7 @@ export class IncidentRun {
       this.#noteVerdict(verdict),
     );
     this.#note({ atUs: kernel.nowUs, kind: 'monitor', text: 'You’re paged.' });
+    placeholdersOf(kernel).isLocked = true;
     const programs = new Map([['/usr/local/bin/incident', incidentCommand(this)]]);
     for (const machine of cluster.machines.values()) machine.addPrograms(programs);
     kernel.trace.observe((event) => this.#noteCommand(event));

@@ -38,6 +38,8 @@ const HELP = `
                        It has contexts for the administrator, for alice (no permissions yet), for
                        a real kube-scheduler, and for the administrator on each individual API
                        server. The cluster runs in real time; press Ctrl-] to change the speed.
+  --placeholders       Runs a labelled placeholder for each image that the lab doesn't have, by
+                       typing \`placeholders on\` as the first command. Not for incidents.
   --kubeconfig FILE    Writes the kubeconfig to FILE, which must not already exist.
   --files DIR          Copies the lab's files, such as an exercise's skeleton, to DIR. Existing
                        files are kept. Without --serve, it then exits. To run a program:
@@ -57,6 +59,7 @@ const options = {
   files: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
   kubeconfig: { type: 'string' },
+  placeholders: { type: 'boolean' },
   serve: { type: 'boolean' },
 } as const;
 
@@ -65,6 +68,12 @@ function findNamed(id: string): Lesson | string | undefined {
   if (/^incidents?(\/|$)/.test(id)) return chooseIncident(id, call);
   const first = labs.find(({ words }) => words.id.startsWith(`${id}/`));
   return findLesson(id) ?? findLesson(`team/${id}`) ?? first ?? chooseByShortName(id, call);
+}
+
+const NO_PLACEHOLDERS = "--placeholders doesn't work in incidents, or in labs that only run etcd.";
+
+function takesPlaceholders({ id, profile }: Lesson['words']): boolean {
+  return profile !== 'etcd' && !id.startsWith('incident/');
 }
 
 function list(): string {
@@ -115,7 +124,12 @@ function formatRunHint(lesson: Lesson, folder: string | undefined, kubeconfig: s
   return `${folder === undefined ? copy : ''}${run}  ${runCall} ${quoted}\n`;
 }
 
-async function open(lesson: Lesson, kubeconfig?: string, folder?: string): Promise<void> {
+async function open(
+  lesson: Lesson,
+  typeAhead: string,
+  kubeconfig?: string,
+  folder?: string,
+): Promise<void> {
   const { topology, words } = lesson;
   if (entrancesOf(topology).length === 0) {
     complain(`The lab '${words.id}' has no API server to serve: it only runs etcd.`);
@@ -127,7 +141,7 @@ async function open(lesson: Lesson, kubeconfig?: string, folder?: string): Promi
   if (fault) return complain(fault);
   if (folder !== undefined && !copyFiles(lesson, folder)) return;
   const formatHint = (written: string): string => formatRunHint(lesson, folder, written);
-  runInTerminal(words, (ask, say) => new ApiHost(ask, say, file, formatHint));
+  runInTerminal(words, typeAhead, (ask, say) => new ApiHost(ask, say, file, formatHint));
 }
 
 const given = readArguments();
@@ -137,14 +151,16 @@ if (typeof given === 'string') {
   const { positionals, values } = given;
   const [id, ...rest] = positionals;
   const lesson = id === undefined ? undefined : findNamed(id);
+  const typeAhead = values.placeholders ? 'placeholders on\r' : '';
   if (values.help) process.stdout.write(`${USAGE}${HELP}\n${list()}`);
   else if (id === 'list') process.stdout.write(list());
   else if (id === undefined) complain(USAGE, `\n${list()}`);
   else if (!lesson) complain(`There is no lab named '${id}'.`, `\n${USAGE}\n${list()}`);
   else if (typeof lesson === 'string') complain(lesson);
   else if (rest.length > 0) complain(`Unexpected '${rest.join(' ')}'.`, `\n${USAGE}`);
-  else if (values.serve) await open(lesson, values.kubeconfig, values.files);
+  else if (values.placeholders && !takesPlaceholders(lesson.words)) complain(NO_PLACEHOLDERS);
+  else if (values.serve) await open(lesson, typeAhead, values.kubeconfig, values.files);
   else if (values.kubeconfig !== undefined) complain('--kubeconfig requires --serve.');
   else if (values.files !== undefined) copyFiles(lesson, values.files);
-  else runInTerminal(lesson.words);
+  else runInTerminal(lesson.words, typeAhead);
 }

@@ -26,8 +26,12 @@ export type MakeApiHost = (
  * standard input is no terminal, its text is typed into the lab and time runs on for 20 s; where
  * the API is served, until this process is told to end.
  */
-export function runInTerminal(words: LessonWords, makeApiHost?: MakeApiHost): void {
-  new NodeTerminal(words, makeApiHost).run();
+export function runInTerminal(
+  words: LessonWords,
+  typeAhead: string,
+  makeApiHost?: MakeApiHost,
+): void {
+  new NodeTerminal(words, makeApiHost).run(typeAhead);
 }
 
 class NodeTerminal {
@@ -58,7 +62,7 @@ class NodeTerminal {
     );
   }
 
-  run(): void {
+  run(typeAhead: string): void {
     const { stdin, stdout } = process;
     const { id, title, summary } = this.#words;
     const way = 'Press Ctrl-] to power hosts on or off, skip time, or quit.';
@@ -67,6 +71,7 @@ class NodeTerminal {
     this.#server.receive({ type: 'watch', isWatching: false });
     if (this.#api) this.#server.receive({ type: 'watch-entrances' });
     this.#resize();
+    this.#type(typeAhead);
     stdout.on('resize', () => this.#resize());
     // A closed pipe, as with `| head`, ends the lab.
     stdout.on('error', () => this.#leave(0));

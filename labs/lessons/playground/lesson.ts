@@ -13,8 +13,10 @@ import {
   withEmptyHosts,
   withKubeadm,
   withNames,
+  withStorage,
   withVersion,
   zonedTopology,
+  type TopologySpec,
 } from '../../topology/spec.ts';
 import type { Lesson } from '../lesson.ts';
 import { choices, words } from './words.ts';
@@ -27,12 +29,13 @@ const prebuilt = [
   zonedTopology(3),
 ];
 
-const topologies = [
+const topologies: readonly TopologySpec[] = [
   ...prebuilt.map(withKubeadm),
   {
     ...withKubeadm(withVersion(stackedTopology(3, 2), PREVIOUS_VERSION)),
     name: 'stacked-3-2-previous',
   },
+  { ...withStorage(withKubeadm(zonedTopology(3, 6))), name: 'manifests', isForManifests: true },
   ...[stackedTopology(3, 2), externalTopology(3, 3, 2)].map(withEmptyHosts),
   ...[1, 2, 3, 4, 5].map((members) => etcdTopology(members)),
 ];

@@ -8,6 +8,7 @@ export interface Choice {
   /** A short description, with `code` in backticks. */
   readonly text: string;
   readonly profile: ProfileName;
+  readonly takesManifests?: true;
 }
 
 export const choices: readonly Choice[] = [
@@ -58,6 +59,13 @@ export const choices: readonly Choice[] = [
     title: 'Three control-plane nodes in three zones, two workers',
     text: 'One control-plane node per zone. Tolerates the loss of any one zone.',
     profile: 'kubernetes',
+  },
+  {
+    id: 'manifests',
+    title: 'A cluster for your own manifests',
+    text: 'Six workers in three zones, and an empty `default` namespace. Drop YAML files on it.',
+    profile: 'kubernetes',
+    takesManifests: true,
   },
   {
     id: 'stacked-3-2-previous',

@@ -14,6 +14,7 @@ export const words: LessonWords = {
   minutes: 20,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
+  teachesPullFailure: true,
   steps: [
     {
       id: 'update',

@@ -9,6 +9,7 @@ export const words: LessonWords = {
   minutes: 15,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
+  teachesPullFailure: true,
   steps: [
     {
       id: 'containers',

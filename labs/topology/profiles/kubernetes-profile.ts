@@ -163,7 +163,7 @@ function uploadConfiguration(topology: TopologySpec): LastLine[] {
 
 /** The cluster's users want something of it: a web server on each worker. */
 function startApplication(topology: TopologySpec): LastLine[] {
-  if (machinesOf(topology, 'worker').length === 0) return [];
+  if (topology.isForManifests || machinesOf(topology, 'worker').length === 0) return [];
   return [{ machine: 'workstation', line: `kubectl apply -f ${APPLICATION_PATH}` }];
 }
 
@@ -179,7 +179,7 @@ function filesOf(machine: MachineSpec, topology: TopologySpec, isFormat1 = false
     case 'workstation':
       return {
         '/root/.kube/config': namedKubeconfig(nodeConfiguration(machine, topology), 'admin.conf'),
-        [APPLICATION_PATH]: applicationManifest(topology),
+        ...(!topology.isForManifests && { [APPLICATION_PATH]: applicationManifest(topology) }),
         ...(!isStacked(topology) && {
           ...etcdctlFiles(topology, 'https'),
           ...etcdctlLogin(machine),

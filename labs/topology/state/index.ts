@@ -11,7 +11,9 @@
  * Left out: TLS or RBAC errors on a connection.
  */
 import { isSame } from '../../cluster/api/index.ts';
+import { placeholdersOf } from '../../cluster/machine/index.ts';
 import type { Cluster } from '../cluster.ts';
+import { AvailabilityLog } from './availability.ts';
 import { componentStates } from './components.ts';
 import { ConnectionObserver } from './connections.ts';
 import { EtcdObserver } from './etcd.ts';
@@ -67,11 +69,14 @@ export function observeCluster(cluster: Cluster): StateReader {
       storage: cached.storage(stored.claims(), stored.volumes(), pods),
       requests: requests.read(),
       programs: programs.read(),
+      hasPlaceholders: placeholdersOf(cluster.kernel).isOn,
     };
   };
+  const log = cluster.topology.isForManifests && new AvailabilityLog(cluster.kernel, build);
   let state = build();
   return () => {
-    const next = build();
+    const built = build();
+    const next = log ? { ...built, availability: log.read(built) } : built;
     const changed = (Object.keys(next) as (keyof ClusterState)[])
       .filter((field) => !isSame(state[field], next[field]))
       .map((field) => [field, next[field]] as const);

@@ -3,7 +3,7 @@ import { podStatusText } from '../../cluster/api/kinds/pod-printer.ts';
 import { controllerOf } from '../../cluster/client/pod-control/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
 import type { Sandbox } from '../../cluster/kubelet/runtime/index.ts';
-import { isFinished, isReady, messageOf } from './pod-status.ts';
+import { imageStatesOf, isFinished, isReady, messageOf } from './pod-status.ts';
 import type { Rejections } from './scheduling.ts';
 import type { PodState } from './state-shape.ts';
 import { indexOwners, topOwnerOf } from './workloads.ts';
@@ -77,6 +77,7 @@ function summaryOf(pod: Pod): Summary {
     ...(status?.podIP && { ip: status.podIP }),
     ...(controller?.kind === 'ReplicaSet' && controller.name && { replicaSet: controller.name }),
     ...(message && { message }),
+    ...(!metadata.annotations?.[MIRROR] && imageStatesOf(pod)),
   };
   summaries.set(pod, summary);
   return summary;

@@ -15,6 +15,10 @@ export interface ClusterState {
   readonly storage?: readonly StorageState[];
   /** Recent requests and DNS lookups to Services and pods, oldest first. */
   readonly requests: readonly RequestState[];
+  /** True while placeholders stand in for the images that the lab doesn't have. */
+  readonly hasPlaceholders?: boolean;
+  /** Only in the playground for manifests. */
+  readonly availability?: readonly AvailabilityState[];
   /** The reader's own programs, once one has called the API. */
   readonly programs?: readonly ProgramState[];
 }
@@ -200,6 +204,10 @@ export interface PodState {
   readonly isRunning: boolean;
   /** It runs on its node, but the API has no such pod. */
   readonly isOrphan?: true;
+  /** Its images that failed to pull, and that a placeholder could stand in for. */
+  readonly unknownImages?: readonly string[];
+  /** Its images that run, or ran, as placeholders. */
+  readonly placeholders?: readonly string[];
   /** The reason and message behind a status other than Running. */
   readonly message?: string;
   /** Why each node was rejected, once the scheduler has tried: `Insufficient cpu`. */
@@ -208,6 +216,25 @@ export interface PodState {
   readonly awaitedScheduler?: string;
   /** When its toleration of a NoExecute taint runs out. */
   readonly evictionUs?: number;
+}
+
+/** Whether a workload, or a pod without a controller, can serve requests. */
+export interface AvailabilityState {
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly desired: number;
+  /** Replicas that are ready in the API and really running. */
+  readonly serving: number;
+  /** 'starting': it has no serving replica, and hasn't had one yet. */
+  readonly status: 'down' | 'starting' | 'degraded' | 'fine';
+  readonly replicas: readonly { readonly node?: string; readonly isServing: boolean }[];
+  /** The last time that it lost every replica, and the nodes that those were on. */
+  readonly outage?: {
+    readonly startUs: number;
+    readonly endUs?: number;
+    readonly nodes: readonly string[];
+  };
 }
 
 export interface ServiceState {

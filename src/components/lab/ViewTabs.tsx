@@ -6,6 +6,7 @@ const LABELS = {
   workloads: 'Workloads',
   network: 'Network',
   requests: 'Requests',
+  availability: 'Availability',
 };
 
 type Tab = keyof typeof LABELS;
@@ -17,6 +18,7 @@ export default function ViewTabs({ session }: { session: LabSession }) {
     session.words.profile === 'etcd'
       ? ['architecture', 'requests']
       : ['architecture', 'workloads', 'network', 'requests'];
+  if (session.words.takesManifests) tabs.splice(2, 0, 'availability');
   const onKeyDown = (event: KeyboardEvent): void => {
     const next = nextIndex(event.key, tabs.indexOf(selected.value), tabs.length);
     if (next === undefined) return;

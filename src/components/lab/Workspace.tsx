@@ -7,7 +7,9 @@ import ContainerNote from './ContainerNote.tsx';
 import FailureNote from './FailureNote.tsx';
 import InvitationCard from './InvitationCard.tsx';
 import LabHead from './LabHead.tsx';
+import LazyManifests from './manifests/LazyManifests.tsx';
 import Narration from './narration/Narration.tsx';
+import PlaceholderOffer from './PlaceholderOffer.tsx';
 import RecordNote from './RecordNote.tsx';
 import Separator from './Separator.tsx';
 import MemberStrip from './sheet/MemberStrip.tsx';
@@ -44,6 +46,8 @@ export default function Workspace({ session, relay, next }: WorkspaceProps) {
       <RecordNote session={session} />
       <InvitationCard session={session} />
       <FailureNote session={session} />
+      <LazyManifests session={session} part="ManifestBar" />
+      <PlaceholderOffer session={session} />
       <div class="q-toolbar">
         <ViewTabs session={session} />
         <ToolbarActions session={session}>

@@ -32,8 +32,9 @@ export function mountLab(
     ...(link !== undefined && { link }),
     ...(problem && { problem }),
   };
-  const title = problem?.title ?? words.title;
-  const session = new LabSession({ ...words, title }, { host: relay.host, addressed });
+  // Placeholders would hide the problem that the reader came to see.
+  const own = problem && { title: problem.title, teachesPullFailure: true as const };
+  const session = new LabSession({ ...words, ...own }, { host: relay.host, addressed });
   followAddress();
   if (link === undefined) session.open();
   else void session.invite(link);

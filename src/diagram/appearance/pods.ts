@@ -17,6 +17,7 @@ const SHORT_STATUSES: Readonly<Record<string, string>> = {
   ImagePullBackOff: 'PullBackOff',
   PodInitializing: 'Initializing',
 };
+const PLACEHOLDER: Wording = ['Running (placeholder)', 'placeholder'];
 const WORST_FIRST: readonly Tone[] = [
   'fault',
   'degraded',
@@ -67,8 +68,10 @@ function stateOf(index: ClusterIndex, pod: PodState): State {
     const wording = isUnreported ? ['Terminating, but still up', status] : listed;
     return { tone: 'pending', details: [wording, ...reality] };
   }
-  if (status === 'Completed' && (pod.isFinished || restarts === 0))
-    return { tone: 'inactive', icon: 'check', details: [listed] };
+  if (status === 'Completed' && (pod.isFinished || restarts === 0)) {
+    const wording = pod.placeholders ? ['Completed (placeholder)', 'placeholder'] : listed;
+    return { tone: 'inactive', icon: 'check', details: [wording] };
+  }
   if (STARTING.test(status)) return { tone: 'pending', icon: 'clock', details: [listed] };
   const history = restarts > 0 ? [[plural(restarts, 'restart')]] : [];
   if (status === 'Completed')
@@ -80,6 +83,7 @@ function stateOf(index: ClusterIndex, pod: PodState): State {
   if (status !== 'Running') return { tone: 'fault', icon: 'cross', details: [listed, ...history] };
   if (!isRunning)
     return { tone: 'degraded', icon: 'cross', details: [['down'], ['API: Running', 'API: up']] };
+  if (isReady && pod.placeholders) return { tone: 'good', details: [PLACEHOLDER, ...history] };
   if (isReady) return { tone: 'good', details: [listed, ...history] };
   const wording = isUnreported
     ? ['up, but marked not ready', 'up, not ready', 'not ready']

@@ -17,6 +17,11 @@ export class CommandOutput {
   isFullScreen = false;
   #screen: PlainScreen | undefined;
   readonly #background = new PlainScreen(LINES_MAX);
+  readonly #linesMax: number;
+
+  constructor(linesMax = LINES_MAX) {
+    this.#linesMax = linesMax;
+  }
 
   get text(): string {
     if (this.isFullScreen) return '';
@@ -28,7 +33,7 @@ export class CommandOutput {
     if (this.isDone) return this.#background.write(chunk);
     const start = this.#screen ? 0 : chunk.indexOf(ACCEPTED);
     if (start === -1) return;
-    this.#screen ??= new PlainScreen(LINES_MAX);
+    this.#screen ??= new PlainScreen(this.#linesMax);
     const end = chunk.indexOf(PROMPT, start);
     const output = chunk.slice(start, end === -1 ? undefined : end);
     this.isFullScreen ||= output.includes(ALTERNATE_SCREEN);

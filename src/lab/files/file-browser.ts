@@ -1,22 +1,18 @@
 import { batch, signal, type Signal } from '@preact/signals';
 import { DOWNLOAD_SIZE_MAX, EDIT_SIZE_MAX, isFilePath } from '../../../labs/host/protocol/files.ts';
-import type { FileLocation, FileProblem, FileResult } from '../../../labs/host/protocol/files.ts';
+import type { FileLocation, FileResult } from '../../../labs/host/protocol/files.ts';
 import { codeSpan } from '../code-span.ts';
-import { decodeUpload, type DecodedUpload } from './decode-upload.ts';
 import type { Draft, Drafts } from './drafts.ts';
 import type { FileClient } from './file-client.ts';
-import { formatProblem, type Problem } from './file-messages.ts';
+import { formatProblem } from './file-messages.ts';
 import { fileName, resolve } from './paths.ts';
+import { problemOf, uploadFile } from './upload-file.ts';
 
 export interface Notice {
   readonly text: string;
   readonly isProblem?: boolean;
   /** A destructive action that the reader has to confirm. */
   readonly confirm?: { readonly label: string; readonly run: () => Promise<void> };
-}
-
-export function problemOf({ kind }: FileResult): FileProblem | undefined {
-  return kind === 'file' || kind === 'directory' || kind === 'saved' ? undefined : kind;
 }
 
 /** The state of the Files pane, and everything the reader can do in it. */
@@ -144,7 +140,7 @@ export class FileBrowser {
     const existing: File[] = [];
     for (const file of files) {
       const target = resolve(directory, file.name);
-      const outcome = await this.#uploadFile(file, target, overwrite);
+      const outcome = await uploadFile(this.#request, file, target, overwrite);
       if (outcome === 'exists') existing.push(file);
       if (typeof outcome === 'string') problems.add(formatProblem(outcome, target));
       else {
@@ -161,21 +157,6 @@ export class FileBrowser {
       isProblem: problems.size > 0,
       ...(existing.length > 0 && { confirm }),
     };
-  }
-
-  async #uploadFile(
-    file: File,
-    target: FileLocation,
-    overwrite: boolean,
-  ): Promise<DecodedUpload | Problem> {
-    // No character takes more than four bytes, so a larger file needn't be read at all.
-    if (file.size > 4 * EDIT_SIZE_MAX) return 'too-large';
-    const bytes = await file.arrayBuffer().catch(() => undefined);
-    if (bytes === undefined) return 'unreadable';
-    const decoded = decodeUpload(new Uint8Array(bytes));
-    if (typeof decoded === 'string') return decoded;
-    const save = { ...target, text: decoded.text, ...(!overwrite && { expected: null }) };
-    return problemOf(await this.#request({ type: 'save-file', ...save })) ?? decoded;
   }
 
   #read(location: FileLocation, sizeMax = EDIT_SIZE_MAX): Promise<FileResult> {

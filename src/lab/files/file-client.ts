@@ -6,7 +6,15 @@ export type FileClient = (request: ReadRequest | SaveRequest) => Promise<FileRes
 /** A request is lost if the lab restarts or moves before it replies. */
 const TIMEOUT_MS = 20_000;
 
-export function createFileClient(session: LabSession): FileClient {
+const clients = new WeakMap<LabSession, FileClient>();
+
+/** A lab has one client, because replies are matched to requests by a running number. */
+export function fileClientOf(session: LabSession): FileClient {
+  if (!clients.has(session)) clients.set(session, createFileClient(session));
+  return clients.get(session)!;
+}
+
+function createFileClient(session: LabSession): FileClient {
   const pending = new Map<number, (result: FileResult) => void>();
   const settle = (id: number, result: FileResult): void => {
     pending.get(id)?.(result);

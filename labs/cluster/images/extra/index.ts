@@ -1,6 +1,7 @@
 /**
  * The images that no lab starts with: Redis, http-echo and those of the official tutorials. A node
  * loads this module when it's asked for an image that the main catalogue doesn't have.
+ * Their tags are listed here, and any other tag fails to pull.
  */
 import type { Image } from '../../machine/index.ts';
 import { makeBusybox } from '../busybox.ts';

@@ -14,4 +14,4 @@
  */
 export { isSidecar, lastingContainers, podKey, Prober, referenceTo } from './prober.ts';
 export type { ProbeKind } from './probe-rules.ts';
-export { runProbe } from './probe.ts';
+export { portOf, runProbe } from './probe.ts';

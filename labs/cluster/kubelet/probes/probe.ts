@@ -32,6 +32,7 @@ export function* runProbe(
   const { process, settings } = context;
   const podIp = podIpOf(container.sandbox, settings.nodeIp);
   const timeoutUs = timeoutSeconds * SECOND;
+  if (exec && container.placeholder) return { isSuccess: true, output: '' };
   if (exec) return yield* probeExec(context, container, exec.command, timeoutUs);
   if (grpc) return yield* probeGrpc(process, podIp, grpc, timeoutUs);
   const port = portOf((httpGet ?? tcpSocket)?.port ?? 0, spec);
@@ -41,7 +42,7 @@ export function* runProbe(
 }
 
 /** A port may have a name. Errors: there is none of that name */
-function portOf(port: number | string, { ports = [] }: ContainerSpec): number | string {
+export function portOf(port: number | string, { ports = [] }: ContainerSpec): number | string {
   const named = ports.find(({ name }) => name === port)?.containerPort ?? Number(port);
   if (Number.isNaN(named)) return `strconv.Atoi: parsing "${port}": invalid syntax`;
   return named > 0 && named < 65_536 ? named : `invalid port number: ${named}`;

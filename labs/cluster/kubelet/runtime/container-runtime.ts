@@ -159,7 +159,7 @@ export class ContainerRuntime {
     yield* this.#work(60, 120);
     const { logPath, sandbox, mounts, hasInput = false, hasTerminal = false, target } = container;
     const { machine } = this.store;
-    const content = this.images.get(container.image);
+    const content = container.placeholder ?? this.images.get(container.image);
     const hostName = hostNameOf(sandbox, machine);
     const image = typeof content === 'object' ? content : undefined;
     const { netns } = sandbox;
@@ -228,11 +228,11 @@ export class ContainerRuntime {
 
   /** Errors: undefined where the container has no such program */
   #spawn(
-    { env, image, root, sandbox, workingDir }: Container,
+    { env, image, placeholder, root, sandbox, workingDir }: Container,
     argv: readonly string[],
     streams: readonly Stream[],
   ): Process | undefined {
-    const content = this.images.get(image);
+    const content = placeholder ?? this.images.get(image);
     if (root === undefined || content === undefined) return undefined;
     const own = typeof content === 'object' ? content : undefined;
     const cwd = workingDir ?? own?.workingDir ?? '/';

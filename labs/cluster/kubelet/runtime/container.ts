@@ -1,5 +1,5 @@
 import type { Environment, Mount, NetworkNamespace, Process } from '../../kernel/index.ts';
-import type { ContainerRoot, Pids } from '../../machine/index.ts';
+import type { ContainerRoot, Image, Pids } from '../../machine/index.ts';
 import type { ContainerIo } from './container-io.ts';
 import type { PortMapping } from './pod-network.ts';
 
@@ -36,6 +36,8 @@ export interface Sandbox extends SandboxSpec {
 export interface ContainerSpec {
   readonly name: string;
   readonly image: string;
+  /** What runs instead of that image: see ../placeholder. */
+  readonly placeholder?: Image | undefined;
   /** In place of the image's, where they name anything. */
   readonly command: readonly string[];
   readonly args: readonly string[];

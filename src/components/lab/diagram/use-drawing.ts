@@ -21,7 +21,7 @@ export function useDrawing(
 ): { readonly view: ViewName; readonly drawing: Drawing | undefined } {
   const { highlight, selected, tab, trace } = session.diagram;
   const lastView = useRef<ViewName>('architecture');
-  if (tab.value !== 'requests') lastView.current = tab.value;
+  if (tab.value !== 'requests' && tab.value !== 'availability') lastView.current = tab.value;
   const view = lastView.current;
 
   // An object that the reader picked stays in view after the inspector closes.

@@ -1,7 +1,8 @@
 import type { Signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { formatLocation } from '../../../lab/files/drafts.ts';
-import { problemOf, type FileBrowser } from '../../../lab/files/file-browser.ts';
+import type { FileBrowser } from '../../../lab/files/file-browser.ts';
+import { problemOf } from '../../../lab/files/upload-file.ts';
 import { formatProblem } from '../../../lab/files/file-messages.ts';
 import CodeText from '../CodeText.tsx';
 import DirectoryActions from './DirectoryActions.tsx';

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { FileLocation } from '../../../../labs/host/protocol/files.ts';
 import { formatLocation, type Drafts } from '../../../lab/files/drafts.ts';
 import { FileBrowser } from '../../../lab/files/file-browser.ts';
-import { createFileClient } from '../../../lab/files/file-client.ts';
+import { fileClientOf } from '../../../lab/files/file-client.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { ShellLocations } from '../terminal/shell-locations.ts';
 import FileView from './FileView.tsx';
@@ -27,10 +27,7 @@ export default function FilesPane({ session, shells, drafts, dropped }: FilesPan
   const names = useComputed(() => session.scene.value?.machines.map(({ name }) => name).join());
   const hosts = names.value?.split(',') ?? session.terminals.value;
   const locateShell = (): FileLocation => shells.locate(session.shownTerminal.peek(), hosts);
-  const browser = useMemo(
-    () => new FileBrowser(createFileClient(session), drafts, locateShell()),
-    [],
-  );
+  const browser = useMemo(() => new FileBrowser(fileClientOf(session), drafts, locateShell()), []);
   const lastShell = useRef(formatLocation(browser.location.peek()));
   const isEnlarged = useSignal(false);
   const dialog = useRef<HTMLDialogElement>(null);

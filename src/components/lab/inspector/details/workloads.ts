@@ -43,6 +43,11 @@ export function podDetails(scene: Scene, namespace: string, name: string): Detai
     facts: [
       ...mismatchFacts(scene, pod),
       fact('Old pod', twin && bad(`still running on ${twin.node}`)),
+      fact(
+        'Placeholder',
+        pod.placeholders &&
+          `stands in for ${pod.placeholders.join(', ')} and runs none of its code`,
+      ),
       ...Object.entries(pod.rejections ?? {}).map(([host, reason]) => fact(host, bad(reason))),
       fact('Reason', !pod.rejections && pod.message),
       fact(

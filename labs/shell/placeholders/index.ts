@@ -1,0 +1,44 @@
+/**
+ * `placeholders`: the lab's own command for running unknown images as placeholders. The page's
+ * offer and the `--placeholders` flag both type it, so it's recorded like any other command.
+ * It only flips a switch: the kubelet does the rest, in cluster/kubelet/placeholder.
+ */
+import type { Program } from '../../cluster/kernel/index.ts';
+import { placeholdersOf } from '../../cluster/machine/index.ts';
+
+const USAGE = `Usage: placeholders [on|off]
+
+  on    run a labelled placeholder for each image that this lab doesn't have
+  off   let such images fail to pull again
+
+A placeholder listens on its container's ports and passes its probes. It runs none of your code.
+This command belongs to the lab. A real cluster doesn't have it.
+`;
+
+const ON = "Placeholders are on: they stand in for images that this lab doesn't have.\n";
+const OFF =
+  'Placeholders are off: unknown images fail to pull. Any that are running keep running.\n';
+
+const placeholders: Program = function* (process, [, ...words]) {
+  const state = placeholdersOf(process.kernel);
+  const wanted = words.join(' ');
+  if (['help', '--help', '-h'].includes(wanted)) {
+    yield* process.print(USAGE);
+    return 0;
+  }
+  if (!['', 'on', 'off'].includes(wanted)) {
+    yield* process.warn(`placeholders: expected "on" or "off", not "${wanted}"\n${USAGE}`);
+    return 2;
+  }
+  if (state.isLocked) {
+    yield* process.warn("placeholders: not available in incidents, where they'd hide the fault\n");
+    return 1;
+  }
+  if (wanted !== '') state.set(wanted === 'on');
+  yield* process.print(state.isOn ? ON : OFF);
+  return 0;
+};
+
+export const placeholderPrograms: ReadonlyMap<string, Program> = new Map([
+  ['/usr/local/bin/placeholders', placeholders],
+]);

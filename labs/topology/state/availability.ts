@@ -1,0 +1,103 @@
+import { SECOND, type Kernel } from '../../cluster/kernel/index.ts';
+import type { AvailabilityState, ClusterState } from './state-shape.ts';
+
+const SAMPLE_US = SECOND;
+/** Units: evicted pods without a controller, which stay in the list */
+const GONE_MAX = 50;
+
+type State = Pick<ClusterState, 'pods' | 'workloads'>;
+type Count = Pick<AvailabilityState, 'desired' | 'kind' | 'name' | 'namespace' | 'replicas'>;
+
+interface History {
+  readonly count: Count;
+  /** The nodes of the last replicas that were serving. Empty if it has never had any. */
+  readonly nodes: readonly string[];
+  readonly outage: AvailabilityState['outage'];
+}
+
+/**
+ * Tracks how many replicas of each workload can serve, and the last time that none could. It takes
+ * a sample every virtual second, so a replay or a fast-forward finds the same outages.
+ */
+export class AvailabilityLog {
+  #histories = new Map<string, History>();
+  #nextUs = 0;
+
+  constructor(kernel: Kernel, observe: () => State) {
+    // A timer of its own would make the observer part of the simulation.
+    kernel.trace.observe(() => {
+      if (kernel.nowUs < this.#nextUs) return;
+      this.#nextUs = kernel.nowUs + SAMPLE_US;
+      this.#histories = this.#historiesAt(observe(), kernel.nowUs);
+    });
+  }
+
+  read(state: State): AvailabilityState[] {
+    return [...this.#historiesAt(state, this.#nextUs)].map(([key, { count, nodes, outage }]) => {
+      const serving = servingNodes(count).length;
+      const status = statusOf(count, serving, nodes.length > 0);
+      // Between samples, the times would depend on when the page asked.
+      const sampled = outage && this.#histories.get(key)?.outage;
+      return { ...count, serving, status, ...(sampled && { outage: sampled }) };
+    });
+  }
+
+  #historiesAt(state: State, nowUs: number): Map<string, History> {
+    const next = new Map<string, History>();
+    for (const count of countReplicas(state)) {
+      const key = `${count.kind}/${count.namespace}/${count.name}`;
+      next.set(key, advance(this.#histories.get(key), count, nowUs));
+    }
+    const gone = [...this.#histories].filter(
+      ([key, { count, outage }]) =>
+        !next.has(key) && count.kind === 'Pod' && outage && outage.endUs === undefined,
+    );
+    for (const [key, history] of gone.slice(-GONE_MAX)) {
+      next.set(key, { ...history, count: { ...history.count, replicas: [] } });
+    }
+    return next;
+  }
+}
+
+function advance(before: History | undefined, count: Count, nowUs: number): History {
+  const { nodes = [], outage } = before ?? {};
+  const isOngoing = outage !== undefined && outage.endUs === undefined;
+  const serving = servingNodes(count);
+  if (serving.length > 0 || count.desired === 0) {
+    const ended = isOngoing ? { ...outage, endUs: nowUs } : outage;
+    return { count, nodes: [...new Set(serving)].sort(), outage: ended };
+  }
+  const hasBegun = !isOngoing && nodes.length > 0;
+  return { count, nodes, outage: hasBegun ? { startUs: nowUs, nodes } : outage };
+}
+
+function statusOf({ desired }: Count, serving: number, hasServed: boolean) {
+  if (serving >= desired) return 'fine';
+  if (serving > 0) return 'degraded';
+  return hasServed ? 'down' : 'starting';
+}
+
+function servingNodes({ replicas }: Count): string[] {
+  return replicas.flatMap(({ isServing, node }) => (isServing && node ? [node] : []));
+}
+
+/** Jobs are left out: they're meant to finish. A pod without a controller is its own workload. */
+function countReplicas({ pods, workloads }: State): Count[] {
+  const counts = new Map<string, Count & { replicas: Count['replicas'][number][] }>();
+  for (const { desired, job, kind, name, namespace } of workloads) {
+    if (desired === undefined || job || namespace === 'kube-system') continue;
+    counts.set(`${kind}/${namespace}/${name}`, { kind, namespace, name, desired, replicas: [] });
+  }
+  for (const pod of pods) {
+    const { isReady, isRunning, name, namespace, node, owner } = pod;
+    if (pod.isFinished || pod.isOrphan || pod.status === 'Terminating') continue;
+    // The API lists a dead node's pods as ready until it notices.
+    const replica = { isServing: isReady && isRunning, ...(node && { node }) };
+    if (owner) counts.get(`${owner.kind}/${namespace}/${owner.name}`)?.replicas.push(replica);
+    else if (namespace !== 'kube-system') {
+      const count = { kind: 'Pod', namespace, name, desired: 1, replicas: [replica] };
+      counts.set(`Pod/${namespace}/${name}`, count);
+    }
+  }
+  return [...counts.values()];
+}

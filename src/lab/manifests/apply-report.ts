@@ -1,0 +1,26 @@
+import { plural } from '../../diagram/appearance/format.ts';
+
+export interface ApplyReport {
+  readonly summary: string;
+  /** kubectl's errors, then its warnings, each once. */
+  readonly messages: readonly string[];
+}
+
+const APPLIED = /^(\S+\/\S+) (created|configured|unchanged)$/;
+
+/** Picks the errors and warnings out of `kubectl apply`'s output, where they soon scroll away. */
+export function reportApply(output: string): ApplyReport {
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  const applied = new Set(lines.flatMap((line) => APPLIED.exec(line)?.[1] ?? []));
+  const rest = [...new Set(lines.filter((line) => !APPLIED.test(line)))];
+  const warnings = rest.filter((line) => line.startsWith('Warning:'));
+  const errors = rest.filter((line) => !warnings.includes(line));
+  const found = [
+    ...(errors.length > 0 ? ['errors'] : []),
+    ...(warnings.length > 0 ? [plural(warnings.length, 'warning')] : []),
+  ].join(' and ');
+  return {
+    summary: `Applied ${plural(applied.size, 'object')}${found && `, with ${found}`}.`,
+    messages: [...errors, ...warnings],
+  };
+}

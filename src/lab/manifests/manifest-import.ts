@@ -1,0 +1,76 @@
+import { signal } from '@preact/signals';
+import { CommandOutput } from '../chapter/command-output.ts';
+import { fileClientOf } from '../files/file-client.ts';
+import type { LabSession } from '../lab-session.ts';
+import { reportApply } from './apply-report.ts';
+import { ENTRIES_READ_MAX, fromDrop, type ChosenFile } from './dropped-files.ts';
+import { saveManifests } from './save-manifests.ts';
+
+/** Units: lines of kubectl's output */
+const OUTPUT_MAX = 5_000;
+
+export interface ImportStatus {
+  readonly text: string;
+  /** About the files, with `code` in backticks. */
+  readonly problems?: readonly string[];
+  /** From kubectl. */
+  readonly messages?: readonly string[];
+  readonly overwrite?: () => void;
+}
+
+/** Saves and applies the files that the reader drops or picks, and reports the result. */
+export class ManifestImport {
+  readonly status = signal<ImportStatus | undefined>(undefined);
+  readonly #session: LabSession;
+
+  constructor(session: LabSession) {
+    this.#session = session;
+    // A rewind or a restart may have undone what the status reports.
+    session.run.subscribe((run) => {
+      if (run > 1) this.status.value = undefined;
+    });
+  }
+
+  drop(transfer: DataTransfer): void {
+    fromDrop(transfer).then(
+      (files) => this.add(files),
+      (error: unknown) => {
+        const limit = ENTRIES_READ_MAX.toLocaleString('en');
+        const why = error instanceof RangeError ? `has over ${limit} files` : 'couldn’t be read';
+        this.status.value = { text: `That folder ${why}. Choose the manifests inside it.` };
+      },
+    );
+  }
+
+  async add(files: readonly ChosenFile[], overwrite = false): Promise<void> {
+    const session = this.#session;
+    this.status.value = { text: 'Waiting for the lab to start…' };
+    await new Promise<void>((resolve) => session.whenReady(resolve));
+    this.status.value = { text: 'Saving…' };
+    const saved = await saveManifests(fileClientOf(session), files, overwrite);
+    const { command, problems } = saved;
+    if (command === undefined) {
+      const retry = saved.hasConflict && { overwrite: () => void this.add(files, true) };
+      this.status.value = { text: 'Nothing was applied.', problems, ...retry };
+      return;
+    }
+    this.status.value = { text: 'Saved in Files. Applying…', problems };
+    session.runCommand(command, undefined, () => this.#follow(problems));
+    if (session.diagram.tab.value === 'architecture') session.diagram.tab.value = 'workloads';
+  }
+
+  #follow(problems: readonly string[]): void {
+    const session = this.#session;
+    const [output, run] = [new CommandOutput(OUTPUT_MAX), session.run.peek()];
+    const hear = (terminal: string, text: string): void => {
+      if (session.run.peek() !== run) return void session.onOutput.delete(hear);
+      if (terminal !== session.words.firstTerminal) return;
+      output.write(text);
+      if (!output.isDone) return;
+      session.onOutput.delete(hear);
+      const { messages, summary } = reportApply(output.text);
+      this.status.value = { text: summary, problems, messages };
+    };
+    session.onOutput.add(hear);
+  }
+}

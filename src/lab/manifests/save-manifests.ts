@@ -1,0 +1,110 @@
+/* Saves the reader's manifests on the workstation, and writes the command that applies them. */
+import { codeSpan } from '../code-span.ts';
+import type { FileClient } from '../files/file-client.ts';
+import { formatProblem } from '../files/file-messages.ts';
+import { fileName, HOME } from '../files/paths.ts';
+import { uploadFile } from '../files/upload-file.ts';
+import { isIgnored, type ChosenFile } from './dropped-files.ts';
+
+export const FILES_MAX = 100;
+const machine = 'workstation';
+const FOLDER = 'manifests';
+const MANIFEST = /\.(ya?ml|json)$/;
+/** Other objects can't be created until these exist. */
+const PREREQUISITE = /^(kind|\s*"kind"): *["']?(Namespace|CustomResourceDefinition)\b/m;
+const TOOL_FILE = /^(kustomization\.ya?ml|Chart\.yaml|package(-lock)?\.json|tsconfig\.json)$/;
+
+export interface SavedManifests {
+  /** Missing unless there is something to apply. */
+  readonly command?: string;
+  /** Messages about the files that weren't saved, with `code` in backticks. */
+  readonly problems: readonly string[];
+  /** Set if the lab has a different version of a file. Nothing is applied then. */
+  readonly hasConflict?: true;
+}
+
+export async function saveManifests(
+  request: FileClient,
+  chosen: readonly ChosenFile[],
+  overwrite: boolean,
+): Promise<SavedManifests> {
+  const { manifests, problems } = selectManifests(chosen);
+  const saved = new Map<string, string>();
+  const used = new Set<string>();
+  let hasConflict = false;
+  for (const { file, path: original } of manifests) {
+    const path = claimPath(original, used);
+    const target = { machine, path: `${HOME}/${path}` };
+    const outcome = await uploadFile(request, file, target, overwrite);
+    if (typeof outcome !== 'string') saved.set(path, outcome.text);
+    else problems.push(formatProblem(outcome, target));
+    hasConflict ||= outcome === 'exists';
+    if (outcome === 'no-reply' || outcome === 'powered-off') return { problems };
+  }
+  if (hasConflict) return { problems, hasConflict };
+  if (saved.size === 0) return { problems };
+  const paths = await shortenPaths(request, [...saved.keys()]);
+  const first = [...saved].filter(([, text]) => PREREQUISITE.test(text)).map(([path]) => path);
+  const sources = [...new Set([...(saved.size > 1 ? first : []), ...paths])];
+  return { problems, command: `kubectl apply ${sources.map(formatSource).join(' ')}` };
+}
+
+function selectManifests(chosen: readonly ChosenFile[]) {
+  const visible = chosen
+    .filter(({ path }) => !path.split('/').slice(1).some(isIgnored))
+    .toSorted((a, b) => (a.path < b.path ? -1 : 1));
+  const names = visible.map(({ path }) => fileName(path));
+  const refuse = (problem: string) => ({ manifests: [], problems: [problem] });
+  if (names.includes('Chart.yaml')) {
+    return refuse('The lab has no Helm. Run `helm template` and add its output instead.');
+  }
+  const isManifest = (name: string) => MANIFEST.test(name.toLowerCase()) && !TOOL_FILE.test(name);
+  const manifests = visible.filter(({ path }) => isManifest(fileName(path)));
+  if (manifests.length > FILES_MAX) {
+    return refuse(`That’s ${manifests.length} manifests. Add up to ${FILES_MAX} at a time.`);
+  }
+  const problems: string[] = [];
+  if (names.some((name) => /^kustomization\.ya?ml$/.test(name))) {
+    problems.push(
+      'The lab has no Kustomize. To include patches, add the output of `kustomize build`.',
+    );
+  }
+  const skipped = names.filter((name) => !MANIFEST.test(name.toLowerCase()));
+  if (skipped.length > 0) {
+    const more = skipped.length > 3 ? ` and ${skipped.length - 3} more` : '';
+    const list = skipped.slice(0, 3).map(codeSpan).join(', ');
+    problems.push(`Skipped ${list}${more}: only .yaml, .yml and .json files are applied.`);
+  }
+  if (manifests.length + problems.length === 0) return refuse('No manifests were found.');
+  return { manifests, problems };
+}
+
+/** kubectl splits `-f` at commas, and a terminal would act on control characters. */
+function claimPath(original: string, used: Set<string>): string {
+  const clean = `${FOLDER}/${original.replace(/[,\p{C}\p{Zl}\p{Zp}]/gu, '_')}`;
+  let path = clean;
+  for (let count = 2; used.has(path); count++) path = clean.replace(/\.\w+$/, `-${count}$&`);
+  used.add(path);
+  return path;
+}
+
+/** Replaces files with their directory wherever kubectl would find exactly those files in it. */
+async function shortenPaths(request: FileClient, paths: readonly string[]): Promise<string[]> {
+  const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
+  const shortened: string[] = [];
+  for (const directory of new Set(paths.map(directoryOf))) {
+    const own = paths.filter((path) => directoryOf(path) === directory);
+    const path = `${HOME}/${directory.slice(0, -1)}`;
+    const listing = await request({ type: 'read-path', machine, path, sizeMax: 0 });
+    const entries = listing.kind === 'directory' ? listing.entries : [];
+    const found = entries.filter(({ name }) => MANIFEST.test(name));
+    const isWhole =
+      found.length === own.length && found.every(({ name }) => own.includes(directory + name));
+    shortened.push(...(isWhole && own.length > 1 ? [directory] : own));
+  }
+  return shortened;
+}
+
+function formatSource(path: string): string {
+  return `-f ~/${/^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`}`;
+}
