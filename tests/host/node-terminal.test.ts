@@ -11,8 +11,8 @@ class TerminalLab {
   readonly code: Promise<number | null>;
   #text = '';
 
-  constructor(lesson: string) {
-    this.#process = spawn(process.execPath, ['labs/host/node/node.ts', lesson]);
+  constructor(...args: string[]) {
+    this.#process = spawn(process.execPath, ['labs/host/node/node.ts', ...args]);
     this.#process.stdout.on('data', (data: Buffer) => (this.#text += data.toString()));
     this.code = new Promise((resolve) => this.#process.on('exit', resolve));
   }
@@ -37,9 +37,9 @@ describe('a lab in a terminal', () => {
     expect(await lab.code).toBe(0);
   }, 60_000);
 
-  it('opens the playground by that name alone', async () => {
-    const lab = new TerminalLab('playground');
-    await lab.type('', /root@workstation/);
+  it('opens the playground by that name alone, with placeholders', async () => {
+    const lab = new TerminalLab('playground', '--placeholders');
+    await lab.type('', /Placeholders are on[^]*root@workstation/);
     await lab.type('\u001dquit\n', /quit/);
     expect(await lab.code).toBe(0);
   }, 60_000);
@@ -47,6 +47,7 @@ describe('a lab in a terminal', () => {
   it('plays an incident, with a name that gives a colleague the same cause', async () => {
     const lab = new TerminalLab('incident/node-not-ready/100000');
     await lab.type('', /patch night[^]*lab -- incident\/node-not-ready\/100000[^]*@workstation/);
+    await lab.type('placeholders on\n', /not available in incidents[^]*@workstation/);
     await lab.type('ssh worker-1 systemctl enable --now kubelet\n', /Created symlink/);
     // In real time, the check would take minutes.
     await lab.type('incident check\n', /Rebooting worker-1[^]*Resolved\./);

@@ -1,0 +1,79 @@
+// The playground for manifests: a drop, the offer of placeholders, a zone failure and a reload.
+import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
+import { LabPage } from './lab-page.ts';
+
+function deployment(name: string, replicas: number, node = 'none'): string {
+  return `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name} }
+spec:
+  replicas: ${replicas}
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec:
+      containers: [{ name: app, image: 'registry.example.com/${name}:1' }]
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            preference:
+              matchExpressions:
+              - { key: kubernetes.io/hostname, operator: In, values: [${node}] }
+`;
+}
+
+test('applies dropped files, runs placeholders and shows what a zone takes down', async ({
+  page,
+}) => {
+  test.slow();
+  const lab = new LabPage(page);
+  const button = (name: string) => lab.lab.getByRole('button', { name, exact: true });
+  const bar = lab.lab.getByRole('region', { name: 'Your manifests' });
+  const table = lab.lab.getByRole('region', { name: 'Availability' });
+  const cart = table.getByRole('row', { name: /^cart/ });
+  await lab.open('/your-manifests/');
+
+  const dataTransfer = await page.evaluateHandle(
+    (files) => {
+      const transfer = new DataTransfer();
+      for (const [name, text] of Object.entries(files)) transfer.items.add(new File([text], name));
+      return transfer;
+    },
+    { 'cart.yaml': deployment('cart', 1, 'worker-1'), 'web.yaml': 'kind: [' },
+  );
+  await expect(bar).toBeVisible();
+  await lab.screen.dispatchEvent('drop', { dataTransfer });
+  await expect(bar).toContainText(/Applied 1 object, with errors.*error parsing \S+web\.yaml/);
+  await button('Not now').click();
+
+  const chooser = page.waitForEvent('filechooser');
+  await button('Choose files').press('Enter');
+  const buffer = Buffer.from(deployment('web', 3));
+  await (await chooser).setFiles({ name: 'web.yaml', mimeType: 'text/yaml', buffer });
+  await button('Overwrite and apply').click();
+  await expect(bar).toContainText('Applied 1 object.');
+
+  await expect(lab.lab).toContainText('doesn’t have cart:1 or 1 other image', { timeout: 30_000 });
+  await button('Run as placeholders').click();
+  const pod = lab.stage.getByRole('button', { name: /^Pod cart-.*placeholder/ });
+  await pod.press('Enter', { timeout: 30_000 });
+  await expect(lab.inspector).toContainText('stands in for registry.example.com/cart:1');
+  await expect(button('Run as placeholders')).toHaveCount(0);
+
+  await lab.lab.getByRole('tab', { name: 'Availability' }).click();
+  await expect(table).toContainText('2 workloads: 2 fine.');
+  await button('Power off all of zone-a').click();
+  await expect(cart).toContainText('0/1 Down');
+  await expect(table.getByRole('row', { name: /^web/ })).toContainText('2/3 Degraded');
+  expect(await findViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: /^Run.*sleep 450/ }).click();
+  await expect(cart).toContainText(/Was down for \d:\d\d.*1\/1 Fine/, { timeout: 90_000 });
+  const recovered = (await cart.textContent())!;
+
+  await page.reload();
+  await lab.lab.getByRole('tab', { name: 'Availability' }).click();
+  await expect(cart).toHaveText(recovered, { timeout: 90_000 });
+  await expect(button('Power on all of zone-a')).toBeVisible();
+});

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { playRecord } from '../../labs/host/replay.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { observeCluster } from '../../labs/topology/state/index.ts';
+import { explain, summarize } from '../../src/lab/manifests/availability-text.ts';
+import { run, wait } from '../records/terminal.ts';
+
+const lesson = findLesson('playground/manifests')!;
+const ZONE = 'topology.kubernetes.io/zone';
+const containers = [{ name: 'app', image: 'registry.example.com/app:1' }];
+/** Saves simulating the default five minutes. */
+const tolerations = [
+  {
+    key: 'node.kubernetes.io/unreachable',
+    operator: 'Exists',
+    effect: 'NoExecute',
+    tolerationSeconds: 5,
+  },
+];
+
+function workload(kind: string, name: string, replicas: number, own: object) {
+  const labels = { app: name };
+  const template = { metadata: { labels }, spec: { containers, tolerations, ...own } };
+  const spec = { replicas, selector: { matchLabels: labels }, template };
+  return { apiVersion: 'apps/v1', kind, metadata: { name }, spec };
+}
+
+const preference = { matchExpressions: [{ key: ZONE, operator: 'In', values: ['zone-a'] }] };
+const preferredDuringSchedulingIgnoredDuringExecution = [{ weight: 100, preference }];
+const inZoneA = { nodeSelector: { [ZONE]: 'zone-a' } };
+const spread = { maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable: 'ScheduleAnyway' };
+const items = [
+  workload('Deployment', 'single', 1, {
+    affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution } },
+  }),
+  workload('Deployment', 'spread', 3, {
+    topologySpreadConstraints: [{ ...spread, labelSelector: { matchLabels: { app: 'spread' } } }],
+  }),
+  workload('StatefulSet', 'db', 2, inZoneA),
+  {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'bare' },
+    spec: { containers, tolerations, ...inZoneA },
+  },
+];
+
+test('a zone failure shows who lost every replica, also after recovery and a replay', async () => {
+  const session = await openSession({ lesson });
+  const read = observeCluster(session.cluster);
+  const rows = () =>
+    read().availability!.map((one) => {
+      const note = explain(one, session.takeScene().machines);
+      return `${one.name} ${one.serving}/${one.desired} ${one.status} ${note}`.trim();
+    });
+  const expectRows = (...patterns: RegExp[]) =>
+    expect(rows().sort()).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
+  expect(run(session, 'kubectl get pods')).toBe('No resources found in default namespace.');
+  const text = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+  session.input({ type: 'write-file', machine: 'workstation', path: '/srv/app.json', text });
+  run(session, 'kubectl apply -f /srv/app.json; sleep 5');
+  expectRows(/bare 0\/1 starting/, /db 0\/2 starting/, /single 0\/1 starting/, /0\/3 starting/);
+  expect(read().pods.flatMap((pod) => pod.unknownImages ?? [])).toContain(containers[0]!.image);
+
+  run(session, 'placeholders on; sleep 10');
+  expectRows(/fine/, /db 2\/2 fine At risk: one zone/, /fine At risk: one node/, /3\/3 fine$/);
+
+  session.input({ type: 'fault', fault: { kind: 'zone-off', zone: 'zone-a' } });
+  wait(session, 2);
+  expectRows(/bare 0\/1 down/, /down Was on worker-1, worker-2/, /0\/1 down/, /2\/3 degraded$/);
+
+  wait(session, 120);
+  expectRows(/down Gone/, /db 0\/2 down/, /single 1\/1 fine Was down for [01]:/, /3\/3 fine$/);
+  expect(summarize(read().availability!)).toBe('4 workloads: 2 down, 2 fine. 1 had an outage.');
+
+  const again = await openSession({ lesson });
+  const readAgain = observeCluster(again.cluster);
+  playRecord(again, session.recording(0));
+  expect(readAgain().availability).toEqual(read().availability);
+});
