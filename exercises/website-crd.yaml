@@ -51,3 +51,7 @@ spec:
                 observedGeneration:
                   description: The metadata.generation that this status describes.
                   type: integer
+                lastUpdateTime:
+                  description: When the status last changed. Optional.
+                  type: string
+                  format: date-time

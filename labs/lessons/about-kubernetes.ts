@@ -23,6 +23,7 @@ import { lesson as tunnel } from './tunnel/lesson.ts';
 import { lesson as upgrade } from './upgrade/lesson.ts';
 import { lesson as wish } from './wish/lesson.ts';
 import { lesson as writeScheduler } from './write-scheduler/lesson.ts';
+import { lesson as writeOperator } from './write-operator/lesson.ts';
 
 /** The lessons about a whole cluster, in the order of the course. */
 export const kubernetesLessons: readonly Lesson[] = [
@@ -50,4 +51,5 @@ export const kubernetesLessons: readonly Lesson[] = [
   certificates,
   upgrade,
   writeScheduler,
+  writeOperator,
 ];

@@ -1,0 +1,32 @@
+import { Deployment, kube } from '../kube.ts';
+import { createQueue } from '../queue.ts';
+import { deploymentFor, Website } from '../website.ts';
+
+// Makes the cluster match one Website. It isn't told what changed, so it has to look.
+async function reconcile(name: string, namespace: string) {
+  const site = await kube.get(Website, name, namespace);
+  if (!site || site.metadata.deletionTimestamp) return;
+  const desired = deploymentFor(site);
+  desired.metadata.ownerReferences = [
+    {
+      apiVersion: 'example.com/v1',
+      kind: 'Website',
+      name,
+      uid: site.metadata.uid!,
+      controller: true,
+    },
+  ];
+
+  const actual = await kube.get(Deployment, name, namespace);
+  if (actual) await kube.patch(Deployment, actual, desired);
+  else await kube.create(Deployment, desired);
+
+  // Part 3: write the Website's status.
+}
+
+const enqueue = createQueue(reconcile);
+
+await Promise.all([
+  kube.watch(Website, (_type, site) => enqueue(site)),
+  // What else should trigger a reconcile?
+]);

@@ -1,0 +1,86 @@
+/* What the checks read about a Website and the objects that an operator makes for it. */
+import {
+  isEstablished,
+  parseTimestamp,
+  type CustomResourceDefinition,
+  type Deployment,
+  type KubeObject,
+} from '../../cluster/api/index.ts';
+import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import type { Scene } from '../../topology/scene-shape.ts';
+import { readObject } from '../api-objects.ts';
+import type { LabView } from '../lesson.ts';
+import { keyExists, seen, type Start } from '../starts.ts';
+
+export interface Website extends KubeObject {
+  spec: { message: string; replicas: number };
+  status?: { readyReplicas?: number; observedGeneration?: number };
+}
+
+const DEFINITION = '/registry/apiextensions.k8s.io/customresourcedefinitions/websites.example.com';
+
+export const siteKey = (name: string): string => `/registry/example.com/websites/default/${name}`;
+export const deploymentKey = (name: string): string => `/registry/deployments/default/${name}`;
+
+export const withHello: readonly Start[] = [
+  seen(isDefined, 'kubectl apply -f website-crd.yaml; sleep 1'),
+  keyExists(siteKey('hello'), 'kubectl apply -f website.yaml'),
+];
+
+export function isDefined(view: LabView): boolean {
+  const crd = readObject<CustomResourceDefinition>(view, DEFINITION);
+  return crd !== undefined && isEstablished(crd);
+}
+
+export function findHello(view: LabView): Website | string {
+  if (!isDefined(view)) return 'The cluster has no Website type. Apply `website-crd.yaml`.';
+  const site = readObject<Website>(view, siteKey('hello'));
+  return site ?? 'There is no Website `hello`. Apply `website.yaml`.';
+}
+
+/** Whether anything but kubectl and the control plane has written to it. */
+export function isFromProgram({ metadata }: KubeObject): boolean {
+  return (metadata.managedFields ?? []).some(({ manager }) => !/^kube(ctl|-)/.test(manager));
+}
+
+/** The latest stored versions of an object, oldest first, including those from before a deletion. */
+export function versionsOf<T = KubeObject>(view: LabView, key: string, count: number): T[] {
+  const values = (view.history?.(key) ?? []).filter((value) => value.startsWith('{'));
+  return values.slice(-count).map((value) => JSON.parse(value) as T);
+}
+
+export function wallSecondsOf({ atUs, skippedUs = 0 }: Scene): number {
+  return EPOCH_SECONDS + (atUs + skippedUs) / SECOND;
+}
+
+export function secondsSinceWrite({ scene }: LabView, { metadata }: KubeObject): number {
+  const times = (metadata.managedFields ?? []).map(({ time }) => parseTimestamp(time) ?? 0);
+  return wallSecondsOf(scene) - Math.max(0, ...times);
+}
+
+export function checkDeployment(view: LabView, { spec }: Website): string | undefined {
+  const deployment = readObject<Deployment>(view, deploymentKey('hello'));
+  if (!deployment) return 'There is no Deployment `hello`. Have the operator create it.';
+  if (!isFromProgram(deployment)) {
+    return 'The Deployment `hello` was made with kubectl. Delete it, and let the operator create it.';
+  }
+  const { replicas, template } = deployment.spec;
+  const fix = 'Is the operator running, and does it patch an existing Deployment?';
+  if (replicas !== spec.replicas) {
+    return `The Website wants ${spec.replicas} replicas, but its Deployment has ${replicas}. ${fix}`;
+  }
+  if (!template.spec.containers.some(({ args }) => args?.includes(`-text=${spec.message}`))) {
+    return `The Deployment doesn’t serve the Website’s message. ${fix}`;
+  }
+  const isReady = (deployment.status?.readyReplicas ?? 0) === replicas;
+  return isReady ? undefined : 'The Deployment matches the Website. Wait for its pods.';
+}
+
+export function checkOwner({ kind, metadata }: KubeObject, site: Website): string | undefined {
+  const owner = metadata.ownerReferences?.find(({ uid }) => uid === site.metadata.uid);
+  if (!owner) return `The ${kind} \`hello\` has no owner reference with the Website’s \`uid\`.`;
+  if (owner.apiVersion === site.apiVersion && owner.kind === site.kind && owner.name === 'hello') {
+    return undefined;
+  }
+  return 'The owner reference must name `example.com/v1`, `Website` and `hello`.';
+}

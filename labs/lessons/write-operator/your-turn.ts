@@ -1,0 +1,49 @@
+/* The task: give each Website a Service that it owns, and that comes back when it's deleted. */
+import { parseTimestamp, type Endpoints, type Service } from '../../cluster/api/index.ts';
+import { readObject } from '../api-objects.ts';
+import type { LabView } from '../lesson.ts';
+import { checkOwner, findHello, isFromProgram, versionsOf, wallSecondsOf } from './websites.ts';
+
+const SERVICE = '/registry/services/specs/default/hello';
+const ECHO_PORT = 5678;
+const VERSIONS_READ = 20;
+/** As in the drill. A Service that takes longer probably came back because a save restarted Node. */
+const PROMPT_SECONDS = 15;
+const DELETE = /kubectl\b.*\bdelete\b.*\b(svc|services?)\b/;
+const START = /\bnode\s+\S+\.ts\b/;
+
+export function checkYourTurn(view: LabView): string | undefined {
+  const site = findHello(view);
+  if (typeof site === 'string') return site;
+  const made = versionsOf(view, SERVICE, VERSIONS_READ).filter(isFromProgram);
+  const service = readObject<Service>(view, SERVICE);
+  if (!service) {
+    return made.length === 0
+      ? 'There is no Service `hello` yet.'
+      : 'The Service is gone and hasn’t come back. What would tell your operator?';
+  }
+  if (!isFromProgram(service)) {
+    return 'The Service was made with kubectl. Delete it, and let the operator create it.';
+  }
+  const problem = checkOwner(service, site) ?? checkRouting(view, service);
+  if (problem !== undefined) return problem;
+  // A restart reconciles everything, so it would hide a missing watch.
+  const last = view.commands.findLast(({ line }) => DELETE.test(line) || START.test(line));
+  const isRestored = made.some(({ metadata }) => metadata.uid !== service.metadata.uid);
+  const createdS = parseTimestamp(service.metadata.creationTimestamp) ?? 0;
+  const isPrompt =
+    !last || (DELETE.test(last.line) && createdS < wallSecondsOf(last.scene) + PROMPT_SECONDS);
+  if (isRestored && isPrompt) return undefined;
+  return 'The Service works. Now delete it, and leave the operator running.';
+}
+
+function checkRouting(view: LabView, service: Service): string | undefined {
+  const port = service.spec.ports?.find((one) => one.port === 80);
+  if (!port) return 'The Service doesn’t have port 80.';
+  if (port.targetPort !== ECHO_PORT) {
+    return `The Service forwards to port ${port.targetPort}, but the pods listen on ${ECHO_PORT}.`;
+  }
+  const endpoints = readObject<Endpoints>(view, '/registry/services/endpoints/default/hello');
+  const isBacked = endpoints?.subsets?.some(({ addresses = [] }) => addresses.length > 0);
+  return isBacked ? undefined : 'The Service has no ready pods. Check its selector.';
+}

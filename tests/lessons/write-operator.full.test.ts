@@ -1,0 +1,111 @@
+// One lab goes through the steps in order. Each step refuses wrong operators before a right one.
+import { beforeAll, expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import type { Session } from '../../labs/host/session.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { attempt, testAttempts } from './your-turn.ts';
+
+const lesson = findLesson('write-operator')!;
+const STOP = 'pkill node; sleep 1';
+const DRILL = 'bash drill.sh';
+const WATCH_DEPLOYMENTS = '/kube.watch(Deployment/d';
+const TIMESTAMP = 's/observedGeneration:/lastUpdateTime: new Date().toISOString(), &/';
+let session: Session;
+
+/** Runs a solution after editing it with a sed script. */
+function runEdited(script: string, file = 'solutions/operator.ts'): string {
+  const edited = file.replace('operator.ts', 'mine.ts');
+  return `${STOP}; sed '${script}' ${file} > ${edited}; node ${edited} & sleep 5`;
+}
+
+const solutionOf = (id: string) => lesson.words.steps.find((step) => step.id === id)!.solution;
+
+beforeAll(async () => {
+  session = await openSession({ lesson });
+  attempt(session, 'define', solutionOf('define'));
+});
+
+test('the skeleton and a handmade Deployment don’t count', () => {
+  expect(attempt(session, 'create', ['node operator.ts &'])).toContain('no Deployment `hello`');
+  const byHand = 'kubectl create deployment hello --image=nginx';
+  expect(attempt(session, 'create', [byHand])).toContain('made with kubectl');
+  const lines = ['kubectl delete deployment hello', `${STOP}; node event-operator.ts &`];
+  expect(attempt(session, 'create', lines)).toBeUndefined();
+});
+
+test('a missing or mistyped owner reference is named', () => {
+  expect(attempt(session, 'own', [])).toContain('no owner reference');
+  const mistyped = runEdited('s/kind: .Website./kind: "website"/');
+  expect(attempt(session, 'own', [mistyped])).toContain('must name');
+  expect(attempt(session, 'own', solutionOf('own'))).toBeUndefined();
+});
+
+test('a missing status, a missing watch and a hot loop are told apart', () => {
+  const clear = `kubectl patch site hello --subresource=status --type=merge -p '{"status":null}'`;
+  expect(attempt(session, 'status', [clear])).toContain('no `status.readyReplicas`');
+  const scale = solutionOf('status')[1]!;
+  expect(attempt(session, 'status', [runEdited(WATCH_DEPLOYMENTS), scale])).toContain(
+    'Does a change to the Deployment trigger a reconcile?',
+  );
+  expect(attempt(session, 'status', [runEdited(TIMESTAMP)])).toContain('hot loop');
+  expect(attempt(session, 'status', [runEdited('')])).toBeUndefined();
+});
+
+test.each([
+  ['no operator', STOP, 'Is the operator running?'],
+  ['event handlers', `${STOP}; node event-operator.ts &`, 'watch Deployments too'],
+  ['no patch', runEdited('s/if (actual) await.*/if (actual) {}/'), 'manual change was not undone'],
+  ['no owner', runEdited('s/desired.metadata.ownerReferences/const _/'), 'set an owner reference'],
+  ['no status', runEdited('s/await kube.patchStatus/void /'), 'status is missing or stale'],
+  ['a hot loop', runEdited(TIMESTAMP), 'never settles'],
+])('the drill fails with %s', (_what, start, advice) => {
+  expect(attempt(session, 'drill', [start, DRILL, STOP])).toContain(advice);
+});
+
+test('the drill passes an operator that polls instead of watching', () => {
+  const poll = 'for (;;) { (await kube.list(Website)).forEach(enqueue); await pause(); }';
+  const pause = 'const pause = () => new Promise((resolve) => setTimeout(resolve, 5000));';
+  const polling = runEdited(`s/^await Promise.all/${pause} ${poll} &/`);
+  expect(attempt(session, 'drill', [polling, DRILL])).toBeUndefined();
+});
+
+test('the drill asks the reader to stop and start an operator that it can’t see', async () => {
+  const passed = ['define', 'create', 'own', 'status'];
+  session = await openSession({ lesson, passed });
+  // pgrep misses a program that is started by its full path, as it does one outside the lab.
+  const start = '/usr/bin/node solutions/operator.ts';
+  attempt(session, 'drill', [...solutionOf('define'), `${start} &`]);
+  expect(attempt(session, 'drill', [`yes '' | ${DRILL}`])).toContain('still running');
+  const waitFor = (what: string) => `until ${what} >/dev/null 2>&1; do sleep 1; done`;
+  const reader = `${waitFor('grep Killing log')}; pkill node; echo; sleep 10; ${start} >&2 & echo`;
+  expect(attempt(session, 'drill', [`{ ${reader}; } | ${DRILL} > log`])).toBeUndefined();
+});
+
+const withService = (script: string): string =>
+  runEdited(script, 'solutions/your-turn/operator.ts');
+const DELETE = 'kubectl delete service hello; sleep 3';
+const WATCH_SERVICES = '/kube.watch(Service/d';
+
+testAttempts('write-operator', [
+  {
+    what: 'only creating the Service',
+    lines: [withService('s/await kube.patch(Service.*/{}/'), DELETE],
+  },
+  {
+    what: 'not watching Services',
+    lines: [withService(WATCH_SERVICES), 'sleep 10', DELETE],
+    refusal: 'hasn’t come back',
+  },
+  {
+    what: 'restarting the operator to get it back',
+    lines: [withService(WATCH_SERVICES), 'sleep 10', DELETE, withService(WATCH_SERVICES)],
+    refusal: 'leave the operator running',
+  },
+  { what: 'the wrong port', lines: [withService('s/5678/80/')], refusal: 'listen on 5678' },
+  {
+    what: 'exposing it by hand',
+    lines: [runEdited(''), 'kubectl expose deployment hello --port=80 --target-port=5678'],
+    refusal: 'made with kubectl',
+    needsCleanup: true,
+  },
+]);
