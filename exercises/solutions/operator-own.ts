@@ -1,6 +1,6 @@
-import { Deployment, kube } from '../kube.ts';
-import { createQueue } from '../queue.ts';
-import { deploymentFor, Website } from '../website.ts';
+import { Deployment, kube } from './kube.ts';
+import { createQueue } from './queue.ts';
+import { deploymentFor, Website } from './website.ts';
 
 // Makes the cluster match one Website. It isn't told what changed, so it has to look.
 async function reconcile(name: string, namespace: string) {

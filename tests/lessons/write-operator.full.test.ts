@@ -14,8 +14,7 @@ let session: Session;
 
 /** Runs a solution after editing it with a sed script. */
 function runEdited(script: string, file = 'solutions/operator.ts'): string {
-  const edited = file.replace('operator.ts', 'mine.ts');
-  return `${STOP}; sed '${script}' ${file} > ${edited}; node ${edited} & sleep 5`;
+  return `${STOP}; sed '${script}' ${file} > mine.ts; node mine.ts & sleep 5`;
 }
 
 const solutionOf = (id: string) => lesson.words.steps.find((step) => step.id === id)!.solution;
@@ -81,8 +80,7 @@ test('the drill asks the reader to stop and start an operator that it can’t se
   expect(attempt(session, 'drill', [`{ ${reader}; } | ${DRILL} > log`])).toBeUndefined();
 });
 
-const withService = (script: string): string =>
-  runEdited(script, 'solutions/your-turn/operator.ts');
+const withService = (script: string): string => runEdited(script, 'solutions/operator-service.ts');
 const DELETE = 'kubectl delete service hello; sleep 3';
 const WATCH_SERVICES = '/kube.watch(Service/d';
 

@@ -112,10 +112,10 @@ export const words: LessonWords = {
         '`kube.ts` exports `Service`, and `website.ts` has the pods’ labels and port.',
         'Treat it like the Deployment: an owner reference, create or patch, and a watch.',
         'Reuse `desired.metadata`, with the spec `{ selector: { app: name }, ports: [{ port: 80, ' +
-          'targetPort: 5678 }] }`. The full program is `solutions/your-turn/operator.ts`.',
+          'targetPort: 5678 }] }`. The full program is `solutions/operator-service.ts`.',
       ],
       solution: [
-        run('your-turn/operator.ts'),
+        run('operator-service.ts'),
         'sleep 10; kubectl delete service hello; sleep 3; kubectl get service hello',
       ],
     },

@@ -1,6 +1,6 @@
-import { Deployment, kube, Service } from '../../kube.ts';
-import { createQueue } from '../../queue.ts';
-import { deploymentFor, Website } from '../../website.ts';
+import { Deployment, kube, Service } from './kube.ts';
+import { createQueue } from './queue.ts';
+import { deploymentFor, Website } from './website.ts';
 
 async function reconcile(name: string, namespace: string) {
   const site = await kube.get(Website, name, namespace);

@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import { enforcePolicy } from './content-policy.ts';
+import { expect, test } from './fixtures.ts';
+import { LabPage } from './lab-page.ts';
+
+test('an operator saved in the editor passes, and survives a reload and a rewind', async ({
+  page,
+}) => {
+  test.slow();
+  const errors = await enforcePolicy(page);
+  const lab = new LabPage(page);
+  const editor = lab.lab.getByRole('textbox', { name: 'Contents of workstation:/root/operator' });
+  const run = (command: string) =>
+    page
+      .getByRole('button', { name: `Run ${command}` })
+      .first()
+      .click();
+  const expectRestored = async (replicas: number): Promise<void> => {
+    await lab.terminal('workstation').focus();
+    await lab.run('clear; kubectl delete deploy hello; sleep 1; kubectl get deploy hello');
+    await expect(lab.screen).toContainText(new RegExp(`deleted.*hello\\s+\\d/${replicas}`));
+  };
+  await lab.open('/write-operator/');
+  await lab.solve();
+  await lab.expectDone(1);
+  await run('node --watch operator.ts &');
+  await expect(lab.screen).toContainText('want 2 replicas, have 0', { timeout: 30_000 });
+
+  await page.getByRole('button', { name: 'Open operator.ts' }).first().click();
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText(readFileSync('exercises/solutions/operator.ts', 'utf8'));
+  await editor.press('ControlOrMeta+s');
+  await lab.expectDone(2, 60_000);
+  await run('sed s/hello/temp/');
+  await run('kubectl wait --for=create deployment/temp');
+  await run('kubectl delete website temp');
+  await lab.expectDone(3);
+
+  await page.reload();
+  await lab.expectPrompt();
+  await lab.terminal('workstation').focus();
+  await lab.run(`kubectl patch site hello --type=merge -p '{"spec":{"replicas":3}}'`);
+  await lab.expectDone(4, 60_000);
+  await lab.type('bash drill.sh');
+  await lab.expectDone(5, 90_000);
+  await expect(lab.screen).toContainText('The drill passed.');
+
+  await lab.openClock();
+  await lab.lab.getByRole('button', { name: /^Before kubectl patch/ }).press('Enter');
+  await expect(lab.lab.getByRole('button', { name: 'Previous runs' })).toBeFocused();
+  await expectRestored(2);
+  expect(errors).toEqual([]);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+});
