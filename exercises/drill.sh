@@ -1,5 +1,5 @@
 # Tests a running Website operator: bash drill.sh
-# It uses its own Websites, and saves the first failure in the ConfigMap "drill" for the lab to show.
+# It uses its own Websites, and saves the first failure in the ConfigMap "drill" for the lab.
 sites='drill-a drill-b drill-c drill-d'
 failure=
 # Empty if the operator runs outside the lab, where only you can stop and start it.

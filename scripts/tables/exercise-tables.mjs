@@ -7,7 +7,7 @@ const folder = fileURLToPath(new URL('../../exercises/', import.meta.url));
 /** Which files of exercises/ each lesson's workstation starts with. */
 const lessons = {
   'write-scheduler': /\bkube\.ts$|scheduler/,
-  'write-operator': /^kube\.ts$|operator|website/,
+  'write-operator': /\bkube\.ts$|operator|website|queue|drill/,
 };
 
 /**

@@ -43,7 +43,7 @@ export function isFromProgram({ metadata }: KubeObject): boolean {
   return (metadata.managedFields ?? []).some(({ manager }) => !/^kube(ctl|-)/.test(manager));
 }
 
-/** The latest stored versions of an object, oldest first, including those from before a deletion. */
+/** The latest stored versions of an object, oldest first, even from before a deletion. */
 export function versionsOf<T = KubeObject>(view: LabView, key: string, count: number): T[] {
   const values = (view.history?.(key) ?? []).filter((value) => value.startsWith('{'));
   return values.slice(-count).map((value) => JSON.parse(value) as T);
@@ -62,12 +62,12 @@ export function checkDeployment(view: LabView, { spec }: Website): string | unde
   const deployment = readObject<Deployment>(view, deploymentKey('hello'));
   if (!deployment) return 'There is no Deployment `hello`. Have the operator create it.';
   if (!isFromProgram(deployment)) {
-    return 'The Deployment `hello` was made with kubectl. Delete it, and let the operator create it.';
+    return 'The Deployment was made with kubectl. Delete it, and let the operator create it.';
   }
   const { replicas, template } = deployment.spec;
   const fix = 'Is the operator running, and does it patch an existing Deployment?';
   if (replicas !== spec.replicas) {
-    return `The Website wants ${spec.replicas} replicas, but its Deployment has ${replicas}. ${fix}`;
+    return `\`hello\` wants ${spec.replicas} replicas, but its Deployment has ${replicas}. ${fix}`;
   }
   if (!template.spec.containers.some(({ args }) => args?.includes(`-text=${spec.message}`))) {
     return `The Deployment doesn’t serve the Website’s message. ${fix}`;

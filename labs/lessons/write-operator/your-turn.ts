@@ -7,7 +7,7 @@ import { checkOwner, findHello, isFromProgram, versionsOf, wallSecondsOf } from 
 const SERVICE = '/registry/services/specs/default/hello';
 const ECHO_PORT = 5678;
 const VERSIONS_READ = 20;
-/** As in the drill. A Service that takes longer probably came back because a save restarted Node. */
+/** As in the drill. A slower Service probably came back because a save restarted Node. */
 const PROMPT_SECONDS = 15;
 const DELETE = /kubectl\b.*\bdelete\b.*\b(svc|services?)\b/;
 const START = /\bnode\s+\S+\.ts\b/;
