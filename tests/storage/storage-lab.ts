@@ -26,10 +26,7 @@ export async function openStorageLab(): Promise<StorageLab> {
       return sh(`echo '${list}' | kubectl apply -f - && sleep 10`);
     },
     field: (object, path) => sh(`kubectl get ${object} -o jsonpath='{${path}}'`),
-    events: (name) =>
-      sh(
-        `kubectl get events --field-selector involvedObject.name=${name} -o custom-columns=:message`,
-      ),
+    events: (name) => sh(`kubectl get events --field-selector involvedObject.name=${name} -o wide`),
   };
 }
 

@@ -10,7 +10,7 @@ export type SeeThrough = (path: string) => [files: Files, place: string] | undef
 /**
  * A tree of files in which other trees are mounted: what a container sees.
  *
- * Shape:   paths as the container knows them; the mounts lead to files of its machine or an NFS server
+ * Shape:   paths as the container knows them; the mounts lead to its machine or an NFS server
  * Keeps:   the deepest mount holds for a path
  * Differs: a folder cannot be moved out of its tree
  */

@@ -20,7 +20,7 @@ export const words: LessonWords = {
       title: 'Lose a container’s files',
       view: 'workloads',
       highlight: ['Pod/scratch'],
-      text: 'Run Redis as the pod `scratch` and save a key. Restart its container, then read the key.',
+      text: 'Run Redis as the pod `scratch` and save a key. Restart Redis, then read the key.',
       done: 'the new container started without the old one’s files.',
       hints: [
         'Use `kubectl exec` to run `redis-cli` in the pod.',
@@ -96,7 +96,7 @@ export const words: LessonWords = {
       title: 'Lose contact with the node',
       view: 'workloads',
       highlight: ['StatefulSet/db', 'Deployment/cache'],
-      text: 'Uncordon `worker-2`. Stop the kubelet on `worker-1`, and wait until its pods are evicted.',
+      text: 'Uncordon `worker-2`. Stop the kubelet on `worker-1`, and wait for the evictions.',
       done: 'the StatefulSet’s pods are stuck in `Terminating`, with no replacements.',
       hints: [
         'The kubelet is a systemd service on the node.',
@@ -146,7 +146,7 @@ export const words: LessonWords = {
       title: 'Delete the claims',
       view: 'workloads',
       highlight: ['kube-controller-manager'],
-      text: 'Set the volume of `data-db-0` to `Retain`, then delete the StatefulSet and its claims.',
+      text: 'Set the volume of `data-db-0` to `Retain`. Delete the StatefulSet and its claims.',
       done: 'the retained volume is `Released`, and its data is still there.',
       hints: [
         'The field is `spec.persistentVolumeReclaimPolicy`, on the PersistentVolume.',
