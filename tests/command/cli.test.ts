@@ -37,6 +37,13 @@ function quorate(cwd: string, ...args: string[]): { status: number | null; stder
 
 const read = (folder: string, path: string): string => fs.readFileSync(join(folder, path), 'utf8');
 
+test('quorate run hands its arguments to the packed runner', () => {
+  const runner = { 'packed/run.mjs': 'console.error(process.argv.slice(2).join());' };
+  const args = ['a.ts', '--kubeconfig', 'lab.conf'];
+  expect(quorate(makePackage(runner), 'run', ...args)).toEqual({ status: 0, stderr: `${args}\n` });
+  expect(quorate(makePackage(), 'run').stderr).toContain('npm run program -- FILE.ts');
+});
+
 // Only Linux has more than one IPv4 loopback address by default.
 const otherLoopback = process.platform === 'linux' ? '127.0.0.2' : '::1';
 

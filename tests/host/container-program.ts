@@ -7,7 +7,7 @@ import { makeTestFolder } from './test-folder.ts';
 /** The program of the WebContainer host, on a terminal of the worst kind. */
 export class ContainerProgram {
   /** Its working directory, to which it mirrors the workstation's files. */
-  readonly folder = makeTestFolder();
+  readonly folder: string;
   readonly replies: LabReply[] = [];
   diagnostics = '';
   readonly exit: Promise<number>;
@@ -16,7 +16,8 @@ export class ContainerProgram {
   readonly #text = new TextDecoder();
   #heard: () => void = () => undefined;
 
-  constructor({ echoesAlways = false, port = 0 } = {}) {
+  constructor({ echoesAlways = false, port = 0, onFinished = onTestFinished } = {}) {
+    this.folder = makeTestFolder({}, onFinished);
     let ended: (code: number) => void;
     this.exit = new Promise((resolve) => {
       ended = resolve;
@@ -30,7 +31,7 @@ export class ContainerProgram {
       onOutput: (chunk) => this.#take(this.#text.decode(chunk)),
       onExit: (code) => ended(code),
     });
-    onTestFinished(() => this.terminal.kill());
+    onFinished(() => this.terminal.kill());
   }
 
   send(request: LabRequest): void {

@@ -3,10 +3,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-/** A folder with these files, which is removed when the test ends. */
-export function makeTestFolder(files: Readonly<Record<string, string>> = {}): string {
+/** A folder that is removed after the test. A concurrent test passes its own `onTestFinished`. */
+export function makeTestFolder(
+  files: Readonly<Record<string, string>> = {},
+  onFinished = onTestFinished,
+): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  onFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);

@@ -1,0 +1,79 @@
+// A chapter's offer of a WebContainer, and the reader's files on their way there and back.
+import { expect, type Page } from '@playwright/test';
+import { ContainerPage, test } from './container-page.ts';
+
+const CHAPTER = '/write-scheduler/';
+
+const offerOf = (page: Page) => page.locator('q-container-offer');
+const buttonOf = (page: Page) => offerOf(page).getByRole('button');
+
+async function typeInShell(lab: ContainerPage, line: string): Promise<void> {
+  await lab.lab.getByRole('tab', { name: 'WebContainer' }).click();
+  await lab.terminal('WebContainer').focus();
+  await lab.type(line);
+}
+
+async function saveScheduler({ lab, page }: ContainerPage, source: string): Promise<void> {
+  await page.getByRole('button', { name: 'Open scheduler.ts' }).first().click();
+  const pane = lab.getByRole('region', { name: 'Files' });
+  await pane.getByRole('textbox', { name: /scheduler\.ts$/ }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+  await pane.getByRole('button', { name: 'Save', exact: true }).click();
+  await expect(pane.getByRole('status')).toContainText('Saved');
+}
+
+test('the reader’s file runs in the shell, and no edit is lost', async ({ double, page }) => {
+  test.slow();
+  const lab = new ContainerPage(page);
+  await lab.open(CHAPTER);
+  await saveScheduler(lab, "const why: string = 'before';\nthrow new Error(`${why} the move`);");
+  await expect(offerOf(page)).toContainText(/stackblitz\.com.*stand-in/s);
+  await buttonOf(page).click();
+  await lab.expectInside();
+  await expect(lab.screen).toContainText('node run.mjs FILE.ts');
+  await typeInShell(lab, 'node run.mjs scheduler.ts');
+  await expect(lab.screen).toContainText(/scheduler\.ts:2.*Error: before the move/s);
+
+  await saveScheduler(lab, "import './solutions/scheduler.ts';\n");
+  await typeInShell(lab, 'echo // from the shell >> scheduler.ts; node run.mjs scheduler.ts');
+  await expect(lab.screen).toContainText('my-scheduler is watching');
+  await lab.runHere('kubectl apply -f scheduler-tests/hello.yaml');
+  await lab.expectDone(1);
+
+  await lab.press();
+  await expect(lab.state).toHaveText('', { timeout: 60_000 });
+  await expect.poll(() => double.running).toEqual([]);
+  await page.reload();
+  await lab.expectPrompt();
+  await lab.runHere('clear; cat scheduler.ts; kubectl get pod hello -o wide');
+  await expect(lab.screen).toContainText(/solutions\/scheduler\.ts.*from the shell.*worker-/s);
+});
+
+test('a page that isn’t isolated says so', async ({ double, page }) => {
+  await page.route(`**${CHAPTER}`, async (route) => {
+    const response = await route.fetch();
+    const { 'cross-origin-opener-policy': _, ...headers } = response.headers();
+    await route.fulfill({ response, headers });
+  });
+  await page.goto(CHAPTER);
+  await expect(offerOf(page).getByText('isn’t cross-origin isolated')).toBeVisible();
+  await expect(buttonOf(page)).toHaveCount(0);
+  expect(double.running).toEqual([]);
+});
+
+test('a site that has turned it off says so, and has no menu item', async ({ double, page }) => {
+  await page.route(`**${CHAPTER}`, async (route) => {
+    const response = await route.fetch();
+    const meta = `<meta name="quorate-labs" content='{"webContainer":"off"}'>`;
+    await route.fulfill({
+      response,
+      body: (await response.text()).replace('</head>', `${meta}$&`),
+    });
+  });
+  const lab = new ContainerPage(page);
+  await lab.open(CHAPTER);
+  await expect(offerOf(page).getByText('has turned it off')).toBeVisible();
+  await expect(buttonOf(page)).toHaveCount(0);
+  await expect(lab.switch).toHaveCount(0);
+  expect(double.running).toEqual([]);
+});
