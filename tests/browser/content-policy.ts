@@ -2,10 +2,14 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { dist } from '../../scripts/site/built-site.mjs';
 
+export function readPolicy(): string {
+  const config = readFileSync(`${dist}nginx.conf`, 'utf8');
+  return /Content-Security-Policy "([^"]+)"/.exec(config)![1]!;
+}
+
 /** Serves everything with the policy in dist/nginx.conf. Returns the console's errors, live. */
 export async function enforcePolicy(page: Page): Promise<string[]> {
-  const config = readFileSync(`${dist}nginx.conf`, 'utf8');
-  const policy = /Content-Security-Policy "([^"]+)"/.exec(config)![1]!;
+  const policy = readPolicy();
   const errors: string[] = [];
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());

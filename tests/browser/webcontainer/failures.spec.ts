@@ -1,7 +1,6 @@
 // What can go wrong with a WebContainer: the page says why, and the lab goes on in it.
-import { readFileSync } from 'node:fs';
-import { expect, type Page } from '@playwright/test';
-import { dist } from '../../../scripts/site/built-site.mjs';
+import { expect } from '@playwright/test';
+import { readPolicy } from '../content-policy.ts';
 import { LabPage } from '../lab-page.ts';
 import { ContainerPage, test } from './container-page.ts';
 
@@ -62,15 +61,17 @@ test.describe('a vendor', () => {
   });
 });
 
-/** Serves the lab's page with the policy of nginx.conf, after `change` has edited it. */
-async function usePolicy(page: Page, change: (policy: string) => string): Promise<void> {
-  const config = readFileSync(`${dist}nginx.conf`, 'utf8');
-  const policy = change(/Content-Security-Policy "([^"]+)"/.exec(config)![1]!);
-  await page.route('**/quorum/', async (route) => {
-    const response = await route.fetch();
-    const headers = { ...response.headers(), 'content-security-policy': policy };
-    await route.fulfill({ response, headers });
-  });
+/**
+ * Opens the lab under an edited copy of the policy in nginx.conf. That goes in a meta element,
+ * because Chromium doesn't let a page from `route.fulfill` embed a loopback address.
+ */
+async function askUnderPolicy(lab: ContainerPage, edit: (policy: string) => string): Promise<void> {
+  await openMarked(lab);
+  await lab.page.evaluate((content) => {
+    const meta = { httpEquiv: 'Content-Security-Policy', content };
+    document.head.append(Object.assign(document.createElement('meta'), meta));
+  }, edit(readPolicy()));
+  await lab.ask();
 }
 
 test('a slow boot under the policy of nginx.conf: the reader keeps waiting', async ({
@@ -79,9 +80,8 @@ test('a slow boot under the policy of nginx.conf: the reader keeps waiting', asy
 }) => {
   const { promise, resolve: finishBoot } = Promise.withResolvers<void>();
   double.bootDelay = promise;
-  await usePolicy(page, (policy) => policy.replace('https://stackblitz.com', double.origin));
   const lab = new ContainerPage(page);
-  await openAndAsk(lab);
+  await askUnderPolicy(lab, (policy) => policy.replace('https://stackblitz.com', double.origin));
   await expectPatience(lab, /^The WebContainer is booting\./);
   // The policy blocks the probe, so the page can't say that the vendor is unreachable.
   await expectUnharmed(lab, /hasn’t started yet\. You can keep using the lab/);
@@ -90,9 +90,8 @@ test('a slow boot under the policy of nginx.conf: the reader keeps waiting', asy
 });
 
 test('a policy that blocks the frame is named at once', async ({ double, page }) => {
-  await usePolicy(page, (policy) => policy.replace(/frame-src[^;]*;/, ''));
   const lab = new ContainerPage(page);
-  await openAndAsk(lab);
+  await askUnderPolicy(lab, (policy) => policy.replace(/frame-src[^;]*;/, ''));
   await expectUnharmed(lab, /Content Security Policy blocks the WebContainer/);
   await lab.state.getByRole('button', { name: 'Close' }).click();
   await lab.ask();
