@@ -1,6 +1,6 @@
 // The reference solutions pass their labs' checks under real Node.js. They run in real time and
 // mostly wait, so the tests run concurrently.
-import { describe, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { words as operator } from '../../labs/lessons/write-operator/words.ts';
 import { words as scheduler } from '../../labs/lessons/write-scheduler/words.ts';
 import { ContainerExercise, ServedExercise } from './real-node-lab.ts';
@@ -37,6 +37,7 @@ describe.concurrent.each([
 
     await lab.run(apply('batch'));
     await lab.expectDone(scheduler.steps.length);
+    expect(await lab.quit(), 'with the program still connected').toBe(0);
   });
 
   test('the reference operator passes every step', async ({ onTestFinished }) => {

@@ -1,6 +1,7 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
+import { text as readAll } from 'node:stream/consumers';
 import { vi, type onTestFinished } from 'vitest';
 import { freePort } from '../../scripts/testing/free-port.mjs';
 import { ContainerProgram } from './container-program.ts';
@@ -22,6 +23,8 @@ export abstract class RealNodeLab {
   }
 
   abstract open(lesson: string): Promise<void>;
+  /** Returns the lab's exit code, or its error output if there was any. */
+  abstract quit(): Promise<number | string>;
   abstract type(text: string): void;
   abstract skip(seconds: number): void;
   protected abstract get screen(): string;
@@ -80,6 +83,15 @@ export class ServedExercise extends RealNodeLab {
     await this.expectText('npm run program -- mine');
   }
 
+  async quit(): Promise<number | string> {
+    this.type('\u001dquit\r');
+    const [errors, [code]] = await Promise.all([
+      readAll(this.#lab!.stderr),
+      once(this.#lab!, 'exit'),
+    ]);
+    return errors || (code as number);
+  }
+
   type(text: string): void {
     this.#lab!.stdin.write(text);
   }
@@ -118,6 +130,11 @@ export class ContainerExercise extends RealNodeLab {
     // As in a page.
     this.#lab.send({ type: 'fast-forward', isOn: true });
     await this.#lab.wait((reply) => reply.type === 'boot' && reply.state === 'ready');
+  }
+
+  quit(): Promise<number | string> {
+    this.#lab!.terminal.hangUp();
+    return this.#lab!.exit;
   }
 
   type(text: string): void {

@@ -90,6 +90,7 @@ test("--files copies a lab's files and keeps the reader's own", () => {
   );
   const texts = ['a.ts', 'solutions/a.ts'].map((path) => readFileSync(join(folder, path), 'utf8'));
   expect(texts).toEqual(['mine', 'done']);
-  expect([exerciseOf(lesson), exerciseOf(quorum)]).toEqual(['a.ts', undefined]);
+  const exercises = [findLesson('write-scheduler')!, quorum].map(exerciseOf);
+  expect(exercises).toEqual(['scheduler.ts', undefined]);
   expect(() => copyLabFiles(quorum, folder)).toThrow('has no files');
 });

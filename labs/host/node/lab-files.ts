@@ -41,5 +41,5 @@ export function copyLabFiles(lesson: Lesson, folder: string): string {
 export function exerciseOf(lesson: Lesson): string | undefined {
   const paths = homeFiles(lesson).map(([path]) => path);
   if (!paths.includes('kube.ts')) return undefined;
-  return paths.find((path) => paths.includes(`solutions/${path}`));
+  return paths.find((path) => path !== 'kube.ts' && paths.includes(`solutions/${path}`));
 }

@@ -121,7 +121,8 @@ function formatRunHint(lesson: Lesson, folder: string | undefined, kubeconfig: s
   const quoted = words.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ');
   const copy = `Get the exercise's files: ${call} ${lesson.words.id} --files DIR\n`;
   const run = `Where a step says to run ${exercise}, run it in another terminal:\n`;
-  return `${folder === undefined ? copy : ''}${run}  ${runCall} ${quoted}\n`;
+  const check = 'To see what a step still needs, press Ctrl-] and type check.\n';
+  return `${folder === undefined ? copy : ''}${run}  ${runCall} ${quoted}\n${check}`;
 }
 
 async function open(

@@ -5,12 +5,14 @@ import type { LabRequest } from '../protocol/protocol.ts';
 export type PromptCommand =
   | { readonly kind: 'requests'; readonly requests: readonly LabRequest[] }
   | { readonly kind: 'words'; readonly text: string }
+  | { readonly kind: 'check' }
   | { readonly kind: 'leave' };
 
 export const HELP = `  off HOST, on HOST          power a host off or on
   speed 1|10|60              set the simulation speed
   skip SECONDS               skip ahead in simulated time
   jump DAYS                  move the date on every host, without simulating the gap
+  check                      say what the current step still needs
   solve                      solve the current step
   quit                       exit the lab
 `;
@@ -52,6 +54,8 @@ export function readPromptCommand(
         ? ask({ type: 'fault', fault: { kind: 'jump-calendar', days } })
         : words(problem);
     }
+    case 'check':
+      return { kind: 'check' };
     case 'solve':
       return step === undefined
         ? words('There is no step left to solve.')

@@ -45,14 +45,15 @@ class NodeTerminal {
   /** The line at the lab's own prompt; undefined where the reader is in the lab. */
   #promptLine: string | undefined;
   #machines: readonly string[] = [];
-  #step: string | undefined;
+  #step: StepResult | undefined;
   #skippedUs = 0;
   #hasLeft = false;
 
   constructor(words: LessonWords, makeApiHost: MakeApiHost | undefined) {
     this.#words = words;
     this.#api = makeApiHost?.(
-      (request) => this.#server.receive(request),
+      // Closing the ports cancels their requests, by which time the lab has gone.
+      (request) => void (this.#hasLeft || this.#server.receive(request)),
       (text) => this.#tell(text),
     );
     this.#server = new LabServer(
@@ -119,7 +120,7 @@ class NodeTerminal {
         const command = readPromptCommand(
           this.#promptLine!,
           this.#machines,
-          this.#step,
+          this.#step?.id,
           this.#skippedUs,
         );
         this.#promptLine = undefined;
@@ -140,8 +141,14 @@ class NodeTerminal {
       return;
     }
     if (command.kind === 'words') process.stdout.write(command.text.replaceAll('\n', '\r\n'));
+    else if (command.kind === 'check') process.stdout.write(`  ${this.#formatCheck()}\r\n`);
     else for (const request of command.requests) this.#server.receive(request);
     process.stdout.write(this.#lastLine);
+  }
+
+  #formatCheck(): string {
+    if (this.#step === undefined) return 'There is no step left to check.';
+    return `Not yet. ${this.#step.why?.replaceAll('`', '') ?? ''}`;
   }
 
   #resize(): void {
@@ -189,7 +196,7 @@ class NodeTerminal {
     const at = steps.findIndex(({ state }) => state === 'current');
     const step = this.#words.steps[at];
     const id = step?.id ?? 'done';
-    this.#step = step?.id;
+    this.#step = steps[at];
     if (id === this.#announced) return;
     this.#announced = id;
     const text = step
