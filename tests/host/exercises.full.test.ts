@@ -67,7 +67,7 @@ describe.concurrent.each([
     await lab.expectDone(5);
 
     await lab.stopProgram();
-    lab.startProgram('solutions/your-turn/operator.ts');
+    lab.startProgram('solutions/operator-service.ts');
     await lab.run('kubectl wait --for=create service/hello; sleep 2; kubectl delete service hello');
     await lab.expectDone(operator.steps.length);
   });
