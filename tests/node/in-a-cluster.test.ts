@@ -20,7 +20,7 @@ await kube.bind(await kube.get(Pod, 'web-1'), 'worker-2');
 
 test('a program talks to the API server, runs under systemd and replays exactly', async () => {
   const session = await openSession({ lesson });
-  const unit = '[Service]\nExecStart=/usr/bin/node /root/a.ts\n';
+  const unit = '[Service]\nWorkingDirectory=/root\nExecStart=/usr/bin/node a.ts\n';
   const runs = [
     { command: `cat > a.ts <<'END'\n${RANDOM_SCHEDULER}END` },
     { command: `cat > b.ts <<'END'\n${CONFLICT}END` },
@@ -30,7 +30,7 @@ test('a program talks to the API server, runs under systemd and replays exactly'
     { command: 'journalctl -u a | grep -c bound', prints: '9' },
     { command: 'journalctl -u a', prints: 'stopping' },
     // The error is thrown in kube.ts, after an await.
-    { command: 'node b.ts', fails: '/root/b.ts:2' },
+    { command: 'node b.ts', fails: 'b.ts:2' },
   ];
   const actions = runs.map((run) => ({ run }));
   expect(followText(session, actions, 0)).toEqual([]);

@@ -66,7 +66,7 @@ export function addMeter(binary: Uint8Array): Uint8Array<ArrayBuffer> {
       const [type] = [section.byte(), section.byte()];
       content = [[1, type, 0], encode(section.number())];
     } else if (id === SECTION.global) {
-      // Appended, so that no existing index moves: the fuel, which starts full, and a scratch value.
+      // The fuel, which starts full, and a scratch value. They go last so that no index moves.
       fuel = count;
       const mutableI32 = [0x7f, 1, 0x41, ...encode(0x7fffffff), 0x0b];
       content = [encode(count + 2), section.rest(), mutableI32, mutableI32];

@@ -25,6 +25,11 @@ const usualNodes: readonly Start[] = [
     (view) => listNodes(view).some(({ spec }) => spec?.taints?.some(({ key }) => key === TAINT)),
     `kubectl taint node cp-1 ${TAINT}:NoSchedule`,
   ),
+  // The kubelet rejects pods for five minutes after its disk was full, even when they're bound.
+  seen(
+    (view) => !listNodes(view).some(hasDiskPressure),
+    'kubectl wait --for=condition=DiskPressure=False nodes --all --timeout=6m',
+  ),
   seen((view) => findUnfitWorker(view) === undefined, 'sleep 20'),
 ];
 
@@ -41,6 +46,7 @@ export const lesson: Lesson = {
   },
   starts: {
     'by-hand': [seen((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
+    bind: usualNodes,
     filter: usualNodes,
     score: usualNodes,
     'your-turn': usualNodes,
@@ -138,4 +144,8 @@ function listWorkers(view: LabView): Node[] {
 
 function findUnfitWorker(view: LabView): Node | undefined {
   return listWorkers(view).find((node) => whyUnfit(node) !== undefined);
+}
+
+function hasDiskPressure({ status }: Node): boolean {
+  return status?.conditions?.find(({ type }) => type === 'DiskPressure')?.status === 'True';
 }

@@ -36,7 +36,7 @@ function findRejected(pods: readonly Pod[]): string | undefined {
   const pod = pods.find(({ status }) => status?.reason === 'OutOfcpu');
   return (
     pod &&
-    `The kubelet on \`${pod.spec.nodeName}\` rejected a pod with \`OutOfcpu\`. Add up the requests ` +
-      'of each node’s pods, including those you’ve just bound.'
+    `The kubelet on \`${pod.spec.nodeName}\` rejected a pod with \`OutOfcpu\`. Add up the ` +
+      'requests of each node’s pods, including those you’ve just bound.'
   );
 }
