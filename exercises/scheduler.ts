@@ -1,4 +1,4 @@
-// Your scheduler. Start it with `node --watch scheduler.ts &`, and it restarts when you save.
+// Start this with `node --watch scheduler.ts &`. It restarts when you save.
 import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';

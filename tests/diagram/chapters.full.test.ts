@@ -60,7 +60,7 @@ test.each([
   ['build-external', 'members', /etcd on etcd-\d: leader/, /quorum: 3 of 3/],
   ['build-external', 'reset', /etcd on etcd-3: wiped, but still a member/, /quorum: 2 of 3/],
   ['certificates', 'expire', /kube-apiserver on cp-1: certificate expired/, /web-1: Running/],
-  ['write-scheduler', 'filter', /worker-1.*cordoned/, /careful.*3 desired, 3 ready/],
+  ['write-scheduler', 'filter', /worker-1: Ready, cordoned/, /careful.*3 desired, 3 ready/],
   ['write-operator', 'create', /Website/, /2 desired, 2 ready/],
 ])('the key moment of %s shows its cause and effect', async (lesson, step, cause, effect) => {
   const { highlight, view = 'architecture' } = chapters

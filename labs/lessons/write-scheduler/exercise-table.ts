@@ -373,7 +373,7 @@ spec:
         - name: nginx
           image: nginx
 `,
-  'scheduler.ts': `// Your scheduler. Start it with \`node --watch scheduler.ts &\`, and it restarts when you save.
+  'scheduler.ts': `// Start this with \`node --watch scheduler.ts &\`. It restarts when you save.
 import { ApiError, kube, Node, Pod } from './kube.ts';
 
 const NAME = 'my-scheduler';

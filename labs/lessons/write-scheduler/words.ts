@@ -1,11 +1,11 @@
 import type { LessonWords } from '../words.ts';
 
-/** Runs a solution against fresh test pods. The reader's scheduler would compete with it. */
+/** Two schedulers would compete, so this stops the reader's, and the solution stops itself. */
 function solveWith(solution: string, manifest: string, seconds = 10): string[] {
   const file = `scheduler-tests/${manifest}.yaml`;
   return [
     `pkill node; kubectl delete -f ${file} --ignore-not-found; kubectl apply -f ${file}`,
-    `timeout ${seconds} node solutions/${solution}.ts; kubectl get pods -o wide`,
+    `timeout ${seconds + 10} node solutions/${solution}.ts & sleep ${seconds}`,
   ];
 }
 
@@ -111,7 +111,7 @@ export const words: LessonWords = {
         'Compare your code with `solutions/scheduler.ts`. Save, then run ' +
           '`kubectl replace --force -f scheduler-tests/batch.yaml`.',
       ],
-      solution: solveWith('scheduler', 'batch', 40),
+      solution: solveWith('scheduler', 'batch', 25),
     },
   ],
 };

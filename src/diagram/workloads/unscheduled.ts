@@ -72,9 +72,10 @@ export function drawUnscheduled(
 function schedulerAppearance(index: ClusterIndex): Appearance {
   const waiting = index.podsOn(undefined);
   const awaited = waiting.find((pod) => pod.awaitedScheduler)?.awaitedScheduler;
-  const program =
-    index.programs.find(({ bindings }) => bindings > 0) ??
-    index.programs.find(({ watches }) => awaited && watches.includes('pods'));
+  const schedulers = index.programs.filter(
+    ({ bindings, watches }) => bindings > 0 || (awaited && watches.includes('pods')),
+  );
+  const program = schedulers.find(({ status }) => status !== 'stopped') ?? schedulers.at(-1);
   if (program && (awaited || waiting.length === 0)) return programAppearance(index, program);
   if (!awaited) return leaderAppearance(index, 'kube-scheduler');
   return { name: [awaited], tone: 'pending', details: [['no response yet', 'no response']] };
