@@ -1,5 +1,6 @@
 // The tests share one highly available cluster, and run in order.
 import { beforeAll, expect, it } from 'vitest';
+import { words } from '../../labs/lessons/backup/words.ts';
 import { LabDriver } from '../transcripts/lab-driver.ts';
 import { cronTab, cronTabVersion, definition } from './custom-resources.ts';
 
@@ -152,4 +153,15 @@ it('deletes the objects of a deleted definition, and waits for their finalizers'
   expect(sh('kubectl get configmap child')).toContain('NotFound');
   send('apply', crd);
   expect(sh('kubectl get ct')).toBe('No resources found in default namespace.');
+});
+
+it('comes back with its objects when etcd is restored', () => {
+  lab.run('! open backup');
+  send('apply', crd);
+  send('apply', cronTab('saved'));
+  sh('ssh cp-1 etcdctl snapshot save backup.db; kubectl delete crd crontabs.example.com');
+  expect(sh('kubectl get ct')).toContain('NotFound');
+  const { solution } = words.steps.find((step) => /snapshot restore/.test(String(step.solution)))!;
+  for (const line of solution) sh(line as string);
+  expect(sh('kubectl get ct -o name')).toBe('crontab.example.com/saved');
 });

@@ -31,7 +31,8 @@ function subjectsOf({ topology, words }: Lesson, stepIndex: number): string[] {
   const applied = Object.entries(topology.files ?? {})
     .filter(([path]) => script.includes(`-f ${path.replace('/root/', '')}`))
     .flatMap(([, text]) => [...text.matchAll(MANIFEST)].map(([, kind, name]) => `${kind}/${name}`));
-  return [...hosts, ...objects, ...applied, ...PREINSTALLED];
+  const programs = [...script.matchAll(/\bnode \S*?([\w-]+\.ts)\b/g)].map(([, name]) => name!);
+  return [...hosts, ...objects, ...applied, ...programs, ...PREINSTALLED];
 }
 
 describe.each(kubernetesLessons)('$words.id', (lesson) => {

@@ -34,7 +34,7 @@ export const words: LessonWords = {
       id: 'create',
       title: 'Create the Deployment',
       view: 'workloads',
-      highlight: ['Website/hello', 'Deployment/hello'],
+      highlight: ['Website/hello'],
       text: 'Complete part 1 of `operator.ts` and run it, so that `hello` gets a Deployment.',
       done: 'the operator turned a Website into running pods.',
       hints: [
@@ -53,7 +53,7 @@ export const words: LessonWords = {
       id: 'own',
       title: 'Set an owner reference',
       view: 'workloads',
-      highlight: ['Website/hello', 'Deployment/hello'],
+      highlight: ['Website/hello'],
       text: 'Make each Website own its Deployment. Then create a Website `temp` and delete it.',
       done: 'a Website’s Deployment is deleted along with it.',
       hints: [
@@ -89,6 +89,7 @@ export const words: LessonWords = {
       id: 'drill',
       title: 'Pass the failure drill',
       view: 'workloads',
+      highlight: ['Website/hello'],
       text: 'With your operator running, run `bash drill.sh`. Fix whatever it reports.',
       done: 'the operator repairs drift, and catches up after an outage.',
       hints: [
@@ -103,7 +104,7 @@ export const words: LessonWords = {
       title: 'Add a Service',
       isUnguided: true,
       view: 'workloads',
-      highlight: ['Website/hello', 'Service/hello'],
+      highlight: ['Website/hello'],
       text:
         'Give each Website a Service on port 80 that it owns. Then delete the Service `hello` ' +
         'and see it come back.',
