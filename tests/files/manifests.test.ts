@@ -4,6 +4,7 @@ import { handleFileRequest } from '../../labs/host/server/file-access.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { reportApply } from '../../src/lab/manifests/apply-report.ts';
+import { findTypos } from '../../src/lab/manifests/find-typos.ts';
 import { FILES_MAX, saveManifests } from '../../src/lab/manifests/save-manifests.ts';
 import { run } from '../records/terminal.ts';
 
@@ -76,7 +77,10 @@ it('applies the good files, and lists errors before warnings', async () => {
     'mixed/good.yaml': configMap('good'),
     'mixed/tabs.yaml': configMap('tabs').replaceAll('  ', '\t'),
   });
-  expect(problems).toEqual([expect.stringContaining('`binary.yaml` is a binary file')]);
+  expect(problems).toEqual([
+    expect.stringContaining('`binary.yaml` is a binary file'),
+    'Line 4 of `tabs.yaml` is indented with a tab. YAML needs spaces.',
+  ]);
   expect(summary).toMatch(/^Applied 1 object, with errors/);
   expect(messages![0]).toMatch(/tabs\.yaml.*line 4/);
   expect(reportApply('Warning: w\na/b created\nerror: e\nWarning: w')).toEqual({
@@ -92,4 +96,13 @@ it('refuses a Helm chart, and too many files', async () => {
   expect(await drop(Object.fromEntries(many))).toEqual({
     problems: [expect.stringContaining(`up to ${FILES_MAX}`)],
   });
+});
+
+it.each([
+  ['```yaml\na: 1', /Line 1 .* code fence/],
+  ['a:\n  b:\u00a01', /Line 2 .* non-breaking space/],
+  ['- image: “nginx”', /Line 1 .* smart quotes/],
+  ['a: it’s “fine”\u00a0here\nb: |\n  \tmake all\n  ```', /^$/],
+])('names the cause in %j', (text, said) => {
+  expect(findTypos('a.yaml', text).join()).toMatch(said);
 });

@@ -63,7 +63,15 @@ test('a zone failure shows who lost every replica, also after recovery and a rep
   expectRows(/bare 0\/1 starting/, /db 0\/2 starting/, /single 0\/1 starting/, /0\/3 starting/);
   expect(read().pods.flatMap((pod) => pod.unknownImages ?? [])).toContain(containers[0]!.image);
 
-  run(session, 'placeholders on; sleep 10');
+  // This pod fails its probe and is deleted, which must leave no row behind.
+  const probe = {
+    readinessProbe: { exec: { command: ['test', '!', '-f', '/x'] }, periodSeconds: 1 },
+  };
+  const overrides = { spec: { containers: [{ name: 'c', image: 'nginx', ...probe }] } };
+  run(session, `kubectl run brief --image=nginx --overrides='${JSON.stringify(overrides)}'`);
+  run(session, 'placeholders on; sleep 5; kubectl exec brief -- touch /x; sleep 5');
+  expect(rows()).toContainEqual(expect.stringMatching(/brief 0\/1 down/));
+  run(session, 'kubectl delete pod brief');
   expectRows(/fine/, /db 2\/2 fine At risk: one zone/, /fine At risk: one node/, /3\/3 fine$/);
 
   session.input({ type: 'fault', fault: { kind: 'zone-off', zone: 'zone-a' } });

@@ -17,6 +17,7 @@ const instead: ReadonlyMap<string, string> = new Map([
   ['iotop', DISK_LOAD],
   ['md5sum', 'To compare files, use sha256sum.'],
   ['lsof', 'To list sockets, use ss.'],
+  ['minikube', 'In place of $(minikube ip), use the name of a node, such as worker-1.'],
   ['more', 'To page through text, use less.'],
   ['nft', FIREWALL],
   ['pager', 'To page through text, use less.'],

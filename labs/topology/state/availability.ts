@@ -5,7 +5,7 @@ const SAMPLE_US = SECOND;
 /** Units: evicted pods without a controller, which stay in the list */
 const GONE_MAX = 50;
 
-type State = Pick<ClusterState, 'pods' | 'workloads'>;
+type State = Pick<ClusterState, 'nodes' | 'pods' | 'workloads'>;
 type Count = Pick<AvailabilityState, 'desired' | 'kind' | 'name' | 'namespace' | 'replicas'>;
 
 interface History {
@@ -48,9 +48,12 @@ export class AvailabilityLog {
       const key = `${count.kind}/${count.namespace}/${count.name}`;
       next.set(key, advance(this.#histories.get(key), count, nowUs));
     }
+    // A pod that left a healthy node has finished or was deleted, which isn't an outage.
+    const isLost = ({ node }: Count['replicas'][number]): boolean =>
+      state.nodes.some(({ isReady, name }) => name === node && !isReady);
     const gone = [...this.#histories].filter(
       ([key, { count, outage }]) =>
-        !next.has(key) && count.kind === 'Pod' && outage && outage.endUs === undefined,
+        !next.has(key) && count.kind === 'Pod' && outage && count.replicas.every(isLost),
     );
     for (const [key, history] of gone.slice(-GONE_MAX)) {
       next.set(key, { ...history, count: { ...history.count, replicas: [] } });

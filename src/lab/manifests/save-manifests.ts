@@ -5,6 +5,7 @@ import { formatProblem } from '../files/file-messages.ts';
 import { fileName, HOME } from '../files/paths.ts';
 import { uploadFile } from '../files/upload-file.ts';
 import { isIgnored, type ChosenFile } from './dropped-files.ts';
+import { findTypos } from './find-typos.ts';
 
 export const FILES_MAX = 100;
 const machine = 'workstation';
@@ -17,7 +18,7 @@ const TOOL_FILE = /^(kustomization\.ya?ml|Chart\.yaml|package(-lock)?\.json|tsco
 export interface SavedManifests {
   /** Missing unless there is something to apply. */
   readonly command?: string;
-  /** Messages about the files that weren't saved, with `code` in backticks. */
+  /** Messages about files that were skipped or look wrong, with `code` in backticks. */
   readonly problems: readonly string[];
   /** Set if the lab has a different version of a file. Nothing is applied then. */
   readonly hasConflict?: true;
@@ -43,6 +44,9 @@ export async function saveManifests(
   }
   if (hasConflict) return { problems, hasConflict };
   if (saved.size === 0) return { problems };
+  for (const [path, text] of saved) {
+    if (!path.endsWith('.json')) problems.push(...findTypos(fileName(path), text));
+  }
   const paths = await shortenPaths(request, [...saved.keys()]);
   const first = [...saved].filter(([, text]) => PREREQUISITE.test(text)).map(([path]) => path);
   const sources = [...new Set([...(saved.size > 1 ? first : []), ...paths])];
