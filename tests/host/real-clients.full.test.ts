@@ -160,6 +160,7 @@ describe('a client that is ten days ahead of the lab', () => {
   offset.follow({ nowUs: 0 }, realMs);
   const body = (day: string): string =>
     JSON.stringify({
+      rows: [{ cells: ['a', `2026-11-${day}T08:00:00Z`] }],
       data: { '}': '"', startTime: '2026-11-02T08:00:00Z' },
       spec: { renewTime: `2026-11-${day}T08:00:00.123456Z`, endTime: '0001-01-01T00:00:00Z' },
     });
@@ -181,7 +182,7 @@ describe('a client that is ten days ahead of the lab', () => {
   });
 
   it('sees steady dates, until the lab skips time', () => {
-    offset.follow({ nowUs: 0 }, realMs + 3_000);
+    offset.follow({ nowUs: 0 }, realMs + 1_000);
     expect(shown(PODS, body('02'))).toBe(body('12'));
     offset.follow({ nowUs: 0, skippedUs: 86_400_000_000 }, realMs);
     expect(shown(PODS, body('02'))).toBe(body('11'));

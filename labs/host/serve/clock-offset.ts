@@ -7,7 +7,7 @@ type Request = Omit<HttpRequest, 'id'>;
  * The offset stays fixed within this drift, so that a timestamp reads the same from one request to
  * the next. Units: seconds
  */
-const DRIFT_MAX = 5;
+const DRIFT_MAX = 1;
 
 const STRING = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
 const DATE = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`;
@@ -15,6 +15,9 @@ const DATE = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`;
 const USER_MAP = String.raw`"(?:annotations|data|labels|stringData)":\s*\{(?:\s*${STRING}[:,]?)*`;
 const TIME_KEY = String.raw`"(?:\w+(?:Time|Timestamp|At)|time|timeAdded)":\s*"`;
 const TIME_FIELD = new RegExp(`${USER_MAP}|(${TIME_KEY})(${DATE})`, 'g');
+/** A table's dates have no field names: `kubectl get crd` prints one. */
+const TABLE_ROW = /"cells":\s*\[[^\]]*/g;
+const DATE_CELL = new RegExp(`(?<=")${DATE}(?=Z")`, 'g');
 const LOG_LINE = new RegExp(`^${DATE}`, 'gm');
 
 /**
@@ -30,7 +33,7 @@ export class ClockOffset {
   /** Follows the lab's clock, which can be paused, sped up or moved forward. */
   follow({ nowUs, skippedUs = 0 }: Pick<ClockState, 'nowUs' | 'skippedUs'>, realMs: number): void {
     const wallUs = nowUs + skippedUs;
-    const seconds = Math.floor(realMs / 1_000 - EPOCH_SECONDS - wallUs / SECOND);
+    const seconds = Math.round(realMs / 1_000 - EPOCH_SECONDS - wallUs / SECOND);
     if (Math.abs(seconds - this.#seconds) > DRIFT_MAX) this.#seconds = seconds;
   }
 
@@ -66,9 +69,11 @@ export class ClockOffset {
 
 /** Edits the text in place, so that its formatting and length stay the same. */
 function shiftFields(json: string, seconds: number): string {
-  return json.replace(TIME_FIELD, (all, key?: string, date?: string) =>
-    date === undefined ? all : key + shift(date, seconds),
-  );
+  return json
+    .replace(TIME_FIELD, (all, key?: string, date?: string) =>
+      date === undefined ? all : key + shift(date, seconds),
+    )
+    .replace(TABLE_ROW, (row) => row.replace(DATE_CELL, (date) => shift(date, seconds)));
 }
 
 /** Leaves invalid dates for the API server to reject, and Go's zero time as it is. */
