@@ -74,7 +74,7 @@ function readField(line, comment) {
   const match = /^\s*(?:\w+\s+)?(\S+)\s+`json:"([^",]*)[^"]*"(.*)/.exec(line);
   if (match === null || match[2] === '-') return [];
   const type = match[1]
-    .replaceAll(/\b(metav1|corev1|v1)\./g, '')
+    .replaceAll(/\b(metav1|corev1|apiv1|v1)\./g, '')
     .replaceAll(/\*(?!(Micro)?Time)/g, '');
   return [{ name: match[2], type: type + readMerge(match[3], comment) }];
 }

@@ -5,7 +5,7 @@ import { EPOCH_SECONDS } from '../../labs/cluster/kernel/index.ts';
 import { ByteDecoder, ByteEncoder } from '../../labs/host/serve/binary-text.ts';
 import { ClockOffset } from '../../labs/host/serve/clock-offset.ts';
 import { describeApiV2 } from '../../labs/host/serve/openapi-v2.ts';
-import { readMessage } from '../../labs/host/serve/protobuf.ts';
+import { decodeProtobuf, readMessage } from '../../labs/host/serve/protobuf.ts';
 import { fetchPage, ServedLab } from './served-lab.ts';
 
 const PATIENCE = { timeout: 60_000 };
@@ -132,6 +132,14 @@ describe('real clients of a served lab', () => {
   });
 });
 
+it('decodes the preemption policy that `kubectl create priorityclass` sends', () => {
+  const field = (number: number, text: string): string =>
+    String.fromCharCode(number * 8 + 2, text.length) + text;
+  const type = field(1, 'scheduling.k8s.io/v1') + field(2, 'PriorityClass');
+  const bytes = Buffer.from(`k8s\0${field(1, type)}${field(2, field(5, 'Never'))}`);
+  expect(decodeProtobuf(bytes)).toMatchObject({ preemptionPolicy: 'Never' });
+});
+
 it('keeps bytes intact wherever a stream is cut', () => {
   const [decoder, encoder] = [new ByteDecoder(), new ByteEncoder()];
   const text = [...binary].map((byte) => decoder.write(Buffer.of(byte))).join('') + decoder.end();
@@ -182,7 +190,7 @@ describe('a client that is ten days ahead of the lab', () => {
   });
 
   it('sees steady dates, until the lab skips time', () => {
-    offset.follow({ nowUs: 0 }, realMs + 1_000);
+    offset.follow({ nowUs: 0 }, realMs + 400);
     expect(shown(PODS, body('02'))).toBe(body('12'));
     offset.follow({ nowUs: 0, skippedUs: 86_400_000_000 }, realMs);
     expect(shown(PODS, body('02'))).toBe(body('11'));

@@ -879,7 +879,7 @@ Role
   kind string, apiVersion string, metadata ObjectMeta, rules []PolicyRule
 PriorityClass
   kind string, apiVersion string, metadata ObjectMeta, value int32, globalDefault bool,
-  description string, preemptionPolicy apiv1.PreemptionPolicy
+  description string, preemptionPolicy PreemptionPolicy
 Lease
   kind string, apiVersion string, metadata ObjectMeta, spec LeaseSpec
 LeaseSpec

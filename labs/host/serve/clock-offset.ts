@@ -5,9 +5,11 @@ type Request = Omit<HttpRequest, 'id'>;
 
 /**
  * The offset stays fixed within this drift, so that a timestamp reads the same from one request to
- * the next. Units: seconds
+ * the next. The lab's dates rather run late than early, as they are cut to whole seconds: its
+ * events then sort after the client's own that caused them. Units: seconds
  */
-const DRIFT_MAX = 1;
+const EARLY_MAX = 0.5;
+const LATE_MAX = 1.5;
 
 const STRING = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
 const DATE = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`;
@@ -33,8 +35,9 @@ export class ClockOffset {
   /** Follows the lab's clock, which can be paused, sped up or moved forward. */
   follow({ nowUs, skippedUs = 0 }: Pick<ClockState, 'nowUs' | 'skippedUs'>, realMs: number): void {
     const wallUs = nowUs + skippedUs;
-    const seconds = Math.round(realMs / 1_000 - EPOCH_SECONDS - wallUs / SECOND);
-    if (Math.abs(seconds - this.#seconds) > DRIFT_MAX) this.#seconds = seconds;
+    const exact = realMs / 1_000 - EPOCH_SECONDS - wallUs / SECOND;
+    const drift = this.#seconds - exact;
+    if (drift < -EARLY_MAX || drift > LATE_MAX) this.#seconds = Math.ceil(exact);
   }
 
   toLab(request: Request): Request {
