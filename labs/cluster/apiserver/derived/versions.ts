@@ -50,7 +50,7 @@ const events: Conversion = {
     selector.replace(/(?<=^|,)(regarding|reportingController)\b/g, (name) => toCore.get(name)!),
 };
 
-type LooseObject = KubeObject & Partial<Record<'spec' | 'status', Record<string, unknown>>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 function isCpuUtilization({ resource }: MetricSpec): boolean {
   return resource?.name === 'cpu' && resource.target.averageUtilization !== undefined;
@@ -75,9 +75,11 @@ const autoscalers: Conversion = {
       status: { currentReplicas: 0, desiredReplicas: 0, ...counts },
     };
   },
-  toStored(object: LooseObject, old?: LooseObject) {
-    const { targetCPUUtilizationPercentage: averageUtilization, ...spec } = object.spec ?? {};
-    const { currentCPUUtilizationPercentage: _percent, ...status } = object.status ?? {};
+  toStored(object, old) {
+    const { targetCPUUtilizationPercentage: averageUtilization, ...spec } = (object.spec ??
+      {}) as Fields;
+    const { currentCPUUtilizationPercentage: _percent, ...status } = (object.status ??
+      {}) as Fields;
     const before = (old as HorizontalPodAutoscaler | undefined)?.spec.metrics ?? [];
     const target = { type: 'Utilization', averageUtilization };
     const cpu = { type: 'Resource', resource: { name: 'cpu', target } };
@@ -85,7 +87,7 @@ const autoscalers: Conversion = {
       ...before.filter((metric) => !isCpuUtilization(metric)),
       ...(averageUtilization === undefined ? [] : [cpu]),
     ];
-    const behavior = old?.spec?.['behavior'];
+    const behavior = (old?.spec as Fields | undefined)?.['behavior'];
     return {
       ...object,
       spec: { ...spec, ...(metrics.length > 0 && { metrics }), ...(!!behavior && { behavior }) },
