@@ -20,7 +20,8 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // What else should trigger a reconcile?
-]);
+];
+await Promise.all(watches);

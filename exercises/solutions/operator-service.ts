@@ -37,9 +37,10 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // A Deployment has its Website's name, so this queues the owner.
   kube.watch(Deployment, (_type, deployment) => enqueue(deployment)),
   kube.watch(Service, (_type, service) => enqueue(service)),
-]);
+];
+await Promise.all(watches);

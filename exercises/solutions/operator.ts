@@ -30,8 +30,9 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // A Deployment has its Website's name, so this queues the owner.
   kube.watch(Deployment, (_type, deployment) => enqueue(deployment)),
-]);
+];
+await Promise.all(watches);

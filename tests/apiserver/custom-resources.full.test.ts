@@ -163,6 +163,7 @@ it('comes back with its objects when etcd is restored', () => {
   expect(sh('kubectl get ct')).toContain('NotFound');
   const { solution } = words.steps.find((step) => /snapshot restore/.test(String(step.solution)))!;
   for (const line of solution) sh(line as string);
+  wait(60);
   // That step restores only cp-1.
   const saved = sh('kubectl --server=https://cp-1:6443 get ct -o name');
   expect(saved).toBe('crontab.example.com/saved');

@@ -64,7 +64,7 @@ test.each([
 test('the drill passes an operator that polls instead of watching', () => {
   const poll = 'for (;;) { (await kube.list(Website)).forEach(enqueue); await pause(); }';
   const pause = 'const pause = () => new Promise((resolve) => setTimeout(resolve, 5000));';
-  const polling = runEdited(`s/^await Promise.all/${pause} ${poll} &/`);
+  const polling = runEdited(`s/^const watches/${pause} ${poll} &/`);
   expect(attempt(session, 'drill', [polling, DRILL])).toBeUndefined();
 });
 

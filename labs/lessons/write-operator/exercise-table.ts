@@ -393,10 +393,11 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // What else should trigger a reconcile?
-]);
+];
+await Promise.all(watches);
 `,
   'queue.ts': `// A small work queue. You don't need to change this file.
 import type { KubeObject } from './kube.ts';
@@ -458,10 +459,11 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // What else should trigger a reconcile?
-]);
+];
+await Promise.all(watches);
 `,
   'solutions/operator-own.ts': `import { Deployment, kube } from './kube.ts';
 import { createQueue } from './queue.ts';
@@ -491,10 +493,11 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // What else should trigger a reconcile?
-]);
+];
+await Promise.all(watches);
 `,
   'solutions/operator-service.ts': `import { Deployment, kube, Service } from './kube.ts';
 import { createQueue } from './queue.ts';
@@ -535,12 +538,13 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // A Deployment has its Website's name, so this queues the owner.
   kube.watch(Deployment, (_type, deployment) => enqueue(deployment)),
   kube.watch(Service, (_type, service) => enqueue(service)),
-]);
+];
+await Promise.all(watches);
 `,
   'solutions/operator.ts': `import { Deployment, kube } from './kube.ts';
 import { createQueue } from './queue.ts';
@@ -574,11 +578,12 @@ async function reconcile(name: string, namespace: string) {
 
 const enqueue = createQueue(reconcile);
 
-await Promise.all([
+const watches = [
   kube.watch(Website, (_type, site) => enqueue(site)),
   // A Deployment has its Website's name, so this queues the owner.
   kube.watch(Deployment, (_type, deployment) => enqueue(deployment)),
-]);
+];
+await Promise.all(watches);
 `,
   'solutions/queue.ts': `// Like kube.ts in this folder, it lets a solution use the skeleton's imports.
 export * from '../queue.ts';
