@@ -1,6 +1,5 @@
 // The tests share one highly available cluster, and run in order.
 import { beforeAll, expect, it } from 'vitest';
-import { words } from '../../labs/lessons/backup/words.ts';
 import { LabDriver } from '../transcripts/lab-driver.ts';
 import { cronTab, cronTabVersion, definition } from './custom-resources.ts';
 
@@ -156,15 +155,16 @@ it('deletes the objects of a deleted definition, and waits for their finalizers'
 });
 
 it('comes back with its objects when etcd is restored', () => {
-  lab.run('! open backup');
+  lab.run('! open scheduler');
   send('apply', crd);
   send('apply', cronTab('saved'));
   sh('ssh cp-1 etcdctl snapshot save backup.db; kubectl delete crd crontabs.example.com');
   expect(sh('kubectl get ct')).toContain('NotFound');
-  const { solution } = words.steps.find((step) => /snapshot restore/.test(String(step.solution)))!;
-  for (const line of solution) sh(line as string);
-  wait(60);
-  // That step restores only cp-1.
-  const saved = sh('kubectl --server=https://cp-1:6443 get ct -o name');
-  expect(saved).toBe('crontab.example.com/saved');
+  sh("ssh cp-1 'mkdir off; mv /etc/kubernetes/manifests/*.yaml off/; sleep 20'");
+  sh('ssh cp-1 rm -r /var/lib/etcd');
+  const peer = 'https://10.0.0.21:2380';
+  const member = `--name cp-1 --initial-cluster cp-1=${peer} --initial-advertise-peer-urls ${peer}`;
+  sh(`ssh cp-1 etcdutl snapshot restore backup.db --data-dir /var/lib/etcd ${member}`);
+  sh("ssh cp-1 'mv off/*.yaml /etc/kubernetes/manifests/'; sleep 40");
+  expect(sh('kubectl get ct -o name')).toBe('crontab.example.com/saved');
 });
