@@ -2,6 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
+import { narrate } from '../../src/components/lab/narration/narrate.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { targetId } from '../../src/diagram/target.ts';
 import { SIZES } from '../diagram/sizes.ts';
@@ -12,8 +14,8 @@ const PODS = '/api/v1/namespaces/default/pods';
 const runPod = (name: string): string =>
   `kubectl run ${name} --image=nginx --overrides='{"spec":{"schedulerName":"mine"}}'`;
 
-function scene(): Scene {
-  const replies = lab.all('scene');
+function scene(of = lab): Scene {
+  const replies = of.all('scene');
   const cluster = Object.assign({}, ...replies.map((reply) => reply.cluster));
   return { ...replies.at(-1)!.scene, cluster };
 }
@@ -80,4 +82,24 @@ test('it counts as stopped once its watch has ended', () => {
   lab.pass(12_000);
   expect(scene().cluster!.programs).toMatchObject([{ status: 'stopped', watches: [] }]);
   expect(lab.trace(runPod('b')).at(-1)).toMatch(/^✕ Your outside.ts is stopped/);
+});
+
+test('an operator in the lab takes over from a custom resource that nothing acted on', async () => {
+  const own = new TracedLab();
+  await own.open({ lesson: 'write-operator' });
+  own.run('kubectl apply -f website-crd.yaml');
+  expect(own.trace('kubectl apply -f website.yaml').at(-1)).toBe(
+    '✕ No controller responds, so nothing acts on the Website.',
+  );
+  const sentences = own.run('node solutions/operator.ts &', 15);
+  expect(sentences).toContain('Your operator.ts sees the change and creates a Deployment.');
+  expect(sentences).toContain('The ReplicaSet controller sees the change and creates 2 pods.');
+  expect(sentences).toContain('Your operator.ts updates the status of a Website.');
+  const [running] = scene(own).cluster!.programs!;
+  expect(running).toMatchObject({ isExternal: false, watches: ['websites', 'deployments'] });
+  const before = scene(own);
+  own.run('pkill node', 1);
+  expect(narrate(before, scene(own), new CrashLoops()).map(({ text }) => text)).toContain(
+    'Your operator.ts is stopped.',
+  );
 });
