@@ -7,6 +7,7 @@ import { handleFileRequest } from '../../labs/host/server/file-access.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { FileMirror } from '../../labs/host/webcontainer/file-mirror.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
+import { HOME } from '../../src/lab/files/paths.ts';
 import { makeTestFolder } from './test-folder.ts';
 
 let session: Session;
@@ -19,9 +20,9 @@ async function startLab(): Promise<void> {
 }
 
 const labFiles = () => session.cluster.machine('workstation').files;
-const inLab = (name: string) => labFiles().read(`/root/${name}`);
+const inLab = (name: string) => labFiles().read(`${HOME}/${name}`);
 const saveInLab = (name: string, text: string): void =>
-  session.input({ type: 'write-file', machine: 'workstation', path: `/root/${name}`, text });
+  session.input({ type: 'write-file', machine: 'workstation', path: `${HOME}/${name}`, text });
 const edit = (name: string, text: string): void => writeFileSync(join(folder, name), text);
 const onDisk = (name: string) =>
   existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : undefined;

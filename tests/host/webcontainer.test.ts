@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { lessons } from '../../labs/lessons/index.ts';
+import { HOME } from '../../src/lab/files/paths.ts';
 import { ContainerProgram } from './container-program.ts';
 
 async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {
@@ -42,7 +43,7 @@ describe("the WebContainer host's program", () => {
     there.send({ type: 'open', lesson: 'quorum', speed: 0 });
     there.send({ type: 'ask-record' });
     await there.wait(({ type }) => type === 'record');
-    const save = { machine: 'workstation', path: '/root/a.ts', text: '// saved' };
+    const save = { machine: 'workstation', path: `${HOME}/a.ts`, text: '// saved' };
     there.send({ type: 'save-file', id: 0, ...save });
     const file = join(there.folder, 'a.ts');
     await expect.poll(() => readFileSync(file, 'utf8')).toBe('// saved');
