@@ -67,6 +67,8 @@ it('keeps spec and status apart, and counts only spec changes as generations', (
   sh('kubectl scale ct one --replicas=4');
   expect(state()).toBe('4/{"replicas":2}/3');
   expect(sh('kubectl scale ct one --replicas=11')).toContain('less than or equal to 10');
+  const negative = `--subresource=status --type=merge -p '{"status":{"replicas":-1}}'`;
+  expect(sh(`kubectl patch ct one ${negative}`)).toContain('should be a non-negative integer');
 });
 
 it('takes every patch but a strategic one', () => {
@@ -151,6 +153,7 @@ it('deletes the objects of a deleted definition, and waits for their finalizers'
   expect(sh('kubectl get ct')).toContain('Unable to list "example.com/v1, Resource=crontabs"');
   expect(sh('kubectl get configmap child')).toContain('NotFound');
   send('apply', crd);
+  wait(1);
   expect(sh('kubectl get ct')).toBe('No resources found in default namespace.');
 });
 

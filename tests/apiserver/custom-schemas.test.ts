@@ -14,12 +14,20 @@ function review(json: object): string {
   return [...decoded.unknown, ...errors, ...definitionRules.schema!.warningsOf!(crd)].join('\n');
 }
 
-function withField(field: object): object {
-  const openAPIV3Schema = { type: 'object', properties: { a: field } };
+function withField(field: object, name = 'a'): object {
+  const openAPIV3Schema = { type: 'object', properties: { [name]: field } };
   return definition('CronTab', [{ ...cronTabVersion, schema: { openAPIV3Schema } }]);
 }
 
+const labelled = { type: 'object', properties: { labels: { type: 'object' } } };
+const list = { type: 'array', items: labelled, 'x-kubernetes-list-map-keys': ['labels'] };
+
 it('accepts a valid definition', () => expect(review(definition('CronTab'))).toBe(''));
+
+it('accepts the int-or-string pair that generated definitions use', () => {
+  const anyOf = [{ type: 'integer' }, { type: 'string' }];
+  expect(review(withField({ anyOf, 'x-kubernetes-int-or-string': true }))).toBe('');
+});
 
 it.each<[object, string]>([
   [{}, 'spec.group: Required value'],
@@ -29,6 +37,15 @@ it.each<[object, string]>([
   [definition('A', []), 'exactly one version marked as storage version'],
   [definition('A', [{ name: 'v1', served: true, storage: true }]), 'schemas are required'],
   [withField({}), 'spec.validation.openAPIV3Schema.properties[a].type: Required value'],
+  [withField({ type: 'string', oneOf: [{ type: 'string' }] }), 'must be empty to be structural'],
+  [withField(labelled, 'metadata'), 'must not specify anything other than name and generateName'],
+  [withField({ ...list, 'x-kubernetes-list-type': 'Map' }), 'Unsupported value: "Map"'],
+  [withField({ ...list, 'x-kubernetes-list-type': 'map' }), 'a default or be a required property'],
+  [withField({ 'x-kubernetes-preserve-unknown-fields': false }), 'must be true or undefined'],
+  [
+    definition('A', [{ ...cronTabVersion, selectableFields: [{ jsonPath: '.spec.typo' }] }]),
+    'does not refer to a valid field',
+  ],
   [withField({ type: 'int' }), 'Unsupported value: "int"'],
   [withField({ type: 'array' }), 'properties[a].items: Required value: must be specified'],
   [withField({ type: 'string', minLenght: 1 }), 'openAPIV3Schema.properties.a.minLenght'],

@@ -62,6 +62,20 @@ test('the Kubernetes Basics tutorial updates to v2, and fails to pull v10', () =
   expect(type(`sleep 20; kubectl get pods -l app=${app}`)).toMatch(/ErrImagePull|ImagePullBackOff/);
 });
 
+test("the StatefulSet tutorial's nginx answers 403 until its volume has an index page", () => {
+  const volumeMounts = [{ name: 'www', mountPath: '/usr/share/nginx/html' }];
+  const volumes = [{ name: 'www', emptyDir: {} }];
+  run('slim', { image: 'registry.k8s.io/nginx-slim:0.21', volumeMounts }, { volumes });
+  const get = (path: string) => type(`kubectl exec slim -- curl -s localhost${path}`);
+  type('sleep 10');
+  expect(get('/')).toContain('403 Forbidden');
+  expect(get('/index.html')).toContain('404 Not Found');
+  expect(get('/missing/')).toContain('404 Not Found');
+  expect(type('kubectl logs slim')).toContain('index of "/usr/share/nginx/html/" is forbidden');
+  type(`kubectl exec slim -- sh -c 'hostname > /usr/share/nginx/html/index.html'`);
+  expect(get('/')).toMatch(/^slim$/m);
+});
+
 test('the Debug Services tutorial reaches its Service from busybox', () => {
   type('kubectl create deployment hostnames --image=registry.k8s.io/serve_hostname');
   type('kubectl expose deployment hostnames --port=80 --target-port=9376; sleep 10');

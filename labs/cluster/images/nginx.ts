@@ -187,8 +187,11 @@ function* answer(process: Process, stream: HttpStream): Task<void> {
   respond(stream, status, { ...shared, ...length }, method === 'HEAD' ? '' : body);
   const client = stream.link.connection.remote.address;
   const request = `"${method} ${path} HTTP/1.1"`;
-  if (status === 404) {
-    const file = `open() "${fileOf(ROOT, path)}" failed (2: No such file or directory)`;
+  if (status === 403 || status === 404) {
+    const file =
+      status === 403
+        ? `directory index of "${folderOf(path)}" is forbidden`
+        : `open() "${fileOf(ROOT, path)}" failed (2: No such file or directory)`;
     const who = `client: ${client}, server: localhost, request: ${request}`;
     yield* note(process, 'error', `${file}, ${who}, host: "${headers['host'] ?? ''}"`);
   }
@@ -206,9 +209,21 @@ function pageFor(
   const html = { 'Content-Type': 'text/html' };
   if (method !== 'GET' && method !== 'HEAD') return [405, fault(process, '405 Not Allowed'), html];
   const page = findPage(process, ROOT, path);
-  if (page === undefined) return [404, fault(process, '404 Not Found'), html];
+  if (page === undefined) {
+    const folder = folderOf(path);
+    return folder !== undefined && surroundingsOf(process).files.isDirectory(folder.slice(0, -1))
+      ? [403, fault(process, '403 Forbidden'), html]
+      : [404, fault(process, '404 Not Found'), html];
+  }
   const { modifiedAtUs, text, type } = page;
   return [200, text, { 'Content-Type': type, 'Last-Modified': httpDate(modifiedAtUs) }];
+}
+
+/** The folder that a path ending in a slash asks for. */
+function folderOf(path: string): string | undefined {
+  return /^[^?#]*\/([?#]|$)/.test(path)
+    ? fileOf(ROOT, path).replace(/index\.html$/, '')
+    : undefined;
 }
 
 function fault(process: Process, title: string): string {

@@ -225,18 +225,21 @@ function checkMounts(
 
 const STANDARD = /^(cpu|memory|ephemeral-storage|hugepages-.+)$/;
 
+export function checkResourceName(name: string, at: string): FieldError[] {
+  if (name.includes('/') || STANDARD.test(name)) return [];
+  return [
+    invalidValue(at, name, 'must be a standard resource type or fully qualified'),
+    invalidValue(at, name, 'must be a standard resource for containers'),
+  ];
+}
+
 function checkResources({ resources = {} }: Container, at: string): FieldError[] {
   const { requests = {}, limits = {} } = resources;
   const errors: FieldError[] = [];
   for (const [field, amounts] of Object.entries({ limits, requests })) {
     for (const [name, amount] of Object.entries(amounts)) {
       const path = `${at}.${field}[${name}]`;
-      if (!name.includes('/') && !STANDARD.test(name)) {
-        errors.push(
-          invalidValue(path, name, 'must be a standard resource type or fully qualified'),
-          invalidValue(path, name, 'must be a standard resource for containers'),
-        );
-      }
+      errors.push(...checkResourceName(name, path));
       if ((parseQuantity(amount) ?? 0n) < 0n) {
         errors.push(invalidValue(path, amount, 'must be greater than or equal to 0'));
       }

@@ -15,7 +15,12 @@ export interface Scale extends KubeObject {
 export const scaleKind: Kind<Scale> = defineKind<Scale>({
   group: 'autoscaling',
   kind: 'Scale',
-  columns: [nameColumn, ageColumn],
+  columns: [
+    nameColumn,
+    { name: 'Desired', type: 'integer', description: '', cell: ({ spec }) => spec.replicas ?? 0 },
+    { name: 'Available', type: 'integer', description: '', cell: ({ status }) => status.replicas },
+    ageColumn,
+  ],
   checkName: isDnsSubdomain,
   validate: ({ spec }) => checkNotNegative(spec.replicas, 'spec.replicas'),
 });

@@ -126,12 +126,25 @@ export const serviceKind: Kind<Service> = defineKind<Service>({
         errors.push(unsupported(`${path}.protocol`, port.protocol ?? '', protocols));
       }
     }
+    errors.push(...checkFamilies(spec));
     if (old && old.spec.clusterIP && spec.clusterIP !== old.spec.clusterIP) {
       errors.push(invalidValue('spec.clusterIPs[0]', [spec.clusterIP], 'may not change once set'));
     }
     return errors;
   },
 });
+
+/** The cluster has only IPv4. A headless Service without a selector may have any family. */
+function checkFamilies(spec: ServiceSpec): FieldError[] {
+  if (spec.type === 'ExternalName' || (spec.clusterIP === 'None' && !spec.selector)) return [];
+  if (spec.ipFamilyPolicy === 'RequireDualStack') {
+    const why = 'this cluster is not configured for dual-stack services';
+    return [invalidValue('spec.ipFamilyPolicy', spec.ipFamilyPolicy, why)];
+  }
+  const at = spec.ipFamilies?.indexOf('IPv6') ?? -1;
+  if (at < 0) return [];
+  return [invalidValue(`spec.ipFamilies[${at}]`, 'IPv6', 'not configured on this cluster')];
+}
 
 /** Source: printers/internalversion/printers.go `getServiceExternalIP` */
 function externalAddress({ spec, status }: Service): string {

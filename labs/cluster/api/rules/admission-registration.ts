@@ -1,4 +1,4 @@
-import { invalidValue, required, type FieldError } from '../field-error.ts';
+import { duplicate, invalidValue, required, type FieldError } from '../field-error.ts';
 import type { KindRules } from '../kind.ts';
 import { formatSelector, type MetaSelector } from '../meta-selector.ts';
 import type { KubeObject } from '../object.ts';
@@ -14,6 +14,16 @@ import {
 } from './paths.ts';
 
 const failurePolicies = ['Fail', 'Ignore'];
+
+const TIMEOUT_SECONDS_MAX = 30;
+
+function matchWords(at: string, rules: string): Record<string, readonly string[]> {
+  return {
+    [`${at}.${rules}[].operations[]`]: ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'],
+    [`${at}.${rules}[].scope`]: ['*', 'Cluster', 'Namespaced'],
+    [`${at}.matchPolicy?`]: ['Equivalent', 'Exact'],
+  };
+}
 
 function matchDefaults(at: string): Record<string, unknown> {
   return {
@@ -38,6 +48,8 @@ export function webhookRules(defaults: PathRules['defaults'] = {}): KindRules {
     },
     required: ['webhooks[].name', ...ofRules.map((field) => `webhooks[].rules[].${field}`)],
     words: {
+      ...matchWords('webhooks[]', 'rules'),
+      'webhooks[].reinvocationPolicy?': ['IfNeeded', 'Never'],
       'webhooks[].failurePolicy': failurePolicies,
       'webhooks[].sideEffects?': ['None', 'NoneOnDryRun'],
     },
@@ -52,6 +64,18 @@ function checkWebhook(object: KubeObject, at: string): FieldError[] {
   if (name && name.split('.').length < 3) {
     const why = 'should be a domain with at least three segments separated by dots';
     errors.push(invalidValue(`${at}.name`, name, why));
+  }
+  const first = expand(object, 'webhooks[]').find((one) => read(object, `${one}.name`) === name);
+  if (name && first !== at) errors.push(duplicate(`${at}.name`, name));
+  const seconds = read<number>(object, `${at}.timeoutSeconds`)!;
+  if (seconds < 1 || seconds > TIMEOUT_SECONDS_MAX) {
+    const why = `the timeout value must be between 1 and ${TIMEOUT_SECONDS_MAX} seconds`;
+    errors.push(invalidValue(`${at}.timeoutSeconds`, seconds, why));
+  }
+  const url = read(object, `${at}.clientConfig.url`);
+  if (url !== undefined && !/^https:/i.test(url)) {
+    const why = "'https' is the only allowed URL scheme; desired format: https://host[/path]";
+    errors.push(invalidValue(`${at}.clientConfig.url`, /^[a-z]+(?=:)/.exec(url)?.[0] ?? '', why));
   }
   if (!has('sideEffects'))
     errors.push(required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun'));
@@ -69,12 +93,16 @@ const paramKindColumn = column('ParamKind', (policy) => {
   return found ? `${found['apiVersion']}/${found['kind']}` : '<unset>';
 });
 const policyDefaults = { 'spec.failurePolicy': 'Fail', ...matchDefaults('spec.matchConstraints') };
+const policyWords = {
+  'spec.failurePolicy': failurePolicies,
+  ...matchWords('spec.matchConstraints', 'resourceRules'),
+};
 
 export const validatingPolicyRules = defineRules({
   columns: [countColumn('Validations', 'spec.validations'), paramKindColumn],
   defaults: policyDefaults,
   required: ['spec.matchConstraints', 'spec.validations[].expression'],
-  words: { 'spec.failurePolicy': failurePolicies },
+  words: policyWords,
   validate: (policy) => {
     const fields = ['spec.validations', 'spec.auditAnnotations'];
     if (fields.some((field) => countAt(policy, field) > 0)) return [];
@@ -88,7 +116,7 @@ export const mutatingPolicyRules = defineRules({
   defaults: policyDefaults,
   required: ['spec.matchConstraints', 'spec.mutations'],
   words: {
-    'spec.failurePolicy': failurePolicies,
+    ...policyWords,
     'spec.reinvocationPolicy': ['IfNeeded', 'Never'],
     'spec.mutations[].patchType': ['ApplyConfiguration', 'JSONPatch'],
   },
@@ -99,7 +127,18 @@ export function bindingRules(...needed: readonly string[]): KindRules {
     columns: [fieldColumn('PolicyName', 'spec.policyName'), column('ParamRef', formatParamRef)],
     defaults: matchDefaults('spec.matchResources'),
     required: ['spec.policyName', 'spec.paramRef?.parameterNotFoundAction', ...needed],
-    words: { 'spec.validationActions[]': ['Audit', 'Deny', 'Warn'] },
+    words: {
+      'spec.validationActions[]': ['Audit', 'Deny', 'Warn'],
+      ...matchWords('spec.matchResources', 'resourceRules'),
+    },
+    validate: (binding) => {
+      const actions = read<string[]>(binding, 'spec.validationActions') ?? [];
+      if (!actions.includes('Deny') || !actions.includes('Warn')) return [];
+      const why =
+        'must not contain both Deny and Warn (repeating the same validation failure ' +
+        'information in the API response and headers serves no purpose)';
+      return [invalidValue('spec.validationActions', actions, why)];
+    },
   });
 }
 

@@ -7,6 +7,7 @@ import {
 } from '../field-error.ts';
 import type { KindRules } from '../kind.ts';
 import { createdAtColumn, nameColumn } from '../kinds/column-table.ts';
+import { checkResourceName } from '../kinds/container-validation.ts';
 import type { LimitRange, LimitRangeItem } from '../kinds/index.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
 import { canonicalAmounts, valueOf } from '../quota/index.ts';
@@ -42,6 +43,7 @@ export const limitRangeRules: KindRules<LimitRange> = {
       return [
         ...(isRepeated ? [duplicate(`${at}.type`, item.type)] : []),
         ...checkType(item, at),
+        ...checkNames(item, at),
         ...checkValues(item, at),
       ];
     }),
@@ -75,6 +77,15 @@ function checkType(item: LimitRangeItem, at: string): FieldError[] {
   }
   if (type === 'Container' || type.includes('/')) return [];
   return [invalidValue(`${at}.type`, type, 'must be a standard limit type or fully qualified')];
+}
+
+function checkNames(item: LimitRangeItem, at: string): FieldError[] {
+  if (item.type !== 'Container' && item.type !== 'Pod') return [];
+  return fields.flatMap((field) =>
+    Object.keys(item[field] ?? {}).flatMap((name) =>
+      checkResourceName(name, `${at}.${field}[${name}]`),
+    ),
+  );
 }
 
 function checkValues(item: LimitRangeItem, at: string): FieldError[] {

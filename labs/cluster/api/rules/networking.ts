@@ -1,11 +1,13 @@
 import { forbiddenField, invalidValue, required, type FieldError } from '../field-error.ts';
 import { checkPort } from '../kinds/field-checks.ts';
 import { checkSelector, formatSelector, type MetaSelector } from '../meta-selector.ts';
-import { isDnsSubdomain } from '../name-rule.ts';
+import { isDnsLabel, isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { column, countAt, defineRules, expand, fieldColumn, read } from './paths.ts';
 
 const HOSTS_SHOWN_MAX = 3;
+const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
+const NOT_A_RANGE = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 const PATHS = 'spec.rules[].http.paths[]';
 
 export const ingressRules = defineRules({
@@ -31,7 +33,7 @@ function formatHosts(ingress: KubeObject): string {
   return hosts.length > HOSTS_SHOWN_MAX ? `${shown} + ${more} more...` : shown;
 }
 
-function checkIngress(ingress: KubeObject): FieldError[] {
+function checkIngress(ingress: KubeObject, old?: KubeObject): FieldError[] {
   if (countAt(ingress, 'spec.rules') === 0 && !read(ingress, 'spec.defaultBackend')) {
     const why = 'either `defaultBackend` or `rules` must be specified';
     return [invalidValue('spec', read(ingress, 'spec.rules') ?? null, why)];
@@ -40,21 +42,51 @@ function checkIngress(ingress: KubeObject): FieldError[] {
     expand(ingress, one),
   );
   return [
-    ...expand(ingress, 'spec.rules[].host?').flatMap((at) => {
-      const host = read(ingress, at)!;
-      const faults = host === '' ? [] : isDnsSubdomain(host.replace(/^\*\./, ''));
-      return faults.map((why) => invalidValue(at, host, why));
-    }),
+    ...checkNames(ingress, 'spec.rules[].host', (host) =>
+      /^\d+(\.\d+){3}$/.test(host) ? ['must be a DNS name, not an IP address'] : isHost(host),
+    ),
     ...expand(ingress, PATHS).flatMap((at) => checkPath(ingress, at)),
     ...backends.flatMap((at) => checkBackend(ingress, at)),
+    ...backends.flatMap((at) => checkNames(ingress, `${at}.service.name`, isDnsLabel)),
+    ...checkNames(ingress, 'spec.tls[].hosts[]', isHost),
+    ...checkNames(ingress, 'spec.tls[].secretName', isDnsSubdomain),
+    ...checkNames(ingress, 'spec.ingressClassName', isDnsSubdomain),
+    ...(old ? [] : checkClass(ingress)),
   ];
+}
+
+function isHost(host: string): string[] {
+  return isDnsSubdomain(host.replace(/^\*\./, ''));
+}
+
+function checkNames(object: KubeObject, pattern: string, rule: typeof isHost): FieldError[] {
+  return expand(object, pattern).flatMap((at) => {
+    const name = read(object, at);
+    return name ? rule(name).map((why) => invalidValue(at, name, why)) : [];
+  });
+}
+
+function checkClass(ingress: KubeObject): FieldError[] {
+  const annotated = ingress.metadata.annotations?.[CLASS_ANNOTATION];
+  if (annotated === undefined) return [];
+  if (annotated === (read(ingress, 'spec.ingressClassName') ?? annotated)) return [];
+  const why = 'must match `ingressClassName` when both are specified';
+  return [invalidValue(`annotations.${CLASS_ANNOTATION}`, annotated, why)];
 }
 
 function checkPath(ingress: KubeObject, at: string): FieldError[] {
   const { path = '', pathType } = read<{ path?: string; pathType?: string }>(ingress, at)!;
   if (!pathType) return [required(`${at}.pathType`, 'pathType must be specified')];
-  if (path.startsWith('/') || (path === '' && pathType === 'ImplementationSpecific')) return [];
-  return [invalidValue(`${at}.path`, path, 'must be an absolute path')];
+  const isFree = pathType === 'ImplementationSpecific';
+  const faults =
+    path.startsWith('/') || (path === '' && isFree) ? [] : ['must be an absolute path'];
+  for (const part of isFree ? [] : ['//', '/./', '/../', '%2f', '%2F']) {
+    if (path.includes(part)) faults.push(`must not contain '${part}'`);
+  }
+  for (const end of isFree ? [] : ['/..', '/.']) {
+    if (path.endsWith(end)) faults.push(`cannot end with '${end}'`);
+  }
+  return faults.map((why) => invalidValue(`${at}.path`, path, why));
 }
 
 function checkBackend(ingress: KubeObject, at: string): FieldError[] {
@@ -106,27 +138,63 @@ const policyRules = defineRules({
     const all = (...patterns: string[]): string[] => patterns.flatMap((one) => expand(policy, one));
     return [
       ...checkSelector(read<MetaSelector>(policy, 'spec.podSelector'), 'spec.podSelector'),
-      ...all('spec.ingress[].ports[].port?', 'spec.egress[].ports[].port?').flatMap((at) =>
-        checkPort(read(policy, at), at),
+      ...all('spec.ingress[].ports[]', 'spec.egress[].ports[]').flatMap((at) =>
+        checkPorts(policy, at),
       ),
       ...all('spec.ingress[].from[]', 'spec.egress[].to[]').flatMap((at) => checkPeer(policy, at)),
     ];
   },
 });
 
+function checkPorts(policy: KubeObject, at: string): FieldError[] {
+  const { port, endPort } = read<{ port?: number | string; endPort?: number }>(policy, at) ?? {};
+  const errors = port === undefined ? [] : checkPort(port, `${at}.port`);
+  if (endPort === undefined) return errors;
+  const fails = (value: number, why: string) => [
+    ...errors,
+    invalidValue(`${at}.endPort`, value, why),
+  ];
+  if (port === undefined)
+    return fails(endPort, 'may not be specified when `port` is not specified');
+  if (typeof port === 'string')
+    return fails(endPort, 'may not be specified when `port` is non-numeric');
+  if (endPort < port) return fails(port, 'must be greater than or equal to `port`');
+  return [...errors, ...checkPort(endPort, `${at}.endPort`)];
+}
+
 function checkPeer(policy: KubeObject, at: string): FieldError[] {
   const fields = Object.keys(read<object>(policy, at) ?? {});
   if (fields.length === 0) return [required(at, 'must specify a peer')];
-  if (!fields.includes('ipBlock')) return [];
+  if (!fields.includes('ipBlock')) {
+    return fields.flatMap((field) =>
+      checkSelector(read<MetaSelector>(policy, `${at}.${field}`), `${at}.${field}`),
+    );
+  }
   if (fields.length > 1)
     return [forbiddenField(at, 'may not specify both ipBlock and another peer')];
   const path = `${at}.ipBlock.cidr`;
   const cidr = read(policy, path);
   if (!cidr) return [required(path)];
-  const why = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
-  return /^(\d+(\.\d+){3}|[\da-f]*:[\da-f:]*)\/\d+$/i.test(cidr)
-    ? []
-    : [invalidValue(path, cidr, why)];
+  // IPv6 ranges get only a rough check.
+  if (/^[\da-f]*:[\da-f:.]*\/\d+$/i.test(cidr)) return [];
+  const outer = prefixOf(cidr);
+  if (outer === undefined) return [invalidValue(path, cidr, NOT_A_RANGE)];
+  return expand(policy, `${at}.ipBlock.except[]`).flatMap((one) => {
+    const text = read(policy, one) ?? '';
+    const inner = prefixOf(text);
+    if (inner === undefined) return [invalidValue(one, text, NOT_A_RANGE)];
+    if (inner !== outer && inner.startsWith(outer)) return [];
+    return [invalidValue(one, text, 'must be a strict subset of `cidr`')];
+  });
+}
+
+/** The fixed bits of an IPv4 range, in binary: `00001010` for `10.0.0.0/8`. */
+function prefixOf(cidr: string): string | undefined {
+  if (!/^\d+(\.\d+){3}\/\d+$/.test(cidr)) return undefined;
+  const bytes = cidr.split(/[./]/).map(Number);
+  const length = bytes.pop()!;
+  const bits = bytes.map((byte) => byte.toString(2).padStart(8, '0')).join('');
+  return bits.length === 32 && length <= 32 ? bits.slice(0, length) : undefined;
 }
 
 export const networkPolicyRules = {

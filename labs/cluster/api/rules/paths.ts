@@ -38,7 +38,7 @@ export interface PathRules {
   readonly required?: readonly string[];
   /** Fields that must be one of a few words. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
-  readonly validate?: (object: KubeObject) => FieldError[];
+  readonly validate?: (object: KubeObject, old?: KubeObject) => FieldError[];
 }
 
 export function defineRules(rules: PathRules, overrides: Partial<KindRules> = {}): KindRules {
@@ -52,7 +52,7 @@ export function defineRules(rules: PathRules, overrides: Partial<KindRules> = {}
         for (const path of expand(draft, pattern)) setDefault(draft, path, value);
       }
     },
-    validate: (object) => [
+    validate: (object, old) => [
       ...needed
         .flatMap((pattern) => expand(object, pattern))
         .filter(
@@ -63,7 +63,7 @@ export function defineRules(rules: PathRules, overrides: Partial<KindRules> = {}
       ...Object.entries(words).flatMap(([pattern, known]) =>
         expand(object, pattern).flatMap((path) => checkWord(read(object, path), known, path)),
       ),
-      ...(validate?.(object) ?? []),
+      ...(validate?.(object, old) ?? []),
     ],
     ...overrides,
   };

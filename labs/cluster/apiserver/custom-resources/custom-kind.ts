@@ -2,10 +2,12 @@ import {
   applyMergePatch,
   copyOf,
   customKindOf,
+  invalidValue,
   isSame,
   scaleOf,
   type CustomResourceDefinition,
   type CustomVersion,
+  type FieldError,
   type Json,
   type Kind,
   type KubeObject,
@@ -50,6 +52,7 @@ export function defineCustomKind(crd: CustomResourceDefinition, version: CustomV
     validate: (object, old) => [
       ...base.validate(object, old),
       ...validateWithinLimits(() => checkValue(schema, asJson(object), '', old && asJson(old))),
+      ...(scale ? checkReplicas(object, scale) : []),
     ],
     prepareForCreate(draft) {
       if (status) delete draft.status;
@@ -75,6 +78,14 @@ function replaceFields(draft: KubeObject, fields: Partial<KubeObject>): void {
 
 function asJson(object: KubeObject): Json {
   return object as unknown as Json;
+}
+
+function checkReplicas(object: KubeObject, paths: ScalePaths): FieldError[] {
+  return [paths.specReplicasPath, paths.statusReplicasPath].flatMap((path) => {
+    const count = valueAt(object, path);
+    if (typeof count !== 'number' || count >= 0) return [];
+    return [invalidValue(path, count, 'should be a non-negative integer')];
+  });
 }
 
 function scaleAt(paths: ScalePaths): NonNullable<Kind['scale']> {

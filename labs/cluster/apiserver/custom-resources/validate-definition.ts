@@ -9,8 +9,10 @@ import {
   type FieldError,
   type PrinterColumn,
   type ScalePaths,
+  type Schema,
 } from '../../api/index.ts';
 import { isDnsSubdomain } from '../../api/name-rule.ts';
+import { schemaOfField } from './prune.ts';
 import { checkSchema, schemasIn } from './validate-schema.ts';
 
 const SCOPES = ['Cluster', 'Namespaced'];
@@ -152,7 +154,16 @@ function checkVersion(version: CustomVersion, at: number, all: CustomVersion[]):
     ...(version.additionalPrinterColumns ?? []).flatMap((column, index) =>
       checkColumn(column, `${pathOf('additionalPrinterColumns')}[${index}]`),
     ),
+    ...(version.selectableFields ?? []).flatMap(({ jsonPath }, index) =>
+      checkSelectable(schema, jsonPath, `${pathOf('selectableFields')}[${index}].jsonPath`),
+    ),
   ];
+}
+
+function checkSelectable(root: Schema | undefined, jsonPath: string, path: string): FieldError[] {
+  const names = jsonPath.split('.').slice(1);
+  if (names.reduce((schema, name) => schema && schemaOfField(schema, name), root)) return [];
+  return [invalidValue(path, jsonPath, 'is an invalid path: does not refer to a valid field')];
 }
 
 function checkScale(scale: ScalePaths, path: string): FieldError[] {

@@ -1,6 +1,7 @@
 import {
   forbiddenField,
   invalidValue,
+  isSame,
   required,
   unsupported,
   type FieldError,
@@ -11,6 +12,8 @@ import { prune } from './prune.ts';
 import { checkValue } from './validate-value.ts';
 
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
+const LIST_TYPES = ['atomic', 'set', 'map'];
+const INT_OR_STRING = [{ type: 'integer' }, { type: 'string' }];
 
 /** Where a schema is: at the root, a field, an array's items, or inside `anyOf` and the like. */
 type Level = 'root' | 'field' | 'item' | 'junctor';
@@ -49,14 +52,28 @@ export function* schemasIn(
  * Checks that a schema is structural, and that its defaults satisfy it.
  *
  * Source:  apiextensions-apiserver pkg/apiserver/schema, pkg/apis/apiextensions/validation
- * Differs: the restrictions on `metadata` and on what a junctor may contain aren't checked
+ * Differs: a junctor may name a field that the schema outside it doesn't have
  */
 export function checkSchema(root: Schema, rootPath: string): FieldError[] {
   const all = [...schemasIn(root, rootPath)];
-  const errors = all.flatMap(([schema, path, level]) => [
-    ...checkKeywords(schema, path),
-    ...(level === 'junctor' ? [] : checkStructure(schema, path, level)),
-  ]);
+  // This pair is the one place where a junctor may name a type.
+  const exempt = new Set(
+    all.flatMap(([{ anyOf }]) => (isSame(anyOf, INT_OR_STRING) ? anyOf! : [])),
+  );
+  const errors = all.flatMap(([schema, path, level]) => {
+    if (exempt.has(schema)) return [];
+    return [
+      ...checkKeywords(schema, path),
+      ...(level === 'junctor' ? checkInJunctor(schema, path) : checkStructure(schema, path, level)),
+    ];
+  });
+  const metadata = Object.keys(root.properties?.['metadata']?.properties ?? {});
+  if (metadata.some((name) => name !== 'name' && name !== 'generateName')) {
+    const why =
+      'must not specify anything other than name and generateName, ' +
+      'but metadata is implicitly specified';
+    errors.push(forbiddenField(`${rootPath}.properties[metadata]`, why));
+  }
   return errors.length > 0 ? errors : all.flatMap(([schema, path]) => checkDefault(schema, path));
 }
 
@@ -74,12 +91,33 @@ function checkKeywords(schema: Schema, path: string): FieldError[] {
     const why = 'additionalProperties and properties are mutual exclusive';
     errors.push(forbiddenField(`${path}.additionalProperties`, why));
   }
+  const listType = schema['x-kubernetes-list-type'];
+  if (listType !== undefined && !LIST_TYPES.includes(listType)) {
+    errors.push(unsupported(`${path}.x-kubernetes-list-type`, listType, LIST_TYPES));
+  }
+  if (schema['x-kubernetes-preserve-unknown-fields'] === false) {
+    const at = `${path}.x-kubernetes-preserve-unknown-fields`;
+    errors.push(invalidValue(at, false, 'must be true or undefined'));
+  }
   const problem = pattern ? checkPattern(pattern) : undefined;
   if (problem !== undefined) {
     const why = `must be a valid regular expression, but isn't: ${problem}`;
     errors.push(invalidValue(`${path}.pattern`, pattern, why));
   }
   return errors;
+}
+
+function checkInJunctor(schema: Schema, path: string): FieldError[] {
+  const rules: [field: string, isSet: boolean, wanted: string][] = [
+    ['additionalProperties', schema.additionalProperties !== undefined, 'undefined'],
+    ['default', schema.default !== undefined, 'undefined'],
+    ['description', Boolean(schema.description), 'empty'],
+    ['nullable', Boolean(schema.nullable), 'false'],
+    ['type', Boolean(schema.type), 'empty'],
+  ];
+  return rules.flatMap(([field, isSet, wanted]) =>
+    isSet ? [forbiddenField(`${path}.${field}`, `must be ${wanted} to be structural`)] : [],
+  );
 }
 
 function checkStructure(schema: Schema, path: string, level: keyof typeof MUST_HAVE_TYPE) {
@@ -91,10 +129,22 @@ function checkStructure(schema: Schema, path: string, level: keyof typeof MUST_H
     return [invalidValue(`${path}.type`, type, 'must be object at the root')];
   }
   if (type === 'array' && !schema.items) return [required(`${path}.items`, 'must be specified')];
+  return schema['x-kubernetes-list-type'] === 'map' ? checkMapKeys(schema, path) : [];
+}
+
+function checkMapKeys(schema: Schema, path: string): FieldError[] {
   const keys = schema['x-kubernetes-list-map-keys'] ?? [];
-  if (schema['x-kubernetes-list-type'] !== 'map' || keys.length > 0) return [];
-  const why = 'must not be empty if x-kubernetes-list-type is map';
-  return [required(`${path}.x-kubernetes-list-map-keys`, why)];
+  if (keys.length === 0) {
+    const why = 'must not be empty if x-kubernetes-list-type is map';
+    return [required(`${path}.x-kubernetes-list-map-keys`, why)];
+  }
+  const { properties = {}, required: needed = [] } = schema.items ?? {};
+  const why =
+    'this property is in x-kubernetes-list-map-keys, ' +
+    'so it must have a default or be a required property';
+  return keys
+    .filter((key) => !needed.includes(key) && properties[key]?.default === undefined)
+    .map((key) => required(`${path}.items.properties[${key}].default`, why));
 }
 
 function checkDefault(schema: Schema, path: string): FieldError[] {

@@ -34,7 +34,10 @@ export function* prepareKind(
 function* markUsed(marks: Registry, kind: Kind, deadlineUs: number): Task<Status | undefined> {
   const name = qualifiedResourceOf(kind);
   const key = marks.key('', name);
-  if (marks.cache.get(key)) return undefined;
+  // The cache isn't proof: it keeps a mark that a restore has removed from etcd.
+  const revision = marks.cache.get(key) ? yield* marks.storage.revisionOf(key, deadlineUs) : 0;
+  if (typeof revision !== 'number') return revision;
+  if (revision > 0) return undefined;
   const mark = {
     apiVersion: groupVersionOf(usedKindKind),
     kind: usedKindKind.kind,

@@ -4,6 +4,7 @@ import {
   isStatus,
   tooLargeResourceVersion,
   tooManyRequests,
+  usedKindKind,
   type Kind,
   type KubeObject,
   type Status,
@@ -268,6 +269,8 @@ export class WatchCache {
   }
 
   #warn(err: string): void {
+    // A real API server's log would never name the lab's own kind.
+    if (this.kind === usedKindKind) return;
     const reflector = `storage/cacher.go:/${this.kind.storageName}`;
     const what = `watch of ${this.kind.kind} ended`;
     this.#log.warn('reflector.go:484', what, { reflector, err });

@@ -6,6 +6,7 @@
 import type { Image } from '../../machine/index.ts';
 import { makeBusybox } from '../busybox.ts';
 import { released, tagged } from '../catalogue.ts';
+import { makeNginx } from '../nginx.ts';
 import { makeRedis } from '../redis/index.ts';
 import { makeBootcamp } from './bootcamp.ts';
 import { httpEchoImage } from './http-echo.ts';
@@ -22,12 +23,16 @@ const redisTags = Object.fromEntries(
   }),
 );
 
+/** The StatefulSet tutorial's web server. Differs: the real tags hold older releases of nginx */
+const slimTags = ['0.7', '0.8', '0.21', '0.24'];
+
 const echoTags = ['0.2.1', '0.2.3', '1.0', '1.0.0', 'latest'];
 
 /** By the whole name, as containerd stores it. */
 export const extraImages: ReadonlyMap<string, Image> = new Map([
   ...released('docker.io/library/redis', redisTags, makeRedis),
   ...tagged('docker.io/hashicorp/http-echo', echoTags, httpEchoImage),
+  ...tagged('registry.k8s.io/nginx-slim', slimTags, makeNginx('1.27.5')),
   ['gcr.io/google-samples/kubernetes-bootcamp:v1', makeBootcamp(1)],
   ['docker.io/jocatalin/kubernetes-bootcamp:v1', makeBootcamp(1)],
   ['docker.io/jocatalin/kubernetes-bootcamp:v2', makeBootcamp(2)],

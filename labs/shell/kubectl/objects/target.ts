@@ -10,13 +10,16 @@ export interface Target {
   readonly name: string | undefined;
   /** '' for all namespaces, and for what is in none. */
   readonly namespace: string;
+  /** What to read instead of the object itself, such as `scale`. */
+  readonly subresource?: string;
   /** The object as a file has it, and the file. */
   readonly object?: KubeObject;
   readonly source?: string;
 }
 
-export function targetPath({ resource, name, namespace }: Target): string {
-  return resourcePath(resource, namespace, name);
+export function targetPath({ resource, name, namespace, subresource }: Target): string {
+  const path = resourcePath(resource, namespace, name);
+  return subresource && name !== undefined ? `${path}/${subresource}` : path;
 }
 
 const NEEDLESS_TYPE =

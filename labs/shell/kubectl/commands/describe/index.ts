@@ -49,6 +49,7 @@ import { describeCsr } from './csr.ts';
 import { describeEndpoints, describeEndpointSlice } from './endpoints.ts';
 import { describeIngress } from './ingress.ts';
 import { describeCronJob, describeJob } from './job.ts';
+import { describeNetworkPolicy } from './network-policy.ts';
 import { describeNode } from './node.ts';
 import { describeConfigMap, describeNamespace, describeOther } from './other.ts';
 import { describePodAutoscaler } from './pod-autoscaler.ts';
@@ -169,6 +170,8 @@ function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
       return describeLimitRange(object as LimitRange, wallUs);
     case 'networking.k8s.io/v1/Ingress':
       return yield* describeIngress(view, object);
+    case 'networking.k8s.io/v1/NetworkPolicy':
+      return describeNetworkPolicy(object, wallUs);
     case 'v1/ConfigMap':
       return yield* describeConfigMap(view, object as ConfigMap);
     case 'v1/Secret':

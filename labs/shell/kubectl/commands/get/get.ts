@@ -57,9 +57,14 @@ export function* get(session: Session): Task<number | Failure> {
   if (wrong) return wrong;
   const client = yield* session.client();
   if (client instanceof Failure) return client;
-  const targets =
+  const named =
     args.length > 0 ? yield* readTargets(session, args) : yield* readManifests(session, 'get');
-  if (targets instanceof Failure) return targets;
+  if (named instanceof Failure) return named;
+  const subresource = session.text('subresource');
+  if (subresource !== '' && named.some(({ name }) => name === undefined)) {
+    return new Failure('subresource cannot be used when bulk resources are specified');
+  }
+  const targets = named.map((target) => ({ ...target, subresource }));
   if (session.isOn('watch') || session.isOn('watch-only')) {
     return yield* getWatched(session, client, targets);
   }
