@@ -19,11 +19,13 @@ export function volumeTarget({ name }: VolumeState): Target {
 export function claimAppearance(claim: ClaimState): Appearance {
   const { name, pods, status } = claim;
   const users = pods.length > 0 ? ` of ${pods.join(', ')}` : '';
+  // The volume below it already says Bound, which leaves room to say what this box is.
+  const isBound = status === 'Bound';
   return {
     name: [`PVC ${name}`, name],
-    fullName: `PersistentVolumeClaim ${qualifiedName(claim)}${users}`,
+    fullName: `PersistentVolumeClaim ${qualifiedName(claim)}${users}${isBound ? ': Bound' : ''}`,
     target: claimTarget(claim),
-    details: [[status]],
+    details: isBound ? [] : [[status]],
     ...toneOf(status),
   };
 }
