@@ -36,14 +36,26 @@ export function findRejections(
     const key = constraintsOf(pod) + (nominations.nodeOf(pod) && pod.metadata.uid);
     const rejections = byConstraints.get(key) ?? runFilters(nodes, pod, nominated);
     byConstraints.set(key, rejections);
-    found.set(pod, rejections);
+    found.set(pod, withVolumeReason(rejections, pod, nodes));
   }
   return found;
 }
 
+/**
+ * The volume filters need the scheduler's informers, so their verdict is read from its message. It
+ * applies to the nodes that no other filter rejects.
+ */
+function withVolumeReason(others: Rejections, pod: Pod, nodes: readonly NodeInfo[]): Rejections {
+  const message = conditionOf(pod, 'PodScheduled')?.message ?? '';
+  const reasons = message.replace(/^.*?available: /, '').split(/, |\. /);
+  const reason = reasons.find((one) => /persistent ?volume/i.test(one))?.replace(/^\d+ /, '');
+  if (reason === undefined) return others;
+  return Object.fromEntries(nodes.map(({ name }) => [name, others[name] ?? reason]));
+}
+
 const constraints = new WeakMap<Pod, string>();
 
-/** Leaves out volumes: no filter reads them, and the token volume has a random name. */
+/** Leaves out volumes: no filter here reads them, and the token volume has a random name. */
 function constraintsOf(pod: Pod): string {
   const { metadata, spec } = pod;
   const key =

@@ -25,6 +25,10 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/pod affinity/, 'pod affinity'],
   [/topology spread/, 'topology spread'],
   [/free ports/, 'host port in use'],
+  [/PersistentVolume's node affinity/, 'volume elsewhere'],
+  [/available persistent volumes/, 'no volume'],
+  [/ReadWriteOncePod/, 'claim in use'],
+  [/persistentvolumeclaim/i, 'claim not bound'],
 ];
 
 /** Pods without a node, claims without a volume, why each node rejects a pod, and the scheduler. */
