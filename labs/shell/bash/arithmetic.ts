@@ -3,6 +3,7 @@ import { charge, pace, type Task } from '../../cluster/kernel/index.ts';
 import { assignElement, keyOf } from './arrays.ts';
 import { expandArithmeticWord, substitute } from './expand.ts';
 import type { Shell } from './shell.ts';
+import { readParameter } from './special.ts';
 import { unwind } from './unwind.ts';
 
 /** How deep a variable may name another one in arithmetic. */
@@ -66,7 +67,7 @@ function* valueOf(shell: Shell, text: string, depth: number): Task<bigint> {
     unwind('abort', 1);
   }
   if (/^[A-Za-z_]\w*$/.test(text)) {
-    const value = shell.variables.get(text) ?? '';
+    const value = readParameter(shell, text) ?? '';
     return yield* evaluateText(shell, value, depth + 1);
   }
   const element = ELEMENT.exec(text);

@@ -150,7 +150,7 @@ export function* addPart(
 function* addDoubleQuoted(shell: Shell, fields: Fields, parts: readonly WordPart[]): Task<void> {
   // `"$@"` without arguments gives no field at all; any other quotes give at least an empty one.
   const isAllArguments =
-    parts.length === 1 && /^\$(@|\{@\}|\{!?\w+\[@\][^}]*\})$/.test(parts[0]!.text);
+    parts.length === 1 && /^\$(@|\{@(?!:?[-+=?])[^}]*\}|\{!?\w+\[@\][^}]*\})$/.test(parts[0]!.text);
   if (!isAllArguments) fields.addQuoted('');
   for (const part of parts) yield* addPart(shell, fields, part, true);
 }

@@ -45,7 +45,13 @@ export function* addParameter(
     const value = index ? yield* readElement(shell, part) : readParameter(shell, name);
     return yield* addDefault(shell, fields, { name, value, operation, isQuoted });
   }
-  add(yield* transform(shell, name, yield* valueOf(shell, part, name), operation));
+  if (name === '@' || name === '*') {
+    // Offsets count from $0, which isn't part of the list otherwise.
+    const values =
+      operation.type === 'Slice' ? [shell.name, ...shell.positional] : shell.positional;
+    return addAll(shell, fields, yield* transformAll(shell, values, operation), name, isQuoted);
+  }
+  add(yield* transform(shell, yield* valueOf(shell, part, name), operation));
 }
 
 function* valueOf(shell: Shell, part: ParameterExpansionPart, name: string): Task<string> {
@@ -69,16 +75,24 @@ function* addElements(
   const values = keys.map((key) => variables.elements(name)!.get(key)!);
   charge(values.length * COST.scan);
   if (operation === undefined) return add(values);
-  if (operation.type === 'Slice') return add(yield* cut(shell, values, operation));
   if (operation.type === 'Default') {
     const value = values.length === 0 ? undefined : values.join(' ');
     const kind = operation.operator.slice(-1);
     if (value !== undefined && kind !== '+') return add(values);
     return yield* addDefault(shell, fields, { name, value, operation, isQuoted });
   }
+  add(yield* transformAll(shell, values, operation));
+}
+
+function* transformAll(
+  shell: Shell,
+  values: readonly string[],
+  operation: ParameterOperation,
+): Task<string[]> {
+  if (operation.type === 'Slice') return yield* cut(shell, values, operation);
   const changed: string[] = [];
-  for (const value of values) changed.push(yield* transform(shell, name, value, operation));
-  add(changed);
+  for (const value of values) changed.push(yield* transform(shell, value, operation));
+  return changed;
 }
 
 function isParameter(name: string): boolean {
@@ -138,12 +152,7 @@ function* addOperand(shell: Shell, fields: Fields, operand: Word, isQuoted: bool
   if (operand.parts === undefined) fields.addQuoted(operand.value);
 }
 
-function* transform(
-  shell: Shell,
-  name: string,
-  value: string,
-  operation: ParameterOperation,
-): Task<string> {
+function* transform(shell: Shell, value: string, operation: ParameterOperation): Task<string> {
   charge(1 + value.length * COST.copy);
   switch (operation.type) {
     case 'Remove': {
@@ -156,7 +165,7 @@ function* transform(
       return replaceMatch(value, pattern, replacement, operation.operator);
     }
     case 'Slice':
-      return yield* slice(shell, name, value, operation);
+      return (yield* cut(shell, [...value], operation)).join('');
     case 'CaseModification': {
       const change = operation.operator.startsWith('^')
         ? (text: string): string => text.toUpperCase()
@@ -174,17 +183,6 @@ function* transform(
     default:
       return value;
   }
-}
-
-function* slice(
-  shell: Shell,
-  name: string,
-  value: string,
-  operation: Extract<ParameterOperation, { type: 'Slice' }>,
-): Task<string> {
-  const isList = name === '@' || name === '*';
-  const items = isList ? [shell.name, ...shell.positional] : [...value];
-  return (yield* cut(shell, items, operation)).join(isList ? ' ' : '');
 }
 
 function* cut(
