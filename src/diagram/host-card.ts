@@ -7,6 +7,11 @@ import { textWidth } from './shapes/text.ts';
 const SECOND_LINE = 14;
 const TEXT_INSET = 10;
 
+/** With this many workers, full cards would push half of them out of view. */
+export function needsCompactCards(workers: number): boolean {
+  return workers >= 6;
+}
+
 /** A narrow card has its status on a second line. */
 export function captionHeight(cardWidth: number): number {
   return cardWidth < 215 ? CAPTION + SECOND_LINE : CAPTION;
@@ -38,7 +43,7 @@ export function drawHostCard(
   const x = name.x + textWidth(host.name, 'title') + 5;
   const width = Math.min(textWidth(zone, 'name') + 8, right(name) - x);
   const tag = drawBox('plain', rect(x, name.y + (caption.status ? 1 : 2), width, 15), {
-    name: [zone],
+    name: [zone, zone.replace(/^zone-/, '')],
     fullName: `Zone ${zone}`,
     details: [],
     tone: 'inactive',

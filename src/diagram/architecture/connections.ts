@@ -36,6 +36,7 @@ function drawClients(index: ClusterIndex, layout: ArchitectureLayout): Partial<S
           ['kubelet', kubelet],
         ] as const
       ).map(([name, area]) => {
+        if (!area) return {};
         const calls = index.connections({ host: host.name, name });
         const x = Math.min(centerX(area) - (name === 'kubelet' ? 10 : 0), right(balancer) - 8);
         const start: Point = [Math.max(x, area.x + 5), area.y];

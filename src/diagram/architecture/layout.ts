@@ -1,4 +1,5 @@
 import type { ClusterIndex } from '../cluster-index.ts';
+import { needsCompactCards } from '../host-card.ts';
 import {
   bottom,
   columnCount,
@@ -16,7 +17,7 @@ import { PROGRAM_LANE, PROGRAM_WIDTH, programsBeside, programsUnder } from './pr
 import type { PlacedProgram } from './programs.ts';
 import type { Spacing } from './spacing.ts';
 import { Tier } from './tier.ts';
-import { layOutWorker, ONE_ROW_WIDTH, type WorkerLayout } from './worker.ts';
+import { layOutCompactWorker, layOutWorker, ONE_ROW_WIDTH, type WorkerLayout } from './worker.ts';
 
 /** From top to bottom: external etcd, control-plane nodes, the load balancer, and its clients. */
 export interface ArchitectureLayout {
@@ -32,6 +33,7 @@ export interface ArchitectureLayout {
 }
 
 const WORKER_WIDTH_MIN = 136;
+const COMPACT_WIDTH_MIN = 104;
 const KUBECTL_WIDTH = 78;
 const KUBECTL_HEIGHT = 36;
 
@@ -61,10 +63,10 @@ export function layOutArchitecture(
   const { length: programCount } = index.programs;
   const [lane, clientWidth] = programCount > 0 ? [PROGRAM_LANE, PROGRAM_WIDTH] : [0, KUBECTL_WIDTH];
   const left = isBelow ? 0 : lane + clientWidth + GUTTER;
-  const workerWidth = columnWidth(
-    width - left,
-    columnCount(workerCount, width - left, WORKER_WIDTH_MIN),
-  );
+  const [minWidth, layOutCard] = needsCompactCards(workerCount)
+    ? [COMPACT_WIDTH_MIN, layOutCompactWorker]
+    : [WORKER_WIDTH_MIN, layOutWorker];
+  const workerWidth = columnWidth(width - left, columnCount(workerCount, width - left, minWidth));
   const barWidth = width - (narrow || workerWidth < ONE_ROW_WIDTH ? 18 : 92);
   const balancer = rect(
     0,
@@ -76,8 +78,8 @@ export function layOutArchitecture(
   const workers = new Tier(
     index.hosts('worker'),
     row(bottom(balancer) + gap + 1, left),
-    { gap, minWidth: WORKER_WIDTH_MIN },
-    (card) => layOutWorker(card, spacing, workerWidth < 200 && spacing.isRoomy ? 2 : 1),
+    { gap, minWidth },
+    (card) => layOutCard(card, spacing, workerWidth < 200 && spacing.isRoomy ? 2 : 1),
   );
   const kubectl = isBelow
     ? kubectlBelow(workers)

@@ -17,9 +17,10 @@ export const ONE_ROW_WIDTH = 242;
 
 export interface WorkerLayout {
   readonly height: number;
-  readonly proxy: Rect;
+  /** A compact card has neither kube-proxy nor the runtime. */
+  readonly proxy?: Rect;
   readonly kubelet: Rect;
-  readonly runtime: Rect;
+  readonly runtime?: Rect;
   readonly pods: Rect;
   readonly podRows: number;
 }
@@ -41,6 +42,13 @@ export function layOutWorker(card: Rect, spacing: Spacing, podRows: number): Wor
   return { height: total, proxy: proxy!, kubelet: kubelet!, runtime, pods, podRows };
 }
 
+export function layOutCompactWorker(card: Rect, spacing: Spacing, podRows: number): WorkerLayout {
+  const kubelet = rowOf(card, PADDING - 1, spacing.box);
+  const height = podRows * (spacing.pod + POD_GAP) - POD_GAP;
+  const pods = { ...kubelet, y: bottom(kubelet) + POD_GAP - 1, height };
+  return { height: bottom(pods) + captionHeight(card.width) - card.y, kubelet, pods, podRows };
+}
+
 export function drawWorker(
   index: ClusterIndex,
   host: SeenMachine,
@@ -48,19 +56,21 @@ export function drawWorker(
   { kubelet, podRows, pods, proxy, runtime }: WorkerLayout,
 ): Shapes {
   const { name } = host;
-  const look = hostAppearance(index, host, { drawn: COMPONENTS, note: 'worker node' });
-  const components = [proxy, kubelet, runtime].map((area, at) =>
-    drawBox('component', area, componentAppearance(index, index.component(name, COMPONENTS[at]!))),
-  );
+  const areas = [proxy, kubelet, runtime];
+  const shown = COMPONENTS.filter((_, at) => areas[at]);
+  const look = hostAppearance(index, host, { drawn: shown, note: 'worker node' });
+  const components = shown.map((one) => {
+    const area = areas[COMPONENTS.indexOf(one)]!;
+    return drawBox('component', area, componentAppearance(index, index.component(name, one)));
+  });
   const drawn = drawPods(index, index.podsOn(name), pods, { minWidth: 76, rows: podRows });
+  const frame = drawHostCard(host, card, captionOf(card, 'bottom'), look);
+  const boxes = [...frame, ...components, ...drawn.map(({ box }) => box)];
+  if (!runtime) return combine({ boxes });
   const [socket] = index.connections({ host: name, name: 'kubelet' }, { name: 'containerd' });
   const points =
     runtime.y === kubelet.y
       ? horizontal(kubelet, runtime)
       : vertical(kubelet, runtime, centerX(kubelet));
-  const frame = drawHostCard(host, card, captionOf(card, 'bottom'), look);
-  return combine(
-    { boxes: [...frame, ...components, ...drawn.map(({ box }) => box)] },
-    drawConnection(socket, points),
-  );
+  return combine({ boxes }, drawConnection(socket, points));
 }

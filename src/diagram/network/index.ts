@@ -1,7 +1,8 @@
 /* The Network view: how a Service becomes rules on each node, and where requests really go. */
 import type { ClusterState, PodState, Scene } from '../../../labs/host/protocol/protocol.ts';
+import type { SeenMachine } from '../../../labs/host/protocol/protocol.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
-import { captionHeight } from '../host-card.ts';
+import { captionHeight, needsCompactCards } from '../host-card.ts';
 import { bottom, centerX, columnCount, columnWidth, fillHeight, grid } from '../shapes/geometry.ts';
 import { GUTTER, isNarrow, PADDING, rect, right } from '../shapes/geometry.ts';
 import type { Rect, Size, Stretch } from '../shapes/geometry.ts';
@@ -10,7 +11,8 @@ import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
 import { isAmong, objectSubjects } from '../subjects.ts';
 import { apiObjectsHeight, drawApiObjects } from './api-objects.ts';
 import { drawNode, nodeHeight, nodeSpacing, type NetworkCard, type NodeSpacing } from './node.ts';
-import { drawControlPlane, drawOutside } from './other-hosts.ts';
+import type { Traffic } from './node.ts';
+import { drawControlPlane, drawOtherWorkers, drawOutside } from './other-hosts.ts';
 import { drawRequests } from './requests.ts';
 import { chooseServices, recentRequests } from './services.ts';
 
@@ -50,13 +52,19 @@ export function drawNetwork(
           addresses.has(pod.ip ?? '') ||
           isAmong(objectSubjects('Pod', pod), focus));
   const index = new ClusterIndex(scene, state, isShown);
-  const hosts = index.hosts('worker');
+  const all = index.hosts('worker');
+  const hosts = needsCompactCards(all.length) ? [chooseWorker(all, traffic, focus)] : all;
+  const others = all.filter((host) => !hosts.includes(host));
+  const count = hosts.length + Math.min(1, others.length);
   const layout = fillHeight(size.height, (stretch) =>
-    layOut(hosts.length, services.shown.length, size.width, stretch),
+    layOut(count, services.shown.length, size.width, stretch),
   );
   const workers = hosts.map((host, at) =>
     drawNode(index, host, layout.workers[at]!, layout.spacing, traffic),
   );
+  if (others.length > 0) {
+    workers.push(drawOtherWorkers(index, others, layout.workers.at(-1)!, layout.spacing, traffic));
+  }
   const cards = [
     ...workers,
     drawControlPlane(index, layout.controlPlane, layout.spacing, traffic),
@@ -70,6 +78,16 @@ export function drawNetwork(
     drawRequests(cards, traffic.requests, layout.trunkX),
   );
   return { width, height, ...shapes };
+}
+
+/** The one worker of a large cluster that is drawn in full. */
+function chooseWorker(
+  workers: readonly SeenMachine[],
+  { requests }: Traffic,
+  focus: readonly string[],
+): SeenMachine {
+  const wanted = [...focus, ...requests.map(({ host }) => host).toReversed()];
+  return wanted.flatMap((one) => workers.filter(({ name }) => name === one))[0] ?? workers[0]!;
 }
 
 function layOut(count: number, services: number, width: number, stretch: Stretch): Layout {
@@ -109,7 +127,9 @@ function drawWatch(
   layout: Layout,
   { card, hosts, proxy }: NetworkCard,
 ): Partial<Shapes> {
-  const [connection] = index.connections({ host: hosts[0]!, name: 'kube-proxy' });
+  const isWatching = hosts.some(
+    (host) => index.connections({ host, name: 'kube-proxy' })[0]?.status === 'ok',
+  );
   if (index.component(hosts[0]!, 'kube-proxy').status === 'absent') return {};
   const isFirstRow = card.y === layout.workers[0]!.y;
   const x = centerX(proxy!);
@@ -122,10 +142,5 @@ function drawWatch(
         { x },
         { y: proxy!.y },
       );
-  return drawLine(
-    `watch-${hosts[0]}`,
-    'call',
-    points,
-    connection?.status === 'ok' ? 'ok' : 'failing',
-  );
+  return drawLine(`watch-${hosts[0]}`, 'call', points, isWatching ? 'ok' : 'failing');
 }

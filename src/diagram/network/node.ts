@@ -27,7 +27,7 @@ import { serviceKey } from './services.ts';
 const CLIENT_WIDTH = 80;
 const TABLE_GAP = 4;
 /** To the right of the rules, where requests come out. */
-const EXIT_ROOM = 12;
+export const EXIT_ROOM = 12;
 
 export interface NodeSpacing {
   readonly proxy: number;

@@ -1,14 +1,24 @@
+import type { SeenMachine } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { captionOf } from '../host-card.ts';
 import { POD_GAP } from '../pod-grid.ts';
 import { drawBox, drawCard, isProblem, type Appearance } from '../shapes/boxes.ts';
-import { bottom, centerY, GUTTER, PADDING, rowOf, split, type Rect } from '../shapes/geometry.ts';
+import {
+  bottom,
+  centerY,
+  grid,
+  GUTTER,
+  PADDING,
+  rowOf,
+  split,
+  type Rect,
+} from '../shapes/geometry.ts';
 import { combine } from '../shapes/shapes.ts';
 import { drawBackends } from './backends.ts';
 import { clientAppearance } from './client.ts';
-import type { NetworkCard, NodeSpacing, Traffic } from './node.ts';
+import { EXIT_ROOM, type NetworkCard, type NodeSpacing, type Traffic } from './node.ts';
 import { ruleState } from './rules.ts';
 import { serviceKey } from './services.ts';
 
@@ -82,6 +92,45 @@ export function drawControlPlane(
     rules: new Map(traffic.services.map((service) => [serviceKey(service), proxy])),
     backends,
     laneY: isLow ? card.y - GUTTER / 2 : Math.max(bottom(proxy) + 6, row.y - spacing.lane / 2),
+  };
+}
+
+/** In a large cluster, all workers but one share a card of a worker's size. */
+export function drawOtherWorkers(
+  index: ClusterIndex,
+  machines: readonly SeenMachine[],
+  card: Rect,
+  spacing: NodeSpacing,
+  traffic: Traffic,
+): NetworkCard {
+  const hosts = machines.map(({ name }) => name);
+  const row = rowOf(card, PADDING, spacing.proxy);
+  const top = { ...row, width: row.width - EXIT_ROOM };
+  const look = proxyAppearance(index, hosts, traffic);
+  const proxy = drawBox('component', top, { ...look, isOneLine: true });
+  const area = { ...top, y: bottom(top) + spacing.gap, height: spacing.rules };
+  const height = Math.floor((area.height + 2) / Math.ceil(hosts.length / 3)) - 2;
+  const tags = grid({ ...area, height }, hosts.length, 3, [3, 2]).map((slot, at) => {
+    const host = hostAppearance(index, machines[at]!, { drawn: ['kube-proxy'] });
+    return drawBox('plain', slot, height < PROXY_HEIGHT ? { ...host, details: [] } : host);
+  });
+  const pods = { ...row, y: bottom(area) + spacing.lane, height: spacing.pod };
+  const backends = drawBackends(index, hosts, pods, traffic.requests);
+  const frame = drawCard(card, captionOf(card, 'bottom'), {
+    name: ['Other workers'],
+    details: [],
+    tone: 'normal',
+  });
+  return {
+    ...combine({ boxes: [frame, proxy, ...tags, ...backends.map(({ box }) => box)] }),
+    hosts,
+    card,
+    isWorker: true,
+    client: undefined,
+    proxy,
+    rules: new Map(traffic.services.map((service) => [serviceKey(service), proxy])),
+    backends,
+    laneY: pods.y - spacing.lane / 2,
   };
 }
 

@@ -3,7 +3,9 @@ import type { ClusterState, PodState, Scene } from '../../../labs/host/protocol/
 import { leaderAppearance, progressOf } from '../appearance/components.ts';
 import { isOwnedBy } from '../appearance/workloads.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
+import { needsCompactCards } from '../host-card.ts';
 import { POD_GAP, type DrawnPods } from '../pod-grid.ts';
+import { TWO_LINE_POD } from '../shapes/boxes.ts';
 import { bottom, CAPTION, centerX, centerY, columnCount, columnWidth } from '../shapes/geometry.ts';
 import { fillHeight, grid, GUTTER, isNarrow, PADDING, rect, right } from '../shapes/geometry.ts';
 import type { Point, Rect, Size, Stretch } from '../shapes/geometry.ts';
@@ -12,12 +14,13 @@ import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
 import { isAmong, objectSubjects } from '../subjects.ts';
 import { desiredStateHeight, drawDesiredState, type PodOwner } from './desired-state.ts';
 import { selectWorkloads, type Selection } from './desired-state.ts';
-import { drawNode, nodeBaseHeight } from './node.ts';
+import { drawNode, nodeBaseHeight, type NodeOptions } from './node.ts';
 import { drawRemoteStorage, placeOf, REMOTE_CARD_HEIGHT, STORAGE_ROW } from './storage.ts';
 import { drawUnscheduled, UNSCHEDULED_ROW_HEIGHT } from './unscheduled.ts';
 
 const ARROW_ROOM = 24;
 const BUS_ROOM = 18;
+const COMPACT_BUS_ROOM = 14;
 /** On a phone, a lane to the right of the Unscheduled card leads down to the nodes. */
 const LANE = 14;
 /** On a phone, the scheduler's arrow passes to the right of the card's name. */
@@ -32,11 +35,9 @@ interface Layout extends Size {
 }
 
 /** What the layout has to make room for. */
-interface Contents {
+interface Contents extends NodeOptions {
   readonly hosts: number;
   readonly selection: Selection;
-  /** The height of each node's row of claims and volumes, or 0. */
-  readonly storageRow: number;
   readonly hasRemoteStorage: boolean;
   readonly hasFewPods: boolean;
 }
@@ -71,6 +72,7 @@ export function drawWorkloads(
     hosts: hosts.length,
     selection,
     storageRow,
+    isCompact: needsCompactCards(workers.length),
     hasRemoteStorage: places.includes('remote'),
     hasFewPods: state.pods.filter(isShown).length <= 2 * hosts.length,
   };
@@ -83,7 +85,7 @@ export function drawWorkloads(
     },
     ...hosts.map((host, at) => ({
       card: layout.nodes[at]!,
-      ...drawNode(index, host, layout.nodes[at]!, storageRow, focus),
+      ...drawNode(index, host, layout.nodes[at]!, contents, focus),
     })),
   ];
   const ownership = cards.flatMap(({ card, pods }) =>
@@ -96,7 +98,7 @@ export function drawWorkloads(
 }
 
 function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
-  const { hasFewPods, hasRemoteStorage, hosts: count, selection, storageRow } = contents;
+  const { hasFewPods, hasRemoteStorage, hosts: count, isCompact, selection, storageRow } = contents;
   const box = stretch(34, 46);
   const desired = rect(0, 0, width, desiredStateHeight(width, box, selection));
   const top = bottom(desired) + BUS_ROOM;
@@ -106,27 +108,31 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   const columns = columnCount(count, width - left, 160);
   const cardWidth = columnWidth(width - left, columns);
   // Storage takes the place of a second row of pods, if they don't need it.
-  const podsMin = hasFewPods && (storageRow > 0 || hasRemoteStorage) ? 36 : 76;
-  const height = nodeBaseHeight(cardWidth) + storageRow + stretch(podsMin, 200 - storageRow);
+  const fullMin = hasFewPods && (storageRow > 0 || hasRemoteStorage) ? 36 : 76;
+  const pods = stretch(isCompact ? TWO_LINE_POD : fullMin, 200 - storageRow);
+  const height = nodeBaseHeight(cardWidth, isCompact) + storageRow + pods;
+  // One row of compact cards is too low for the scheduler and its reasons.
+  const rows = isCompact ? Math.min(2, Math.ceil(count / columns)) : 1;
+  const rowGap = isCompact ? COMPACT_BUS_ROOM : BUS_ROOM;
+  const queueHeight = Math.max(rows * (height + rowGap) - rowGap, UNSCHEDULED_ROW_HEIGHT);
   const unscheduled = narrow
     ? rect(0, top, width - LANE, UNSCHEDULED_ROW_HEIGHT + storageRow)
-    : rect(0, top, queueWidth, height);
+    : rect(0, top, queueWidth, queueHeight);
   const firstRow = rect(
     left,
     narrow ? bottom(unscheduled) + ARROW_ROOM : top,
     width - left,
     height,
   );
-  const nodes = grid(firstRow, count, columns, [GUTTER, BUS_ROOM]).map((card) => ({
+  const nodes = grid(firstRow, count, columns, [GUTTER, rowGap]).map((card) => ({
     ...card,
     width: cardWidth,
   }));
-  const remote = hasRemoteStorage
-    ? rect(0, bottom(nodes.at(-1)!) + 6, width, REMOTE_CARD_HEIGHT)
-    : undefined;
+  const end = Math.max(bottom(nodes.at(-1)!), bottom(unscheduled));
+  const remote = hasRemoteStorage ? rect(0, end + 6, width, REMOTE_CARD_HEIGHT) : undefined;
   return {
     width,
-    height: bottom(remote ?? nodes.at(-1)!),
+    height: remote ? bottom(remote) : end,
     box,
     desired,
     unscheduled,

@@ -30,10 +30,17 @@ export interface DrawnCard {
   readonly pods: readonly DrawnPods[];
 }
 
+export interface NodeOptions {
+  /** The height of the row of claims and volumes, or 0. */
+  readonly storageRow: number;
+  /** Leaves out the kubelet and the meters. */
+  readonly isCompact: boolean;
+}
+
 /** Everything in a node's card except its pods. */
-export function nodeBaseHeight(width: number): number {
+export function nodeBaseHeight(width: number, isCompact: boolean): number {
   const agents = width >= WIDE ? METERS : METERS + GAP + KUBELET;
-  return PADDING + NOTE + agents + captionHeight(width);
+  return PADDING + (isCompact ? LINE_HEIGHT : NOTE + agents) + captionHeight(width);
 }
 
 /** Pods on top of the node that runs them: its volumes, its kubelet, its capacity and its name. */
@@ -41,12 +48,12 @@ export function drawNode(
   index: ClusterIndex,
   host: SeenMachine,
   card: Rect,
-  storageRow: number,
+  { isCompact, storageRow }: NodeOptions,
   focus: readonly string[],
 ): DrawnCard {
   const { name } = host;
   const node = index.node(name);
-  const area = rowOf(card, PADDING, card.height - nodeBaseHeight(card.width));
+  const area = rowOf(card, PADDING, card.height - nodeBaseHeight(card.width, isCompact));
   const podArea = { ...area, height: area.height - storageRow };
   const rows = podArea.height < 76 ? 1 : Math.max(2, Math.floor(podArea.height / 48));
   // Replicas go first, where the lines from their owner reach them without passing other pods.
@@ -64,20 +71,13 @@ export function drawNode(
   const note = {
     ...area,
     x: area.x + 2,
-    y: bottom(area) + 1,
+    y: bottom(area) + (isCompact ? 0 : 1),
     width: area.width - 4,
-    height: NOTE - 2,
+    height: isCompact ? LINE_HEIGHT : NOTE - 2,
   };
   const base = { ...area, y: bottom(area) + NOTE, height: METERS };
-  const [kubelet, meters] =
-    card.width >= WIDE
-      ? split(base, [2, 3.3], GAP)
-      : [
-          { ...base, height: KUBELET },
-          { ...base, y: base.y + KUBELET + GAP },
-        ];
   const role = host.role === 'control-plane' ? 'control plane' : undefined;
-  const look = hostAppearance(index, host, { drawn: ['kubelet'], note: role });
+  const look = hostAppearance(index, host, { drawn: isCompact ? [] : ['kubelet'], note: role });
   return {
     pods,
     lines: storage.lines,
@@ -86,10 +86,23 @@ export function drawNode(
       ...pods.map(({ box }) => box),
       ...storage.boxes,
       ...(node ? drawNodeNote(index, node, note) : []),
-      drawBox('component', kubelet!, componentAppearance(index, index.component(name, 'kubelet'))),
-      ...(node ? drawMeters(node, meters!) : []),
+      ...(isCompact ? [] : drawAgents(index, name, base, card.width >= WIDE)),
     ],
   };
+}
+
+function drawAgents(index: ClusterIndex, name: string, area: Rect, isWide: boolean): Box[] {
+  const node = index.node(name);
+  const [kubelet, meters] = isWide
+    ? split(area, [2, 3.3], GAP)
+    : [
+        { ...area, height: KUBELET },
+        { ...area, y: area.y + KUBELET + GAP },
+      ];
+  return [
+    drawBox('component', kubelet!, componentAppearance(index, index.component(name, 'kubelet'))),
+    ...(node ? drawMeters(node, meters!) : []),
+  ];
 }
 
 /** The countdown to eviction, or else the taints. */
