@@ -89,6 +89,21 @@ it('applies the good files, and lists errors before warnings', async () => {
   });
 });
 
+it('applies the manifests next to a Helm chart, and lists a missing CRD once', async () => {
+  const result = await drop({
+    'repo/chart/Chart.yaml': 'name: c',
+    'repo/chart/values-prod.yaml': 'replicas: 3',
+    'repo/chart/templates/a.yaml': '{{ x }}',
+    'repo/chart/rendered.yaml': configMap('rendered'),
+    'repo/monitor.yaml': 'apiVersion: example.com/v1\nkind: Monitor\nmetadata:\n  name: m\n',
+  });
+  expect(result).toMatchObject({
+    summary: 'Applied 1 object, with errors.',
+    problems: [expect.stringContaining('helm template')],
+    messages: [expect.stringMatching(/no matches for kind "Monitor".*ensure CRDs/)],
+  });
+});
+
 it('refuses a Helm chart, and too many files', async () => {
   const chart = await drop({ 'c/Chart.yaml': 'name: c', 'c/templates/a.yaml': '{{ x }}' });
   expect(chart).toEqual({ problems: [expect.stringContaining('helm template')] });

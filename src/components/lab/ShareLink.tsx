@@ -49,7 +49,7 @@ export default function ShareLink({ session }: { session: LabSession }) {
     <>
       <button type="button" onClick={() => void share()}>
         Copy a link to this cluster
-        <small>Includes your commands and faults.</small>
+        <small>Includes your commands, files and faults.</small>
       </button>
       <label class="q-file">
         Open a file

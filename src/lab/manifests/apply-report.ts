@@ -10,7 +10,11 @@ const APPLIED = /^(\S+\/\S+) (created|configured|unchanged)$/;
 
 /** Picks the errors and warnings out of `kubectl apply`'s output, where they soon scroll away. */
 export function reportApply(output: string): ApplyReport {
-  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  const lines = output
+    // kubectl continues the error about an unknown kind on a second line.
+    .replaceAll('\nensure CRDs', ': ensure CRDs')
+    .split('\n')
+    .filter((line) => line.trim() !== '');
   const applied = new Set(lines.flatMap((line) => APPLIED.exec(line)?.[1] ?? []));
   const rest = [...new Set(lines.filter((line) => !APPLIED.test(line)))];
   const warnings = rest.filter((line) => line.startsWith('Warning:'));

@@ -13,7 +13,9 @@ const FOLDER = 'manifests';
 const MANIFEST = /\.(ya?ml|json)$/;
 /** Other objects can't be created until these exist. */
 const PREREQUISITE = /^(kind|\s*"kind"): *["']?(Namespace|CustomResourceDefinition)\b/m;
-const TOOL_FILE = /^(kustomization\.ya?ml|Chart\.yaml|package(-lock)?\.json|tsconfig\.json)$/;
+const CHART = /^((?:.*\/)?)Chart\.yaml$/;
+const CHART_SOURCE = /^(Chart\.\w+$|values[^/]*$|(templates|charts|ci)\/)/;
+const TOOL_FILE = /^(kustomization\.ya?ml|package(-lock)?\.json|tsconfig\.json)$/;
 
 export interface SavedManifests {
   /** Missing unless there is something to apply. */
@@ -57,17 +59,20 @@ function selectManifests(chosen: readonly ChosenFile[]) {
   const visible = chosen
     .filter(({ path }) => !path.split('/').slice(1).some(isIgnored))
     .toSorted((a, b) => (a.path < b.path ? -1 : 1));
-  const names = visible.map(({ path }) => fileName(path));
+  // A repository often has a chart's source next to plain or rendered manifests.
+  const charts = visible.flatMap(({ path }) => CHART.exec(path)?.[1] ?? []);
+  const plain = visible.filter(({ path }) => !charts.some((one) => isChartSource(one, path)));
+  const names = plain.map(({ path }) => fileName(path));
   const refuse = (problem: string) => ({ manifests: [], problems: [problem] });
-  if (names.includes('Chart.yaml')) {
-    return refuse('The lab has no Helm. Run `helm template` and add its output instead.');
-  }
   const isManifest = (name: string) => MANIFEST.test(name.toLowerCase()) && !TOOL_FILE.test(name);
-  const manifests = visible.filter(({ path }) => isManifest(fileName(path)));
+  const manifests = plain.filter(({ path }) => isManifest(fileName(path)));
   if (manifests.length > FILES_MAX) {
     return refuse(`That’s ${manifests.length} manifests. Add up to ${FILES_MAX} at a time.`);
   }
   const problems: string[] = [];
+  if (charts.length > 0) {
+    problems.push('Skipped a Helm chart: the lab has no Helm. Add the output of `helm template`.');
+  }
   if (names.some((name) => /^kustomization\.ya?ml$/.test(name))) {
     problems.push(
       'The lab has no Kustomize. To include patches, add the output of `kustomize build`.',
@@ -81,6 +86,10 @@ function selectManifests(chosen: readonly ChosenFile[]) {
   }
   if (manifests.length + problems.length === 0) return refuse('No manifests were found.');
   return { manifests, problems };
+}
+
+function isChartSource(chart: string, path: string): boolean {
+  return path.startsWith(chart) && CHART_SOURCE.test(path.slice(chart.length));
 }
 
 /** kubectl splits `-f` at commas, and a terminal would act on control characters. */
