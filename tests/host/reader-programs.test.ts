@@ -6,6 +6,7 @@ import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
 import { narrate } from '../../src/components/lab/narration/narrate.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { targetId } from '../../src/diagram/target.ts';
+import { geometryFlaws } from '../diagram/geometry-flaws.ts';
 import { SIZES } from '../diagram/sizes.ts';
 import { TracedLab } from './traced-lab.ts';
 
@@ -20,8 +21,8 @@ function scene(of = lab): Scene {
   return { ...replies.at(-1)!.scene, cluster };
 }
 
-function labels(view: 'architecture' | 'workloads'): string[] {
-  return drawView(view, scene(), SIZES['1366×768']).boxes.map(({ label }) => label);
+function labels(view: 'architecture' | 'workloads', of = lab): string[] {
+  return drawView(view, scene(of), SIZES['1366×768']).boxes.map(({ label }) => label);
 }
 
 /** A request from a program outside the lab, as a WebContainer forwards it. */
@@ -97,9 +98,19 @@ test('an operator in the lab takes over from a custom resource that nothing acte
   expect(sentences).toContain('Your operator.ts updates the status of a Website.');
   const [running] = scene(own).cluster!.programs!;
   expect(running).toMatchObject({ isExternal: false, watches: ['websites', 'deployments'] });
+  expect(labels('workloads', own)).toContainEqual(expect.stringContaining('program operator.ts'));
+  for (const size of Object.values(SIZES))
+    expect(geometryFlaws(drawView('workloads', scene(own), size))).toEqual([]);
   const before = scene(own);
   own.run('pkill node', 1);
   expect(narrate(before, scene(own), new CrashLoops()).map(({ text }) => text)).toContain(
     'Your operator.ts is stopped.',
   );
+
+  own.run('cp solutions/operator.ts mine.ts; node --watch mine.ts &', 3);
+  expect(scene(own).cluster!.programs).toMatchObject([{ name: 'mine.ts', status: 'running' }]);
+  own.run("echo 'oops(' >> mine.ts", 3);
+  expect(scene(own).cluster!.programs).toMatchObject([{ status: 'stopped' }]);
+  own.run('cp solutions/operator.ts mine.ts', 3);
+  expect(scene(own).cluster!.programs).toMatchObject([{ status: 'running' }]);
 });

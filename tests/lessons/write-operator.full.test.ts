@@ -34,6 +34,8 @@ test('the skeleton and a handmade Deployment don’t count', () => {
 
 test('a missing or mistyped owner reference is named', () => {
   expect(attempt(session, 'own', [])).toContain('no owner reference');
+  const quoted = runEdited('s/site.metadata.uid!/"site.metadata.uid"/');
+  expect(attempt(session, 'own', [quoted, STOP])).toContain('garbage collector deleted');
   const mistyped = runEdited('s/kind: .Website./kind: "website"/');
   expect(attempt(session, 'own', [mistyped])).toContain('must name');
   expect(attempt(session, 'own', solutionOf('own'))).toBeUndefined();

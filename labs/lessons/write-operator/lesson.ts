@@ -4,7 +4,7 @@
  * exercises/drill.sh injects the failures, and leaves its verdict in a ConfigMap.
  */
 import type { ConfigMap, Deployment } from '../../cluster/api/index.ts';
-import { stackedTopology, withFiles } from '../../topology/spec.ts';
+import { stackedTopology, withFiles, withPast } from '../../topology/spec.ts';
 import { readObject } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
@@ -25,7 +25,8 @@ import { checkYourTurn } from './your-turn.ts';
 export const lesson: Lesson = {
   words,
   seed: 'write-operator-1',
-  topology: withFiles(stackedTopology(1, 2), exerciseFiles),
+  // The usual `web` pods would look as if they belonged to a Website.
+  topology: withPast(withFiles(stackedTopology(1, 2), exerciseFiles), 'kubectl delete -f web.yaml'),
   checks: {
     define: checkDefine,
     create: checkCreate,
@@ -81,7 +82,8 @@ function checkStatus(view: LabView): string | undefined {
   if (typeof site === 'string') return site;
   const { metadata, spec, status } = site;
   if (status?.readyReplicas === undefined) {
-    return 'The Website has no `status.readyReplicas`. Write it with `kube.patchStatus`.';
+    const advice = 'Pass it to `kube.patchStatus`, and check its spelling.';
+    return `The Website has no \`status.readyReplicas\`. ${advice}`;
   }
   const recent = versionsOf(view, siteKey('hello'), HOT_WRITES);
   if (recent.length === HOT_WRITES && secondsSinceWrite(view, recent[0]!) < HOT_SECONDS) {

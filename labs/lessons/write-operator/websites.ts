@@ -58,9 +58,10 @@ export function secondsSinceWrite({ scene }: LabView, { metadata }: KubeObject):
   return wallSecondsOf(scene) - Math.max(0, ...times);
 }
 
-export function checkDeployment(view: LabView, { spec }: Website): string | undefined {
+export function checkDeployment(view: LabView, site: Website): string | undefined {
+  const { spec } = site;
   const deployment = readObject<Deployment>(view, deploymentKey('hello'));
-  if (!deployment) return 'There is no Deployment `hello`. Have the operator create it.';
+  if (!deployment) return explainMissingDeployment(view, site);
   if (!isFromProgram(deployment)) {
     return 'The Deployment was made with kubectl. Delete it, and let the operator create it.';
   }
@@ -74,6 +75,14 @@ export function checkDeployment(view: LabView, { spec }: Website): string | unde
   }
   const isReady = (deployment.status?.readyReplicas ?? 0) === replicas;
   return isReady ? undefined : 'The Deployment matches the Website. Wait for its pods.';
+}
+
+function explainMissingDeployment(view: LabView, site: Website): string {
+  const [last] = versionsOf(view, deploymentKey('hello'), 1);
+  const owners = last?.metadata.ownerReferences ?? [];
+  return owners.length > 0 && owners.every(({ uid }) => uid !== site.metadata.uid)
+    ? 'The garbage collector deleted the Deployment: its owner’s `uid` isn’t the Website’s.'
+    : 'There is no Deployment `hello`. Have the operator create it.';
 }
 
 export function checkOwner({ kind, metadata }: KubeObject, site: Website): string | undefined {

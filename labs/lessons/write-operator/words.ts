@@ -110,7 +110,7 @@ export const words: LessonWords = {
         'and see it come back.',
       done: 'the operator manages two kinds of objects with one reconcile function.',
       hints: [
-        '`kube.ts` exports `Service`, and `website.ts` has the pods’ labels and port.',
+        'The Service needs a `selector` for the pods’ labels, and a `targetPort` for their port.',
         'Treat it like the Deployment: an owner reference, create or patch, and a watch.',
         'Reuse `desired.metadata`, with the spec `{ selector: { app: name }, ports: [{ port: 80, ' +
           'targetPort: 5678 }] }`. The full program is `solutions/operator-service.ts`.',

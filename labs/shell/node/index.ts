@@ -11,6 +11,7 @@
  */
 import type { Program, Task } from '../../cluster/kernel/index.ts';
 import { resolvePath } from '../../cluster/machine/index.ts';
+import { awaitingSave } from './awaiting-save.ts';
 import { EventLoop, startThread } from './event-loop.ts';
 import { Modules } from './modules.ts';
 import type { MakeSandbox } from './sandbox.ts';
@@ -59,7 +60,9 @@ export function makeNode(makeSandbox: MakeSandbox): Program {
       let status = 0;
       const run = function* (): Task<void> {
         status = yield* new EventLoop(process, modules, env).run(makeSandbox, programArgv);
-        if (isWatching) yield* process.print(formatOutcome(file, status));
+        if (!isWatching) return;
+        awaitingSave.add(process);
+        yield* process.print(formatOutcome(file, status));
       };
       const program = startThread(process, run());
       if (!isWatching) {
@@ -68,6 +71,7 @@ export function makeNode(makeSandbox: MakeSandbox): Program {
       }
       yield* modules.changed();
       program.cancel();
+      awaitingSave.delete(process);
       yield* process.print(`Restarting '${file}'\n`);
     }
   };

@@ -1,6 +1,7 @@
 import { SECOND } from '../../cluster/kernel/index.ts';
 import type { Connection, Kernel, Message, Process, Tap } from '../../cluster/kernel/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
+import { awaitingSave } from '../../shell/node/awaiting-save.ts';
 import { answerCall, formatCall, isWrite, openCall, succeeded, type Call } from '../trace/call.ts';
 import { isParcel } from '../wire/http-calls.ts';
 import { readerProgramOf } from '../wire/reader-program.ts';
@@ -96,10 +97,9 @@ export class ProgramLog implements Tap {
     // A second copy of a running program shares its box.
     if (known && (known.process === process || this.#stateOf(known).status === 'running'))
       return known;
-    if (!known && this.#programs.size === PROGRAMS_MAX) {
-      const all = this.read();
-      this.#programs.delete((all.find(({ status }) => status === 'stopped') ?? all[0]!).name);
-    }
+    // A program that another one has replaced is no longer a fault to show.
+    for (const old of this.read()) if (old.status === 'stopped') this.#programs.delete(old.name);
+    if (this.#programs.size === PROGRAMS_MAX) this.#programs.delete(this.read()[0]!.name);
     const program = { name, process, activeUs: 0, writes: 0, bindings: 0 };
     this.#programs.set(name, program);
     return program;
@@ -113,7 +113,8 @@ export class ProgramLog implements Tap {
       .flatMap(({ call }) => call.resource?.plural ?? []);
     const isExternal = programOf(process) !== 'node';
     const isSilent = watches.length === 0 && this.#kernel.nowUs - activeUs > SILENCE_US;
-    const isOver = process.state === 'exited' || (isExternal && isSilent);
+    const isOver =
+      process.state === 'exited' || awaitingSave.has(process) || (isExternal && isSilent);
     const status = isOver ? 'stopped' : process.state === 'stopped' ? 'frozen' : 'running';
     return { ...counts, status, isExternal, watches: isOver ? [] : [...new Set(watches)] };
   }

@@ -1,4 +1,8 @@
-import type { ReplicaSetState, WorkloadState } from '../../../labs/host/protocol/protocol.ts';
+import type {
+  ProgramState,
+  ReplicaSetState,
+  WorkloadState,
+} from '../../../labs/host/protocol/protocol.ts';
 import { leaderAppearance, progressOf } from '../appearance/components.ts';
 import { apiAppearance } from '../appearance/hosts.ts';
 import { customOwnerOf, isUnhealthy, moreWorkloadsAppearance } from '../appearance/workloads.ts';
@@ -10,6 +14,7 @@ import { right, rowOf, type Rect } from '../shapes/geometry.ts';
 import { drawLine, horizontal, path } from '../shapes/lines.ts';
 import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
 import { isAmong, objectSubjects, rankByFocus } from '../subjects.ts';
+import { drawOperator, findOperator, OPERATOR_WIDTH } from './operator.ts';
 import { drawOverview, overviewHeight } from './overview.ts';
 
 const CELL_GAP = 16;
@@ -21,6 +26,7 @@ const MANAGER_WIDTH = 172;
 const ARROW_ROOM = 26;
 const MANAGER_ROW_GAP = 20;
 const OVERVIEW_FROM = 5;
+const OPERATOR_BESIDE_FROM = 660;
 
 /** A box that owns pods directly. */
 export interface PodOwner {
@@ -41,6 +47,7 @@ export interface Selection {
   readonly family: readonly WorkloadState[];
   /** Whether they are listed above the row, which then shows only `family`. */
   readonly hasOverview: boolean;
+  readonly operator: ProgramState | undefined;
 }
 
 export function selectWorkloads(
@@ -64,20 +71,32 @@ export function selectWorkloads(
   const ranked = rankByFocus(all, focus, subjects, isUnhealthy);
   const family = ranked[0] ? families.get(rootOf(ranked[0]))! : [];
   const isMany = all.length >= OVERVIEW_FROM || owners.length > 0;
-  const hasOverview = isMany && all.length > cellLimit(rowWidth(width), all.length, family);
-  return { all, ranked, family, hasOverview };
+  const operator = owners.length > 0 ? findOperator(index) : undefined;
+  const most = cellLimit(rowWidth(width, operator), all.length, family);
+  return { all, ranked, family, hasOverview: isMany && all.length > most, operator };
 }
 
 export function desiredStateHeight(width: number, box: number, selection: Selection): number {
-  return rowTop(width, selection) + box + PADDING + (isNarrow(width) ? box + MANAGER_ROW_GAP : 0);
+  const isStacked = hasControllerRow(width, selection.operator);
+  return rowTop(width, selection) + box + PADDING + (isStacked ? box + MANAGER_ROW_GAP : 0);
 }
 
 function rowTop(width: number, { all, hasOverview }: Selection): number {
   return CAPTION + (hasOverview ? overviewHeight(all.length, width - 2 * PADDING) : 0);
 }
 
-function rowWidth(width: number): number {
-  return width - 2 * PADDING - (isNarrow(width) ? 0 : MANAGER_WIDTH + ARROW_ROOM);
+/** Whether the controllers sit above the objects, for lack of room beside them. */
+function hasControllerRow(width: number, operator: ProgramState | undefined): boolean {
+  return isNarrow(width) || (operator !== undefined && width < OPERATOR_BESIDE_FROM);
+}
+
+function rowWidth(width: number, operator: ProgramState | undefined): number {
+  const beside = MANAGER_WIDTH + ARROW_ROOM + operatorRoom(operator);
+  return width - 2 * PADDING - (hasControllerRow(width, operator) ? 0 : beside);
+}
+
+function operatorRoom(operator: ProgramState | undefined): number {
+  return operator ? OPERATOR_WIDTH + ARROW_ROOM : 0;
 }
 
 /** The card of workload objects, with the controller manager that reconciles them. */
@@ -87,15 +106,16 @@ export function drawDesiredState(
   boxHeight: number,
   selection: Selection,
 ): Chain {
-  const { all, hasOverview, ranked } = selection;
-  const isStacked = isNarrow(card.width);
+  const { all, hasOverview, operator, ranked } = selection;
+  const isStacked = hasControllerRow(card.width, operator);
   const first = rowOf(card, rowTop(card.width, selection), boxHeight);
+  const inset = operator && isStacked ? OPERATOR_WIDTH + PADDING : 0;
   const manager = isStacked
-    ? first
+    ? { ...first, x: first.x + inset, width: first.width - inset }
     : { ...first, x: right(first) - MANAGER_WIDTH, width: MANAGER_WIDTH };
   const area = isStacked
     ? { ...first, y: bottom(first) + MANAGER_ROW_GAP }
-    : { ...first, width: rowWidth(card.width) };
+    : { ...first, x: first.x + operatorRoom(operator), width: rowWidth(card.width, operator) };
   const { owners, ...objects } = drawWorkloads(index, area, selection);
   const look = leaderAppearance(index, 'kube-controller-manager');
 
@@ -103,7 +123,9 @@ export function drawDesiredState(
   // The controller manager doesn't reconcile custom resources, so its arrow mustn't point at one.
   const isBuiltIn = ({ target }: Box): boolean =>
     target?.type !== 'workload' || !all.some(({ custom, kind }) => custom && kind === target.kind);
-  const end = (isStacked ? objects.boxes : objects.boxes.slice(-1)).find(isBuiltIn);
+  const end = (isStacked ? objects.boxes : objects.boxes.slice(-1)).find(
+    (box) => isBuiltIn(box) && (!isStacked || centerX(box) > manager.x),
+  );
   const points =
     end &&
     (isStacked ? path([centerX(end), bottom(manager)], { y: area.y }) : horizontal(manager, end));
@@ -111,6 +133,15 @@ export function drawDesiredState(
     { boxes: [drawCard(card, caption, apiAppearance(index, 'Desired state'))] },
     { boxes: hasOverview ? drawOverview(index, rowOf(card, CAPTION, 0), all, ranked) : [] },
     objects,
+    operator
+      ? drawOperator(
+          index,
+          operator,
+          first,
+          objects.boxes.find((box) => !isBuiltIn(box)),
+          area,
+        )
+      : {},
     { boxes: [drawBox('component', manager, look)] },
     points ? drawLine('reconcile', 'progress', points, progressOf(look)) : {},
   );

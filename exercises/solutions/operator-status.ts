@@ -1,0 +1,37 @@
+import { Deployment, kube } from './kube.ts';
+import { createQueue } from './queue.ts';
+import { deploymentFor, Website } from './website.ts';
+
+async function reconcile(name: string, namespace: string) {
+  const site = await kube.get(Website, name, namespace);
+  // A deleted Website needs no work: the garbage collector deletes what it owned.
+  if (!site || site.metadata.deletionTimestamp) return;
+  const desired = deploymentFor(site);
+  desired.metadata.ownerReferences = [
+    {
+      apiVersion: 'example.com/v1',
+      kind: 'Website',
+      name,
+      uid: site.metadata.uid!,
+      controller: true,
+    },
+  ];
+
+  const actual = await kube.get(Deployment, name, namespace);
+  // A patch that changes nothing isn't stored, so it triggers no watch event.
+  if (actual) await kube.patch(Deployment, actual, desired);
+  else await kube.create(Deployment, desired);
+
+  await kube.patchStatus(Website, site, {
+    readyReplicas: actual?.status?.readyReplicas ?? 0,
+    observedGeneration: site.metadata.generation,
+  });
+}
+
+const enqueue = createQueue(reconcile);
+
+const watches = [
+  kube.watch(Website, (_type, site) => enqueue(site)),
+  // What else should trigger a reconcile?
+];
+await Promise.all(watches);

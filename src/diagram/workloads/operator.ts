@@ -1,0 +1,36 @@
+/* The reader's operator, drawn next to the custom resources that it reconciles. */
+import type { ProgramState } from '../../../labs/host/protocol/protocol.ts';
+import { progressOf } from '../appearance/components.ts';
+import { programAppearance } from '../appearance/programs.ts';
+import type { ClusterIndex } from '../cluster-index.ts';
+import { drawBox } from '../shapes/boxes.ts';
+import { bottom, centerX, type Rect } from '../shapes/geometry.ts';
+import { drawLine, horizontal, path } from '../shapes/lines.ts';
+import { combine, type Shapes } from '../shapes/shapes.ts';
+
+export const OPERATOR_WIDTH = 104;
+
+/** A program that binds pods is drawn as the scheduler instead. */
+export function findOperator(index: ClusterIndex): ProgramState | undefined {
+  return index.programs.findLast(
+    ({ bindings, watches }) => bindings === 0 && watches.join() !== 'pods',
+  );
+}
+
+/** It starts `row`. It gets an arrow only if `resource` is the first of the `objects`. */
+export function drawOperator(
+  index: ClusterIndex,
+  program: ProgramState,
+  row: Rect,
+  resource: Rect | undefined,
+  objects: Rect,
+): Shapes {
+  const look = programAppearance(index, program);
+  const box = drawBox('component', { ...row, width: OPERATOR_WIDTH }, look);
+  if (resource?.x !== objects.x) return combine({ boxes: [box] });
+  const points =
+    resource.y > box.y
+      ? path([centerX(box), bottom(box)], { y: resource.y })
+      : horizontal(box, resource);
+  return combine({ boxes: [box] }, drawLine('operate', 'progress', points, progressOf(look)));
+}
