@@ -30,6 +30,9 @@ test('goes back before a fault and returns, by keyboard', async ({ page }) => {
   await lab.clock.press('Enter');
   await ways.focus();
   await page.keyboard.press('Enter');
+  const menu = lab.lab.getByRole('menu', { name: /previous run/ });
+  await expect(menu).toHaveCSS('display', 'grid');
+  await expect(menu).toBeInViewport({ ratio: 1 });
   expect(await findViolations(page, '.q-timeline')).toEqual([]);
   await page.keyboard.press('Enter');
   await expect(lab.machine('etcd-2')).toHaveAccessibleName(/stopped/);
