@@ -74,3 +74,19 @@ test.each([
   expect(summary).toMatch(cause);
   expect(summary).toMatch(effect);
 });
+
+test.each(['1366×768', '390×844'] as const)(
+  'the state of each pod in a split brain is readable at %s',
+  async (size) => {
+    const { boxes } = drawView(
+      'workloads',
+      await sceneAfter('storage', 'force-delete'),
+      SIZES[size],
+    );
+    const states = boxes
+      .filter(({ kind }) => kind === 'pod')
+      .flatMap(({ texts }) => texts.slice(1));
+    expect(states.length).toBeGreaterThanOrEqual(5);
+    expect(states.filter(({ text }) => text.includes('…'))).toEqual([]);
+  },
+);

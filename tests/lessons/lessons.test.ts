@@ -27,6 +27,10 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
     expect(faults.join('\n')).toBe('');
   });
 
+  test('leaves “Your turn” to the step card, which adds it to the title', () => {
+    expect(steps.map(({ title }) => title).filter((one) => /^Your turn/i.test(one))).toEqual([]);
+  });
+
   test('tells the page which program to load', () => {
     expect(lesson.words.profile).toBe(lesson.topology.profile);
   });

@@ -1,4 +1,9 @@
-import { testAttempts } from './your-turn.ts';
+import { expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { playUpTo } from '../../labs/host/steps/play-step.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { shell } from '../topology/observed-lab.ts';
+import { attempt, testAttempts } from './your-turn.ts';
 
 const FIND = 'pv=$(kubectl get pv -o name)';
 const APPLY = 'kubectl apply -f db.yaml';
@@ -24,3 +29,13 @@ testAttempts('storage', [
     refusal: 'isn’t bound',
   },
 ]);
+
+test('storage: the force-delete step, from its link and with the node off', async () => {
+  const session = await openSession({ lesson: findLesson('storage')! });
+  playUpTo(session, 'force-delete', () => undefined);
+  const force = 'kubectl delete pod db-0 --force; sleep 15';
+  expect(attempt(session, 'force-delete', [force])).toContain('List the containers');
+  expect(shell(session, 'kubectl exec db-0 -- redis-cli incr orders')).toEqual(['3']);
+  const powerOff = { kind: 'power-off', machine: 'worker-1' } as const;
+  expect(attempt(session, 'force-delete', [powerOff])).toBeUndefined();
+});

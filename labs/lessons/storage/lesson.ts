@@ -145,7 +145,9 @@ function checkForceDelete(view: LabView): string | undefined {
   const done = countInOrder(view, FORCE_DELETE, CRICTL);
   if (done === 0) return 'Delete `db-0` with `--force`.';
   if (!hasMoved(view, 'db-0')) return explainWait(view, 'db-0');
-  return done === 1 ? 'There is a new `db-0`. List the containers on `worker-1`.' : undefined;
+  // With the node off, there is no old container left to look for.
+  if (done === 2 || isOff(view.scene)) return undefined;
+  return 'There is a new `db-0`. List the containers on `worker-1`.';
 }
 
 function checkOutOfService(view: LabView): string | undefined {

@@ -17,7 +17,7 @@ export const words: LessonWords = {
   steps: [
     {
       id: 'no-volume',
-      title: 'Lose a container’s files',
+      title: 'Restart a container',
       view: 'workloads',
       highlight: ['Pod/scratch'],
       text: 'Run Redis as the pod `scratch` and save a key. Restart Redis, then read the key.',
@@ -88,6 +88,7 @@ export const words: LessonWords = {
         'kubectl apply -f db.yaml; kubectl rollout status statefulset db --timeout=2m',
         'kubectl exec db-0 -- redis-cli incr orders',
         'kubectl delete pod db-0; sleep 10',
+        'kubectl exec db-0 -- redis-cli incr orders',
         'kubectl get pods,pvc -l app=db',
       ],
     },
@@ -115,7 +116,7 @@ export const words: LessonWords = {
       view: 'workloads',
       highlight: ['StatefulSet/db'],
       text: 'Force-delete `db-0`. When it’s replaced, look for its old container on `worker-1`.',
-      done: 'the API forgot the old `db-0` without waiting for its container to stop.',
+      done: '`db-0` was replaced without waiting for its old container to stop.',
       hints: [
         '`kubectl delete` has a flag that doesn’t wait for the kubelet.',
         '`crictl` talks to the container runtime, so it works without the kubelet.',
@@ -163,7 +164,7 @@ export const words: LessonWords = {
     },
     {
       id: 'your-turn',
-      title: 'Your turn: restore the database',
+      title: 'Restore the database',
       isUnguided: true,
       view: 'workloads',
       highlight: ['StatefulSet/db'],

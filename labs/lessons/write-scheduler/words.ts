@@ -95,7 +95,7 @@ export const words: LessonWords = {
     },
     {
       id: 'your-turn',
-      title: 'Your turn: run a batch Job',
+      title: 'Run a batch Job',
       isUnguided: true,
       view: 'workloads',
       highlight: ['Job/batch'],

@@ -56,7 +56,10 @@ function stateOf(index: ClusterIndex, pod: PodState): State {
     return {
       tone: 'degraded',
       icon: 'warning',
-      details: [['not in the API'], ['still running', 'still up']],
+      details: [
+        ['not in the API', 'not in API'],
+        ['still running', 'still up'],
+      ],
     };
   if (status === 'Running' && index.host(node)?.isOn === false) {
     const wording = ['down, API says Running', 'down'];
