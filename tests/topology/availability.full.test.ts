@@ -87,3 +87,12 @@ test('a zone failure shows who lost every replica, also after recovery and a rep
   playRecord(again, session.recording(0));
   expect(readAgain().availability).toEqual(read().availability);
 });
+
+test('a sample taken just as a container starts doesn’t leave its pod shown as down', async () => {
+  const session = await openSession({ lesson: findLesson('playground/stacked-1-2')! });
+  const read = observeCluster(session.cluster);
+  session.cluster.kernel.trace.observe(({ kind }) => void (kind === 'spawn' && read()));
+  run(session, 'kubectl run idle --image=busybox -- sleep 999; sleep 10');
+  const pod = read().pods.find(({ name }) => name === 'idle');
+  expect(pod).toMatchObject({ isReady: true, isRunning: true });
+});

@@ -61,6 +61,7 @@ export class ObservedHost {
   #runtime: ContainerdView | undefined;
   #runningPods: readonly Sandbox[] = [];
   #isStale = true;
+  #changedUs = 0;
 
   constructor(machine: Machine, role: MachineRole, topology: TopologySpec) {
     this.name = machine.name;
@@ -80,6 +81,7 @@ export class ObservedHost {
 
   handleProcessChange(program: string): void {
     this.#isStale = true;
+    this.#changedUs = this.machine.kernel.nowUs;
     if (program === 'kubeadm' && this.isEmpty) this.#hasRun.clear();
     if (TRACKED.has(program) && !this.#hasRun.has(program) && this.process(program))
       this.#hasRun.add(program);
@@ -122,7 +124,8 @@ export class ObservedHost {
 
   #scan(): void {
     if (!this.#isStale) return;
-    this.#isStale = false;
+    // A scan during a spawn runs before the container is given its process, so it can't be kept.
+    this.#isStale = this.machine.kernel.nowUs === this.#changedUs;
     this.#processes.clear();
     for (const process of this.machine.processes.values()) {
       if (process.netns !== this.machine.netns) continue;
