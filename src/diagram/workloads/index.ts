@@ -67,12 +67,15 @@ export function drawWorkloads(
       ),
   ];
   const selection = selectWorkloads(index, size.width, focus);
-  const storageRow = places.some((place) => place !== 'remote') ? STORAGE_ROW : 0;
+  const isCompact = needsCompactCards(workers.length);
+  // Beside two rows of compact cards, Unscheduled has room for its claims anyway.
+  const elsewhere = isCompact && !isNarrow(size.width) ? ['remote', 'unbound'] : ['remote'];
+  const storageRow = places.some((place) => !elsewhere.includes(place)) ? STORAGE_ROW : 0;
   const contents = {
     hosts: hosts.length,
     selection,
     storageRow,
-    isCompact: needsCompactCards(workers.length),
+    isCompact,
     hasRemoteStorage: places.includes('remote'),
     hasFewPods: state.pods.filter(isShown).length <= 2 * hosts.length,
   };
@@ -112,7 +115,7 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   const pods = stretch(isCompact ? TWO_LINE_POD : fullMin, 200 - storageRow);
   const height = nodeBaseHeight(cardWidth, isCompact) + storageRow + pods;
   // One row of compact cards is too low for the scheduler and its reasons.
-  const rows = isCompact ? Math.min(2, Math.ceil(count / columns)) : 1;
+  const rows = isCompact ? Math.min(3, Math.ceil(count / columns)) : 1;
   const rowGap = isCompact ? COMPACT_BUS_ROOM : BUS_ROOM;
   const queueHeight = Math.max(rows * (height + rowGap) - rowGap, UNSCHEDULED_ROW_HEIGHT);
   const unscheduled = narrow
