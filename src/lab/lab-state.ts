@@ -35,6 +35,9 @@ export class LabState {
   readonly terminals = signal<readonly string[]>([]);
   readonly shownTerminal = signal('');
   readonly isFilesShown = signal(false);
+  /** Whether the Files pane, when shown, takes the diagram's place instead of the terminal's. */
+  readonly isFilesEnlarged = signal(false);
+  readonly isFilesAbove = computed(() => this.isFilesShown.value && this.isFilesEnlarged.value);
   /** A file that the chapter's text has asked the Files pane to open. */
   readonly wantedFile = signal<FileLocation | undefined>(undefined);
   /** Set by a chapter's button, until the lab is ready to open the WebContainer's shell. */

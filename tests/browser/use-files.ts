@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import type { LabPage } from './lab-page.ts';
 
 /** Uses each control of the Files pane once, and returns to the terminal. */
-export async function useFiles({ lab, page }: LabPage): Promise<void> {
+export async function useFiles({ lab, page, stage, terminalPanel }: LabPage): Promise<void> {
   const toggle = lab.getByRole('button', { name: /^Files/ });
   const pane = lab.getByRole('region', { name: 'Files' });
   const editor = pane.getByRole('textbox', { name: 'Contents of cp-1:/srv/a.txt' });
@@ -23,7 +23,9 @@ export async function useFiles({ lab, page }: LabPage): Promise<void> {
   await click('a.txt');
   await editor.press('x');
   await click('Enlarge');
-  await expect(lab.getByRole('dialog', { name: 'Files' })).toContainText('xuploaded');
+  await expect(editor).toHaveText('xuploaded');
+  await expect(terminalPanel).toBeVisible();
+  await expect(stage).toBeHidden();
   await click('Shrink', 'Discard', 'Discard changes');
   await expect(editor).toHaveText('uploaded');
   await toggle.click();

@@ -42,6 +42,7 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
       class={`q-workspace q-incident${isInvited ? ' is-invited' : ''}`}
       data-part={session.shownPart.value}
       data-tab={session.diagram.tab.value}
+      data-files-enlarged={session.isFilesAbove.value || undefined}
       data-stage={hasTicket && isTicketOnStage.value ? 'ticket' : 'diagram'}
     >
       <Separator border={textBorder} />

@@ -39,6 +39,7 @@ export default function Workspace({ session, relay, next }: WorkspaceProps) {
       class={isInvited ? 'q-workspace is-invited' : 'q-workspace'}
       data-part={session.shownPart.value}
       data-tab={session.diagram.tab.value}
+      data-files-enlarged={session.isFilesAbove.value || undefined}
     >
       <Separator border={textBorder} />
       <LabHead session={session} relay={relay} container={container} next={next} />

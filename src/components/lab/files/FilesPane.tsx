@@ -1,4 +1,4 @@
-import { useComputed, useSignal, type Signal } from '@preact/signals';
+import { useComputed, type Signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { FileLocation } from '../../../../labs/host/protocol/files.ts';
 import { formatLocation, type Drafts } from '../../../lab/files/drafts.ts';
@@ -7,6 +7,7 @@ import { fileClientOf } from '../../../lab/files/file-client.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { ShellLocations } from '../terminal/shell-locations.ts';
 import FileView from './FileView.tsx';
+import { isScript } from './is-script.ts';
 import './files.css';
 
 export interface FilesPaneProps {
@@ -21,6 +22,7 @@ const REFRESH_MS = 1_000;
 
 /** Connects the file browser to the lab. It stays mounted while hidden, to keep its place. */
 export default function FilesPane({ session, shells, drafts, dropped }: FilesPaneProps) {
+  const isEnlarged = session.isFilesEnlarged;
   const isShown = session.isFilesShown.value;
   const isReady = session.boot.value === 'ready';
   // As a string, so that a new scene with the same hosts doesn't render the pane again.
@@ -29,8 +31,6 @@ export default function FilesPane({ session, shells, drafts, dropped }: FilesPan
   const locateShell = (): FileLocation => shells.locate(session.shownTerminal.peek(), hosts);
   const browser = useMemo(() => new FileBrowser(fileClientOf(session), drafts, locateShell()), []);
   const lastShell = useRef(formatLocation(browser.location.peek()));
-  const isEnlarged = useSignal(false);
-  const dialog = useRef<HTMLDialogElement>(null);
 
   useLayoutEffect(() => {
     if (!isShown || !isReady) return undefined;
@@ -46,6 +46,8 @@ export default function FilesPane({ session, shells, drafts, dropped }: FilesPan
   useLayoutEffect(() => {
     if (wanted === undefined || !isShown || !isReady) return;
     void browser.open(wanted);
+    // A program's errors appear in the terminal, so keep it in view where there is room.
+    if (isScript(wanted.path) && matchMedia('(width >= 64rem)').matches) isEnlarged.value = true;
     session.wantedFile.value = undefined;
   }, [wanted, isShown, isReady]);
   useEffect(() => {
@@ -53,19 +55,6 @@ export default function FilesPane({ session, shells, drafts, dropped }: FilesPan
     void browser.upload(dropped.value);
     dropped.value = [];
   }, [dropped.value, isReady]);
-  useLayoutEffect(() => dialog.current?.showModal(), [isEnlarged.value, isShown]);
 
-  if (!isShown) return null;
-  const view = <FileView browser={browser} hosts={hosts} isEnlarged={isEnlarged} />;
-  if (!isEnlarged.value) return view;
-  return (
-    <dialog
-      class="q-files-dialog"
-      aria-label="Files"
-      ref={dialog}
-      onClose={() => (isEnlarged.value = false)}
-    >
-      {view}
-    </dialog>
-  );
+  return isShown ? <FileView browser={browser} hosts={hosts} isEnlarged={isEnlarged} /> : null;
 }

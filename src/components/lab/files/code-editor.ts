@@ -11,6 +11,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { isScript } from './is-script.ts';
 
 export interface CodeEditor {
   setText(text: string): void;
@@ -30,7 +31,12 @@ const highlightStyle = HighlightStyle.define([
 const theme = EditorView.theme({
   '&': { height: '100%' },
   '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--q-font-mono), monospace', fontVariantLigatures: 'none' },
+  '.cm-scroller': {
+    fontFamily: 'var(--q-font-mono), monospace',
+    fontVariantLigatures: 'none',
+    // Scrolling on into the chapter would change the lab's step.
+    overscrollBehavior: 'contain',
+  },
   '.cm-content': { caretColor: 'var(--q-ink)' },
   '.cm-gutters': { border: 'none', background: 'none', color: 'var(--q-ink-soft)' },
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.5em 0 0.75em' },
@@ -45,7 +51,7 @@ let previous: { readonly name: string; readonly state: EditorState } | undefined
 
 /** The language of a script, if the file is one. Without it, the editor shows plain text. */
 export async function loadLanguage(name: string): Promise<Extension | undefined> {
-  if (!/\.m?[jt]s$/.test(name)) return undefined;
+  if (!isScript(name)) return undefined;
   return (await import('./script-language.ts').catch(() => undefined))?.scriptLanguage;
 }
 
@@ -111,7 +117,8 @@ function extensionsFor(name: string, text: string, script: Extension | undefined
       'aria-describedby': 'q-editor-help',
       tabindex: '0',
     }),
-    // Wrapping would obscure indentation.
-    language ? [language, syntaxHighlighting(highlightStyle)] : EditorView.lineWrapping,
+    language ? [language, syntaxHighlighting(highlightStyle)] : [],
+    // Wrapping would obscure YAML's indentation.
+    language && !script ? [] : EditorView.lineWrapping,
   ];
 }

@@ -27,25 +27,26 @@ export default function Terminals({ session }: { session: LabSession }) {
     return () => void session.onOutput.delete(shells.onOutput);
   }, []);
   const isFilesShown = session.isFilesShown.value;
+  const isCovered = isFilesShown && !session.isFilesEnlarged.value;
   return (
     <section class="q-terminals" aria-label="Terminals" ref={root}>
       <div class="q-tab-row">
         <TerminalTabs session={session} />
         <FilesButton isShown={session.isFilesShown} drafts={drafts} />
       </div>
-      <div class="q-screens" hidden={isFilesShown}>
+      <LazyFiles session={session} shells={shells} drafts={drafts} dropped={dropped} />
+      <div class="q-screens" hidden={isCovered}>
         {session.terminals.value.map((name) => (
           <TerminalView
             key={`${session.run.value} ${name}`}
             session={session}
             name={name}
-            isShown={name === session.shownTerminal.value && !isFilesShown}
+            isShown={name === session.shownTerminal.value && !isCovered}
             isControl={isControl}
           />
         ))}
         <div class="q-beyond" aria-hidden="true" />
       </div>
-      <LazyFiles session={session} shells={shells} drafts={drafts} dropped={dropped} />
       {!isFilesShown && <PasteHint session={session} shells={shells} />}
       {!isFilesShown && <KeyRow session={session} isControl={isControl} />}
     </section>
