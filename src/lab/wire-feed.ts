@@ -25,6 +25,7 @@ export class WireFeed {
   /** Rows up to this one were cleared away. */
   #cleared = 0;
   #isShown = false;
+  #arrived: WireRow[] = [];
 
   constructor(session: LabSession) {
     this.#session = session;
@@ -89,8 +90,14 @@ export class WireFeed {
       const isDone = input.type === 'type' || input.type === 'fault';
       if (isDone && number > (this.latest.value ?? 0)) this.latest.value = number;
     }
+    // On a slow device, drawing once for each reply would fall further and further behind.
+    if (this.#arrived.length === 0) setTimeout(this.#addArrived);
+    this.#arrived = this.#arrived.concat(reply.rows);
+  };
+
+  readonly #addArrived = (): void => {
     const known = new Map(this.rows.value.map((row) => [row.id, row]));
-    for (const row of reply.rows) if (row.id > this.#cleared) known.set(row.id, row);
+    for (const row of this.#arrived.splice(0)) if (row.id > this.#cleared) known.set(row.id, row);
     this.rows.value = keep([...known.values()]);
   };
 }
