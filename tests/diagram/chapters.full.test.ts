@@ -90,3 +90,11 @@ test.each(['1366×768', '390×844'] as const)(
     expect(states.filter(({ text }) => text.includes('…'))).toEqual([]);
   },
 );
+
+test('kube-scheduler doesn’t count a pod that waits for another scheduler', async () => {
+  const scene = await sceneAfter('write-scheduler', 'filter');
+  const summary = (view: 'architecture' | 'workloads'): string =>
+    summarize(view, drawView(view, scene, SIZES['1366×768'], []));
+  expect(summary('workloads')).toMatch(/theirs-\S+: Pending/);
+  expect(summary('architecture')).not.toContain('pod Pending');
+});

@@ -104,9 +104,9 @@ export function progressOf({ tone }: Appearance): LineStatus {
   return isProblem(tone) ? 'failing' : 'ok';
 }
 
-/** Unscheduled pods are on no node, so the scheduler mentions them. */
+/** Unscheduled pods are on no node, so kube-scheduler mentions those that ask for it. */
 function withQueue(index: ClusterIndex, scheduler: ComponentState, state: State): State {
-  const { length } = index.podsOn(undefined);
+  const { length } = index.podsOn(undefined).filter((pod) => pod.awaitedScheduler === undefined);
   if (length === 0 || index.leader('kube-scheduler') !== scheduler) return state;
   const queue = `${plural(length, 'pod')} Pending`;
   const [status] = state.details;
