@@ -17,6 +17,11 @@ test('a course that is kept works without a network, labs and all', async ({ con
   await lab.run('etcdctl endpoint status --cluster -w table');
   await lab.expectDone(1);
   await expect(page.locator('q-offline')).toContainText('You’re offline');
+  // The JavaScript engine and the TypeScript compiler are only loaded when `node` first runs.
+  await lab.open('/write-scheduler/');
+  await lab.terminal('workstation').focus();
+  await lab.type('node scheduler.ts');
+  await expect(lab.screen).toContainText('my-scheduler is watching for pods');
   await page.goto('/glossary');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Glossary');
   await page.goto('/newer-than-what-is-kept/');

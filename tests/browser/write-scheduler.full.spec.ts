@@ -26,6 +26,11 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   await page.getByRole('button', { name: 'Open scheduler.ts' }).first().click();
   await expect(editor.locator('span', { hasText: /^import$/ })).toBeVisible();
   await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText('if (true;');
+  await editor.press('ControlOrMeta+s');
+  await expect(lab.screen.getByText('SyntaxError')).toBeInViewport();
+  await expect(editor).toBeInViewport();
+  await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText(readFileSync('exercises/solutions/scheduler.ts', 'utf8'));
   await editor.press('ControlOrMeta+s');
   await lab.expectDone(2, 60_000);
@@ -47,4 +52,12 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   await expect(lab.screen).toContainText(/batch-\S+ -> worker/);
   expect(errors).toEqual([]);
   await page.unrouteAll({ behavior: 'ignoreErrors' });
+});
+
+test('node runs TypeScript that calls the API @firefox', async ({ page }) => {
+  const lab = new LabPage(page);
+  await lab.open('/write-scheduler/');
+  await page.getByRole('button', { name: 'Run node --watch scheduler.ts &' }).click();
+  await page.getByRole('button', { name: 'Run kubectl apply -f scheduler-tests/bind' }).click();
+  await expect(lab.screen).toContainText('needs one of 4 nodes', { timeout: 60_000 });
 });

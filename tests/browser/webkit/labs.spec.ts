@@ -104,3 +104,10 @@ test('quorum pauses, and starts over', async ({ window }) => {
   await window.click(TERMINAL);
   await run(window, 'echo a new lab');
 });
+
+test('node runs TypeScript that calls the API', async ({ window }) => {
+  await openLab(window, '/write-scheduler/');
+  await run(window, 'kubectl apply -f scheduler-tests/hello.yaml');
+  await type(window, 'node scheduler.ts');
+  await expect.poll(() => window.read(SCREEN)).toContain('hello needs one of 4 nodes');
+});
