@@ -55,6 +55,9 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
   playStep(session, 'your-turn');
   expect(session.isDone('your-turn')).toBe(true);
   expect(files.read('/root/scheduler.ts'), 'Solve keeps the reader’s file').toBe(own);
+  // A solution that kept running would compete with the reader's scheduler.
+  run('your-turn', 'pgrep -a node > running.txt');
+  expect(files.read('/root/running.txt')).toBe('');
 });
 
 const RUN_JOB = 'kubectl replace --force -f scheduler-tests/batch.yaml; sleep 20';

@@ -37,8 +37,8 @@ export function findUnscheduled(view: LabView, pods: readonly Pod[]): string | u
   const waiting = pods.find(({ spec }) => !spec.nodeName);
   return (
     waiting &&
-    `\`${waiting.metadata.name}\` has no node. Is your scheduler running, and has it printed an ` +
-      'error? `node --watch scheduler.ts &` starts it.'
+    `\`${waiting.metadata.name}\` has no node. Is your scheduler running? Look for an error in ` +
+      'the terminal. If `pgrep node` finds nothing, run `node --watch scheduler.ts &`.'
   );
 }
 

@@ -5,7 +5,7 @@ function solveWith(solution: string, manifest: string, seconds = 10): string[] {
   const file = `scheduler-tests/${manifest}.yaml`;
   return [
     `pkill node; kubectl delete -f ${file} --ignore-not-found; kubectl apply -f ${file}`,
-    `timeout ${seconds + 10} node solutions/${solution}.ts & sleep ${seconds}`,
+    `timeout ${seconds} node solutions/${solution}.ts & sleep ${seconds + 1}`,
   ];
 }
 

@@ -12,7 +12,7 @@ export function programDetails({ programs }: ClusterState, name: string): Detail
       'Your program. Like the built-in controllers, it only reads and writes objects through the ' +
       'API server. Its output appears in the terminal that started it.',
     facts: [
-      fact('Runs', isExternal ? 'outside the lab, under Node.js' : hostLink(WORKSTATION)),
+      fact('Runs on', isExternal ? 'Node.js, outside the lab' : hostLink(WORKSTATION)),
       fact('Watches', ...(watches.length > 0 ? watches : ['nothing'])),
       fact('Writes', String(writes)),
       fact('Last write', lastWrite),
