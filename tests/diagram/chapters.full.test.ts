@@ -93,8 +93,11 @@ test.each(['1366×768', '390×844'] as const)(
 
 test('kube-scheduler doesn’t count a pod that waits for another scheduler', async () => {
   const scene = await sceneAfter('write-scheduler', 'filter');
-  const summary = (view: 'architecture' | 'workloads'): string =>
-    summarize(view, drawView(view, scene, SIZES['1366×768'], []));
-  expect(summary('workloads')).toMatch(/theirs-\S+: Pending/);
-  expect(summary('architecture')).not.toContain('pod Pending');
+  const textOf = (view: 'architecture' | 'workloads'): string =>
+    drawView(view, scene, SIZES['1366×768'], [])
+      .boxes.flatMap(({ texts }) => texts.map(({ text }) => text))
+      .join(' ');
+  expect(textOf('workloads')).toMatch(/theirs\S* Pending/);
+  expect(textOf('architecture')).toContain('kube-scheduler');
+  expect(textOf('architecture')).not.toContain('Pending');
 });
