@@ -6,7 +6,7 @@ import { parts } from '../../src/chapters.ts';
 const chapters = parts
   .flatMap(({ pages }) => pages)
   .map((slug) => ({ slug, text: readFileSync(`content/${slug}.mdx`, 'utf8') }))
-  .filter(({ slug, text }) => slug !== 'playground' && /^lab: /m.test(text));
+  .filter(({ text }) => /^lab: (?!playground\b)/m.test(text));
 
 const capturesOf = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, capture]) => capture!);

@@ -18,6 +18,12 @@ const CONFLICT = `import { kube, Pod } from './kube.ts';
 await kube.bind(await kube.get(Pod, 'web-1'), 'worker-2');
 `;
 
+const CAUGHT = `import { kube, Pod } from './kube.ts';
+try { await kube.bind({ metadata: { name: 'none' } }, 'a'); } catch (error) { console.log(error); }
+try { await kube.create({ metadata: { name: 'a' } }); } catch (error) { console.log(error); }
+try { await kube.patch(Pod, undefined, {}); } catch (error) { console.log(error); }
+`;
+
 test('a program talks to the API server, runs under systemd and replays exactly', async () => {
   const session = await openSession({ lesson });
   const unit = '[Service]\nWorkingDirectory=/root\nExecStart=/usr/bin/node a.ts\n';
@@ -31,6 +37,10 @@ test('a program talks to the API server, runs under systemd and replays exactly'
     { command: 'journalctl -u a', prints: 'stopping' },
     // The error is thrown in kube.ts, after an await.
     { command: 'node b.ts', fails: 'b.ts:2' },
+    { command: `cat > c.ts <<'END'\n${CAUGHT}END` },
+    { command: 'node c.ts', prints: 'c.ts:2' },
+    { command: 'node c.ts', prints: 'the first argument must be a kind' },
+    { command: 'node c.ts', prints: 'expected an object with metadata.name, but got undefined' },
   ];
   const actions = runs.map((run) => ({ run }));
   expect(followText(session, actions, 0)).toEqual([]);

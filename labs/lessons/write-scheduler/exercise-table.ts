@@ -125,7 +125,7 @@ export const kube = {
   /** Returns undefined if there is no such object. */
   async get<T extends KubeObject>(kind: Kind<T>, name: string, namespace = 'default') {
     try {
-      return await request<T>('GET', objectPath(kind, { name, namespace }));
+      return await request<T>('GET', objectPath(kind, { metadata: { name, namespace } }));
     } catch (error) {
       if (error instanceof ApiError && error.code === 404) return undefined;
       throw error;
@@ -145,21 +145,21 @@ export const kube = {
   },
 
   create<T extends KubeObject>(kind: Kind<T>, object: T): Promise<T> {
-    const path = collectionPath(kind, object.metadata.namespace ?? 'default');
+    const path = collectionPath(kind, object?.metadata?.namespace ?? 'default');
     return request('POST', path, { apiVersion: kind.apiVersion, kind: kind.kind, ...object });
   },
 
   /** Sends a JSON merge patch: objects are merged, lists are replaced, and null removes a field. */
   patch<T extends KubeObject>(kind: Kind<T>, object: KubeObject, patch: object): Promise<T> {
-    return request('PATCH', objectPath(kind, object.metadata), patch);
+    return request('PATCH', objectPath(kind, object), patch);
   },
 
   patchStatus<T extends KubeObject>(kind: Kind<T>, object: KubeObject, status: object): Promise<T> {
-    return request('PATCH', \`\${objectPath(kind, object.metadata)}/status\`, { status });
+    return request('PATCH', \`\${objectPath(kind, object)}/status\`, { status });
   },
 
   async delete<T extends KubeObject>(kind: Kind<T>, object: KubeObject): Promise<void> {
-    await request('DELETE', objectPath(kind, object.metadata));
+    await request('DELETE', objectPath(kind, object));
   },
 
   /** Assigns a pod to a node. It fails with 409 if the pod already has one. */
@@ -167,7 +167,7 @@ export const kube = {
     if (typeof nodeName !== 'string') {
       throw new TypeError('kube.bind needs the name of a node, such as node.metadata.name');
     }
-    await request('POST', \`\${objectPath(Pod, pod.metadata)}/binding\`, {
+    await request('POST', \`\${objectPath(Pod, pod)}/binding\`, {
       apiVersion: 'v1',
       kind: 'Binding',
       metadata: { name: pod.metadata.name },
@@ -189,9 +189,12 @@ function collectionPath(kind: Kind<KubeObject>, namespace?: string): string {
   return \`\${root}/\${kind.apiVersion}\${scope}/\${kind.plural}\`;
 }
 
-function objectPath(kind: Kind<KubeObject>, metadata: Metadata): string {
-  if (!metadata?.name) throw new TypeError('expected an object with metadata.name');
-  return \`\${collectionPath(kind, metadata.namespace ?? 'default')}/\${metadata.name}\`;
+function objectPath(kind: Kind<KubeObject>, object: KubeObject): string {
+  const collection = collectionPath(kind, object?.metadata?.namespace ?? 'default');
+  if (!object?.metadata?.name) {
+    throw new TypeError(\`expected an object with metadata.name, but got \${JSON.stringify(object)}\`);
+  }
+  return \`\${collection}/\${object.metadata.name}\`;
 }
 
 function listPath(kind: Kind<KubeObject>, filter: Filter, more: object = {}): string {

@@ -11,6 +11,7 @@ const framesOf = (error) => String(error.stack ?? '').split('\n')
   .map((line) => line.replace(/at <\w+> \((.*)\)$/, 'at $1'));
 
 const describeError = (error) => {
+  addCallers(error);
   const head = error.message === 'stack overflow' && error.name === 'InternalError'
     ? 'RangeError: Maximum call stack size exceeded'
     : Error.prototype.toString.call(error);
