@@ -11,6 +11,14 @@ const CLAIM =
   "sed -e 's/cache-data/data-db-0/' claim.yaml > old.yaml; " +
   "printf '  storageClassName: nfs\\n  volumeName: %s\\n' ${pv#*/} >> old.yaml; " +
   'kubectl apply -f old.yaml';
+const RESERVE = `-p '{"spec":{"claimRef":{"uid":null}}}'`;
+/** Repeats the previous step, which leaves a second retained volume, `$pv`, without any keys. */
+const RETAIN_EMPTY = [
+  `${APPLY}; kubectl rollout status sts db`,
+  "pv=$(kubectl get pvc data-db-0 -o jsonpath='{.spec.volumeName}')",
+  `kubectl patch pv $pv -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`,
+  'kubectl delete sts db; kubectl delete pvc -l app=db; sleep 5',
+];
 
 testAttempts('storage', [
   {
@@ -27,6 +35,18 @@ testAttempts('storage', [
     what: 'a claim that names the volume while it’s still Released',
     lines: [FIND, CLAIM, APPLY],
     refusal: 'isn’t bound',
+  },
+  {
+    what: 'restoring a retained volume that is empty',
+    lines: [...RETAIN_EMPTY, `kubectl patch pv $pv ${RESERVE}`, APPLY],
+    refusal: 'has no `orders` key',
+    needsCleanup: true,
+  },
+  {
+    what: 'deleting the volume with the data, and reserving an empty one',
+    lines: [FIND, 'kubectl delete $pv', ...RETAIN_EMPTY, `kubectl patch pv $pv ${RESERVE}`],
+    refusal: 'No PersistentVolume holds',
+    needsCleanup: true,
   },
 ]);
 

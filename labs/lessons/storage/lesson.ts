@@ -17,7 +17,7 @@ import { findObject, hasRun, worked } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { manifests } from './manifests.ts';
 import { DB, findNode, isOutOfService, isProvisionerUp, starts } from './starts.ts';
-import { findClaim, listVolumes, oldVolumes } from './volumes.ts';
+import { findClaim, findVolumeOf, hasOrders, oldVolumes, oldVolumesWithOrders } from './volumes.ts';
 import { words } from './words.ts';
 
 export const lesson: Lesson = {
@@ -170,18 +170,24 @@ function explainWait(view: LabView, pod: string): string {
 function checkReclaim(view: LabView): string | undefined {
   const isRetained = ({ spec }: { spec: { persistentVolumeReclaimPolicy?: string } }): boolean =>
     spec.persistentVolumeReclaimPolicy === 'Retain';
-  if (oldVolumes(view).some(isRetained)) return undefined;
+  if (oldVolumesWithOrders(view).some(isRetained)) return undefined;
   const claim = findClaim(view, 'data-db-0');
-  if (!claim) return 'The volume was deleted with its claim. Apply `db.yaml` and try again.';
-  const volume = listVolumes(view).find(({ metadata }) => metadata.name === claim.spec.volumeName);
+  if (!claim) return 'No volume with the `orders` key was retained. Apply `db.yaml` and try again.';
+  const volume = findVolumeOf(view, 'data-db-0');
+  if (volume && !hasOrders(view, volume)) {
+    return '`db-0` has no data to keep yet. Run `kubectl exec db-0 -- redis-cli incr orders`.';
+  }
   if (!volume || !isRetained(volume)) return 'The volume of `data-db-0` isn’t set to `Retain` yet.';
   return findObject(view, DB) ? 'Now delete the StatefulSet.' : 'Now delete the claims.';
 }
 
 function checkYourTurn(view: LabView): string | undefined {
-  const old = oldVolumes(view).map(({ metadata }) => metadata.name);
+  const old = oldVolumesWithOrders(view).map(({ metadata }) => metadata.name);
   if (old.length === 0) {
-    return 'No PersistentVolume refers to the old data. Its directory may still be in `/srv/nfs`.';
+    return (
+      'No PersistentVolume holds the old `orders` key. Its directory may still be in ' +
+      '`/srv/nfs`. If not, set the key in `db-0` and repeat the previous step.'
+    );
   }
   const pod = findPod(view, 'db-0');
   if (!pod || !findObject(view, DB)) return 'The StatefulSet `db` has no pod `db-0` yet.';
@@ -190,9 +196,15 @@ function checkYourTurn(view: LabView): string | undefined {
     return 'The claim of `db-0` isn’t bound. Check its events, and the volume’s `claimRef`.';
   }
   if (!claims.some(({ spec }) => old.includes(spec.volumeName))) {
+    const isRetained = oldVolumes(view).some(({ metadata }) =>
+      claims.some(({ spec }) => spec.volumeName === metadata.name),
+    );
+    const problem = isRetained
+      ? 'This retained volume has no `orders` key. Look for the one that does in `/srv/nfs`.'
+      : '`db-0` got a new, empty volume.';
     return (
-      '`db-0` got a new, empty volume. A bound claim can’t change volumes, so delete the ' +
-      'StatefulSet and that claim before you try again.'
+      `${problem} A bound claim can’t change volumes, so delete the StatefulSet and that ` +
+      'claim before you try again.'
     );
   }
   return isReady(pod) ? undefined : '`db-0` has its old volume, but isn’t ready yet.';

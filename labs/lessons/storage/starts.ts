@@ -4,12 +4,19 @@ import { findPod, isReady, livePods, readObject } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { seen, stopped, type Start } from '../starts.ts';
-import { findClaim, oldVolumes } from './volumes.ts';
+import {
+  findClaim,
+  findVolumeOf,
+  hasOrders,
+  listVolumes,
+  oldVolumesWithOrders,
+} from './volumes.ts';
 
 export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 export const DB = '/registry/statefulsets/default/db';
 
 const APPLY_DB = 'kubectl apply -f db.yaml; sleep 5; kubectl rollout status sts db --timeout=2m';
+const ADD_ORDER = 'kubectl exec db-0 -- redis-cli incr orders';
 const DELETE_DB =
   'kubectl delete sts db --ignore-not-found; ' +
   'kubectl delete pvc data-db-0 data-db-1 --ignore-not-found --timeout=2m; sleep 5';
@@ -79,11 +86,26 @@ function evicted(name: string): Start[] {
   ];
 }
 
+const ordersSaved = seen((view) => {
+  const volume = findVolumeOf(view, 'data-db-0');
+  return volume !== undefined && hasOrders(view, volume);
+}, ADD_ORDER);
+
+/** A volume that the reader reserved could win the new claim. A stale UID releases it. */
+const noneReserved = seen(
+  (view) =>
+    !listVolumes(view).some(
+      ({ spec, status }) => spec.claimRef?.name === 'data-db-0' && status?.phase === 'Available',
+    ),
+  "for pv in $(kubectl get pv | awk '/Available.*data-db-0/ {print $1}'); do " +
+    `kubectl patch pv $pv -p '{"spec":{"claimRef":{"uid":"deleted"}}}'; done; sleep 20`,
+);
+
 const retained = seen(
-  (view) => oldVolumes(view).length > 0,
+  (view) => oldVolumesWithOrders(view).length > 0,
   [
     APPLY_DB,
-    'kubectl exec db-0 -- redis-cli incr orders',
+    ADD_ORDER,
     "kubectl patch pv $(kubectl get pvc data-db-0 -o jsonpath='{.spec.volumeName}') " +
       `-p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`,
     DELETE_DB,
@@ -101,10 +123,11 @@ export const starts: Readonly<Record<string, readonly Start[]>> = {
   unreachable: onWorker1('db-0', 'db-1'),
   'force-delete': evicted('db-0'),
   'out-of-service': evicted('db-1'),
-  reclaim: [...working, dbRunning],
+  reclaim: [...working, dbRunning, ordersSaved],
   'your-turn': [
     ...working,
     seen((view) => !findObject(view, DB) && !findClaim(view, 'data-db-0'), DELETE_DB),
+    noneReserved,
     retained,
   ],
 };

@@ -21,3 +21,19 @@ export function oldVolumes(view: LabView): PersistentVolume[] {
     return uid !== undefined && uid !== current && !metadata.deletionTimestamp;
   });
 }
+
+/** Reads Redis's append-only file on the NFS server, so it works without a running pod. */
+export function hasOrders(view: LabView, { spec }: PersistentVolume): boolean {
+  if (!spec.nfs) return false;
+  const path = `${spec.nfs.path}/appendonlydir/appendonly.aof.1.incr.aof`;
+  return view.file?.('workstation', path)?.includes('["orders",') ?? false;
+}
+
+export function findVolumeOf(view: LabView, claim: string): PersistentVolume | undefined {
+  const name = findClaim(view, claim)?.spec.volumeName;
+  return listVolumes(view).find(({ metadata }) => metadata.name === name);
+}
+
+export function oldVolumesWithOrders(view: LabView): PersistentVolume[] {
+  return oldVolumes(view).filter((volume) => hasOrders(view, volume));
+}

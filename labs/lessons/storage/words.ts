@@ -178,8 +178,9 @@ export const words: LessonWords = {
           '`kubectl apply -f db.yaml`.',
       ],
       solution: [
-        "pv=$(kubectl get pv -o custom-columns=:metadata.name,:spec.nfs.path | awk '/data-db-0/ " +
-          "{print $1; exit}')",
+        'dirs=$(grep -rl orders /srv/nfs | grep data-db-0 | cut -d/ -f4)',
+        'pv=$(kubectl get pv -o custom-columns=:metadata.name,:spec.nfs.path | grep -F "$dirs" | ' +
+          "awk '{print $1; exit}')",
         `kubectl patch pv $pv ${RESERVE}`,
         'kubectl apply -f db.yaml; kubectl rollout status statefulset db --timeout=2m',
         'kubectl exec db-0 -- redis-cli get orders',
