@@ -31,7 +31,7 @@ class Run extends HTMLElement {
     this.dispatchEvent(new CustomEvent('quorate:run', { detail, bubbles: true }));
     // On a phone, the panel under the command reports instead.
     if (this.querySelector('.run-panel') !== null) return;
-    this.say(fault === undefined ? 'Sent to the lab' : 'Done in the lab');
+    this.say('Sent to the lab');
   }
 
   private get typing(): { command: string; machine?: string; trace?: true } {

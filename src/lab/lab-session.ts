@@ -194,6 +194,11 @@ export class LabSession extends LabState {
     });
   }
 
+  /** False if `runCommand` would drop a command for this machine. */
+  acceptsCommand(machine: string): boolean {
+    return this.terminals.value.includes(machine) && !this.#promptOf(machine).isFull;
+  }
+
   resize(terminal: string, columns: number, rows: number): void {
     const external = this.#externalTerminals.get(terminal);
     if (external === undefined) this.#send({ type: 'resize', terminal, columns, rows });

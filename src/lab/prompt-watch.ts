@@ -36,9 +36,14 @@ export class PromptWatch {
     return this.#waiting.length > 0;
   }
 
+  /** Whether another command would be dropped. */
+  get isFull(): boolean {
+    return this.#waiting.length >= WAITING_MAX;
+  }
+
   /** Shape: false where the command waits for a prompt; `onTyped` hears when it waits no longer */
   run(command: string, onTyped: () => void): boolean {
-    if (this.#waiting.length < WAITING_MAX) this.#waiting.push({ command, onTyped });
+    if (!this.isFull) this.#waiting.push({ command, onTyped });
     this.#maybeType();
     return this.#waiting.length === 0;
   }

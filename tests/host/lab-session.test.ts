@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
 import { words } from '../../labs/lessons/balancer/words.ts';
+import { clickOrderOf, PATIENCE_MS } from '../../src/lab/chapter/click-order.ts';
 import { followTypedCommands } from '../../src/lab/chapter/typed-commands.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';
 
@@ -66,4 +67,78 @@ it('shows the first step after Start over, without waiting for the boot', () => 
   session.startOver();
   expect(session.shownStep.value).toBe(words.steps[0]!.id);
   session.close();
+});
+
+describe('a chapter’s buttons', () => {
+  function openChapter() {
+    vi.useFakeTimers();
+    const { session, asked, reply } = openReady();
+    onTestFinished(() => {
+      session.close();
+      vi.useRealTimers();
+    });
+    const print = (text: string) => reply({ type: 'output', terminal: 'workstation', text });
+    const finish = () => print('\x1b[?2004l\r\n\x1b[?2004hroot@workstation:~# ');
+    finish();
+    return {
+      session,
+      reply,
+      finish,
+      run: (line: string, machine = 'workstation') =>
+        clickOrderOf(session).runCommand(line, machine, () => undefined),
+      doIt: () =>
+        clickOrderOf(session).fault({ kind: 'power-off', machine: 'lb' }, '', () => undefined),
+      sent: () =>
+        asked.flatMap((one) => {
+          if (one.type === 'type') return one.text.slice(2, -1);
+          return one.type === 'fault' ? 'fault' : [];
+        }),
+    };
+  }
+
+  it('act in the order clicked while the lab restores', () => {
+    const { doIt, finish, reply, run, sent } = openChapter();
+    reply({ type: 'boot', state: 'booting' });
+    run('first');
+    run('second');
+    doIt();
+    run('third');
+    reply({ type: 'boot', state: 'ready' });
+    finish();
+    expect(sent()).toEqual(['first', 'second']);
+    finish();
+    expect(sent()).toEqual(['first', 'second', 'fault', 'third']);
+  });
+
+  it('inject a fault at once during a running command, or after a dropped one', () => {
+    const { doIt, run, sent } = openChapter();
+    run('watch date');
+    run('date', 'lb-1');
+    doIt();
+    expect(sent()).toEqual(['watch date', 'fault']);
+  });
+
+  it('don’t wait forever for a queued command that never ends', () => {
+    const { doIt, finish, run, sent } = openChapter();
+    run('date');
+    run('watch date');
+    doIt();
+    finish();
+    expect(sent()).toEqual(['date', 'watch date']);
+    vi.advanceTimersByTime(PATIENCE_MS);
+    expect(sent()).toEqual(['date', 'watch date', 'fault']);
+  });
+
+  it('drop a waiting fault on Start over', () => {
+    const { doIt, finish, reply, run, sent, session } = openChapter();
+    run('date');
+    run('watch date');
+    doIt();
+    finish();
+    session.startOver();
+    reply({ type: 'opened', lesson: '', seed: '', terminals: ['lb'], firstTerminal: 'lb' });
+    reply({ type: 'boot', state: 'ready' });
+    vi.advanceTimersByTime(PATIENCE_MS);
+    expect(sent()).toEqual(['date', 'watch date']);
+  });
 });

@@ -4,6 +4,7 @@ import type { LabPart } from '../lab-state.ts';
 import { isNarrow, openSheet } from '../sheet.ts';
 import { traceWhenTyped } from '../trace-command.ts';
 import { reportActivity } from './activity.ts';
+import { clickOrderOf } from './click-order.ts';
 import { watchOutcome } from './command-outcome.ts';
 import { CommandOutput } from './command-output.ts';
 import { RunPanel, type RunStatus } from './run-panel.ts';
@@ -24,6 +25,8 @@ interface FaultRequest {
 
 /** The detail of a `quorate:run` event from a Run or Do it button. */
 export type RunRequest = CommandRequest | FaultRequest;
+
+const WAITING = 'Waiting for the previous command…';
 
 type Report = (status: RunStatus) => void;
 
@@ -70,10 +73,11 @@ function injectFault(
   { fault, said }: FaultRequest,
   report: Report,
 ): void {
-  session.fault(fault, said, (isInjected) => {
+  const isSent = clickOrderOf(session).fault(fault, said, (isInjected) => {
     report({ label: isInjected ? 'Done' : 'This needs the chapter’s other cluster.' });
     if (isInjected) reportActivity({ type: 'button', source });
   });
+  if (!isSent) report({ label: WAITING, isBusy: true });
 }
 
 function runCommand(
@@ -124,7 +128,7 @@ function runCommand(
     state.subscribe(handleChange),
   );
   if (trace) traceWhenTyped(session, command);
-  session.runCommand(command, machine, () => {
+  clickOrderOf(session).runCommand(command, machine, () => {
     output = new CommandOutput();
     labelOutcome = watchOutcome(session, command);
     update();
@@ -134,7 +138,7 @@ function runCommand(
 function busyLabel(session: LabSession, output: CommandOutput | undefined): string {
   if (!session.isReady.peek()) return 'Starting the lab…';
   if (isPaused(session)) return 'The lab is paused.';
-  if (output === undefined) return 'Waiting for the previous command…';
+  if (output === undefined) return WAITING;
   if (output.isFullScreen) return 'Continue in the terminal.';
   return session.clock.peek().fastForward ? 'Fast-forwarding…' : 'Running…';
 }

@@ -1,0 +1,105 @@
+import type { Fault } from '../../../labs/host/protocol/protocol.ts';
+import { codeSpan } from '../code-span.ts';
+import type { LabSession } from '../lab-session.ts';
+import { CommandOutput } from './command-output.ts';
+
+/** A command that runs for longer, such as a watch, may never end, so a fault goes ahead. */
+export const PATIENCE_MS = 10_000;
+
+interface Command {
+  readonly line: string;
+  isTyped: boolean;
+}
+
+interface Action {
+  /** The commands that must finish first. */
+  readonly after: readonly Command[];
+  readonly act: () => void;
+}
+
+const orders = new WeakMap<LabSession, ClickOrder>();
+
+/** Whatever was still waiting is dropped when the lab restarts. */
+export function clickOrderOf(session: LabSession): ClickOrder {
+  const known = orders.get(session);
+  const order = known?.isCurrent ? known : new ClickOrder(session);
+  orders.set(session, order);
+  return order;
+}
+
+/**
+ * Keeps a chapter's Run and Do it buttons in the order they were clicked. A fault waits for the
+ * commands that hadn't been typed yet, but not for one that was already running.
+ */
+class ClickOrder {
+  readonly #session: LabSession;
+  readonly #run: number;
+  readonly #unfinished = new Set<Command>();
+  readonly #held: Action[] = [];
+
+  constructor(session: LabSession) {
+    this.#session = session;
+    this.#run = session.run.peek();
+  }
+
+  get isCurrent(): boolean {
+    return this.#session.run.peek() === this.#run;
+  }
+
+  runCommand(line: string, machine: string, onTyped: () => void): void {
+    const session = this.#session;
+    const command = { line, isTyped: false };
+    this.#unfinished.add(command);
+    this.#add([], () => {
+      session.whenReady(() => {
+        if (!session.acceptsCommand(machine)) this.#finish(command);
+      });
+      session.runCommand(line, machine, () => {
+        this.#follow(command, machine);
+        onTyped();
+      });
+    });
+  }
+
+  /** Returns false if the fault has to wait for a command. */
+  fault(fault: Fault, said: string, onDone: (isInjected: boolean) => void): boolean {
+    const queued = [...this.#unfinished].filter(({ isTyped }) => !isTyped);
+    this.#add(queued, () => this.#session.fault(fault, said, onDone));
+    const last = queued.at(-1);
+    if (last) this.#session.said.value = `Waiting for ${codeSpan(last.line)} to run first.`;
+    return this.#held.length === 0;
+  }
+
+  #add(after: readonly Command[], act: () => void): void {
+    this.#held.push({ after, act });
+    this.#release();
+  }
+
+  #follow(command: Command, machine: string): void {
+    command.isTyped = true;
+    const { onOutput } = this.#session;
+    const output = new CommandOutput();
+    const finish = (): void => {
+      clearTimeout(timer);
+      onOutput.delete(handleOutput);
+      this.#finish(command);
+    };
+    const handleOutput = (terminal: string, text: string): void => {
+      if (terminal === machine) output.write(text);
+      if (output.isDone) finish();
+    };
+    const timer = setTimeout(finish, PATIENCE_MS);
+    onOutput.add(handleOutput);
+  }
+
+  #finish(command: Command): void {
+    this.#unfinished.delete(command);
+    this.#release();
+  }
+
+  #release(): void {
+    while (this.isCurrent && this.#held[0]?.after.every((one) => !this.#unfinished.has(one))) {
+      this.#held.shift()!.act();
+    }
+  }
+}
