@@ -3,7 +3,7 @@ import { podStatusText } from '../../cluster/api/kinds/pod-printer.ts';
 import { controllerOf } from '../../cluster/client/pod-control/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
 import type { Sandbox } from '../../cluster/kubelet/runtime/index.ts';
-import { imageStatesOf, isFinished, isReady, messageOf } from './pod-status.ts';
+import { conditionOf, imageStatesOf, isFinished, isReady, messageOf } from './pod-status.ts';
 import type { Rejections } from './scheduling.ts';
 import type { PodState } from './state-shape.ts';
 import { indexOwners, topOwnerOf } from './workloads.ts';
@@ -68,6 +68,7 @@ function summaryOf(pod: Pod): Summary {
     status: podStatusText(pod),
     isReady: isReady(pod),
     ...(isFinished(pod) && { isFinished: true as const }),
+    ...(isEvicted(pod) && { isEvicted: true as const }),
     restarts: [
       ...(status?.initContainerStatuses ?? []),
       ...(status?.containerStatuses ?? []),
@@ -81,6 +82,11 @@ function summaryOf(pod: Pod): Summary {
   };
   summaries.set(pod, summary);
   return summary;
+}
+
+function isEvicted(pod: Pod): boolean {
+  const { reason, status } = conditionOf(pod, 'DisruptionTarget') ?? {};
+  return status === 'True' && reason === 'DeletionByTaintManager';
 }
 
 function orphanOf(sandbox: Sandbox): PodState {

@@ -216,6 +216,8 @@ export interface PodState {
   readonly awaitedScheduler?: string;
   /** When its toleration of a NoExecute taint runs out. */
   readonly evictionUs?: number;
+  /** It's being deleted because of a NoExecute taint. */
+  readonly isEvicted?: true;
 }
 
 /** Whether a workload, or a pod without a controller, can serve requests. */

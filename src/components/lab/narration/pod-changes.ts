@@ -61,9 +61,7 @@ function podNews(
   const { status, node, rejections, evictionUs } = pod;
   if (status === 'Terminating') {
     if (old?.status === status) return undefined;
-    // Taints are timestamped to the second.
-    const isEvicted = old?.evictionUs !== undefined && old.evictionUs <= atUs + 1_000_000;
-    return [RANK.reaction, isEvicted ? `was evicted from ${node}` : 'was deleted'];
+    return [RANK.reaction, pod.isEvicted ? `was evicted from ${node}` : 'was deleted'];
   }
   const failure = failureOf(old, pod, loops);
   if (failure) return [RANK.workload, failure];
