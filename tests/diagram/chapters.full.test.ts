@@ -75,7 +75,7 @@ test.each([
   expect(summary).toMatch(effect);
 });
 
-test.each(['1366×768', '390×844'] as const)(
+test.each(['1366×768', '390×844', 'narrow figure'] as const)(
   'the state of each pod in a split brain is readable at %s',
   async (size) => {
     const { boxes } = drawView(
@@ -87,6 +87,7 @@ test.each(['1366×768', '390×844'] as const)(
       .filter(({ kind }) => kind === 'pod')
       .flatMap(({ texts }) => texts.slice(1));
     expect(states.length).toBeGreaterThanOrEqual(5);
+    if (size !== 'narrow figure') expect(states.map(({ text }) => text)).toContain('Terminating');
     expect(states.filter(({ text }) => text.includes('…'))).toEqual([]);
   },
 );
@@ -100,4 +101,15 @@ test('kube-scheduler doesn’t count a pod that waits for another scheduler', as
   expect(textOf('workloads')).toMatch(/theirs\S* Pending/);
   expect(textOf('architecture')).toContain('kube-scheduler');
   expect(textOf('architecture')).not.toContain('Pending');
+});
+
+test('a split brain fits a laptop’s screen, and each NFS claim names its pod', async () => {
+  const scene = await sceneAfter('storage', 'force-delete');
+  const textsAt = (size: keyof typeof SIZES): string[] => {
+    const { boxes, height } = drawView('workloads', scene, SIZES[size]);
+    expect.soft(height).toBeLessThanOrEqual(SIZES[size].height);
+    return boxes.flatMap(({ texts }) => texts.map(({ text }) => text));
+  };
+  expect(textsAt('1366×768')).toContain('PVC data-db-1 · used by db-1');
+  expect(textsAt('390×844')).toContain('db-1 → data-db-1');
 });

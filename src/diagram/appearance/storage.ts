@@ -16,13 +16,16 @@ export function volumeTarget({ name }: VolumeState): Target {
   return { type: 'storage', kind: 'PersistentVolume', namespace: '', name };
 }
 
-export function claimAppearance(claim: ClaimState): Appearance {
+/** A remote claim names its pod, because it isn't drawn below it. */
+export function claimAppearance(claim: ClaimState, isRemote = false): Appearance {
   const { name, pods, status } = claim;
   const users = pods.length > 0 ? ` of ${pods.join(', ')}` : '';
   // The volume below it already says Bound, which leaves room to say what this box is.
   const isBound = status === 'Bound';
+  const user = pods.length > 1 ? `${pods.length} pods` : pods[0];
+  const withUser = isRemote && user ? [`PVC ${name} · used by ${user}`, `${user} → ${name}`] : [];
   return {
-    name: [`PVC ${name}`, name],
+    name: [...withUser, `PVC ${name}`, name],
     fullName: `PersistentVolumeClaim ${qualifiedName(claim)}${users}${isBound ? ': Bound' : ''}`,
     target: claimTarget(claim),
     details: isBound ? [] : [[status]],

@@ -14,7 +14,7 @@ import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
 import { isAmong, objectSubjects } from '../subjects.ts';
 import { desiredStateHeight, drawDesiredState, type PodOwner } from './desired-state.ts';
 import { selectWorkloads, type Selection } from './desired-state.ts';
-import { drawNode, nodeBaseHeight, type NodeOptions } from './node.ts';
+import { drawNode, nodeBaseHeight, podsPerRow, type NodeOptions } from './node.ts';
 import { drawRemoteStorage, placeOf, REMOTE_CARD_HEIGHT, STORAGE_ROW } from './storage.ts';
 import { drawUnscheduled, UNSCHEDULED_ROW_HEIGHT } from './unscheduled.ts';
 
@@ -40,6 +40,8 @@ interface Contents extends NodeOptions {
   readonly selection: Selection;
   readonly hasRemoteStorage: boolean;
   readonly hasFewPods: boolean;
+  /** The number of pods on the busiest node. */
+  readonly mostPods: number;
 }
 
 export function drawWorkloads(
@@ -78,6 +80,7 @@ export function drawWorkloads(
     isCompact,
     hasRemoteStorage: places.includes('remote'),
     hasFewPods: state.pods.filter(isShown).length <= 2 * hosts.length,
+    mostPods: Math.max(...hosts.map(({ name }) => index.podsOn(name).length)),
   };
   const layout = fillHeight(size.height, (stretch) => layOut(contents, size.width, stretch));
   const { owners, ...desired } = drawDesiredState(index, layout.desired, layout.box, selection);
@@ -111,7 +114,8 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   const columns = columnCount(count, width - left, 160);
   const cardWidth = columnWidth(width - left, columns);
   // Storage takes the place of a second row of pods, if they don't need it.
-  const fullMin = hasFewPods && (storageRow > 0 || hasRemoteStorage) ? 36 : 76;
+  const isOneRow = hasFewPods || contents.mostPods <= podsPerRow(cardWidth);
+  const fullMin = isOneRow && (storageRow > 0 || hasRemoteStorage) ? 36 : 76;
   const pods = stretch(isCompact ? TWO_LINE_POD : fullMin, 200 - storageRow);
   const height = nodeBaseHeight(cardWidth, isCompact) + storageRow + pods;
   // One row of compact cards is too low for the scheduler and its reasons.

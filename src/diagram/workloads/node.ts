@@ -9,7 +9,7 @@ import { formatCountdown, formatCpu, formatMemory } from '../appearance/format.t
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
-import { drawPods, podSlots, type DrawnPods } from '../pod-grid.ts';
+import { drawPods, POD_GAP, podSlots, type DrawnPods } from '../pod-grid.ts';
 import { drawBox, drawNote } from '../shapes/boxes.ts';
 import { bottom, PADDING, rowOf, split, type Rect } from '../shapes/geometry.ts';
 import type { Box, Line } from '../shapes/shapes.ts';
@@ -43,6 +43,14 @@ export function nodeBaseHeight(width: number, isCompact: boolean): number {
   return PADDING + (isCompact ? LINE_HEIGHT : NOTE + agents) + captionHeight(width);
 }
 
+export function podsPerRow(width: number): number {
+  return Math.floor((width - 2 * PADDING + POD_GAP) / (podWidth(width) + POD_GAP));
+}
+
+function podWidth(cardWidth: number): number {
+  return cardWidth < 200 ? 72 : 76;
+}
+
 /** Pods on top of the node that runs them: its volumes, its kubelet, its capacity and its name. */
 export function drawNode(
   index: ClusterIndex,
@@ -62,7 +70,7 @@ export function drawNode(
   // A claim's name needs a wider slot than a pod's.
   const hasRoom =
     storageRow > 0 && card.width >= WIDE && Math.max(stored.length, ordered.length) <= 2;
-  const options = { minWidth: hasRoom ? 104 : card.width < 200 ? 72 : 76, rows };
+  const options = { minWidth: hasRoom ? 104 : podWidth(card.width), rows };
   const pods = drawPods(index, ordered, podArea, options);
   const slots = podSlots(podArea, ordered.length, options)
     .filter(({ y }) => y === area.y)

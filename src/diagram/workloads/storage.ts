@@ -3,9 +3,9 @@ import { claimAppearance, claimTarget } from '../appearance/storage.ts';
 import { volumeAppearance, volumeTarget } from '../appearance/storage.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { sideCaption } from '../host-card.ts';
-import { podSlots, type DrawnPods } from '../pod-grid.ts';
+import { POD_GAP, podSlots, type DrawnPods } from '../pod-grid.ts';
 import { drawBox, drawCard } from '../shapes/boxes.ts';
-import { centerX, PADDING, rect, type Rect } from '../shapes/geometry.ts';
+import { centerX, grid, PADDING, rect, type Rect } from '../shapes/geometry.ts';
 import { drawLine, vertical } from '../shapes/lines.ts';
 import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
 import { rankByFocus, subjectsOf } from '../subjects.ts';
@@ -18,6 +18,8 @@ export const STORAGE_HEIGHT = 2 * HALF;
 export const STORAGE_ROW = STORAGE_HEIGHT + 8;
 export const REMOTE_CARD_HEIGHT = STORAGE_HEIGHT + 10;
 const CAPTION_WIDTH = 88;
+/** Fits a claim's name and its pod's. */
+const REMOTE_WIDTH_MAX = 240;
 
 /** A node's name, 'unbound' for a claim that waits for a volume, or 'remote'. */
 export function placeOf(index: ClusterIndex, { node, volume }: StorageState): string {
@@ -65,7 +67,9 @@ export function drawRemoteStorage(
     details: [['not on a node']],
     tone: 'normal',
   });
-  const slots = podSlots(row, items.length, { minWidth: 76 });
+  const count = Math.min(items.length, podSlots(row, items.length, { minWidth: 76 }).length);
+  const width = Math.min(row.width, count * REMOTE_WIDTH_MAX);
+  const slots = grid({ ...row, width }, count, count, [POD_GAP, 0]);
   return combine({ boxes: [frame] }, drawStorage(index, items, slots, focus));
 }
 
@@ -85,7 +89,7 @@ function isUsedBy({ claim }: StorageState, { pods }: DrawnPods): boolean {
 function drawPair(index: ClusterIndex, item: StorageState, slot: Rect): Partial<Shapes> {
   const { claim, node, volume } = item;
   const looks = [
-    ...(claim ? [claimAppearance(claim)] : []),
+    ...(claim ? [claimAppearance(claim, placeOf(index, item) === 'remote')] : []),
     ...(volume ? [volumeAppearance(index, volume, node)] : []),
   ];
   const height = STORAGE_HEIGHT / looks.length;
