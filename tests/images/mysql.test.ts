@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { applicationImages } from '../../labs/cluster/images/index.ts';
+import { extraImages } from '../../labs/cluster/images/extra/index.ts';
 import { Kernel, SECOND, Stream, type Process } from '../../labs/cluster/kernel/index.ts';
 import { ContainerRoot, Machine } from '../../labs/cluster/machine/index.ts';
 
@@ -14,7 +14,7 @@ class Sink extends Stream {
 const kernel = new Kernel('mysql');
 const at = { name: 'worker-1', addresses: ['10.0.0.31'], programs: new Map() };
 const machine = new Machine(kernel, at);
-const image = applicationImages.get('docker.io/library/mysql:latest')!;
+const image = extraImages.get('docker.io/library/mysql:latest')!;
 let isolation: ContainerRoot;
 
 function start(line: string, env = {}): { process: Process; out: Sink } {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applicationImages } from '../../labs/cluster/images/index.ts';
+import { baseImages } from '../../labs/cluster/images/index.ts';
 import { Kernel, SECOND, Stream, type Process } from '../../labs/cluster/kernel/index.ts';
 import { ContainerRoot, Machine } from '../../labs/cluster/machine/index.ts';
 
@@ -19,7 +19,7 @@ function make() {
   machine.powerOn();
   const start = (netns = machine.netns): { process: Process; log: Sink } => {
     const log = new Sink();
-    const image = applicationImages.get('docker.io/library/nginx:latest')!;
+    const image = baseImages.get('docker.io/library/nginx:latest')!;
     const program = image.programs.get('/usr/sbin/nginx')!;
     const process = machine.spawn({
       program,

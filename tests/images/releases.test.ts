@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { registry } from '../../labs/cluster/images/index.ts';
+import { extraCatalogue } from '../../labs/cluster/images/extra/index.ts';
 
 it.each([
   ['nginx:1.14.2', true],
@@ -14,5 +14,5 @@ it.each([
   ['busybox:1.36-musl', true],
   ['alpine:3.20-alpine', false],
 ])('the registry has %s: %s', (image, expected) => {
-  expect(registry.find(`docker.io/library/${image}`) !== undefined).toBe(expected);
+  expect(extraCatalogue.find(`docker.io/library/${image}`) !== undefined).toBe(expected);
 });

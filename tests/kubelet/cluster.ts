@@ -5,7 +5,8 @@ import { ResourceClient } from '../../labs/cluster/client/rest/resource.ts';
 import { kubeControllerManager } from '../../labs/cluster/controllers/index.ts';
 import { etcdPrograms } from '../../labs/cluster/etcd/index.ts';
 import { Kernel, SECOND, type Program, type Task } from '../../labs/cluster/kernel/index.ts';
-import { applicationImages } from '../../labs/cluster/images/index.ts';
+import { extraImages } from '../../labs/cluster/images/extra/index.ts';
+import { baseImages } from '../../labs/cluster/images/index.ts';
 import {
   containerdUnit,
   kubelet,
@@ -25,7 +26,8 @@ const images = new Map<string, ImageContent>([
   ['registry.k8s.io/kube-apiserver:v1.36.3', kubeApiserver],
   ['registry.k8s.io/kube-controller-manager:v1.36.3', kubeControllerManager],
   ['docker.io/library/task:latest', taskImage],
-  ...applicationImages,
+  ...baseImages,
+  ...extraImages,
 ]);
 
 function manifest(name: string, tag: string, args: readonly string[], probes = ''): string {

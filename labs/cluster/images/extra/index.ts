@@ -1,15 +1,54 @@
 /**
- * The images that no lab starts with: Redis, http-echo and those of the official tutorials. A node
- * loads this module when it's asked for an image that the main catalogue doesn't have.
- * Their tags are listed here, and any other tag fails to pull.
+ * The images that most labs start without. A node loads this module when it's asked for an image
+ * that the base catalogue doesn't have. Tags that aren't here or in `releases.ts` fail to pull.
  */
 import type { Image } from '../../machine/index.ts';
 import { makeBusybox } from '../busybox.ts';
-import { released, tagged } from '../catalogue.ts';
+import { released, tagged, type Tags } from '../catalogue.ts';
 import { makeNginx } from '../nginx.ts';
 import { makeRedis } from '../redis/index.ts';
+import { agnhostImage } from '../agnhost.ts';
+import { makeAlpine, makeDebian, makeUbuntu } from '../distributions.ts';
+import { makeHttpd } from '../httpd.ts';
+import { makeMysql } from '../mysql.ts';
+import { findRelease } from '../releases.ts';
+import { storefrontImage } from '../storefront.ts';
+import { stressImage } from '../stress.ts';
 import { makeBootcamp } from './bootcamp.ts';
 import { httpEchoImage } from './http-echo.ts';
+
+const httpdTags: Tags = { '2.4.66': ['2.4.66', '2.4', '2.4-alpine', '2', 'alpine', 'latest'] };
+
+const mysqlTags: Tags = {
+  '5.7.44': ['5.7.44', '5.7', '5'],
+  '8.0.44': ['8.0.44', '8.0'],
+  '8.4.13': ['8.4.13', '8.4', '8', 'lts'],
+  '9.6.0': ['9.6.0', '9.6', '9', 'innovation', 'latest'],
+};
+
+const busyboxTags: Tags = {
+  '1.28.4': ['1.28.4', '1.28'],
+  '1.36.1': ['1.36.1', '1.36'],
+  '1.37.0': ['1.37.0', '1.37', '1', 'stable', 'musl', 'glibc', 'uclibc', 'latest'],
+};
+
+const ubuntuTags: Tags = {
+  focal: ['20.04', 'focal'],
+  jammy: ['22.04', 'jammy'],
+  noble: ['24.04', 'noble'],
+  resolute: ['26.04', 'resolute', 'latest'],
+};
+
+const debianTags: Tags = {
+  11: ['11', '11-slim', 'bullseye', 'bullseye-slim'],
+  12: ['12', '12-slim', 'bookworm', 'bookworm-slim'],
+  13: ['13', '13-slim', '13.8', 'trixie', 'trixie-slim', 'stable', 'stable-slim', 'latest'],
+};
+
+const alpineTags = ['3', '3.24', '3.24.4', 'latest'];
+
+/** Those that Kubernetes' own pages name. */
+const agnhostTags = ['2.39', '2.40', '2.45', '2.47', '2.53', '2.54', '2.57'];
 
 const REDIS_VERSIONS = ['5.0.14', '6.2.20', '7.0.15', '7.2.11', '7.4.6', '8.0.4', '8.2.2'];
 
@@ -30,6 +69,22 @@ const echoTags = ['0.2.1', '0.2.3', '1.0', '1.0.0', 'latest'];
 
 /** By the whole name, as containerd stores it. */
 export const extraImages: ReadonlyMap<string, Image> = new Map([
+  ...released('docker.io/library/httpd', httpdTags, makeHttpd),
+  ...released('docker.io/library/mysql', mysqlTags, makeMysql),
+  ...released('docker.io/library/busybox', busyboxTags, makeBusybox),
+  ...released('docker.io/library/ubuntu', ubuntuTags, makeUbuntu),
+  ...released('docker.io/library/debian', debianTags, makeDebian),
+  ...tagged('docker.io/library/alpine', alpineTags, makeAlpine('3.24.4')),
+  ...tagged('registry.k8s.io/busybox', ['1.27.2', 'latest'], makeBusybox('1.27.2')),
+  ...tagged(
+    'registry.k8s.io/e2e-test-images/busybox',
+    ['1.29-4', '1.36.1-1'],
+    makeBusybox('1.36.1'),
+  ),
+  ...tagged('registry.k8s.io/e2e-test-images/agnhost', agnhostTags, agnhostImage),
+  ['registry.k8s.io/serve_hostname:latest', { ...agnhostImage, command: ['serve-hostname'] }],
+  ...tagged('docker.io/polinux/stress', ['latest', '1.0.4'], stressImage),
+  ['registry.example.com/storefront:1.4', storefrontImage],
   ...released('docker.io/library/redis', redisTags, makeRedis),
   ...tagged('docker.io/hashicorp/http-echo', echoTags, httpEchoImage),
   ...tagged('registry.k8s.io/nginx-slim', slimTags, makeNginx('1.27.5')),
@@ -38,3 +93,8 @@ export const extraImages: ReadonlyMap<string, Image> = new Map([
   ['docker.io/jocatalin/kubernetes-bootcamp:v2', makeBootcamp(2)],
   ['gcr.io/google-containers/busybox:latest', makeBusybox('1.27.2')],
 ]);
+
+export const extraCatalogue = {
+  names: [...extraImages.keys()],
+  find: (whole: string): Image | undefined => extraImages.get(whole) ?? findRelease(whole),
+};

@@ -2,14 +2,17 @@ import type { Task } from '../../kernel/index.ts';
 import type { ImageContent, ImageTable } from './container-command.ts';
 import { digestNameOf, repositoryOf, wholeName } from './image-name.ts';
 
-/** What can be fetched from elsewhere. */
-export interface Registry {
+interface Catalogue {
   /** Of each image one or more, with their tags. */
   readonly names: readonly string[];
   /** By the whole name. */
   find(whole: string): ImageContent | undefined;
+}
+
+/** What can be fetched from elsewhere. */
+export interface Registry extends Catalogue {
   /** The images whose code is loaded only when `find` doesn't have the one that is wanted. */
-  loadExtra?(): Task<ImageTable>;
+  loadExtra?(): Task<Catalogue>;
   /** What is said of a repository that there is not. */
   readonly missing: string;
 }
@@ -24,7 +27,7 @@ export class ImageStore {
   readonly #delivered: ImageTable;
   readonly #registry: Registry | undefined;
   readonly #pulled = new Map<string, ImageContent>();
-  #extra: ImageTable = new Map();
+  #extra: Catalogue | undefined;
 
   constructor(delivered: ImageTable, registry: Registry | undefined) {
     this.#delivered = delivered;
@@ -53,7 +56,7 @@ export class ImageStore {
     const found = this.#registry?.find(nameAmong(this.#registry.names)) ?? this.get(image);
     if (found !== undefined) return found;
     if (this.#registry?.loadExtra) this.#extra = yield* this.#registry.loadExtra();
-    return this.#extra.get(nameAmong(this.#extra.keys()));
+    return this.#extra?.find(nameAmong(this.#extra.names));
   }
 
   /** Units: bytes of the image; 0 where it was there already */
@@ -74,8 +77,12 @@ export class ImageStore {
 }
 
 /** A name that the lab lacks may well be a real one. */
-function whyMissing({ missing, names }: Registry, extra: ImageTable, whole: string): string {
-  const all = [...names, ...extra.keys()];
+function whyMissing(
+  { missing, names }: Registry,
+  extra: Catalogue | undefined,
+  whole: string,
+): string {
+  const all = [...names, ...(extra?.names ?? [])];
   const known = all.findLast((name) => repositoryOf(name) === repositoryOf(whole));
   if (known === undefined) return missing;
   return `this lab has no registry, and only some tags, such as ${known.split(':').at(-1)}`;
