@@ -63,7 +63,12 @@ function wrap(text) {
     if (longer.length <= LINE_MAX || lines.at(-1).trim() === '') lines[lines.length - 1] = longer;
     else lines.push(`    ${word}`);
   }
-  return lines.map((line) => line.replace(/[`\\]|\$\{/g, '\\$&'));
+  return lines.map((line) => escapeWide(line.replace(/[`\\]|\$\{/g, '\\$&')));
+}
+
+/** One character beyond Latin-1 would double the memory that V8 needs for the file's source. */
+function escapeWide(line) {
+  return line.replace(/[^\0-\xff]/gu, (wide) => `\\u{${wide.codePointAt(0).toString(16)}}`);
 }
 
 function header() {

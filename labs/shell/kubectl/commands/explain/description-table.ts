@@ -4419,7 +4419,7 @@ StorageOSPersistentVolumeSource
 CSIPersistentVolumeSource
    | Represents storage that is managed by an external CSI volume driver
   driver! | driver is the name of the driver to use for this volume. Required.
-  volumeHandle! | volumeHandle is the unique volume name returned by the CSI volume plugin’s
+  volumeHandle! | volumeHandle is the unique volume name returned by the CSI volume plugin\u{2019}s
     CreateVolume to refer to the volume on all subsequent calls. Required.
   readOnly | readOnly value to pass to ControllerPublishVolumeRequest. Defaults to false
     (read/write).
@@ -6129,13 +6129,13 @@ CapacityRequirements
     0\`. For example, device.capacity['test-driver.cdi.k8s.io'].counters.compareTo(quantity('2'))
     >= 0. ¶ ¶ When a requestPolicy is defined, the requested amount is adjusted upward to the
     nearest valid value based on the policy. If the requested amount cannot be adjusted to a valid
-    value—because it exceeds what the requestPolicy allows— the device is considered ineligible
+    value\u{2014}because it exceeds what the requestPolicy allows\u{2014} the device is considered ineligible
     for allocation. ¶ ¶ For any capacity that is not explicitly requested: - If no requestPolicy
     is set, the default consumed capacity is equal to the full device capacity ¶ (i.e., the whole
     device is claimed). ¶ - If a requestPolicy is set, the default consumed capacity is determined
     according to that policy. ¶ ¶ If the device allows multiple allocation, the aggregated amount
     across all requests must not exceed the capacity value. The consumed capacity, which may be
-    adjusted based on the requestPolicy if defined, is recorded in the resource claim’s
+    adjusted based on the requestPolicy if defined, is recorded in the resource claim\u{2019}s
     status.devices[*].consumedCapacity field.
 DeviceSubRequest
    | DeviceSubRequest describes a request for device provided in the
@@ -6283,7 +6283,7 @@ DeviceRequestAllocationResult
     differentiate concurrent shares of the same device.
   consumedCapacity | ConsumedCapacity tracks the amount of capacity consumed per device as part of
     the claim request. The consumed amount may differ from the requested amount: it is rounded up
-    to the nearest valid value based on the device’s requestPolicy if applicable (i.e., may not be
+    to the nearest valid value based on the device\u{2019}s requestPolicy if applicable (i.e., may not be
     less than the requested amount). ¶ ¶ The total consumed capacity for each device must not
     exceed the DeviceCapacity's Value. ¶ ¶ This field is populated only for devices that allow
     multiple allocations. All capacity entries are included, even if the consumed amount is zero.
@@ -6511,7 +6511,7 @@ CapacityRequestPolicy
     set, Default must be defined and it must be included in ValidValues list. ¶ ¶ If the requested
     amount does not match any valid value but smaller than some valid values, the scheduler
     calculates the smallest valid value that is greater than or equal to the request. That is:
-    min(ceil(requestedValue) ∈ validValues), where requestedValue ≤ max(validValues). ¶ ¶ If the
+    min(ceil(requestedValue) \u{2208} validValues), where requestedValue \u{2264} max(validValues). ¶ ¶ If the
     requested amount exceeds all valid values, the request violates the policy, and this device
     cannot be allocated.
   validRange | ValidRange defines an acceptable quantity value range in consuming requests. ¶ ¶ If
