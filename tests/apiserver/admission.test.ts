@@ -119,8 +119,9 @@ describe('admission flags', () => {
   test('NodeRestriction and AlwaysPullImages are off by default', () => {
     expect([...selectPlugins([], []).enabled].sort().join(' ')).toBe(
       'CertificateApproval CertificateSigning CertificateSubjectRestriction ' +
-        'DefaultTolerationSeconds LimitRanger NamespaceLifecycle PodSecurity Priority ' +
-        'ResourceQuota ServiceAccount',
+        'DefaultStorageClass DefaultTolerationSeconds LimitRanger NamespaceLifecycle ' +
+        'PersistentVolumeClaimResize PodSecurity Priority ResourceQuota ServiceAccount ' +
+        'StorageObjectInUseProtection',
     );
   });
 

@@ -56,6 +56,9 @@ test('it tells that it is well, and nothing else to those it does not know', () 
 [+]certificatesigningrequest-approving-controller ok
 [+]certificatesigningrequest-cleaner-controller ok
 [+]statefulset-controller ok
+[+]persistentvolume-binder-controller ok
+[+]persistentvolumeclaim-protection-controller ok
+[+]persistentvolume-protection-controller ok
 [+]replicationcontroller-controller ok
 [+]resourcequota-controller ok
 healthz check passed

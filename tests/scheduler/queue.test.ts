@@ -52,12 +52,12 @@ describe('an unschedulable pod', () => {
   const peers = ['PodTopologySpread', 'InterPodAffinity'];
   const nodeRules = ['NodeUnschedulable', TAINTS, 'NodeAffinity'];
   it.each<[ClusterEvent, string[]]>([
-    ['pod-deleted', ['NodePorts', FIT, ...peers]],
+    ['pod-deleted', ['NodePorts', FIT, 'VolumeRestrictions', ...peers]],
     ['pod-assigned', peers],
     ['pod-changed', peers],
     ['node-deleted', ['PodTopologySpread']],
-    ['node-added', [...nodeRules, 'NodePorts', FIT, ...peers]],
-    ['node-changed', [...nodeRules, FIT, ...peers]],
+    ['node-added', [...nodeRules, 'NodePorts', FIT, 'VolumeBinding', ...peers]],
+    ['node-changed', [...nodeRules, FIT, 'VolumeBinding', ...peers]],
   ])('is requeued on %s if rejected by %j', (event, expected) => {
     const woken = plugins
       .map(({ name }) => name)

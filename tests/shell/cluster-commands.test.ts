@@ -25,7 +25,7 @@ describe('on a control plane node', () => {
     ['kubectl -o name -l tier=front get pods', /^pod\/site$/],
     ['kubectl -A get pods', /^Error: flags cannot be placed before plugin name: -A$/],
     ['kubectl cluster-info', /\nCoreDNS is running at .*\/services\/kube-dns:dns\/proxy\n/],
-    ['kubectl apply -f https://lb/a.yaml', /not part of this lab/],
+    ['kubectl apply -f https://lb/a.yaml', /this lab is offline\n.*Files pane/],
     ['kubectl exec site -- printenv KUBERNETES_SERVICE_PORT', /^443$/],
     ['kubectl exec site -- getent hosts kubernetes', /^10\.96\.0\.1 +kubernetes\.default\.svc\./],
     ['kubectl exec site -- ln -s a b', /^ln: not part of this lab/],
