@@ -98,8 +98,6 @@ export const workloadDescriptions = {
     'Replicas is the most recently observed number of non-terminating pods. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset',
   readyOfSet:
     'The number of non-terminating pods targeted by this ReplicaSet with a Ready Condition.',
-  containers: 'Names of each container in the template.',
-  images: 'Images referenced by each container in the template.',
   selector:
     "Label selector for pods. Existing ReplicaSets whose pods are selected by this will be the ones affected by this deployment. It must match the pod template's labels.",
   selectorOfSet:
@@ -118,8 +116,6 @@ export const daemonDescriptions = {
     'The number of nodes that should be running the daemon pod and have one or more of the daemon pod running and available (ready for at least spec.minReadySeconds)',
   nodeSelector:
     "NodeSelector is a selector which must be true for the pod to fit on a node. Selector which must match a node's labels for the pod to be scheduled on that node. More info: https://kubernetes.io/docs/concepts/configuration/assign-pod-node/",
-  containers: 'Names of each container in the template.',
-  images: 'Images referenced by each container in the template.',
   selector:
     "A label query over pods that are managed by the daemon set. Must match in order to be controlled. It must match the pod template's labels. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors",
 };
@@ -129,8 +125,6 @@ export const jobDescriptions = {
   completions:
     'The number of pods which reached phase Succeeded. The value increases monotonically for a given spec. However, it may decrease in reaction to scale down of elastic indexed jobs.',
   duration: 'Time required to complete the job.',
-  containers: 'Names of each container in the template.',
-  images: 'Images referenced by each container in the template.',
   selector:
     'A label query over pods that should match the pod count. Normally, the system sets this field for you. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors',
 };
@@ -143,8 +137,6 @@ export const cronJobDescriptions = {
     'This flag tells the controller to suspend subsequent executions, it does not apply to already started executions.  Defaults to false.',
   active: 'A list of pointers to currently running jobs.',
   lastScheduleTime: 'Information when was the last time the job was successfully scheduled.',
-  containers: 'Names of each container in the template.',
-  images: 'Images referenced by each container in the template.',
   selector: jobDescriptions.selector,
 };
 

@@ -11,7 +11,7 @@ import { checkNotNegative } from './field-checks.ts';
 import type { JobSpec } from './job-spec.ts';
 import { checkJobSpec } from './job-validation.ts';
 import { setTemplateDefaults } from './pod-defaults.ts';
-import { containerImages, containerNames } from './pod-template.ts';
+import { templateColumns } from './pod-template.ts';
 
 /** The lab has no time zone database, so it checks only the form of a name. */
 const AREAS = 'Africa|America|Antarctica|Asia|Atlantic|Australia|Etc|Europe|Indian|Pacific|US';
@@ -74,18 +74,7 @@ export const cronJobKind: Kind<CronJob> = defineKind<CronJob>({
       },
     },
     ageColumn,
-    {
-      name: 'Containers',
-      priority: 1,
-      description: about.containers,
-      cell: ({ spec }) => containerNames(spec.jobTemplate.spec.template),
-    },
-    {
-      name: 'Images',
-      priority: 1,
-      description: about.images,
-      cell: ({ spec }) => containerImages(spec.jobTemplate.spec.template),
-    },
+    ...templateColumns<CronJob>(({ spec }) => spec.jobTemplate.spec.template),
     {
       name: 'Selector',
       priority: 1,

@@ -4,12 +4,7 @@ import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, daemonDescriptions as about, nameColumn } from './column-table.ts';
 import { setPodDefaults } from './pod-defaults.ts';
-import {
-  checkWorkload,
-  containerImages,
-  containerNames,
-  type PodTemplate,
-} from './pod-template.ts';
+import { checkWorkload, templateColumns, type PodTemplate } from './pod-template.ts';
 
 /** One pod on every machine, or on every one that suits it. */
 export interface DaemonSet extends KubeObject {
@@ -64,18 +59,7 @@ export const daemonSetKind: Kind<DaemonSet> = defineKind<DaemonSet>({
         formatSelector({ matchLabels: spec.template.spec.nodeSelector ?? {} }) || '<none>',
     },
     ageColumn,
-    {
-      name: 'Containers',
-      priority: 1,
-      description: about.containers,
-      cell: ({ spec }) => containerNames(spec.template),
-    },
-    {
-      name: 'Images',
-      priority: 1,
-      description: about.images,
-      cell: ({ spec }) => containerImages(spec.template),
-    },
+    ...templateColumns<DaemonSet>(({ spec }) => spec.template),
     {
       name: 'Selector',
       priority: 1,

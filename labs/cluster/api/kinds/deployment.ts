@@ -8,8 +8,7 @@ import { checkNotNegative, checkPartOfAll, checkShare } from './field-checks.ts'
 import { setTemplateDefaults } from './pod-defaults.ts';
 import {
   checkWorkload,
-  containerImages,
-  containerNames,
+  templateColumns,
   keepAllButNotes,
   type PodTemplate,
 } from './pod-template.ts';
@@ -74,18 +73,7 @@ export const deploymentKind: Kind<Deployment> = defineKind<Deployment>({
       cell: ({ status }) => String(status?.availableReplicas ?? 0),
     },
     ageColumn,
-    {
-      name: 'Containers',
-      priority: 1,
-      description: about.containers,
-      cell: ({ spec }) => containerNames(spec.template),
-    },
-    {
-      name: 'Images',
-      priority: 1,
-      description: about.images,
-      cell: ({ spec }) => containerImages(spec.template),
-    },
+    ...templateColumns<Deployment>(({ spec }) => spec.template),
     {
       name: 'Selector',
       priority: 1,

@@ -13,7 +13,7 @@ import {
 } from './job-spec.ts';
 import { checkJob } from './job-validation.ts';
 import { setTemplateDefaults } from './pod-defaults.ts';
-import { containerImages, containerNames } from './pod-template.ts';
+import { templateColumns } from './pod-template.ts';
 
 const BACKOFF_LIMIT = 6;
 
@@ -33,18 +33,7 @@ export const jobKind: Kind<Job> = defineKind<Job>({
     { name: 'Completions', description: about.completions, cell: completionsText },
     { name: 'Duration', description: about.duration, cell: durationText },
     ageColumn,
-    {
-      name: 'Containers',
-      priority: 1,
-      description: about.containers,
-      cell: ({ spec }) => containerNames(spec.template),
-    },
-    {
-      name: 'Images',
-      priority: 1,
-      description: about.images,
-      cell: ({ spec }) => containerImages(spec.template),
-    },
+    ...templateColumns<Job>(({ spec }) => spec.template),
     {
       name: 'Selector',
       priority: 1,

@@ -1,5 +1,6 @@
 import { forbiddenField, invalidValue, required, unsupported } from '../field-error.ts';
 import type { FieldError } from '../field-error.ts';
+import type { Column } from '../kind.ts';
 import { checkAnnotations, checkLabels } from '../meta-rule.ts';
 import { asSelector, type MetaSelector } from '../meta-selector.ts';
 import { isSame, type KubeObject, type ObjectMeta } from '../object.ts';
@@ -80,6 +81,26 @@ export function containerNames({ spec }: PodTemplate): string {
 
 export function containerImages({ spec }: PodTemplate): string {
   return spec.containers.map(({ image = '' }) => image).join(',');
+}
+
+/** The two columns that `-o wide` adds for every kind with a pod template. */
+export function templateColumns<T extends KubeObject>(
+  templateOf: (object: T) => PodTemplate,
+): Column<T>[] {
+  return [
+    {
+      name: 'Containers',
+      priority: 1,
+      description: 'Names of each container in the template.',
+      cell: (object) => containerNames(templateOf(object)),
+    },
+    {
+      name: 'Images',
+      priority: 1,
+      description: 'Images referenced by each container in the template.',
+      cell: (object) => containerImages(templateOf(object)),
+    },
+  ];
 }
 
 /** What a write to `/status` may change of a kind whose controller keeps notes in annotations. */

@@ -5,7 +5,7 @@ import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, workloadDescriptions as about } from './column-table.ts';
 import { checkNotNegative } from './field-checks.ts';
 import { setTemplateDefaults } from './pod-defaults.ts';
-import { checkWorkload, containerImages, containerNames } from './pod-template.ts';
+import { checkWorkload, templateColumns } from './pod-template.ts';
 import type { PodTemplate } from './pod-template.ts';
 import { scaleSubresource } from './scale.ts';
 
@@ -70,18 +70,7 @@ export const replicaSetKind: Kind<ReplicaSet> = defineKind<ReplicaSet>({
       cell: ({ status }) => status?.readyReplicas ?? 0,
     },
     ageColumn,
-    {
-      name: 'Containers',
-      priority: 1,
-      description: about.containers,
-      cell: ({ spec }) => containerNames(spec.template),
-    },
-    {
-      name: 'Images',
-      priority: 1,
-      description: about.images,
-      cell: ({ spec }) => containerImages(spec.template),
-    },
+    ...templateColumns<ReplicaSet>(({ spec }) => spec.template),
     {
       name: 'Selector',
       priority: 1,

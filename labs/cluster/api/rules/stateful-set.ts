@@ -4,12 +4,7 @@ import type { KindRules } from '../kind.ts';
 import { ageColumn, nameColumn, workloadDescriptions as about } from '../kinds/column-table.ts';
 import { checkLabel, checkNotNegative, checkWord } from '../kinds/field-checks.ts';
 import { setTemplateDefaults } from '../kinds/pod-defaults.ts';
-import {
-  checkWorkload,
-  containerImages,
-  containerNames,
-  type PodTemplate,
-} from '../kinds/pod-template.ts';
+import { checkWorkload, templateColumns, type PodTemplate } from '../kinds/pod-template.ts';
 import type { StatefulSet } from '../kinds/stateful-set.ts';
 import { isDnsLabel } from '../name-rule.ts';
 import { isSame } from '../object.ts';
@@ -27,18 +22,7 @@ const rules: KindRules<StatefulSet> = {
       cell: ({ spec, status }) => `${status?.readyReplicas ?? 0}/${spec.replicas ?? 0}`,
     },
     ageColumn,
-    {
-      name: 'Containers',
-      priority: 1,
-      description: about.containers,
-      cell: ({ spec }) => containerNames(spec.template),
-    },
-    {
-      name: 'Images',
-      priority: 1,
-      description: about.images,
-      cell: ({ spec }) => containerImages(spec.template),
-    },
+    ...templateColumns<StatefulSet>(({ spec }) => spec.template),
   ],
   // The name becomes part of each pod's hostname, so it can't contain dots.
   checkName: isDnsLabel,
