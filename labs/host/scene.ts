@@ -1,6 +1,7 @@
 import { SECOND } from '../cluster/kernel/index.ts';
 import { findLesson } from '../lessons/index.ts';
 import type { Scene } from '../topology/scene-shape.ts';
+import type { ClusterState } from '../topology/state/state-shape.ts';
 import { openSession } from './open-session.ts';
 import { parts } from './parts.ts';
 import { playStep } from './steps/play-step.ts';
@@ -24,9 +25,15 @@ export async function scenesOf(lessonId: string): Promise<ReadonlyMap<string, Sc
   for (const { id } of lesson.words.steps) {
     playStep(session, id);
     session.advance(session.nowUs + REST_US, Number.MAX_SAFE_INTEGER);
-    scenes.set(id, { ...session.takeScene(), ...(readState && { cluster: readState() }) });
+    const cluster = readState && withoutEndedPrograms(readState());
+    scenes.set(id, { ...session.takeScene(), ...(cluster && { cluster }) });
   }
   return scenes;
+}
+
+/** A solution's program stops itself, and a figure would draw that as a failure. */
+function withoutEndedPrograms({ programs = [], ...state }: ClusterState): ClusterState {
+  return { ...state, programs: programs.filter(({ status }) => status !== 'stopped') };
 }
 
 /** The cluster as a reader finds it when the lab opens. Throws for an unknown lab. */

@@ -103,6 +103,13 @@ test('kube-scheduler doesn’t count a pod that waits for another scheduler', as
   expect(textOf('architecture')).not.toContain('Pending');
 });
 
+test('the scheduler chapter’s figure fits a laptop, and blames no program', async () => {
+  const scene = await sceneAfter('write-scheduler', 'filter');
+  const { boxes, height } = drawView('workloads', scene, SIZES['1366×768']);
+  expect.soft(height).toBeLessThanOrEqual(SIZES['1366×768'].height);
+  expect(boxes.filter(({ target }) => target?.type === 'program')).toEqual([]);
+});
+
 test('a split brain fits a laptop’s screen, and each NFS claim names its pod', async () => {
   const scene = await sceneAfter('storage', 'force-delete');
   const textsAt = (size: keyof typeof SIZES): string[] => {

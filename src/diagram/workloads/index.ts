@@ -69,7 +69,9 @@ export function drawWorkloads(
       ),
   ];
   const selection = selectWorkloads(index, size.width, focus);
-  const isCompact = needsCompactCards(workers.length);
+  // A control-plane node's card can start a second row, where full cards would be out of view.
+  const isOverflowing = hosts.length > Math.max(3, workers.length) && !isNarrow(size.width);
+  const isCompact = needsCompactCards(workers.length) || isOverflowing;
   // Beside two rows of compact cards, Unscheduled has room for its claims anyway.
   const elsewhere = isCompact && !isNarrow(size.width) ? ['remote', 'unbound'] : ['remote'];
   const storageRow = places.some((place) => !elsewhere.includes(place)) ? STORAGE_ROW : 0;
