@@ -138,10 +138,17 @@ function checkJoin(view: LabView): string | undefined {
 function checkReset({ scene, commands }: LabView): string | undefined {
   const isWiped = (at: Scene): boolean =>
     hostOf(at, 'etcd-3').isEmpty === true && memberOn(at, 'etcd-1') !== undefined;
-  if (!isWiped(scene)) return 'Reset `etcd-3` while the other members are running.';
-  const last = commands.findLastIndex((command) => !isWiped(command.scene));
-  const isListed = commands.slice(last + 1).some((command) => worked(command, MEMBER_LIST));
-  return isListed ? undefined : '`etcd-3` is wiped. Now list etcd’s members.';
+  // A replay runs the checks only at its end, when `etcd-3` may be back. So this reads the history.
+  const built = commands.findIndex(
+    ({ scene: at }) => memberOn(at, 'etcd-3') && countServing(at, 'kube-apiserver') > 0,
+  );
+  const isListed = commands
+    .slice(built + 1)
+    .some((command) => isWiped(command.scene) && worked(command, MEMBER_LIST));
+  if (isListed && (built >= 0 || isWiped(scene))) return undefined;
+  return isWiped(scene)
+    ? '`etcd-3` is wiped. Now list etcd’s members.'
+    : 'Reset `etcd-3` while the other members are running.';
 }
 
 function checkReplaced(view: LabView): string | undefined {
