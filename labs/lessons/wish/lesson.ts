@@ -155,15 +155,16 @@ function checkVisitor({ commands, scene }: LabView): string | undefined {
 function checkBack(view: LabView): string | undefined {
   const { commands, scene } = view;
   const parts = ['kube-scheduler', 'kube-controller-manager', 'kube-apiserver'];
-  const away = commands.findIndex((command) => isGone(command.scene, 'kube-apiserver'));
+  const away = commands.findLastIndex((command) => isGone(command.scene, 'kube-apiserver'));
   if (away === -1) return 'The API server hasn’t been stopped yet.';
-  const missing = parts.find((name) => isGone(scene, name));
-  if (missing !== undefined) return `\`${missing}\` isn’t running yet.`;
   const isWhole = (at: Scene): boolean =>
     countServing(at, 'kube-apiserver') > 0 && parts.every((name) => !isGone(at, name));
   const isSeen = commands
     .slice(away)
     .some((command) => worked(command, GET_PODS) && isWhole(command.scene));
+  // Your turn stops the other two again, and a replay runs this check only at its end.
+  const missing = (isSeen ? ['kube-apiserver'] : parts).find((name) => isGone(scene, name));
+  if (missing !== undefined) return `\`${missing}\` isn’t running yet.`;
   if (!isSeen) return 'All three are running. List the pods.';
   // Of very many copies some never find room.
   const wanted = Math.min(copiesWanted(view, 'shop') ?? 0, 4);
