@@ -51,7 +51,7 @@ test.each([
     /kubelet on worker-1: stopped|worker-1: NotReady/,
     /db-0: Terminating/,
   ],
-  ['storage', 'unreachable', /worker-2: volume elsewhere/, /cache-\S+: Pending/],
+  ['storage', 'unreachable', /worker-2: volume affinity/, /cache-\S+: Pending/],
   ['leases', 'cannot-renew', /kube-apiserver on cp-1: frozen/, /manager on cp-[23]: leader/],
   ['balancer', 'dark', /haproxy on lb: powered off/, /worker-1: NotReady/],
   ['stacked', 'member', /etcd on cp-2: stopped/, /kube-apiserver on cp-2: not ready/],

@@ -25,7 +25,7 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/pod affinity/, 'pod affinity'],
   [/topology spread/, 'topology spread'],
   [/free ports/, 'host port in use'],
-  [/PersistentVolume's node affinity/, 'volume elsewhere'],
+  [/PersistentVolume's node affinity/, 'volume affinity'],
   [/available persistent volumes/, 'no volume'],
   [/ReadWriteOncePod/, 'claim in use'],
   [/persistentvolumeclaim/i, 'claim not bound'],
