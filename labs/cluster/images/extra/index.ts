@@ -1,6 +1,7 @@
 /**
  * The images that most labs start without. A node loads this module when it's asked for an image
  * that the base catalogue doesn't have. Tags that aren't here or in `releases.ts` fail to pull.
+ * Its own folder holds http-echo and the Kubernetes Basics tutorial's image.
  */
 import type { Image } from '../../machine/index.ts';
 import { makeBusybox } from '../busybox.ts';
