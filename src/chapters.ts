@@ -38,7 +38,16 @@ const operations = [
 
 export const parts: readonly Part[] = [
   {
-    label: 'Get started',
+    label: 'Essentials',
+    pages: [
+      'essentials/control-plane',
+      'essentials/worker-nodes',
+      'essentials/high-availability',
+      'essentials/summary',
+    ],
+  },
+  {
+    label: 'Going deeper',
     pages: ['start', 'paths/first-day', 'paths/on-call', 'paths/control-plane'],
   },
   {
@@ -90,6 +99,8 @@ export const unprinted: readonly string[] = [
   'webcontainer',
   'print',
 ];
+
+export const isEssential = (slug: string): boolean => slug.split('/')[0] === 'essentials';
 
 /** True for the page of a team. Shape: the page's slug */
 export const isOwn = (slug: string): boolean => slug.startsWith('team/');

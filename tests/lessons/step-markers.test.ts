@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { parts } from '../../src/chapters.ts';
+import { isEssential, parts } from '../../src/chapters.ts';
 
+// Essentials shows one step at a time, so its pages have a different structure.
 const chapters = parts
   .flatMap(({ pages }) => pages)
+  .filter((slug) => !isEssential(slug))
   .map((slug) => ({ slug, text: readFileSync(`content/${slug}.mdx`, 'utf8') }))
   .filter(({ text }) => /^lab: (?!playground\b)/m.test(text));
 

@@ -52,7 +52,7 @@ test('the pages of a folder stay together, where the first of them belongs', () 
 
 test('the sidebar has what is written, and no part without a page', () => {
   expect(sidebarOf((slug) => ['start', 'leases', 'quorum'].includes(slug))).toEqual([
-    { label: 'Get started', items: ['start'] },
+    { label: 'Going deeper', items: ['start'] },
     { label: 'High availability', items: ['quorum', 'leases'] },
   ]);
 });
