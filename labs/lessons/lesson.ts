@@ -58,6 +58,13 @@ export interface Lesson {
   readonly earlierRevisions?: readonly Revision[];
   /** By step id. */
   readonly checks: Readonly<Record<string, Check>>;
+  /**
+   * By step id: the earlier steps that must pass before this one is checked. A step without an
+   * entry needs all of them.
+   */
+  readonly needs?: Readonly<Record<string, readonly string[]>>;
+  /** By step id, for a step with a checklist: how many of its tasks are done. */
+  readonly tasksDone?: Readonly<Record<string, (view: LabView) => number>>;
   /** By step id, for each step that does not begin with a whole cluster: what is not whole. */
   readonly starts: Readonly<Record<string, readonly Start[]>>;
 }

@@ -223,8 +223,13 @@ export interface WireRequest {
 /** Where a step stands. `why` says what is still missing, for the reader. */
 export interface StepResult {
   readonly id: string;
+  /** 'current' is the first step that hasn't passed. */
   readonly state: 'passed' | 'current' | 'later';
   readonly why?: string;
+  /** For a later step that isn't checked yet: the unfinished step that it needs. */
+  readonly waitsFor?: string;
+  /** For an unfinished step with a checklist: how many of its tasks are done. */
+  readonly tasksDone?: number;
 }
 
 /** How far opening a lab has come, named for readers. */

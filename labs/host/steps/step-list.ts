@@ -23,21 +23,30 @@ export class StepList {
   }
 
   /**
-   * Looks at the cluster; passes the current step, and those behind it, where they are done.
-   * `unsolved` is the step that the solver has just given up on.
+   * Checks every unfinished step whose prerequisites have passed. `unsolved` is the step that the
+   * solver has just given up on.
    */
   check(view: LabView, unsolved?: string): StepResult[] {
-    let hasCurrent = false;
-    return this.#lesson.words.steps.map(({ id }): StepResult => {
+    const { needs, tasksDone, words } = this.#lesson;
+    const unfinished: string[] = [];
+    return words.steps.map(({ id }): StepResult => {
       if (this.#passed.has(id)) return { id, state: 'passed' };
-      if (hasCurrent) return { id, state: 'later' };
-      const why = askCheck(this.#lesson, id, view);
-      if (why === undefined) {
+      const waitsFor = unfinished.find((earlier) => needs?.[id]?.includes(earlier) ?? true);
+      const why = waitsFor === undefined ? askCheck(this.#lesson, id, view) : undefined;
+      if (waitsFor === undefined && why === undefined) {
         this.#passed.add(id);
         return { id, state: 'passed' };
       }
-      hasCurrent = true;
-      return { id, state: 'current', why: id === unsolved ? `${UNSOLVED} ${why}` : why };
+      const state = unfinished.length === 0 ? 'current' : 'later';
+      unfinished.push(id);
+      if (waitsFor !== undefined) return { id, state, waitsFor };
+      const count = tasksDone?.[id]?.(view);
+      return {
+        id,
+        state,
+        why: id === unsolved ? `${UNSOLVED} ${why}` : why!,
+        ...(count !== undefined && { tasksDone: count }),
+      };
     });
   }
 }
