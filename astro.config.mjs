@@ -104,7 +104,7 @@ export default defineConfig({
         TwoColumnContent: './src/components/TwoColumnContent.astro',
       },
       sidebar: sidebarOf(
-        (slug) => existsSync(`content/${slug}.mdx`),
+        (slug) => existsSync(`content/${slug}.mdx`) || existsSync(`content/${slug}/index.mdx`),
         existsSync(teamPages) ? { label: own.chapters, directory: teamPages } : undefined,
       ),
     }),

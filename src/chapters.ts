@@ -7,7 +7,7 @@
 
 export interface Part {
   readonly label: string;
-  /** Slugs: `quorum` is content/quorum.mdx. */
+  /** Slugs: `quorum` is content/quorum.mdx or content/quorum/index.mdx. */
   readonly pages: readonly string[];
 }
 
@@ -40,6 +40,7 @@ export const parts: readonly Part[] = [
   {
     label: 'Essentials',
     pages: [
+      'essentials',
       'essentials/control-plane',
       'essentials/worker-nodes',
       'essentials/high-availability',
@@ -67,7 +68,7 @@ export const parts: readonly Part[] = [
     pages: ['build-stacked', 'build-external', 'certificates', 'upgrade'],
   },
   { label: 'Write your own', pages: ['write-scheduler', 'write-operator'] },
-  { label: 'Practice', pages: ['incidents', 'playground', 'your-manifests', 'progress'] },
+  { label: 'Practice', pages: ['incidents', 'playground', 'your-manifests', 'cka', 'progress'] },
   { label: 'Components', pages: components },
   {
     label: 'Reference',
@@ -94,6 +95,7 @@ export const unprinted: readonly string[] = [
   'incidents',
   'playground',
   'your-manifests',
+  'cka',
   'progress',
   'hosting',
   'webcontainer',
@@ -139,7 +141,8 @@ export function withOwn<T extends { readonly label: string }>(course: readonly T
 }
 
 /**
- * The sidebar, in the form that Starlight takes: the pages that are written.
+ * The sidebar, in the form that Starlight takes: the pages that are written. Starlight opens
+ * the collapsed section that holds the current page.
  *
  * Shape:   `own` has the label of the team's pages and their folder, where there are any
  */
@@ -147,12 +150,13 @@ export function sidebarOf(
   isWritten: (slug: string) => boolean,
   own?: { readonly label: string; readonly directory: string },
 ) {
+  const section = (label: string, items: SidebarItem[]) => ({ label, items, collapsed: true });
   const course = parts
-    .map(({ label, pages }) => ({ label, items: pages.filter(isWritten) as SidebarItem[] }))
+    .map(({ label, pages }) => section(label, pages.filter(isWritten)))
     .filter(({ items }) => items.length > 0);
   if (own === undefined) return course;
   const { label, directory } = own;
-  return withOwn(course, { label, items: [{ autogenerate: { directory } }] });
+  return withOwn(course, section(label, [{ autogenerate: { directory } }]));
 }
 
 type SidebarItem = string | { autogenerate: { directory: string } };

@@ -17,7 +17,7 @@ export const onRequest = defineRouteMiddleware(async (context) => {
   const { starlightRoute } = context.locals;
   if (starlightRoute.entry.data.lab !== undefined) starlightRoute.toc = undefined;
   const paths = await getCollection('docs', ({ data }) => data.path !== undefined);
-  const isPath = (href: string): boolean => paths.some(({ id }) => href.endsWith(`/${id}/`));
+  const isPath = (href: string): boolean => paths.some(({ id }) => href === linkTo(`/${id}/`));
   const pages = linksOf(starlightRoute.sidebar).filter(({ href }) => !isPath(href));
   const at = pages.findIndex(({ isCurrent }) => isCurrent);
   starlightRoute.pagination = {

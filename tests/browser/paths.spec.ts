@@ -12,8 +12,10 @@ test('a path says how far its reader has come', async ({ page }) => {
   const chapters = page.getByRole('main').getByRole('listitem');
   await expect(
     chapters.filter({ hasText: 'kubelet: pods, probes and node failure' }),
-  ).toContainText(/(?<!\d)1 of \d+ lab steps completed/);
-  await expect(chapters.filter({ hasText: 'Stacked etcd' })).not.toContainText('completed');
+  ).toContainText(/(?<!\d)1 of \d+ guided steps done/);
+  await expect(chapters.filter({ hasText: 'Stacked etcd' })).not.toContainText(
+    /completed|steps done/,
+  );
 });
 
 test('a wrong prediction is told what happens instead', async ({ page }) => {
@@ -29,4 +31,20 @@ test('a question of the playground opens its cluster', async ({ page }) => {
   await page.goto('/playground/');
   await page.getByRole('link', { name: 'Open etcd-5' }).click();
   await expect(new LabPage(page).machine('etcd-5')).toBeVisible({ timeout: 15_000 });
+});
+
+test('the sidebar closes the section that the reader has left', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 600 });
+  await page.goto('/start/');
+  const sidebar = page.locator('#starlight__sidebar');
+  for (const [section, link] of [
+    ['Components', 'etcd reference'],
+    ['Reference', 'Hosting and embedding'],
+  ] as const) {
+    await sidebar.getByText(section, { exact: true }).click();
+    await sidebar.getByRole('link', { name: link }).click();
+    await expect(page.locator('h1')).toHaveText(link);
+  }
+  await expect(sidebar.locator('details[open] > summary')).toHaveText(['Reference']);
+  await expect(sidebar.locator('[aria-current]')).toBeInViewport();
 });

@@ -10,7 +10,7 @@ test('every page has a line in src/chapters.ts, and no slug has two', () => {
   const written = readdirSync('content', { recursive: true })
     .map((file) => String(file).replaceAll('\\', '/'))
     .filter((file) => /\.mdx?$/.test(file))
-    .map((file) => file.replace(/\.mdx?$/, ''));
+    .map((file) => file.replace(/(\/index)?\.mdx?$/, ''));
   expect(written.filter((slug) => !listed.includes(slug) && !outside.includes(slug))).toEqual([]);
   expect(new Set(listed).size).toBe(listed.length);
 });
@@ -52,7 +52,7 @@ test('the pages of a folder stay together, where the first of them belongs', () 
 
 test('the sidebar has what is written, and no part without a page', () => {
   expect(sidebarOf((slug) => ['start', 'leases', 'quorum'].includes(slug))).toEqual([
-    { label: 'Going deeper', items: ['start'] },
-    { label: 'High availability', items: ['quorum', 'leases'] },
+    { label: 'Going deeper', items: ['start'], collapsed: true },
+    { label: 'High availability', items: ['quorum', 'leases'], collapsed: true },
   ]);
 });
