@@ -17,10 +17,11 @@ import type { FileRequest } from '../../labs/host/protocol/files.ts';
 import type { LessonWords } from '../../labs/lessons/words.ts';
 import { saveSteps } from '../progress/save-steps.ts';
 import { waysOf } from './back-in-time/ways.ts';
+import { codeSpan } from './code-span.ts';
 import { saveFastForward } from './fast-forward.ts';
 import { hostsOf } from './fault-hosts.ts';
 import { InputQueue } from './input-queue.ts';
-import { LabState } from './lab-state.ts';
+import { LabState, type TextMove } from './lab-state.ts';
 import { PromptWatch } from './prompt-watch.ts';
 import { crashed, otherVersion, unloaded, unresponsive, type Failure } from './lab-failure.ts';
 import { readLink } from './lab-link.ts';
@@ -157,9 +158,9 @@ export class LabSession extends LabState {
   }
 
   /** Like `showStep`, and the chapter's text follows. */
-  goToStep(id: string | undefined): void {
+  goToStep(id: string | undefined, move: TextMove = 'jump'): void {
     this.showStep(id);
-    for (const listener of this.onNavigate) listener(id);
+    for (const listener of this.onNavigate) listener(id, move);
   }
 
   /** Call after a rewind: the card and the text go to the first unfinished step. */
@@ -191,17 +192,32 @@ export class LabSession extends LabState {
   }
 
   /** Types a whole command line, as soon as there is a prompt to type it at. */
-  runCommand(command: string, machine = this.words.firstTerminal, onTyped?: () => void): void {
+  runCommand(
+    command: string,
+    machine = this.words.firstTerminal,
+    onTyped?: () => void,
+    onCleared?: () => void,
+  ): void {
     this.shownPart.value = 'terminal';
     this.whenReady(() => {
       if (!this.terminals.value.includes(machine)) return;
       this.shownTerminal.value = machine;
       this.isFilesShown.value = false;
       this.#navigator.handleCommand('button');
-      const isTyped = this.#promptOf(machine).run(command, () => onTyped?.());
+      const prompt = this.#promptOf(machine);
+      if (prompt.isFull) return onCleared?.();
+      const dequeue = this.queue.add(codeSpan(command), () => {
+        prompt.clear();
+        this.said.value = '';
+        onCleared?.();
+      });
+      const isTyped = prompt.run(command, () => {
+        dequeue();
+        onTyped?.();
+      });
       if (!isTyped) {
         const way = 'Press Ctrl-C to stop the running command.';
-        this.said.value = `Waiting for the prompt on ${machine} to run \`${command}\`. ${way}`;
+        this.said.value = `Waiting for the prompt on ${machine}. ${way}`;
       }
     });
   }

@@ -13,14 +13,19 @@ import type {
 import type { IncidentReply } from '../../labs/host/protocol/incident.ts';
 import { applySceneReply } from '../../labs/host/protocol/scene.ts';
 import type { LessonWords } from '../../labs/lessons/words.ts';
+import { ButtonQueue } from './button-queue.ts';
 import { DiagramState } from './diagram-state.ts';
 import { readFastForward } from './fast-forward.ts';
 import type { Failure } from './lab-failure.ts';
 import type { LabRecord } from './record-format.ts';
 import type { Addressed } from './record-keeper.ts';
+import { TerminalSize } from './terminal-size.ts';
 
 /** Where a window has room for one part of a lab at a time: which one. */
 export type LabPart = 'step' | 'picture' | 'terminal';
+
+/** How the text follows the card: straight to the step, or no further than what is unread. */
+export type TextMove = 'jump' | 'read-on';
 
 /** A lab that somebody else has sent, before it is opened. */
 export type Invitation = LabRecord | { readonly problem: string };
@@ -35,6 +40,9 @@ export class LabState {
   readonly failure = signal<Failure | undefined>(undefined);
   readonly terminals = signal<readonly string[]>([]);
   readonly shownTerminal = signal('');
+  readonly terminalSize = new TerminalSize();
+  /** Commands and faults from buttons that wait for a running command. */
+  readonly queue = new ButtonQueue();
   readonly isFilesShown = signal(false);
   /** Whether the Files pane, when shown, takes the diagram's place instead of the terminal's. */
   readonly isFilesEnlarged = signal(false);
@@ -81,7 +89,7 @@ export class LabState {
   readonly onCommand = new Set<(line: string) => void>();
   readonly onFault = new Set<(fault: Fault) => void>();
   /** Called when the reader moves to another step on the card. */
-  readonly onNavigate = new Set<(step: string | undefined) => void>();
+  readonly onNavigate = new Set<(step: string | undefined, move?: TextMove) => void>();
 
   constructor(words: LessonWords, addressed: Addressed) {
     this.words = words;
@@ -143,6 +151,7 @@ export class LabState {
         this.terminals.value = [this.words.firstTerminal];
         this.shownTerminal.value = this.words.firstTerminal;
       }
+      this.queue.forget();
       this.scene.value = undefined;
       this.steps.value = [];
       this.clock.value = STOPPED;

@@ -3,10 +3,11 @@
  * else comes with the first opening.
  */
 import type { LabHost, ProfileName } from '../../labs/host/protocol/protocol.ts';
+import { showBarProgress } from './chapter/lab-bar.ts';
 import { handleRunRequest, type RunRequest } from './chapter/run-request.ts';
 import type { LabSession } from './lab-session.ts';
 import { readProgress } from './progress.ts';
-import { closeSheet, isSheetOpen, openSheet, whenBeside } from './sheet.ts';
+import { closeSheet, isNarrow, isSheetOpen, openSheet, whenBeside } from './sheet.ts';
 import { embedding } from './embedding.ts';
 import { addressedLab } from './lab-link.ts';
 import { addressedStep } from './step-address.ts';
@@ -60,6 +61,7 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
     });
   }
   markInView(root);
+  if (isNarrow() && !isAddressed(root)) showSavedProgress(root);
   whenBeside(() => {
     // Booting takes longest, so start before the first paint. A frame may be scrolled out of view.
     if (window === top && !document.hidden) openQuietly();
@@ -90,6 +92,16 @@ export async function openNow(root: HTMLElement, opener: Opener): Promise<LabSes
     if (!comesBack) host(() => undefined).close();
     throw error;
   }
+}
+
+/** Shows in the text how far a lab has come, without opening it. */
+function showSavedProgress({ dataset }: HTMLElement): void {
+  const { lesson = '' } = dataset;
+  showBarProgress(readProgress(lesson));
+  if (readText(`quorate:record:${lesson}`) === undefined) return;
+  import('./chapter/run-marks.ts')
+    .then(({ markSavedRunBlocks }) => dataset['lab'] === 'open' || markSavedRunBlocks(lesson))
+    .catch(() => undefined);
 }
 
 /** True where the page's address names a step, a shared lab or a problem to reproduce. */

@@ -48,6 +48,11 @@ export class PromptWatch {
     return this.#waiting.length === 0;
   }
 
+  /** Drops the commands that haven't been typed. */
+  clear(): void {
+    this.#waiting.length = 0;
+  }
+
   /** What the terminal printed. */
   hear(output: string): void {
     const [asked, heard] = [output.lastIndexOf(ASKS), output.lastIndexOf(HEARD)];

@@ -3,6 +3,12 @@ import type { StepResult } from '../../labs/host/protocol/protocol.ts';
 import type { StepWords } from '../../labs/lessons/words.ts';
 import type { LabState } from './lab-state.ts';
 
+/** The first unfinished step after `id`, or else one that the reader left behind. */
+export function nextOpenStep(steps: readonly StepResult[], id: string): string | undefined {
+  const at = steps.findIndex((step) => step.id === id);
+  return [...steps.slice(at + 1), ...steps].find(({ state }) => state !== 'passed')?.id;
+}
+
 /**
  * Chooses the step on the card, and with it the diagram's view. A step that passes stays on screen
  * until the reader moves on, so that they can see its result.
@@ -16,7 +22,7 @@ export class StepNavigator {
   #traceStep: string | undefined;
   /** The run that a rewind started, until its steps are known. */
   #rewoundRun: number | undefined;
-  #previous: { run: number; current: string | undefined } | undefined;
+  #previous: { run: number; current: string | undefined; steps: readonly StepResult[] } | undefined;
   /** The step whose view opens once the trace is closed. */
   #pending: StepWords | undefined;
   /** Whether `show` was called since the last command. */
@@ -62,13 +68,13 @@ export class StepNavigator {
 
   /** Leaves a passed step, unless the command comes from that step's own part of the chapter. */
   handleCommand(source: 'keyboard' | 'button'): void {
-    const { currentStep, shownStep, steps, trace } = this.#lab;
+    const { shownStep, steps, trace } = this.#lab;
     this.#rewoundRun = undefined;
     const isPinned = this.#isChosen && source === 'button';
     this.#isChosen = false;
     const shown = steps.peek().find(({ id }) => id === shownStep.peek());
     if (isPinned || shown?.state !== 'passed') return;
-    this.#open(currentStep.peek());
+    this.#open(nextOpenStep(steps.peek(), shown.id));
     // The command may restore the component that a blocked trace is waiting for.
     if (!trace.peek()?.hops.at(-1)?.isBlocked) this.leaveTrace();
   }
@@ -78,7 +84,7 @@ export class StepNavigator {
     const { currentStep, firstStep, run, shownStep } = this.#lab;
     const current = currentStep.peek();
     const previous = this.#previous;
-    this.#previous = { run: run.peek(), current };
+    this.#previous = { run: run.peek(), current, steps };
     if (this.#rewoundRun === run.peek()) return this.#openRestored(current);
     if (previous?.run !== run.peek()) {
       // Don't undo a tab that the reader selected while the lab was starting.
@@ -88,7 +94,9 @@ export class StepNavigator {
     if (previous.current === current) return;
     this.#isChosen = false;
     if (current === undefined || current === firstStep) return this.#open(current);
-    const lastPassed = steps.findIndex(({ id }) => id === current) - 1;
+    const lastPassed = steps.findLastIndex(
+      ({ state }, at) => state === 'passed' && previous.steps[at]?.state !== 'passed',
+    );
     const shown = steps.findIndex(({ id }) => id === shownStep.peek());
     if (shown < lastPassed) shownStep.value = steps[lastPassed]!.id;
   }

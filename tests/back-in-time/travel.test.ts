@@ -139,3 +139,28 @@ it('shows the steps as they were at the moment it rewinds to', async () => {
   await expectStep(2);
   session.close();
 });
+
+it('names the host that a command ran on, and undoes one command at a time', async () => {
+  const reader = new Reader();
+  for (const [line, host] of [
+    ['ssh etcd-1', 'etcd-1'],
+    ['hostname', 'etcd-1'],
+    ['exit', 'workstation'],
+  ]) {
+    await reader.run(line!);
+    await vi.waitFor(() =>
+      expect(reader.screen).toMatch(new RegExp(`${line}\\r[^]*@${host}:~# $`)),
+    );
+  }
+  await reader.run('date');
+  const done = [
+    '`ssh etcd-1` on workstation',
+    '`hostname` on etcd-1',
+    '`exit` on etcd-1',
+    '`date` on workstation',
+  ];
+  expect(reader.done).toEqual(done);
+  await Promise.all([reader.traveller.undo(), reader.traveller.undo()]);
+  expect(reader.done).toEqual(done.slice(0, -1));
+  reader.session.close();
+}, 60_000);

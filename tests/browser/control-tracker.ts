@@ -35,7 +35,7 @@ function observeControls(): void {
     'inspector link': '.q-inspector dd button',
     'request row': '.q-requests-row',
     'request cause filter': '.q-requests-only input',
-    'timeline marker': '.q-action',
+    'rewind list item': '.q-action',
     'timeline menu item': '.q-timeline [role=menuitem]',
   });
   const describe = (control: Element): string => {

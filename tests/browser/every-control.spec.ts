@@ -22,6 +22,7 @@ test('every control of a Kubernetes lab works', async ({ double, page }) => {
   await test.step('steps and hints', () => useSteps(lab));
   await test.step('rewind', () => useTimeline(lab));
   await test.step('requests', () => useRequests(lab));
+  await test.step('queue', () => useQueue(lab));
   await test.step('layout', () => useLayout(lab));
   await test.step('clock', () => useClock(lab));
   await test.step('inspector', () => useInspector(lab));
@@ -79,10 +80,7 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
   await lab.runHere('echo rewound');
   const rewind = async (): Promise<void> => {
     await lab.openClock();
-    const marker = lab.lab.getByRole('toolbar', { name: 'Rewind' }).getByRole('button').first();
-    const hasMenu = (await marker.getAttribute('aria-haspopup')) !== null;
-    await marker.click();
-    if (hasMenu) await lab.lab.getByRole('menuitem', { name: 'kubectl get nodes' }).click();
+    await lab.lab.getByRole('toolbar', { name: 'Rewind' }).getByRole('button').last().click();
   };
   // A rewind replays in a new worker. Stalling its download leaves time to cancel.
   await lab.page.route(/worker[^/]*\.js$/, () => undefined, { times: 1 });
@@ -101,6 +99,13 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
   await lab.lab.getByRole('menuitem').click();
   await expect(lab.screen).toContainText('rewound', { timeout: 60_000 });
   await expectDiagram(lab);
+
+  await button(lab, 'Undo').click();
+  await expect(lab.lab.getByRole('progressbar', { name: 'Rewind progress' })).toBeVisible();
+  await expect(lab.lab).toContainText('Restored to before echo rewound', { timeout: 60_000 });
+  await lab.expectPrompt();
+  await expect(lab.screen).not.toContainText('rewound');
+  await lab.expectDone(1);
 }
 
 async function useRequests(lab: ContainerPage): Promise<void> {
@@ -131,7 +136,24 @@ async function useRequests(lab: ContainerPage): Promise<void> {
   await lab.lab.getByRole('tab', { name: 'workstation' }).click();
 }
 
+async function useQueue(lab: ContainerPage): Promise<void> {
+  await lab.terminal('workstation').focus();
+  await lab.type('cat');
+  const run = lab.page.locator('q-run[data-command]').last();
+  await run.getByRole('button', { name: /^Run/ }).dispatchEvent('click');
+  const queue = lab.lab.getByRole('region', { name: 'Queue' });
+  await expect(queue).toContainText((await run.getAttribute('data-command'))!);
+  await button(lab, 'Clear queue').click();
+  await expect(queue).toBeHidden();
+  await lab.terminal('workstation').press('Control+c');
+  await lab.expectLastLine(/\^C\s+root@workstation:~#$/);
+}
+
 async function useLayout(lab: ContainerPage): Promise<void> {
+  await toggleOn(button(lab, 'Maximize terminal'));
+  await expect(lab.stage).toBeHidden();
+  await button(lab, 'Maximize terminal').click();
+  await expectDiagram(lab);
   await lab.openMore();
   await button(lab, /^Resize panes/).click();
   for (const separator of await lab.lab.locator('.q-separator').all()) {

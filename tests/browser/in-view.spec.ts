@@ -6,6 +6,7 @@ import { LabPage } from './lab-page.ts';
 const addresses = [
   '/quorum/',
   '/stacked/',
+  '/incidents/node-not-ready/?attempt=1aaaaa',
   '/playground/?topology=etcd-5',
   '/playground/?topology=stacked-3-2-vip',
   '/playground/?topology=external-3-3-2',
@@ -16,10 +17,10 @@ const patience = { timeout: 15_000 };
 
 /** Window width and height, then the minimum terminal rows and stage height. */
 const windows = [
-  [1366, 768, 10, 300],
-  [1366, 641, 5, 270],
-  [1024, 768, 8, 300],
-  [1920, 1080, 12, 430],
+  [1366, 768, 15, 300],
+  [1366, 641, 10, 270],
+  [1024, 768, 13, 300],
+  [1920, 1080, 24, 430],
 ] as const;
 
 for (const address of addresses) {
@@ -33,15 +34,34 @@ for (const address of addresses) {
     expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15);
     for (const [width, height, rows, stageHeight] of windows) {
       await page.setViewportSize({ width, height });
-      await expect.poll(() => countRows(lab), patience).toBeGreaterThanOrEqual(rows);
+      const isPlayground = address.startsWith('/playground');
+      // A playground's title takes two rows.
+      const least = isPlayground ? rows - 2 : rows;
+      await expect.poll(() => countRows(lab), patience).toBeGreaterThanOrEqual(least);
       await expect(lab.stage).toBeInViewport({ ratio: 1 });
-      if (!address.startsWith('/playground')) {
-        await expect(lab.steps).toBeInViewport({ ratio: 1 });
-      }
+      if (!isPlayground) await expectDockedCard(lab);
       expect((await lab.stage.boundingBox())?.height).toBeGreaterThanOrEqual(stageHeight);
       expect(await lab.lab.evaluate(findSmallLetters)).toEqual([]);
     }
   });
+}
+
+/** The card is in the text column, where it covers neither the page's end nor a focused link. */
+async function expectDockedCard({ lab, page }: LabPage): Promise<void> {
+  const card = lab.getByRole('region', { name: /^(Steps|Incident status)$/ });
+  await expect(card).toBeInViewport({ ratio: 1 });
+  const { x, y, width } = (await card.boundingBox())!;
+  expect(x + width).toBeLessThan((await lab.boundingBox())!.x);
+  const link = page.locator('footer a').last();
+  const bottomOf = (element: Element): number => element.getBoundingClientRect().bottom;
+  await page.evaluate(() => scrollTo({ top: document.body.scrollHeight, behavior: 'instant' }));
+  expect(await page.locator('footer').evaluate(bottomOf)).toBeLessThan(y);
+  await link.evaluate((one) => {
+    one.blur();
+    scrollBy({ top: one.getBoundingClientRect().bottom - innerHeight + 20, behavior: 'instant' });
+    one.focus();
+  });
+  await expect.poll(() => link.evaluate(bottomOf)).toBeLessThan(y + 1);
 }
 
 /** The rows of the terminal that are whole in the window and in their place. */
@@ -53,11 +73,11 @@ function countRows(lab: LabPage): Promise<number> {
   });
 }
 
-/** Everything visible outside the stage that can take the focus, disabled or not. */
+/** Everything visible outside the stage and the card that can take the focus, disabled or not. */
 function listControls(lab: Element): string[] {
   const selector = 'a[href], button, input, select, summary, textarea, [tabindex="0"]';
   return [...lab.querySelectorAll(selector)]
-    .filter((control) => control.checkVisibility() && !control.closest('.q-view-stage'))
+    .filter((control) => control.checkVisibility() && !control.closest('.q-view-stage, .q-dock'))
     .map((control) => control.ariaLabel ?? control.textContent);
 }
 
@@ -110,9 +130,7 @@ test('the borders move by pointer and by keyboard, and stay there', async ({ pag
   expect(await widthOfText()).toBe(width);
 });
 
-test('a prompt keeps wide tables whole, and a program that fills the screen fits', async ({
-  page,
-}) => {
+test('a prompt keeps wide tables whole, and the terminal fits what it shows', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();
@@ -130,6 +148,23 @@ test('a prompt keeps wide tables whole, and a program that fills the screen fits
   await expect
     .poll(() => panel.evaluate((element) => element.scrollWidth - element.clientWidth), patience)
     .toBe(0);
+  await expect(lab.stage).toBeVisible();
+  await page.keyboard.press('Control+c');
+  await lab.expectLastLine(/#$/);
+
+  // Long output and editors take the diagram's room, and give it back.
+  const rows = await countRows(lab);
+  const scrolledTo = await page.evaluate(() => scrollY);
+  await lab.run(`seq ${rows + 2}`);
+  await expect.poll(() => countRows(lab)).toBeGreaterThan(rows + 3);
+  await expect(lab.screen).toContainText(`seq ${rows + 2}`);
+  await lab.run('true');
+  await expect.poll(() => countRows(lab)).toBe(rows);
+  await lab.type('nano notes');
+  await expect.poll(() => countRows(lab)).toBeGreaterThan(rows + 15);
+  await page.keyboard.press('Control+x');
+  await expect.poll(() => countRows(lab)).toBe(rows);
+  expect(await page.evaluate(() => scrollY), 'typing scrolled the text').toBe(scrolledTo);
 });
 
 test('the menu of the site is folded away, and opens', async ({ page }) => {

@@ -201,6 +201,13 @@ test('runs the commands of the text', { tag: '@smoke' }, async ({ page }) => {
   const command = (await run.getAttribute('data-command')) ?? '';
   await run.getByRole('button', { name: `Run ${command}` }).click();
   await expect(lab.screen).toContainText(command);
+  const marked = page.locator('q-run[data-has-run]');
+  await expect(marked).toHaveAttribute('data-command', command);
+  await page.reload();
+  await expect(marked).toHaveAttribute('data-command', command);
+  await lab.expectPrompt();
+  await lab.lab.getByRole('button', { name: 'Undo' }).click();
+  await expect(marked).toHaveCount(0);
 });
 
 test('opens on a phone when it is asked to, and has the keys that a phone lacks', async ({

@@ -106,6 +106,20 @@ test('the text and the step card follow each other', async ({ page }) => {
   await expect(page.locator('.prediction-result').last()).toContainText('You predicted it.');
   await page.locator('q-run [data-do=run]').last().dispatchEvent('click');
   await expect(lab.steps).toContainText('Step 5 of 6');
+
+  // Continue stops at the first text that hasn't been on screen, however far the next step is.
+  await lab.solve();
+  await lab.expectDone(5, 60_000);
+  await lab.steps.getByRole('button', { name: 'Previous step' }).click();
+  await lab.steps.getByRole('button', { name: 'Next step' }).click();
+  const marker = page.locator('#step-back');
+  await expect.poll(async () => (await marker.boundingBox())!.y).toBeLessThan(150);
+  const before = await page.evaluate(() => scrollY);
+  await lab.goOn();
+  await expect(lab.steps).toContainText('Step 6 of 6');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(before);
+  const readable = (await lab.steps.boundingBox())!.y;
+  expect(await page.evaluate(() => scrollY)).toBeLessThan(before + readable);
 });
 
 test('the sidebar ticks a chapter as soon as its last guided step passes', async ({ page }) => {

@@ -40,6 +40,15 @@ test('Run shows its output in the text, and Back returns there from the terminal
   await expect(lab.screen).toContainText(command);
   await lab.lab.getByRole('button', { name: 'Back to the text' }).click();
   await expect(button).toBeInViewport();
+
+  const progress = page.getByRole('navigation', { name: 'Lab' }).getByRole('status');
+  const first = page.locator('q-run[data-command^="etcdctl endpoint status"]').first();
+  await first.getByRole('button', { name: /^Run/ }).click();
+  await expect(progress).toHaveText(/^Done: .* [12] of 8 steps done$/);
+  await page.reload();
+  await expect(progress).toHaveText(/^[12] of 8 steps done$/);
+  await expect(first).toHaveAttribute('data-has-run');
+  expect(page.workers()).toHaveLength(0);
 });
 
 test('a command can be stopped from the text, and a fault leads to the diagram', async ({
@@ -79,6 +88,7 @@ test('shows one part at a time, and the members above the terminal', async ({ pa
   await lab.expectPrompt();
   const members = lab.lab.getByRole('list', { name: 'etcd members' });
   await expect(members).toContainText('leader');
+  await expect(lab.lab.getByRole('status').filter({ hasText: 'Step done:' })).toBeVisible();
   await lab.show('Step');
   await expect(lab.steps).toContainText('Done:');
   await lab.show('Diagram');

@@ -1,4 +1,4 @@
-// Back in time: what was done stands on a line, by which a reader goes back, and returns.
+// Back in time: a reader rewinds to before anything they did, and returns.
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -14,9 +14,9 @@ test('goes back before a fault and returns, by keyboard', async ({ page }) => {
   const fault = line.getByRole('button', { name: 'Before Stop etcd on etcd-2' });
   await expect(fault).toHaveAttribute('tabindex', '0');
   await fault.focus();
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowDown');
   await expect(line.getByRole('button', { name: 'Before marker=kept' })).toBeFocused();
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');
 
   const ways = lab.lab.getByRole('button', { name: 'Previous runs' });

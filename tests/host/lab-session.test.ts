@@ -171,6 +171,21 @@ describe('a chapter’s buttons', () => {
     expect(sent()).toEqual(['date', 'watch date', 'fault']);
   });
 
+  it('are listed while they wait, and don’t act once the queue is cleared', () => {
+    const { doIt, finish, run, sent, session } = openChapter();
+    const queued = () => session.queue.entries.value.map(({ name }) => name);
+    run('first');
+    run('second');
+    doIt();
+    run('third');
+    expect(queued()).toEqual(['`second`', 'Power off lb', '`third`']);
+    session.queue.clear();
+    finish();
+    run('fourth');
+    doIt();
+    expect([queued(), sent()]).toEqual([[], ['first', 'fourth', 'fault']]);
+  });
+
   it('drop a waiting fault on Start over', () => {
     const { doIt, finish, reply, run, sent, session } = openChapter();
     run('date');

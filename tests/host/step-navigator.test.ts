@@ -107,3 +107,17 @@ it('offers to skip time only on steps that ask for a wait', () => {
   expect(waitSecondsOf({ solution, text: 'List the nodes five minutes later.' })).toBe(300);
   expect(waitSecondsOf({ solution, text: 'Find the pod that waits.' })).toBeUndefined();
 });
+
+it('moves forwards from a step that passed while an earlier one is open', () => {
+  lab.steps.value = [
+    { id: '0', state: 'current' },
+    { id: '1', state: 'passed' },
+    { id: '2', state: 'later', why: 'Go on.' },
+  ];
+  navigator.show('1');
+  navigator.handleCommand('keyboard');
+  expect(lab.shownStep.value).toBe('2');
+  navigator.show('0');
+  reach(2);
+  expect(lab.shownStep.value).toBe('0');
+});

@@ -30,6 +30,7 @@ it.each([
   'DNAT       tcp  --  anywhere     anywhere     /* default/shop */ tcp to:10.244.1.2:80',
   'E0101 10:00:00.000000       1 leaderelection.go:452] failed:  context deadline exceeded',
   '  Warning  FailedScheduling  5s    default-scheduler  0/3 nodes are available',
+  '  Ready   False   Mon, 02 Nov 2026 09:00:00 +0000   KubeletNotReady   network not ready',
   'x'.repeat(700),
 ])('wraps %#, and keeps it one line for copying', async (line) => {
   const terminal = await draw('\x1b[3', `1m${line}\x1b[m\r\n`);

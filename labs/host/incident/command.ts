@@ -109,9 +109,15 @@ function* showDebrief(process: Process, run: IncidentRun): Task<number> {
   return 0;
 }
 
+/** The page reports this width whatever its own is, and wraps at word boundaries by itself. */
+const PAGE_COLUMNS = 190;
+
 /** Prints prose without its backticks, wrapped at word boundaries to fit the terminal. */
 function say(process: Process, text: string): Task<void> {
-  const columns = Math.max(20, Math.min(100, process.streams[1]?.terminal?.size.columns ?? 100));
+  const width = process.streams[1]?.terminal?.size.columns ?? 100;
+  const plain = text.replaceAll('`', '');
+  if (width === PAGE_COLUMNS) return process.print(`${plain}\n`);
+  const columns = Math.max(20, Math.min(100, width));
   const line = new RegExp(`(?=.{${columns}})(.{1,${columns - 1}}) `, 'g');
-  return process.print(`${text.replaceAll('`', '').replace(line, '$1\n')}\n`);
+  return process.print(`${plain.replace(line, '$1\n')}\n`);
 }

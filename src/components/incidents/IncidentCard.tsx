@@ -5,7 +5,8 @@ import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import type { Relay } from '../../lab/relay.ts';
 import CodeText from '../lab/CodeText.tsx';
-import { isTextBeside, showGuideSection } from './guide-place.ts';
+import { isTextBeside } from '../lab/text-beside.ts';
+import { showGuideSection } from './guide-place.ts';
 import RequestStrip from './RequestStrip.tsx';
 import RewindMenu from './RewindMenu.tsx';
 
@@ -26,7 +27,7 @@ const VERDICTS: Readonly<Record<Exclude<CheckState['state'], 'idle'>, string>> =
   relapsed: 'The fix didn’t last.',
 };
 
-/** The top of an incident's lab: the monitor, the check and its verdict. */
+/** An incident's card: the monitor, the check and its verdict. */
 export default function IncidentCard({ session, relay, play }: Props) {
   // While the lab starts over, the last status describes a cluster that's gone.
   const status = session.isReady.value ? play.status.value : undefined;
@@ -41,7 +42,8 @@ export default function IncidentCard({ session, relay, play }: Props) {
     if (isResolved) return showGuideSection(session, 'debrief', true);
     if (isChecking) return;
     queuedInRun.value = session.run.value;
-    session.runCommand('incident check', undefined, () => (queuedInRun.value = undefined));
+    const leaveQueue = (): void => (queuedInRun.value = undefined);
+    session.runCommand('incident check', undefined, leaveQueue, leaveQueue);
   };
   useDebriefOnPass(session, play);
   return (

@@ -9,11 +9,13 @@ import ContainerNote from '../lab/ContainerNote.tsx';
 import FailureNote from '../lab/FailureNote.tsx';
 import InvitationCard from '../lab/InvitationCard.tsx';
 import LabHead from '../lab/LabHead.tsx';
+import MoreMenu from '../lab/MoreMenu.tsx';
 import Narration, { labStatus } from '../lab/narration/Narration.tsx';
 import RecordNote from '../lab/RecordNote.tsx';
 import Separator from '../lab/Separator.tsx';
 import Stage from '../lab/Stage.tsx';
 import Terminals from '../lab/terminal/Terminals.tsx';
+import { isNarrowWindow, isTextBeside } from '../lab/text-beside.ts';
 import ClockMenu from '../lab/time/ClockMenu.tsx';
 import Countdown from '../lab/time/Countdown.tsx';
 import PauseButton from '../lab/time/PauseButton.tsx';
@@ -23,7 +25,7 @@ import TraceButton from '../lab/trace/TraceButton.tsx';
 import ViewTabs from '../lab/ViewTabs.tsx';
 import type { WorkspaceProps } from '../lab/Workspace.tsx';
 import Guide from './Guide.tsx';
-import { isTextBeside, isTicketOnStage, showLiveStatus } from './guide-place.ts';
+import { isTicketOnStage, showLiveStatus } from './guide-place.ts';
 import IncidentCard from './IncidentCard.tsx';
 import Paragraphs from './Paragraphs.tsx';
 import Ticket from './Ticket.tsx';
@@ -37,16 +39,19 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
   const isInvited = session.invitation.value !== undefined;
   const isLive = play.isDiagramLive.value;
   const hasTicket = !isTextBeside.value && !isInvited;
+  const more = <MoreMenu session={session} relay={relay} state={container} />;
+  const isMoreInHead = isNarrowWindow.value || isInvited;
   return (
     <div
       class={`q-workspace q-incident${isInvited ? ' is-invited' : ''}`}
       data-part={session.shownPart.value}
       data-tab={session.diagram.tab.value}
       data-files-enlarged={session.isFilesAbove.value || undefined}
+      data-terminal={session.terminalSize.mode.value}
       data-stage={hasTicket && isTicketOnStage.value ? 'ticket' : 'diagram'}
     >
       <Separator border={textBorder} />
-      <LabHead session={session} relay={relay} container={container}>
+      <LabHead session={session} cardTab="Ticket" more={isMoreInHead && more}>
         {!isInvited && <IncidentCard session={session} relay={relay} play={play} />}
       </LabHead>
       <ContainerNote state={container} />
@@ -61,6 +66,7 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
           {isLive && <TraceButton session={session} />}
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
+          {!isMoreInHead && more}
         </ToolbarActions>
       </div>
       {hasTicket && <TicketPane session={session} play={play} next={next} />}
@@ -75,7 +81,7 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
         )}
       </div>
       <Separator border={pictureBorder} />
-      <Terminals session={session} />
+      <Terminals session={session} relay={relay} />
     </div>
   );
 }

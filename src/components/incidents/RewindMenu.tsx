@@ -1,8 +1,6 @@
 import '../lab/timeline/timeline.css';
-import { useMemo } from 'preact/hooks';
 import { formatOffset } from '../../../labs/host/protocol/debrief.ts';
-import { actionsOf } from '../../lab/back-in-time/actions.ts';
-import { Traveller } from '../../lab/back-in-time/traveller.ts';
+import { travellerOf } from '../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import type { Relay } from '../../lab/relay.ts';
 import CodeText from '../lab/CodeText.tsx';
@@ -17,10 +15,8 @@ interface Props {
 
 /** The reader's commands, newest first. Choosing one restores the cluster to just before it. */
 export default function RewindMenu({ session, relay, pagedUs }: Props) {
-  const keeper = session.keeper!;
-  const traveller = useMemo(() => new Traveller(session, keeper, relay), [session]);
-  const inputs = keeper.inputs.value;
-  const actions = useMemo(() => actionsOf(inputs).toReversed(), [inputs]);
+  const traveller = travellerOf(session, relay);
+  const actions = traveller.actions.value.toReversed();
   return (
     <>
       <Dropdown name="q-rewind" title="Undo your changes to the cluster" label="Rewind…">

@@ -1,14 +1,7 @@
 /* The hints and the debrief are in the text column, or on the lab's Ticket tab if that's hidden. */
-import { computed, signal } from '@preact/signals';
+import { signal } from '@preact/signals';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
-import { isNarrow } from '../../lab/sheet.ts';
-import { isWide } from '../lab/width.ts';
-
-const isNarrowWindow = signal(isNarrow());
-addEventListener('resize', () => (isNarrowWindow.value = isNarrow()));
-
-export const isTextBeside = computed(() => !isNarrowWindow.value && !isWide.value);
 
 /** Whether the ticket replaces the diagram. A phone uses `shownPart` instead. */
 export const isTicketOnStage = signal(true);
@@ -17,6 +10,7 @@ export const isTicketOnStage = signal(true);
 export function showLiveStatus(session: LabSession, play: IncidentPlay): void {
   play.takeHelp({ isDiagramLive: true });
   session.shownPart.value = 'picture';
+  session.terminalSize.restore();
   isTicketOnStage.value = false;
   setTimeout(() => {
     const tab = document.getElementById(`q-view-tab-${session.diagram.tab.peek()}`);
@@ -27,6 +21,7 @@ export function showLiveStatus(session: LabSession, play: IncidentPlay): void {
 /** Scrolls to a heading of the guide, wherever the guide is. */
 export function showGuideSection(session: LabSession, id: string, takesFocus: boolean): void {
   session.shownPart.value = 'step';
+  session.terminalSize.restore();
   isTicketOnStage.value = true;
   // The heading may exist only after the next render.
   setTimeout(() => {

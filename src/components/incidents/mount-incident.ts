@@ -8,8 +8,8 @@ import { IncidentPlay } from '../../incidents/incident-play.ts';
 import { tellIncident } from '../../incidents/tell-incident.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { mountLab } from '../lab/mount-lab.ts';
+import { isTextBeside } from '../lab/text-beside.ts';
 import Guide from './Guide.tsx';
-import { isTextBeside } from './guide-place.ts';
 import IncidentWorkspace from './IncidentWorkspace.tsx';
 
 export function mountIncident(

@@ -63,9 +63,14 @@ export default function ContainerSwitch({ session, relay, state }: Props) {
   );
 }
 
+/** The menu is mounted again when the window's width moves it, and the container must survive. */
+const runs = new WeakMap<LabSession, { current?: ContainerRun }>();
+
 /** Also starts the WebContainer when the site's settings or a chapter's button ask for it. */
 function useContainer({ session, relay, state }: Props) {
-  const run = useRef<ContainerRun>();
+  const isFirstMount = !runs.has(session);
+  const run = runs.get(session) ?? {};
+  runs.set(session, run);
   const start = async (): Promise<void> => {
     state.value = { kind: 'loading' };
     try {
@@ -78,7 +83,7 @@ function useContainer({ session, relay, state }: Props) {
     await run.current.start();
   };
   useEffect(() => {
-    const isFirstHost = settings.firstHost === 'webcontainer';
+    const isFirstHost = isFirstMount && settings.firstHost === 'webcontainer';
     if (isFirstHost && containerAvailability() === 'available') void start();
   }, []);
   useSignalEffect(() => {

@@ -2,7 +2,9 @@
 import { h, render, type ComponentChild } from 'preact';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import type { LessonWords } from '../../../labs/lessons/words.ts';
+import { followBarProgress } from '../../lab/chapter/lab-bar.ts';
 import { reportActivityOf } from '../../lab/chapter/report-activity.ts';
+import { markRunBlocks } from '../../lab/chapter/run-marks.ts';
 import { syncSteps } from '../../lab/chapter/step-sync.ts';
 import { findChapterCommands, followTypedCommands } from '../../lab/chapter/typed-commands.ts';
 import { embedding } from '../../lab/embedding.ts';
@@ -58,6 +60,8 @@ export function mountLab(
   typeOn(root);
   syncSteps(session);
   reportActivityOf(session);
+  followBarProgress(session);
+  session.keeper?.inputs.subscribe(markRunBlocks);
   followTypedCommands(session, findChapterCommands());
   root.dataset['lab'] = 'open';
   return session;

@@ -16,30 +16,47 @@ export interface Action {
   readonly atUs: number;
   /** In backticks where it was typed. */
   readonly name: string;
-  readonly isFault: boolean;
+  /** The command line, or its first line if several were entered at once. */
+  readonly line?: string;
+}
+
+/** An `ssh` without a command, which opens a shell on the host. */
+const LOGIN = /^ssh\s+(?:-\w+\s+)*(?:\w+@)?(\w[\w.-]*)$/;
+
+interface Shell {
+  readonly typed: TypedLine;
+  before: number;
+  /** The `ssh` lines that haven't ended, outermost first. */
+  readonly logins: string[];
 }
 
 export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
   const actions: Action[] = [];
-  const lines = new Map<string, { readonly line: TypedLine; before: number }>();
-  for (const [at, { atUs, input, isAtPrompt }] of inputs.entries()) {
-    if (input.type === 'fault') {
-      actions.push({ before: at, atUs, name: formatFault(input.fault), isFault: true });
+  const shells = new Map<string, Shell>();
+  let latest: Shell | undefined;
+  for (const [at, { atUs, input, isAtPrompt, results = [] }] of inputs.entries()) {
+    if (input.type === 'fault') actions.push({ before: at, atUs, name: formatFault(input.fault) });
+    if (input.type === 'write-file') actions.push({ before: at, atUs, name: describeInput(input) });
+    if (input.type === 'type' && isAtPrompt) {
+      latest = shells.get(input.terminal) ?? { typed: new TypedLine(), before: at, logins: [] };
+      shells.set(input.terminal, latest);
+      if (latest.typed.isEmpty) latest.before = at;
+      const { before, logins, typed } = latest;
+      const [line, ...others] = typed.type(input.text);
+      if (line !== undefined) {
+        const host = LOGIN.exec(logins.at(-1) ?? '')?.[1] ?? input.terminal;
+        // Lines that were typed at once cannot be come between.
+        const name = `\`${line}${others.length > 0 ? ' …' : ''}\` on ${host}`;
+        actions.push({ before, atUs: inputs[before]!.atUs, name, line });
+        latest.before = at + 1;
+        if (LOGIN.test(line)) logins.push(line);
+      }
     }
-    if (input.type === 'write-file') {
-      actions.push({ before: at, atUs, name: describeInput(input), isFault: false });
+    // A login ends with its result, whether by `exit`, Ctrl-D or a lost connection.
+    for (const { line } of results) {
+      const shell = [latest, ...shells.values()].find((one) => one?.logins.includes(line.trim()));
+      shell?.logins.splice(shell.logins.lastIndexOf(line.trim()));
     }
-    if (input.type !== 'type' || isAtPrompt !== true) continue;
-    const { terminal, text } = input;
-    const place = lines.get(terminal) ?? { line: new TypedLine(), before: at };
-    lines.set(terminal, place);
-    if (place.line.isEmpty) place.before = at;
-    const [first, ...others] = place.line.type(text);
-    if (first === undefined) continue;
-    // Lines that were typed at once cannot be come between.
-    const name = `\`${first}${others.length > 0 ? ' …' : ''}\` on ${terminal}`;
-    actions.push({ before: place.before, atUs: inputs[place.before]!.atUs, name, isFault: false });
-    place.before = at + 1;
   }
   return actions.sort((one, other) => one.before - other.before);
 }
@@ -55,14 +72,6 @@ export function countShared(
   let count = 0;
   while (count < one.length && count < other.length && isSame(count)) count++;
   return count;
-}
-
-/** Shape: how many actions two runs have in common */
-export function countSharedActions(one: readonly Action[], other: readonly Action[]): number {
-  const at = one.findIndex(
-    ({ atUs, name }, index) => other[index]?.atUs !== atUs || other[index].name !== name,
-  );
-  return at < 0 ? one.length : at;
 }
 
 export type Run = Pick<LabRecord, 'inputs'>;

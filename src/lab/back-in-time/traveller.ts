@@ -6,14 +6,14 @@
  * whichever lab the reader ends up in. The current run is saved as a previous run, unless the
  * restored one contains all of it, and only then is it replaced.
  */
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../lab-session.ts';
 import type { LabRecord } from '../record-format.ts';
 import { RecordKeeper } from '../record-keeper.ts';
 import type { Relay } from '../relay.ts';
 import { buildOf } from '../worker-host.ts';
-import type { Action } from './actions.ts';
+import { actionsOf, type Action } from './actions.ts';
 import { Journey } from './journey.ts';
 import { WAYS_KEPT, waysOf, type Left, type Ways } from './ways.ts';
 
@@ -21,13 +21,24 @@ const failed = 'The rewind failed, so your lab continues from where it was.';
 const unrun = 'Commands that were waiting for a prompt didn’t run.';
 
 const said: Readonly<Record<Left, string>> = {
-  kept: 'To undo, use “Previous runs” in the clock menu.',
+  kept: 'To go back, use “Previous runs” in the clock menu.',
   within: '',
-  many: `To undo, use “Previous runs” in the clock menu. Only the last ${WAYS_KEPT} are kept.`,
+  many: `To go back, use “Previous runs” in the clock menu. Only the last ${WAYS_KEPT} are kept.`,
   full: 'Browser storage is full, so some previous runs won’t survive a reload.',
 };
 
+const travellers = new WeakMap<LabSession, Traveller>();
+
+/** The one that all of a workspace's controls share, so that only one rewind runs at a time. */
+export function travellerOf(session: LabSession, relay: Relay): Traveller {
+  const traveller = travellers.get(session) ?? new Traveller(session, session.keeper!, relay);
+  travellers.set(session, traveller);
+  return traveller;
+}
+
 export class Traveller {
+  /** What the reader has done, oldest first. */
+  readonly actions = computed(() => actionsOf(this.#keeper.inputs.value));
   readonly ways: Ways;
   /** Where the reader is being led, and how far that is, from 0 to 1. */
   readonly underWay = signal<{ readonly to: string; readonly share: number } | undefined>(
@@ -54,6 +65,12 @@ export class Traveller {
     const inputs = record.inputs.slice(0, before);
     const head = { ...record.head, count: before, endUs: atUs, passed: [] };
     await this.#go({ head, inputs }, `before ${name}`);
+  }
+
+  /** Goes back to before the latest action, unless a rewind is already running. */
+  async undo(): Promise<void> {
+    const latest = this.actions.peek().at(-1);
+    if (latest !== undefined && this.underWay.peek() === undefined) await this.goBefore(latest);
   }
 
   /** Goes on with a way that was left. */

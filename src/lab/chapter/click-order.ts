@@ -1,4 +1,5 @@
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
+import { formatFault } from '../../components/fault-words.ts';
 import { codeSpan } from '../code-span.ts';
 import type { LabSession } from '../lab-session.ts';
 import { CommandOutput } from './command-output.ts';
@@ -46,32 +47,53 @@ class ClickOrder {
     return this.#session.run.peek() === this.#run;
   }
 
-  runCommand(line: string, machine: string, onTyped: () => void): void {
+  runCommand(line: string, machine: string, onTyped: () => void, onCleared?: () => void): void {
     const session = this.#session;
     const command = { line, isTyped: false };
     this.#unfinished.add(command);
-    this.#add([], () => {
+    const drop = (): void => {
+      this.#unfinished.delete(command);
+      onCleared?.();
+    };
+    const act = (): void => {
       session.whenReady(() => {
         if (!session.acceptsCommand(machine)) this.#finish(command);
       });
-      session.runCommand(line, machine, () => {
+      const handleTyped = (): void => {
         this.#follow(command, machine);
         onTyped();
-      });
-    });
+      };
+      session.runCommand(line, machine, handleTyped, drop);
+    };
+    this.#add(codeSpan(line), { after: [], act }, drop);
   }
 
   /** Returns false if the fault has to wait for a command. */
-  fault(fault: Fault, said: string, onDone: (isInjected: boolean) => void): boolean {
+  fault(
+    fault: Fault,
+    said: string,
+    onDone: (isInjected: boolean) => void,
+    onCleared?: () => void,
+  ): boolean {
     const queued = [...this.#unfinished].filter(({ isTyped }) => !isTyped);
-    this.#add(queued, () => this.#session.fault(fault, said, onDone));
+    const act = (): void => this.#session.fault(fault, said, onDone);
+    this.#add(formatFault(fault), { after: queued, act }, onCleared);
     const last = queued.at(-1);
     if (last) this.#session.said.value = `Waiting for ${codeSpan(last.line)} to run first.`;
     return this.#held.length === 0;
   }
 
-  #add(after: readonly Command[], act: () => void): void {
-    this.#held.push({ after, act });
+  #add(name: string, { after, act }: Action, onCleared?: () => void): void {
+    const dequeue = this.#session.queue.add(name, () => {
+      this.#held.length = 0;
+      this.#session.said.value = '';
+      onCleared?.();
+    });
+    const start = (): void => {
+      dequeue();
+      act();
+    };
+    this.#held.push({ after, act: start });
     this.#release();
   }
 

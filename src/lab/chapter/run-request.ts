@@ -28,6 +28,7 @@ interface FaultRequest {
 export type RunRequest = CommandRequest | FaultRequest;
 
 const WAITING = 'Waiting for the previous command…';
+const CLEARED = 'Not run: removed from the queue.';
 const STOPPED = 'The lab stopped.';
 
 type Report = (status: RunStatus) => void;
@@ -86,10 +87,13 @@ function injectFault(
   { fault, said }: FaultRequest,
   report: Report,
 ): void {
-  const isSent = clickOrderOf(session).fault(fault, said, (isInjected) => {
+  const handleDone = (isInjected: boolean): void => {
     report({ label: isInjected ? 'Done' : 'This needs the chapter’s other cluster.' });
     if (isInjected) reportActivity({ type: 'button', source });
-  });
+  };
+  const isSent = clickOrderOf(session).fault(fault, said, handleDone, () =>
+    report({ label: CLEARED }),
+  );
   if (!isSent) report({ label: WAITING, isBusy: true });
 }
 
@@ -141,10 +145,14 @@ function runCommand(
     state.subscribe(handleChange),
   );
   if (trace) traceWhenTyped(session, command);
-  clickOrderOf(session).runCommand(command, machine, () => {
+  const handleTyped = (): void => {
     output = new CommandOutput();
     labelOutcome = watchOutcome(session, command);
     update();
+  };
+  clickOrderOf(session).runCommand(command, machine, handleTyped, () => {
+    stopListening();
+    report({ label: CLEARED });
   });
 }
 

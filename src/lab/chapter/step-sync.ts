@@ -1,5 +1,6 @@
 import type { LabSession } from '../lab-session.ts';
-import { stepMarkers } from './step-markers.ts';
+import type { TextMove } from '../lab-state.ts';
+import { isBefore, stepMarkers } from './step-markers.ts';
 
 /** A step is being read once its marker is above this share of the window's height. */
 const READING_LINE = 0.4;
@@ -14,10 +15,11 @@ export function syncSteps(session: LabSession): void {
   const markers = stepMarkers().filter(({ dataset }) => ids.has(dataset['step'] ?? ''));
   if (markers.length === 0) return;
   let section = sectionInView(markers);
-  /** The marker that the card has just scrolled to. */
+  /** The marker or block that the card has just scrolled to. */
   let followed: HTMLElement | undefined;
   /** Where to scroll once the text is visible again. */
   let target: HTMLElement | undefined;
+  let move: TextMove | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const handleScrollEnd = (): void => {
@@ -36,10 +38,12 @@ export function syncSteps(session: LabSession): void {
   };
   const follow = (behavior: ScrollBehavior): void => {
     if (target === undefined || isCovered()) return;
-    const padding = getComputedStyle(document.documentElement).scrollPaddingTop;
-    const top = Math.round(target.getBoundingClientRect().top - (Number.parseFloat(padding) || 0));
-    followed = target;
+    const marker = target;
     target = undefined;
+    // After an Undo within a step, the reader keeps their place.
+    if (move === undefined && marker === sectionInView(markers)) return;
+    followed = (move === 'read-on' && firstUnreadBefore(marker)) || marker;
+    const top = Math.round(followed.getBoundingClientRect().top - readableArea().top);
     // A long smooth scroll can stall on a busy page, which would select a step on the way.
     const isFar = Math.abs(top) > innerHeight;
     // `scrollIntoView` would also scroll the page around an embedded chapter.
@@ -48,9 +52,12 @@ export function syncSteps(session: LabSession): void {
 
   addEventListener('scroll', checkSoon, { passive: true });
   session.steps.subscribe(checkSoon);
-  session.onNavigate.add((id) => {
+  session.onNavigate.add((id, how) => {
     target = markers.find(({ dataset }) => dataset['step'] === id);
-    follow(matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth');
+    move = how;
+    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    // A rewind names several steps in a row, and only the last one counts.
+    queueMicrotask(() => follow(isStill ? 'instant' : 'smooth'));
   });
   // Closing the sheet goes back in history, which first restores the old scroll position.
   new MutationObserver(() => requestAnimationFrame(() => follow('instant'))).observe(
@@ -62,6 +69,25 @@ export function syncSteps(session: LabSession): void {
 function sectionInView(markers: readonly HTMLElement[]): HTMLElement {
   const line = innerHeight * READING_LINE;
   return markers.findLast((marker) => marker.getBoundingClientRect().top < line) ?? markers[0]!;
+}
+
+/** The part of the window between the site's header and the docked card or the phone's bar. */
+function readableArea(): { top: number; bottom: number } {
+  const padding = getComputedStyle(document.documentElement).scrollPaddingTop;
+  const covers = [...document.querySelectorAll<HTMLElement>('.q-dock.is-docked, .split-jump')];
+  const covered = Math.max(0, ...covers.map(({ offsetHeight }) => offsetHeight));
+  return { top: Number.parseFloat(padding) || 0, bottom: innerHeight - covered };
+}
+
+/** The first block before `marker` whose end is still below the readable area, or its heading. */
+function firstUnreadBefore(marker: HTMLElement): HTMLElement | undefined {
+  const { bottom } = readableArea();
+  const blocks = [...marker.parentElement!.children].filter(
+    (block) => isBefore(block, marker) && block.clientHeight > 0,
+  ) as HTMLElement[];
+  const at = blocks.findIndex((block) => block.getBoundingClientRect().bottom > bottom);
+  if (at < 0) return undefined;
+  return blocks[at - 1]?.matches('.sl-heading-wrapper') ? blocks[at - 1] : blocks[at];
 }
 
 function isCovered(): boolean {

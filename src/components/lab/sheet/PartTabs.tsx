@@ -1,35 +1,34 @@
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { LabPart } from '../../../lab/lab-state.ts';
 
-const names: Readonly<Record<LabPart, string>> = {
-  step: 'Step',
-  picture: 'Diagram',
-  terminal: 'Terminal',
-};
-
 interface Props {
   session: LabSession;
-  /** An incident has its ticket where a lesson has its step. */
-  hasTicket: boolean;
+  cardTab: string | undefined;
+}
+
+/** The part that a phone shows. Without a tab for the card, the diagram comes first. */
+export function shownPartOf({ shownPart }: LabSession, cardTab: string | undefined): LabPart {
+  return shownPart.value === 'step' && cardTab === undefined ? 'picture' : shownPart.value;
 }
 
 /** On a phone one part of the lab is in view at a time: these choose which. */
-export default function PartTabs({ session, hasTicket }: Props) {
+export default function PartTabs({ session, cardTab }: Props) {
   const step = session.steps.value.find(({ id }) => id === session.shownStep.value);
+  const names = { step: cardTab, picture: 'Diagram', terminal: 'Terminal' };
   const parts: LabPart[] = ['picture', 'terminal'];
-  if (hasTicket || session.words.steps.length > 0) parts.unshift('step');
+  if (cardTab !== undefined) parts.unshift('step');
   return (
     <div class="q-parts" role="group" aria-label="Lab panes">
       {parts.map((part) => (
         <button
           key={part}
           type="button"
-          aria-pressed={part === session.shownPart.value}
+          aria-pressed={part === shownPartOf(session, cardTab)}
           onClick={() => {
             session.shownPart.value = part;
           }}
         >
-          {part === 'step' && hasTicket ? 'Ticket' : names[part]}
+          {names[part]}
           {part === 'step' && step?.state === 'passed' && ' ✓'}
         </button>
       ))}

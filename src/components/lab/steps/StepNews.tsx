@@ -1,6 +1,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { LabSession } from '../../../lab/lab-session.ts';
+import { nextOpenStep } from '../../../lab/step-navigator.ts';
 
 /** Says to a screen reader that a step was passed, and what comes next. */
 export default function StepNews({ session }: { session: LabSession }) {
@@ -20,7 +21,7 @@ export default function StepNews({ session }: { session: LabSession }) {
     if (fresh === undefined) return;
     const { steps: words } = session.words;
     const at = words.findIndex(({ id }) => id === fresh);
-    const current = steps.findIndex(({ state }) => state === 'current');
+    const current = steps.findIndex(({ id }) => id === nextOpenStep(steps, fresh));
     const next = words[current];
     const rest = next === undefined ? 'All steps are done.' : `Step ${current + 1}: ${next.title}.`;
     news.value = `Step ${at + 1} is done. ${rest}`;

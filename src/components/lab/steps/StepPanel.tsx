@@ -25,7 +25,7 @@ export default function StepPanel({ session, step }: Props) {
   const waitSeconds = isPassed ? undefined : waitSecondsOf(step);
   const isNew = findNewSteps(outlineLab(session.words)).includes(step.id);
   const advance = (): void => {
-    if (isPassed) session.goToStep(session.currentStep.value);
+    if (isPassed) session.goToStep(stepAfter(session, step), 'read-on');
     else hintNumber.value = (hintNumber.value + 1) % HINT_LABELS.length;
   };
   return (
@@ -72,7 +72,12 @@ function formatStatus(session: LabSession, step: StepWords, result?: StepResult)
   if (result?.state === 'passed') return `Done: ${step.done}`;
   // Checks also fail while the lab starts, which says nothing about the reader's work.
   if (result === undefined || !session.isReady.value) return '';
-  if (result.state === 'current') return result.why === undefined ? '' : `Not yet. ${result.why}`;
-  const current = session.steps.value.findIndex(({ state }) => state === 'current');
-  return `Finish step ${current + 1} first.`;
+  if (result.why !== undefined) return `Not yet. ${result.why}`;
+  const needed = session.words.steps.findIndex(({ id }) => id === result.waitsFor);
+  return needed < 0 ? '' : `Finish step ${needed + 1} first.`;
+}
+
+/** The next step in the text, even if it has passed. After the last, any that is still open. */
+function stepAfter({ currentStep, words }: LabSession, step: StepWords): string | undefined {
+  return words.steps[words.steps.indexOf(step) + 1]?.id ?? currentStep.value;
 }

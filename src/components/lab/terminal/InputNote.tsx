@@ -1,12 +1,20 @@
+import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 
+interface Props {
+  session: LabSession;
+  traveller: Traveller;
+}
+
 /** Explains why the terminal isn't echoing what the reader types. */
-export default function InputNote({ session }: { session: LabSession }) {
+export default function InputNote({ session, traveller }: Props) {
   const text = describeInput(session);
+  const share = traveller.underWay.value?.share;
   if (text === undefined) return null;
   return (
     <p class="q-input-note" role="status">
       {text}
+      {share !== undefined && <progress max={1} value={share} aria-label="Rewind progress" />}
     </p>
   );
 }

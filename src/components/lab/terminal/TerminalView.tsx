@@ -6,6 +6,7 @@ import { captureEarlyInput } from './early-input.ts';
 import { panelId, tabId } from './ids.ts';
 import { isReaderMode } from './reader-mode.ts';
 import type { Screen } from './screen.ts';
+import { useRoom } from './use-room.ts';
 
 interface Props {
   session: LabSession;
@@ -22,6 +23,7 @@ export default function TerminalView(props: Props) {
   const screen = useRef<Screen>();
   const isWanted = useRef(false);
   const isGone = useRef(false);
+  const room = useRoom(session, name, isShown);
 
   useLayoutEffect(() => {
     if (!isShown || isWanted.current || place.current === null) return;
@@ -38,6 +40,7 @@ export default function TerminalView(props: Props) {
         name,
         isReaderMode: isReaderMode.peek(),
         feed: session.feed(name),
+        ...room,
         onType,
         onResize: (columns, rows) => session.resize(name, columns, rows),
       });

@@ -1,19 +1,25 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { travellerOf } from '../../../lab/back-in-time/traveller.ts';
 import { Drafts } from '../../../lab/files/drafts.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
+import type { Relay } from '../../../lab/relay.ts';
 import { acceptFileDrops } from '../files/file-drop.ts';
 import FilesButton from '../files/FilesButton.tsx';
 import LazyFiles from '../files/LazyFiles.tsx';
 import InputNote from './InputNote.tsx';
 import KeyRow from './KeyRow.tsx';
+import MaximizeButton from './MaximizeButton.tsx';
 import PasteHint from './PasteHint.tsx';
+import QueueBar from './QueueBar.tsx';
 import { ShellLocations } from './shell-locations.ts';
 import TerminalTabs from './TerminalTabs.tsx';
 import TerminalView from './TerminalView.tsx';
+import UndoButton from './UndoButton.tsx';
+import { useDiagramReturn } from './use-room.ts';
 
 /** The terminals and the Files pane, which share one area. */
-export default function Terminals({ session }: { session: LabSession }) {
+export default function Terminals({ session, relay }: { session: LabSession; relay: Relay }) {
   const root = useRef<HTMLElement>(null);
   const isControl = useSignal(false);
   const dropped = useSignal<readonly File[]>([]);
@@ -33,13 +39,22 @@ export default function Terminals({ session }: { session: LabSession }) {
     const field = root.current!.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
     if (hadFocus) field?.focus({ preventScroll: true });
   }, [session.run.value]);
+  useDiagramReturn(session);
+  const traveller = travellerOf(session, relay);
   const isFilesShown = session.isFilesShown.value;
   const isCovered = isFilesShown && !session.isFilesEnlarged.value;
   return (
-    <section class="q-terminals" aria-label="Terminals" ref={root}>
+    <section
+      class="q-terminals"
+      aria-label="Terminals"
+      ref={root}
+      style={{ '--q-output-height': `${session.terminalSize.outputHeight.value}px` }}
+    >
       <div class="q-tab-row">
         <TerminalTabs session={session} />
+        <UndoButton traveller={traveller} />
         <FilesButton isShown={session.isFilesShown} drafts={drafts} />
+        {!session.isFilesAbove.value && <MaximizeButton size={session.terminalSize} />}
       </div>
       <LazyFiles session={session} shells={shells} drafts={drafts} dropped={dropped} />
       <div class="q-screens" hidden={isCovered}>
@@ -53,8 +68,9 @@ export default function Terminals({ session }: { session: LabSession }) {
           />
         ))}
         <div class="q-beyond" aria-hidden="true" />
-        <InputNote session={session} />
+        <InputNote session={session} traveller={traveller} />
       </div>
+      <QueueBar queue={session.queue} />
       {!isFilesShown && <PasteHint session={session} shells={shells} />}
       {!isFilesShown && <KeyRow session={session} isControl={isControl} />}
     </section>

@@ -27,7 +27,7 @@ const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60\u{20000}-\u{3fffd}]/u;
 
 /** A longer word is split instead of moving to the next row. */
-const WORD_MAX = 24;
+const WORD_MAX = 40;
 /** How many lines of one command the cursor can move back through. */
 const LINES_MAX = 1_000;
 /** Enough of a line to recognize a table. */

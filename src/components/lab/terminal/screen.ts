@@ -10,11 +10,12 @@ import { keepFitting, type TerminalSize } from './columns.ts';
 import { letKeysOut } from './let-keys-out.ts';
 import { LineWrapper } from './line-wrapper.ts';
 import { bracketFullScreenPastes } from './paste.ts';
+import { watchRoomNeeds, type RoomListener } from './room-needs.ts';
 import { readScreenKeyboard } from './screen-keyboard.ts';
 import { onThemeChange, readTheme } from './theme.ts';
 import { scrollByTouch } from './touch-scroll.ts';
 
-export interface ScreenOptions {
+export interface ScreenOptions extends RoomListener {
   readonly name: string;
   readonly isReaderMode: boolean;
   readonly feed: TerminalFeed;
@@ -58,6 +59,7 @@ export async function openScreen(element: HTMLElement, options: ScreenOptions): 
   bracketFullScreenPastes(terminal, paper);
   readScreenKeyboard(terminal, paper);
   scrollByTouch(paper, terminal);
+  watchRoomNeeds(terminal, options);
   await nextTask();
   const wrapper = new LineWrapper();
   let reported: TerminalSize | undefined;

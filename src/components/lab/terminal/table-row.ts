@@ -5,6 +5,8 @@ const MESSAGES = [
   /^(?:[A-Z][a-z]{2} [ \d]\d |\d{4}[-/]\d\d[-/]\d\d[T ])\d\d:\d\d/,
   // Events, from `kubectl get events` or `kubectl describe`
   /\s(?:Normal|Warning) {2,}[A-Z]/,
+  // A node's conditions, from `kubectl describe`
+  /\s(?:True|False|Unknown) {2,}[A-Z][a-z]{2}, \d/,
   // A commented rule from `iptables -L`
   / \/\* /,
   /^(?:error\b|warning:|\{)/i,

@@ -1,5 +1,6 @@
 /** The parts of a page whose buttons are pressed between two commands. */
-const BETWEEN_COMMANDS = 'q-run, .q-steps, .q-dialog, .q-failure, .q-record, .q-timeline';
+const BETWEEN_COMMANDS =
+  'q-run, .q-steps, .q-dialog, .q-failure, .q-record, .q-timeline, .q-undo, .q-queue, .q-maximize';
 
 /**
  * After clicking Run, Go on or Start over, readers type the next command right away. Its first

@@ -1,5 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { travellerOf } from '../../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Relay } from '../../../lab/relay.ts';
 import type Timeline from './Timeline.tsx';
@@ -23,10 +24,5 @@ export default function TimelinePlace({ session, relay }: Props) {
     void load().catch(() => undefined);
   }, [isReady]);
   const { View } = timeline.value ?? {};
-  const { keeper } = session;
-  return (
-    <div class="q-timeline">
-      {View && keeper && <View session={session} keeper={keeper} relay={relay} />}
-    </div>
-  );
+  return <div class="q-timeline">{View && <View traveller={travellerOf(session, relay)} />}</div>;
 }
