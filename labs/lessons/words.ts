@@ -36,6 +36,8 @@ export interface StepWords {
    * an object (`Deployment/shop`, `Service/shop`, `PersistentVolumeClaim/data-db-0`).
    */
   readonly highlight?: readonly string[];
+  /** Shows how the API server's stages handled the reader's latest request, over the workers. */
+  readonly showsApiStages?: true;
 }
 
 /** What the page shows of one lesson, without running it. */

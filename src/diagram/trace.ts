@@ -1,3 +1,4 @@
+import type { ApiRequestState } from '../../labs/host/protocol/protocol.ts';
 import type { Target } from './target.ts';
 
 /** A traced command, as the diagram draws it. */
@@ -15,4 +16,5 @@ export interface DiagramHop {
   readonly actor: Target;
   /** The trace ends here, because the actor did nothing. */
   readonly isBlocked?: boolean;
+  readonly apiRequest?: ApiRequestState;
 }

@@ -1,5 +1,6 @@
 /* The hops of traced commands. The Kubernetes tests share one cluster and run in order. */
 import { beforeAll, expect, test } from 'vitest';
+import { parts } from '../../labs/host/parts.ts';
 import { targetId } from '../../src/diagram/target.ts';
 import { TracedLab } from './traced-lab.ts';
 
@@ -100,7 +101,8 @@ test('an etcd write is replicated, and stops without a quorum', async () => {
 });
 
 test('tracing changes neither the record nor its hash', async () => {
-  const [traced, plain] = [new TracedLab(), new TracedLab()];
+  // Without the observer, the API server doesn't log its stages either.
+  const [traced, plain] = [new TracedLab(), new TracedLab({ ...parts, observer: () => undefined })];
   await Promise.all([traced, plain].map((one) => one.open({ lesson: 'wish' })));
   const line = 'kubectl create deployment shop --image=nginx';
   expect(traced.trace(line)).toHaveLength(8);

@@ -54,3 +54,5 @@ export { tolerates } from './toleration.ts';
 export { addTypes, shapeOf, UNSTRUCTURED } from './type-shape.ts';
 export { hostPortsOf, isHostPortTaken } from './kinds/host-ports.ts';
 export { parseShared, shareParsed } from './shared-json.ts';
+export { API_STAGES, findStageLog, requestStageLog } from './stages.ts';
+export type { ApiStage, StageEntry, StageLog } from './stages.ts';

@@ -1,6 +1,7 @@
 import {
   derivedKinds,
   findResource,
+  findStageLog,
   kinds,
   isStatus,
   endpointsKind,
@@ -363,5 +364,6 @@ function* readRequest(
   const { nowUs } = stream.link.connection.process;
   const deadlineUs = nowUs + timeoutOf(info, query, requestTimeoutUs);
   const mayAlso = (): undefined => undefined;
-  return { stream, head, query, body, info, deadlineUs, warnings: [], user: anonymous, mayAlso };
+  const sent = { stream, head, query, body, info, deadlineUs };
+  return { ...sent, warnings: [], stages: findStageLog(head), user: anonymous, mayAlso };
 }

@@ -19,6 +19,7 @@ export const words: LessonWords = {
       title: 'Send a request without credentials',
       view: 'architecture',
       highlight: ['kube-apiserver'],
+      showsApiStages: true,
       text: 'Use `curl` to request the list of nodes from the API server, without any credentials.',
       done: 'the API server identified you as `system:anonymous` and returned 403.',
       hints: [
@@ -33,6 +34,7 @@ export const words: LessonWords = {
       title: 'Send an invalid token',
       view: 'architecture',
       highlight: ['kube-apiserver'],
+      showsApiStages: true,
       text: 'Repeat the request with a made-up bearer token. Compare the two responses.',
       done: 'authentication failed, so the API server returned 401.',
       hints: [
@@ -47,6 +49,7 @@ export const words: LessonWords = {
       title: 'Grant access with RBAC',
       view: 'architecture',
       highlight: ['kube-apiserver'],
+      showsApiStages: true,
       text: 'Give the user `alice` permission to list nodes. Then impersonate her to test it.',
       done: 'the role defines the permission, and the binding grants it to Alice.',
       hints: [
@@ -69,6 +72,7 @@ export const words: LessonWords = {
       title: 'Test validation',
       view: 'architecture',
       highlight: ['kube-apiserver', 'etcd'],
+      showsApiStages: true,
       text:
         'Create one ConfigMap with capital letters in its name and one with a valid name. ' +
         'Check which of them reached etcd.',
@@ -151,6 +155,7 @@ export const words: LessonWords = {
       isUnguided: true,
       view: 'architecture',
       highlight: ['kube-apiserver'],
+      showsApiStages: true,
       text:
         'Let `bob` run `kubectl get pods -n kube-system --watch`, and give him no other ' +
         'access.',

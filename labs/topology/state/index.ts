@@ -18,6 +18,7 @@ import { componentStates } from './components.ts';
 import { ConnectionObserver } from './connections.ts';
 import { EtcdObserver } from './etcd.ts';
 import { observeHosts } from './hosts.ts';
+import { LatestRequest } from './latest-request.ts';
 import { memoize } from './memoize.ts';
 import { nodeStates } from './nodes.ts';
 import { podStates } from './pods.ts';
@@ -40,6 +41,7 @@ export function observeCluster(cluster: Cluster): StateReader {
   const connections = new ConnectionObserver(cluster.topology, hosts);
   const requests = new RequestLog(cluster.kernel, hosts, stored.services);
   const programs = new ProgramLog(cluster.kernel);
+  const latest = new LatestRequest(cluster.kernel);
   const cached = {
     infos: memoize(nodeInfos),
     rejections: memoize(findRejections),
@@ -58,7 +60,9 @@ export function observeCluster(cluster: Cluster): StateReader {
     const running = hosts.map((host) => host.runningPods);
     const rules = hosts.map(({ machine }) => proxyRulesOn(machine));
     evictions = reuse(evictions, evictionTimes(hosts));
+    const apiRequest = latest.read();
     return {
+      ...(apiRequest && { apiRequest }),
       components,
       connections: connections.read(components),
       etcd: quorum,

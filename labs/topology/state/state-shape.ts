@@ -4,6 +4,8 @@
  *
  * Units: `…Us` is a moment of virtual time, so a value doesn't change while nothing happens.
  */
+import type { StageEntry } from '../../cluster/api/index.ts';
+
 export interface ClusterState {
   readonly components: readonly ComponentState[];
   readonly connections: readonly ConnectionState[];
@@ -21,6 +23,23 @@ export interface ClusterState {
   readonly availability?: readonly AvailabilityState[];
   /** The reader's own programs, once one has called the API. */
   readonly programs?: readonly ProgramState[];
+  /** The main request of the reader's latest `kubectl` command, or `curl` to an API server. */
+  readonly apiRequest?: ApiRequestState;
+}
+
+export interface ApiRequestState {
+  /** `create pods/hello`, or '' if the client sent nothing. */
+  readonly request: string;
+  readonly status?: number;
+  readonly error?: string;
+  /** The client has no response yet, and hasn't given up. */
+  readonly isWaiting: boolean;
+  /** Every stage, in order. */
+  readonly stages: readonly StageState[];
+}
+
+export interface StageState extends Omit<StageEntry, 'outcome'> {
+  readonly outcome: StageEntry['outcome'] | 'unreached';
 }
 
 export interface ProgramState {

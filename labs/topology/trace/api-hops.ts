@@ -1,4 +1,5 @@
 import type { ClusterState } from '../state/state-shape.ts';
+import { apiRequestOf } from './api-request.ts';
 import { findOutage } from './blocked.ts';
 import {
   formatCall,
@@ -58,7 +59,11 @@ export function apiHops(recorder: Recorder, state: ClusterState, showsReads: boo
       route[0] === serverOf(call) && atUs >= call.atUs && atUs <= (call.answeredUs ?? Infinity),
   );
   const rest = succeeded(call) ? successHops(call, backend) : failureHops(call, backend, state);
-  return [makeHop(pathOf(call), text, calls.map(formatCall)), ...rest];
+  const hops = [makeHop(pathOf(call), text, calls.map(formatCall)), ...rest];
+  if (!call.stages?.entries.length) return hops;
+  const apiRequest = apiRequestOf(call, call.route[0].state === 'exited');
+  // The stages are drawn over the workers, which a stream's later hops need.
+  return hops.map((hop, at) => (at > 0 && isStream(call) ? hop : { ...hop, apiRequest }));
 }
 
 function actionOf(call: Call): string {

@@ -1,4 +1,4 @@
-import { kinds, type Pod } from '../../cluster/api/index.ts';
+import { kinds, type Pod, type StageLog } from '../../cluster/api/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
 import type { Process } from '../../cluster/kernel/index.ts';
 import { etcdKeyOf } from '../wire/name-message.ts';
@@ -42,6 +42,8 @@ export interface Call {
   readonly readerProgram: string | undefined;
   readonly body: unknown;
   readonly resource: Resource | undefined;
+  /** What the API server did with it. Only for the reader's own requests. */
+  stages?: StageLog;
   status?: string;
   answeredUs?: number;
   error?: string | undefined;

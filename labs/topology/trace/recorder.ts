@@ -1,4 +1,4 @@
-import type { Event } from '../../cluster/api/index.ts';
+import { requestStageLog, type Event } from '../../cluster/api/index.ts';
 import {
   DNS_QUERY,
   DNS_RESPONSE,
@@ -161,6 +161,7 @@ export class Recorder implements Tap {
     }
     if (command.has(client)) {
       command.hasExec ||= call.resource?.subresource === 'exec';
+      call.stages = requestStageLog(frame.request!);
       this.#keep(this.requests, call);
     } else if (program === 'kube-apiserver') {
       if (!call.isCaused || this.requests.at(-1)?.status) return undefined;

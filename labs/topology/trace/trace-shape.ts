@@ -1,4 +1,4 @@
-import type { ConnectionEnd } from '../state/state-shape.ts';
+import type { ApiRequestState, ConnectionEnd } from '../state/state-shape.ts';
 
 /** A place that a hop passes through. These are a subset of the diagram's targets. */
 export type TracePoint =
@@ -23,6 +23,8 @@ export interface TraceHop {
   /** The first few messages behind the hop: `POST /api/v1/namespaces/default/pods → 201`. */
   readonly requests: readonly string[];
   readonly isBlocked?: boolean;
+  /** Set on the hops that show the command's request at the API server. */
+  readonly apiRequest?: ApiRequestState;
 }
 
 export interface CommandTrace {

@@ -11,7 +11,7 @@
  *
  * Source: apiserver admission; plugin/pkg/admission
  */
-import { typeNameOf, type Status } from '../../api/index.ts';
+import { typeNameOf, type StageLog, type Status } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import type { Admission, Plugin } from './plugin.ts';
 import { checkIgnoredFields } from '../handlers/ignored-fields.ts';
@@ -70,18 +70,43 @@ export function* admit(
   phase: Phase,
   admission: Admission,
   enabled: ReadonlySet<string>,
+  stages?: StageLog,
 ): Task<Status | undefined> {
   const { kind, object, old, user, warnings } = admission;
+  const stage = phase === 'beforeValidation' ? 'mutating-admission' : 'validating-admission';
+  const changedBy: string[] = [];
   for (const plugin of phases[phase]) {
     if (plugin.kinds && (kind.schema || !plugin.kinds.includes(kind.kind))) continue;
     if (!enabled.has(plugin.name) && !builtIn.includes(plugin)) continue;
+    const before = stages && mutating.includes(plugin) && JSON.stringify(object);
     const refusal = yield* plugin.admit(admission);
-    if (refusal) return refusal;
+    if (refusal) {
+      // Upstream, the escalation check belongs to RBAC.
+      if (plugin === escalation)
+        stages?.note('authorization', 'refused', 'You can’t grant more than you have');
+      else stages?.note(stage, 'refused', describeRefusal(plugin, refusal));
+      return refusal;
+    }
+    if (before && before !== JSON.stringify(object)) changedBy.push(plugin.name);
   }
+  stages?.note(stage, 'passed', describePass(phase, changedBy));
   // Components write all the time, and nobody reads their warnings.
   if (phase === 'afterValidation' && !user.name.startsWith('system:')) {
     warnings.push(...checkIgnoredFields(typeNameOf(object), object, old));
     warnings.push(...(kind.schema?.warningsOf?.(object) ?? []));
   }
   return undefined;
+}
+
+function describeRefusal(plugin: Plugin, { code, reason }: Status): string {
+  if (builtIn.includes(plugin)) return 'Over a limit of this lab';
+  if (code >= 500) return `${plugin.name} couldn’t read etcd`;
+  const isMissing = plugin === namespaceLifecycle && reason === 'NotFound';
+  return isMissing ? `${plugin.name}: no such namespace` : `Denied by ${plugin.name}`;
+}
+
+function describePass(phase: Phase, [first, ...others]: readonly string[]): string {
+  if (phase === 'afterValidation') return 'The policies allow it';
+  if (first === undefined) return 'Nothing to change';
+  return `Changed by ${first}${others.length > 0 ? ` +${others.length}` : ''}`;
 }

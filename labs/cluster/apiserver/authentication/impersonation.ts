@@ -1,7 +1,7 @@
 import { answerStatus, type Gate } from '../pipeline/pipeline.ts';
 import type { User } from '../pipeline/request.ts';
 import { makeAttributes, type Attributes } from '../authorization/attributes.ts';
-import { refusal, type Authorizer } from '../authorization/index.ts';
+import { describeDenial, refusal, type Authorizer } from '../authorization/index.ts';
 import { anonymous } from './index.ts';
 import { serviceAccountGroups } from './tokens.ts';
 
@@ -22,8 +22,11 @@ export function impersonation(authorizer: Authorizer): Gate {
       const groups = (headers['impersonate-group'] ?? '').split(',').filter(Boolean);
       for (const attributes of wantedOf(request.user, name, groups)) {
         const { isAllowed, reason } = authorizer.authorize(attributes);
-        if (!isAllowed) return answerStatus(refusal(attributes, reason));
+        if (isAllowed) continue;
+        request.stages?.note('authorization', 'refused', describeDenial(attributes));
+        return answerStatus(refusal(attributes, reason));
       }
+      request.stages?.note('authentication', 'passed', `You are acting as ${name}`);
       request.user = { name, groups: groupsOf(name, groups) };
       return undefined;
     },

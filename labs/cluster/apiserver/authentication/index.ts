@@ -50,9 +50,16 @@ export function authentication(
         readToken(request.head.headers['authorization'], tokens, errors);
       if (user) {
         request.user = { ...user, groups: [...user.groups, 'system:authenticated'] };
+        request.stages?.note('authentication', 'passed', `You are ${user.name}`);
         return undefined;
       }
-      if (errors.length === 0 && allowsAnonymous) return undefined;
+      if (errors.length === 0 && allowsAnonymous) {
+        request.stages?.note('authentication', 'passed', `You are ${anonymous.name}`);
+        return undefined;
+      }
+      const invalid = peer ? 'Invalid certificate' : 'Invalid token';
+      const why = errors.length > 0 ? invalid : 'No credentials';
+      request.stages?.note('authentication', 'refused', why);
       if (errors.length > 0) {
         const what = 'Unable to authenticate the request';
         log.error('authentication.go:75', what, formatAggregate(errors));

@@ -26,6 +26,8 @@ export interface Decision {
   readonly isAllowed: boolean;
   /** What the authorizer says of it; '' for nothing. */
   readonly reason: string;
+  /** What allowed the request: `role cluster-admin`. */
+  readonly allowedBy?: string;
 }
 
 export const ALLOWED: Decision = { isAllowed: true, reason: '' };

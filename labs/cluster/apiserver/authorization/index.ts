@@ -54,7 +54,7 @@ export class Authorizer implements Authorizing {
   }
 
   authorize(attributes: Attributes): Decision {
-    if (attributes.user.groups.includes(MASTERS)) return ALLOWED;
+    if (attributes.user.groups.includes(MASTERS)) return { ...ALLOWED, allowedBy: MASTERS };
     const reasons: string[] = [];
     for (const authorizer of this.#row) {
       const decision = authorizer.authorize(attributes);
@@ -71,10 +71,21 @@ export function authorization(authorizer: Authorizer): Gate {
     name: 'authorization',
     judge(request: ApiRequest) {
       const attributes = attributesOf(request);
-      const { isAllowed, reason } = authorizer.authorize(attributes);
-      return isAllowed ? undefined : answerStatus(refusal(attributes, reason));
+      const { allowedBy, isAllowed, reason } = authorizer.authorize(attributes);
+      if (!isAllowed) {
+        request.stages?.note('authorization', 'refused', describeDenial(attributes));
+        return answerStatus(refusal(attributes, reason));
+      }
+      const detail = allowedBy === undefined ? 'Allowed' : `Allowed by ${allowedBy}`;
+      request.stages?.note('authorization', 'passed', detail);
+      return undefined;
     },
   };
+}
+
+export function describeDenial({ path, resource, subresource, verb }: Attributes): string {
+  const target = [resource, subresource].filter(Boolean).join('/') || path;
+  return `No role lets you ${verb} ${target}`;
 }
 
 /** What somebody is told who may not. */

@@ -44,7 +44,8 @@ export class RbacAuthorizer {
     for (const grant of this.#grantsOf(attributes.user, attributes.namespace)) {
       const rules = this.rulesOf(grant.roleRef, grant.namespace);
       if (typeof rules === 'string') errors.push(rules);
-      else if (rules.some((rule) => allows(rule, attributes))) return ALLOWED;
+      else if (rules.some((rule) => allows(rule, attributes)))
+        return { ...ALLOWED, allowedBy: `role ${grant.roleRef.name}` };
     }
     if (errors.length === 0) return undecided;
     const all = errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]`;

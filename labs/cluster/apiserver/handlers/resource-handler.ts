@@ -23,6 +23,7 @@ import { readDeleteOptions, type DeleteOptions } from '../registry/deletion.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import { readSelection } from '../registry/selection.ts';
+import { noteDeletion, noteStorage } from '../registry/stage-notes.ts';
 import { subresourceHandlers, type Handle } from '../subresource/index.ts';
 import { readView, viewList, viewObject } from './table.ts';
 import { startWatch } from '../watch/start.ts';
@@ -76,16 +77,16 @@ const NOT_ACCEPTABLE = failure(
 );
 
 export function contextOf(
-  { user, deadlineUs, warnings }: ApiRequest,
+  { user, deadlineUs, stages, warnings }: ApiRequest,
   options: WriteOptions,
 ): CallContext {
   const { fieldManager: manager, isDryRun } = options;
-  return { user, deadlineUs, isDryRun, manager, warnings };
+  return { user, deadlineUs, isDryRun, manager, stages, warnings };
 }
 
 function deletionContext(request: ApiRequest, { dryRun = [] }: DeleteOptions): CallContext {
-  const { user, deadlineUs } = request;
-  return { user, deadlineUs, isDryRun: dryRun.length > 0 };
+  const { user, deadlineUs, stages } = request;
+  return { user, deadlineUs, stages, isDryRun: dryRun.length > 0 };
 }
 
 /** An object or a failure, in the form asked for. */
@@ -113,11 +114,13 @@ function* handleGet(registry: Registry, request: ApiRequest): Task<Answer> {
     const late = yield* cache.waitFresh(Number(version));
     if (late) return answerWith(late);
     const known = cache.get(key);
+    request.stages?.note('etcd', 'skipped', 'Served from the watch cache');
     return shown(request, kind, known?.object ?? notFound(registry.resource, info.name));
   }
   const stored = yield* registry.storage.get(key, deadlineUs);
-  if (stored === undefined) return answerWith(notFound(registry.resource, info.name));
-  return shown(request, kind, isStatus(stored) ? stored : stored.object);
+  const found = stored ?? notFound(registry.resource, info.name);
+  noteStorage(request, key, found, 'Read');
+  return shown(request, kind, isStatus(found) ? found : found.object);
 }
 
 function* handleList(registry: Registry, request: ApiRequest): Task<Answer> {
@@ -181,12 +184,9 @@ function* handleDelete(registry: Registry, request: ApiRequest): Task<Answer> {
   const { namespace, name } = request.info;
   const options = readDeleteOptions(request);
   if (isStatus(options)) return answerWith(options);
-  const result = yield* registry.delete(
-    namespace,
-    name,
-    options,
-    deletionContext(request, options),
-  );
+  const context = deletionContext(request, options);
+  const result = yield* registry.delete(namespace, name, options, context);
+  noteDeletion(context, registry.key(namespace, name), result);
   if (isStatus(result)) return answerWith(result);
   const { metadata } = result;
   if (metadata.deletionTimestamp !== undefined || registry.kind.kind === 'Pod') {
@@ -206,6 +206,7 @@ function* handleDeleteCollection(registry: Registry, request: ApiRequest): Task<
   for (const { metadata } of found.items) {
     const { namespace = '', name = '' } = metadata;
     const result = yield* registry.delete(namespace, name, options, context);
+    noteDeletion(context, registry.key(namespace, name), result);
     if (isStatus(result) && result.code !== 404) return answerWith(result);
   }
   const now = wallSeconds(request.stream.link.connection.process);

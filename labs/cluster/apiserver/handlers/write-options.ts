@@ -75,6 +75,11 @@ export function readWriteOptions({ head, info, query }: ApiRequest): WriteOption
 export function complainTo(request: ApiRequest, validation: FieldValidation): Complain {
   return (faults) => {
     if (validation === 'Strict' && faults.length > 0) {
+      request.stages?.note(
+        'validation',
+        'refused',
+        faults[0]!.replace(/^./, (c) => c.toUpperCase()),
+      );
       return `strict decoding error: ${faults.join(', ')}`;
     }
     if (validation === 'Warn') request.warnings.push(...faults);

@@ -1,4 +1,4 @@
-import type { Verb } from '../../api/index.ts';
+import type { StageLog, Verb } from '../../api/index.ts';
 import type { HttpStream, RequestHead } from '../../net/http/http.ts';
 import type { Task } from '../../kernel/index.ts';
 
@@ -38,6 +38,8 @@ export interface ApiRequest {
   readonly warnings: string[];
   /** Converts what a watch sends, where the client asked for a version that isn't stored. */
   readonly convert?: (object: object) => object;
+  /** Set if an observer wants to know what each stage does with the request. */
+  readonly stages?: StageLog | undefined;
   user: User;
   /** Asks whether the user may do something else with the same. Errors: the answer, if not */
   mayAlso: (verb: Verb) => Answer | undefined;

@@ -14,6 +14,7 @@ import type { Task } from '../../kernel/index.ts';
 import type { Registry } from './registry.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import { isSelected, readNumber, type Selection } from './selection.ts';
+import { noteStorage } from './stage-notes.ts';
 import { isCompacted, storageKey, type Stored } from '../storage/storage.ts';
 
 export interface ListResult {
@@ -59,10 +60,15 @@ export function* list(
   const prefix = storageKey(registry.kind, selection.namespace, '');
   let wanted: number | Status = Number(version);
   if (version === '') wanted = yield* registry.storage.currentRevision(prefix, deadlineUs);
-  if (isStatus(wanted)) return wanted;
+  if (isStatus(wanted)) {
+    noteStorage(request, prefix, wanted, 'Read');
+    return wanted;
+  }
   const late = yield* cache.waitFresh(wanted);
   if (late && version !== '') return late;
   if (late) return yield* listStored(registry, request, selection, limit, '', 0);
+  if (version === '') request.stages?.note('etcd', 'passed', 'Watch cache, in sync with etcd');
+  else request.stages?.note('etcd', 'skipped', 'Served from the watch cache');
   const found = cache.list(prefix).filter(({ object }) => isSelected(selection, object));
   return page(registry, prefix, found, version === '0' ? 0 : limit);
 }
@@ -81,6 +87,7 @@ function* listStored(
   const startKey = prefix + from.start.replace(/^\//, '');
   const options = { startKey, limit, revision: from.rv };
   const result = yield* registry.storage.list(prefix, options, request.deadlineUs);
+  noteStorage(request, prefix, result, 'Read');
   if (isStatus(result))
     return isCompacted(result) ? tooOld(token) : describeFuture(result, from.rv);
   const items = result.items.map(({ object }) => object);

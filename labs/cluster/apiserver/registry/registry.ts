@@ -13,6 +13,7 @@ import {
   type GroupResource,
   type Kind,
   type KubeObject,
+  type StageLog,
   type Status,
 } from '../../api/index.ts';
 import { formatRfc3339, type Process, type Random, type Task } from '../../kernel/index.ts';
@@ -26,6 +27,8 @@ import {
   withPropagation,
   type DeleteOptions,
 } from './deletion.ts';
+import { copyForChange, keepSystemFields } from './draft.ts';
+import { noteStorage, noteValidation } from './stage-notes.ts';
 import { readLedger, type Guard, type Ledger } from './ledger.ts';
 import type { User } from '../pipeline/request.ts';
 import { addressPicker, GeneratedMetadata } from './generated-metadata.ts';
@@ -43,6 +46,7 @@ export interface CallContext {
   readonly isApplied?: boolean;
   /** Collects warnings for the client. */
   readonly warnings?: string[];
+  readonly stages?: StageLog | undefined;
 }
 
 /** Makes the next version of an object out of the present one, which it must not change. */
@@ -95,6 +99,8 @@ export class Registry {
     const result = yield* this.#create(draft, generated, context);
     if (isStatus(result)) generated.release(result.code);
     else if (context.isDryRun) generated.release();
+    const { namespace = '', name = '' } = draft.metadata;
+    noteStorage(context, this.key(namespace, name), result, 'Saved');
     return result;
   }
 
@@ -135,6 +141,7 @@ export class Registry {
     const ledger = yield* this.#readLedger(deadlineUs);
     if (isStatus(ledger)) return ledger;
     const errors = [...this.#allocate(draft, ledger), ...kind.validate(draft)];
+    noteValidation(context.stages, errors);
     if (errors.length > 0) return invalid(kind, name, errors);
     const refusal = yield* this.#admit('create', '', draft, undefined, context, 'afterValidation');
     if (refusal) return refusal;
@@ -180,7 +187,10 @@ export class Registry {
       track(current, draft, subresource, context);
       return draft;
     };
-    return yield* this.#guaranteedUpdate(namespace, name, context, next, () => ledger?.guard);
+    const guardOf = (): Guard | undefined => ledger?.guard;
+    const result = yield* this.#guaranteedUpdate(namespace, name, context, next, guardOf);
+    noteStorage(context, this.key(namespace, name), result, 'Updated');
+    return result;
   }
 
   /** Writes what a subresource has made of an object; the rules for updates do not hold there. */
@@ -228,6 +238,8 @@ export class Registry {
         if (isFresh) return refusal;
         continue;
       }
+      // Upstream runs this phase for deletes too, but none of the simulated plugins handles one.
+      context.stages?.note('validating-admission', 'passed', 'The policies allow it');
       const done = yield* this.#deleteFrom(key, current, options, context);
       if (done !== undefined) return done;
     }
@@ -286,8 +298,9 @@ export class Registry {
       const next = yield* change(current.object);
       // What the cache shows may be old: a refusal, or nothing to do, is only believed of etcd.
       if (isStatus(next) || (isSame(next, current.object) && !current.isStale)) {
-        if (isFresh) return next;
-        continue;
+        if (!isFresh) continue;
+        if (!isStatus(next)) context.stages?.note('etcd', 'skipped', 'No change to store');
+        return next;
       }
       if (context.isDryRun) return next;
       const isOver =
@@ -349,6 +362,7 @@ export class Registry {
     if (refusal) return refusal;
     const found = (rule ?? kind).validate(draft, current);
     const errors = [...this.#allocate(draft, ledger), ...found];
+    noteValidation(context.stages, errors);
     if (errors.length > 0) return invalid(kind, name, errors);
     return yield* this.#admit('update', subresource, draft, current, context, 'afterValidation');
   }
@@ -358,7 +372,7 @@ export class Registry {
     subresource: string,
     object: KubeObject,
     old: KubeObject | undefined,
-    { deadlineUs, isDryRun, user, warnings = [] }: CallContext,
+    { deadlineUs, isDryRun, stages, user, warnings = [] }: CallContext,
     phase: Phase = 'beforeValidation',
   ): Task<Status | undefined> {
     const { namespace = '', name = '' } = object.metadata;
@@ -366,27 +380,6 @@ export class Registry {
     const random = (): Random => this.#randomFor(`admission/${namespace}/${name}`);
     const surroundings = this.#surroundings;
     const call = { deadlineUs, isDryRun, random, surroundings, warnings };
-    return admit(phase, { ...about, ...call }, this.#plugins);
+    return admit(phase, { ...about, ...call }, this.#plugins, stages);
   }
-}
-
-/** What no client can change. */
-function keepSystemFields(draft: KubeObject, { metadata }: KubeObject): void {
-  const { uid, creationTimestamp, generation, deletionTimestamp, resourceVersion } = metadata;
-  const { deletionGracePeriodSeconds } = metadata;
-  for (const [field, value] of Object.entries({
-    ...{ uid, creationTimestamp, generation, deletionTimestamp },
-    ...{ deletionGracePeriodSeconds, resourceVersion },
-  })) {
-    if (value === undefined) delete draft.metadata[field as keyof typeof metadata];
-    else Object.assign(draft.metadata, { [field]: value });
-  }
-}
-
-/** A copy that may be changed, but for `managedFields`, which are only ever replaced. */
-function copyForChange(object: KubeObject): KubeObject {
-  const { managedFields, ...metadata } = object.metadata;
-  const copy = copyOf({ ...object, metadata }) as KubeObject;
-  if (managedFields !== undefined) copy.metadata.managedFields = managedFields;
-  return copy;
 }

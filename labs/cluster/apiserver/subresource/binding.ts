@@ -16,6 +16,7 @@ import { formatRfc3339, type Task } from '../../kernel/index.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { answerWith } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
+import { noteStorage, noteValidation } from '../registry/stage-notes.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
 
@@ -25,7 +26,7 @@ import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
  * Source: pkg/registry/core/pod/storage/storage.go `BindingREST`, `setPodNodeAndMetadata`
  */
 export function* handleBinding(registry: Registry, request: ApiRequest): Task<Answer> {
-  const { deadlineUs, info, user } = request;
+  const { deadlineUs, info, stages, user } = request;
   const { name, namespace } = info;
   const options = readWriteOptions(request);
   if (isStatus(options)) return answerWith(options);
@@ -37,13 +38,15 @@ export function* handleBinding(registry: Registry, request: ApiRequest): Task<An
     errors.push(unsupported('target.kind', target.kind, ['Node', '<empty>']));
   }
   if (!target.name) errors.push(required('target.name'));
+  noteValidation(stages, errors);
   if (errors.length > 0) return answerWith(invalid(bindingKind, name, errors));
   const { wallUs } = request.stream.link.connection.process;
-  const context = { user, deadlineUs, isDryRun: options.isDryRun };
+  const context = { user, deadlineUs, isDryRun: options.isDryRun, stages };
   const change = (pod: KubeObject): KubeObject | Status => {
     return bind(pod as Pod, target.name!, sent.metadata, formatRfc3339(wallUs));
   };
   const result = yield* registry.rewrite(namespace, name, change, context);
+  noteStorage(context, registry.key(namespace, name), result, 'Updated');
   return isStatus(result) ? answerWith(result) : answerWith(succeeded(), 201);
 }
 

@@ -23,6 +23,7 @@ import { decodeBody } from '../handlers/decode.ts';
 import { checkPreconditions, type DeleteOptions } from '../registry/deletion.ts';
 import { contextAt } from '../housekeeping/housekeeping.ts';
 import { answerWith } from '../pipeline/pipeline.ts';
+import { noteDeletion } from '../registry/stage-notes.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
@@ -69,7 +70,7 @@ export function* handleEviction(
   const isDryRun = given.isDryRun || (options.dryRun?.length ?? 0) > 0;
   const { process } = request.stream.link.connection;
   const budgets = registryOf(podDisruptionBudgetKind);
-  const context = { user, deadlineUs, isDryRun };
+  const context = { user, deadlineUs, isDryRun, stages: request.stages };
   const evicting: Evicting = { process, pods, budgets, context, options };
   const refusal = yield* evict(evicting, namespace, name);
   return refusal ? answerWith(refusal) : answerWith(succeeded(), 201);
@@ -175,6 +176,7 @@ function* endPod(evicting: Evicting, pod: Pod, isExact: boolean): Task<Status | 
     }
   }
   const deleted = yield* pods.delete(namespace, name, options, context);
+  noteDeletion(context, pods.key(namespace, name), deleted);
   return isStatus(deleted) ? deleted : undefined;
 }
 

@@ -15,6 +15,7 @@ import { decodeBody } from '../handlers/decode.ts';
 import { readPatch, type Patch } from '../handlers/patch.ts';
 import { answerWith } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
+import { noteStorage, noteValidation } from '../registry/stage-notes.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import { readView, viewObject } from '../handlers/table.ts';
 import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
@@ -28,7 +29,7 @@ const inSpec: NonNullable<Kind['scale']> = {
 
 /** Reads or changes how many copies an object wants. */
 export function* handleScale(registry: Registry, request: ApiRequest): Task<Answer> {
-  const { info, deadlineUs, user } = request;
+  const { info, deadlineUs, stages, user } = request;
   const { name, namespace } = info;
   const { read, write } = registry.kind.scale ?? inSpec;
   const shown = (result: KubeObject | Status): Answer => {
@@ -37,8 +38,10 @@ export function* handleScale(registry: Registry, request: ApiRequest): Task<Answ
     return answerWith(viewObject(readView(request)!, scaleKind, read(result), now));
   };
   if (info.verb === 'get') {
-    const stored = yield* registry.storage.get(registry.key(namespace, name), deadlineUs);
-    if (stored === undefined) return answerWith(notFound(registry.resource, name));
+    const key = registry.key(namespace, name);
+    const stored =
+      (yield* registry.storage.get(key, deadlineUs)) ?? notFound(registry.resource, name);
+    noteStorage(request, key, stored, 'Read');
     return shown(isStatus(stored) ? stored : stored.object);
   }
   const options = readWriteOptions(request);
@@ -50,7 +53,10 @@ export function* handleScale(registry: Registry, request: ApiRequest): Task<Answ
     if (isStatus(scale)) return scale;
     const { metadata, spec } = scale as Scale;
     const errors = scaleKind.validate(scale as Scale);
-    if (errors.length > 0) return invalid(scaleKind, name, errors);
+    if (errors.length > 0) {
+      noteValidation(stages, errors);
+      return invalid(scaleKind, name, errors);
+    }
     const { resourceVersion = current.metadata.resourceVersion } = metadata;
     const expected = resourceVersion === undefined ? {} : { resourceVersion };
     return write(
@@ -59,7 +65,7 @@ export function* handleScale(registry: Registry, request: ApiRequest): Task<Answ
     );
   };
   const { fieldManager: manager, isDryRun } = options;
-  const context = { user, deadlineUs, isDryRun, manager };
+  const context = { user, deadlineUs, isDryRun, manager, stages };
   return shown(yield* registry.update(namespace, name, 'scale', change, context));
 }
 

@@ -37,6 +37,7 @@ export function* startWatch(registry: Registry, request: ApiRequest): Task<Answe
   const after = wantsInitial ? 0 : Number(version);
   const options = { selection, view, ...begins, endsInitial: wantsInitial, after };
   const watch = new WatchStream(request, cache, options);
+  request.stages?.note('etcd', 'skipped', 'Streamed from the watch cache');
   return { serve: () => watch.serve() };
 }
 

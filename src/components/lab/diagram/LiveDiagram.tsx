@@ -1,62 +1,53 @@
 import '../../diagram/diagram.css';
 import type { ComponentChild, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
+import { coverWorkers } from '../../../diagram/cover-workers.ts';
 import type { Box, Line } from '../../../diagram/shapes/shapes.ts';
 import { summarize } from '../../../diagram/summary.ts';
-import { targetId, type Target } from '../../../diagram/target.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import Shapes from '../../diagram/Shapes.tsx';
-import { linePath } from '../../diagram/svg-path.ts';
 import TraceShapes from '../../diagram/TraceShapes.tsx';
+import ApiStagesDock from './ApiStagesDock.tsx';
 import { moveFocus, useKeptFocus } from './focus.ts';
 import ScrollCue from './ScrollCue.tsx';
+import ShapeButton from './ShapeButton.tsx';
+import { shownStages } from './shown-stages.ts';
 import { MARGIN, useDrawing } from './use-drawing.ts';
 import { useSize } from './use-size.ts';
 
 /** The selected view of a running Kubernetes cluster. It's one tab stop; arrow keys move inside. */
 export default function LiveDiagram({ session }: { session: LabSession }) {
   const frame = useRef<HTMLDivElement>(null);
-  const { view, drawing } = useDrawing(session, useSize(frame));
+  const size = useSize(frame);
+  const { view, drawing: whole } = useDrawing(session, size);
+  const stages = whole && shownStages(session);
+  const covered =
+    stages && view === 'architecture' ? coverWorkers(whole, session.scene.value!) : undefined;
+  const drawing = covered?.drawing ?? whole;
   useKeptFocus(frame);
   const [focused, setFocused] = useState<string>();
   const { highlight, selected, trace } = session.diagram;
   const buttons = drawing ? [...drawing.boxes, ...drawing.lines].filter((one) => one.target) : [];
   const tabStop = buttons.find(({ id }) => id === focused) ?? buttons[0];
-  const selectedId = selected.value && targetId(selected.value);
 
-  const toggle = (target: Target): void => {
-    selected.value = targetId(target) === selectedId ? undefined : target;
-  };
-  const wrap = (shape: Box | Line, drawn: VNode): ComponentChild => {
-    const { id, label, target } = shape;
-    if (!target) return drawn;
-    return (
-      <g
-        role="button"
-        tabindex={shape === tabStop ? 0 : -1}
-        aria-haspopup="dialog"
-        aria-expanded={targetId(target) === selectedId}
-        data-target={targetId(target)}
-        onFocusIn={() => setFocused(id)}
-        onClick={() => toggle(target)}
-        onKeyDown={(event) => {
-          if (event.key !== 'Enter' && event.key !== ' ') return;
-          event.preventDefault();
-          toggle(target);
-        }}
+  const wrap = (shape: Box | Line, drawn: VNode): ComponentChild =>
+    shape.target ? (
+      <ShapeButton
+        shape={shape}
+        isTabStop={shape === tabStop}
+        selected={selected}
+        onFocus={() => setFocused(shape.id)}
       >
-        {/* Both the tooltip and the accessible name. */}
-        <title>{label}</title>
-        {'points' in shape && <path class="q-connector-hit" d={linePath(shape.points)} />}
         {drawn}
-      </g>
+      </ShapeButton>
+    ) : (
+      drawn
     );
-  };
   const [width, height] = [drawing?.width ?? 0, drawing?.height ?? 0].map(
     (one) => one + 2 * MARGIN,
   );
   return (
-    <>
+    <div class="q-diagram-area">
       <div class="q-diagram-frame" ref={frame} onKeyDown={moveFocus}>
         {drawing && (
           <>
@@ -78,6 +69,7 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
         )}
       </div>
       <ScrollCue frame={frame} content={drawing} />
-    </>
+      {stages && size && <ApiStagesDock {...stages} covered={covered} frameHeight={size.height} />}
+    </div>
   );
 }

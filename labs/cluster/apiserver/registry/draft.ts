@@ -1,0 +1,22 @@
+import { copyOf, type KubeObject } from '../../api/index.ts';
+
+/** What no client can change. */
+export function keepSystemFields(draft: KubeObject, { metadata }: KubeObject): void {
+  const { uid, creationTimestamp, generation, deletionTimestamp, resourceVersion } = metadata;
+  const { deletionGracePeriodSeconds } = metadata;
+  for (const [field, value] of Object.entries({
+    ...{ uid, creationTimestamp, generation, deletionTimestamp },
+    ...{ deletionGracePeriodSeconds, resourceVersion },
+  })) {
+    if (value === undefined) delete draft.metadata[field as keyof typeof metadata];
+    else Object.assign(draft.metadata, { [field]: value });
+  }
+}
+
+/** A copy that may be changed, but for `managedFields`, which are only ever replaced. */
+export function copyForChange(object: KubeObject): KubeObject {
+  const { managedFields, ...metadata } = object.metadata;
+  const copy = copyOf({ ...object, metadata }) as KubeObject;
+  if (managedFields !== undefined) copy.metadata.managedFields = managedFields;
+  return copy;
+}

@@ -1,0 +1,56 @@
+import {
+  isStatus,
+  type FieldError,
+  type KubeObject,
+  type StageLog,
+  type Status,
+} from '../../api/index.ts';
+
+interface Noted {
+  readonly stages?: StageLog | undefined;
+  readonly isDryRun?: boolean;
+}
+
+export function noteValidation(stages: StageLog | undefined, errors: readonly FieldError[]): void {
+  if (!stages) return;
+  const [first, ...others] = new Set(errors.map(({ field }) => field));
+  if (first === undefined) return stages.note('validation', 'passed', 'All fields are valid');
+  const more = others.length > 0 ? ` +${others.length}` : '';
+  stages.note('validation', 'refused', `Invalid ${first}${more}`);
+}
+
+/**
+ * Records what the storage layer answered, unless a stage has already ended the request.
+ *
+ * @param done What a success did to the key: `Saved`.
+ */
+export function noteStorage(
+  { stages, isDryRun }: Noted,
+  key: string,
+  result: object,
+  done: string,
+): void {
+  if (!stages) return;
+  if (stages.entries.some(({ stage, outcome }) => stage === 'etcd' || outcome === 'refused'))
+    return;
+  if (isStatus(result)) {
+    const why = describeFailure(result, key);
+    if (why !== undefined) stages.note('etcd', 'refused', why);
+  } else if (isDryRun) stages.note('etcd', 'skipped', 'Dry run: nothing is stored');
+  else stages.note('etcd', 'passed', `${done} ${key}`);
+}
+
+/** An object with a grace period or finalizers is only marked, and stays in etcd for now. */
+export function noteDeletion(call: Noted, key: string, result: KubeObject | Status): void {
+  const isMarked = !isStatus(result) && result.metadata.deletionTimestamp !== undefined;
+  noteStorage(call, key, result, isMarked ? 'Marked for deletion:' : 'Deleted');
+}
+
+/** Returns undefined for failures that aren't about storage, such as a malformed patch. */
+function describeFailure({ code, reason }: Status, key: string): string | undefined {
+  if (reason === 'AlreadyExists') return `${key} already exists`;
+  if (reason === 'NotFound') return `No key ${key}`;
+  if (reason === 'Conflict') return 'Conflicts with the stored object';
+  if (reason === 'Timeout') return 'No answer in time';
+  return code >= 500 ? 'The request to etcd failed' : undefined;
+}

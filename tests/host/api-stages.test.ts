@@ -1,0 +1,85 @@
+/* What the page learns about the API server's stages. The tests share one lab and run in order. */
+import { beforeAll, expect, test } from 'vitest';
+import type { ApiRequestState } from '../../labs/host/protocol/protocol.ts';
+import { TracedLab } from './traced-lab.ts';
+
+const RUN = 'kubectl run hello --image=nginx';
+const NODES = 'https://lb:6443/api/v1/nodes';
+const MANIFESTS = '/etc/kubernetes/manifests';
+const marks = { passed: '✓', refused: '✕', skipped: '-', unreached: '.' };
+const lab = new TracedLab();
+
+function latest(): ApiRequestState | undefined {
+  return lab.all('scene').findLast(({ cluster }) => cluster?.apiRequest)?.cluster?.apiRequest;
+}
+
+function send(line: string, seconds = 2): string {
+  lab.run(line, seconds);
+  const { request, stages, status = 'none' } = latest()!;
+  return `${stages.map(({ outcome }) => marks[outcome]).join('')} ${request} ${status}`;
+}
+
+const details = (): string[] => latest()!.stages.map(({ detail }) => detail);
+
+beforeAll(() => lab.open({ lesson: 'apiserver' }));
+
+test('there is no request until the reader sends one', () => {
+  lab.run('curl http://worker-1/', 1);
+  expect(latest()).toBeUndefined();
+});
+
+test('an accepted write names the user, role, plugin and key', () => {
+  expect(send(RUN)).toBe('✓✓✓✓✓✓ create pods/hello 201');
+  expect(details()).toEqual([
+    'You are kubernetes-admin',
+    'Allowed by role cluster-admin',
+    'Changed by ServiceAccount +2',
+    'All fields are valid',
+    'The policies allow it',
+    'Saved /registry/pods/default/hello',
+  ]);
+});
+
+// Three stages answer 403 and two answer 404, so the status alone can't give these.
+test.each([
+  [`${RUN} --as=guest`, '✓✕.... create pods/hello 403', 'No role lets you create pods'],
+  [`${RUN} -n missing`, '✓✓✕... create pods/hello 404', 'NamespaceLifecycle: no such namespace'],
+  [RUN.replace('hello', 'A_b'), '✓✓✓✕.. create pods/A_b 422', 'Invalid metadata.name +1'],
+  [RUN, '✓✓✓✓✓✕ create pods/hello 409', '/registry/pods/default/hello already exists'],
+  ['kubectl delete ns default', '✓✓✕... delete namespaces/default 403', 'Denied by Namespace'],
+  [
+    `kubectl create ns safe; kubectl label ns safe pod-security.kubernetes.io/enforce=restricted`,
+    '✓✓✓✓✓✓ patch namespaces/safe 200',
+    'Updated /registry/namespaces/safe',
+  ],
+  [`${RUN} -n safe`, '✓✓✓✓✕. create pods/hello 403', 'Denied by PodSecurity'],
+  ['kubectl label pod hello a=b --resource-version=1', '✓✓---✕ patch pods/hello 409', 'Conflicts'],
+  ['kubectl get pods', '✓✓---✓ list pods 200', 'Watch cache'],
+  ['kubectl get pod typo', '✓✓---✕ get pods/typo 404', 'No key /registry/pods/default/typo'],
+  [`kubectl get --raw '/api/v1/pods?resourceVersion=0'`, '✓✓---- list pods 200', 'watch cache'],
+  ['kubectl create cm a --dry-run=server', '✓✓✓✓✓- create configmaps/a 201', 'Dry run'],
+  [
+    'kubectl create cm a --dry-run=client -o yaml | kubectl apply -f -',
+    '✓✓✓✓✓✓ create configmaps/a 201',
+    'Nothing to change',
+  ],
+  ['kubectl delete cm a', '✓✓✓-✓✓ delete configmaps/a 200', 'Deleted /registry/configmaps/'],
+  [`curl -k ${NODES}`, '✓✕.... list nodes 403', 'You are system:anonymous'],
+  [`curl -k -H 'Authorization: Bearer x' ${NODES}`, '✕..... list nodes 401', 'Invalid token'],
+])('%s', (line, expected, detail) => {
+  expect(send(line)).toBe(expected);
+  expect(details().join('\n')).toContain(detail);
+});
+
+test('a trace has the same stages on its hops at the API server', () => {
+  lab.trace('kubectl run traced --image=nginx');
+  const { hops } = lab.latest!;
+  expect(hops[0]!.apiRequest).toEqual(latest());
+  expect(hops.at(-1)!.apiRequest).toBeUndefined();
+});
+
+test('a command that reaches no API server replaces the previous request', () => {
+  lab.run(`ssh cp-1 mv ${MANIFESTS}/kube-apiserver.yaml .`, 10);
+  expect(send('kubectl get pods', 15)).toMatch(/^\.{6} .*none$/);
+  expect(latest()!.isWaiting).toBe(false);
+});
