@@ -5,6 +5,7 @@ import { isOwn } from './chapters.ts';
 import { incidentOfLab } from './incidents/lab-name.ts';
 import { linkTo } from './link-to.ts';
 import { outlineLabs } from './progress/chapter-labs.ts';
+import { groupLabs } from './progress/outline.ts';
 
 type SidebarEntry = StarlightRouteData['sidebar'][number];
 type SidebarLink = Extract<SidebarEntry, { type: 'link' }>;
@@ -40,16 +41,17 @@ function adaptToIncident({ entry }: StarlightRouteData, links: readonly SidebarL
 
 /** Sidebar.astro ticks a chapter once the guided steps of its first lab have passed. */
 async function addLabSteps(links: readonly SidebarLink[]): Promise<void> {
-  for (const { data, id } of await getCollection('docs')) {
+  for (const { data, body, id } of await getCollection('docs')) {
     const link = links.find(({ href }) => href === linkTo(`/${id}/`));
     if (link === undefined || data.lab === undefined) continue;
-    const [lab] = await outlineLabs({ data });
-    if (lab === undefined || lab.guided.length === 0) continue;
-    const editions = lab.guided.map((step) => lab.editions?.[step] ?? 1);
+    const [labs = []] = groupLabs(await outlineLabs({ data, body }));
+    const steps = labs.flatMap((lab) => lab.guided);
+    if (steps.length === 0) continue;
+    const editions = labs.flatMap((lab) => lab.guided.map((step) => lab.editions?.[step] ?? 1));
     link.attrs = {
       ...link.attrs,
-      'data-chapter-lab': data.lab,
-      'data-steps': lab.guided.join(' '),
+      'data-chapter-lab': labs.map((lab) => lab.id).join(' '),
+      'data-steps': steps.join(' '),
       ...(Math.max(...editions) > 1 && { 'data-editions': editions.join(' ') }),
     };
   }

@@ -7,10 +7,16 @@ type Page = Pick<CollectionEntry<'docs'>, 'data' | 'body'>;
 
 const SECOND_LAB = /<ChangeCluster\b[^>]*?\blesson=["']([^"']+)/g;
 
+const STEP_LAB = /<StepperPage\b[^>]*?\blab=["']([^"']+)/g;
+
 /** A page's own lab, then any that it switches to. The playground has no steps, so none. */
 export async function outlineLabs({ data, body = '' }: Page): Promise<LabOutline[]> {
   if (data.lab === undefined) return [];
-  const ids = new Set([data.lab, ...[...body.matchAll(SECOND_LAB)].map(([, id]) => id!)]);
+  const find = (pattern: RegExp): string[] => [...body.matchAll(pattern)].map(([, id]) => id!);
+  const stepLabs = find(STEP_LAB);
+  const ids = new Set([data.lab, ...stepLabs, ...find(SECOND_LAB)]);
   const labs = await Promise.all([...ids].map(async (id) => outlineLab(await loadWords(id))));
-  return labs.filter(({ guided, unguided }) => guided.length + unguided.length > 0);
+  return labs
+    .map((lab, at) => (at > 0 && stepLabs.includes(lab.id) ? { ...lab, joinsFirst: true } : lab))
+    .filter(({ guided, unguided }) => guided.length + unguided.length > 0);
 }

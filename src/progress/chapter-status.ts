@@ -1,5 +1,5 @@
 import { readStored } from '../lab/stored.ts';
-import type { ChapterOutline } from './outline.ts';
+import { groupLabs, type ChapterOutline } from './outline.ts';
 import { scoreQuiz, type QuizScore } from './quiz-score.ts';
 import { countSteps, isComplete, type Count } from './status.ts';
 
@@ -14,7 +14,9 @@ export interface ChapterStatus {
 export function readChapterStatus(chapter: ChapterOutline, base: string): ChapterStatus {
   const answers = Object(readStored(`quorate:answers:1:${base}${chapter.page.slice(0, -1)}`));
   return {
-    labs: chapter.labs.map((lab) => countSteps([lab], 'guided')).filter(({ total }) => total > 0),
+    labs: groupLabs(chapter.labs)
+      .map((labs) => countSteps(labs, 'guided'))
+      .filter(({ total }) => total > 0),
     yourTurn: countSteps(chapter.labs, 'unguided'),
     quiz: scoreQuiz(chapter.questions, (name) => answers[name]),
   };

@@ -7,6 +7,14 @@ export interface LabOutline {
   readonly unguided: readonly string[];
   /** The edition that added each step, by id. Steps of the first edition aren't listed. */
   readonly editions?: Readonly<Record<string, number>>;
+  /** Its steps count as the first lab's: an Essentials chapter can change cluster between steps. */
+  readonly joinsFirst?: boolean;
+}
+
+/** A chapter's labs as the reader sees them. Finishing the first group finishes the chapter. */
+export function groupLabs(labs: readonly LabOutline[]): LabOutline[][] {
+  const first = labs.filter((lab, at) => at === 0 || lab.joinsFirst);
+  return [first, ...labs.filter((lab) => !first.includes(lab)).map((lab) => [lab])];
 }
 
 /** A quiz question, in the terms that its answers are stored in. */

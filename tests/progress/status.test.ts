@@ -23,6 +23,14 @@ test('a chapter counts each lab, Your turn and both quiz scores separately', () 
   });
 });
 
+test('labs that join the first count as one, so the chapter is open until all are done', () => {
+  useStorage({ 'quorate:progress:1:quorum': ['leader', 'write'] });
+  const labs = [...quorum.labs, { id: 'second', guided: ['a'], unguided: [], joinsFirst: true }];
+  const status = readChapterStatus({ ...quorum, labs }, '');
+  expect(status.labs).toEqual([{ done: 2, total: 3 }]);
+  expect(findNextChapter([status, readChapterStatus({ ...quorum, labs: [] }, '')])).toBe(0);
+});
+
 test.each([
   ['the first chapter', ['', '', ''], 0],
   ['a lab in progress', ['', 'a', ''], 1],
