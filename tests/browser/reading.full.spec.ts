@@ -61,6 +61,23 @@ test('a reader who doesn’t run the lab is never held up', async ({ page }) => 
   expect(page.workers()).toHaveLength(0);
 });
 
+test('a goal folds its commands away, but not on paper, and not a prediction’s answer', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/external/');
+  const goal = page.locator('.try').first();
+  const command = goal.locator('q-run');
+  await expect(page.locator('.try + .prediction-result')).toBeVisible();
+  await expect(command).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(command.getByText('Prints:')).toBeVisible();
+  await page.emulateMedia({ media: 'screen' });
+  await goal.getByText('Show me how').press('Enter');
+  await expect(runButton(page, 'kubectl create configmap still-here')).toBeVisible();
+  expect(await findViolations(page)).toEqual([]);
+});
+
 test('a prediction stored by an earlier release keeps its answer', async ({ page }) => {
   const stored = JSON.stringify({ 'choice-you-stop-etcd-2-can-you-still-write-': ['Yes.'] });
   await page.addInitScript(

@@ -64,6 +64,22 @@ export function readChapter(file: string, text: string): Chapter {
   return { name: file.replace(/\.mdx$/, ''), lab, actions, taskSetup };
 }
 
+/** A question, a goal, a folded solution, code to write, a choice of failures, the final task. */
+const DECISIONS = [
+  /<Predict\b/,
+  /<Try\b.*?<\/Try>/,
+  /<details>.*?<\/details>/,
+  /<OpenFile[^>]* solution=[^>]*>/,
+  /<SideBySide\b/,
+  /^## Your turn$/,
+];
+const DECISION = new RegExp(DECISIONS.map(({ source }) => source).join('|'), 'ms');
+
+/** The stretches of commands that a reader can click through without deciding anything. */
+export function readClickRuns(text: string): Action[][] {
+  return text.split(DECISION).map(readActions);
+}
+
 function readActions(text: string): Action[] {
   return [...text.matchAll(TAG)].map(([, name, props = '']) => {
     const values = Object.fromEntries(

@@ -14,10 +14,17 @@ export function findExperiment(prediction: Element): HTMLElement[] {
   const marked = candidates.findIndex((element) => element.hasAttribute('data-reveals'));
   if (marked !== -1) return candidates.slice(0, marked + 1).filter((one) => one.matches('q-run'));
   const group: HTMLElement[] = [];
-  let next: Element | null | undefined = following.find((one) => !one.matches('q-choice'));
+  const first = following.find((one) => !one.matches('q-choice'));
+  let next: Element | null | undefined = first && blockOf(first);
   // The first Run of a page is followed by its script.
-  for (; next?.matches('q-run, script'); next = next.nextElementSibling) {
+  for (; next?.matches('q-run, .try, script'); next = next.nextElementSibling) {
     if (next.matches('q-run')) group.push(next as HTMLElement);
+    else group.push(...next.querySelectorAll<HTMLElement>('q-run'));
   }
   return group;
+}
+
+/** What a command occupies in the text: itself, or the Try that it's folded into. */
+export function blockOf(run: Element): Element {
+  return run.closest('.try') ?? run;
 }

@@ -4,7 +4,7 @@ import { readProgress } from '../../lab/progress.ts';
 import { keepAnswer, readAnswers } from './answers.ts';
 import type { Choice } from './choice.ts';
 import { ExperimentProgress } from './experiment-progress.ts';
-import { findExperiment } from './experiment.ts';
+import { blockOf, findExperiment } from './experiment.ts';
 import { optionText, predictionVerdict } from './options.ts';
 import { isPending, setPending } from './pending-predictions.ts';
 import { keepRevealed, wasRevealed } from './revealed-predictions.ts';
@@ -33,7 +33,7 @@ class Prediction {
     );
     const template = choice.querySelector<HTMLTemplateElement>(':scope > template')!;
     this.#result = template.content.firstElementChild!.cloneNode(true) as HTMLElement;
-    this.#lastRun.after(this.#result);
+    blockOf(this.#lastRun).after(this.#result);
     addGuard(this.#result);
     choice.addEventListener('change', () => this.#handleChoice());
     this.#result.querySelector('button')!.addEventListener('click', () => {
