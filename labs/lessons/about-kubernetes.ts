@@ -6,6 +6,12 @@ import { lesson as buildExternal } from './build-external/lesson.ts';
 import { lesson as buildStacked } from './build-stacked/lesson.ts';
 import { lesson as certificates } from './certificates/lesson.ts';
 import { lesson as controllers } from './controllers/lesson.ts';
+import { lesson as essentialsControlPlane } from './essentials-control-plane/lesson.ts';
+import { lesson as essentialsExternal } from './essentials-external/lesson.ts';
+import { lesson as essentialsFiveNodes } from './essentials-five-nodes/lesson.ts';
+import { lesson as essentialsSingleNode } from './essentials-single-node/lesson.ts';
+import { lesson as essentialsStacked } from './essentials-stacked/lesson.ts';
+import { lesson as essentialsWorkerNodes } from './essentials-worker-nodes/lesson.ts';
 import { lesson as etcd } from './etcd/lesson.ts';
 import { lesson as external } from './external/lesson.ts';
 import { lesson as kubelet } from './kubelet/lesson.ts';
@@ -27,6 +33,12 @@ import { lesson as writeOperator } from './write-operator/lesson.ts';
 
 /** The lessons about a whole cluster, in the order of the course. */
 export const kubernetesLessons: readonly Lesson[] = [
+  essentialsControlPlane,
+  essentialsWorkerNodes,
+  essentialsSingleNode,
+  essentialsStacked,
+  essentialsExternal,
+  essentialsFiveNodes,
   wish,
   apiserver,
   etcd,

@@ -3,6 +3,31 @@ import type { ProfileName } from '../topology/spec.ts';
 
 export type ViewName = 'architecture' | 'workloads' | 'network';
 
+/** One item of a step's checklist. */
+export interface TaskWords {
+  /** Plain text; `code` in backticks. It shows a command only the first time that it's needed. */
+  readonly text: string;
+  readonly hint: string;
+  /** What the hint offers to type. `POD` stands for the name of a running `shop` pod. */
+  readonly command?: string;
+  /** What the hint offers to select: `cp-1/etcd`, `leader/etcd`, `stopped/etcd`, or host names. */
+  readonly select?: string;
+  /** For a task that takes time: how far its button skips ahead. */
+  readonly waitSeconds?: number;
+  /** How *Solve* does the task, if that takes more than `command`. */
+  readonly solution?: readonly (string | Fault)[];
+}
+
+/** A static pod that the reader may blame for a failure. */
+export interface Suspect {
+  readonly machine: string;
+  readonly unit: string;
+  /** Whether the page may pick this one to stop. */
+  readonly canFail?: true;
+  /** What the reader would have seen if it were down. */
+  readonly symptom: string;
+}
+
 /** What the page shows of one step. */
 export interface StepWords {
   readonly id: string;
@@ -22,6 +47,12 @@ export interface StepWords {
    * of doing the step: `two of three members still accept a write.`
    */
   readonly done: string;
+  /** In Essentials: a checklist, ticked off in order. */
+  readonly tasks?: readonly TaskWords[];
+  /** In Essentials: components that the diagram leaves blank, because they come later. */
+  readonly hides?: readonly string[];
+  /** In Essentials: the page stops one of these in secret, and the last task is to name it. */
+  readonly suspects?: readonly Suspect[];
   /** Marks *Your turn*: the chapter sets a task and gives no commands. */
   readonly isUnguided?: true;
   /**

@@ -20,7 +20,7 @@ export function summarize(view: ViewName, { boxes }: Drawing): string {
     `${TITLES[view]} diagram`,
     ...(problems.length === 0
       ? [
-          boxes.some(({ tone }) => tone === 'absent')
+          boxes.some(({ label, tone }) => tone === 'absent' && label !== '')
             ? 'Nothing is broken, but some components aren’t set up'
             : 'Everything shown is healthy',
         ]

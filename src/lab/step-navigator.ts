@@ -27,10 +27,13 @@ export class StepNavigator {
   #pending: StepWords | undefined;
   /** Whether `show` was called since the last command. */
   #isChosen = false;
+  /** In Essentials, the reader turns the pages, so a passed step never moves on by itself. */
+  readonly #isPaged: boolean;
 
   constructor(lab: LabState, closeTrace: () => void) {
     this.#lab = lab;
     this.#closeTrace = closeTrace;
+    this.#isPaged = lab.words.steps.some(({ tasks }) => tasks !== undefined);
     this.showFirst();
     lab.steps.subscribe((steps) => this.#handleResults(steps));
     effect(() => {
@@ -73,14 +76,14 @@ export class StepNavigator {
     const isPinned = this.#isChosen && source === 'button';
     this.#isChosen = false;
     const shown = steps.peek().find(({ id }) => id === shownStep.peek());
-    if (isPinned || shown?.state !== 'passed') return;
+    if (this.#isPaged || isPinned || shown?.state !== 'passed') return;
     this.#open(nextOpenStep(steps.peek(), shown.id));
     // The command may restore the component that a blocked trace is waiting for.
     if (!trace.peek()?.hops.at(-1)?.isBlocked) this.leaveTrace();
   }
 
   #handleResults(steps: readonly StepResult[]): void {
-    if (steps.length === 0) return;
+    if (steps.length === 0 || this.#isPaged) return;
     const { currentStep, firstStep, run, shownStep } = this.#lab;
     const current = currentStep.peek();
     const previous = this.#previous;

@@ -5,7 +5,7 @@ import type { LabOutline } from './outline.ts';
 
 type Page = Pick<CollectionEntry<'docs'>, 'data' | 'body'>;
 
-const SECOND_LAB = /<ChangeCluster\b[^>]*?\blesson=["']([^"']+)/g;
+const SECOND_LAB = /<(?:ChangeCluster\b[^>]*?\blesson|StepperPage\s+lab)=["']([^"']+)/g;
 
 const STEP_LAB = /<StepperPage\b[^>]*?\blab=["']([^"']+)/g;
 

@@ -3,6 +3,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
 import type { ViewName } from '../../../../labs/lessons/words.ts';
 import { drawView } from '../../../diagram/index.ts';
+import { hideComponents } from '../../../diagram/introduced.ts';
 import { recentRequests } from '../../../diagram/network/services.ts';
 import type { Size } from '../../../diagram/shapes/geometry.ts';
 import type { Drawing } from '../../../diagram/shapes/shapes.ts';
@@ -42,7 +43,8 @@ export function useDrawing(
     const full = draw(room.width);
     return full.height > room.height ? draw(room.width - SCROLLBAR) : full;
   }, [scene, size, view, atUs, focus.join()]);
-  return { view, drawing };
+  const hides = session.words.steps.find(({ id }) => id === session.shownStep.value)?.hides;
+  return { view, drawing: drawing && hides ? hideComponents(drawing, hides) : drawing };
 }
 
 /** The lab sends no scene while nothing changes, but countdowns run and requests get old. */

@@ -1,0 +1,34 @@
+/**
+ * The third cluster of Essentials' HA chapter. With etcd on its own hosts, the API survives the two
+ * node failures that stopped the stacked cluster, but it still needs etcd's quorum.
+ */
+import { externalTopology } from '../../topology/spec.ts';
+import {
+  checklists,
+  hasShop,
+  reach,
+  seeKubectlFail,
+  whileOff,
+  withShop,
+  writeWithout,
+} from '../essentials/index.ts';
+import type { Lesson } from '../lesson.ts';
+import { words } from './words.ts';
+
+export const lesson: Lesson = {
+  words,
+  seed: 'essentials-external-1',
+  topology: withShop(externalTopology(3, 3, 2)),
+  ...checklists(words, {
+    external: {
+      breaks: /(cp|etcd)-\d$/,
+      tasks: [
+        reach(whileOff(2, 'control-plane')),
+        writeWithout(2),
+        reach(whileOff(2, 'etcd')),
+        seeKubectlFail(whileOff(2, 'etcd')),
+      ],
+    },
+  }),
+  starts: { external: [hasShop] },
+};

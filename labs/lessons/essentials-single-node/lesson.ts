@@ -1,0 +1,32 @@
+/** The first cluster of Essentials' HA chapter: the reader loses its only control-plane node. */
+import { stackedTopology } from '../../topology/spec.ts';
+import { countOff } from '../checks.ts';
+import {
+  checklists,
+  reach,
+  seeKubectlFail,
+  when,
+  whileOff,
+  withShop,
+} from '../essentials/index.ts';
+import type { Lesson } from '../lesson.ts';
+import { words } from './words.ts';
+
+const nodeIsOff = whileOff(1, 'control-plane');
+
+export const lesson: Lesson = {
+  words,
+  seed: 'essentials-single-node-1',
+  topology: withShop(stackedTopology(1, 2)),
+  ...checklists(words, {
+    'single-node': {
+      breaks: /cp-1$/,
+      tasks: [
+        reach(nodeIsOff),
+        seeKubectlFail(nodeIsOff),
+        reach(when((scene) => countOff(scene) === 0)),
+      ],
+    },
+  }),
+  starts: {},
+};

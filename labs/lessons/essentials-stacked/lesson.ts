@@ -1,0 +1,93 @@
+/**
+ * The second cluster of Essentials' HA chapter, with three stacked control-plane nodes. The reader
+ * fails over an API server and a controller manager, then powers off one node and a second.
+ */
+import type { Scene } from '../../topology/scene-shape.ts';
+import { stackedTopology } from '../../topology/spec.ts';
+import { controlPlane, worked } from '../checks.ts';
+import {
+  checklists,
+  hasShop,
+  hostsWithout,
+  KUBECTL_READ,
+  reach,
+  run,
+  seeKubectlFail,
+  start,
+  startApiServer,
+  stop,
+  when,
+  whileOff,
+  withShop,
+  writeWithout,
+  type Task,
+} from '../essentials/index.ts';
+import type { Lesson } from '../lesson.ts';
+import { leads } from '../starts.ts';
+import { words } from './words.ts';
+
+const MANAGER = 'kube-controller-manager';
+const GET_LEASE = /kubectl\b(?=.*kube-system|.*\s-A\b).*\b(get|describe)\b.*\bleases?\b/;
+
+const stopLeader: Task = {
+  findMissing: ({ scene }, before) => {
+    const stopped = hostsWithout(scene, MANAGER).map(({ name }) => name);
+    // The Lease may have moved since the reader looked, so an empty leader's seat counts too.
+    if (stopped.some((name) => [name, undefined].includes(leaderOf(before)))) return undefined;
+    if (stopped.length > 0 && leaderOf(scene) === undefined) return undefined;
+    return stopped.length === 0 ? '' : 'That one was a standby. Stop the one with the star.';
+  },
+};
+
+const seeNewLeader: Task = {
+  isCommand: (command) => worked(command, GET_LEASE),
+  findMissing: ({ scene }) => {
+    if (hostsWithout(scene, MANAGER).length === 0)
+      return 'Do this while the old leader is stopped.';
+    return leaderOf(scene) === undefined ? 'The Lease hasn’t expired yet.' : undefined;
+  },
+};
+
+export const lesson: Lesson = {
+  words,
+  seed: 'essentials-stacked-1',
+  topology: withShop(stackedTopology(3, 2)),
+  ...checklists(words, {
+    'api-servers': {
+      breaks: /kube-apiserver/,
+      tasks: [
+        stop('kube-apiserver'),
+        run(
+          KUBECTL_READ,
+          when(
+            (scene) => hostsWithout(scene, 'kube-apiserver').length > 0,
+            'Do this while one API server is stopped.',
+          ),
+        ),
+        startApiServer,
+      ],
+    },
+    quorum: { tasks: [run(/etcdctl\b.*\bmember\s+list\b/)] },
+    'leader-election': {
+      breaks: /kube-controller-manager/,
+      tasks: [run(GET_LEASE), stopLeader, seeNewLeader, start(MANAGER, () => true)],
+    },
+    stacked: {
+      breaks: /cp-\d$/,
+      tasks: [
+        reach(whileOff(1, 'control-plane')),
+        writeWithout(1),
+        reach(when((scene) => controlPlane(scene).filter(({ isOn }) => !isOn).length > 1)),
+        seeKubectlFail(whileOff(2, 'control-plane')),
+      ],
+    },
+  }),
+  starts: { 'leader-election': [leads('cp-1', MANAGER)], stacked: [hasShop] },
+};
+
+function leaderOf(scene: Scene): string | undefined {
+  return controlPlane(scene).find(
+    ({ isOn, pods }) =>
+      isOn && pods.some(({ isFrozen, manager }) => manager?.isLeader && !isFrozen),
+  )?.name;
+}

@@ -1,0 +1,174 @@
+/**
+ * The second Essentials lab. The reader sees the kubelet restart a container, uses a Service, and
+ * then loses a worker in stages: first its kubelet, then its power. Either worker will do.
+ */
+import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
+import { stackedTopology } from '../../topology/spec.ts';
+import { findObject, GET_NODES, GET_PODS, visitedWorkers, worked } from '../checks.ts';
+import {
+  checklists,
+  countPoweredOff,
+  countShopPods,
+  CURL,
+  hasShop,
+  isSpread,
+  reach,
+  run,
+  when,
+  withShop,
+  type Task,
+} from '../essentials/index.ts';
+import type { LabView, Lesson } from '../lesson.ts';
+import { off, seen, stopped } from '../starts.ts';
+import { words } from './words.ts';
+
+/** The node controller's grace period is 50 s, and it looks every 5 s. */
+const NOT_READY_US = 55_000_000;
+const HELLO = '/registry/pods/default/hello';
+const LOGS = /kubectl\b.*\blogs\b/;
+const SEE_NODES = /kubectl\b.*\bdescribe\s+nodes?\b/;
+
+const workers = ({ machines }: Scene): SeenMachine[] =>
+  machines.filter(({ role }) => role === 'worker');
+const isOneOff = (scene: Scene): boolean => countPoweredOff(scene, 'worker') === 1;
+const areBothOn = (scene: Scene): boolean => countPoweredOff(scene, 'worker') === 0;
+const hasFrozenProxy = (scene: Scene): boolean => workers(scene).some((one) => one.isProxyFrozen);
+const hasStoppedKubelet = (scene: Scene): boolean => silenceUs(scene) !== undefined;
+const isReplaced = (scene: Scene): boolean =>
+  isOneOff(scene) && workers(scene).some((worker) => countShopPods(worker) > 1);
+
+const listNodes = (isSo: (scene: Scene) => boolean, message: string): Task => ({
+  isCommand: (command) => worked(command, GET_NODES) || worked(command, SEE_NODES),
+  findMissing: when(isSo, message),
+});
+
+const lists = checklists(words, {
+  kubelet: {
+    tasks: [
+      run(/kubectl\b(?!.*--dry-run).*\srun\s/),
+      run(/kubectl\b.*\bexec\b.*\b(nginx\s+-s\s+(stop|quit)|kill\b.*\s1)\b/),
+      run(GET_PODS),
+    ],
+  },
+  service: {
+    tasks: [run(/kubectl\b.*\b(get|describe)\b.*\b(svc|services?|all)\b/), repeat(3, CURL)],
+  },
+  'kube-proxy': {
+    breaks: /kube-proxy/,
+    tasks: [
+      reach(when(hasFrozenProxy)),
+      {
+        isCommand: (command) =>
+          worked(command, CURL) &&
+          visitedWorkers(command).some(({ isProxyFrozen }) => isProxyFrozen),
+        advise: adviseFrozenWorker,
+      },
+      reach(when((scene) => !hasFrozenProxy(scene))),
+    ],
+  },
+  logs: {
+    breaks: /worker-\d\/kubelet/,
+    tasks: [
+      run(LOGS),
+      reach(when(hasStoppedKubelet)),
+      {
+        isCommand: ({ code, line }) => code !== 0 && LOGS.test(line),
+        findMissing: ({ scene }) => {
+          const silent = workers(scene).filter((worker) => stoppedUs(worker) !== undefined);
+          if (silent.some((worker) => countShopPods(worker) > 0)) return undefined;
+          return 'Stop the kubelet of a worker that runs a `shop` pod.';
+        },
+      },
+    ],
+  },
+  'not-ready': {
+    breaks: /worker-\d(\/kubelet)?$/,
+    tasks: [
+      reach(({ scene }) => {
+        if (!areBothOn(scene)) return 'Start with both workers on, and stop only the kubelet.';
+        const silentUs = silenceUs(scene);
+        if (silentUs === undefined) return 'First stop the `kubelet` on `worker-1`.';
+        return silentUs < NOT_READY_US ? '' : undefined;
+      }),
+      listNodes(hasStoppedKubelet, 'Do this while the worker is on and its kubelet is stopped.'),
+      reach(when(isOneOff)),
+      listNodes(isOneOff, 'Do this while one worker is off.'),
+    ],
+  },
+  eviction: {
+    breaks: /worker-\d$/,
+    tasks: [
+      reach(({ scene }) => {
+        if (!isOneOff(scene)) return 'First power off `worker-1`, and leave `worker-2` on.';
+        return isReplaced(scene) ? undefined : '';
+      }),
+      run(GET_PODS, when(isOneOff, 'Do this while one worker is off.')),
+      reach(when(areBothOn)),
+      run(GET_PODS, when(areBothOn, 'Power the worker on first.')),
+    ],
+  },
+  'your-turn': {
+    breaks: /worker-2$/,
+    since: isReplaced,
+    tasks: [
+      reach(when(isSpread)),
+      reach(when(isOneOff)),
+      {
+        ...run(CURL, when(isOneOff, 'Do this while one worker is off.')),
+        advise: ({ commands }) =>
+          commands.at(-1)?.code === 0
+            ? undefined
+            : 'Send it to the worker that’s on. For about a minute, some requests still fail.',
+      },
+    ],
+  },
+});
+
+const spread = seen(
+  ({ scene }) => isSpread(scene) || !areBothOn(scene),
+  'kubectl delete pods -l app=shop; sleep 10',
+);
+
+export const lesson: Lesson = {
+  words,
+  seed: 'essentials-worker-nodes-1',
+  topology: withShop(stackedTopology(1, 2)),
+  ...lists,
+  needs: { ...lists.needs, 'your-turn': ['eviction'] },
+  starts: {
+    kubelet: [seen((view) => findObject(view, HELLO) === undefined, 'kubectl delete pod hello')],
+    service: [hasShop],
+    'kube-proxy': [hasShop],
+    logs: [hasShop, spread],
+    'not-ready': [stopped('worker-1', 'kubelet')],
+    eviction: [hasShop, off('worker-1')],
+    'your-turn': [hasShop],
+  },
+};
+
+function stoppedUs({ isOn, units }: SeenMachine): number | undefined {
+  return isOn ? units.find(({ name }) => name === 'kubelet')?.stoppedUs : undefined;
+}
+
+/** How long a worker that has power has been without its kubelet. */
+function silenceUs(scene: Scene): number | undefined {
+  const stops = workers(scene).flatMap((worker) => stoppedUs(worker) ?? []);
+  return stops.length === 0 ? undefined : scene.atUs - Math.min(...stops);
+}
+
+/** Run a command successfully several times. */
+function repeat(times: number, line: RegExp): Task {
+  return {
+    findMissing: ({ commands }) => {
+      const count = commands.filter((command) => worked(command, line)).length;
+      if (count >= times) return undefined;
+      return count === 0 ? '' : `That’s ${count} of ${times}. Press the Up arrow, then Enter.`;
+    },
+  };
+}
+
+function adviseFrozenWorker({ scene }: LabView): string | undefined {
+  const frozen = workers(scene).find(({ isProxyFrozen }) => isProxyFrozen)?.name;
+  if (frozen === undefined) return 'Do this while `kube-proxy` is frozen.';
+  return frozen === 'worker-1' ? undefined : `You froze it on \`${frozen}\`, so send it there.`;
+}

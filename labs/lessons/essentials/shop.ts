@@ -1,0 +1,78 @@
+/* The application in every Essentials lab: two replicas behind a NodePort Service. */
+import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
+import { withFiles, withKubeadm, withPast, type TopologySpec } from '../../topology/spec.ts';
+import { findObject } from '../checks.ts';
+import type { LabView } from '../lesson.ts';
+import { seen, type Start } from '../starts.ts';
+
+const manifest = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: shop
+  template:
+    metadata:
+      labels:
+        app: shop
+    spec:
+      containers:
+        - name: shop
+          image: hashicorp/http-echo:1.0
+          args: ['-text=Hello from $(POD) on $(NODE)']
+          env:
+            - name: POD
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: NODE
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+spec:
+  type: NodePort
+  selector:
+    app: shop
+  ports:
+    - port: 80
+      targetPort: 5678
+      nodePort: 30080
+`;
+
+export function withShop(topology: TopologySpec): TopologySpec {
+  return withPast(
+    withFiles(withKubeadm(topology), { 'shop.yaml': manifest }),
+    'kubectl delete -f web.yaml',
+    'kubectl apply -f shop.yaml',
+  );
+}
+
+export function countShopPods({ isOn, userPods = [] }: SeenMachine): number {
+  return isOn ? (userPods.find(({ name }) => name === 'shop')?.count ?? 0) : 0;
+}
+
+/** Whether more than one node runs a `shop` pod. */
+export function isSpread({ machines }: Scene): boolean {
+  return machines.filter((machine) => countShopPods(machine) > 0).length > 1;
+}
+
+/** True if the reader has deleted the Deployment or its Service, or scaled it to zero. */
+export function isShopMissing(view: LabView): boolean {
+  // Objects are read from a running etcd member, so without one nothing is known.
+  if (findObject(view, '/registry/namespaces/default') === undefined) return false;
+  const replicas = findObject(view, '/registry/deployments/default/shop')?.spec?.['replicas'];
+  return !replicas || findObject(view, '/registry/services/specs/default/shop') === undefined;
+}
+
+export const hasShop: Start = seen(
+  (view) => !isShopMissing(view),
+  'kubectl apply -f shop.yaml; sleep 10',
+);

@@ -1,0 +1,106 @@
+/* Tasks and conditions that several Essentials labs use. */
+import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
+import { controlPlane, countInRotation, podsNamed, worked } from '../checks.ts';
+import type { Moment, Task } from './checklist.ts';
+
+type Condition = (moment: Moment) => string | undefined;
+
+export const KUBECTL_READ = /kubectl\b.*\b(get|describe)\b/;
+export const KUBECTL_WRITE = /kubectl\b(?!.*--dry-run).*\s(scale|run|create|apply|delete|label)\s/;
+export const CURL = /\bcurl\b.*:30080\b/;
+
+/** A condition that holds where `isSo` does. Without a message, the task's own text is shown. */
+export function when(isSo: (scene: Scene) => boolean, message = ''): Condition {
+  return ({ scene }) => (isSo(scene) ? undefined : message);
+}
+
+/** Run a command successfully, optionally while a condition holds. */
+export function run(line: RegExp, findMissing?: Condition): Task {
+  return { isCommand: (command) => worked(command, line), ...(findMissing && { findMissing }) };
+}
+
+/** Run a kubectl command and see it fail. */
+export function seeKubectlFail(findMissing: Condition): Task {
+  return {
+    isCommand: ({ code, line }) =>
+      code !== 0 && (KUBECTL_READ.test(line) || KUBECTL_WRITE.test(line)),
+    findMissing,
+  };
+}
+
+export function reach(findMissing: Condition): Task {
+  return { findMissing };
+}
+
+/** Whether no instance of a control plane component is doing its job. */
+export function isDown(scene: Scene, component: string): boolean {
+  return podsNamed(scene, component).every(({ isFrozen }) => isFrozen);
+}
+
+export function whileDown(component: string): Condition {
+  return when((scene) => isDown(scene, component), `\`${component}\` is running. Stop it first.`);
+}
+
+/** The control-plane nodes that have power, but on which a component doesn't run. */
+export function hostsWithout(scene: Scene, component: string): SeenMachine[] {
+  return controlPlane(scene).filter(
+    ({ isOn, pods }) =>
+      isOn &&
+      pods.some((pod) => pod.name === component && (pod.state === 'absent' || pod.isFrozen)),
+  );
+}
+
+/** Stop one instance of a static pod. */
+export function stop(component: string): Task {
+  return reach(({ scene }) => {
+    if (hostsWithout(scene, component).length > 0) return undefined;
+    const isStopping = podsNamed(scene, component).some(({ hasManifest }) => !hasManifest);
+    return isStopping ? 'It’s shutting down.' : '';
+  });
+}
+
+/** Start a static pod again, and wait until `isWorking`. */
+export function start(component: string, isWorking: (moment: Moment) => boolean): Task {
+  return reach((moment) => {
+    const pods = controlPlane(moment.scene).flatMap((machine) => machine.pods);
+    if (pods.some((pod) => pod.name === component && (!pod.hasManifest || pod.isFrozen))) return '';
+    const isUp = hostsWithout(moment.scene, component).length === 0 && isWorking(moment);
+    return isUp ? undefined : 'It’s starting, which can take up to half a minute.';
+  });
+}
+
+export const startApiServer: Task = start(
+  'kube-apiserver',
+  ({ scene }) => countInRotation(scene) === controlPlane(scene).length,
+);
+
+export function countPoweredOff({ machines }: Scene, role: SeenMachine['role']): number {
+  return machines.filter((machine) => machine.role === role && !machine.isOn).length;
+}
+
+/** Exactly `count` hosts of a role are off. */
+export function whileOff(count: number, role: 'control-plane' | 'etcd'): Condition {
+  return ({ scene }) => {
+    const off = countPoweredOff(scene, role);
+    if (off === count) return undefined;
+    const hosts = role === 'etcd' ? 'etcd hosts' : 'Control-plane nodes';
+    return off === 0 ? '' : `${hosts} powered off: ${off}. This task needs ${count}.`;
+  };
+}
+
+/** Change something while `count` control-plane nodes are off. */
+export function writeWithout(count: number): Task {
+  return {
+    ...run(KUBECTL_WRITE, (moment) => {
+      const missing = whileOff(count, 'control-plane')(moment);
+      return missing === ''
+        ? 'Every control-plane node is on. Do the previous task again.'
+        : missing;
+    }),
+    advise: ({ commands }) => {
+      const last = commands.at(-1);
+      if (!last || last.code === 0 || !KUBECTL_WRITE.test(last.line)) return undefined;
+      return 'If that was a connection error or a timeout, try again. Failover takes a few seconds.';
+    },
+  };
+}

@@ -1,0 +1,13 @@
+import type { StepWords } from '../../../labs/lessons/words.ts';
+import type { LabSession } from '../../lab/lab-session.ts';
+import { breakSomething } from './mystery.ts';
+
+export default function BreakButton({ session, step }: { session: LabSession; step: StepWords }) {
+  return (
+    <div class="q-task-help">
+      <button type="button" class="q-primary" onClick={() => breakSomething(session, step)}>
+        Break something
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { StepWords } from '../../../labs/lessons/words.ts';
+import type { LabSession } from '../../lab/lab-session.ts';
+import BreakButton from './BreakButton.tsx';
+import { isWaitingToBreak } from './mystery.ts';
+import { progressOf } from './step-progress.ts';
+import { reveal } from './stepper.ts';
+import TaskHelp from './TaskHelp.tsx';
+import TaskText from './TaskText.tsx';
+
+/** A step's tasks, ticked off as the lab sees them done. It replaces the list in the HTML. */
+export default function Checklist({ session, step }: { session: LabSession; step: StepWords }) {
+  const { isPassed, task, tasksDone } = progressOf(session, step);
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    const page = list.current!.closest<HTMLElement>('.q-page')!;
+    if (isPassed) reveal(page);
+  }, [isPassed]);
+  const current = isWaitingToBreak(session, step) ? -1 : tasksDone;
+  const news = isPassed ? `Done: ${step.done}` : `Next task: ${task?.text}`;
+  return (
+    <>
+      <p class="q-checklist-title">{step.isUnguided ? 'Your turn' : 'Try it'}</p>
+      {current === -1 && <BreakButton session={session} step={step} />}
+      <ol ref={list}>
+        {step.tasks?.map(({ text }, at) => (
+          <li
+            key={at}
+            class={at < tasksDone ? 'is-done' : undefined}
+            aria-current={at === current ? 'step' : undefined}
+          >
+            {at < tasksDone && <span class="q-hidden">Done: </span>}
+            <TaskText text={text} />
+            {at === current && <TaskHelp session={session} step={step} />}
+          </li>
+        ))}
+      </ol>
+      <p class="q-hidden" role="status">
+        {tasksDone > 0 && news.replaceAll('`', '')}
+      </p>
+    </>
+  );
+}

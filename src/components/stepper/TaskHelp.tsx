@@ -1,0 +1,103 @@
+import { useSignal } from '@preact/signals';
+import type { StepWords, TaskWords } from '../../../labs/lessons/words.ts';
+import type { LabSession } from '../../lab/lab-session.ts';
+import { openSheet } from '../../lab/sheet.ts';
+import Suspects from './Suspects.tsx';
+import { progressOf } from './step-progress.ts';
+import { fillInCommand, findTarget } from './task-subjects.ts';
+import TaskText, { Code } from './TaskText.tsx';
+
+interface Props {
+  session: LabSession;
+  step: StepWords;
+}
+
+/** What goes with the current task: advice, a way to skip a wait, and a hint that can do it. */
+export default function TaskHelp({ session, step }: Props) {
+  const isOpen = useSignal(false);
+  const { advice, task, waitsFor } = progressOf(session, step);
+  if (task === undefined) return null;
+  const solve = (id: string): void => {
+    openSheet();
+    session.solve(id);
+  };
+  if (waitsFor !== undefined) {
+    return (
+      <div class="q-task-help">
+        <p class="q-advice">This starts where the previous step ends, so finish that one first.</p>
+        <button type="button" onClick={() => solve(waitsFor)}>
+          Do it for me
+        </button>
+      </div>
+    );
+  }
+  const { waitSeconds } = task;
+  return (
+    <div class="q-task-help">
+      <p class="q-advice" role="status">
+        {advice !== undefined && <TaskText text={advice} />}
+      </p>
+      <Suspects session={session} step={step} />
+      {waitSeconds !== undefined && (
+        <button type="button" onClick={() => session.skip(waitSeconds)}>
+          Skip ahead {formatDuration(waitSeconds)}
+        </button>
+      )}
+      <button
+        type="button"
+        class="q-hint-button"
+        aria-expanded={isOpen.value}
+        onClick={() => (isOpen.value = !isOpen.value)}
+      >
+        Hint
+      </button>
+      {isOpen.value && (
+        <div class="q-task-hint">
+          <Hint session={session} task={task} />
+          <button type="button" onClick={() => solve(step.id)}>
+            Solve the whole step
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Hint({ session, task }: { session: LabSession; task: TaskWords }) {
+  const scene = session.scene.value;
+  const command = task.command && fillInCommand(task.command, scene);
+  const target = task.select === undefined ? undefined : findTarget(task.select, scene);
+  const showTarget = (): void => {
+    openSheet();
+    session.shownPart.value = 'picture';
+    session.diagram.tab.value = 'architecture';
+    session.diagram.selected.value = target;
+  };
+  const run = (line: string): void => {
+    openSheet();
+    session.runCommand(line);
+  };
+  return (
+    <>
+      <p>
+        <TaskText text={task.hint} />
+      </p>
+      {command && !task.text.includes(command) && <Code code={command} isCommand />}
+      {command && (
+        <button type="button" onClick={() => run(command)}>
+          Run it for me
+        </button>
+      )}
+      {target && (
+        <button type="button" onClick={showTarget}>
+          Select it for me
+        </button>
+      )}
+    </>
+  );
+}
+
+function formatDuration(seconds: number): string {
+  if (seconds < 60) return `${seconds} seconds`;
+  return seconds === 60 ? 'a minute' : `${seconds / 60} minutes`;
+}

@@ -1,0 +1,26 @@
+import { splitCodeSpans } from '../../lab/code-span.ts';
+
+/** A sentence that ends by introducing a command. */
+const WITH_COMMAND = /^(.*: )`([^`]+)`\.$/;
+
+/**
+ * Text with `code` that the reader will type. Code wraps only between its words, and a closing
+ * command gets its own line, without a full stop that could be taken for part of it.
+ */
+export default function TaskText({ text }: { text: string }) {
+  const [, sentence = text, command] = WITH_COMMAND.exec(text) ?? [];
+  return (
+    <>
+      {splitCodeSpans(sentence).map((part, at) => (at % 2 === 0 ? part : <Code code={part} />))}
+      {command !== undefined && <Code code={command} isCommand />}
+    </>
+  );
+}
+
+export function Code({ code, isCommand }: { code: string; isCommand?: boolean }) {
+  return (
+    <code class={isCommand ? 'q-command-line' : undefined}>
+      {code.split(' ').map((word, at) => [at > 0 && ' ', <span key={at}>{word}</span>])}
+    </code>
+  );
+}

@@ -1,0 +1,46 @@
+/* Connects a stepper to its running lab. The stepper chooses the step, and the lab judges it. */
+import { effect, signal } from '@preact/signals';
+import { render, type ComponentChild } from 'preact';
+import type { LabSession } from '../../lab/lab-session.ts';
+import Workspace, { type WorkspaceProps } from '../lab/Workspace.tsx';
+import Checklist from './Checklist.tsx';
+import { isUnsolved } from './mystery.ts';
+import { labOf, onPageShown, pages, shownPage, stepOf } from './pages.ts';
+import { goToPage } from './stepper.ts';
+import TaskCard from './TaskCard.tsx';
+
+export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
+  const { session } = props;
+  const pageOf = (step: string | undefined): HTMLElement | undefined =>
+    pages.find((one) => labOf(one) === session.words.id && stepOf(one) === step);
+  const page = signal(shownPage());
+  onPageShown.add(() => (page.value = shownPage()));
+  for (const step of session.words.steps) {
+    const place = pageOf(step.id)?.querySelector('.q-checklist');
+    if (!place) continue;
+    place.replaceChildren();
+    render(<Checklist session={session} step={step} />, place);
+  }
+  page.subscribe((shown) => showStep(session, stepOf(shown)));
+  // Starting over goes back to the lab's first step, and the text follows.
+  let known = session.shownStep.peek();
+  session.shownStep.subscribe((id) => {
+    if (id !== known && id !== stepOf(page.peek())) goToPage(pageOf(id));
+    known = id;
+  });
+  effect(() => {
+    const step = session.words.steps.find(({ id }) => id === stepOf(page.value));
+    const isHidden = step !== undefined && isUnsolved(session, step);
+    document.documentElement.toggleAttribute('data-diagram-hidden', isHidden);
+  });
+  return <Workspace {...props} card={<TaskCard session={session} />} />;
+}
+
+function showStep(session: LabSession, id: string | undefined): void {
+  const step = session.words.steps.find((one) => one.id === id);
+  if (step === undefined) return;
+  session.showStep(id);
+  session.diagram.selected.value = undefined;
+  // A phone has room for one of the two, so start with the one that the first task needs.
+  session.shownPart.value = step.tasks?.[0]?.command === undefined ? 'picture' : 'terminal';
+}

@@ -1,0 +1,29 @@
+/* For a step with `suspects`: one of them is stopped in secret, and the reader has to name it. */
+import type { StepWords, Suspect } from '../../../labs/lessons/words.ts';
+import type { LabSession } from '../../lab/lab-session.ts';
+import { progressOf } from './step-progress.ts';
+
+export function breakSomething(session: LabSession, { suspects = [] }: StepWords): void {
+  const candidates = suspects.filter(({ canFail }) => canFail);
+  const { machine, unit } = candidates[Math.floor(Math.random() * candidates.length)]!;
+  session.fault({ kind: 'stop', machine, unit }, '');
+  session.shownPart.value = 'terminal';
+}
+
+/** While this holds, the diagram is hidden, because it would give the answer away. */
+export function isUnsolved(session: LabSession, step: StepWords): boolean {
+  return !progressOf(session, step).isPassed && findStopped(session, step).length > 0;
+}
+
+export function isWaitingToBreak(session: LabSession, step: StepWords): boolean {
+  if (step.suspects === undefined || findStopped(session, step).length > 0) return false;
+  const { isPassed, task } = progressOf(session, step);
+  return !isPassed && task !== step.tasks?.at(-1);
+}
+
+export function findStopped(session: LabSession, { suspects = [] }: StepWords): Suspect[] {
+  return suspects.filter(({ canFail, machine, unit }) => {
+    const host = session.scene.value?.machines.find(({ name }) => name === machine);
+    return canFail && host?.pods.some(({ hasManifest, name }) => name === unit && !hasManifest);
+  });
+}

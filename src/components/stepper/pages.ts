@@ -1,0 +1,27 @@
+/* The pages of the stepper in this document, and which of them is shown. */
+
+export const root = document.querySelector<HTMLElement>('.q-stepper');
+export const pages = [...document.querySelectorAll<HTMLElement>('.q-stepper .q-page')];
+export const onPageShown = new Set<() => void>();
+
+export const labOf = (page: HTMLElement): string | undefined => page.dataset['labChoice'];
+export const stepOf = (page: HTMLElement): string | undefined => page.dataset['pageStep'];
+
+export function shownPage(): HTMLElement {
+  return pages.find((page) => page.hasAttribute('data-shown')) ?? pages[0]!;
+}
+
+/** The lab that the address asks for: see lab/choose.ts. */
+export function addressedLabId(): string | undefined {
+  const asked = new URLSearchParams(location.search).get('lab');
+  return pages.map(labOf).find((lab) => lab === asked) ?? root?.dataset['defaultLab'];
+}
+
+/** The page's address, with the lab that it needs. */
+export function addressOf(page: HTMLElement, hash = `#${page.querySelector('h2')!.id}`): URL {
+  const url = new URL(hash, location.href);
+  const lab = labOf(page);
+  if (lab === root?.dataset['defaultLab']) url.searchParams.delete('lab');
+  else if (lab !== undefined) url.searchParams.set('lab', lab);
+  return url;
+}

@@ -1,0 +1,24 @@
+import type { StepWords, TaskWords } from '../../../labs/lessons/words.ts';
+import type { LabSession } from '../../lab/lab-session.ts';
+
+export interface StepProgress {
+  readonly isPassed: boolean;
+  readonly tasksDone: number;
+  /** The first task that isn't done. */
+  readonly task: TaskWords | undefined;
+  /** What's in the way, if the task's own text doesn't say. */
+  readonly advice: string | undefined;
+  /** An earlier step that has to be done first. */
+  readonly waitsFor: string | undefined;
+}
+
+export function progressOf(session: LabSession, { id, tasks = [] }: StepWords): StepProgress {
+  const result = session.steps.value.find((one) => one.id === id);
+  const isPassed = result?.state === 'passed';
+  // Checks also fail while the lab starts, which says nothing about the reader's work.
+  const judged = session.isReady.value ? result : undefined;
+  const tasksDone = isPassed ? tasks.length : (judged?.tasksDone ?? 0);
+  const task = tasks[tasksDone];
+  const advice = judged?.why === task?.text ? undefined : judged?.why;
+  return { isPassed, tasksDone, task, advice, waitsFor: judged?.waitsFor };
+}

@@ -1,0 +1,123 @@
+/*
+ * Moves between a stepper's pages. It works before the lab has loaded, and on a phone that never
+ * opens it. The address holds the page, and a page that needs another cluster reloads with it.
+ */
+import { onProgress, readProgress } from '../../lab/progress.ts';
+import {
+  addressedLabId,
+  addressOf,
+  labOf,
+  onPageShown,
+  pages,
+  root,
+  shownPage,
+  stepOf,
+} from './pages.ts';
+
+/** These open a lab beside the reader's own, which a reload must come back to. */
+const LAB_HASH = /^#(step-|lab=)/;
+
+let openedLab: string | undefined;
+
+/** Call before the lab opens, because this chooses it. */
+export function startStepper(): void {
+  if (root === null) return;
+  const first = findAddressedPage() ?? findPageToResume();
+  history.replaceState(history.state, '', addressOf(first, location.hash || undefined));
+  openedLab = addressedLabId();
+  markProgress();
+  show(first);
+  root.addEventListener('click', handleClick);
+  onProgress(markProgress);
+  addEventListener('hashchange', () => {
+    const page = findAddressedPage();
+    if (page === undefined || page === shownPage()) return;
+    if (isInOpenedLab(page)) return show(page, true);
+    history.replaceState(null, '', addressOf(page, location.hash));
+    location.reload();
+  });
+}
+
+export function goToPage(page: HTMLElement | undefined): void {
+  if (page === undefined) return;
+  if (!isInOpenedLab(page)) return location.assign(addressOf(page));
+  if (!LAB_HASH.test(location.hash)) history.pushState(history.state, '', addressOf(page));
+  show(page, true);
+}
+
+export function reveal(page: HTMLElement): void {
+  page.toggleAttribute('data-revealed', true);
+}
+
+function isInOpenedLab(page: HTMLElement): boolean {
+  return (labOf(page) ?? openedLab) === openedLab;
+}
+
+function findAddressedPage(): HTMLElement | undefined {
+  const target = document.getElementById(location.hash.slice(1));
+  return pages.find((page) => page.contains(target));
+}
+
+function findPageToResume(): HTMLElement {
+  const isLabAsked = new URLSearchParams(location.search).has('lab') || location.hash.includes('=');
+  const candidates = isLabAsked ? pages.filter((page) => labOf(page) === addressedLabId()) : pages;
+  return candidates[candidates.findLastIndex(isDone) + 1] ?? candidates.at(-1)!;
+}
+
+function isDone(page: HTMLElement): boolean {
+  const [lab, step] = [labOf(page), stepOf(page)];
+  return lab !== undefined && step !== undefined && readProgress(lab).includes(step);
+}
+
+function handleClick(event: MouseEvent): void {
+  const target = event.target as Element;
+  const at = pages.indexOf(shownPage());
+  const mark = target.closest<HTMLElement>('.q-stepper-progress a');
+  if (mark) {
+    event.preventDefault();
+    goToPage(pages[marks().indexOf(mark)]);
+  } else if (target.closest('[data-go="back"]')) goToPage(pages[at - 1]);
+  else if (target.closest('[data-go="next"]')) goToPage(pages[at + 1]);
+  else if (target.closest('.q-reveal button')) {
+    reveal(shownPage());
+    shownPage().querySelector<HTMLElement>('.q-why')!.focus();
+  }
+}
+
+function marks(): HTMLElement[] {
+  return [...root!.querySelectorAll<HTMLElement>('.q-stepper-progress a')];
+}
+
+function markProgress(): void {
+  for (const [at, mark] of marks().entries()) {
+    const page = pages[at]!;
+    if (!isDone(page) || mark.hasAttribute('data-done')) continue;
+    mark.toggleAttribute('data-done', true);
+    mark.ariaLabel += ' (done)';
+    reveal(page);
+  }
+  const page = shownPage();
+  root!.toggleAttribute('data-done', stepOf(page) === undefined || isDone(page));
+}
+
+function show(page: HTMLElement, takesFocus = false): void {
+  const at = pages.indexOf(page);
+  const isLast = at === pages.length - 1;
+  const part = (selector: string): HTMLElement => root!.querySelector(selector)!;
+  for (const one of pages) one.toggleAttribute('data-shown', one === page);
+  for (const [index, mark] of marks().entries()) mark.ariaCurrent = index === at ? 'step' : null;
+  root!.toggleAttribute('data-started', true);
+  document.documentElement.toggleAttribute('data-page-without-lab', labOf(page) === undefined);
+  part('[data-go="back"]').hidden = at === 0;
+  part('[data-go="next"]').hidden = isLast;
+  part('[data-go="chapter"]').hidden = !isLast;
+  part('.q-stepper-count').textContent = `${at + 1} of ${pages.length}`;
+  markProgress();
+  scrollTo({ top: 0, behavior: 'instant' });
+  if (takesFocus) {
+    const heading = page.querySelector('h2')!;
+    heading.tabIndex = -1;
+    heading.focus({ preventScroll: true });
+  }
+  for (const listener of onPageShown) listener();
+}

@@ -1,0 +1,136 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { runPreloaded, SECOND } from '../../labs/cluster/kernel/index.ts';
+import { openSession } from '../../labs/host/open-session.ts';
+import type { Session } from '../../labs/host/session.ts';
+import { scriptTask } from '../../labs/host/steps/play-script.ts';
+import { CURL_SHOP, solutionOf } from '../../labs/lessons/essentials/words.ts';
+import { findLesson, lessons } from '../../labs/lessons/index.ts';
+import type { StepWords } from '../../labs/lessons/words.ts';
+import { describeQuorum } from '../../src/components/stepper/quorum.ts';
+
+const labs = lessons.filter(({ words }) => words.id.startsWith('essentials-'));
+const chapters = ['control-plane', 'worker-nodes', 'high-availability'].map((name) => ({
+  name,
+  text: readFileSync(`content/essentials/${name}.mdx`, 'utf8'),
+}));
+
+/** What the explanations say that the reader saw, by lab, step and task number. */
+const PRINTS: Readonly<Record<string, RegExp>> = {
+  'control-plane/nodes/2': /(?=.*Running.*worker-1)(?=.*Running.*worker-2)/s,
+  'control-plane/api-server/2': /Forbidden/,
+  'control-plane/api-server/3': /is invalid/,
+  'control-plane/etcd/1': /\/registry\/pods\/default\/hello/,
+  'control-plane/etcd/3': /^(?!.*hello).*shop/s,
+  'control-plane/scheduler/3': /test +0\/1 +Pending/,
+  'control-plane/outage/2': /EOF/,
+  'control-plane/outage/3': /Hello from shop-\S+ on worker-\d/,
+  'control-plane/your-turn/2': /shop\S+ +0\/1 +Pending/,
+  'worker-nodes/kubelet/3': /hello +1\/1 +Running +1 /,
+  'worker-nodes/service/1': /80:30080/,
+  'worker-nodes/logs/3': /10250/,
+  'worker-nodes/not-ready/2': /worker-1 +NotReady/,
+  'worker-nodes/not-ready/4': /worker-1 +NotReady/,
+  'worker-nodes/eviction/2': /shop\S+ +1\/1 +Terminating.*worker-1/,
+  'worker-nodes/eviction/4': /^(?!.*worker-1).*worker-2/s,
+  'stacked/quorum/1': /(started.*){3}/s,
+  'stacked/leader-election/3': /manager +cp-[23]_/,
+};
+
+function resultOf(session: Session, id: string) {
+  return session.checkSteps().find((step) => step.id === id)!;
+}
+
+/** Types lines and injects faults, a second apart. Returns what the last command printed. */
+function perform(session: Session, lines: StepWords['solution']): string {
+  let output = '';
+  for (const line of lines) {
+    session.runTo(session.nowUs + SECOND);
+    session.takeOutput('workstation');
+    if (typeof line === 'string') runPreloaded(scriptTask(session, [line], () => undefined));
+    else session.input({ type: 'fault', fault: line });
+    output = session.takeOutput('workstation');
+  }
+  return output.replace(/^.*\n/, '');
+}
+
+describe.each(labs)('$words.id', (lesson) => {
+  test('ticks off each task when it is done, and not before', async () => {
+    const session = await openSession({ lesson });
+    const name = lesson.words.id.replace('essentials-', '');
+    const ids = lesson.words.steps.map(({ id }) => id);
+    for (const [index, { id, tasks = [] }] of lesson.words.steps.entries()) {
+      // The text names the leader by its star, and the solution by its host.
+      if (id === 'leader-election') moveLeaseToCp1(session);
+      for (const [at, task] of tasks.entries()) {
+        const place = `${name}/${id}/${at + 1}`;
+        // Neither time nor an unrelated command does a task.
+        if (task.waitSeconds === undefined) perform(session, ['sleep 20']);
+        expect(resultOf(session, id), place).toMatchObject({ state: 'current', tasksDone: at });
+        const output = perform(session, solutionOf(task));
+        const expected = PRINTS[place];
+        if (expected) expect(output, place).toMatch(expected);
+      }
+      const passed = session.checkSteps().filter(({ state }) => state === 'passed');
+      expect(passed.map((step) => step.id)).toEqual(ids.slice(0, index + 1));
+    }
+  });
+});
+
+function moveLeaseToCp1(session: Session): void {
+  const signal = (name: string): string =>
+    `for n in cp-2 cp-3; do ssh $n pkill -${name} -x kube-controller; done`;
+  perform(session, [signal('STOP'), 'sleep 20', signal('CONT'), 'sleep 20']);
+}
+
+test('a reader who skips ahead is told what is in the way, and can pass a later step', async () => {
+  const session = await openSession({ lesson: findLesson('essentials-control-plane')! });
+  const stop = (unit: string) => ({ kind: 'stop', machine: 'cp-1', unit }) as const;
+  perform(session, [stop('kube-scheduler'), 'sleep 5']);
+  expect(resultOf(session, 'controllers').why).toContain('`kube-scheduler` on `cp-1` is stopped');
+  perform(session, [{ ...stop('kube-scheduler'), kind: 'start' }, 'kubectl delete deploy shop']);
+  expect(resultOf(session, 'outage').why).toContain('kubectl apply -f shop.yaml');
+  perform(session, ['kubectl apply -f shop.yaml', 'sleep 30']);
+
+  // A typo fails too, but not because the API server is down.
+  perform(session, [stop('kube-apiserver'), 'sleep 10', 'kubeclt get pods', CURL_SHOP]);
+  expect(resultOf(session, 'outage').tasksDone).toBe(1);
+  perform(session, ['kubectl get pods', CURL_SHOP, { ...stop('kube-apiserver'), kind: 'start' }]);
+  session.runTo(session.nowUs + 40 * SECOND);
+  expect(resultOf(session, 'outage').state).toBe('passed');
+  expect(resultOf(session, 'nodes').state).toBe('current');
+});
+
+test.each(chapters)('$name has a page for each step of its labs, in order', ({ text }) => {
+  const own = /^export const lab = '(.*)'/m.exec(text)?.[1];
+  const pages = [
+    ...text.matchAll(/<StepperPage\s+lab=(?:"([^"]+)"|\{lab\})\s+step="([^"]+)"/g),
+  ].map(([, lab = own, step]) => [lab!, step]);
+  const steps = [...new Set(pages.map(([lab]) => lab!))].flatMap((lab) =>
+    findLesson(lab)!.words.steps.map(({ id }) => [lab, id]),
+  );
+  expect(pages).toEqual(steps);
+  expect(pages.at(-1)![1]).toBe('your-turn');
+  expect(text.match(/^## /gm)).toHaveLength(text.match(/<StepperPage\b/g)!.length);
+});
+
+test('the commands are everyday ones', () => {
+  const tasks = labs.flatMap(({ words }) => words.steps.flatMap((step) => step.tasks ?? []));
+  const commands = tasks.flatMap(({ command }) => command ?? []);
+  expect(commands.filter((line) => /[|;$]|jsonpath|sleep|\bmv\b/.test(line))).toEqual([]);
+});
+
+test.each([
+  [1, 0, true, 'the next failure stops it'],
+  [2, 1, false, 'the quorum is 2'],
+  [3, 1, true, 'the next failure stops it'],
+  [4, 0, true, '1 more can fail'],
+  [4, 2, false, 'the quorum is 3'],
+  [5, 0, true, '2 more can fail'],
+  [7, 3, true, '4 of 7 up'],
+])('the quorum control, with %i members and %i failed', (members, failed, hasQuorum, text) => {
+  expect(describeQuorum(members, failed)).toEqual({
+    hasQuorum,
+    text: expect.stringContaining(text),
+  });
+});
