@@ -1,4 +1,5 @@
 // The diagrams outside the labs: the front page, the overview and the comparison.
+import { words as kubelet } from '../../labs/lessons/kubelet/words.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -43,6 +44,28 @@ test('the front page fast-forwards to an eviction, restores and resets', async (
   await expect(explanation).toContainText('worker-1 is back', { timeout: 15_000 });
   await live.getByRole('button', { name: 'Reset' }).click();
   await expect(explanation).toContainText('The cluster is healthy', { timeout: 30_000 });
+});
+
+test('the start button offers to continue, without moving anything', async ({ page }) => {
+  // On a phone, the front page's cluster doesn't start by itself.
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/');
+  const button = page.locator('[data-start]');
+  await expect(button).toHaveText('Start the course Control plane (master) components');
+  await expect(button).toHaveAttribute('href', '/essentials/control-plane/');
+  const measure = () =>
+    Promise.all([button, page.locator('[data-live]')].map((one) => one.boundingBox()));
+  const before = await measure();
+  await page.evaluate((step) => {
+    localStorage.setItem('quorate:progress:1:kubelet', JSON.stringify([step]));
+    dispatchEvent(new Event('quorate:progress-changed'));
+  }, kubelet.steps[0]!.id);
+  await expect(button).toHaveText('Continue kubelet');
+  await expect(button).toHaveAttribute('href', '/kubelet/');
+  expect(await measure()).toEqual(before);
+
+  await page.goto('/essentials/');
+  await expect(button).toHaveText(/^Start Essentials/);
 });
 
 test('the overview opens with a diagram that links to the chapters', async ({ page }) => {

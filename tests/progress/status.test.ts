@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { findNextChapter, readChapterStatus } from '../../src/progress/chapter-status.ts';
+import { findDestination } from '../../src/progress/destination.ts';
 import { parseQuiz } from '../../src/progress/parse-quiz.ts';
 import { describeResults } from '../../src/progress/status.ts';
 import { question, quorum, result, useStorage } from './samples.ts';
@@ -46,6 +47,22 @@ test.each([
     questions: [],
   }));
   expect(findNextChapter(chapters.map((one) => readChapterStatus(one, '')))).toBe(next);
+});
+
+test.each([
+  [['', ''], undefined],
+  [['a', ''], 'first'],
+  [['ab', ''], 'second'],
+  [['abt', 'abt'], 'summary'],
+])('after the steps %j, the start button continues with %s', (passed, next) => {
+  useStorage(Object.fromEntries(passed.map((ids, at) => [`quorate:progress:1:${at}`, [...ids]])));
+  const chapters = ['first', 'second'].map((name, at) => ({
+    name,
+    href: `/${name}/`,
+    labs: [{ id: `${at}`, guided: ['a', 'b'], unguided: ['t'] }],
+  }));
+  const summary = { name: 'summary', href: '/summary/', labs: [] };
+  expect(findDestination([...chapters, summary])?.name).toBe(next);
 });
 
 test('an incident shows the attempt that needed the least help', () => {

@@ -1,0 +1,23 @@
+import { findNextChapter, isStarted, readChapterStatus } from './chapter-status.ts';
+import type { LabOutline } from './outline.ts';
+
+/** A page that the Continue button can open. */
+export interface Destination {
+  readonly href: string;
+  readonly name: string;
+  readonly labs: readonly LabOutline[];
+}
+
+/**
+ * Where to continue, judged by lab steps alone.
+ *
+ * @param destinations the chapters in order, then the page to offer when all are finished
+ * @returns undefined if the reader hasn't passed a step in any of them
+ */
+export function findDestination(destinations: readonly Destination[]): Destination | undefined {
+  const statuses = destinations
+    .slice(0, -1)
+    .map(({ href, labs }) => readChapterStatus({ page: href, labs, questions: [] }, ''));
+  // With nothing left to do, the index is -1.
+  return statuses.some(isStarted) ? destinations.at(findNextChapter(statuses)) : undefined;
+}
