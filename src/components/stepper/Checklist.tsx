@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { StepWords } from '../../../labs/lessons/words.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
+import { useWatching } from '../lab/diagram/use-watching.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
@@ -12,6 +13,8 @@ import TaskText from './TaskText.tsx';
 export default function Checklist({ session, step }: { session: LabSession; step: StepWords }) {
   const { isPassed, task, tasksDone } = progressOf(session, step);
   const list = useRef<HTMLOListElement>(null);
+  // Hints and mysteries read the scene, even while a phone shows only the text.
+  useWatching(list, session);
   useEffect(() => {
     const page = list.current!.closest<HTMLElement>('.q-page')!;
     if (isPassed) reveal(page);

@@ -1,6 +1,10 @@
+import { useRef } from 'preact/hooks';
+import type { StepWords } from '../../../labs/lessons/words.ts';
 import { embedding } from '../../lab/embedding.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { closeSheet, isNarrow } from '../../lab/sheet.ts';
+import ApiStages from '../lab/diagram/ApiStages.tsx';
+import { useWatching } from '../lab/diagram/use-watching.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { pages, shownPage, stepOf } from './pages.ts';
@@ -11,16 +15,35 @@ import TaskText from './TaskText.tsx';
 
 /** The current task alone, for when the lab covers the text: on a phone, or in an embed. */
 export default function TaskCard({ session }: { session: LabSession }) {
-  const step = session.words.steps.find(({ id }) => id === session.shownStep.value);
-  if (step === undefined) return null;
-  if (isWaitingToBreak(session, step)) return <BreakButton session={session} step={step} />;
+  const card = useRef<HTMLElement>(null);
+  // Hints and mysteries read the scene, even while a phone shows the terminal.
+  useWatching(card, session);
+  const step = session.words.steps.find(({ id }) => id === session.shownStep.value)!;
+  const hasStages = step.showsApiStages && isNarrow() && session.shownPart.value === 'terminal';
+  return (
+    <section class="q-task-card" aria-label="Current task" ref={card}>
+      {isWaitingToBreak(session, step) ? (
+        <BreakButton session={session} step={step} />
+      ) : (
+        <CurrentTask session={session} step={step} />
+      )}
+      {hasStages && (
+        <div class="q-api-dock">
+          <ApiStages request={session.scene.value?.cluster?.apiRequest} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+function CurrentTask({ session, step }: { session: LabSession; step: StepWords }) {
   const { task, tasksDone } = progressOf(session, step);
   const later = pages.slice(pages.indexOf(shownPage()) + 1);
   const next = later.find((page) => stepOf(page) !== undefined);
   const hasText = isNarrow() && embedding() !== 'lab';
   return (
-    <section class={task ? 'q-task-card' : 'q-task-card is-done'} aria-label="Current task">
-      <p role="status">
+    <>
+      <p role="status" class={task ? undefined : 'is-done'}>
         <strong>{task ? `${tasksDone + 1} of ${step.tasks!.length}.` : 'Done:'}</strong>{' '}
         <TaskText text={task?.text ?? step.done} />
       </p>
@@ -35,6 +58,6 @@ export default function TaskCard({ session }: { session: LabSession }) {
           Next step
         </button>
       )}
-    </section>
+    </>
   );
 }

@@ -1,11 +1,13 @@
 /* For a step with `suspects`: one of them is stopped in secret, and the reader has to name it. */
 import type { StepWords, Suspect } from '../../../labs/lessons/words.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
+import { openSheet } from '../../lab/sheet.ts';
 import { progressOf } from './step-progress.ts';
 
 export function breakSomething(session: LabSession, { suspects = [] }: StepWords): void {
   const candidates = suspects.filter(({ canFail }) => canFail);
   const { machine, unit } = candidates[Math.floor(Math.random() * candidates.length)]!;
+  openSheet();
   session.fault({ kind: 'stop', machine, unit }, '');
   session.shownPart.value = 'terminal';
 }
