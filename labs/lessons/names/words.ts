@@ -128,7 +128,7 @@ export const words: LessonWords = {
       ],
       solution: [
         'ssh worker-1 "cd /etc/cni/net.d; mv 10-containerd-net.conflist off"; sleep 15',
-        'kubectl describe node worker-1 | grep KubeletNotReady',
+        "kubectl describe node worker-1 | grep -o 'Network plugin.*'",
         'ssh worker-1 "cd /etc/cni/net.d; mv off 10-containerd-net.conflist"; sleep 15',
         'kubectl get nodes',
       ],
