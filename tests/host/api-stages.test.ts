@@ -44,7 +44,7 @@ test('an accepted write names the user, role, plugin and key', () => {
 test.each([
   [`${RUN} --as=guest`, '✓✕.... create pods/hello 403', 'No role lets you create pods'],
   [`${RUN} -n missing`, '✓✓✕... create pods/hello 404', 'NamespaceLifecycle: no such namespace'],
-  [RUN.replace('hello', 'A_b'), '✓✓✓✕.. create pods/A_b 422', 'Invalid metadata.name +1'],
+  [RUN.replace('hello', 'A_b'), '✓✓✓✕.. create pods/A_b 422', 'Invalid metadata.name'],
   [RUN, '✓✓✓✓✓✕ create pods/hello 409', '/registry/pods/default/hello already exists'],
   ['kubectl delete ns default', '✓✓✕... delete namespaces/default 403', 'Denied by Namespace'],
   [

@@ -96,6 +96,7 @@ export const words: LessonWords = {
       title: 'Watch ConfigMaps',
       view: 'architecture',
       highlight: ['kube-apiserver'],
+      showsApiStages: true,
       text: 'Start watching ConfigMaps in the background, then create another one.',
       done: 'the API server streamed the change to your watch.',
       hints: [

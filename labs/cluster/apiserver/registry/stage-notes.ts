@@ -13,10 +13,9 @@ interface Noted {
 
 export function noteValidation(stages: StageLog | undefined, errors: readonly FieldError[]): void {
   if (!stages) return;
-  const [first, ...others] = new Set(errors.map(({ field }) => field));
-  if (first === undefined) return stages.note('validation', 'passed', 'All fields are valid');
-  const more = others.length > 0 ? ` +${others.length}` : '';
-  stages.note('validation', 'refused', `Invalid ${first}${more}`);
+  const [first] = errors;
+  if (first) stages.note('validation', 'refused', `Invalid ${first.field}`);
+  else stages.note('validation', 'passed', 'All fields are valid');
 }
 
 /**
