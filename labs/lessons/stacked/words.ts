@@ -33,16 +33,16 @@ export const words: LessonWords = {
       highlight: ['cp-2/etcd'],
       text:
         'On one control-plane node, move etcd’s manifest out of `/etc/kubernetes/manifests`. ' +
-        'Wait 20 seconds, then list the nodes.',
+        'Wait about a minute, then list the nodes.',
       hints: [
         'etcd is a static pod, and its manifest is `etcd.yaml`.',
-        'Move the manifest with `ssh` and `mv`, then give the health checks 20 seconds.',
-        'Run `ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/`, `sleep 20`, then ' +
+        'Move the manifest with `ssh` and `mv`, then wait for the node’s heartbeats to expire.',
+        'Run `ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/`, `sleep 65`, then ' +
           '`kubectl get nodes`.',
       ],
       solution: [
         'ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/',
-        'sleep 20',
+        'sleep 65',
         'kubectl get nodes',
       ],
       done: 'one member and its API server are down, and the other two still serve requests.',
