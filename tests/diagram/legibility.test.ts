@@ -6,7 +6,7 @@ import { rect, right } from '../../src/diagram/shapes/geometry.ts';
 import { textWidth } from '../../src/diagram/shapes/text.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
 import { madeUpScene } from './made-up-scene.ts';
-import { SIZES } from './sizes.ts';
+import { SIZES, VIEWS } from './sizes.ts';
 
 const scene = madeUpScene(stackedTopology(1, 2), 'healthy', 3);
 
@@ -58,4 +58,34 @@ test.each(['narrow figure', '390×844'] as const)('a rollout has both ReplicaSet
     'Old ReplicaSet',
   ]);
   expect(geometryFlaws(drawing)).toEqual([]);
+});
+
+test('a pod’s name and status are the real ones, or show what is left out', () => {
+  const broken = madeUpScene(stackedTopology(1, 2), 'stopped', 5);
+  const texts = VIEWS.flatMap((view) =>
+    Object.values(SIZES).flatMap((size) =>
+      drawView(view, broken, size).boxes.flatMap(({ target, texts: [first, second] }) => {
+        const pod =
+          target?.type === 'pod' && broken.cluster!.pods.find(({ name }) => name === target.name);
+        if (!pod || view === 'network') return [];
+        const [name, status = second?.text] = first!.text.split(' · ');
+        const hasStatus = status !== undefined && pod.status !== 'Running';
+        return [[name!, pod.name], ...(hasStatus ? [[status, pod.status]] : [])];
+      }),
+    ),
+  );
+  expect(texts.length).toBeGreaterThan(100);
+  const isFaithful = ([shown, real]: string[]): boolean =>
+    new RegExp(`^${shown!.replaceAll('…', '.+')}$`).test(real!);
+  expect(texts.filter((pair) => !isFaithful(pair))).toEqual([]);
+});
+
+test.each([4, 5, 6, 9])('Workloads fits %i workers on a laptop, with their names', (workers) => {
+  const size = SIZES['1366×768'];
+  const wide = madeUpScene(stackedTopology(3, workers), 'healthy', 3);
+  const { boxes, height } = drawView('workloads', wide, size);
+  expect(height).toBeLessThanOrEqual(size.height);
+  expect(boxes.filter(({ id }) => /^host\//.test(id)).map(({ texts }) => texts[0]!.text)).toEqual(
+    Array.from({ length: workers }, (_, at) => `worker-${at + 1}`),
+  );
 });

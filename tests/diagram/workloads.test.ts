@@ -72,6 +72,17 @@ test.each(LAPTOP_AND_PHONE)(
   },
 );
 
+test.each([3, 4])('%i workers and a control-plane node fit a laptop, with volumes', (workers) => {
+  const size = SIZES['1366×768'];
+  const drawing = drawView(
+    'workloads',
+    sceneWith(workers, 'healthy', db, deployment('a', 'cp-1')),
+    size,
+  );
+  expect(drawing.height).toBeLessThanOrEqual(size.height);
+  expect(geometryFlaws(drawing)).toEqual([]);
+});
+
 test('a highlighted claim is drawn even if its node has too many', () => {
   const highlight = ['PersistentVolumeClaim/data-db-8'];
   const scene = sceneWith(2, 'healthy', ...APPLICATIONS['many volumes']);

@@ -9,13 +9,14 @@ import { isOwnedBy } from './workloads.ts';
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 
 const STARTING = /^(Pending|ContainerCreating|PodInitializing|SchedulingGated|Init:\d)/;
-const SHORT_STATUSES: Readonly<Record<string, string>> = {
-  ContainerCreating: 'Creating',
-  CrashLoopBackOff: 'CrashLoop',
-  CreateContainerConfigError: 'ConfigError',
-  ErrImagePull: 'ErrPull',
-  ImagePullBackOff: 'PullBackOff',
-  PodInitializing: 'Initializing',
+/** Shorter forms that keep the telling part, where cutting off the end would lose it. */
+const SHORT_STATUSES: Readonly<Record<string, Wording>> = {
+  ContainerCreating: ['…Creating'],
+  CrashLoopBackOff: ['CrashLoop…'],
+  CreateContainerConfigError: ['…ConfigError'],
+  ErrImagePull: ['Err…Pull'],
+  ImagePullBackOff: ['ImagePull…'],
+  PodInitializing: ['…Initializing'],
 };
 const PLACEHOLDER: Wording = ['Running (placeholder)', 'placeholder'];
 const WORST_FIRST: readonly Tone[] = [
@@ -29,14 +30,14 @@ const WORST_FIRST: readonly Tone[] = [
 
 export function podAppearance(index: ClusterIndex, pod: PodState): Appearance {
   const { name, namespace, owner, replicaSet } = pod;
-  // Every replica has the same template hash, so the name is clear without it.
   const isReplica = replicaSet && owner && name.startsWith(`${replicaSet}-`);
-  const short = isReplica ? owner.name + name.slice(replicaSet.length) : name;
+  // The template hash goes first, since every replica has the same one.
+  const short = isReplica ? [`${owner.name}…${name.slice(replicaSet.length + 1)}`] : [];
   return {
     name:
       owner?.name === 'coredns'
         ? ['CoreDNS']
-        : [short, ...(isReplica && isOnlyReplica(index, pod) ? [owner.name] : [])],
+        : [name, ...short, ...(isReplica && isOnlyReplica(index, pod) ? [`${owner.name}…`] : [])],
     fullName: `Pod ${qualifiedName(pod)}`,
     target: { type: 'pod', namespace, name },
     ...stateOf(index, pod),
@@ -51,7 +52,7 @@ function isOnlyReplica(index: ClusterIndex, pod: PodState): boolean {
 
 function stateOf(index: ClusterIndex, pod: PodState): State {
   const { isReady, isRunning, node, restarts, status } = pod;
-  const listed: Wording = [status, SHORT_STATUSES[status] ?? status];
+  const listed: Wording = [status, ...(SHORT_STATUSES[status] ?? [])];
   if (pod.isOrphan)
     return {
       tone: 'degraded',

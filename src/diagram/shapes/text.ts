@@ -26,9 +26,6 @@ const advances = new Map(
 );
 const WEIGHT_FACTORS: Readonly<Record<TextStyle, number>> = { title: 1.02, name: 1, detail: 0.96 };
 
-/** Used only where the real term would be clipped, unlike a shorter wording. */
-const STAND_INS: ReadonlyMap<string, string> = new Map([['Terminating', 'Deleting']]);
-
 /** Ways to say the same thing, longest first. */
 export type Wording = readonly string[];
 
@@ -65,12 +62,11 @@ export function fitText(area: Rect, spec: TextSpec): Text {
 
 /** Names with a suffix lose their middle, because generated ones differ only at the end. */
 function shorten(text: string, room: number, style: TextStyle): string {
-  const standIn = STAND_INS.get(text);
-  if (standIn && textWidth(standIn, style) <= room) return standIn;
   const tail = style === 'detail' || /[a-z]{7}$/.test(text) ? 0 : 5;
   for (let kept = text.length - 1; kept > 0; kept--) {
     const end = Math.min(tail, Math.floor(kept / 2));
-    const short = `${text.slice(0, kept - end).trimEnd()}…${text.slice(text.length - end)}`;
+    const parts = `${text.slice(0, kept - end).trimEnd()}…${text.slice(text.length - end)}`;
+    const short = parts.replace(/….*…/, '…');
     if (textWidth(short, style) <= room) return short;
   }
   return '';

@@ -26,6 +26,14 @@ const LANE = 14;
 /** On a phone, the scheduler's arrow passes to the right of the card's name. */
 const BINDING_X = 112;
 
+const CARD_WIDTH = 160;
+const TIGHT_CARD_WIDTH = 100;
+
+interface CardStyle {
+  readonly isCompact: boolean;
+  readonly minWidth: number;
+}
+
 interface Layout extends Size {
   readonly box: number;
   readonly desired: Rect;
@@ -35,7 +43,7 @@ interface Layout extends Size {
 }
 
 /** What the layout has to make room for. */
-interface Contents extends NodeOptions {
+interface Contents extends NodeOptions, CardStyle {
   readonly hosts: number;
   readonly selection: Selection;
   readonly hasRemoteStorage: boolean;
@@ -69,22 +77,25 @@ export function drawWorkloads(
       ),
   ];
   const selection = selectWorkloads(index, size.width, focus);
-  // A control-plane node's card can start a second row, where full cards would be out of view.
-  const isOverflowing = hosts.length > Math.max(3, workers.length) && !isNarrow(size.width);
-  const isCompact = needsCompactCards(workers.length) || isOverflowing;
-  // Beside two rows of compact cards, Unscheduled has room for its claims anyway.
-  const elsewhere = isCompact && !isNarrow(size.width) ? ['remote', 'unbound'] : ['remote'];
-  const storageRow = places.some((place) => !elsewhere.includes(place)) ? STORAGE_ROW : 0;
-  const contents = {
+  const shared = {
     hosts: hosts.length,
     selection,
-    storageRow,
-    isCompact,
     hasRemoteStorage: places.includes('remote'),
     hasFewPods: state.pods.filter(isShown).length <= 2 * hosts.length,
     mostPods: Math.max(...hosts.map(({ name }) => index.podsOn(name).length)),
   };
-  const layout = fillHeight(size.height, (stretch) => layOut(contents, size.width, stretch));
+  const options = cardStyles(hosts.length, workers.length, size.width).map((style) => {
+    // Beside two rows of compact cards, Unscheduled has room for its claims anyway.
+    const isQueueTall = style.isCompact && style.minWidth === CARD_WIDTH && !isNarrow(size.width);
+    const elsewhere = isQueueTall ? ['remote', 'unbound'] : ['remote'];
+    const storageRow = places.some((place) => !elsewhere.includes(place)) ? STORAGE_ROW : 0;
+    const contents = { ...shared, ...style, storageRow };
+    const layout = fillHeight(size.height, (stretch) => layOut(contents, size.width, stretch));
+    return { contents, layout };
+  });
+  const { contents, layout } =
+    options.find((one) => one.layout.height <= size.height) ??
+    options.toSorted((a, b) => a.layout.height - b.layout.height)[0]!;
   const { owners, ...desired } = drawDesiredState(index, layout.desired, layout.box, selection);
   const cards = [
     {
@@ -105,6 +116,14 @@ export function drawWorkloads(
   return { width, height, ...combine(desired, ...cards, remote, ...ownership, binding) };
 }
 
+/** The ways to draw the nodes' cards, best first. */
+function cardStyles(hosts: number, workers: number, width: number): CardStyle[] {
+  const style = (isCompact: boolean, minWidth = CARD_WIDTH): CardStyle => ({ isCompact, minWidth });
+  if (hosts < 4 || isNarrow(width)) return [style(needsCompactCards(workers))];
+  const full = needsCompactCards(workers) || hosts > workers ? [] : [style(false)];
+  return [...full, style(true), style(true, TIGHT_CARD_WIDTH)];
+}
+
 function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   const { hasFewPods, hasRemoteStorage, hosts: count, isCompact, selection, storageRow } = contents;
   const box = stretch(34, 46);
@@ -113,7 +132,7 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   const narrow = isNarrow(width);
   const queueWidth = Math.min(200, Math.max(172, Math.round(width / 4)));
   const left = narrow ? 0 : queueWidth + ARROW_ROOM;
-  const columns = columnCount(count, width - left, 160);
+  const columns = columnCount(count, width - left, contents.minWidth);
   const cardWidth = columnWidth(width - left, columns);
   // Storage takes the place of a second row of pods, if they don't need it.
   const isOneRow = hasFewPods || contents.mostPods <= podsPerRow(cardWidth);
@@ -123,7 +142,10 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   // One row of compact cards is too low for the scheduler and its reasons.
   const rows = isCompact ? Math.min(3, Math.ceil(count / columns)) : 1;
   const rowGap = isCompact ? COMPACT_BUS_ROOM : BUS_ROOM;
-  const queueHeight = Math.max(rows * (height + rowGap) - rowGap, UNSCHEDULED_ROW_HEIGHT);
+  const queueHeight = Math.max(
+    rows * (height + rowGap) - rowGap,
+    UNSCHEDULED_ROW_HEIGHT + storageRow,
+  );
   const unscheduled = narrow
     ? rect(0, top, width - LANE, UNSCHEDULED_ROW_HEIGHT + storageRow)
     : rect(0, top, queueWidth, queueHeight);
