@@ -1,4 +1,8 @@
-import type { ApiRequestState } from '../../labs/host/protocol/protocol.ts';
+import type {
+  ApiRequestState,
+  HopEffect,
+  TraceChanges,
+} from '../../labs/host/protocol/protocol.ts';
 import type { Target } from './target.ts';
 
 /** A traced command, as the diagram draws it. */
@@ -7,6 +11,7 @@ export interface DiagramTrace {
   readonly hops: readonly DiagramHop[];
   /** The index of the hop that the reader is looking at. */
   readonly current: number;
+  readonly changes?: TraceChanges | undefined;
 }
 
 export interface DiagramHop {
@@ -16,5 +21,6 @@ export interface DiagramHop {
   readonly actor: Target;
   /** The trace ends here, because the actor did nothing. */
   readonly isBlocked?: boolean;
+  readonly effect?: HopEffect;
   readonly apiRequest?: ApiRequestState;
 }

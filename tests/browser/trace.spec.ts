@@ -15,7 +15,19 @@ test("a chapter's command plays as a trace that the reader can step through", as
   const previous = bar.getByRole('button', { name: 'Previous hop' });
   for (let hop = 8; hop > 1; hop--) await previous.press('Enter');
   await expect(sentence).toContainText('1 of 8 kubectl asks the API server');
-  await bar.getByRole('button', { name: 'Next hop' }).click();
+  const stages = lab.lab.getByRole('region', { name: 'Inside the API server' });
+  await expect(stages.getByRole('listitem').last()).toHaveText(
+    'etcd, passed: Saved /registry/deployments/default/shop',
+  );
+  expect(await findViolations(page, '.q-api-stages')).toEqual([]);
+  const next = bar.getByRole('button', { name: 'Next hop' });
+  const pods = lab.stage.locator('[data-target^="pod/default/shop-"]');
+  for (let hop = 1; hop < 3; hop++) await next.click();
+  await expect(stages).toHaveCount(0);
+  await expect(pods).toHaveCount(0);
+  for (let hop = 3; hop < 5; hop++) await next.click();
+  await expect(pods.first()).toHaveAccessibleName(/Pending$/);
+  for (let hop = 5; hop > 2; hop--) await previous.click();
   await bar.locator('summary').click();
   await expect(bar.getByText('Txn /registry/deployments/default/shop → OK')).toBeVisible();
   expect(await findViolations(page, '.q-trace')).toEqual([]);

@@ -85,7 +85,7 @@ test.each([4, 5, 6, 9])('Workloads fits %i workers on a laptop, with their names
   const wide = madeUpScene(stackedTopology(3, workers), 'healthy', 3);
   const { boxes, height } = drawView('workloads', wide, size);
   expect(height).toBeLessThanOrEqual(size.height);
-  expect(boxes.filter(({ id }) => /^host\//.test(id)).map(({ texts }) => texts[0]!.text)).toEqual(
-    Array.from({ length: workers }, (_, at) => `worker-${at + 1}`),
-  );
+  expect(
+    boxes.filter(({ id }) => id.startsWith('host/')).map(({ texts }) => texts[0]!.text),
+  ).toEqual(Array.from({ length: workers }, (_, at) => `worker-${at + 1}`));
 });

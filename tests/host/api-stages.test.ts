@@ -43,6 +43,7 @@ test('an accepted write names the user, role, plugin and key', () => {
 // Three stages answer 403 and two answer 404, so the status alone can't give these.
 test.each([
   [`${RUN} --as=guest`, '✓✕.... create pods/hello 403', 'No role lets you create pods'],
+  ['kubectl delete pod hello --as=guest', '✓✕.... delete pods/hello 403', 'acting as guest'],
   [`${RUN} -n missing`, '✓✓✕... create pods/hello 404', 'NamespaceLifecycle: no such namespace'],
   [RUN.replace('hello', 'A_b'), '✓✓✓✕.. create pods/A_b 422', 'Invalid metadata.name'],
   [RUN, '✓✓✓✓✓✕ create pods/hello 409', '/registry/pods/default/hello already exists'],

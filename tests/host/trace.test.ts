@@ -1,6 +1,9 @@
 /* The hops of traced commands. The Kubernetes tests share one cluster and run in order. */
 import { beforeAll, expect, test } from 'vitest';
 import { parts } from '../../labs/host/parts.ts';
+import type { ClusterState, Scene } from '../../labs/host/protocol/protocol.ts';
+import { applySceneReply } from '../../labs/host/protocol/scene.ts';
+import { stateAtHop } from '../../src/diagram/state-at-hop.ts';
 import { targetId } from '../../src/diagram/target.ts';
 import { TracedLab } from './traced-lab.ts';
 
@@ -10,6 +13,20 @@ const pathOf = (hop: number): string[] => lab.latest!.hops.at(hop)!.path.map(tar
 const stop = (name: string) => lab.run(`ssh cp-1 mv ${MANIFESTS}/${name}.yaml .`, 10);
 const restore = () => lab.run(`ssh cp-1 'mv *.yaml ${MANIFESTS}/'`, 30);
 const running = 'The kubelet reports the pod as Running to the API server.';
+
+function statesAtEachHop(): ClusterState[] {
+  const { cluster } = lab.all('scene').reduce<Scene | undefined>(applySceneReply, undefined)!;
+  return lab.latest!.hops.map((_, current) => stateAtHop(cluster!, { ...lab.latest!, current }));
+}
+
+function podsAtEachHop(): string[] {
+  return statesAtEachHop().map(({ pods }) =>
+    pods
+      .filter(({ owner }) => owner?.name === 'shop')
+      .map((pod) => `${pod.status}${pod.node ? ' on a node' : ''}${pod.isRunning ? ', up' : ''}`)
+      .join(),
+  );
+}
 
 beforeAll(() => lab.open({ lesson: 'names' }));
 
@@ -34,6 +51,21 @@ test('creating a Deployment takes eight hops, without background traffic', () =>
   expect(lab.latest!.hops[1]!.requests).toEqual(['Txn /registry/deployments/default/shop → OK']);
 });
 
+test('each hop shows the pods as they were at that moment', () => {
+  const all = (state: string): string => Array(3).fill(state).join();
+  expect(podsAtEachHop()).toEqual([
+    ...['', '', ''],
+    ...['Pending', 'Pending on a node', 'ContainerCreating on a node'].map(all),
+    ...['ContainerCreating on a node, up', 'Running on a node, up'].map(all),
+  ]);
+  const shop = statesAtEachHop().map(({ workloads }) =>
+    workloads.find((one) => one.name === 'shop'),
+  );
+  expect(shop.map((one) => one && `${one.replicaSets.length}:${one.ready}`)).toEqual([
+    ...[undefined, '0:0', '1:0', '1:0', '1:0', '1:0', '1:0', '1:3'],
+  ]);
+});
+
 test('a later command is left out, and makes the trace stale', () => {
   const before = lab.latest!;
   expect(before.isStale).toBe(false);
@@ -41,12 +73,23 @@ test('a later command is left out, and makes the trace stale', () => {
   expect(lab.latest).toEqual({ ...before, isStale: true });
 });
 
+test('a deleted pod is still there on the hops before it goes', () => {
+  expect(lab.trace('kubectl delete pod -l app=shop').join(' ')).toMatch(
+    /deletion.*stops the container.*removes.*ReplicaSet.*Running/,
+  );
+  expect(podsAtEachHop().slice(0, 6)).toEqual([
+    'Running on a node, up',
+    ...['Terminating on a node, up', 'Terminating on a node, up', 'Terminating on a node'],
+    ...['', 'Pending'],
+  ]);
+});
+
 test.each([
-  ['kubectl delete pod -l app=shop', /deletion.*stops the container.*removes.*ReplicaSet.*Running/],
   ['kubectl create cm a --dry-run=client -o yaml | kubectl apply -f -', /ConfigMap a.*etcd\.$/],
   ['kubectl expose deployment shop --port=80', /EndpointSlice controller.*kube-proxy on 3 nodes/],
   ['kubectl get pods', /list pods.*queries etcd.*returns the result/],
   ['kubectl get pods --as=bob', /list pods\. ✕ .*403: RBAC/],
+  ['kubectl create cm a -n missing', /✕ .*404: admission/],
   ['kubectl logs deploy/shop', /logs of shop.*connects to the kubelet on worker/],
   ['kubectl exec deploy/shop -- curl -s shop', /kubelet.*CoreDNS resolves shop.*iptables.*200/],
   ['kubectl exec deploy/shop -- curl -s typo', /✕ CoreDNS .*NXDOMAIN/],

@@ -38,7 +38,12 @@ export type {
   Traffic,
   SeenUnit,
 } from '../../topology/scene-shape.ts';
-export type { CommandTrace, TraceHop } from '../../topology/trace/trace-shape.ts';
+export type {
+  CommandTrace,
+  HopEffect,
+  TraceChanges,
+  TraceHop,
+} from '../../topology/trace/trace-shape.ts';
 export type { WireBody, WireEnd, WireRow } from '../../topology/wire/wire-shape.ts';
 
 /** Raised with every change that an older page or lab would misread. */

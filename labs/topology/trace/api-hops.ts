@@ -7,14 +7,22 @@ import {
   isWrite,
   kindOf,
   parseJson,
-  RBAC_ERROR,
   serverOf,
   succeeded,
   type ApiObject,
   type Call,
 } from './call.ts';
 import { connectionHops, isOverdue } from './connection-hops.ts';
-import { blockedHop, clientOf, component, makeHop, pathOf, pointOf, programOf } from './hop.ts';
+import {
+  blockedHop,
+  clientOf,
+  component,
+  makeHop,
+  pathOf,
+  pointOf,
+  programOf,
+  withEffect,
+} from './hop.ts';
 import type { Recorder } from './recorder.ts';
 import type { TraceHop } from './trace-shape.ts';
 
@@ -28,6 +36,12 @@ const subresourceActions: Readonly<Record<string, string>> = {
   scale: 'to scale',
   eviction: 'to evict',
   token: 'for a token for',
+};
+
+const denials: Readonly<Record<string, string>> = {
+  authorization: "RBAC doesn't allow it",
+  'mutating-admission': 'admission denied it',
+  'validating-admission': 'admission denied it',
 };
 
 const rejections: Readonly<Record<string, string>> = {
@@ -107,9 +121,11 @@ function successHops(call: Call, backend: readonly Call[]): TraceHop[] {
   const transactions = backend.filter(({ method }) => method === 'Txn');
   const write = transactions.find(({ path }) => path.endsWith(`/${name}`)) ?? transactions[0];
   if (!write) return [reply('The API server responds without writing anything to etcd.')];
-  if (call.method === 'DELETE')
-    return forward(write, 'The API server records the deletion in etcd.');
-  return forward(write, 'The API server validates the change and saves it in etcd.');
+  const text =
+    call.method === 'DELETE'
+      ? 'The API server records the deletion in etcd.'
+      : 'The API server validates the change and saves it in etcd.';
+  return withEffect('store', forward(write, text));
 }
 
 function failureHops(call: Call, backend: readonly Call[], state: ClusterState): TraceHop[] {
@@ -118,8 +134,8 @@ function failureHops(call: Call, backend: readonly Call[], state: ClusterState):
   const server = pointOf(serverOf(call));
   const requests = [formatCall(call)];
   if (status && Number(status) < 500) {
-    const denial = RBAC_ERROR.test(error) ? "RBAC doesn't allow it" : 'admission denied it';
-    const reason = status === '403' ? denial : (rejections[status] ?? (error || 'bad request'));
+    const refusal = call.stages?.entries.find(({ outcome }) => outcome === 'refused');
+    const reason = denials[refusal?.stage ?? ''] ?? rejections[status] ?? (error || 'bad request');
     return [
       blockedHop(
         [server],

@@ -4,6 +4,7 @@ import { boundNodeOf } from './objects.ts';
 import type { Effect, Stage } from './order.ts';
 import type { Recorder } from './recorder.ts';
 import { PROVISIONER, storageStepOf } from './storage-hops.ts';
+import type { HopEffect } from './trace-shape.ts';
 
 /** By the ServiceAccount that ends each controller's user agent. */
 const controllerNames: Readonly<Record<string, string>> = {
@@ -42,8 +43,17 @@ export function controllerHops({ writes }: Recorder): Effect[] {
   return [...groups.values()].map((calls) => {
     const { atUs } = calls[0]!;
     const hop = makeHop(pathOf(calls[0]!), describe(calls), calls.map(formatCall));
-    return { stage: stageOf(calls), firstUs: atUs, lastUs: calls.at(-1)!.atUs, hop };
+    const stage = stageOf(calls);
+    const effect = effectOf(stage, calls[0]!);
+    const times = { firstUs: atUs, lastUs: calls.at(-1)!.atUs };
+    return { stage, ...times, hop: effect ? { ...hop, effect } : hop };
   });
+}
+
+function effectOf(stage: Stage, { resource }: Call): HopEffect | undefined {
+  if (stage === 'create' || stage === 'bind' || stage === 'delete' || stage === 'slice')
+    return stage;
+  return resource!.plural === 'replicasets' ? 'replicaset' : undefined;
 }
 
 function stageOf(calls: readonly Call[]): Stage {

@@ -1,7 +1,7 @@
 import type { Process } from '../../cluster/kernel/index.ts';
 import type { ComponentName } from '../state/state-shape.ts';
 import type { Call } from './call.ts';
-import type { TraceHop, TracePoint } from './trace-shape.ts';
+import type { HopEffect, TraceHop, TracePoint } from './trace-shape.ts';
 
 const REQUESTS_SHOWN = 4;
 const COMPONENT = /^(etcd|kube-(apiserver|scheduler|controller-manager|proxy)|kubelet|haproxy)$/;
@@ -47,6 +47,10 @@ export function makeHop(
   const shown = requests.slice(0, REQUESTS_SHOWN);
   if (requests.length > shown.length) shown.push(`and ${requests.length - shown.length} more`);
   return { view: 'architecture', path, actor, text, requests: shown };
+}
+
+export function withEffect(effect: HopEffect, hops: readonly TraceHop[]): TraceHop[] {
+  return hops.map((hop) => ({ ...hop, effect }));
 }
 
 /** A hop that is blocked at the end of its path. */

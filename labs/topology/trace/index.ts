@@ -18,13 +18,14 @@ import type { Cluster } from '../cluster.ts';
 import type { StateReader } from '../state/index.ts';
 import { apiHops } from './api-hops.ts';
 import { findBlock } from './blocked.ts';
+import { isWrite } from './call.ts';
 import { controllerHops } from './controller-hops.ts';
 import { etcdHops } from './etcd-hops.ts';
 import { networkHops } from './network-hops.ts';
 import { nodeHops } from './node-hops.ts';
 import { inCausalOrder } from './order.ts';
 import { Recorder } from './recorder.ts';
-import type { CommandTrace, TraceHop } from './trace-shape.ts';
+import type { CommandTrace, TraceChanges, TraceHop } from './trace-shape.ts';
 
 /** A trace that has been neither moving nor blocked for this long has settled. */
 const SETTLE_US = 5 * SECOND;
@@ -37,6 +38,7 @@ export class Tracer {
   readonly #recorder: Recorder;
   #hops: readonly TraceHop[] = [];
   #final: { readonly attempts: number; readonly hops: readonly TraceHop[] } | undefined;
+  #before: TraceChanges['before'] | undefined;
   #blockedUs = 0;
   #isRecording = true;
 
@@ -51,6 +53,7 @@ export class Tracer {
   /** Call before a command line runs. Programs of inputs before `firstInput` are ignored. */
   noteCommand(firstInput: number): void {
     this.#recorder.command.noteLine(firstInput, this.#cluster.kernel.nowUs);
+    this.#noteState();
   }
 
   stop(): void {
@@ -61,8 +64,27 @@ export class Tracer {
 
   read(): Omit<CommandTrace, 'id'> {
     const { command } = this.#recorder;
+    this.#noteState();
     if (this.#isRecording && command.hasStarted) this.#update();
-    return { hops: this.#hops, isStale: command.hasSuccessor && !this.#isRecording };
+    const changes = this.#changes();
+    const isStale = command.hasSuccessor && !this.#isRecording;
+    return { hops: this.#hops, ...(changes && { changes }), isStale };
+  }
+
+  /** Keeps the latest state that the command hasn't touched yet. */
+  #noteState(): void {
+    if (!this.#readState || !this.#isRecording || this.#recorder.requests.some(isWrite)) return;
+    const { pods, services, storage = [], workloads } = this.#readState();
+    this.#before = { pods, services, storage, workloads };
+  }
+
+  #changes(): TraceChanges | undefined {
+    if (!this.#before || !this.#hops.some(({ effect }) => effect)) return undefined;
+    const keysOf = (areDeleted: boolean): string[] =>
+      this.#recorder.objects.pods
+        .filter(({ isDeleted }) => isDeleted === areDeleted)
+        .map(({ name, namespace }) => `${namespace}/${name}`);
+    return { before: this.#before, startedPods: keysOf(false), deletedPods: keysOf(true) };
   }
 
   #update(): void {

@@ -1,5 +1,5 @@
 import { formatCall } from './call.ts';
-import { component, formatHosts, makeHop, pointOf } from './hop.ts';
+import { component, formatHosts, makeHop, pointOf, withEffect } from './hop.ts';
 import { hasStopped, type TracedPod, type WatchEvent } from './objects.ts';
 import type { Effect, Stage } from './order.ts';
 import { containerFailure } from './pod-failure.ts';
@@ -22,7 +22,7 @@ export function nodeHops({ objects }: Recorder): Effect[] {
   return [
     ...effects('stop', stopHops(deleted), deleted[0]?.changedUs),
     ...effects('start', startHops(added), added[0]?.changedUs),
-    ...effects('proxy', proxyHops),
+    ...effects('proxy', withEffect('proxy', proxyHops)),
   ];
 }
 
@@ -34,23 +34,22 @@ function startHops(pods: readonly TracedPod[]): TraceHop[] {
       /Running|Succeeded/.test(pod.report?.object?.status?.phase ?? '') && !containerFailure(pod),
   );
   const phases = [...new Set(reported.map(({ report }) => report!.object?.status?.phase))];
+  const report = `The kubelet reports ${count(reported)} as ${phases.join(' or ')}`;
   return [
-    ...kubeletHop(pods, 'run'),
-    ...runtimeHop(started, 'StartContainer', 'starts'),
-    ...reportHop(
-      reported,
-      `The kubelet reports ${count(reported)} as ${phases.join(' or ')} to the API server.`,
-    ),
+    ...withEffect('notify', kubeletHop(pods, 'run')),
+    ...withEffect('start', runtimeHop(started, 'StartContainer', 'starts')),
+    ...withEffect('report', reportHop(reported, `${report} to the API server.`)),
   ];
 }
 
 function stopHops(pods: readonly TracedPod[]): TraceHop[] {
   const stopped = pods.filter(hasStopped);
   const removed = pods.filter(({ report }) => report?.method === 'DELETE');
+  const removal = `The kubelet removes ${count(removed)} from the API.`;
   return [
     ...kubeletHop(pods, 'stop'),
-    ...runtimeHop(stopped, 'StopContainer', 'stops'),
-    ...reportHop(removed, `The kubelet removes ${count(removed)} from the API.`),
+    ...withEffect('stop', runtimeHop(stopped, 'StopContainer', 'stops')),
+    ...withEffect('remove', reportHop(removed, removal)),
   ];
 }
 

@@ -1,4 +1,4 @@
-import type { ApiRequestState, ConnectionEnd } from '../state/state-shape.ts';
+import type { ApiRequestState, ClusterState, ConnectionEnd } from '../state/state-shape.ts';
 
 /** A place that a hop passes through. These are a subset of the diagram's targets. */
 export type TracePoint =
@@ -14,6 +14,30 @@ export type TracePoint =
       readonly name: string;
     };
 
+/** What a hop changes in the diagram. 'store' is the command's own write. */
+export type HopEffect =
+  | 'store'
+  | 'replicaset'
+  | 'create'
+  | 'bind'
+  | 'notify'
+  | 'start'
+  | 'report'
+  | 'delete'
+  | 'stop'
+  | 'remove'
+  | 'slice'
+  | 'proxy';
+
+/** What the diagram needs to show the cluster as it was at an earlier hop. */
+export interface TraceChanges {
+  /** The objects just before the command's first write. */
+  readonly before: Pick<ClusterState, 'pods' | 'workloads' | 'services' | 'storage'>;
+  /** Each as `namespace/name`. */
+  readonly startedPods: readonly string[];
+  readonly deletedPods: readonly string[];
+}
+
 export interface TraceHop {
   readonly view: 'architecture' | 'network';
   readonly path: readonly TracePoint[];
@@ -23,6 +47,7 @@ export interface TraceHop {
   /** The first few messages behind the hop: `POST /api/v1/namespaces/default/pods → 201`. */
   readonly requests: readonly string[];
   readonly isBlocked?: boolean;
+  readonly effect?: HopEffect;
   /** Set on the hops that show the command's request at the API server. */
   readonly apiRequest?: ApiRequestState;
 }
@@ -32,6 +57,8 @@ export interface CommandTrace {
   readonly id: number;
   /** Empty until a command sends something. */
   readonly hops: readonly TraceHop[];
+  /** Missing until the command has written something. */
+  readonly changes?: TraceChanges;
   /** The reader has run another command since, and the trace isn't waiting for a component. */
   readonly isStale: boolean;
 }

@@ -7,6 +7,7 @@ import { hideComponents } from '../../../diagram/introduced.ts';
 import { recentRequests } from '../../../diagram/network/services.ts';
 import type { Size } from '../../../diagram/shapes/geometry.ts';
 import type { Drawing } from '../../../diagram/shapes/shapes.ts';
+import { stateAtHop } from '../../../diagram/state-at-hop.ts';
 import { focusOf } from '../../../diagram/subjects.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 
@@ -38,11 +39,12 @@ export function useDrawing(
   const drawing = useMemo(() => {
     if (!scene?.cluster || !size) return undefined;
     const room = { width: size.width - 2 * MARGIN, height: size.height - 2 * MARGIN };
+    const cluster = trace.value ? stateAtHop(scene.cluster, trace.value) : scene.cluster;
     const draw = (width: number): Drawing =>
-      drawView(view, { ...scene, atUs }, { ...room, width }, focus);
+      drawView(view, { ...scene, atUs, cluster }, { ...room, width }, focus);
     const full = draw(room.width);
     return full.height > room.height ? draw(room.width - SCROLLBAR) : full;
-  }, [scene, size, view, atUs, focus.join()]);
+  }, [scene, size, view, atUs, trace.value, focus.join()]);
   const hides = session.words.steps.find(({ id }) => id === session.shownStep.value)?.hides;
   return { view, drawing: drawing && hides ? hideComponents(drawing, hides) : drawing };
 }

@@ -15,7 +15,7 @@ interface Playback {
 /** Plays the hops in order and keeps the diagram on the current one. A stale trace then closes. */
 export function usePlayback(
   session: LabSession,
-  { hops, isStale }: CommandTrace,
+  { changes, hops, isStale }: CommandTrace,
   bar: RefObject<HTMLElement>,
 ): Playback {
   const { diagram } = session;
@@ -37,8 +37,8 @@ export function usePlayback(
   }, [current, hasNext, isStale, isPlaying]);
 
   useEffect(() => {
-    diagram.trace.value = hops.length > 0 ? { hops, current } : undefined;
-  }, [hops, current]);
+    diagram.trace.value = hops.length > 0 ? { changes, hops, current } : undefined;
+  }, [changes, hops, current]);
   useEffect(() => () => void (diagram.trace.value = undefined), []);
 
   useEffect(() => {
