@@ -111,3 +111,12 @@ test('node runs TypeScript that calls the API', async ({ window }) => {
   await type(window, 'node scheduler.ts');
   await expect.poll(() => window.read(SCREEN)).toContain('hello needs one of 4 nodes');
 });
+
+test('Essentials ticks off typed commands and turns the page', async ({ window }) => {
+  await openLab(window, '/essentials/control-plane/');
+  await run(window, 'kubectl get nodes');
+  const ticks = '//*[@data-shown]//li[@class="is-done"]';
+  await expect.poll(() => window.count(ticks), { timeout: 100_000 }).toBe(1);
+  await window.click('//button[@data-go="next"]');
+  await expect.poll(() => window.read('[data-shown] h2')).toContain('The API server');
+});

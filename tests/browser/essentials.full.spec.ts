@@ -1,0 +1,134 @@
+// Essentials as a reader does it: typing, breaking things in the diagram and turning the pages.
+import type { Locator, Page } from '@playwright/test';
+import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
+import { LabPage } from './lab-page.ts';
+
+const CONTROL_PLANE = '/essentials/control-plane/';
+const HA = '/essentials/high-availability/';
+
+const shown = (page: Page): Locator => page.locator('.q-page:visible');
+const heading = (page: Page): Locator => shown(page).getByRole('heading', { level: 2 });
+const button = (page: Page, name: string): Locator =>
+  page.getByRole('button', { name, exact: true });
+
+async function expectTicks(page: Page, count: number): Promise<void> {
+  const ticks = page.locator('.q-page[data-shown] li.is-done');
+  await expect(ticks).toHaveCount(count, { timeout: 60_000 });
+}
+
+async function run(lab: LabPage, line: string): Promise<void> {
+  await lab.terminal('workstation').focus();
+  await lab.run(line);
+}
+
+async function openLab(page: Page, address: string): Promise<LabPage> {
+  const lab = new LabPage(page);
+  await lab.open(address);
+  await expect(lab.machine('cp-1')).toBeVisible({ timeout: 60_000 });
+  return lab;
+}
+
+test('tasks tick, the diagram grows, and a reload keeps the page @firefox', async ({ page }) => {
+  const lab = await openLab(page, CONTROL_PLANE);
+  await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(0);
+  await expect(shown(page).locator('.q-why')).toBeHidden();
+  await run(lab, 'kubectl get nodes');
+  await expectTicks(page, 1);
+  await button(page, 'Hint').click();
+  await button(page, 'Run it for me').click();
+  await expect(shown(page).locator('.q-why')).toBeVisible();
+
+  await button(page, 'Next').press('Enter');
+  await expect(heading(page)).toBeFocused();
+  await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(1);
+  await run(lab, 'kubectl run hello --image=nginx');
+  await run(lab, 'kubectl delete pod hello --as=guest');
+  const stages = lab.stage.getByRole('region', { name: 'Inside the API server' });
+  await expect(stages.locator('[data-outcome=refused]')).toContainText('Authorization');
+  await expectTicks(page, 2);
+
+  await page.reload();
+  await expect(heading(page)).toContainText('API server');
+  await expectTicks(page, 2);
+});
+
+test('a skipped step blocks nothing, and the last one hides the diagram', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const lab = await openLab(page, `${CONTROL_PLANE}#the-scheduler-picks-a-node`);
+  await lab.perform(lab.shape('component/cp-1/kube-scheduler'), 'Stop kube-scheduler');
+  await expectTicks(page, 1);
+  await button(page, 'Next').click();
+  await expect(shown(page)).toContainText('kube-scheduler on cp-1 is stopped');
+  await button(page, 'Undo').click();
+  await expect(shown(page)).not.toContainText('is stopped');
+
+  await page.getByRole('link', { name: /^Step 7/ }).click();
+  await expect(lab.machine('cp-1')).toBeVisible({ timeout: 60_000 });
+  await button(page, 'Break something').click();
+  await expect(lab.machine('cp-1')).toBeHidden();
+  await run(lab, 'sleep 5; kubectl scale deployment shop --replicas=4');
+  await run(lab, 'kubectl get pods');
+  await button(page, 'etcd').click();
+  await expect(shown(page)).toContainText('It isn’t etcd.');
+  await lab.pause();
+  expect(await findViolations(page, 'main')).toEqual([]);
+  await button(page, 'Resume').click();
+  const isPending = (await lab.screen.innerText()).includes('Pending');
+  await button(page, isPending ? 'kube-scheduler' : 'kube-controller-manager').click();
+  await expectTicks(page, 3);
+  await expect(lab.machine('cp-1')).toBeVisible();
+});
+
+test('the HA chapter changes cluster with the page', async ({ page }) => {
+  const lab = await openLab(page, HA);
+  await expect(lab.machine('cp-2')).toHaveCount(0);
+  await button(page, 'Next').click();
+  await expect(lab.machine('cp-3')).toBeVisible({ timeout: 60_000 });
+
+  await button(page, 'Next').click();
+  await page.getByRole('slider', { name: 'Members' }).fill('4');
+  for (const member of [1, 2]) await button(page, `Fail member ${member}`).click();
+  await expect(shown(page)).toContainText('2 of 4 up, and the quorum is 3. etcd can’t');
+
+  // A search result or a wiki links to a heading without naming the cluster.
+  await page.goto(`${HA}#external-etcd-the-same-failures`);
+  await expect(lab.machine('etcd-3')).toBeVisible({ timeout: 60_000 });
+  await button(page, 'Next').click();
+  await expect(lab.lab).toBeHidden();
+  await page.goBack();
+  await expect(lab.machine('etcd-3')).toBeVisible();
+});
+
+test('a phone and an embed show the current task in the lab', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(CONTROL_PLANE);
+  await button(page, 'Open the lab').click();
+  const card = page.getByRole('region', { name: 'Current task' });
+  for (const task of ['1 of 2', '2 of 2']) {
+    await expect(card).toContainText(task, { timeout: 60_000 });
+    await button(page, 'Hint').click();
+    await button(page, 'Run it for me').click();
+  }
+  await button(page, 'Read why').click();
+  await expect(shown(page).locator('.q-why')).toBeVisible();
+
+  // Without an anchor, it resumes after the last finished step.
+  await page.goto(`${CONTROL_PLANE}?embed=lab`);
+  await expect(card).toContainText('Create a pod', { timeout: 60_000 });
+  await button(page, 'Next step').click();
+  await expect(card).toContainText('List etcd’s keys');
+});
+
+test('a chapter prints whole, and the summary prints on one page', async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 900 });
+  await page.goto(HA);
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('.q-page:hidden, .q-why:hidden')).toHaveCount(0);
+  await page.goto('/essentials/summary/');
+  const margin = { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' };
+  for (const format of ['A4', 'Letter']) {
+    const pdf = (await page.pdf({ format, margin })).toString('latin1');
+    expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(1);
+  }
+});
