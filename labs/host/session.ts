@@ -19,9 +19,7 @@ import type { NamedIncident } from '../incidents/incident.ts';
 import { COMMANDS_KEPT, type CommandRecord, type LabView, type Lesson } from '../lessons/lesson.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import { Cluster } from '../topology/cluster.ts';
-import { newestMember, objectAt, objectsAt } from '../topology/objects.ts';
 import { takeScene } from '../topology/scene.ts';
-import { reachability } from '../topology/state/reachability.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
 import type { Scene, Traffic } from '../topology/scene-shape.ts';
 import { waitForBoot } from './boot.ts';
@@ -39,6 +37,7 @@ import type {
 import { formatSeed, type Seed } from './protocol/seed.ts';
 import { InputLog, ReferenceFinder, startingCluster, type PromptPlace } from './records/index.ts';
 import type { Migration } from './records/releases/index.ts';
+import { viewLab } from './steps/lab-view.ts';
 import { askCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
 import type { Situation } from './repair/situation.ts';
@@ -328,14 +327,7 @@ export class Session {
   }
 
   get #view(): LabView {
-    const object = (key: string) => objectAt(this.cluster, key);
-    const objects = (prefix: string) => objectsAt(this.cluster, prefix);
-    const canConnect = (from: string, to: string, port: number) =>
-      reachability(this.cluster.machine(from), this.cluster.machine(to), port) !== 'blocked';
-    const history = (key: string) => newestMember(this.cluster)?.history(key) ?? [];
-    const file = (host: string, path: string) => this.cluster.machine(host).files.read(path);
-    const scene = this.takeScene();
-    return { scene, commands: this.#commands, object, objects, canConnect, history, file };
+    return viewLab(this.cluster, this.#commands);
   }
 
   #apply(input: Input): void {

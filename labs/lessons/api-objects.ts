@@ -1,5 +1,7 @@
 /* Typed access to API objects, for checks that need more than the scene. */
 import type { Pod } from '../cluster/api/index.ts';
+import { EPOCH_SECONDS, SECOND } from '../cluster/kernel/index.ts';
+import type { Scene } from '../topology/scene-shape.ts';
 import { findObject } from './checks.ts';
 import type { LabView } from './lesson.ts';
 import { seen, type Start } from './starts.ts';
@@ -23,6 +25,11 @@ export function livePods(view: LabView, prefix: string): Pod[] {
   return pods.filter(({ metadata }) => !metadata.deletionTimestamp);
 }
 
+/** A scene's time, to compare with the timestamps in API objects. */
+export function wallSecondsOf({ atUs, skippedUs = 0 }: Scene): number {
+  return EPOCH_SECONDS + (atUs + skippedUs) / SECOND;
+}
+
 export function isOwned({ metadata }: Pod): boolean {
   return (metadata.ownerReferences ?? []).length > 0;
 }
@@ -30,6 +37,14 @@ export function isOwned({ metadata }: Pod): boolean {
 export function isReady(pod: Pod | undefined): boolean {
   const ready = pod?.status?.conditions?.find(({ type }) => type === 'Ready');
   return ready?.status === 'True' && !pod?.metadata.deletionTimestamp;
+}
+
+/** For a step whose solution creates the ConfigMap, which the reader may have done too early. */
+export function withoutConfigMap(name: string): Start {
+  return seen(
+    (view) => !findObject(view, `/registry/configmaps/default/${name}`),
+    `kubectl delete configmap ${name}`,
+  );
 }
 
 /** For a step whose solution creates the Deployment: Solve first deletes the reader's attempt. */

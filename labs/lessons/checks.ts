@@ -18,6 +18,26 @@ export function hasRun(view: LabView, line: RegExp): boolean {
 }
 
 /**
+ * True if the reader ran a command that `isLook` accepts, and the cluster reached a state then or
+ * later. Use it when a step ends with a look at the cluster, which a quick reader takes a few
+ * seconds early. `isLook` must only accept commands that follow the step's action.
+ */
+export function lookedThenReached(
+  { commands, scene }: LabView,
+  isLook: (command: CommandRecord, at: number) => boolean,
+  isReached: (scene: Scene) => boolean,
+): boolean {
+  const at = commands.findIndex(isLook);
+  return at !== -1 && (isReached(scene) || commands.slice(at).some((one) => isReached(one.scene)));
+}
+
+/**
+ * The earliest that a silent node's pods are evicted: a 50 s grace period from a heartbeat that may
+ * be 10 s old, then the 300 s toleration. Units: microseconds
+ */
+export const EARLIEST_EVICTION_US = 340_000_000;
+
+/**
  * The workers whose web servers a command line asked for a page, whether one came or not: by name,
  * by address, or as `localhost` on the worker itself.
  */
@@ -69,18 +89,22 @@ export function copiesWanted(view: LabView, deployment: string): number | undefi
 /** Command lines that ask for the nodes, and for pods. */
 export const GET_NODES = /kubectl\b.*\bget\b.*\b(no|nodes?)\b/;
 export const GET_PODS = /kubectl\b.*\bget\b.*\b(po|pods?|all(?!-))\b/;
+export const IN_KUBE_SYSTEM = /\bkube-system\b|\s(-A|--all-namespaces)\b/;
 
-/** Command lines that create a Deployment, that delete one, and that delete no more than pods. */
+/*
+ * Command lines that create a Deployment, delete one, or delete only pods. The verb must follow a
+ * space, or `kubectl wait --for=delete` would count as a deletion.
+ */
 export const CREATE_DEPLOYMENT = /kubectl\b.*\b(apply\b|create\s+(deploy|-f|--filename))/;
-export const DELETE_DEPLOYMENT = /kubectl\b[^;&|]*\bdelete\b[^;&|]*\s(deploy(ments?)?|all)\b/;
+export const DELETE_DEPLOYMENT = /kubectl\b[^;&|]*\sdelete\b[^;&|]*\s(deploy(ments?)?|all)\b/;
 export const DELETE_PODS =
-  /kubectl\b[^;&|]*\bdelete\b(?![^;&|]*\s(deploy(ments?)?|rs|replicasets?|all)\b)/;
+  /kubectl\b[^;&|]*\sdelete\b(?![^;&|]*\s(deploy(ments?)?|rs|replicasets?|all)\b)/;
 
 /** Command lines after which a Deployment has other pods than before. */
-export const CHANGE_COPIES = /kubectl\b.*\b(delete|restart|scale)\b/;
+export const CHANGE_COPIES = /kubectl\b.*\s(delete|restart|scale)\b/;
 
 /** Command lines that create an object. */
-export const CREATE = /kubectl\b.*\bcreate\b/;
+export const CREATE = /kubectl\b.*\screate\b/;
 
 /** Asks for a ConfigMap. Its name has to be new where the reader has created one too early. */
 export function askForConfigMap({ commands }: LabView): string {
@@ -95,8 +119,13 @@ export function controlPlane({ machines }: Scene): SeenMachine[] {
 
 /** The static pods with a name that run, frozen ones too. */
 export function podsNamed(scene: Scene, name: string): SeenPod[] {
+  return staticPods(scene, name).filter(({ state }) => state === 'running');
+}
+
+/** The static pods with a name on the control-plane nodes that are on, running or not. */
+export function staticPods(scene: Scene, name: string): SeenPod[] {
   return controlPlane(scene).flatMap(({ isOn, pods }) =>
-    isOn ? pods.filter((pod) => pod.name === name && pod.state === 'running') : [],
+    isOn ? pods.filter((pod) => pod.name === name) : [],
   );
 }
 

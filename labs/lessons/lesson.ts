@@ -22,6 +22,15 @@ export interface CommandRecord {
   readonly scene: Scene;
 }
 
+/** A row of `etcdctl member list`. */
+export interface ListedMember {
+  readonly ID: string;
+  /** Empty until the member has started. */
+  readonly name: string;
+  readonly peerURLs: readonly string[];
+  readonly isLearner?: boolean;
+}
+
 /** What a check may look at. */
 export interface LabView {
   readonly scene: Scene;
@@ -35,8 +44,12 @@ export interface LabView {
   readonly canConnect?: (from: string, to: string, port: number) => boolean;
   /** Every value of an etcd key that hasn't been compacted, oldest first. */
   readonly history?: (key: string) => readonly string[];
+  /** etcd's member list, as the most up-to-date member has it. */
+  readonly members?: () => readonly ListedMember[];
   /** The contents of a file on a host, or undefined if there's no such file. */
   readonly file?: (host: string, path: string) => string | undefined;
+  /** When a file was last written. Units: seconds, like the timestamps in API objects */
+  readonly modifiedAt?: (host: string, path: string) => number | undefined;
 }
 
 /** How many finished command lines a lab remembers for its checks. */

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
-import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
+import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
+import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { objectAt } from '../../labs/topology/objects.ts';
-import { followText } from './chapter-reader.ts';
-import { readChapters } from './chapter-text.ts';
 import { chosenLessons, findLack } from './chosen.ts';
 import { doAction, drawActions } from './disturbances.ts';
+import { essentialActions } from './essential-action-table.ts';
+import { leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
 
 const isDeep = process.env['DEEP'] === '1';
 const SEEDS = isDeep ? 24 : 1;
-const chapters = readChapters();
 
 /** How long a reader looks at what he has done. Units: virtual time */
 const LOOKS_US = 12 * SECOND;
@@ -29,30 +29,20 @@ const WRITEBACK_US = 30 * SECOND;
 describe.each(chosenLessons)('$words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 
-  // The last one has a test of its own, below.
+  // lessons.test.ts opens the last one at its address.
   const chosen = ids.slice(0, -1).filter((_, at) => isDeep || at % 4 === 1);
 
   test.each(chosen)('%s is solved in a new cluster', async (id) => {
-    const session = await openSession({ lesson, passed: ids.slice(0, ids.indexOf(id)) });
+    const passed = lesson.needs?.[id] ?? ids.slice(0, ids.indexOf(id));
+    const session = await openSession({ lesson, passed });
     playStep(session, id);
     expect(findLack(session, id)).toBe('');
   });
 
-  test('opens at the address of its last step with all before it done', async () => {
-    const session = await openSession({ lesson });
-    const last = ids.at(-1)!;
-    playUpTo(session, last, () => undefined);
-    const states = session.checkSteps().map(({ id, state }) => [id, state]);
-    expect(states).toEqual(ids.map((id) => [id, id === last ? 'current' : 'passed']));
-    const { isUnguided, solution } = lesson.words.steps.at(-1)!;
-    if (isUnguided) {
-      // A reader who follows the link has only the section's own setup, not the solver's repairs.
-      const setup = chapters.find(({ lab }) => lab === lesson.words.id)?.taskSetup ?? [];
-      expect(followText(session, setup, 0)).toEqual([]);
-      attempt(session, last, solution);
-    } else playStep(session, last);
-    expect(findLack(session, last)).toBe('');
-  });
+  const actions = essentialActions[lesson.words.id];
+  if (actions) {
+    test('passes no step without its essential action', () => expectActionsNeeded(lesson, actions));
+  }
 
   test.each(seedsOf(lesson.words.id))('is solved in a broken cluster: %s', async (seed) => {
     const session = await openSession({ lesson });
@@ -74,6 +64,29 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
     expect(session.cluster.kernel.panics).toEqual([]);
   });
 });
+
+/** Does each step without its essential action, then solves it to get to the next. */
+async function expectActionsNeeded(
+  lesson: Lesson,
+  actions: Readonly<Record<string, string>>,
+): Promise<void> {
+  const steps = lesson.words.steps.map((step) => ({ ...step }));
+  const session = await openSession({ lesson: { ...lesson, words: { ...lesson.words, steps } } });
+  const passed = (): string[] =>
+    session.checkSteps().flatMap(({ id, state }) => (state === 'passed' ? [id] : []));
+  for (const [at, step] of steps.entries()) {
+    const { id, solution } = step;
+    const earlier = steps.slice(0, at).map((one) => one.id);
+    // With an empty solution, the solver stops once it has reached the starting state.
+    step.solution = [];
+    playStep(session, id);
+    attempt(session, id, leaveOut(solution, actions[id]!));
+    expect.soft(passed(), `'${id}' without '${actions[id]}'`).toEqual(earlier);
+    step.solution = solution;
+    playStep(session, id);
+    expect(findLack(session, id)).toBe('');
+  }
+}
 
 function seedsOf(lesson: string): string[] {
   return Array.from({ length: SEEDS }, (_, seed) => `${lesson}-${seed}`);

@@ -20,7 +20,7 @@ export const isChosen = (lab: string): boolean => one === undefined || lab === n
 export function findLack(session: Session, id: string): string {
   const step = session.checkSteps().find((one) => one.id === id);
   if (step?.state === 'passed') return '';
-  const isNext = step !== undefined && 'why' in step;
-  const why = isNext ? `Its check says: ${step.why}` : 'A step before it is not done.';
+  const why =
+    step?.why !== undefined ? `Its check says: ${step.why}` : 'A step before it is not done.';
   return `The \`solution\` of step '${id}' does not do it. ${why}`;
 }

@@ -2,7 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
+import { followText } from './chapter-reader.ts';
+import { readChapters } from './chapter-text.ts';
 import { chosenLessons, findLack } from './chosen.ts';
+import { attempt } from './your-turn.ts';
+
+const chapters = readChapters();
 
 /*
  * Every lab is a test: nothing is done when it opens, its printed solution does it all, each step
@@ -50,11 +55,17 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
   test('is passed by its printed solution, step by step, and says what is missing', async () => {
     const session = untouched ?? (await openSession({ lesson }));
     untouched = undefined;
-    for (const [at, { id }] of steps.entries()) {
+    for (const [at, { id, isUnguided, solution }] of steps.entries()) {
       const current = session.checkSteps().find(({ state }) => state === 'current');
       expect(current?.id).toBe(id);
       expect(current?.why ?? '').toMatch(/\.$/);
-      playStep(session, id);
+      if (isUnguided) {
+        // A step's link solves the earlier steps. From there, a reader has only the section's own
+        // setup, not the solver's repairs.
+        const setup = chapters.find(({ lab }) => lab === lesson.words.id)?.taskSetup ?? [];
+        expect(followText(session, setup, 0)).toEqual([]);
+        attempt(session, id, solution);
+      } else playStep(session, id);
       expect(findLack(session, id)).toBe('');
       const passed = session.checkSteps().filter(({ state }) => state === 'passed');
       expect(passed.map((step) => step.id)).toEqual(steps.slice(0, at + 1).map((step) => step.id));

@@ -14,7 +14,7 @@ let session: Session;
 
 /** Runs a solution after editing it with a sed script. */
 function runEdited(script: string, file = 'solutions/operator.ts'): string {
-  return `${STOP}; sed '${script}' ${file} > mine.ts; node mine.ts & sleep 5`;
+  return `${STOP}; sed '${script}' ${file} > operator.ts; node operator.ts & sleep 5`;
 }
 
 const solutionOf = (id: string) => lesson.words.steps.find((step) => step.id === id)!.solution;
@@ -63,6 +63,10 @@ test.each([
   expect(attempt(session, 'drill', [start, DRILL, STOP])).toContain(advice);
 });
 
+test('a failed drill isn’t held against an operator that was started since', () => {
+  expect(attempt(session, 'drill', [runEdited(''), STOP])).toContain('since the last drill');
+});
+
 test('the drill passes an operator that polls instead of watching', () => {
   const poll = 'for (;;) { (await kube.list(Website)).forEach(enqueue); await pause(); }';
   const pause = 'const pause = () => new Promise((resolve) => setTimeout(resolve, 5000));';
@@ -101,7 +105,11 @@ testAttempts('write-operator', [
     lines: [withService(WATCH_SERVICES), 'sleep 10', DELETE, withService(WATCH_SERVICES)],
     refusal: 'leave the operator running',
   },
-  { what: 'the wrong port', lines: [withService('s/5678/80/')], refusal: 'listen on 5678' },
+  {
+    what: 'the wrong port, corrected in code that only creates the Service',
+    lines: [withService('s/5678/80/'), 'sleep 3', withService('s/await kube.patch(Service.*/{}/')],
+    refusal: 'listen on 5678. It’s older than your last edit',
+  },
   {
     what: 'exposing it by hand',
     lines: [runEdited(''), 'kubectl expose deployment hello --port=80 --target-port=5678'],

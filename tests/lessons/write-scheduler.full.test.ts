@@ -26,11 +26,12 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
   expect(run('bind', 'kubectl apply -f scheduler-tests/bind.yaml')).toContain('has no node');
   const steals: Edit = ['pod.spec.schedulerName !== NAME', 'false'];
   expect(run('bind', ...start('scheduler-bind', steals))).toContain('`other-scheduler`');
-  expect(run('bind', ...start('scheduler-bind'), recreate('theirs'))).toBe('passed');
+  expect(run('bind', ...start('scheduler-bind'))).toContain('from before your last edit');
+  expect(run('bind', recreate('theirs'))).toBe('passed');
 
   expect(run('filter', 'kubectl apply -f scheduler-tests/filter.yaml')).toContain('cordon');
   const faults = 'kubectl cordon worker-1; ssh worker-2 systemctl stop kubelet; sleep 60';
-  expect(run('filter', faults)).toContain('`cp-1`, which has the taint');
+  expect(run('filter', faults)).toMatch(/`cp-1`, which has the taint.*before the nodes changed/);
   const filterBy = (condition: string) => {
     const edit: Edit = ['isReady && !spec.unschedulable && !isTainted', condition];
     return run('filter', ...start('scheduler-filter', edit), recreate('careful'));
@@ -48,6 +49,7 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
     run('score', ...start('scheduler-score', ...edits), recreate('spread'));
   const onlyRunning: Edit = ['(p) => !p.meta', "(p) => p.status.phase === 'Running' && !p.meta"];
   expect(scoreWith(onlyRunning)).toContain('Count the pods you’ve just bound');
+  expect(run('score', 'kubectl delete pod web-2')).toContain('before you changed the other pods');
   expect(scoreWith()).toBe('passed');
 
   const { files } = session.cluster.machine('workstation');

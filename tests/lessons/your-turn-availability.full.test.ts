@@ -1,5 +1,6 @@
+import { expect, test } from 'vitest';
 import type { Fault } from '../../labs/topology/fault.ts';
-import { testAttempts } from './your-turn.ts';
+import { startTask, testAttempts } from './your-turn.ts';
 
 const powerOff = (machine: string): Fault => ({ kind: 'power-off', machine });
 const powerOn = (machine: string): Fault => ({ kind: 'power-on', machine });
@@ -87,17 +88,23 @@ testAttempts('stacked', [
       'sleep 60',
     ],
   },
-  {
-    what: 'keeping the old data',
-    lines: [REMOVE_CP_3, ADD_CP_3, powerOn('cp-3'), 'sleep 30'],
-    refusal: '2 of etcd’s 3',
-  },
-  {
-    what: 'only removing the member',
-    lines: [REMOVE_CP_3, powerOn('cp-3')],
-    refusal: '2 voting members',
-  },
 ]);
+
+test('stacked: the card names each obstacle in turn', async () => {
+  const say = await startTask('stacked');
+  const onCp3 = (line: string): string => `ssh cp-3 "${line}"; sleep 15`;
+  const wipe = onCp3('rm -rf /var/lib/etcd/member');
+  const addCp4 = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';
+  const cp4 = '$(ssh cp-1 etcdctl member list | grep 10.0.0.24 | cut -d, -f1)';
+  expect(say(REMOVE_CP_3, addCp4, powerOn('cp-3'))).toContain('10.0.0.24:2380`, but no host');
+  expect(say(`ssh cp-1 etcdctl member remove ${cp4}`)).toContain('isn’t in etcd’s member list');
+  expect(say(ADD_CP_3)).toContain('Fix both');
+  // etcd restarts between the two fixes, and writes a new data directory under its old ID.
+  const fixFlag = onCp3(`sed -i s/state=new/state=existing/ ${MANIFESTS}/etcd.yaml`);
+  expect(say(wipe, 'sleep 100', fixFlag)).toContain('delete it, even if you did that before');
+  expect(say(onCp3(`mv ${MANIFESTS}/etcd.yaml .`), wipe)).toContain('has no manifest');
+  expect(say(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 200')).toBe('passed');
+});
 
 const removeMember = (n: number): string =>
   `ssh etcd-1 etcdctl member remove $(etcdctl member list | grep etcd-${n} | cut -d, -f1); sleep 6`;
@@ -114,32 +121,39 @@ testAttempts('external', [
   },
 ]);
 
-const STOP = `ssh cp-1 'mkdir off; mv ${MANIFESTS}/*.yaml off/; sleep 10; rm -r /var/lib/etcd'`;
+const STOP = `ssh cp-1 'mkdir -p off; mv ${MANIFESTS}/*.yaml off/; sleep 10; rm -r /var/lib/etcd'`;
 const START = `ssh cp-1 'mv off/*.yaml ${MANIFESTS}/'; sleep 40`;
-const restore = (...nodes: number[]): string =>
-  'ssh cp-1 etcdutl snapshot restore backup.db --data-dir /var/lib/etcd --name cp-1 ' +
+const restore = (file: string, ...nodes: number[]): string =>
+  `ssh cp-1 etcdutl snapshot restore ${file} --data-dir /var/lib/etcd --name cp-1 ` +
   '--initial-advertise-peer-urls https://10.0.0.21:2380 --initial-cluster ' +
   nodes.map((n) => `cp-${n}=https://10.0.0.2${n}:2380`).join(',');
+const save = (file: string): string => `ssh cp-1 etcdctl snapshot save ${file}`;
 
 /** Moves the revision further past the snapshot than a restored member gets within the test. */
 const AGE_SNAPSHOT = [powerOn('cp-2'), 'sleep 150', powerOff('cp-2')];
 
+test('backup: the old backup is refused, and the survivor’s data is accepted', async () => {
+  const say = await startTask('backup');
+  const bumped = `${restore('backup.db', 1)} --bump-revision 1000000000 --mark-compacted`;
+  expect(say(...AGE_SNAPSHOT, save('new.db'), STOP, bumped, START)).toContain('is older than');
+  expect(say(STOP, restore('new.db', 1), START)).toBe('passed');
+});
+
+test('backup: a revision that went backwards needs a bump, or restarted kubelets', async () => {
+  const say = await startTask('backup');
+  // A reader who has lost the survivor's data can only go on from the backup.
+  const fromBackup = [STOP, restore('backup.db', 1), START, save('new.db')];
+  const verdict = say(...AGE_SNAPSHOT, ...fromBackup, STOP, restore('new.db', 1), START);
+  expect(verdict).toContain('kubelets are missing changes');
+  expect(say('for n in 1 2; do ssh worker-$n systemctl restart kubelet; done')).toBe('passed');
+});
+
 testAttempts('backup', [
   {
-    what: 'no revision bump',
-    lines: [...AGE_SNAPSHOT, STOP, restore(1), START],
-    refusal: 'kubelets are missing changes',
+    what: 'restoring the old backup',
+    lines: [...AGE_SNAPSHOT, STOP, restore('backup.db', 1), START],
+    refusal: 'is older than',
     needsCleanup: true,
-  },
-  {
-    what: 'restarting the kubelets instead of a bump',
-    lines: [
-      ...AGE_SNAPSHOT,
-      STOP,
-      restore(1),
-      START,
-      'for n in 1 2; do ssh worker-$n systemctl restart kubelet; done',
-    ],
   },
   {
     what: 'forcing a new cluster from the surviving data',
@@ -150,7 +164,7 @@ testAttempts('backup', [
   },
   {
     what: 'listing all three members',
-    lines: [STOP, restore(1, 2, 3), START],
+    lines: [STOP, restore('backup.db', 1, 2, 3), START],
     refusal: 'one of 3 members',
     needsCleanup: true,
   },

@@ -200,7 +200,12 @@ const editEtcd = (script: string): string =>
 const indent = editEtcd('s/^ *- --quota/    - --quota/');
 testAttempts('runtime', [
   { what: 'one mistake at a time, in GiB', lines: [indent, editEtcd('s/4GB/4294967296/')] },
-  { what: 'only the indentation', lines: [indent], refusal: 'etcd isn’t running' },
+  { what: 'only the indentation', lines: [indent], refusal: 'can read the manifest now' },
+  {
+    what: 'only the unit',
+    lines: [editEtcd('s/4GB/4000000000/')],
+    refusal: 'can’t read its manifest',
+  },
   {
     what: 'reverting the edit',
     lines: [editEtcd('/4GB/d')],

@@ -15,17 +15,17 @@ testAttempts('build-external', [
     what: 'adding a learner and promoting it',
     lines: [...learner, `ssh etcd-1 etcdctl member promote ${id}`],
   },
-  { what: 'leaving it a learner', lines: learner, refusal: 'three voters' },
+  { what: 'leaving it a learner', lines: learner, refusal: 'still a learner' },
   {
     what: 'repeating the first setup',
     lines: [issue, start, 'sleep 20'],
-    refusal: 'etcd isn’t running',
+    refusal: 'still has the old member',
     needsCleanup: true,
   },
   {
     what: 'keeping the data of a start as a new cluster',
     lines: [issue, remove, add, start, 'sleep 20', asExisting, start, 'sleep 20'],
-    refusal: 'left in `/var/lib/etcd`',
+    refusal: 'left data in `/var/lib/etcd`',
   },
   {
     what: 'resetting again after a start as a new cluster',

@@ -42,6 +42,14 @@ export function testAttempts(lessonId: string, attempts: readonly Attempt[]): vo
   });
 }
 
+/** For an attempt in stages. The result types lines, and returns the message or 'passed'. */
+export async function startTask(
+  lessonId: string,
+): Promise<(...lines: StepWords['solution']) => string> {
+  const session = await openAtStart(findLesson(lessonId)!, 'your-turn');
+  return (...lines) => attempt(session, 'your-turn', lines) ?? 'passed';
+}
+
 /**
  * Types the lines without the repairs that *Solve this step* makes first. Like the page, it checks
  * after every line and while time passes. Returns the check's message, or undefined if it passed.
@@ -63,7 +71,7 @@ export function attempt(
   }
   const step = stepOf();
   if (step.state === 'passed') return undefined;
-  return step.state === 'current' ? (step.why ?? '') : 'An earlier step is not done.';
+  return step.why ?? 'An earlier step is not done.';
 }
 
 async function openAtStart(lesson: Lesson, id: string): Promise<Session> {

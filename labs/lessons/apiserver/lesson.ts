@@ -9,11 +9,13 @@ import {
   countServing,
   findLostSite,
   hasRun,
+  lookedThenReached,
   podsNamed,
   visitedWorkers,
   worked,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified } from '../specs.ts';
 import { answering, keyExists, seen, shelved } from '../starts.ts';
 import { words } from './words.ts';
@@ -56,6 +58,7 @@ export const lesson: Lesson = {
     open: checkOpen,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     right: [role, binding],
     watch: [hours, noMenu],
@@ -69,7 +72,7 @@ export const lesson: Lesson = {
 const BAD_CERTIFICATE = 60;
 const ASK = /curl\b.*:6443/;
 const WITH_TOKEN = /curl\b.*Authorization: *Bearer.*:6443|curl\b.*:6443.*Authorization: *Bearer/;
-const CREATE = /kubectl\b.*\bcreate\b.*\b(cm|configmap)\b/;
+const CREATE = /kubectl\b.*\screate\b.*\b(cm|configmap)\b/;
 const BIND = /kubectl\b.*\b(create\b.*rolebinding|apply)\b/;
 const AS_OTHER = /kubectl\b(?=.*\bget\b).*--as\b/;
 const STOP_CONTAINER = /crictl\b.*\b(stop|stopp|rm|rmp)\b/;
@@ -95,8 +98,10 @@ function checkRight({ commands }: LabView): string | undefined {
 function checkChecked(view: LabView): string | undefined {
   const refused = view.commands.some(({ code, line }) => code !== 0 && CREATE.test(line));
   if (!refused) return 'No ConfigMap has been rejected yet. Try an uppercase name.';
-  if (!hasRun(view, CREATE)) return 'That was rejected. Now create one with a valid name.';
-  if (hasRun(view, /etcdctl\b.*\bget\b/)) return undefined;
+  const created = view.commands.findIndex((command) => worked(command, CREATE));
+  if (created === -1) return 'That was rejected. Now create one with a valid name.';
+  if (view.commands.slice(created).some((one) => worked(one, /etcdctl\b.*\bget\b/)))
+    return undefined;
   return 'Run `etcdctl get` on `cp-1` to see which one was stored.';
 }
 
@@ -149,9 +154,9 @@ function checkOpen(view: LabView): string | undefined {
   );
   if (shut === -1) return 'You haven’t stopped the API server yet.';
   const isReady = (scene: Scene): boolean => countServing(scene, 'kube-apiserver') > 0;
-  const isAnswered = (command: CommandRecord): boolean =>
-    worked(command, /kubectl\b.*\bget\b/) && isReady(command.scene);
-  if (view.commands.slice(shut).some(isAnswered)) return undefined;
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at >= shut && worked(command, /kubectl\b.*\bget\b/);
+  if (lookedThenReached(view, isLook, isReady)) return undefined;
   return isReady(view.scene)
     ? 'The API server is back. List the ConfigMaps.'
     : 'The API server isn’t ready yet.';

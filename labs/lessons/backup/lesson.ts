@@ -5,11 +5,20 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { findLostSite, podsNamed, viewAt, visitedWorkers, worked } from '../checks.ts';
+import {
+  findLostSite,
+  lookedThenReached,
+  podsNamed,
+  staticPods,
+  viewAt,
+  visitedWorkers,
+  worked,
+} from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { fileExists, keyExists, off, seen, type Start } from '../starts.ts';
 import { words } from './words.ts';
-import { checkSurvivor } from './your-turn.ts';
+import { checkSurvivor, RESTORE } from './your-turn.ts';
 
 const linesOf = (step: string): string =>
   words.steps.find(({ id }) => id === step)!.solution.join('; ');
@@ -41,6 +50,7 @@ export const lesson: Lesson = {
     noticed: checkNoticed,
     'your-turn': checkSurvivor,
   },
+  needs: anyOrder(words, { forgotten: ['snapshot'], noticed: ['accident'] }),
   starts: {
     accident: [saved],
     'one-alone': [saved],
@@ -53,9 +63,9 @@ export const lesson: Lesson = {
 
 const SAVE = /etcdctl\b.*\bsnapshot\s+save\b/;
 const CREATE = /kubectl\b.*\b(create|apply)\b.*\bcustomers\b/;
-const DELETE_POD = /kubectl\b.*\bdelete\b.*\bweb-2\b/;
+const DELETE_POD = /kubectl\b.*\sdelete\b.*\bweb-2\b/;
 const APPLY = /kubectl\b.*\bapply\b/;
-const DELETE_CONFIG_MAP = /kubectl\b.*\bdelete\b.*\bcustomers\b/;
+const DELETE_CONFIG_MAP = /kubectl\b.*\sdelete\b.*\bcustomers\b/;
 const GET = /kubectl\b.*\bget\b/;
 
 /** A restore with a bump adds a number that nobody reaches by writing. */
@@ -76,13 +86,19 @@ function checkAccident({ commands }: LabView): string | undefined {
   const save = commands.findIndex((command) => worked(command, SAVE));
   const after = commands.slice(Math.max(0, save));
   if (!after.some((command) => worked(command, APPLY))) return '`web-2` hasn’t been recreated yet.';
-  const isLost = after.some(({ line }) => DELETE_CONFIG_MAP.test(line));
+  const isLost = after.some((command) => worked(command, DELETE_CONFIG_MAP));
   return isLost ? undefined : '`web-2` is back. Now delete `customers`.';
 }
 
-function checkOneAlone({ scene, commands }: LabView): string | undefined {
-  const asked = commands.some((command) => GET.test(command.line) && hasStranger(command.scene));
-  if (asked) return undefined;
+function checkOneAlone(view: LabView): string | undefined {
+  const { commands, scene } = view;
+  const restoredAt = commands.findIndex(({ line }) => RESTORE.test(line));
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at >= restoredAt &&
+    GET.test(command.line) &&
+    staticPods(command.scene, 'etcd').every(({ hasManifest }) => hasManifest);
+  if (restoredAt === -1) return 'No member has been restored from the snapshot yet.';
+  if (lookedThenReached(view, isLook, hasStranger)) return undefined;
   return hasStranger(scene)
     ? 'The restored member is running. Look for `customers` with `kubectl get`.'
     : 'Restore and start one member while the other two keep running.';
@@ -90,10 +106,10 @@ function checkOneAlone({ scene, commands }: LabView): string | undefined {
 
 function checkAll(view: LabView): string | undefined {
   const { commands } = view;
-  const asked = commands.some(
-    (command, at) => worked(command, GET) && isRestored(viewAt(commands, at)),
-  );
-  if (asked) return undefined;
+  // The API answers as soon as two of the members are up.
+  const isLook = (command: CommandRecord): boolean =>
+    worked(command, GET) && countRestored({ scene: command.scene, commands }) >= 2;
+  if (lookedThenReached(view, isLook, (scene) => isRestored({ scene, commands }))) return undefined;
   if (isRestored(view)) return 'All three are restored. Now list the ConfigMaps.';
   return 'The three members aren’t all running from the snapshot yet.';
 }
@@ -126,14 +142,17 @@ function hasStranger(scene: Scene): boolean {
   return members.length === 3 && members.filter((hasLeader) => hasLeader).length === 2;
 }
 
-/** The three members that agree are others than at first: a restored cluster is a new one. */
-function isRestored({ scene, commands }: LabView): boolean {
+function isRestored(view: LabView): boolean {
+  return countRestored(view) === 3;
+}
+
+/** The members that have a leader and a new ID: a restore creates a new cluster. */
+function countRestored({ scene, commands }: LabView): number {
   const first = commands[0] && podsNamed(commands[0].scene, 'etcd');
   const old = new Set(first?.map(({ etcd }) => etcd?.memberId));
-  const members = podsNamed(scene, 'etcd').flatMap(({ etcd }) => (etcd?.leaderId ? [etcd] : []));
-  return (
-    old.size > 0 && members.length === 3 && members.every(({ memberId }) => !old.has(memberId))
-  );
+  if (old.size === 0) return 0;
+  return podsNamed(scene, 'etcd').filter(({ etcd }) => etcd?.leaderId && !old.has(etcd.memberId))
+    .length;
 }
 
 /** What a majority of the members has; 0 where there is none. */

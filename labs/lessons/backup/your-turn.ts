@@ -1,7 +1,15 @@
 /** The disaster recovery task: one surviving node has to serve the API by itself. */
+import { parseTimestamp } from '../../cluster/api/index.ts';
 import type { Scene } from '../../topology/scene-shape.ts';
+import { wallSecondsOf } from '../api-objects.ts';
 import { controlPlane, countInRotation, countServing, findObject, podsNamed } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
+
+/** Captures the name of the snapshot file. */
+export const RESTORE = /\bsnapshot\s+restore\b(?:.*?([\w.-]*db)(?![\w/.-]))?/;
+const COPY_DATA = /\bsnapshot\s+save\b|\bmember\/snap\/db\b/;
+/** A kubelet renews its Lease every 10 seconds. */
+const RENEWAL_SLACK_SECONDS = 20;
 
 export function checkSurvivor(view: LabView): string | undefined {
   const { scene } = view;
@@ -13,6 +21,13 @@ export function checkSurvivor(view: LabView): string | undefined {
   if (member.voters.length > 1) {
     return `etcd on \`cp-1\` is one of ${member.voters.length} members, so it has no quorum.`;
   }
+  if (hasOldData(view)) {
+    return (
+      'That snapshot is older than the surviving member’s data, so the later changes are lost. ' +
+      'Restore the survivor’s: a new snapshot, or `member/snap/db` in its old data directory. If ' +
+      'you have neither, rewind to before you deleted it.'
+    );
+  }
   if (countServing(scene, 'kube-apiserver') === 0 || countInRotation(scene) === 0) {
     return 'etcd has a quorum, but the API isn’t available yet.';
   }
@@ -22,6 +37,26 @@ export function checkSurvivor(view: LabView): string | undefined {
   const stopped = podsOfSurvivor(scene).find(({ state }) => state !== 'running');
   if (stopped) return `The API is back, but \`${stopped.name}\` isn’t running yet.`;
   return findStaleWatchers(view, member.revision);
+}
+
+/** True if the reader lost writes by restoring a file that wasn't taken from the survivor. */
+function hasOldData(view: LabView): boolean {
+  const { commands, scene } = view;
+  const lost = controlPlane(scene).filter(({ isOn }) => !isOn);
+  const outageUs = Math.max(...lost.map(({ lostPowerUs = 0 }) => lostPowerUs));
+  const lines = commands.filter(({ atUs }) => atUs >= outageUs).map(({ line }) => line);
+  const restore = lines.findLast((line) => RESTORE.test(line));
+  if (restore === undefined) return false;
+  const file = RESTORE.exec(restore)![1] ?? '';
+  if (lines.some((line) => COPY_DATA.test(line) && line.includes(file))) return false;
+  // The lost nodes never renew their Leases again, so those show how recent the data is.
+  const renewals = lost.map(({ name }) => {
+    const lease = findObject(view, `/registry/leases/kube-node-lease/${name}`);
+    return parseTimestamp(lease?.spec?.['renewTime'] as string | undefined) ?? 0;
+  });
+  return (
+    Math.max(...renewals) < wallSecondsOf({ ...scene, atUs: outageUs }) - RENEWAL_SLACK_SECONDS
+  );
 }
 
 /** The chapter gives two cures for a revision that went backwards: a bump, or restarts. */

@@ -6,7 +6,8 @@
 import type { Scene } from '../../topology/scene-shape.ts';
 import { virtualTopology } from '../../topology/spec.ts';
 import { GET_NODES, hasRun, worked } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
+import type { LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { words } from './words.ts';
 import { checkOutOfRotation } from './your-turn.ts';
 
@@ -19,23 +20,35 @@ export const lesson: Lesson = {
       hasRun(view, /\bip\b.*\b(a|addr|address)\b/)
         ? undefined
         : 'List the IP addresses on both hosts.',
-    'taken-over': ({ scene, commands }) => {
-      const seen = commands.some(
-        (command) => worked(command, GET_NODES) && hasTakenOver(command.scene),
-      );
-      if (seen) return undefined;
-      return hasTakenOver(scene)
-        ? 'The virtual IP has failed over. List the nodes.'
-        : 'Both load balancers are on, or neither holds the virtual IP yet.';
-    },
+    'taken-over': checkTakenOver,
     'your-turn': checkOutOfRotation,
   },
+  needs: anyOrder(words),
   starts: {},
 };
 
-/** One load balancer is off, and the other holds the virtual IP. */
-function hasTakenOver({ machines }: Scene): boolean {
-  const balancers = machines.filter(({ role }) => role === 'balancer');
-  const lit = balancers.filter(({ isOn }) => isOn);
-  return lit.length < balancers.length && lit.some(({ heldAddresses }) => heldAddresses?.length);
+function checkTakenOver(view: LabView): string | undefined {
+  const { commands, scene } = view;
+  const hasFailedOver = (at: Scene): boolean => {
+    const before = commands.findLast((one) => one.atUs <= at.atUs && !findOff(one.scene));
+    // `lb-1` has the higher priority, so it holds the virtual IP at the start.
+    const former = (before && findHolder(before.scene)) ?? 'lb-1';
+    return findOff(at) === former && findHolder(at) !== undefined;
+  };
+  if (commands.some((one) => worked(one, GET_NODES) && hasFailedOver(one.scene))) return undefined;
+  if (hasFailedOver(scene)) return 'The virtual IP has failed over. List the nodes.';
+  const off = findOff(scene);
+  if (off === undefined)
+    return 'Both load balancers are on. Power off the one with the virtual IP.';
+  return findHolder(scene) === undefined
+    ? 'Neither load balancer holds the virtual IP yet.'
+    : `\`${off}\` was the standby, so nothing failed over. Power it on, and the other one off.`;
+}
+
+function findOff({ machines }: Scene): string | undefined {
+  return machines.find(({ isOn, role }) => role === 'balancer' && !isOn)?.name;
+}
+
+function findHolder({ machines }: Scene): string | undefined {
+  return machines.find(({ heldAddresses, isOn }) => isOn && heldAddresses?.length)?.name;
 }

@@ -5,19 +5,23 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
+import { withoutConfigMap } from '../api-objects.ts';
 import {
   askForConfigMap,
   countInRotation,
   countOff,
   CREATE,
+  EARLIEST_EVICTION_US,
   findLostSite,
   GET_NODES,
   isLostSite,
+  lookedThenReached,
   podsNamed,
   visitedWorkers,
   worked,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { answering, frozen, off, seen, shelved } from '../starts.ts';
 import { words } from './words.ts';
 
@@ -39,7 +43,9 @@ export const lesson: Lesson = {
     'given-up': checkGivenUp,
     returned: checkReturned,
   },
+  needs: anyOrder(words),
   starts: {
+    'one-left': [withoutConfigMap('one-is-enough')],
     list: [shelved('cp-1', 'kube-apiserver'), shelved('cp-2', 'kube-apiserver')],
     dark: [frozen('cp-2', 'kube-apiserver')],
     'given-up': [answering, off('lb')],
@@ -65,25 +71,26 @@ function checkOneLeft(view: LabView): string | undefined {
   return running === 0 ? 'No API server is running. Start one.' : 'Stop all API servers but one.';
 }
 
-function checkList({ scene, commands }: LabView): string | undefined {
-  const lost = commands.findIndex(
-    (command) => podsNamed(command.scene, 'kube-apiserver').length < 3,
-  );
-  const after = commands.slice(Math.max(0, lost));
-  if (after.some((command) => worked(command, STATS) && countInRotation(command.scene) === 3)) {
-    return undefined;
-  }
+function checkList(view: LabView): string | undefined {
+  const { commands, scene } = view;
+  const countRunning = (one: Scene): number => podsNamed(one, 'kube-apiserver').length;
+  const lost = commands.findIndex((command) => countRunning(command.scene) < 3);
+  if (lost === -1) return 'No API server has been stopped yet.';
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at >= lost && worked(command, STATS) && countRunning(command.scene) === 3;
+  if (lookedThenReached(view, isLook, (one) => countInRotation(one) === 3)) return undefined;
   const up = countInRotation(scene);
   return up < 3
     ? `HAProxy has ${up} of 3 API servers up.`
     : 'All three are up. Read HAProxy’s statistics.';
 }
 
-function checkFrozen({ scene, commands }: LabView): string | undefined {
+function checkFrozen(view: LabView): string | undefined {
+  const { scene } = view;
   const isOut = (one: Scene): boolean => hasFrozen(one) && countInRotation(one) === 2;
-  if (commands.some((command) => worked(command, GET_NODES) && isOut(command.scene))) {
-    return undefined;
-  }
+  const isLook = (command: CommandRecord): boolean =>
+    worked(command, GET_NODES) && hasFrozen(command.scene);
+  if (lookedThenReached(view, isLook, isOut)) return undefined;
   if (!hasFrozen(scene)) return 'No API server is frozen.';
   return isOut(scene) ? 'It’s out of rotation. List the nodes.' : 'Wait for the health checks.';
 }
@@ -100,7 +107,7 @@ function checkDark(view: LabView): string | undefined {
 
 function checkGivenUp(view: LabView): string | undefined {
   const isLate = (command: CommandRecord): boolean =>
-    command.code === 0 && isVisit(command) && darkFor(command.scene) >= GIVEN_UP_US;
+    command.code === 0 && isVisit(command) && darkFor(command.scene) >= EARLIEST_EVICTION_US;
   if (view.commands.some(isLate)) return undefined;
   if (findLostSite(view.scene) !== undefined) {
     return hasBalancer(view.scene)

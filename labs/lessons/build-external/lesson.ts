@@ -9,13 +9,14 @@ import { externalTopology, withEmptyHosts, withFiles, withPast } from '../../top
 import { manifestPath } from '../../topology/static-pods.ts';
 import { countInRotation, countServing, findObject, worked } from '../checks.ts';
 import type { Check, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
+import { findJoinObstacle } from '../rejoin.ts';
 import { doneBy, leftAlone, type Start } from '../starts.ts';
 import { addressOf, files, MEMBERS, setup } from './files.ts';
 import { words } from './words.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 const DROP_IN = '/etc/systemd/system/kubelet.service.d/20-etcd-service-manager.conf';
-const DATABASE = '/var/lib/etcd/member/snap/db';
 const MEMBER_LIST = /etcdctl\b.*\bmember\s+list\b/;
 
 function after(step: string, isSo: (view: LabView) => boolean): Start {
@@ -47,6 +48,7 @@ export const lesson: Lesson = {
     reset: checkReset,
     'your-turn': checkReplaced,
   },
+  needs: anyOrder(words, { reset: ['members'], 'your-turn': ['reset'] }),
   starts: {
     certificates: built.slice(0, 1),
     members: built.slice(0, 2),
@@ -152,21 +154,17 @@ function checkReset({ scene, commands }: LabView): string | undefined {
 }
 
 function checkReplaced(view: LabView): string | undefined {
-  const { scene } = view;
-  const host = hostOf(scene, 'etcd-3');
-  if (!view.file?.('etcd-3', manifestPath('etcd'))) return '`etcd-3` has no manifest for etcd.';
-  if (!hasKubelet(host)) return '`etcd-3` has a manifest, but nothing is running it.';
-  if (!memberOn(scene, 'etcd-3')) {
-    const advice =
-      view.file?.('etcd-3', DATABASE) === undefined
-        ? 'If it keeps exiting, `crictl logs` there shows why.'
-        : 'Check `crictl logs`, and what an earlier start left in `/var/lib/etcd`.';
-    return `etcd isn’t running on \`etcd-3\`. ${advice}`;
+  const { commands, scene } = view;
+  if (isOneCluster(scene)) return findCopiedKey(view);
+  const old = commands.map((one) => memberOn(one.scene, 'etcd-3')).find(Boolean)?.memberId;
+  if (view.members?.().some(({ ID, name }) => ID === old && name !== '')) {
+    return 'etcd’s member list still has the old member of `etcd-3`, whose data is gone.';
   }
-  if (!isOneCluster(scene)) {
-    return 'etcd is running on `etcd-3`, but the three hosts aren’t one cluster of three voters.';
-  }
-  return findCopiedKey(view);
+  return (
+    findCertificateProblem(view, 'etcd-3') ??
+    findJoinObstacle(view, 'etcd-3') ??
+    'etcd is running on `etcd-3`, but the three hosts aren’t one cluster of three voters.'
+  );
 }
 
 function hostOf({ machines }: Scene, name: string): SeenMachine {

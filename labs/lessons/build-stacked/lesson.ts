@@ -8,8 +8,10 @@ import { stackedTopology, withEmptyHosts } from '../../topology/spec.ts';
 import { listObjects } from '../api-objects.ts';
 import { controlPlane, countServing, findLoss, podsNamed, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { countBackends, findMissingFlag, findNode, hasJoined, isHalfJoined } from './progress.ts';
-import { hasJoinedInRole, hasKubeconfig, hasPackages, isNodeReady, memberOn } from './progress.ts';
+import { hasJoinedInRole, hasKubeconfig, hasNetworkPlugin, hasPackages } from './progress.ts';
+import { isNodeReady, memberOn } from './progress.ts';
 import { starts } from './starts.ts';
 import { words } from './words.ts';
 
@@ -29,6 +31,7 @@ export const lesson: Lesson = {
     replace: checkReplace,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words, { 'two-members': ['second'], replace: ['third'] }),
   starts,
 };
 
@@ -61,7 +64,15 @@ function checkInit(view: LabView): string | undefined {
 }
 
 function checkNetwork(view: LabView): string | undefined {
-  return isNodeReady(view, 'cp-1') ? undefined : '`cp-1` isn’t `Ready`.';
+  return findNode(view, 'cp-1') ? checkReady(view, 'cp-1') : 'Run `kubeadm init` on `cp-1` first.';
+}
+
+function checkReady(view: LabView, host: string): string | undefined {
+  if (isNodeReady(view, host)) return undefined;
+  const advice = hasNetworkPlugin(view)
+    ? ''
+    : ' The cluster has no network plugin: apply `cni.yaml`.';
+  return `\`${host}\` isn’t \`Ready\`.${advice}`;
 }
 
 function checkNode(view: LabView, host: string): string | undefined {
@@ -69,6 +80,7 @@ function checkNode(view: LabView, host: string): string | undefined {
   if (isHalfJoined(view, host)) {
     return `\`${host}\` hasn’t finished joining. If the join failed, reset the host and try again.`;
   }
+  if (!hasPackages(view, host)) return `\`${host}\` doesn’t have the Kubernetes packages yet.`;
   if (!hasJoined(view, host)) return `\`${host}\` hasn’t joined the cluster.`;
   if (!hasJoinedInRole(view, host)) {
     const role = isControlPlane ? 'a worker' : 'a control-plane node';
@@ -78,7 +90,7 @@ function checkNode(view: LabView, host: string): string | undefined {
   if (isControlPlane && !(member?.leaderId && member.voters.includes(member.memberId))) {
     return `etcd on \`${host}\` isn’t a healthy voting member.`;
   }
-  return isNodeReady(view, host) ? undefined : `\`${host}\` isn’t \`Ready\`.`;
+  return checkReady(view, host);
 }
 
 function checkTwoMembers({ commands, scene }: LabView): string | undefined {

@@ -58,6 +58,10 @@ export function hasKubeconfig(view: LabView): boolean {
   return authority !== undefined && own.includes(authority);
 }
 
+export function hasNetworkPlugin(view: LabView): boolean {
+  return readObject(view, '/registry/daemonsets/kube-system/lab-cni') !== undefined;
+}
+
 export function findNode(view: LabView, name: string): Node | undefined {
   return readObject<Node>(view, `/registry/minions/${name}`);
 }

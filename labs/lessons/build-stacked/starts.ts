@@ -1,8 +1,13 @@
 /* Each step builds on the ones before it, so its start repeats whichever of them are missing. */
-import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { doneBy, type Start } from '../starts.ts';
-import { countBackends, findMissingFlag, findNode, hasJoined } from './progress.ts';
+import {
+  countBackends,
+  findMissingFlag,
+  findNode,
+  hasJoined,
+  hasNetworkPlugin,
+} from './progress.ts';
 import { hasJoinedInRole, hasKubeconfig, hasPackages, isHalfJoined } from './progress.ts';
 import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, join, waitFor } from './words.ts';
 
@@ -39,10 +44,7 @@ const network = [
 ];
 const oneNode = [
   ...network,
-  doneBy(
-    (view) => findObject(view, '/registry/daemonsets/kube-system/lab-cni') !== undefined,
-    ['kubectl apply -f cni.yaml', waitFor('cp-1')],
-  ),
+  doneBy(hasNetworkPlugin, ['kubectl apply -f cni.yaml', waitFor('cp-1')]),
 ];
 const twoNodes = [...oneNode, ...joined('cp-2')];
 const threeNodes = [...twoNodes, ...joined('cp-3')];

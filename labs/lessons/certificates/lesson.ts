@@ -13,6 +13,7 @@ import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
 import { controlPlane, findLoss, hasRun, visitedWorkers, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { answering, doneBy, jumped, outage, type Start } from '../starts.ts';
 import { files } from './files.ts';
 import { findExpired, PKI, readCertificates } from './pki.ts';
@@ -51,6 +52,7 @@ export const lesson: Lesson = {
     restart: checkRestart,
     'your-turn': checkRepair,
   },
+  needs: anyOrder(words),
   starts: {
     user: [valid],
     san: [valid],
@@ -174,5 +176,9 @@ function checkRepair(view: LabView): string | undefined {
     return 'You changed what etcd trusts, which could let any cluster user bypass RBAC. Undo that.';
   }
   const isFixed = trusted.some(({ keyId }) => keyId === client?.authorityKeyId);
-  return isFixed ? findOutage(view.scene) : 'A certificate on `cp-2` is still wrong.';
+  if (!isFixed) return 'A certificate on `cp-2` is still wrong.';
+  const { pods } = controlPlane(view.scene).find(({ name }) => name === 'cp-2')!;
+  return pods.some(({ apiserver }) => apiserver?.isReady)
+    ? findOutage(view.scene)
+    : 'etcd trusts the certificate now. The API server on `cp-2` needs a restart to load it.';
 }

@@ -3,9 +3,10 @@
  * off a worker. The checks use whether a controller manager was running when each command ended,
  * and how long the worker had been off.
  */
+import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { isReady, livePods } from '../api-objects.ts';
+import { isOwned, isReady, listObjects, livePods, wallSecondsOf } from '../api-objects.ts';
 import {
   copiesWanted,
   CREATE_DEPLOYMENT,
@@ -18,6 +19,7 @@ import {
   worked,
 } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, working } from '../specs.ts';
 import { keyExists, off, seen, shelved } from '../starts.ts';
 import { words } from './words.ts';
@@ -50,6 +52,7 @@ export const lesson: Lesson = {
     noticed: checkNoticed,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     replaced: [asSpecified(spec)],
     contradict: shop,
@@ -75,7 +78,8 @@ function darkFor({ atUs, machines }: Scene): number {
   return Math.max(0, ...lost);
 }
 
-function checkReplaced({ commands }: LabView): string | undefined {
+function checkReplaced(view: LabView): string | undefined {
+  const { commands } = view;
   const ended = commands.findLastIndex((one) => worked(one, DELETE_DEPLOYMENT));
   const made = commands.findIndex((one, at) => at > ended && worked(one, CREATE_DEPLOYMENT));
   if (made === -1) {
@@ -85,8 +89,19 @@ function checkReplaced({ commands }: LabView): string | undefined {
   }
   const deleted = commands.findIndex((one, at) => at >= made && worked(one, DELETE_PODS));
   if (deleted === -1) return 'The Deployment exists. Now delete its pods.';
+  // A deletion whose selector matches nothing succeeds too.
+  if (!hasNewPod(view, commands[deleted - 1]?.scene)) {
+    return 'No pod has been replaced yet. Delete the pods with `-l app=shop`.';
+  }
   const isSeen = commands.slice(deleted).some((one) => worked(one, GET_PODS));
   return isSeen ? undefined : 'The pods were deleted. List them again.';
+}
+
+function hasNewPod(view: LabView, since: Scene | undefined): boolean {
+  const sinceSeconds = since ? Math.floor(wallSecondsOf(since)) : 0;
+  return livePods(view, '').some(
+    (pod) => isOwned(pod) && (parseTimestamp(pod.metadata.creationTimestamp) ?? 0) >= sinceSeconds,
+  );
 }
 
 function checkContradict({ commands, scene }: LabView): string | undefined {
@@ -143,16 +158,29 @@ function wasNoticed(commands: LabView['commands'], scene: Scene): boolean {
   });
 }
 
-function checkNoticed({ commands, scene }: LabView): string | undefined {
+function checkNoticed(view: LabView): string | undefined {
+  const { commands, scene } = view;
   const away = commands.findLastIndex((one) => !hasManager(one.scene));
   if (away === -1) return 'The controller manager hasn’t been stopped yet.';
   if (!hasManager(scene)) return 'The controller manager is still stopped. Move its manifest back.';
-  const back = commands.findIndex((one, at) => at > away && hasManager(one.scene));
-  const sinceUs = commands[back]?.scene.atUs ?? scene.atUs;
-  const isSeen = commands.some((one) => {
-    return worked(one, GET_PODS) && hasManager(one.scene) && one.atUs - sinceUs >= LONG_US;
-  });
-  return isSeen
-    ? undefined
+  const since = commands.slice(away + 1);
+  const lists = since.filter((one) => worked(one, GET_PODS) && darkFor(one.scene) > 0);
+  if (lists.some(({ atUs }) => atUs - since[0]!.atUs >= LONG_US)) return undefined;
+  // The same line may have restored the manifest and waited, or the list came a little early.
+  if (hasEvicted(view)) {
+    return lists.length > 0 ? undefined : 'The pods have been evicted. List them.';
+  }
+  return darkFor(scene) === 0
+    ? 'Every worker is on, so there is nothing to evict. Power off `worker-1`.'
     : 'The controller manager is back. Wait seven minutes (`sleep 420`), then list the pods.';
+}
+
+/** Without its kubelet, an evicted pod stays `Terminating`. */
+function hasEvicted(view: LabView): boolean {
+  const off = view.scene.machines.filter(({ isOn }) => !isOn).map(({ name }) => name);
+  return listObjects<Pod>(view, '/registry/pods/default/').some(
+    ({ spec, status }) =>
+      off.includes(spec.nodeName ?? '') &&
+      status?.conditions?.some(({ reason }) => reason === 'DeletionByTaintManager'),
+  );
 }

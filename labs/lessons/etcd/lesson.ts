@@ -6,8 +6,10 @@
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { findObject, podsNamed, worked } from '../checks.ts';
+import { withoutConfigMap } from '../api-objects.ts';
+import { findObject, hasRun, podsNamed, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { fileSays, keyExists, seen, type Start } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn, leaked, noCopies } from './your-turn.ts';
@@ -31,12 +33,6 @@ const full: readonly Start[] = [
   ),
   seen(({ scene }) => isFull(scene), changes.join('; ')),
 ];
-
-/** The step creates it, and cannot where the reader has already done so. */
-const noneAfter = seen(
-  (view) => findObject(view, `${CONFIG_MAPS}after`) === undefined,
-  'kubectl delete configmap after',
-);
 
 const SAFE = '/registry/secrets/default/safe';
 const safeExists = keyExists(SAFE, solutionOf('secret')[0]!);
@@ -62,6 +58,7 @@ export const lesson: Lesson = {
     encrypt: checkEncrypt,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     'delete-key': [
       keyExists(
@@ -70,7 +67,7 @@ export const lesson: Lesson = {
       ),
     ],
     'delete-object': full,
-    'make-room': [...full, noneAfter],
+    'make-room': [...full, withoutConfigMap('after')],
     encrypt: [smallQuota, safeExists],
     'your-turn': [smallQuota, safeExists, ...encrypted, noCopies, leaked],
   },
@@ -78,35 +75,53 @@ export const lesson: Lesson = {
 
 const GET = /kubectl\b.*\bget\b/;
 const GET_ALL = /\bget\s+\S+\s*(-.*)?$/;
-const CREATE = /kubectl\b.*\bcreate\b/;
-const DELETE = /kubectl\b.*\bdelete\b/;
+const CREATE = /kubectl\b.*\screate\b/;
+const DELETE = /kubectl\b.*\sdelete\b/;
 const GET_KEY = /etcdctl\b.*\bget\b.*\/registry\/configmaps\//;
 const CREATE_SECRET = /kubectl\b.*\b(create\b.*\bsecret|apply)\b/;
 const GET_SECRET = /etcdctl\b.*\bget\b.*\/registry\/secrets\b/;
 const DELETE_KEY = /etcdctl\b.*\bdel\b.*\/registry\//;
+const OBJECT_KEY = /\/registry\/([\w.-]+)\/(?:default\/([\w.-]+)|[\w./-]+)/;
 
-function checkFind({ commands }: LabView): string | undefined {
-  const created = commands.findIndex((command) => worked(command, CREATE));
+const STILL_THERE =
+  '`kubectl` still finds it. Check the key: `etcdctl del` prints 1 if it deleted one.';
+
+/** `etcdctl` also succeeds for a misspelled key. Compaction erases a deleted key's history. */
+function usesStoredKey(view: LabView, command: CommandRecord, verb: RegExp): boolean {
+  if (!worked(command, verb)) return false;
+  const [key = '', resource, name] = OBJECT_KEY.exec(command.line) ?? [];
+  if (/--(prefix|from-key)\b|\$/.test(command.line) || view.history?.(key).length) return true;
+  const isCreation = (one: CommandRecord): boolean =>
+    worked(one, CREATE) && one.line.split(/[\s;]+/).includes(name ?? '');
+  return /^(configmaps|secrets)$/.test(resource ?? '') && view.commands.some(isCreation);
+}
+
+function checkFind(view: LabView): string | undefined {
+  const created = view.commands.findIndex((command) => worked(command, CREATE));
   if (created === -1) return 'You haven’t created an object yet.';
-  if (commands.slice(created).some((command) => worked(command, GET_KEY))) return undefined;
+  if (view.commands.slice(created).some((one) => usesStoredKey(view, one, GET_KEY)))
+    return undefined;
   return 'The object is stored. Now read its key with `etcdctl get` on `cp-1`.';
 }
 
-function checkSecret({ commands }: LabView): string | undefined {
-  const created = commands.findIndex((command) => worked(command, CREATE_SECRET));
+function checkSecret(view: LabView): string | undefined {
+  const created = view.commands.findIndex((command) => worked(command, CREATE_SECRET));
   if (created === -1) return 'You haven’t created a Secret yet.';
-  if (commands.slice(created).some((command) => worked(command, GET_SECRET))) return undefined;
+  if (view.commands.slice(created).some((one) => usesStoredKey(view, one, GET_SECRET)))
+    return undefined;
   return 'The Secret is stored. Now read its key with `etcdctl get` on `cp-1`.';
 }
 
-function checkDeleteKey({ commands }: LabView): string | undefined {
-  const deleted = commands.findIndex((command) => worked(command, DELETE_KEY));
-  if (deleted === -1) return 'You haven’t deleted a key with `etcdctl` yet.';
+function checkDeleteKey(view: LabView): string | undefined {
+  const { commands } = view;
+  if (!hasRun(view, DELETE_KEY)) return 'You haven’t deleted a key with `etcdctl` yet.';
+  const deleted = commands.findIndex((command) => usesStoredKey(view, command, DELETE_KEY));
+  if (deleted === -1) return STILL_THERE;
   const asked = commands.slice(deleted).filter(({ line }) => GET.test(line));
   if (asked.length === 0) return 'Now get the object with `kubectl`.';
   // A list without the object is an answer, too.
   if (asked.some(({ code, line }) => code !== 0 || GET_ALL.test(line))) return undefined;
-  return '`kubectl` still finds it. Check the key: `etcdctl del` prints 1 if it deleted one.';
+  return STILL_THERE;
 }
 
 function checkFill({ scene, commands }: LabView): string | undefined {

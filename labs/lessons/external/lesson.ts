@@ -5,6 +5,7 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { externalTopology } from '../../topology/spec.ts';
+import { withoutConfigMap } from '../api-objects.ts';
 import {
   askForConfigMap,
   countMembersDown,
@@ -12,9 +13,11 @@ import {
   CREATE,
   GET_NODES,
   hasRun,
+  lookedThenReached,
   worked,
 } from '../checks.ts';
-import type { LabView, Lesson } from '../lesson.ts';
+import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { off } from '../starts.ts';
 import { words } from './words.ts';
 import { checkShrunk } from './your-turn.ts';
@@ -31,7 +34,9 @@ export const lesson: Lesson = {
     back: checkBack,
     'your-turn': checkShrunk,
   },
+  needs: anyOrder(words),
   starts: {
+    'two-planes': [withoutConfigMap('one-is-enough')],
     'one-member': [off('cp-1'), off('cp-2')],
     'two-members': [off('etcd-1')],
     back: [off('etcd-1'), off('etcd-2')],
@@ -76,12 +81,13 @@ function checkTwoMembers({ scene, commands }: LabView): string | undefined {
     : `etcd members down: ${countMembersDown(scene)}. This step needs two.`;
 }
 
-function checkBack({ scene, commands }: LabView): string | undefined {
+function checkBack(view: LabView): string | undefined {
+  const { commands, scene } = view;
   const lost = commands.findIndex((command) => countMembersDown(command.scene) >= 2);
   if (lost === -1) return 'etcd hasn’t lost its quorum yet.';
   const isWhole = (one: Scene): boolean => countMembersDown(one) + countOff(one) === 0;
-  const after = commands.slice(lost);
-  if (after.some((command) => worked(command, GET_NODES) && isWhole(command.scene)))
-    return undefined;
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at >= lost && worked(command, GET_NODES);
+  if (lookedThenReached(view, isLook, isWhole)) return undefined;
   return isWhole(scene) ? 'All hosts are back. List the nodes.' : 'Some hosts are still down.';
 }

@@ -7,14 +7,17 @@ import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   CREATE_DEPLOYMENT,
+  EARLIEST_EVICTION_US,
   findObject,
   GET_NODES,
   GET_PODS,
+  lookedThenReached,
   viewAt,
   visitedWorkers,
   worked,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { deploymentSpec, working } from '../specs.ts';
 import { answering, seen, stopped } from '../starts.ts';
 import { words } from './words.ts';
@@ -53,6 +56,7 @@ export const lesson: Lesson = {
     returns: checkReturns,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     pods: [working(deploymentSpec('shop', 'nginx', 3)), noneAside],
     silent: [answering],
@@ -76,7 +80,7 @@ function checkPods({ scene, commands }: LabView): string | undefined {
   return isSeen ? undefined : 'The replicas are running. List the pods.';
 }
 
-const DELETE_MIRROR = /kubectl\b.*\bdelete\b.*\bkube-apiserver-/;
+const DELETE_MIRROR = /kubectl\b.*\sdelete\b.*\bkube-apiserver-/;
 
 function checkMirror({ commands }: LabView): string | undefined {
   const deleted = commands.findIndex((command) => worked(command, DELETE_MIRROR));
@@ -100,7 +104,7 @@ function checkSilent({ scene, commands }: LabView): string | undefined {
 function checkGivenUp({ scene, commands }: LabView): string | undefined {
   const isAnswered = (command: CommandRecord, at: number): boolean =>
     (hasVisitedSilent(command) || hasVisitedCopies(command)) &&
-    silenceOf(viewAt(commands, at)) >= GIVEN_UP_US;
+    silenceOf(viewAt(commands, at)) >= EARLIEST_EVICTION_US;
   if (commands.some(isAnswered)) return undefined;
   if (workersWithCopies(scene) < 2) return adviseSpread(scene);
   if (!hasSilent(scene)) return 'All kubelets are running. Stop the one on `worker-1`.';
@@ -108,15 +112,23 @@ function checkGivenUp({ scene, commands }: LabView): string | undefined {
   return 'Six minutes have passed. Send a request to each pod IP.';
 }
 
-function checkReturns({ scene, commands }: LabView): string | undefined {
+function checkReturns(view: LabView): string | undefined {
+  const { commands, scene } = view;
   const silent = commands.findIndex((command) => hasSilent(command.scene));
   if (silent === -1) return 'No kubelet has been stopped yet.';
   if (hasSilent(scene)) return 'A kubelet is still down. Start it.';
-  const isSeen = commands.slice(silent).some((command) => {
-    const isLook = worked(command, GET_PODS) || visitedWorkers(command).length > 0;
-    return isLook && hasEnded(commands[silent]!.scene, command.scene);
-  });
-  return isSeen ? undefined : 'All kubelets are running. Wait half a minute, then list the pods.';
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at > silent &&
+    !hasSilent(command.scene) &&
+    (worked(command, GET_PODS) || visitedWorkers(command).length > 0);
+  if (lookedThenReached(view, isLook, (at) => hasEnded(commands[silent]!.scene, at)))
+    return undefined;
+  const isEvicted = commands.some(
+    (_, at) => silenceOf(viewAt(commands, at)) >= EARLIEST_EVICTION_US,
+  );
+  return isEvicted || hasEnded(commands[silent]!.scene, scene)
+    ? 'All kubelets are running. Wait half a minute, then list the pods.'
+    : 'The kubelet is back, but has no evicted pods to stop. Keep it down for six minutes first.';
 }
 
 /** What brings copies to both workers, where they run on one or on none. */

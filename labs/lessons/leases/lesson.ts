@@ -5,8 +5,9 @@
  */
 import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { controlPlane, worked } from '../checks.ts';
+import { controlPlane, IN_KUBE_SYSTEM, lookedThenReached, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { frozen, leads } from '../starts.ts';
 import { words } from './words.ts';
 import { checkFasterFailover } from './your-turn.ts';
@@ -28,6 +29,7 @@ export const lesson: Lesson = {
     'holder-off': (view) => checkTaken(view, ({ isOn }) => !isOn, 'Power off'),
     'your-turn': checkFasterFailover,
   },
+  needs: anyOrder(words),
   starts: {
     'two-elections': [leads('cp-1', 'etcd')],
     'cannot-renew': [leads('cp-1', 'kube-controller-manager')],
@@ -37,13 +39,12 @@ export const lesson: Lesson = {
 };
 
 const GET_LEASES = /kubectl\b.*\bget\b.*\bleases?\b/;
-const NAMESPACE = /\bkube-system\b|\s(-A|--all-namespaces)\b/;
 const MOVE_LEADER = /etcdctl\b.*\bmove-leader\b/;
 
 /** In the default namespace there is no Lease, and the list that says so is no failure. */
 function checkHolder({ commands }: LabView): string | undefined {
   const lists = commands.filter((command) => worked(command, GET_LEASES));
-  if (lists.some(({ line }) => NAMESPACE.test(line))) return undefined;
+  if (lists.some(({ line }) => IN_KUBE_SYSTEM.test(line))) return undefined;
   return lists.length > 0
     ? 'That was a different namespace. Add `-n kube-system`.'
     : 'List the Leases in `kube-system`.';
@@ -94,13 +95,13 @@ function heldUntilOut(
   return last === undefined || holderOf(last.scene) === name;
 }
 
-function checkGoOn({ scene, commands }: LabView): string | undefined {
+function checkGoOn(view: LabView): string | undefined {
+  const { commands, scene } = view;
   const frozenAt = commands.findIndex((command) => command.scene.machines.some(isFrozen));
   if (frozenAt === -1) return 'No API server has been frozen.';
-  const after = commands.slice(frozenAt);
-  if (after.some((command) => worked(command, GET_LEASES) && isWhole(command.scene))) {
-    return undefined;
-  }
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at > frozenAt && worked(command, GET_LEASES) && !command.scene.machines.some(isFrozen);
+  if (lookedThenReached(view, isLook, isWhole)) return undefined;
   if (scene.machines.some(isFrozen)) return 'An API server is still frozen.';
   return isWhole(scene)
     ? 'The control plane is healthy. Check the Lease.'

@@ -9,6 +9,7 @@ import { stackedTopology, withFiles, withNames } from '../../topology/spec.ts';
 import { findPod, isReady, listObjects, withoutDeployment } from '../api-objects.ts';
 import { findObject, hasRun, worked } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { keyExists, seen, type Start } from '../starts.ts';
 import { manifests } from './manifests.ts';
 import { eventsOf, hasEvent, uptimeOf } from './pod-history.ts';
@@ -30,6 +31,7 @@ export const lesson: Lesson = {
     terminate: checkTerminate,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     init: [absent('shop'), absent('catalog')],
     readiness: [...serving('catalog'), ...serving('shop')],

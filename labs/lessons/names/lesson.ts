@@ -4,8 +4,9 @@
  * What counts is whether a question from a pod was answered, and what had been done before.
  */
 import { stackedTopology, withNames } from '../../topology/spec.ts';
-import { findObject, worked } from '../checks.ts';
+import { CHANGE_COPIES, findObject, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
 import { keyExists, seen } from '../starts.ts';
 import { words } from './words.ts';
@@ -50,6 +51,7 @@ export const lesson: Lesson = {
     plugin: checkPlugin,
     'your-turn': checkShortName,
   },
+  needs: anyOrder(words),
   starts: {
     name: [deployment, service, tools].map(asSpecified),
     outside: shop,
@@ -65,6 +67,9 @@ const IN_POD = /kubectl\b.*\bexec\b.*\b(wget|curl|nslookup|dig|ping)\b/;
 const LOOK_UP = /\b(nslookup|dig|host)\b/;
 const CLUSTER_NAME = /\b(svc|cluster\.local|10\.96\.0\.10|kube-dns)\b/;
 const READ_LOG = /kubectl\b.*\blogs\b.*(kube-dns|coredns)|crictl\s+logs/;
+const COREFILE = '/registry/configmaps/kube-system/coredns';
+/** A line of the Corefile, as JSON stores it. */
+const LOG_PLUGIN = /\\n(\s|\\t)*log\b/;
 const OUTSIDE = /example\.com|kubernetes\.io/;
 
 function checkName({ commands }: LabView): string | undefined {
@@ -86,7 +91,11 @@ function checkOutside({ commands }: LabView): string | undefined {
     : 'You haven’t looked up the name from a node yet.';
 }
 
-function checkQuestions({ commands }: LabView): string | undefined {
+function checkQuestions(view: LabView): string | undefined {
+  const { commands } = view;
+  if (!view.history?.(COREFILE).some((value) => LOG_PLUGIN.test(value))) {
+    return 'CoreDNS doesn’t log queries yet. Add `log` to the Corefile in its ConfigMap.';
+  }
   // The lab has no way to that site, so a visit fails once the address is known.
   const asked = commands.findIndex(
     ({ code, line }) => code <= 1 && IN_POD.test(line) && OUTSIDE.test(line),
@@ -100,9 +109,12 @@ const isFrozen = ({ scene }: Pick<CommandRecord, 'scene'>): boolean =>
   scene.machines.some((machine) => machine.isProxyFrozen);
 
 function checkStale({ commands, scene }: LabView): string | undefined {
-  const failed = commands.some(
-    (command) => IN_POD.test(command.line) && command.code !== 0 && isFrozen(command),
-  );
+  const meanwhile = commands.filter(isFrozen);
+  const replaced = meanwhile.findIndex((command) => CHANGE_COPIES.test(command.line));
+  // A request to an outside site fails in any case.
+  const isFailure = ({ code, line }: CommandRecord): boolean =>
+    code !== 0 && IN_POD.test(line) && (LOOK_UP.test(line) || !OUTSIDE.test(line));
+  const failed = replaced !== -1 && meanwhile.slice(replaced).some(isFailure);
   if (failed) return undefined;
   if (!isFrozen({ scene })) return 'kube-proxy is running everywhere. Freeze it on one node.';
   return (
@@ -114,6 +126,7 @@ function checkStale({ commands, scene }: LabView): string | undefined {
 function checkAwake({ commands, scene }: LabView): string | undefined {
   if (isFrozen({ scene })) return 'kube-proxy is still frozen.';
   const last = commands.findLastIndex(isFrozen);
+  if (last === -1) return 'kube-proxy hasn’t been frozen yet.';
   const since = commands.slice(last + 1);
   return since.some((command) => worked(command, IN_POD))
     ? undefined

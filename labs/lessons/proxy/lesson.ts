@@ -7,6 +7,7 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { CHANGE_COPIES, worked } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
 import { frozen, keyExists, seen } from '../starts.ts';
 import { readVisits } from './visits.ts';
@@ -50,6 +51,7 @@ export const lesson: Lesson = {
     awake: checkAwake,
     'your-turn': checkCanary,
   },
+  needs: anyOrder(words),
   starts: {
     service: [deployment, service].map(asSpecified),
     rules: shop,
@@ -99,10 +101,12 @@ function checkStale({ commands }: LabView): string | undefined {
 }
 
 function checkAwake({ commands }: LabView): string | undefined {
-  const { visits, frozen } = readVisits(commands);
+  const { frozen } = readVisits(commands);
   if (frozen[0] !== undefined) return `kube-proxy is still frozen on \`${frozen[0]}\`.`;
-  const last = visits.findLast(({ isFrozen }) => isFrozen);
-  const since = visits.slice(last ? visits.lastIndexOf(last) + 1 : 0);
-  if (since.some(({ from, code }) => code === 0 && from === (last?.from ?? from))) return undefined;
-  return `kube-proxy is running again. Curl the Service from \`${last?.from ?? 'worker-1'}\`.`;
+  const last = commands.findLastIndex((one) => hasFrozenProxy(one.scene));
+  const host = commands[last]?.scene.machines.find(({ isProxyFrozen }) => isProxyFrozen)?.name;
+  if (host === undefined) return 'kube-proxy hasn’t been frozen yet.';
+  const { visits } = readVisits(commands.slice(last + 1));
+  if (visits.some(({ from, code }) => code === 0 && from === host)) return undefined;
+  return `kube-proxy is running again. Curl the Service from \`${host}\`.`;
 }

@@ -23,7 +23,7 @@ const POD_ADDRESS = /\b10\.244\./;
 const KILL = /\bkill\b|\b(pkill|killall)\b.*proxy/;
 const STOP = /\s-(s\s*)?(SIG)?(STOP|19)\b/;
 const CONTINUE = /\s-(s\s*)?(SIG)?(CONT|18|KILL|9)\b/;
-const REPLACE = /kubectl\b.*\b(delete|restart)\b.*kube-proxy/;
+const REPLACE = /kubectl\b.*\s(delete|restart)\b.*kube-proxy/;
 
 export function readVisits(commands: readonly CommandRecord[]): Visits {
   const visits: Visit[] = [];

@@ -7,6 +7,7 @@ import { etcdTopology } from '../../topology/spec.ts';
 import type { Scene, SeenEtcd } from '../../topology/scene-shape.ts';
 import { countMembersDown, hasRun, membersDown, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { stopped } from '../starts.ts';
 import { words } from './words.ts';
 
@@ -27,6 +28,7 @@ export const lesson: Lesson = {
     cut: checkCut,
     'your-turn': checkRigged,
   },
+  needs: anyOrder(words),
   starts: {
     'two-down': [stopped('etcd-2', 'etcd')],
     'stale-read': [stopped('etcd-2', 'etcd'), stopped('etcd-3', 'etcd')],
@@ -48,11 +50,12 @@ function checkOneDown(view: LabView): string | undefined {
   return 'All three members are down. Start two of them again, then write.';
 }
 
+function isWriteWithoutQuorum(command: CommandRecord): boolean {
+  return PUT.test(command.line) && command.code !== 0 && down(command) === 2;
+}
+
 function checkTwoDown(view: LabView): string | undefined {
-  const failed = view.commands.some(
-    (command) => PUT.test(command.line) && command.code !== 0 && down(command) === 2,
-  );
-  if (failed) return undefined;
+  if (view.commands.some(isWriteWithoutQuorum)) return undefined;
   const now = countMembersDown(view.scene);
   if (now === 0) return 'All three members are up. Stop two of them.';
   if (now === 1) return 'Two of three members are up. Stop another one.';
@@ -107,6 +110,11 @@ function checkRigged({ commands, scene }: LabView): string | undefined {
   const voters = ['etcd-1', 'etcd-2'].filter((host) => scenes.some((at) => follows(at, host)));
   const before = commands.filter((command) => !follows(command.scene, 'etcd-3'));
   const write = before.findLast((command) => worked(command, PUT))?.scene;
+  // The guided steps also hold such an election, if `etcd-3` is the member that they leave running.
+  const guided = before.find(isWriteWithoutQuorum);
+  if (write && guided && guided.atUs > write.atUs) {
+    return '`etcd-3` won as the last member of an earlier step. Force a new election.';
+  }
   // A stopped member shows no revision, so use the last one that it showed.
   const revisionOf = (host: string): number =>
     Math.max(0, ...before.map((command) => memberOn(command.scene, host)?.revision ?? 0));

@@ -1,5 +1,7 @@
 /* Reads the progress of the `shop` Deployment's rollout from the API objects. */
+import type { Event } from '../../cluster/api/index.ts';
 import type { SeenObject } from '../../topology/scene-shape.ts';
+import { listObjects } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 
@@ -35,6 +37,12 @@ export function isStuck(view: LabView): boolean {
     const containers = (status?.['containerStatuses'] ?? []) as readonly ContainerStatus[];
     return containers.some(({ state }) => /Image/.test(state?.waiting?.reason ?? ''));
   });
+}
+
+/** Events outlive the pods that a rollback deletes. */
+export function hasFailedToPull(view: LabView): boolean {
+  const events = listObjects<Event>(view, '/registry/events/default/shop-');
+  return events.some(({ message = '' }) => message.startsWith('Failed to pull image'));
 }
 
 /** True if a plain `kubectl rollout undo` would return to a revision that works. */

@@ -4,11 +4,19 @@
  * rollout checks also accept an earlier exit status of `kubectl rollout status` as evidence.
  */
 import { stackedTopology, withPast } from '../../topology/spec.ts';
-import { findObject, GET_PODS, worked } from '../checks.ts';
+import { findObject, GET_PODS, hasRun, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec } from '../specs.ts';
 import { keyExists, seen } from '../starts.ts';
-import { findShop, hasWorkingPredecessor, isRolledOut, isStuck, revisionOf } from './deployment.ts';
+import {
+  findShop,
+  hasFailedToPull,
+  hasWorkingPredecessor,
+  isRolledOut,
+  isStuck,
+  revisionOf,
+} from './deployment.ts';
 import { words } from './words.ts';
 
 const STAGING = '/registry/namespaces/staging';
@@ -57,6 +65,7 @@ export const lesson: Lesson = {
     orphan: checkOrphan,
     finalizer: checkFinalizer,
   },
+  needs: anyOrder(words),
   starts: {
     update: [schedulable, asSpecified(deploymentSpec('shop', 'nginx:1.27', 4))],
     stuck: [schedulable, healthy],
@@ -72,9 +81,9 @@ const STATUS = /kubectl\b.*\brollout\s+status\b(?!.*(-w|--watch)=false)/;
 const UNDO = /kubectl\b.*\brollout\s+undo\b/;
 const CREATE_BUDGET = /kubectl\b.*\b(apply\b|create\s+(pdb|poddisruptionbudget|-f))/;
 const DRAIN = /kubectl\b.*\bdrain\b(?!.*--(dry-run|disable-eviction)).*\bworker-1\b/;
-const ORPHAN = /kubectl\b.*\bdelete\b(?=.*\b(deploy|shop)).*--cascade=(orphan|false)\b/;
+const ORPHAN = /kubectl\b.*\sdelete\b(?=.*\b(deploy|shop)).*--cascade=(orphan|false)\b/;
 const GET = /kubectl\b.*\bget\b/;
-const DELETE_STAGING = /kubectl\b.*\bdelete\b.*\b(ns|namespaces?)\b.*\bstaging\b/;
+const DELETE_STAGING = /kubectl\b.*\sdelete\b.*\b(ns|namespaces?)\b.*\bstaging\b/;
 
 const NO_SHOP = 'There is no Deployment `shop`. Create it with four replicas.';
 
@@ -120,7 +129,9 @@ function checkUndo(view: LabView): string | undefined {
   if (since(view.commands, UNDO).some((command) => worked(command, STATUS))) return undefined;
   const shop = findShop(view);
   if (shop === undefined) return NO_SHOP;
-  if (revisionOf(shop) < 3) return 'There is nothing to undo. Deploy the bad image first.';
+  if (revisionOf(shop) < 3 || !(hasFailedToPull(view) || hasRun(view, UNDO))) {
+    return 'There is nothing to undo. Deploy the bad image first.';
+  }
   return isRolledOut(view) ? undefined : 'The rollback hasn’t finished yet.';
 }
 

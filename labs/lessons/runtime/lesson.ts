@@ -5,8 +5,17 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { countServing, GET_PODS, hasRun, visitedWorkers, worked } from '../checks.ts';
+import {
+  countServing,
+  GET_PODS,
+  hasRun,
+  lookedThenReached,
+  podsNamed,
+  visitedWorkers,
+  worked,
+} from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { answering, fileSays } from '../starts.ts';
 import { words } from './words.ts';
 import { badQuota, checkYourTurn } from './your-turn.ts';
@@ -33,6 +42,7 @@ export const lesson: Lesson = {
     'no-runtime': checkNoRuntime,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     reason: [misspelt],
     mended: [misspelt],
@@ -66,8 +76,11 @@ function checkReason(view: LabView): string | undefined {
 function checkMended(view: LabView): string | undefined {
   const broken = view.commands.findIndex(({ scene }) => isDown(scene));
   if (broken === -1) return 'The API server hasn’t been down yet.';
-  const after = view.commands.slice(broken);
-  if (after.some((command) => worked(command, KUBECTL) && !isDown(command.scene))) return undefined;
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at >= broken &&
+    worked(command, KUBECTL) &&
+    podsNamed(command.scene, 'kube-apiserver').length > 0;
+  if (lookedThenReached(view, isLook, (scene) => !isDown(scene))) return undefined;
   return isDown(view.scene) ? 'The API server is still down.' : 'It’s back. Check with `kubectl`.';
 }
 
@@ -78,15 +91,11 @@ function checkRestarted({ commands }: LabView): string | undefined {
   return 'The container was stopped. Now list the pods.';
 }
 
-function checkNoRuntime(view: LabView): string | undefined {
-  const RUNTIME = /systemctl\b.*\b(stop|start|restart)\b.*\bcontainerd\b/;
-  let isStopped = false;
-  for (const command of view.commands) {
-    const verb = command.code === 0 ? RUNTIME.exec(command.line)?.[1] : undefined;
-    if (verb !== undefined) isStopped = verb === 'stop';
-    if (isStopped && command.code === 0 && visitedWorkers(command).length > 0) return undefined;
-  }
-  return isStopped
+function checkNoRuntime({ commands, scene }: LabView): string | undefined {
+  const isServed = (command: CommandRecord): boolean =>
+    command.code === 0 && visitedWorkers(command).some(({ isRuntimeStopped }) => isRuntimeStopped);
+  if (commands.some(isServed)) return undefined;
+  return scene.machines.some(({ isRuntimeStopped }) => isRuntimeStopped)
     ? '`containerd` is stopped. Now curl the web server on that node.'
     : '`containerd` is running. Stop it on `worker-1`.';
 }

@@ -3,8 +3,10 @@
  * the indentation, and only then can the container's log reveal the unit.
  */
 import type { Pod } from '../../cluster/api/index.ts';
+import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
+import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
-import { countServing, podsNamed } from '../checks.ts';
+import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { brokenManifest, type Start } from '../starts.ts';
 
@@ -23,9 +25,7 @@ export const badQuota: Start = brokenManifest(
 
 export function checkYourTurn(view: LabView): string | undefined {
   if (countServing(view.scene, 'kube-apiserver') === 0 || countServing(view.scene, 'etcd') === 0) {
-    return podsNamed(view.scene, 'etcd').length === 0
-      ? 'The API is down, and etcd isn’t running.'
-      : 'etcd has started. If it stays up, the API server will be ready shortly.';
+    return explainOutage(view);
   }
   // The mirror pod shows the manifest that the kubelet is running.
   const [etcd] =
@@ -41,4 +41,18 @@ export function checkYourTurn(view: LabView): string | undefined {
   return bytes >= MIN_BYTES && bytes <= MAX_BYTES
     ? undefined
     : `The API works, but etcd’s quota is \`${quota}\` bytes. It should be 4 GB.`;
+}
+
+function explainOutage(view: LabView): string {
+  const read = (pod: string): string | undefined => view.file?.('cp-1', manifestPath(pod));
+  if (countServing(view.scene, 'etcd') > 0) {
+    return read('kube-apiserver')?.includes('--etcd-servers=')
+      ? 'etcd has started. If it stays up, the API server will be ready shortly.'
+      : 'etcd is running, but the API server’s own manifest is broken or missing.';
+  }
+  const manifest = read('etcd');
+  if (manifest === undefined) return 'etcd isn’t running, and its manifest is missing.';
+  return typeof parseOneYaml(manifest) !== 'string'
+    ? 'The kubelet can read the manifest now, but etcd isn’t running. Check its container’s log.'
+    : 'etcd isn’t running, because the kubelet can’t read its manifest. The journal says why.';
 }

@@ -7,6 +7,7 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { copiesWanted, findObject, GET_PODS, podsNamed, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec } from '../specs.ts';
 import { keyExists, seen, shelved } from '../starts.ts';
 import { words } from './words.ts';
@@ -28,6 +29,7 @@ export const lesson: Lesson = {
     stays: checkStays,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     'nobody-looks': [
       asSpecified(podSpec('lonely', 'nginx')),
@@ -50,7 +52,7 @@ const PROCESSOR = /\bcpu\W+([1-9]\d*(?![\dm])|[1-9]\d{3,}m)/;
 const NODE_NAME = /\bnodeName\W+([\w.-]+)/;
 const SELECTOR = /nodeSelector|affinity/i;
 /** Captures the key and the value. */
-const LABEL = /kubectl\b.*\blabel\b.*?\s([\w./-]+)=([\w.-]*)/;
+const LABEL = /kubectl\b.*\blabel\b.*?\b(?:no|nodes?)\b.*?\s([\w./-]+)=([\w.-]*)/;
 const DESCRIBE = /kubectl\b.*\b(describe|events?)\b/;
 
 const isGone = (scene: Scene): boolean => podsNamed(scene, 'kube-scheduler').length === 0;

@@ -13,10 +13,13 @@ import {
   GET_NODES,
   GET_PODS,
   hasRun,
-  podsNamed,
+  IN_KUBE_SYSTEM,
+  lookedThenReached,
+  staticPods,
   worked,
 } from '../checks.ts';
-import type { LabView, Lesson } from '../lesson.ts';
+import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { off, shelved } from '../starts.ts';
 import { words } from './words.ts';
 import { checkRejoined } from './your-turn.ts';
@@ -36,6 +39,7 @@ export const lesson: Lesson = {
     replace: checkReplace,
     'your-turn': checkRejoined,
   },
+  needs: anyOrder(words),
   starts: {
     'member-back': [shelved('cp-2', 'etcd')],
     'two-machines': [off('cp-3')],
@@ -46,15 +50,19 @@ export const lesson: Lesson = {
 
 function checkLook(view: LabView): string | undefined {
   if (!hasRun(view, GET_NODES)) return 'Start by listing the nodes with `kubectl get nodes`.';
-  if (hasRun(view, GET_PODS)) return undefined;
-  return 'Now list the pods in `kube-system`.';
+  const isSeen = view.commands.some(
+    (one) => worked(one, GET_PODS) && IN_KUBE_SYSTEM.test(one.line),
+  );
+  return isSeen ? undefined : 'Now list the pods in `kube-system`.';
 }
 
 function checkMember(view: LabView): string | undefined {
-  const seen = view.commands.some(
-    (command) => worked(command, GET_NODES) && hasLostOnlyMember(command.scene),
-  );
-  if (seen) return undefined;
+  const isOneDown = (at: Scene): boolean =>
+    countOff(at) === 0 && (countStopped(at, 'etcd') === 1 || countServing(at, 'etcd') === 2);
+  const isLook = (command: CommandRecord): boolean =>
+    worked(command, GET_NODES) && isOneDown(command.scene);
+  if (lookedThenReached(view, isLook, hasLostOnlyMember)) return undefined;
+  if (countOff(view.scene) > 0) return 'This step needs all three control-plane nodes on.';
   const members = countServing(view.scene, 'etcd');
   if (members === 3) return 'All three members are running. Stop one of them.';
   if (members < 2) return 'This step needs two running members. Restart the others.';
@@ -66,26 +74,35 @@ function checkMember(view: LabView): string | undefined {
 
 function checkMemberBack(view: LabView): string | undefined {
   const lost = view.commands.findIndex(({ scene }) => countServing(scene, 'etcd') < 3);
-  if (lost === -1) return 'No member has been stopped yet.';
-  const after = view.commands.slice(lost);
-  const wasWhole = after.some(
-    (command) => worked(command, GET_NODES) && findLoss(command.scene) === undefined,
-  );
-  return wasWhole
+  return lost === -1 ? 'No member has been stopped yet.' : checkRecovered(view, lost);
+}
+
+/** `lost` is the first command that ended during the failure. */
+function checkRecovered(view: LabView, lost: number): string | undefined {
+  const isLook = (command: CommandRecord, at: number): boolean =>
+    at >= lost &&
+    worked(command, GET_NODES) &&
+    countOff(command.scene) + countStopped(command.scene, 'etcd') === 0;
+  return lookedThenReached(view, isLook, (scene) => findLoss(scene) === undefined)
     ? undefined
     : (findLoss(view.scene) ?? 'Everything has recovered. List the nodes.');
 }
 
+/** An API server that lost its etcd member also exits for a while, but it keeps its manifest. */
 function checkServer(view: LabView): string | undefined {
-  const seen = view.commands.some(
-    (command) => worked(command, GET_NODES) && hasLostOnlyServer(command.scene),
-  );
-  if (seen) return undefined;
+  const isOneStopped = (at: Scene): boolean =>
+    countServing(at, 'etcd') === 3 && countStopped(at, 'kube-apiserver') === 1;
+  const isLook = (command: CommandRecord): boolean =>
+    worked(command, GET_NODES) && isOneStopped(command.scene);
+  const isDown = (at: Scene): boolean =>
+    isOneStopped(at) && countServing(at, 'kube-apiserver') <= 2;
+  if (lookedThenReached(view, isLook, isDown)) return undefined;
   const { scene } = view;
   if (countServing(scene, 'etcd') < 3) return 'This step needs all three etcd members running.';
-  const servers = podsNamed(scene, 'kube-apiserver').length;
-  if (servers === 3) return 'All three API servers are running. Stop one of them.';
-  if (servers < 2) return 'Leave two API servers running.';
+  if (countStopped(scene, 'kube-apiserver') === 0) {
+    return 'Stop one API server. Move its manifest, or the kubelet will restart it.';
+  }
+  if (countServing(scene, 'kube-apiserver') < 2) return 'Leave two API servers running.';
   return 'One API server is down. Now list the nodes.';
 }
 
@@ -113,22 +130,17 @@ function checkTwoMachines(view: LabView): string | undefined {
 
 function checkBack(view: LabView): string | undefined {
   const lost = view.commands.findIndex(({ scene }) => countOff(scene) >= 2);
-  if (lost === -1) return 'Power off two control-plane nodes first.';
-  const after = view.commands.slice(lost);
-  const wasWhole = after.some(
-    (command) => worked(command, GET_NODES) && findLoss(command.scene) === undefined,
-  );
-  return wasWhole
-    ? undefined
-    : (findLoss(view.scene) ?? 'Everything has recovered. List the nodes.');
+  return lost === -1 ? 'Power off two control-plane nodes first.' : checkRecovered(view, lost);
+}
+
+/** How many the reader has stopped, including one that the kubelet is still shutting down. */
+function countStopped(scene: Scene, name: string): number {
+  return staticPods(scene, name).filter(({ hasManifest, isFrozen }) => !hasManifest || isFrozen)
+    .length;
 }
 
 function hasLostOnlyMember(scene: Scene): boolean {
-  return countServing(scene, 'etcd') === 2 && countInRotation(scene) === 2;
-}
-
-function hasLostOnlyServer(scene: Scene): boolean {
-  return countServing(scene, 'etcd') === 3 && podsNamed(scene, 'kube-apiserver').length === 2;
+  return countOff(scene) === 0 && countServing(scene, 'etcd') === 2 && countInRotation(scene) === 2;
 }
 
 function checkReplace(view: LabView): string | undefined {

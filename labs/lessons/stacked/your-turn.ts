@@ -1,6 +1,7 @@
 /** The rejoin task. A member that was removed and added again has a new ID. */
 import { controlPlane, findLoss, findObject, podsNamed } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
+import { findJoinObstacle } from '../rejoin.ts';
 
 /** etcd derives the first members' IDs from their peer URLs and the cluster token. */
 const FOUNDING_MEMBERS = ['6cbdd801d2c800d9', '74538ef5dc383e39', 'fba3f9d21c819624'];
@@ -21,11 +22,9 @@ export function checkRejoined(view: LabView): string | undefined {
   const serving = members.filter(
     ({ memberId, leaderId }) => voters.includes(memberId) && leaderId === leader.memberId,
   );
-  if (voters.length !== 3) return `etcd has ${voters.length} voting members, and needs three.`;
-  if (serving.length !== 3) {
+  if (voters.length !== 3 || serving.length !== 3) {
     return (
-      `Only ${serving.length} of etcd’s 3 members are healthy. Check the member list, then ` +
-      'etcd’s log and flags on `cp-3`.'
+      findJoinObstacle(view, 'cp-3') ?? `Only ${serving.length} of etcd’s members are healthy.`
     );
   }
   if (voters.every((id) => FOUNDING_MEMBERS.includes(id))) {

@@ -15,6 +15,7 @@ import {
 import { findPod, isReady, listObjects, livePods } from '../api-objects.ts';
 import { findObject, hasRun, worked } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { manifests } from './manifests.ts';
 import { DB, findNode, isOutOfService, isProvisionerUp, starts } from './starts.ts';
 import { findClaim, findVolumeOf, hasOrders, oldVolumes, oldVolumesWithOrders } from './volumes.ts';
@@ -39,15 +40,18 @@ export const lesson: Lesson = {
     reclaim: checkReclaim,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words, { 'force-delete': ['unreachable'], 'your-turn': ['reclaim'] }),
   starts,
 };
 
 const STOP_SCRATCH = /kubectl\b.*\b(scratch\b.*\b(kill|shutdown)|delete\b.*\bscratch)\b/i;
+const WRITE_SCRATCH =
+  /kubectl\b.*\bexec\b.*\bscratch\b.*(\b(m?set|incr)\b|\b((ba)?sh|redis-cli)$)/i;
 const READ_SCRATCH = /kubectl\b.*\bexec\b.*\bscratch\b.*(\b(get|keys|ls)\b|\b(sh|redis-cli)$)/i;
 const WRITE_CACHE = /kubectl\b.*\bexec\b.*\bcache\b.*(\b(set|incr)\b|\b(sh|redis-cli)$)/i;
-const REPLACE_CACHE = /kubectl\b.*\b(delete|restart|scale)\b.*\b(cache\b|--all)/;
+const REPLACE_CACHE = /kubectl\b.*\s(delete|restart|scale)\b.*\b(cache\b|--all)/;
 const READ_CACHE = /kubectl\b.*\bexec\b.*\bcache\b.*(\b(get|incr|keys)\b|\b(sh|redis-cli)$)/i;
-const FORCE_DELETE = /kubectl\b(?=.*\bdelete\b).*--force\b/;
+const FORCE_DELETE = /kubectl\b(?=.*\sdelete\b).*--force\b/;
 const CRICTL = /\bcrictl\b.*\b(ps|pods|exec)\b/;
 const TAINT = /kubectl\b.*out-of-service(?!\S*-(\s|$))/;
 
@@ -93,7 +97,8 @@ function isOff({ machines }: Scene): boolean {
 function checkNoVolume(view: LabView): string | undefined {
   const starts = countStarts(view, 'scratch.');
   if (starts === 0) return 'There is no running pod `scratch` yet.';
-  if (starts === 1) return 'Save a key, then restart the container.';
+  const isSaved = view.commands.some(({ line }) => WRITE_SCRATCH.test(line));
+  if (starts === 1 || !isSaved) return 'Save a key, then restart the container.';
   const isStopped = hasRun(view, STOP_SCRATCH);
   const isRead = isStopped
     ? countInOrder(view, STOP_SCRATCH, READ_SCRATCH) === 2

@@ -7,6 +7,7 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { CHANGE_COPIES, podsNamed, visitedWorkers, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, serviceSpec, working } from '../specs.ts';
 import { keyExists } from '../starts.ts';
 import { words } from './words.ts';
@@ -28,6 +29,7 @@ export const lesson: Lesson = {
     without: checkWithout,
     'your-turn': checkFirewall,
   },
+  needs: anyOrder(words),
   starts: {
     forward: [deployment, service].map(asSpecified),
     lost: [

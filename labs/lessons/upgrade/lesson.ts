@@ -13,6 +13,7 @@ import {
 } from '../../topology/spec.ts';
 import { findObject, GET_NODES, worked } from '../checks.ts';
 import type { Check, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { doneBy, seen, type Start } from '../starts.ts';
 import {
   checkDrained,
@@ -85,6 +86,11 @@ export const lesson: Lesson = {
     worker: checkFirstWorker,
     'your-turn': checkLastWorker,
   },
+  needs: anyOrder(words, {
+    kubelets: ['control-plane'],
+    worker: ['control-plane'],
+    'your-turn': ['control-plane'],
+  }),
   starts: {
     apply: [switched, installed],
     skew: applied,

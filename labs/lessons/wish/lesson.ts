@@ -12,10 +12,13 @@ import {
   CREATE_DEPLOYMENT,
   DELETE_PODS,
   GET_PODS,
+  lookedThenReached,
   podsNamed,
+  staticPods,
   worked,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, working } from '../specs.ts';
 import { keyExists, seen, shelved } from '../starts.ts';
 import { words } from './words.ts';
@@ -46,6 +49,7 @@ export const lesson: Lesson = {
     back: checkBack,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     wish: [asSpecified(spec)],
     'no-node': [...shop, three],
@@ -60,17 +64,6 @@ const SCALE = /kubectl\b.*\b(scale|edit|patch|apply)\b/;
 const VISIT = /\b(curl|wget)\b/;
 
 const isGone = (scene: Scene, name: string): boolean => podsNamed(scene, name).length === 0;
-
-/** True where in one state a command line of a form worked, and at once or later another. */
-function hasFollowed(
-  { commands }: LabView,
-  [first, second]: readonly [RegExp, RegExp],
-  isSo: (scene: Scene) => boolean,
-): boolean {
-  const meanwhile = commands.filter((command) => isSo(command.scene));
-  const at = meanwhile.findIndex((command) => worked(command, first));
-  return at !== -1 && meanwhile.slice(at).some((command) => worked(command, second));
-}
 
 function checkWish(view: LabView): string | undefined {
   const { commands, scene } = view;
@@ -134,12 +127,27 @@ function lastCopies(commands: readonly CommandRecord[]): number {
 }
 
 function checkUnnoticed(view: LabView): string | undefined {
-  const isSo = (scene: Scene): boolean => isGone(scene, 'kube-controller-manager');
-  if (hasFollowed(view, [DELETE_PODS, GET_PODS], isSo)) return undefined;
-  return isSo(view.scene)
-    ? 'The controller manager is stopped. Delete a running pod, using a name from ' +
-        '`kubectl get pods`, then list the pods again.'
-    : 'The controller manager is still running. Move its manifest on `cp-1`.';
+  const { commands, scene } = view;
+  const isStopped = (at: Scene): boolean => isGone(at, 'kube-controller-manager');
+  const deleted = commands.findIndex(
+    (command, at) =>
+      isStopped(command.scene) && DELETE_PODS.test(command.line) && hasLostPod(view, at),
+  );
+  const since = deleted === -1 ? [] : commands.slice(deleted);
+  if (since.some((one) => isStopped(one.scene) && worked(one, GET_PODS))) return undefined;
+  if (!isStopped(scene))
+    return 'The controller manager is still running. Move its manifest on `cp-1`.';
+  return deleted === -1
+    ? 'The controller manager is stopped. Delete a running `shop` pod, using a name from ' +
+        '`kubectl get pods`.'
+    : 'A pod is gone. Now list the pods.';
+}
+
+/** A deletion whose selector matches nothing succeeds too, so compare the running replicas. */
+function hasLostPod({ commands, scene }: LabView, at: number): boolean {
+  const before = commands[at - 1]?.scene;
+  const after = [commands[at]!.scene, commands[at + 1]?.scene ?? scene];
+  return before !== undefined && after.some((one) => countCopies(one) < countCopies(before));
 }
 
 function checkVisitor({ commands, scene }: LabView): string | undefined {
@@ -155,13 +163,21 @@ function checkVisitor({ commands, scene }: LabView): string | undefined {
 function checkBack(view: LabView): string | undefined {
   const { commands, scene } = view;
   const parts = ['kube-scheduler', 'kube-controller-manager', 'kube-apiserver'];
-  const away = commands.findLastIndex((command) => isGone(command.scene, 'kube-apiserver'));
-  if (away === -1) return 'The API server hasn’t been stopped yet.';
+  const lastWithout = (name: string): number =>
+    commands.findLastIndex((command) => isGone(command.scene, name));
+  const outage = lastWithout('kube-apiserver');
+  // The reader may have skipped the step that stops the API server.
+  const away = outage === -1 ? lastWithout('kube-controller-manager') : outage;
+  if (away === -1) return 'The controller manager and the API server haven’t been stopped yet.';
+  const isRestored = (at: Scene): boolean =>
+    parts.every((name) => staticPods(at, name).some(({ hasManifest }) => hasManifest));
   const isWhole = (at: Scene): boolean =>
     countServing(at, 'kube-apiserver') > 0 && parts.every((name) => !isGone(at, name));
-  const isSeen = commands
-    .slice(away)
-    .some((command) => worked(command, GET_PODS) && isWhole(command.scene));
+  const isSeen = lookedThenReached(
+    view,
+    (command, at) => at >= away && worked(command, GET_PODS) && isRestored(command.scene),
+    isWhole,
+  );
   // Your turn stops the other two again, and a replay runs this check only at its end.
   const missing = (isSeen ? ['kube-apiserver'] : parts).find((name) => isGone(scene, name));
   if (missing !== undefined) return `\`${missing}\` isn’t running yet.`;

@@ -8,19 +8,21 @@ import { stackedTopology, withFiles, withPast } from '../../topology/spec.ts';
 import { readObject } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { exerciseFiles } from './exercise-table.ts';
 import {
   checkDeployment,
   checkOwner,
   deploymentKey,
   findHello,
+  predatesEdit,
   secondsSinceWrite,
   siteKey,
   versionsOf,
   withHello,
 } from './websites.ts';
 import { words } from './words.ts';
-import { checkYourTurn } from './your-turn.ts';
+import { checkYourTurn, START } from './your-turn.ts';
 
 export const lesson: Lesson = {
   words,
@@ -35,6 +37,7 @@ export const lesson: Lesson = {
     drill: checkDrill,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     create: withHello,
     own: withHello,
@@ -107,5 +110,10 @@ function checkDrill(view: LabView): string | undefined {
   const verdict = readObject<ConfigMap>(view, '/registry/configmaps/default/drill');
   if (!verdict) return 'With your operator running, run `bash drill.sh` and let it finish.';
   const failure = verdict.data?.['failure'];
-  return failure ? `The last drill failed. ${failure}` : checkCreate(view);
+  if (!failure) return checkCreate(view);
+  const last = view.commands.findLast(({ line }) => START.test(line) || line.includes('drill.sh'));
+  const isRestarted = last !== undefined && !last.line.includes('drill.sh');
+  return isRestarted || predatesEdit(view, verdict)
+    ? 'You’ve changed or restarted the operator since the last drill. Run `bash drill.sh` again.'
+    : `The last drill failed. ${failure}`;
 }

@@ -6,9 +6,7 @@ import {
   type Deployment,
   type KubeObject,
 } from '../../cluster/api/index.ts';
-import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
-import { readObject } from '../api-objects.ts';
+import { readObject, wallSecondsOf } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
 import { keyExists, seen, type Start } from '../starts.ts';
 
@@ -49,13 +47,15 @@ export function versionsOf<T = KubeObject>(view: LabView, key: string, count: nu
   return values.slice(-count).map((value) => JSON.parse(value) as T);
 }
 
-export function wallSecondsOf({ atUs, skippedUs = 0 }: Scene): number {
-  return EPOCH_SECONDS + (atUs + skippedUs) / SECOND;
-}
-
 export function secondsSinceWrite({ scene }: LabView, { metadata }: KubeObject): number {
   const times = (metadata.managedFields ?? []).map(({ time }) => parseTimestamp(time) ?? 0);
   return wallSecondsOf(scene) - Math.max(0, ...times);
+}
+
+/** True if the reader has saved `operator.ts` since the object was created. */
+export function predatesEdit(view: LabView, { metadata }: KubeObject): boolean {
+  const savedAt = view.modifiedAt?.('workstation', '/root/operator.ts') ?? 0;
+  return Math.floor(savedAt) > (parseTimestamp(metadata.creationTimestamp) ?? 0);
 }
 
 export function checkDeployment(view: LabView, site: Website): string | undefined {

@@ -1,16 +1,16 @@
 /* The task: give each Website a Service that it owns, and that comes back when it's deleted. */
 import { parseTimestamp, type Endpoints, type Service } from '../../cluster/api/index.ts';
-import { readObject } from '../api-objects.ts';
+import { readObject, wallSecondsOf } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { checkOwner, findHello, isFromProgram, versionsOf, wallSecondsOf } from './websites.ts';
+import { checkOwner, findHello, isFromProgram, predatesEdit, versionsOf } from './websites.ts';
 
 const SERVICE = '/registry/services/specs/default/hello';
 const ECHO_PORT = 5678;
 const VERSIONS_READ = 20;
 /** As in the drill. A slower Service probably came back because a save restarted Node. */
 const PROMPT_SECONDS = 15;
-const DELETE = /kubectl\b.*\bdelete\b.*\b(svc|services?)\b/;
-const START = /\bnode\s+\S+\.ts\b/;
+const DELETE = /kubectl\b.*\sdelete\b.*\b(svc|services?)\b/;
+export const START = /\bnode\s+(--watch\s+)?\S+\.ts\b/;
 
 export function checkYourTurn(view: LabView): string | undefined {
   const site = findHello(view);
@@ -26,7 +26,12 @@ export function checkYourTurn(view: LabView): string | undefined {
     return 'The Service was made with kubectl. Delete it, and let the operator create it.';
   }
   const problem = checkOwner(service, site) ?? checkRouting(view, service);
-  if (problem !== undefined) return problem;
+  if (problem !== undefined) {
+    // Correct code may create a missing Service and never touch an existing one.
+    const leftover =
+      ' It’s older than your last edit: delete it to see what your code creates now.';
+    return problem + (predatesEdit(view, service) ? leftover : '');
+  }
   // A restart reconciles everything, so it would hide a missing watch.
   const last = view.commands.findLast(({ line }) => DELETE.test(line) || START.test(line));
   const isRestored = made.some(({ metadata }) => metadata.uid !== service.metadata.uid);

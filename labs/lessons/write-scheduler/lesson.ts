@@ -8,9 +8,18 @@ import { stackedTopology, withFiles } from '../../topology/spec.ts';
 import { findPod, livePods } from '../api-objects.ts';
 import { hasRun } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
+import { anyOrder } from '../needs.ts';
 import { seen, type Start } from '../starts.ts';
 import { exerciseFiles } from './exercise-table.ts';
-import { findMisplaced, findUnscheduled, listNodes, SCHEDULER, whyUnfit } from './placement.ts';
+import { explain } from './leftovers.ts';
+import {
+  findMisplaced,
+  findUnscheduled,
+  listNodes,
+  SCHEDULER,
+  whyUnfit,
+  type Finding,
+} from './placement.ts';
 import { words } from './words.ts';
 import { checkYourTurn } from './your-turn.ts';
 
@@ -44,6 +53,7 @@ export const lesson: Lesson = {
     score: checkScore,
     'your-turn': checkYourTurn,
   },
+  needs: anyOrder(words),
   starts: {
     'by-hand': [seen((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
     bind: usualNodes,
@@ -54,7 +64,7 @@ export const lesson: Lesson = {
 };
 
 function retry(app: string): string {
-  return `Fix your code, then run \`kubectl delete pods -l app=${app} --wait=false\`.`;
+  return `kubectl delete pods -l app=${app} --wait=false`;
 }
 
 function checkByHand(view: LabView): string | undefined {
@@ -72,13 +82,16 @@ function checkBind(view: LabView): string | undefined {
   const theirs = livePods(view, 'theirs-');
   if (theirs.some(({ spec }) => spec.nodeName)) {
     const problem = 'A `theirs` pod was bound, but its `schedulerName` is `other-scheduler`.';
-    return `${problem} ${retry('theirs')}`;
+    return explain(view, { pods: theirs, problem }, retry('theirs'));
   }
   const mine = livePods(view, 'mine-');
   if (mine.length < 2 || theirs.length === 0) return 'Apply `scheduler-tests/bind.yaml`.';
   const names = listNodes(view).map(({ metadata }) => metadata.name);
   const lost = mine.find(({ spec }) => spec.nodeName && !names.includes(spec.nodeName));
-  if (lost) return `There is no node named \`${lost.spec.nodeName}\`. ${retry('mine')}`;
+  if (lost) {
+    const problem = `There is no node named \`${lost.spec.nodeName}\`.`;
+    return explain(view, { pods: [lost], problem }, retry('mine'));
+  }
   // Waiting for the containers also gives a wrong program time to bind the other pod.
   const isRunning = mine.every(({ status }) => status?.phase === 'Running');
   return findUnscheduled(view, mine) ?? (isRunning ? undefined : 'The `mine` pods are starting.');
@@ -93,7 +106,7 @@ function checkFilter(view: LabView): string | undefined {
   if (missing !== undefined && !(isOnFeasible && wasSetUp)) return missing;
   if (pods.length < 3) return 'Apply `scheduler-tests/filter.yaml`.';
   const misplaced = findMisplaced(view, pods);
-  if (misplaced !== undefined) return `${misplaced} ${retry('careful')}`;
+  if (misplaced !== undefined) return explain(view, misplaced, retry('careful'));
   const stray = pods.find(({ spec }) => spec.nodeName && spec.nodeName !== 'worker-3');
   if (stray) return `\`${stray.spec.nodeName}\` has lost its taint. Restore \`${TAINT}\`.`;
   return findUnscheduled(view, pods);
@@ -116,13 +129,20 @@ function checkScore(view: LabView): string | undefined {
   }
   const pods = livePods(view, 'spread-');
   if (pods.length < 9) return 'Apply `scheduler-tests/score.yaml`, which has nine replicas.';
-  const problem = findMisplaced(view, pods) ?? findImbalance(view, pods);
-  return problem === undefined ? findUnscheduled(view, pods) : `${problem} ${retry('spread')}`;
+  // A scheduler may or may not count the Job's completed pods.
+  const all = livePods(view, '');
+  const unfinished = all.filter(({ metadata }) => !metadata.name?.startsWith('batch-'));
+  const imbalance = findImbalance(view, pods, all) && findImbalance(view, pods, unfinished);
+  const finding = findMisplaced(view, pods) ?? imbalance;
+  return finding ? explain(view, finding, retry('spread')) : findUnscheduled(view, pods);
 }
 
 /** Choosing the emptiest node never leaves a chosen one two pods ahead of another. */
-function findImbalance(view: LabView, placed: readonly Pod[]): string | undefined {
-  const all = livePods(view, '').filter(({ metadata }) => !metadata.name?.startsWith('batch-'));
+function findImbalance(
+  view: LabView,
+  placed: readonly Pod[],
+  all: readonly Pod[],
+): Finding | undefined {
   const loads = listWorkers(view)
     .map(({ metadata: { name } }) => {
       const isHere = ({ spec }: Pod): boolean => spec.nodeName === name;
@@ -131,11 +151,15 @@ function findImbalance(view: LabView, placed: readonly Pod[]): string | undefine
     .sort((a, b) => a.count - b.count);
   const [emptiest, fullest] = [loads[0], loads.findLast(({ isChosen }) => isChosen)];
   if (!emptiest || !fullest || fullest.count - emptiest.count <= 1) return undefined;
-  return (
-    `In \`default\`, \`${fullest.name}\` has ${fullest.count} pods and \`${emptiest.name}\` has ` +
-    `${emptiest.count}. Count the pods you’ve just bound, which aren’t running yet, and skip ` +
-    'terminating ones.'
-  );
+  return {
+    pods: placed,
+    problem:
+      `In \`default\`, \`${fullest.name}\` has ${fullest.count} pods and \`${emptiest.name}\` ` +
+      `has ${emptiest.count}.`,
+    advice:
+      'Count the pods you’ve just bound, which aren’t running yet, and skip terminating ones.',
+    ownCommands: /\bspread\b|\bscore\.yaml\b/,
+  };
 }
 
 function listWorkers(view: LabView): Node[] {

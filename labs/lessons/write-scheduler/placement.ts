@@ -6,6 +6,16 @@ import type { LabView } from '../lesson.ts';
 
 export const SCHEDULER = 'my-scheduler';
 
+/** A wrong placement of `pods`. */
+export interface Finding {
+  readonly pods: readonly Pod[];
+  readonly problem: string;
+  /** What to change in the code. */
+  readonly advice?: string;
+  /** Set if the other pods matter too. Matches the commands that only touch `pods`. */
+  readonly ownCommands?: RegExp;
+}
+
 export function listNodes(view: LabView): readonly Node[] {
   return listObjects<Node>(view, '/registry/minions/');
 }
@@ -20,11 +30,16 @@ export function whyUnfit(node: Node | undefined): string | undefined {
   return taint && `has the taint \`${taint.key}\``;
 }
 
-export function findMisplaced(view: LabView, pods: readonly Pod[]): string | undefined {
+export function findMisplaced(view: LabView, pods: readonly Pod[]): Finding | undefined {
   const nodes = listNodes(view);
-  for (const { metadata, spec } of pods.filter((pod) => pod.spec.nodeName)) {
+  for (const pod of pods.filter(({ spec }) => spec.nodeName)) {
+    const { metadata, spec } = pod;
     const why = whyUnfit(nodes.find((node) => node.metadata.name === spec.nodeName));
-    if (why !== undefined) return `\`${metadata.name}\` is on \`${spec.nodeName}\`, which ${why}.`;
+    if (why === undefined) continue;
+    return {
+      pods: [pod],
+      problem: `\`${metadata.name}\` is on \`${spec.nodeName}\`, which ${why}.`,
+    };
   }
   return undefined;
 }

@@ -5,10 +5,11 @@
 import type { Job, Pod } from '../../cluster/api/index.ts';
 import { livePods, readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { findMisplaced, findUnscheduled } from './placement.ts';
+import { explain } from './leftovers.ts';
+import { findMisplaced, findUnscheduled, type Finding } from './placement.ts';
 
 const PODS = 12;
-const RETRY = 'Fix your code, then run `kubectl replace --force -f scheduler-tests/batch.yaml`.';
+const RETRY = 'kubectl replace --force -f scheduler-tests/batch.yaml';
 
 export function checkYourTurn(view: LabView): string | undefined {
   const job = readObject<Job>(view, '/registry/jobs/default/batch');
@@ -21,9 +22,10 @@ export function checkYourTurn(view: LabView): string | undefined {
   const pods = livePods(view, 'batch-').filter(
     ({ metadata }) => metadata.ownerReferences?.[0]?.uid === job.metadata.uid,
   );
-  const problem = findRejected(pods) ?? findMisplaced(view, pods);
-  if (problem !== undefined) return `${problem} ${RETRY}`;
-  if ((job.status?.failed ?? 0) > 0) return `One of the Job’s pods failed. ${RETRY}`;
+  const hasFailed = (job.status?.failed ?? 0) > 0;
+  const failure = hasFailed ? { pods, problem: 'One of the Job’s pods failed.' } : undefined;
+  const finding = findRejected(pods) ?? findMisplaced(view, pods) ?? failure;
+  if (finding) return explain(view, finding, RETRY);
   const succeeded = job.status?.succeeded ?? 0;
   const progress = `${succeeded} of ${PODS} pods have completed.`;
   if (succeeded > 0 && pods.some(({ spec }) => !spec.nodeName)) {
@@ -32,11 +34,12 @@ export function checkYourTurn(view: LabView): string | undefined {
   return findUnscheduled(view, pods) ?? (succeeded < PODS ? progress : undefined);
 }
 
-function findRejected(pods: readonly Pod[]): string | undefined {
+function findRejected(pods: readonly Pod[]): Finding | undefined {
   const pod = pods.find(({ status }) => status?.reason === 'OutOfcpu');
-  return (
-    pod &&
-    `The kubelet on \`${pod.spec.nodeName}\` rejected a pod with \`OutOfcpu\`. Add up the ` +
-      'requests of each node’s pods, including those you’ve just bound.'
-  );
+  if (!pod) return undefined;
+  return {
+    pods: [pod],
+    problem: `The kubelet on \`${pod.spec.nodeName}\` rejected a pod with \`OutOfcpu\`.`,
+    advice: 'Add up the requests of each node’s pods, including those you’ve just bound.',
+  };
 }

@@ -1,0 +1,25 @@
+import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import type { CommandRecord, LabView } from '../../lessons/lesson.ts';
+import type { Cluster } from '../../topology/cluster.ts';
+import { newestMember, objectAt, objectsAt } from '../../topology/objects.ts';
+import { takeScene } from '../../topology/scene.ts';
+import { reachability } from '../../topology/state/reachability.ts';
+
+/** What a check can read of the cluster as it is now. */
+export function viewLab(cluster: Cluster, commands: readonly CommandRecord[]): LabView {
+  return {
+    scene: takeScene(cluster),
+    commands,
+    object: (key) => objectAt(cluster, key),
+    objects: (prefix) => objectsAt(cluster, prefix),
+    canConnect: (from, to, port) =>
+      reachability(cluster.machine(from), cluster.machine(to), port) !== 'blocked',
+    history: (key) => newestMember(cluster)?.history(key) ?? [],
+    members: () => newestMember(cluster)?.members() ?? [],
+    file: (host, path) => cluster.machine(host).files.read(path),
+    modifiedAt(host, path) {
+      const status = cluster.machine(host).files.stat(path);
+      return status && EPOCH_SECONDS + status.modifiedAtUs / SECOND;
+    },
+  };
+}

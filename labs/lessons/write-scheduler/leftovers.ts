@@ -1,0 +1,43 @@
+/*
+ * A pod keeps the node that an earlier version of the program chose, in an earlier state of the
+ * cluster. The checks only blame the reader's code if neither has changed since the binding.
+ */
+import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
+import { wallSecondsOf } from '../api-objects.ts';
+import { worked } from '../checks.ts';
+import type { LabView } from '../lesson.ts';
+import { listNodes, type Finding } from './placement.ts';
+
+const CHANGE_NODES = /kubectl\b.*\s(cordon|uncordon|drain|taint)\b/;
+const CHANGE_PODS = /kubectl\b.*\s(apply|create|delete|replace|run|scale)\b/;
+
+/** `retry` is the command that replaces the pods. */
+export function explain(view: LabView, finding: Finding, retry: string): string {
+  const { advice, problem } = finding;
+  const change = findChange(view, finding);
+  return change === undefined
+    ? [problem, advice, `Fix your code, then run \`${retry}\`.`].filter(Boolean).join(' ')
+    : `${problem} That’s left over from before ${change}. To test your code, run \`${retry}\`.`;
+}
+
+function findChange(view: LabView, { ownCommands, pods }: Finding): string | undefined {
+  const boundAt = Math.min(...pods.filter(({ spec }) => spec.nodeName).map(bindingTimeOf));
+  // Timestamps are rounded down to a second.
+  const isLater = (seconds = 0): boolean => Math.floor(seconds) > boundAt;
+  if (isLater(view.modifiedAt?.('workstation', '/root/scheduler.ts'))) return 'your last edit';
+  const since = view.commands.filter(({ scene }) => isLater(wallSecondsOf(scene)));
+  const hasReadinessChanged = listNodes(view).some(({ status }) => {
+    const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+    return isLater(parseTimestamp(ready?.lastTransitionTime ?? undefined));
+  });
+  if (hasReadinessChanged || since.some((one) => worked(one, CHANGE_NODES)))
+    return 'the nodes changed';
+  const haveOthersChanged =
+    ownCommands && since.some((one) => worked(one, CHANGE_PODS) && !ownCommands.test(one.line));
+  return haveOthersChanged ? 'you changed the other pods' : undefined;
+}
+
+function bindingTimeOf({ metadata, status }: Pod): number {
+  const scheduled = status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  return parseTimestamp(scheduled?.lastTransitionTime ?? metadata.creationTimestamp) ?? 0;
+}

@@ -1,0 +1,39 @@
+import { describe, expect, test } from 'vitest';
+import { lessons } from '../../labs/lessons/index.ts';
+import { essentialActions } from './essential-action-table.ts';
+import { leaveOut } from './essential-action.ts';
+
+const inDepth = lessons.filter(({ words }) => !words.id.startsWith('essentials'));
+
+describe.each(inDepth)('$words.id', ({ needs = {}, words: { id: lesson, steps } }) => {
+  const ids = steps.map(({ id }) => id);
+
+  test('names an essential action in the solution of every step', () => {
+    const actions = essentialActions[lesson] ?? {};
+    expect(Object.keys(actions)).toEqual(ids);
+    for (const { id, solution } of steps) {
+      expect(leaveOut(solution, actions[id]!), id).not.toEqual(solution);
+    }
+  });
+
+  test('says which earlier steps each step needs', () => {
+    expect(Object.keys(needs)).toEqual(ids);
+    for (const [at, id] of ids.entries()) {
+      expect(ids.slice(0, at), id).toEqual(expect.arrayContaining([...needs[id]!]));
+    }
+  });
+});
+
+test('leaving out an action keeps the other commands of its line', () => {
+  const solution = [
+    "ssh a 'stop; rm x'; sleep 5",
+    'for n in 1 2; do rm $n; done',
+    { kind: 'power-off', machine: 'cp-1' },
+  ] as const;
+  expect(leaveOut(solution, 'rm')).toEqual([
+    'true; sleep 5',
+    'for n in 1 2; do true; done',
+    solution[2],
+  ]);
+  expect(leaveOut(solution, 'power-off cp-1')).toEqual(solution.slice(0, 2));
+});

@@ -1,0 +1,19 @@
+import type { StepWords } from '../../labs/lessons/words.ts';
+
+type Solution = StepWords['solution'];
+
+/** One command of a line: the text up to a semicolon that isn't quoted. */
+const COMMAND = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^;'"])+/g;
+
+/** The solution without the commands and faults that contain `action`. */
+export function leaveOut(solution: Solution, action: string): Solution {
+  return solution.flatMap((line): Solution => {
+    if (typeof line !== 'string') {
+      const name = `${line.kind} ${'machine' in line ? line.machine : ''}`;
+      return name.includes(action) ? [] : [line];
+    }
+    // `true` keeps a loop's syntax intact.
+    const blank = (command: string): string => (/^\s*do\s/.test(command) ? ' do true' : ' true');
+    return [line.replace(COMMAND, (one) => (one.includes(action) ? blank(one) : one)).trim()];
+  });
+}

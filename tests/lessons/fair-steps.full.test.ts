@@ -1,0 +1,95 @@
+/* Readers who are quick, skip a step, or type something that only looks like a step's action. */
+import { expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
+import type { StepWords } from '../../labs/lessons/words.ts';
+import { attempt } from './your-turn.ts';
+
+const MANIFESTS = '/etc/kubernetes/manifests';
+const SHOP = 'kubectl create deployment shop --image=nginx --replicas=3; sleep 5';
+const NODES = 'kubectl get nodes';
+
+/** `run` types lines and lets the cluster settle. It returns the step's message, or 'passed'. */
+async function open(lesson: string) {
+  const session = await openSession({ lesson: findLesson(lesson)! });
+  const run = (step: string, ...lines: StepWords['solution']): string =>
+    attempt(session, step, lines) ?? 'passed';
+  return { run, session };
+}
+
+test('wish: only a pod that is really gone counts as deleted', async () => {
+  const { run } = await open('wish');
+  const stop = `ssh cp-1 mv ${MANIFESTS}/kube-controller-manager.yaml /root/`;
+  const wait = 'kubectl wait --for=delete pod/kube-controller-manager-cp-1 -n kube-system';
+  const list = 'kubectl get pods';
+  expect(run('unnoticed', SHOP, stop, wait, list)).toContain('Delete a running');
+  expect(run('unnoticed', 'kubectl delete pod -l app=shpo', list)).toContain('Delete a running');
+  expect(run('unnoticed', 'kubectl delete pod -l app=shop', list)).toBe('passed');
+  // The step that stops the API server was skipped.
+  expect(run('back', `ssh cp-1 mv /root/kube-*.yaml ${MANIFESTS}/`, list, 'sleep 30')).toBe(
+    'passed',
+  );
+});
+
+test('stacked: an early look counts once the cluster gets there', async () => {
+  const { run, session } = await open('stacked');
+  expect(run('look', NODES, 'kubectl get pods')).toContain('`kube-system`');
+  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, NODES, 'sleep 20')).toBe(
+    'passed',
+  );
+  // By now, the liveness probe has stopped the API server on cp-2 too.
+  const restore = `sleep 100; ssh cp-2 mv /root/etcd.yaml ${MANIFESTS}/`;
+  const look = `${restore}; ${NODES}`;
+  expect(run('member-back', look, 'sleep 90')).toBe('passed');
+  expect(session.isDone('server')).toBe(false);
+  expect(run('server', `ssh cp-1 mv ${MANIFESTS}/kube-apiserver.yaml /root/`, NODES)).toBe(
+    'passed',
+  );
+});
+
+test('controllers: a selector that matches no pod replaces none', async () => {
+  const { run } = await open('controllers');
+  const deleteAndList = (app: string): string =>
+    `kubectl delete pods -l app=${app}; kubectl get po`;
+  expect(run('replaced', SHOP, deleteAndList('shpo'))).toContain('No pod has been replaced');
+  expect(run('replaced', deleteAndList('shop'))).toBe('passed');
+  const manifest = `${MANIFESTS}/kube-controller-manager.yaml`;
+  const outage = `ssh cp-1 mv ${manifest} /root/; sleep 5; ssh worker-1 poweroff; sleep 1`;
+  const oneLine = `ssh cp-1 mv /root/kube-*.yaml ${manifest}; sleep 400; kubectl get pods`;
+  expect(run('noticed', outage, oneLine)).toBe('passed');
+});
+
+test('etcd: a misspelled key is neither read nor deleted', async () => {
+  const { run } = await open('etcd');
+  const etcdctl = (verb: string, name: string): string =>
+    `ssh cp-1 etcdctl ${verb} /registry/configmaps/default/${name}`;
+  expect(run('find', 'kubectl create cm shop', etcdctl('get', 'shpo'))).toContain('read its key');
+  expect(run('delete-key', etcdctl('del', 'shpo'), 'kubectl get cm')).toContain('still finds it');
+  expect(run('delete-key', etcdctl('del', 'shop'), 'kubectl get cm')).toBe('passed');
+});
+
+test('balancer-pair: powering off the standby is no failover', async () => {
+  const { run } = await open('balancer-pair');
+  expect(run('taken-over', { kind: 'power-off', machine: 'lb-2' }, NODES)).toContain('the standby');
+});
+
+test('runtime: the request has to go to the node whose runtime is stopped', async () => {
+  const { run } = await open('runtime');
+  const stop = 'ssh worker-1 systemctl stop containerd';
+  expect(run('no-runtime', stop, 'curl worker-2')).toContain('on that node');
+});
+
+test('rollouts: two good updates are no rollback', async () => {
+  const { run } = await open('rollouts');
+  const update = (tag: string): string =>
+    `kubectl set image deploy/shop nginx=nginx:${tag}; sleep 20`;
+  expect(run('undo', SHOP, update('1.27'), update('1.28'))).toContain('nothing to undo');
+});
+
+test('quorum: the guided steps don’t rig the election of Your turn', async () => {
+  const { run } = await open('quorum');
+  const etcd = (verb: string, n: number): string => `ssh etcd-${n} systemctl ${verb} etcd; sleep 3`;
+  const put = 'etcdctl put course x';
+  const lines = [etcd('stop', 2), put, etcd('stop', 1), put, etcd('start', 2)];
+  expect(run('your-turn', ...lines)).toContain('last member of an earlier step');
+});
