@@ -5,7 +5,7 @@ import { isOwn } from './chapters.ts';
 import { incidentOfLab } from './incidents/lab-name.ts';
 import { linkTo } from './link-to.ts';
 import { outlineLabs } from './progress/chapter-labs.ts';
-import { groupLabs } from './progress/outline.ts';
+import { groupLabs } from './progress/status.ts';
 
 type SidebarEntry = StarlightRouteData['sidebar'][number];
 type SidebarLink = Extract<SidebarEntry, { type: 'link' }>;

@@ -21,8 +21,8 @@ export const GET: APIRoute = async ({ site }) => {
 > ${(await getEntry('docs', 'index'))?.data.description}
 
 Each chapter has a lab: a small cluster that runs in the reader's browser. Essentials takes an
-hour, and the sections after it go into depth. All chapters are also
-available as one document: ${addressOf('print')}
+hour, and the sections after it go into depth. All chapters are also available as one document:
+${addressOf('print')}
 `;
   return new Response([head, ...lists].join('\n'));
 };

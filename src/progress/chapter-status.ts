@@ -1,7 +1,7 @@
 import { readStored } from '../lab/stored.ts';
-import { groupLabs, type ChapterOutline } from './outline.ts';
+import type { ChapterOutline } from './outline.ts';
 import { scoreQuiz, type QuizScore } from './quiz-score.ts';
-import { countSteps, isComplete, type Count } from './status.ts';
+import { countSteps, groupLabs, isComplete, type Count } from './status.ts';
 
 export interface ChapterStatus {
   /** The guided steps of each lab. */

@@ -11,12 +11,6 @@ export interface LabOutline {
   readonly joinsFirst?: boolean;
 }
 
-/** A chapter's labs as the reader sees them. Finishing the first group finishes the chapter. */
-export function groupLabs(labs: readonly LabOutline[]): LabOutline[][] {
-  const first = labs.filter((lab, at) => at === 0 || lab.joinsFirst);
-  return [first, ...labs.filter((lab) => !first.includes(lab)).map((lab) => [lab])];
-}
-
 /** A quiz question, in the terms that its answers are stored in. */
 export interface QuizQuestion {
   readonly name: string;

@@ -13,6 +13,12 @@ export interface Count {
 
 export const isComplete = ({ done, total }: Count): boolean => total > 0 && done === total;
 
+/** A chapter's labs as the reader sees them. Finishing the first group finishes the chapter. */
+export function groupLabs(labs: readonly LabOutline[]): LabOutline[][] {
+  const first = labs.filter((lab, at) => at === 0 || lab.joinsFirst);
+  return [first, ...labs.filter((lab) => !first.includes(lab)).map((lab) => [lab])];
+}
+
 export function countSteps(labs: readonly LabOutline[], kind: 'guided' | 'unguided'): Count {
   const count = (select: (lab: LabOutline) => readonly string[]): number =>
     labs.flatMap((lab) => lab[kind].filter((id) => select(lab).includes(id))).length;

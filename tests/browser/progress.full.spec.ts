@@ -69,7 +69,8 @@ test('an old tick survives a new step, and full storage offers the export', asyn
     }
   });
   const chapter = page.locator('a[data-chapter-lab=etcd][data-new-step]');
-  await expect(chapter.getByRole('img', { name: 'Finished' })).toBeAttached();
+  await page.locator('#starlight__sidebar').getByText('Control plane', { exact: true }).click();
+  await expect(chapter.getByRole('img', { name: 'Finished' })).toBeVisible();
 
   const question = page.locator('q-quiz q-choice').first();
   await question.getByRole('radio').first().check();

@@ -40,3 +40,12 @@ test('the sidebar’s tick doesn’t wait for Your turn', () => {
   const guided = kubelet.steps.filter((step) => !step.isUnguided).map((step) => step.id);
   expect(html).toContain(`data-chapter-lab="kubelet" data-steps="${guided.join(' ')}"`);
 });
+
+test('an Essentials chapter is ticked only after the steps of all its clusters', () => {
+  const { labs } = chapters.find(({ page }) => page === '/essentials/high-availability/')!;
+  expect(labs.length).toBeGreaterThan(1);
+  expect(labs.slice(1).filter((lab) => !lab.joinsFirst)).toEqual([]);
+  const ids = labs.map(({ id }) => id).join(' ');
+  const steps = labs.flatMap(({ guided }) => guided).join(' ');
+  expect(html).toContain(`data-chapter-lab="${ids}" data-steps="${steps}"`);
+});

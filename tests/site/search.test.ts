@@ -7,7 +7,9 @@ import { searchRanking } from '../../src/search-ranking.ts';
 
 /** When one of these fails, improve the page's title, headings or wording. */
 const searches: readonly (readonly [query: string, page: string])[] = [
-  ['kubernetes architecture', '/start/'],
+  ['kubernetes architecture', '/essentials/'],
+  ['architecture overview', '/start/'],
+  ['CKA', '/cka/'],
   ['desired state', '/wish/'],
   ['RBAC', '/apiserver/'],
   ['admission controller', '/apiserver/'],
