@@ -41,7 +41,7 @@ function adaptToIncident({ entry }: StarlightRouteData, links: readonly SidebarL
 
 /** Sidebar.astro ticks a chapter once the guided steps of its first lab have passed. */
 async function addLabSteps(links: readonly SidebarLink[]): Promise<void> {
-  for (const { data, body, id } of await getCollection('docs')) {
+  for (const { data, body = '', id } of await getCollection('docs')) {
     const link = links.find(({ href }) => href === linkTo(`/${id}/`));
     if (link === undefined || data.lab === undefined) continue;
     const [labs = []] = groupLabs(await outlineLabs({ data, body }));
