@@ -23,8 +23,12 @@ const released = readFileSync('tests/progress/released-steps.txt', 'utf8').trim(
 const firstSix = ['find', 'secret', 'delete-key', 'fill', 'delete-object', 'make-room'];
 
 const newSteps = (words: LessonWords): string[] => findNewSteps(outlineLab(words));
-const isFinished = (words: LessonWords): boolean =>
-  isComplete(countSteps([outlineLab(words)], 'guided'));
+
+/** A cluster that exists only for a chapter's *Your turn* has no guided steps. */
+function isFinished(words: LessonWords): boolean {
+  const lab = outlineLab(words);
+  return isComplete(countSteps([lab], lab.guided.length > 0 ? 'guided' : 'unguided'));
+}
 
 test('every step declares the edition that added it', () => {
   const lines = lessons.flatMap(({ words: { id, steps } }) => {
