@@ -1,6 +1,7 @@
 /**
  * The third cluster of Essentials' HA chapter. With etcd on its own hosts, the API survives the two
- * node failures that stopped the stacked cluster, but it still needs etcd's quorum.
+ * node failures that stopped the stacked cluster, but it still needs etcd's quorum. The checks
+ * count the hosts that are off, so any two of each kind will do.
  */
 import { externalTopology } from '../../topology/spec.ts';
 import {

@@ -1,4 +1,8 @@
-/** The last cluster of Essentials: the reader proves that five stacked nodes survive two losses. */
+/**
+ * The last cluster of Essentials, and the answer to the HA chapter's design question. The reader
+ * proves that five stacked nodes survive the loss of any two. The proof has to be a write, because
+ * that is what needs a quorum of etcd's members.
+ */
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   checklists,

@@ -1,4 +1,8 @@
-/** The first cluster of Essentials' HA chapter: the reader loses its only control-plane node. */
+/**
+ * The first cluster of Essentials' HA chapter. The reader powers off its only control-plane node,
+ * sees `kubectl` fail and powers the node back on. It's a lab of its own because the chapter's next
+ * page needs three nodes, and a lab can't change its topology.
+ */
 import { stackedTopology } from '../../topology/spec.ts';
 import { countOff } from '../checks.ts';
 import {

@@ -1,6 +1,8 @@
 /**
  * The second cluster of Essentials' HA chapter, with three stacked control-plane nodes. The reader
- * fails over an API server and a controller manager, then powers off one node and a second.
+ * fails over an API server and a controller manager, then powers off one node and a second. The
+ * checks count failures, so any nodes will do, except that the controller manager must be the
+ * leader.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';

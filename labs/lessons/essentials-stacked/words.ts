@@ -47,7 +47,7 @@ export const words: LessonWords = {
       tasks: [
         {
           text: `See who holds the Lease: \`${GET_LEASE}\`.`,
-          hint: '`HOLDER` starts with the node’s name. `-n` names the namespace that the Lease is in.',
+          hint: '`HOLDER` starts with the node’s name. `-n` gives the Lease’s namespace.',
           command: GET_LEASE,
         },
         {

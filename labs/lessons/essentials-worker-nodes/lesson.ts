@@ -1,6 +1,7 @@
 /**
  * The second Essentials lab. The reader sees the kubelet restart a container, uses a Service, and
- * then loses a worker in stages: first its kubelet, then its power. Either worker will do.
+ * then loses a worker in stages: first its kubelet, then its power. Either worker will do. Past
+ * scenes have no Node objects, so the checks tell `NotReady` from the time without a heartbeat.
  */
 import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';

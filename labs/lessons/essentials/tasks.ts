@@ -100,7 +100,7 @@ export function writeWithout(count: number): Task {
     advise: ({ commands }) => {
       const last = commands.at(-1);
       if (!last || last.code === 0 || !KUBECTL_WRITE.test(last.line)) return undefined;
-      return 'If that was a connection error or a timeout, try again. Failover takes a few seconds.';
+      return 'If the connection failed or timed out, try again. Failover takes a few seconds.';
     },
   };
 }

@@ -1,6 +1,6 @@
 /* Connects a stepper to its running lab. The stepper chooses the step, and the lab judges it. */
 import { effect, signal } from '@preact/signals';
-import { render, type ComponentChild } from 'preact';
+import { h, render, type ComponentChild } from 'preact';
 import type { LabSession } from '../../lab/lab-session.ts';
 import Workspace, { type WorkspaceProps } from '../lab/Workspace.tsx';
 import Checklist from './Checklist.tsx';
@@ -19,7 +19,7 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     const place = pageOf(step.id)?.querySelector('.q-checklist');
     if (!place) continue;
     place.replaceChildren();
-    render(<Checklist session={session} step={step} />, place);
+    render(h(Checklist, { session, step }), place);
   }
   page.subscribe((shown) => showStep(session, stepOf(shown)));
   // Starting over goes back to the lab's first step, and the text follows.
@@ -33,7 +33,7 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     const isHidden = step !== undefined && isUnsolved(session, step);
     document.documentElement.toggleAttribute('data-diagram-hidden', isHidden);
   });
-  return <Workspace {...props} card={<TaskCard session={session} />} />;
+  return h(Workspace, { ...props, card: h(TaskCard, { session }) });
 }
 
 function showStep(session: LabSession, id: string | undefined): void {
