@@ -61,6 +61,7 @@ describe('the quick set', () => {
     expect(quick).toContain('tests/lessons/playground.test.ts');
     expect(quick).toContain('tests/landing/experiments.test.ts');
     const tested = ['playground', 'landing', ...chosenLessons.map(({ words }) => words.id)];
-    expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual([]);
+    // `essentials` is the code that the essentials-* lessons share.
+    expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual(['essentials']);
   });
 });
