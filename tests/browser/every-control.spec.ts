@@ -66,7 +66,7 @@ async function useSteps(lab: ContainerPage): Promise<void> {
   await button(lab, 'Hide hint').click();
   await expect(lab.steps).not.toContainText('Hint 3 of 3');
   await button(lab, 'Next step').click();
-  await expect(lab.steps).toContainText('Finish step 1 first');
+  await expect(lab.steps).toContainText('All three members are running');
   await button(lab, 'Previous step').click();
   await lab.solve();
   await lab.expectDone(1);
