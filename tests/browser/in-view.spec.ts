@@ -170,7 +170,7 @@ test('a prompt keeps wide tables whole, and the terminal fits what it shows', as
 test('the menu of the site is folded away, and opens', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
-  const link = page.getByRole('link', { name: 'Playground', exact: true });
+  const link = page.locator('#starlight__sidebar [aria-current=page]');
   await expect(link).toBeHidden();
   await page.getByRole('button', { name: 'Menu' }).click();
   await expect(link).toBeVisible();

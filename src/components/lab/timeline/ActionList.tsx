@@ -30,10 +30,10 @@ export default function ActionList({ traveller }: { traveller: Traveller }) {
           type="button"
           class="q-action"
           tabIndex={at === tabStop ? 0 : -1}
-          aria-label={`Before ${action.name.replaceAll('`', '')}, ${formatClock(action.atUs)}`}
           onFocus={() => (focused.value = at)}
           onClick={() => void traveller.goBefore(action)}
         >
+          <span class="q-hidden">Before </span>
           <span class="q-moment">
             <CodeText text={action.name} />
           </span>
