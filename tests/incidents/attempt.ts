@@ -35,11 +35,11 @@ export class Attempt {
   }
 
   /** Types a line and waits for it. The output leaves out the echo of the line. */
-  type(line: string): { code: number; output: string } {
+  type(line: string, columns = 1_000): { code: number; output: string } {
     const { session } = this;
     const ended = session.endedCommands(TERMINAL);
     const deadlineUs = session.nowUs + LINE_TIMEOUT_US;
-    session.input({ type: 'resize', terminal: TERMINAL, columns: 1_000, rows: 50 });
+    session.input({ type: 'resize', terminal: TERMINAL, columns, rows: 50 });
     session.takeOutput(TERMINAL);
     session.input({ type: 'type', terminal: TERMINAL, text: `${line.replaceAll('\n', '\r')}\r` });
     while (session.endedCommands(TERMINAL) === ended) {

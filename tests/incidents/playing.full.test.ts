@@ -5,6 +5,7 @@ import { playRecord } from '../../labs/host/replay.ts';
 import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { findIncident } from '../../labs/incidents/index.ts';
 import { standardShortcuts } from '../../labs/incidents/standard-checks.ts';
+import { TTY_COLUMNS } from '../../src/components/lab/terminal/line-wrapper.ts';
 import { fetchPage, ServedLab } from '../host/served-lab.ts';
 import { Attempt } from './attempt.ts';
 
@@ -37,6 +38,9 @@ test('nothing shows the cause until the reader asks', async () => {
   expect(attempt.run.status).toMatchObject({ hintsShown: 2, isSolutionShown: true });
   expect(attempt.type('incident debrief').output).toContain('## Cause: The kubelet on worker-1');
   expect(attempt.type('incident chek')).toMatchObject({ code: 2 });
+
+  // The page wraps lines itself, so wrapping them here too would leave ragged rows.
+  expect(attempt.type('incident check', TTY_COLUMNS).output).toMatch(/Not fixed yet\..{100}/);
 });
 
 test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', async () => {
