@@ -78,6 +78,7 @@ export class Session {
   /** The terminal in which something was typed last. */
   #typedInto = '';
   readonly #commands: CommandRecord[] = [];
+  readonly #scenesBeforeFaults: Scene[] = [];
   readonly #ended = new Map<string, number>();
   readonly #halfTyped = new Set<string>();
   readonly #steps: StepList;
@@ -327,7 +328,8 @@ export class Session {
   }
 
   get #view(): LabView {
-    return viewLab(this.cluster, this.#commands);
+    const scenesBeforeFaults = this.#scenesBeforeFaults;
+    return { ...viewLab(this.cluster, this.#commands), scenesBeforeFaults };
   }
 
   #apply(input: Input): void {
@@ -345,6 +347,8 @@ export class Session {
     const { consoles } = this.cluster;
     switch (input.type) {
       case 'fault':
+        if (this.#scenesBeforeFaults.push(this.takeScene()) > COMMANDS_KEPT)
+          this.#scenesBeforeFaults.shift();
         this.#reach.apply(input.fault);
         break;
       case 'type':

@@ -36,6 +36,8 @@ export interface LabView {
   readonly scene: Scene;
   /** The latest `COMMANDS_KEPT`, oldest first. */
   readonly commands: readonly CommandRecord[];
+  /** The cluster just before each of the latest `COMMANDS_KEPT` faults, oldest first. */
+  readonly scenesBeforeFaults?: readonly Scene[];
   /** Looks up an object of the API; left out in a view of the past. See `findObject` */
   readonly object?: (key: string) => SeenObject | undefined;
   /** The objects whose keys start with a prefix. It parses each one, so keep the prefix narrow. */

@@ -56,6 +56,8 @@ test('tasks tick, the diagram grows, and a reload keeps the page @firefox', asyn
 test('a skipped step blocks nothing, and the last one hides the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const lab = await openLab(page, `${CONTROL_PLANE}#the-scheduler-picks-a-node`);
+  await lab.shape('component/cp-1/kube-apiserver').press('ArrowDown');
+  await expect(lab.shape('component/lb/haproxy')).toBeFocused();
   await lab.perform(lab.shape('component/cp-1/kube-scheduler'), 'Stop kube-scheduler');
   await expectTicks(page, 1);
   await button(page, 'Next').click();
@@ -96,6 +98,9 @@ test('the HA chapter changes cluster with the page', async ({ page }) => {
   await expect(lab.machine('etcd-3')).toBeVisible({ timeout: 60_000 });
   await button(page, 'Next').click();
   await expect(lab.lab).toBeHidden();
+  await button(page, 'Next').click();
+  await expect(page.getByRole('link', { name: /^Step 7.*done/ })).toBeVisible();
+  await page.goBack();
   await page.goBack();
   await expect(lab.machine('etcd-3')).toBeVisible();
 });

@@ -11,6 +11,7 @@ import {
   countShopPods,
   CURL,
   hasShop,
+  haveRun,
   isDown,
   KUBECTL_READ,
   run,
@@ -31,7 +32,6 @@ const SCHEDULER = 'kube-scheduler';
 const MANAGER = 'kube-controller-manager';
 const RUN_POD = /kubectl\b(?!.*--dry-run).*\srun\s/;
 const LIST_KEYS = /etcdctl\b.*\bget\b.*\/registry(\/pods(\/default)?)?\/?["']?\s.*--prefix/;
-const SEE_PODS = /kubectl\b.*\b(get|describe)\b.*\b(po|pods?|all)\b/;
 const SEE_NODES_OF_PODS = /kubectl\b(?=.*\b(po|pods?|all)\b).*(wide|describe|yaml)\b/;
 
 const podKey = (name: string): string => `/registry/pods/default/${name}`;
@@ -51,7 +51,7 @@ const refused = (line: RegExp): Task => ({
 
 const lists = checklists(words, {
   nodes: {
-    tasks: [run(GET_NODES), { ...run(SEE_NODES_OF_PODS), advise: adviseWide }],
+    tasks: [run(GET_NODES), { ...haveRun(SEE_NODES_OF_PODS), advise: adviseWide }],
   },
   'api-server': {
     tasks: [
@@ -68,7 +68,7 @@ const lists = checklists(words, {
     tasks: [
       stop(SCHEDULER),
       { ...run(RUN_POD, whileDown(SCHEDULER)), advise: adviseNewName },
-      run(SEE_PODS, whileDown(SCHEDULER)),
+      { ...run(SEE_NODES_OF_PODS, whileDown(SCHEDULER)), advise: adviseWide },
       start(SCHEDULER, ({ scene }) => podsNamed(scene, SCHEDULER).some(isLeading)),
     ],
   },
@@ -77,13 +77,14 @@ const lists = checklists(words, {
     tasks: [
       {
         isCommand: deleteShopPod,
+        advise: adviseFullName,
         findMissing: when(
           (scene) => !isDown(scene, MANAGER),
           'Start `kube-controller-manager` first, to see what it does.',
         ),
       },
       stop(MANAGER),
-      { isCommand: deleteShopPod, findMissing: whileDown(MANAGER) },
+      { isCommand: deleteShopPod, advise: adviseFullName, findMissing: whileDown(MANAGER) },
       start(MANAGER, ({ scene }) => podsNamed(scene, MANAGER).some(isLeading)),
     ],
   },
@@ -152,6 +153,12 @@ function adviseMoreReplicas({ scene }: LabView): string | undefined {
 function adviseWide({ commands }: LabView): string | undefined {
   const last = commands.at(-1);
   return last && worked(last, GET_PODS) ? 'Add `-o wide` to get the `NODE` column.' : undefined;
+}
+
+function adviseFullName({ commands }: LabView): string | undefined {
+  const last = commands.at(-1);
+  if (!last || last.code === 0 || !DELETE_PODS.test(last.line)) return undefined;
+  return 'Use the pod’s full name: type `shop-` and press Tab. The diagram shortens names.';
 }
 
 function adviseHello(view: LabView): string | undefined {

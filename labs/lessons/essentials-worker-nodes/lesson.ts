@@ -12,6 +12,7 @@ import {
   countShopPods,
   CURL,
   hasShop,
+  haveRun,
   isSpread,
   reach,
   run,
@@ -52,7 +53,7 @@ const lists = checklists(words, {
     ],
   },
   service: {
-    tasks: [run(/kubectl\b.*\b(get|describe)\b.*\b(svc|services?|all)\b/), repeat(3, CURL)],
+    tasks: [run(/kubectl\b.*\b(get|describe)\b.*\b(svc|services?|all)\b/), haveRun(CURL, 3)],
   },
   'kube-proxy': {
     breaks: /kube-proxy/,
@@ -103,7 +104,7 @@ const lists = checklists(words, {
         if (!isOneOff(scene)) return 'First power off `worker-1`, and leave `worker-2` on.';
         return isReplaced(scene) ? undefined : '';
       }),
-      run(GET_PODS, when(isOneOff, 'Do this while one worker is off.')),
+      run(GET_PODS),
       reach(when(areBothOn)),
       run(GET_PODS, when(areBothOn, 'Power the worker on first.')),
     ],
@@ -114,13 +115,11 @@ const lists = checklists(words, {
     tasks: [
       reach(when(isSpread)),
       reach(when(isOneOff)),
-      {
-        ...run(CURL, when(isOneOff, 'Do this while one worker is off.')),
-        advise: ({ commands }) =>
-          commands.at(-1)?.code === 0
-            ? undefined
-            : 'Send it to the worker that’s on. For about a minute, some requests still fail.',
-      },
+      reach(({ scene }) => {
+        if (!isOneOff(scene)) return 'Power `worker-2` off again, and leave `worker-1` on.';
+        return outageUs(scene) < NOT_READY_US ? '' : undefined;
+      }),
+      run(CURL, when(isOneOff, 'Do this while one worker is off.')),
     ],
   },
 });
@@ -157,15 +156,11 @@ function silenceUs(scene: Scene): number | undefined {
   return stops.length === 0 ? undefined : scene.atUs - Math.min(...stops);
 }
 
-/** Run a command successfully several times. */
-function repeat(times: number, line: RegExp): Task {
-  return {
-    findMissing: ({ commands }) => {
-      const count = commands.filter((command) => worked(command, line)).length;
-      if (count >= times) return undefined;
-      return count === 0 ? '' : `That’s ${count} of ${times}. Press the Up arrow, then Enter.`;
-    },
-  };
+/** How long a worker has been off. */
+function outageUs(scene: Scene): number {
+  return Math.max(
+    ...workers(scene).map(({ lostPowerUs = scene.atUs }) => scene.atUs - lostPowerUs),
+  );
 }
 
 function adviseFrozenWorker({ scene }: LabView): string | undefined {

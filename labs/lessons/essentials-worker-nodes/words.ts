@@ -140,11 +140,14 @@ export const words: LessonWords = {
           solution: ['kubectl delete pods -l app=shop', 'sleep 10'],
         },
         powerTask('off', ['worker-2'], 'Put it to the test: power off `worker-2`.'),
+        waitTask(
+          60,
+          'Wait until it’s `NotReady`. Until then, some requests still go to it and hang.',
+        ),
         {
           text: 'Get a response from the shop.',
-          hint: 'Until `worker-2` is `NotReady`, some requests still go to it and fail. Try again.',
+          hint: 'Use `curl` with the node port, on the worker that’s still on.',
           command: CURL_SHOP,
-          solution: ['sleep 30', CURL_SHOP],
         },
       ],
       done: 'the shop survived the loss of a worker.',

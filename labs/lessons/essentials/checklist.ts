@@ -1,5 +1,5 @@
 /*
- * Turns a list of tasks into a step's check. Progress is worked out afresh from the command history
+ * Turns a list of tasks into a step's check. Progress is worked out afresh from the lab's history
  * and the present, so nothing about it is stored, and a reload or an undo can't put it out of step.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
@@ -7,7 +7,7 @@ import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import type { LessonWords } from '../words.ts';
 import { isShopMissing } from './shop.ts';
 
-/** The cluster when a command ended, or now. `commands` are those that had ended by then. */
+/** The cluster as a command ended, just before a fault, or now, with the commands so far. */
 export interface Moment extends Pick<LabView, 'scene' | 'commands'> {
   readonly command?: CommandRecord;
 }
@@ -20,7 +20,7 @@ export interface Task {
    * text says it all. `before` is the cluster when the previous task was done.
    */
   readonly findMissing?: (moment: Moment, before: Scene) => string | undefined;
-  /** Advice for when the cluster is ready but the command hasn't been run. */
+  /** Advice for when `findMissing` has none. */
   readonly advise?: (view: LabView) => string | undefined;
 }
 
@@ -47,19 +47,14 @@ export function checklists(
       const task = list.tasks[done];
       if (task === undefined) return undefined;
       const { text } = words.steps.find((step) => step.id === id)!.tasks![done]!;
-      const advice = task.findMissing?.(view, before) ?? task.advise?.(view);
+      const advice = task.findMissing?.(view, before) || task.advise?.(view);
       return findObstacle(view, list.breaks) ?? (advice || text);
     }),
   };
 }
 
 function follow({ since, tasks }: Checklist, view: LabView): { done: number; before: Scene } {
-  const moments: Moment[] = view.commands.map((command, at) => ({
-    scene: command.scene,
-    commands: view.commands.slice(0, at + 1),
-    command,
-  }));
-  moments.push(view);
+  const moments = momentsOf(view);
   const first = since ? moments.findIndex(({ scene }) => since(scene)) : 0;
   let done = 0;
   let before = view.scene;
@@ -74,6 +69,22 @@ function follow({ since, tasks }: Checklist, view: LabView): { done: number; bef
     }
   }
   return { done, before };
+}
+
+/** A state that the reader reached and then ended in the diagram still counts. */
+function momentsOf({ commands, scene: now, scenesBeforeFaults = [] }: LabView): Moment[] {
+  const past: Moment[] = [
+    ...commands.map((command, at) => ({
+      scene: command.scene,
+      commands: commands.slice(0, at + 1),
+      command,
+    })),
+    ...scenesBeforeFaults.map((scene) => ({
+      scene,
+      commands: commands.filter(({ atUs }) => atUs <= scene.atUs),
+    })),
+  ];
+  return [...past.toSorted((a, b) => a.scene.atUs - b.scene.atUs), { scene: now, commands }];
 }
 
 /** Something left broken from exploring or from a skipped step, which would confuse this one. */

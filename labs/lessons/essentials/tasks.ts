@@ -19,6 +19,17 @@ export function run(line: RegExp, findMissing?: Condition): Task {
   return { isCommand: (command) => worked(command, line), ...(findMissing && { findMissing }) };
 }
 
+/** Like `run`, but it also counts runs from before the previous task was done. */
+export function haveRun(line: RegExp, times = 1): Task {
+  return {
+    findMissing: ({ commands }) => {
+      const count = commands.filter((command) => worked(command, line)).length;
+      if (count >= times) return undefined;
+      return count === 0 ? '' : `That’s ${count} of ${times}. Press the Up arrow, then Enter.`;
+    },
+  };
+}
+
 /** Run a kubectl command and see it fail. */
 export function seeKubectlFail(findMissing: Condition): Task {
   return {

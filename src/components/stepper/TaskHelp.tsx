@@ -55,7 +55,7 @@ export default function TaskHelp({ session, step }: Props) {
         <div class="q-task-hint">
           <Hint session={session} task={task} />
           <button type="button" onClick={() => solve(step.id)}>
-            Solve the whole step
+            Solve the step
           </button>
         </div>
       )}
@@ -64,6 +64,7 @@ export default function TaskHelp({ session, step }: Props) {
 }
 
 function Hint({ session, task }: { session: LabSession; task: TaskWords }) {
+  const isCommandShown = useSignal(false);
   const scene = session.scene.value;
   const command = task.command && fillInCommand(task.command, scene);
   const target = task.select === undefined ? undefined : findTarget(task.select, scene);
@@ -82,7 +83,16 @@ function Hint({ session, task }: { session: LabSession; task: TaskWords }) {
       <p>
         <TaskText text={task.hint} />
       </p>
-      {command && !task.text.includes(command) && <Code code={command} isCommand />}
+      {command && isCommandShown.value && <Code code={command} isCommand />}
+      {command && !task.text.includes(command) && (
+        <button
+          type="button"
+          aria-expanded={isCommandShown.value}
+          onClick={() => (isCommandShown.value = !isCommandShown.value)}
+        >
+          Show the command
+        </button>
+      )}
       {command && (
         <button type="button" onClick={() => run(command)}>
           Run it for me

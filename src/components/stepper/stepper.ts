@@ -89,9 +89,12 @@ function marks(): HTMLElement[] {
 }
 
 function markProgress(): void {
+  // A page without a checklist is done once the reader has got past it.
+  const reached = Math.max(pages.indexOf(shownPage()), pages.findLastIndex(isDone));
   for (const [at, mark] of marks().entries()) {
     const page = pages[at]!;
-    if (!isDone(page) || mark.hasAttribute('data-done')) continue;
+    const isRead = stepOf(page) === undefined && at < reached;
+    if (!(isRead || isDone(page)) || mark.hasAttribute('data-done')) continue;
     mark.toggleAttribute('data-done', true);
     mark.ariaLabel += ' (done)';
     reveal(page);

@@ -52,6 +52,9 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
     >
       <div class="q-tab-row">
         <TerminalTabs session={session} />
+        <span class="q-leave-note" aria-hidden="true">
+          Esc, then Tab leaves the terminal
+        </span>
         <UndoButton traveller={traveller} />
         <FilesButton isShown={session.isFilesShown} drafts={drafts} />
         {!session.isFilesAbove.value && <MaximizeButton size={session.terminalSize} />}
