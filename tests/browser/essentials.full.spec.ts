@@ -129,7 +129,7 @@ test('a chapter prints whole, and the summary prints on one page', async ({ page
   await page.setViewportSize({ width: 800, height: 900 });
   await page.goto(HA);
   await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.q-page:hidden, .q-why:hidden')).toHaveCount(0);
+  await expect(page.locator('.q-page, .q-why').filter({ visible: false })).toHaveCount(0);
   await page.goto('/essentials/summary/');
   const margin = { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' };
   for (const format of ['A4', 'Letter']) {
