@@ -68,6 +68,14 @@ test('etcd: a misspelled key is neither read nor deleted', async () => {
   expect(run('delete-key', etcdctl('del', 'shop'), 'kubectl get cm')).toBe('passed');
 });
 
+test('apiserver: a name that is taken isn’t an invalid one', async () => {
+  const { run } = await open('apiserver');
+  const create = (name: string): string => `kubectl create configmap ${name} --from-literal=A_B=c`;
+  const read = 'ssh cp-1 etcdctl get /registry/configmaps --prefix --keys-only';
+  expect(run('checked', create('menu'), create('menu'), read)).toContain('failed validation');
+  expect(run('checked', create('Menu'))).toBe('passed');
+});
+
 test('balancer-pair: powering off the standby is no failover', async () => {
   const { run } = await open('balancer-pair');
   expect(run('taken-over', { kind: 'power-off', machine: 'lb-2' }, NODES)).toContain('the standby');

@@ -73,6 +73,8 @@ const BAD_CERTIFICATE = 60;
 const ASK = /curl\b.*:6443/;
 const WITH_TOKEN = /curl\b.*Authorization: *Bearer.*:6443|curl\b.*:6443.*Authorization: *Bearer/;
 const CREATE = /kubectl\b.*\screate\b.*\b(cm|configmap)\b/;
+/** A create can also fail because the name is taken, or in authorization or admission. */
+const CREATE_INVALID = /\screate\b.*\s(cm|configmap)\s(.*\s)?(?!-)\S*[A-Z_]/;
 const BIND = /kubectl\b.*\b(create\b.*rolebinding|apply)\b/;
 const AS_OTHER = /kubectl\b(?=.*\bget\b).*--as\b/;
 const STOP_CONTAINER = /crictl\b.*\b(stop|stopp|rm|rmp)\b/;
@@ -96,8 +98,8 @@ function checkRight({ commands }: LabView): string | undefined {
 }
 
 function checkChecked(view: LabView): string | undefined {
-  const refused = view.commands.some(({ code, line }) => code !== 0 && CREATE.test(line));
-  if (!refused) return 'No ConfigMap has been rejected yet. Try an uppercase name.';
+  const refused = view.commands.some(({ code, line }) => code !== 0 && CREATE_INVALID.test(line));
+  if (!refused) return 'No ConfigMap has failed validation yet. Try an uppercase name.';
   const created = view.commands.findIndex((command) => worked(command, CREATE));
   if (created === -1) return 'That was rejected. Now create one with a valid name.';
   if (view.commands.slice(created).some((one) => worked(one, /etcdctl\b.*\bget\b/)))
