@@ -1,27 +1,46 @@
-/* In Essentials the diagram grows: a component is left blank until its step introduces it. */
+/*
+ * In Essentials the diagram grows: a component is a question mark until its step introduces it.
+ * Besides components, the name `tunnel` stands for the API server's lines to the kubelets.
+ */
 import type { Box, Drawing, Line } from './shapes/shapes.ts';
+
+const LINE_HEIGHT = 14;
 
 /** Blanks out the named components, except any that is the cause of a failure. */
 export function hideComponents(drawing: Drawing, names: readonly string[]): Drawing {
-  if (names.length === 0) return drawing;
-  const isHidden = ({ target, tone }: Box): boolean =>
-    target?.type === 'component' && names.includes(target.name) && tone !== 'fault';
-  const hasTunnels = !names.includes('kubelet');
-  const isShown = ({ kind, target }: Line): boolean => {
-    if (kind === 'tunnel') return hasTunnels;
+  const rest = omitComponents(drawing, names);
+  const hidden = drawing.boxes.filter((box) => box.target && !rest.boxes.includes(box));
+  return { ...rest, boxes: [...rest.boxes, ...hidden.map(blank)] };
+}
+
+/** The same, but it leaves their places empty. */
+export function omitComponents(drawing: Drawing, names: readonly string[]): Drawing {
+  const hasTunnel = !names.includes('tunnel') && !names.includes('kubelet');
+  const isBoxShown = ({ id, kind, target, tone }: Box): boolean => {
+    if (kind === 'note' && id.includes('tunnel')) return hasTunnel;
+    return target?.type !== 'component' || !names.includes(target.name) || tone === 'fault';
+  };
+  const isLineShown = ({ kind, target }: Line): boolean => {
+    if (kind === 'tunnel') return hasTunnel;
     if (target?.type !== 'connection') return true;
     return !names.includes(target.from.name) && !names.includes(target.to.name);
   };
-  return {
-    ...drawing,
-    boxes: drawing.boxes
-      .filter(({ id, kind }) => hasTunnels || kind !== 'note' || !id.includes('tunnel'))
-      .map((box) => (isHidden(box) ? blank(box) : box)),
-    lines: drawing.lines.filter(isShown),
-  };
+  const { boxes, lines } = drawing;
+  return { ...drawing, boxes: boxes.filter(isBoxShown), lines: lines.filter(isLineShown) };
 }
 
 function blank({ height, id, width, x, y }: Box): Box {
-  const place = { x, y, width, height };
-  return { ...place, id: `blank/${id}`, kind: 'plain', tone: 'absent', texts: [], label: '' };
+  const line = { x, y: y + (height - LINE_HEIGHT) / 2, width, height: LINE_HEIGHT };
+  const texts = [{ ...line, text: '?', style: 'name', anchor: 'middle' } as const];
+  return {
+    x,
+    y,
+    width,
+    height,
+    id: `blank/${id}`,
+    kind: 'plain',
+    tone: 'absent',
+    texts,
+    label: '',
+  };
 }

@@ -13,6 +13,7 @@ export const words: LessonWords = {
       id: 'external',
       title: 'Lose two control-plane nodes, then two etcd hosts',
       highlight: ['etcd'],
+      hides: ['tunnel'],
       tasks: [
         powerTask('off', ['cp-3', 'cp-2'], 'Power off two control-plane nodes, as before.'),
         scaleTask(3, 'Try to scale the shop to 3 replicas.'),

@@ -14,6 +14,7 @@ export const words: LessonWords = {
       isUnguided: true,
       title: 'Prove your design',
       highlight: ['etcd'],
+      hides: ['tunnel'],
       tasks: [
         powerTask('off', ['cp-5', 'cp-4'], 'Cause the failure that the design has to survive.'),
         scaleTask(3, 'Show that the API still accepts a change.'),

@@ -13,6 +13,7 @@ export const words: LessonWords = {
       id: 'single-node',
       title: 'Lose the only control-plane node',
       highlight: ['cp-1'],
+      hides: ['tunnel'],
       tasks: [
         powerTask('off', ['cp-1'], 'Select `cp-1` by its name, and power it off.'),
         {

@@ -16,6 +16,7 @@ export const words: LessonWords = {
       id: 'api-servers',
       title: 'Stop one of three API servers',
       highlight: ['kube-apiserver'],
+      hides: ['tunnel'],
       tasks: [
         serviceTask('stop', 'cp-1', 'kube-apiserver', 'Stop `kube-apiserver` on any one node.'),
         {
@@ -31,6 +32,7 @@ export const words: LessonWords = {
       id: 'quorum',
       title: 'List the etcd members',
       highlight: ['etcd'],
+      hides: ['tunnel'],
       tasks: [
         {
           text: 'Count this cluster’s members: `ssh cp-1 etcdctl member list`.',
@@ -44,6 +46,7 @@ export const words: LessonWords = {
       id: 'leader-election',
       title: 'Stop the active controller manager',
       highlight: [MANAGER],
+      hides: ['tunnel'],
       tasks: [
         {
           text: `See who holds the Lease: \`${GET_LEASE}\`.`,
@@ -74,6 +77,7 @@ export const words: LessonWords = {
       id: 'stacked',
       title: 'Lose one node, then two',
       highlight: ['etcd'],
+      hides: ['tunnel'],
       tasks: [
         powerTask('off', ['cp-3'], 'Power off one control-plane node.'),
         scaleTask(3, 'Scale the shop to 3 replicas.'),

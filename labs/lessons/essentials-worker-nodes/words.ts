@@ -37,7 +37,7 @@ export const words: LessonWords = {
       id: 'kubelet',
       title: 'Make a container exit',
       highlight: ['kubelet', 'containerd'],
-      hides: ['kube-proxy'],
+      hides: ['kube-proxy', 'tunnel'],
       tasks: [
         {
           text: 'Create a pod named `hello` from the image `nginx`.',
@@ -62,7 +62,8 @@ export const words: LessonWords = {
     checklistStep({
       id: 'service',
       title: 'Reach the pods through a Service',
-      highlight: ['kube-proxy'],
+      view: 'network',
+      highlight: ['Service/shop'],
       tasks: [
         {
           text: 'Find the shop’s address and ports: `kubectl get services`.',
@@ -80,6 +81,7 @@ export const words: LessonWords = {
     checklistStep({
       id: 'kube-proxy',
       title: 'Freeze kube-proxy',
+      view: 'network',
       highlight: ['worker-1/kube-proxy'],
       tasks: [
         proxyTask('Freeze', 'Select `kube-proxy` on `worker-1`, and freeze it.'),

@@ -53,7 +53,7 @@ export default function TaskHelp({ session, step }: Props) {
       </button>
       {isOpen.value && (
         <div class="q-task-hint">
-          <Hint session={session} task={task} />
+          <Hint session={session} step={step} task={task} />
           <button type="button" onClick={() => solve(step.id)}>
             Solve the step
           </button>
@@ -63,7 +63,7 @@ export default function TaskHelp({ session, step }: Props) {
   );
 }
 
-function Hint({ session, task }: { session: LabSession; task: TaskWords }) {
+function Hint({ session, step, task }: Props & { task: TaskWords }) {
   const isCommandShown = useSignal(false);
   const scene = session.scene.value;
   const command = task.command && fillInCommand(task.command, scene);
@@ -71,7 +71,7 @@ function Hint({ session, task }: { session: LabSession; task: TaskWords }) {
   const showTarget = (): void => {
     openSheet();
     session.shownPart.value = 'picture';
-    session.diagram.tab.value = 'architecture';
+    session.diagram.tab.value = step.view ?? 'architecture';
     session.diagram.selected.value = target;
   };
   const run = (line: string): void => {
