@@ -112,9 +112,9 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   const card = page.getByRole('region', { name: 'Current task' });
   for (const task of ['1 of 2', '2 of 2']) {
     await expect(card).toContainText(task, { timeout: 60_000 });
-    await button(page, 'Hint').click();
-    await button(page, 'Run it for me').click();
+    await button(page, 'Run').click();
   }
+  await expect(card).toContainText('Swipe the terminal sideways');
   await button(page, 'Read why').click();
   await expect(shown(page).locator('.q-why')).toBeVisible();
 

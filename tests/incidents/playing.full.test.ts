@@ -43,6 +43,18 @@ test('nothing shows the cause until the reader asks', async () => {
   expect(attempt.type('incident check', TTY_COLUMNS).output).toMatch(/Not fixed yet\..{100}/);
 });
 
+test('after a relapse, the verdict says to repair the fault again, not to wait', async () => {
+  const attempt = await open();
+  attempt.apply(['ssh worker-1 systemctl start kubelet']);
+  attempt.check();
+  attempt.apply(['ssh worker-1 systemctl enable kubelet']);
+  attempt.check();
+  expect(attempt.run.status.check).toMatchObject({
+    state: 'failed',
+    message: expect.stringMatching(/repaired it again\.$/),
+  });
+});
+
 test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', async () => {
   const attempt = await open();
   const { session, run } = attempt;

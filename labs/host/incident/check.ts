@@ -33,6 +33,7 @@ const LINE_TIMEOUT_US = 200 * SECOND;
 const IN_FLIGHT_US = 6 * SECOND;
 
 const BACK_OFF = 'If you’ve just fixed it, a back-off can delay recovery by a few minutes.';
+const RELAPSED = 'The last check brought the fault back, so make sure you’ve repaired it again.';
 
 export interface CheckSetting {
   readonly cluster: Cluster;
@@ -59,6 +60,7 @@ export class Check {
   readonly #onVerdict: (state: CheckState) => void;
   /** Failed customer requests that aren't the reader's doing. */
   #excusedFailures: number;
+  #hasRelapsed = false;
 
   constructor(setting: CheckSetting, onVerdict: (state: CheckState) => void) {
     this.#setting = setting;
@@ -77,6 +79,7 @@ export class Check {
   *#run(): Task<number> {
     const verdict = yield* this.#judge();
     this.process = undefined;
+    this.#hasRelapsed = verdict.state === 'relapsed';
     this.#set(verdict);
     this.#onVerdict(verdict);
     return 0;
@@ -86,7 +89,8 @@ export class Check {
     const { cause, incident } = this.#setting.scenario;
     yield* sleep(IN_FLIGHT_US);
     const problem = yield* this.#awaitHealth(FIX_PATIENCE_US);
-    if (problem !== undefined) return { state: 'failed', message: `${problem} ${BACK_OFF}` };
+    const advice = this.#hasRelapsed ? RELAPSED : BACK_OFF;
+    if (problem !== undefined) return { state: 'failed', message: `${problem} ${advice}` };
     const own = [...(cause.shortcuts ?? []), ...(incident.shortcuts ?? [])];
     for (const { when, reason } of [...own, ...standardShortcuts]) {
       const code = yield* this.#runLine(when);

@@ -116,7 +116,7 @@ export const words: LessonWords = {
           command: 'kubectl run test --image=nginx',
         },
         {
-          text: 'Check its status, and which node it’s on.',
+          text: 'Use `kubectl` to check its status and its node.',
           hint: 'List the pods with `-o wide`, and read the `STATUS` and `NODE` columns.',
           command: 'kubectl get pods -o wide',
         },

@@ -13,7 +13,7 @@ export const words: LessonWords = {
       id: 'your-turn',
       isUnguided: true,
       title: 'Prove your design',
-      highlight: ['etcd'],
+      highlight: ['cp-4', 'cp-5'],
       hides: ['tunnel'],
       tasks: [
         powerTask('off', ['cp-5', 'cp-4'], 'Cause the failure that the design has to survive.'),

@@ -76,7 +76,7 @@ export const words: LessonWords = {
     checklistStep({
       id: 'stacked',
       title: 'Lose one node, then two',
-      highlight: ['etcd'],
+      highlight: ['cp-2', 'cp-3'],
       hides: ['tunnel'],
       tasks: [
         powerTask('off', ['cp-3'], 'Power off one control-plane node.'),

@@ -111,9 +111,9 @@ export const words: LessonWords = {
       highlight: ['worker-1'],
       tasks: [
         waitTask(60, 'Leave the kubelet stopped for a minute.'),
-        { text: 'Check the status of `worker-1`.', ...listNodes },
+        { text: 'Use `kubectl` to check the status of `worker-1`.', ...listNodes },
         powerTask('off', ['worker-1'], 'Select `worker-1` by its name, and power it off.'),
-        { text: 'Check its status again.', ...listNodes },
+        { text: 'List the nodes again.', ...listNodes },
       ],
       done: 'a stopped kubelet and a dead node both show as `NotReady`.',
     }),
@@ -123,9 +123,9 @@ export const words: LessonWords = {
       highlight: ['worker-2'],
       tasks: [
         waitTask(360, 'Leave `worker-1` off until its `shop` pod is replaced.'),
-        { text: 'See where the pods are now.', ...listPods },
+        { text: 'List the pods with their nodes.', ...listPods },
         powerTask('on', ['worker-1'], 'Power `worker-1` back on.'),
-        { text: 'Check whether any pod moves back.', ...listPods },
+        { text: 'List the pods again, to see if any moved back.', ...listPods },
       ],
       done: 'the lost pod was replaced on the other worker, and stayed there.',
     }),

@@ -13,13 +13,19 @@ import { goToPage } from './stepper.ts';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
 
+/** Commands whose answer is in a column beyond a phone's right edge. */
+const WIDE = /-o wide|get services/;
+
 /** The current task alone, for when the lab covers the text: on a phone, or in an embed. */
 export default function TaskCard({ session }: { session: LabSession }) {
   const card = useRef<HTMLElement>(null);
   // Hints and mysteries read the scene, even while a phone shows the terminal.
   useWatching(card, session);
   const step = session.words.steps.find(({ id }) => id === session.shownStep.value)!;
-  const hasStages = step.showsApiStages && isNarrow() && session.shownPart.value === 'terminal';
+  const isPhoneTerminal = isNarrow() && session.shownPart.value === 'terminal';
+  const hasStages = isPhoneTerminal && step.showsApiStages;
+  const hasWideTable =
+    isPhoneTerminal && step.tasks!.some(({ command }) => WIDE.test(command ?? ''));
   return (
     <section class="q-task-card" aria-label="Current task" ref={card}>
       {isWaitingToBreak(session, step) ? (
@@ -27,6 +33,7 @@ export default function TaskCard({ session }: { session: LabSession }) {
       ) : (
         <CurrentTask session={session} step={step} />
       )}
+      {hasWideTable && <p class="q-swipe-note">Swipe the terminal sideways for more columns.</p>}
       {hasStages && (
         <div class="q-api-dock">
           <ApiStages request={session.scene.value?.cluster?.apiRequest} />
@@ -38,6 +45,7 @@ export default function TaskCard({ session }: { session: LabSession }) {
 
 function CurrentTask({ session, step }: { session: LabSession; step: StepWords }) {
   const { task, tasksDone } = progressOf(session, step);
+  const command = task?.command;
   const later = pages.slice(pages.indexOf(shownPage()) + 1);
   const next = later.find((page) => stepOf(page) !== undefined);
   const hasText = isNarrow() && embedding() !== 'lab';
@@ -47,6 +55,11 @@ function CurrentTask({ session, step }: { session: LabSession; step: StepWords }
         <strong>{task ? `${tasksDone + 1} of ${step.tasks!.length}.` : 'Done:'}</strong>{' '}
         <TaskText text={task?.text ?? step.done} />
       </p>
+      {isNarrow() && command && task.text.includes(command) && (
+        <button type="button" onClick={() => session.runCommand(command)}>
+          Run
+        </button>
+      )}
       <TaskHelp key={`${step.id} ${tasksDone}`} session={session} step={step} />
       {!task && hasText && (
         <button type="button" class="q-primary" onClick={closeSheet}>

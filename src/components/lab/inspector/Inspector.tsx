@@ -27,6 +27,8 @@ export default function Inspector({ session }: { session: LabSession }) {
     panel.close();
     if (fault) session.fault(fault, `${formatFault(fault)}: ${codeSpan(command)}`);
     else session.runCommand(command, WORKSTATION);
+    // On a phone, Essentials asks the reader to watch the diagram, not the command.
+    if (session.words.steps.some(({ tasks }) => tasks)) session.shownPart.value = 'picture';
     // A repair lets a blocked trace continue. Anything else is a new experiment.
     if (!isRestore) session.leaveTrace();
   };

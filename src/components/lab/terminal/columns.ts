@@ -42,7 +42,7 @@ export function keepFitting(
     const rows = room?.rows || terminal.rows;
     const { type, viewportY, baseY } = terminal.buffer.active;
     const isFilled = type === 'alternate';
-    staysAtEnd = viewportY === baseY;
+    staysAtEnd ||= viewportY === baseY;
     terminal.resize(isFilled ? columnsInView : BUFFER_COLUMNS, rows);
     // The last column is left for the cursor.
     const wrapColumns = Math.min(columnsInView, BUFFER_COLUMNS) - 1;
