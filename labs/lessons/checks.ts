@@ -161,6 +161,16 @@ export function countMembersDown(scene: Scene): number {
   return membersDown(scene).length;
 }
 
+/** Adds where a static pod's manifest is missing, if anywhere, since waiting won't fix that. */
+export function withCause(message: string, scene: Scene, pod: string): string {
+  const isMissing = ({ name, state, hasManifest }: SeenPod): boolean =>
+    name === pod && state === 'absent' && !hasManifest;
+  const node = controlPlane(scene).find(({ isOn, pods }) => isOn && pods.some(isMissing));
+  if (node === undefined) return message;
+  const cause = `\`${pod}.yaml\` is missing from \`/etc/kubernetes/manifests\``;
+  return `${message} On \`${node.name}\`, ${cause}. Move it back.`;
+}
+
 /**
  * What a stacked control plane still lacks, for the reader.
  *
@@ -172,9 +182,11 @@ export function findLoss(scene: Scene): string | undefined {
   if (dark === 1) return 'One control-plane node is off.';
   if (dark > 1) return `${dark} of ${all} control-plane nodes are off.`;
   const members = countServing(scene, 'etcd');
-  if (members < all) return `Healthy etcd members: ${members} of ${all}.`;
+  if (members < all) return withCause(`Healthy etcd members: ${members} of ${all}.`, scene, 'etcd');
   const servers = countServing(scene, 'kube-apiserver');
-  if (servers < all) return `Ready API servers: ${servers} of ${all}.`;
+  if (servers < all) {
+    return withCause(`Ready API servers: ${servers} of ${all}.`, scene, 'kube-apiserver');
+  }
   const taken = countInRotation(scene);
   return taken < all ? `The load balancer has ${taken} of ${all} API servers up.` : undefined;
 }

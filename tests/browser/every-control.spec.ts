@@ -90,11 +90,12 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
   await lab.page.unrouteAll();
 
   await rewind();
-  await expect(button(lab, 'Previous runs')).toBeVisible({ timeout: 60_000 });
+  await expect(lab.lab).toContainText('Restored to before', { timeout: 60_000 });
   await expect(lab.screen).not.toContainText('rewound');
   await lab.expectPrompt();
   await expectDiagram(lab);
 
+  await lab.openClock();
   await button(lab, 'Previous runs').click();
   await lab.lab.getByRole('menuitem').click();
   await expect(lab.screen).toContainText('rewound', { timeout: 60_000 });

@@ -20,7 +20,8 @@ test('goes back before a fault and returns, by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
 
   const ways = lab.lab.getByRole('button', { name: 'Previous runs' });
-  await expect(ways).toBeFocused();
+  await expect(lab.clock).toBeFocused();
+  await expect(line).toBeHidden();
   await expect(lab.machine('etcd-2')).not.toHaveAccessibleName(/stopped/);
   await lab.terminal('workstation').focus();
   await lab.run('echo $marker');
@@ -36,6 +37,8 @@ test('goes back before a fault and returns, by keyboard', async ({ page }) => {
   expect(await findViolations(page, '.q-timeline')).toEqual([]);
   await page.keyboard.press('Enter');
   await expect(lab.machine('etcd-2')).toHaveAccessibleName(/stopped/);
+  await expect(lab.clock).toHaveAttribute('aria-expanded', 'false');
+  await lab.openClock();
   await expect(fault).toBeVisible();
   await expect(lab.screen).not.toContainText('echo');
 

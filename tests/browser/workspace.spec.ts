@@ -65,3 +65,29 @@ test('every terminal tab of the largest cluster is reachable on a laptop', async
   await tabs.getByRole('tab', { name: 'etcd-1' }).click();
   await lab.expectPrompt('etcd-1');
 });
+
+test('typing reaches a resized terminal and leaves the text where it is', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const lab = new LabPage(page);
+  await lab.open('/stacked/');
+  await lab.terminal('workstation').focus();
+  await lab.run('seq 60');
+  const scrolledTo = await page.evaluate(() => window.scrollY);
+  const maximize = lab.lab.getByRole('button', { name: 'Maximize terminal' });
+  const countRows = (): Promise<number> => lab.screen.locator('> div').count();
+  await maximize.click();
+  await expect.poll(countRows).toBeGreaterThan(30);
+  await lab.run('echo tall');
+  await maximize.click();
+  await expect.poll(countRows).toBeLessThan(30);
+  await lab.run('pwd');
+  expect(await page.evaluate(() => window.scrollY)).toBe(scrolledTo);
+
+  // The rows don't reach the bottom of the terminal's box.
+  await lab.terminal('workstation').blur();
+  const box = (await lab.lab.locator('.q-screens').boundingBox())!;
+  await page.mouse.click(box.x + 100, box.y + box.height - 4);
+  await expect(lab.terminal('workstation')).toBeFocused();
+  await lab.run('echo a b');
+  expect(await page.evaluate(() => window.scrollY)).toBe(scrolledTo);
+});

@@ -47,7 +47,7 @@ test('an operator saved in the editor passes, and survives a reload and a rewind
 
   await lab.openClock();
   await lab.lab.getByRole('button', { name: /^Before kubectl patch/ }).press('Enter');
-  await expect(lab.lab.getByRole('button', { name: 'Previous runs' })).toBeFocused();
+  await expect(lab.clock).toBeFocused();
   await expectRestored(2);
   expect(errors).toEqual([]);
   await page.unrouteAll({ behavior: 'ignoreErrors' });

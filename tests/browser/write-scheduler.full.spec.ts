@@ -44,7 +44,7 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
 
   await lab.openClock();
   await lab.lab.getByRole('button', { name: /^Before kubectl scale/ }).press('Enter');
-  await expect(lab.lab.getByRole('button', { name: 'Previous runs' })).toBeFocused();
+  await expect(lab.clock).toBeFocused();
   await expectPlaced(2);
   await lab.type('node -e "for (;;);"');
   await expect(lab.screen).toContainText('ran for too long', { timeout: 30_000 });

@@ -45,6 +45,24 @@ test('stacked: an early look counts once the cluster gets there', async () => {
   expect(run('server', `ssh cp-1 mv ${MANIFESTS}/kube-apiserver.yaml /root/`, NODES)).toBe(
     'passed',
   );
+  // The reader forgets to restart that API server.
+  const power = (kind: 'power-on' | 'power-off') =>
+    ['cp-2', 'cp-3'].map((machine) => ({ kind, machine }));
+  expect(run('two-machines', ...power('power-off'), 'sleep 20', NODES)).toBe('passed');
+  expect(run('back', ...power('power-on'), 'sleep 60', NODES)).toContain(
+    'On `cp-1`, `kube-apiserver.yaml` is missing',
+  );
+});
+
+test('certificates: the group gets the access, and only to read', async () => {
+  const { run, session } = await open('certificates');
+  const { solution } = session.lesson.words.steps.find(({ id }) => id === 'user')!;
+  const bind = (name: string, flags: string): string =>
+    `kubectl create rolebinding ${name} ${flags}; kubectl --context kim get pods`;
+  const toKim = bind('a', '--clusterrole=admin --user=kim');
+  expect(run('user', ...solution.slice(0, -2), toKim)).toContain('her group `dev` doesn’t');
+  expect(run('user', bind('b', '--clusterrole=edit --group=dev'))).toContain('`dev` write');
+  expect(run('user', bind('c', '--clusterrole=view --group=dev'))).toBe('passed');
 });
 
 test('controllers: a selector that matches no pod replaces none', async () => {

@@ -11,7 +11,7 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology, withFiles, withKubeadm } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
-import { controlPlane, findLoss, hasRun, visitedWorkers, worked } from '../checks.ts';
+import { controlPlane, findLoss, hasRun, visitedWorkers, withCause, worked } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { answering, doneBy, jumped, outage, type Start } from '../starts.ts';
@@ -21,6 +21,7 @@ import { words } from './words.ts';
 
 const YEAR_DAYS = 366;
 const BALANCER_IP = '10.0.0.10';
+const WRITING_ROLES = ['edit', 'admin', 'cluster-admin'];
 
 const linesOf = (step: string): string[] =>
   words.steps.find(({ id }) => id === step)!.solution.filter((line) => typeof line === 'string');
@@ -77,16 +78,34 @@ function checkAuthorities(view: LabView): string | undefined {
 }
 
 function checkUser(view: LabView): string | undefined {
-  if (hasRun(view, GET_AS_KIM)) return undefined;
+  if (hasRun(view, GET_AS_KIM)) return checkGroupAccess(view);
   const config = view.file?.('workstation', '/root/.kube/config') ?? '';
   if (/^ +user: kim$/m.test(config)) {
-    return 'The context `kim` exists. Give Kim read access, then list the pods as her.';
+    return 'The context `kim` exists. Give the group `dev` read access, then list the pods as Kim.';
   }
   const request = view.object?.('/registry/certificatesigningrequests/kim');
   if (request === undefined) return 'There is no CertificateSigningRequest named `kim`.';
   return request.status?.['certificate'] === undefined
     ? 'The request `kim` hasn’t been approved and signed yet.'
     : 'The certificate is issued. Add it to your kubeconfig, with a context named `kim`.';
+}
+
+interface Binding {
+  readonly roleRef?: { readonly name: string };
+  readonly subjects?: readonly { readonly kind: string; readonly name: string }[];
+}
+
+function checkGroupAccess(view: LabView): string | undefined {
+  const roles = ['/registry/rolebindings/default/', '/registry/clusterrolebindings/']
+    .flatMap((prefix) => (view.objects?.(prefix) ?? []) as readonly Binding[])
+    .filter(({ subjects }) =>
+      subjects?.some(({ kind, name }) => kind === 'Group' && name === 'dev'),
+    )
+    .map(({ roleRef }) => roleRef?.name ?? '');
+  if (roles.length === 0) return 'Kim has access, but her group `dev` doesn’t. Bind a role to it.';
+  return roles.every((role) => WRITING_ROLES.includes(role))
+    ? `The role \`${roles[0]}\` also lets \`dev\` write. Bind a read-only role instead.`
+    : undefined;
 }
 
 function checkSan(view: LabView): string | undefined {
@@ -155,7 +174,7 @@ function findOutage(scene: Scene): string | undefined {
   if (loss !== undefined) return loss;
   const pods = controlPlane(scene).flatMap((node) => node.pods);
   const stopped = pods.find(({ state }) => state !== 'running');
-  if (stopped) return `One \`${stopped.name}\` isn’t running yet.`;
+  if (stopped) return withCause(`One \`${stopped.name}\` isn’t running yet.`, scene, stopped.name);
   if (!pods.some(({ manager }) => manager?.isLeader))
     return 'No controller manager is leading yet.';
   return pods.some(({ scheduler }) => scheduler?.isLeader)

@@ -16,6 +16,7 @@ import {
   IN_KUBE_SYSTEM,
   lookedThenReached,
   staticPods,
+  withCause,
   worked,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
@@ -98,7 +99,9 @@ function checkServer(view: LabView): string | undefined {
     isOneStopped(at) && countServing(at, 'kube-apiserver') <= 2;
   if (lookedThenReached(view, isLook, isDown)) return undefined;
   const { scene } = view;
-  if (countServing(scene, 'etcd') < 3) return 'This step needs all three etcd members running.';
+  if (countServing(scene, 'etcd') < 3) {
+    return withCause('This step needs all three etcd members running.', scene, 'etcd');
+  }
   if (countStopped(scene, 'kube-apiserver') === 0) {
     return 'Stop one API server. Move its manifest, or the kubelet will restart it.';
   }

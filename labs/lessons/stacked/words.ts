@@ -110,9 +110,7 @@ export const words: LessonWords = {
       title: 'Power off a second node',
       view: 'architecture',
       highlight: ['cp-2'],
-      text:
-        'Power off a second control-plane node and wait 20 seconds. Then try both `kubectl` ' +
-        'and the web server.',
+      text: 'Power off a second control-plane node. Wait 20 seconds, then try to list the nodes.',
       hints: [
         'Count the etcd members that will be left.',
         'Power off another control-plane node, wait 20 seconds, then list the nodes.',
@@ -177,7 +175,7 @@ export const words: LessonWords = {
       done: '`cp-3` joined as a new member, so the cluster can survive a failure again.',
       hints: [
         'Power on `cp-3`. Compare `etcdctl member list` with the hosts you have, and read the ' +
-          'etcd log on `cp-3` with `crictl`.',
+          'etcd log on `cp-3` with `crictl logs ID 2>&1 | grep -v info`.',
         'Replace the member `cp-4` with a new one for `cp-3`. A removed member can’t reuse ' +
           'its data directory, and `member add` prints the settings to start with.',
         'Remove `cp-4`, then run `etcdctl member add cp-3 ' +

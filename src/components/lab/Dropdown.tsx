@@ -1,12 +1,14 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 
 interface Props {
   /** Its class and the panel's id. The panel's class is `<name>-list`. */
   name: string;
   title: string;
   label: ComponentChildren;
+  /** The panel closes when this turns false, so that it doesn't cover the result. */
+  isBusy?: boolean;
   children: ComponentChildren;
 }
 
@@ -14,7 +16,7 @@ interface Props {
  * A button that opens a panel of controls. The panel closes on Escape, on a click outside it or on
  * an element marked `data-closes-menu`, and when a dialog that it opened closes.
  */
-export default function Dropdown({ name, title, label, children }: Props) {
+export default function Dropdown({ name, title, label, isBusy, children }: Props) {
   const isOpen = useSignal(false);
   const place = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
@@ -22,6 +24,9 @@ export default function Dropdown({ name, title, label, children }: Props) {
     isOpen.value = false;
     button.current?.focus({ preventScroll: true });
   };
+  useLayoutEffect(() => {
+    if (!isBusy && isOpen.peek()) close();
+  }, [isBusy]);
   useEffect(() => {
     const leave = (event: Event): void => {
       if (!place.current?.contains(event.target as Node)) isOpen.value = false;

@@ -25,7 +25,15 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
   const dropped = useSignal<readonly File[]>([]);
   const shells = useMemo(() => new ShellLocations(), []);
   const drafts = useMemo(() => new Drafts(session.keeper?.name ?? session.words.id), []);
+  const focusTerminal = (): void => {
+    const field = root.current!.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
+    field?.focus({ preventScroll: true });
+  };
   useLayoutEffect(() => {
+    // xterm.js handles clicks on its rows, but they don't fill the box.
+    root.current!.querySelector('.q-screens')!.addEventListener('click', ({ target }) => {
+      if ((target as Element).closest('.xterm') === null) focusTerminal();
+    });
     acceptFileDrops(root.current!, (files) => {
       dropped.value = files;
       session.isFilesShown.value = true;
@@ -36,8 +44,7 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
   // A new run replaces the terminal. Without the focus, the reader's next keys would be lost.
   const hadFocus = document.activeElement?.matches('.q-screen *') === true;
   useLayoutEffect(() => {
-    const field = root.current!.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
-    if (hadFocus) field?.focus({ preventScroll: true });
+    if (hadFocus) focusTerminal();
   }, [session.run.value]);
   useDiagramReturn(session);
   const traveller = travellerOf(session, relay);

@@ -55,6 +55,9 @@ export async function openScreen(element: HTMLElement, options: ScreenOptions): 
   terminal.open(paper);
   terminal.textarea?.setAttribute('aria-label', `Terminal of ${options.name}`);
   terminal.onData(options.onType);
+  // xterm.js keeps its hidden text field where the cursor last moved. After a shrink, that can be
+  // below the window, and the browser would scroll the page to it on the next key.
+  terminal.onResize(() => Object.assign(terminal.textarea!.style, { top: '0', left: '0' }));
   letKeysOut(terminal);
   bracketFullScreenPastes(terminal, paper);
   readScreenKeyboard(terminal, paper);

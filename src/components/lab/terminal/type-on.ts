@@ -19,6 +19,6 @@ export function typeOn(lab: HTMLElement): void {
     // A button that is gone leaves its focus to the page.
     const isHere = target === document.body || target instanceof HTMLButtonElement;
     const terminal = lab.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
-    if (isHere) terminal?.focus();
+    if (isHere) terminal?.focus({ preventScroll: true });
   });
 }

@@ -1,4 +1,5 @@
 import { useComputed } from '@preact/signals';
+import { travellerOf } from '../../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Relay } from '../../../lab/relay.ts';
 import Dropdown from '../Dropdown.tsx';
@@ -13,6 +14,8 @@ const SKIP_SECONDS = [10, 60, 300];
 /** The clock, which opens the speed, skip, calendar and rewind controls. */
 export default function ClockMenu({ session, relay }: { session: LabSession; relay: Relay }) {
   const speed = useComputed(() => session.clock.value.speed).value;
+  const { underWay } = travellerOf(session, relay);
+  const isRewinding = useComputed(() => underWay.value !== undefined).value;
   const label = (
     <>
       <span class="q-hidden">Clock </span>
@@ -24,7 +27,7 @@ export default function ClockMenu({ session, relay }: { session: LabSession; rel
     </>
   );
   return (
-    <Dropdown name="q-clock-menu" title="Speed, skip and rewind" label={label}>
+    <Dropdown name="q-clock-menu" title="Speed, skip and rewind" label={label} isBusy={isRewinding}>
       <strong>Speed</strong>
       <div class="q-row">
         {SPEEDS.map((option) => (

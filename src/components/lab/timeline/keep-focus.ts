@@ -3,8 +3,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
 
 /**
- * Keeps the focus on the timeline where a press there takes its own button away: it goes to the way
- * to stay, and from there to the way back.
+ * Moves the focus to Cancel when a rewind replaces the button that started it.
  *
  * Shape:   for the element that has all buttons of the timeline
  */
@@ -21,7 +20,7 @@ export function useFocusKept(traveller: Traveller): RefObject<HTMLDivElement> {
   );
   const isUnderWay = traveller.underWay.value !== undefined;
   useLayoutEffect(() => {
-    if (!hadFocus.current) return;
+    if (!isUnderWay || !hadFocus.current) return;
     const buttons = parts.current?.querySelectorAll<HTMLElement>('button:not([tabindex="-1"])');
     [...(buttons ?? [])].at(-1)?.focus({ preventScroll: true });
   }, [isUnderWay]);
