@@ -42,7 +42,8 @@ test('tasks tick, the diagram grows, and a reload keeps the page @firefox', asyn
   await button(page, 'Next').press('Enter');
   await expect(heading(page)).toBeFocused();
   await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(1);
-  await run(lab, 'kubectl run hello --image=nginx');
+  // Typing goes to the terminal without a click.
+  await lab.run('kubectl run hello --image=nginx');
   await run(lab, 'kubectl delete pod hello --as=guest');
   const stages = lab.stage.getByRole('region', { name: 'Inside the API server' });
   await expect(stages.locator('[data-outcome=refused]')).toContainText('Authorization');

@@ -49,9 +49,10 @@ test('after a relapse, the verdict says to repair the fault again, not to wait',
   attempt.check();
   attempt.apply(['ssh worker-1 systemctl enable kubelet']);
   attempt.check();
+  attempt.check();
   expect(attempt.run.status.check).toMatchObject({
     state: 'failed',
-    message: expect.stringMatching(/repaired it again\.$/),
+    message: expect.stringMatching(/repair it again\.$/),
   });
 });
 

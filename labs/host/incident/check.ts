@@ -33,7 +33,7 @@ const LINE_TIMEOUT_US = 200 * SECOND;
 const IN_FLIGHT_US = 6 * SECOND;
 
 const BACK_OFF = 'If you’ve just fixed it, a back-off can delay recovery by a few minutes.';
-const RELAPSED = 'The last check brought the fault back, so make sure you’ve repaired it again.';
+const RELAPSED = 'An earlier check brought the fault back, so you may need to repair it again.';
 
 export interface CheckSetting {
   readonly cluster: Cluster;
@@ -79,7 +79,7 @@ export class Check {
   *#run(): Task<number> {
     const verdict = yield* this.#judge();
     this.process = undefined;
-    this.#hasRelapsed = verdict.state === 'relapsed';
+    this.#hasRelapsed ||= verdict.state === 'relapsed';
     this.#set(verdict);
     this.#onVerdict(verdict);
     return 0;

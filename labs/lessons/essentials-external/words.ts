@@ -12,7 +12,7 @@ export const words: LessonWords = {
     checklistStep({
       id: 'external',
       title: 'Lose two control-plane nodes, then two etcd hosts',
-      highlight: ['cp-2', 'cp-3'],
+      highlight: ['cp-3', 'etcd-3'],
       hides: ['tunnel'],
       tasks: [
         powerTask('off', ['cp-3', 'cp-2'], 'Power off two control-plane nodes, as before.'),

@@ -1,6 +1,7 @@
 /** The parts of a page whose buttons are pressed between two commands. */
 const BETWEEN_COMMANDS =
-  'q-run, .q-steps, .q-dialog, .q-failure, .q-record, .q-timeline, .q-undo, .q-queue, .q-maximize';
+  'q-run, .q-steps, .q-dialog, .q-failure, .q-record, .q-timeline, .q-undo, .q-queue, ' +
+  '.q-maximize, .q-incident-actions, .q-stepper-buttons, .q-task-help';
 
 /**
  * After clicking Run, Go on or Start over, readers type the next command right away. Its first
@@ -11,13 +12,15 @@ export function typeOn(lab: HTMLElement): void {
   // The keyboard of a phone appears for a text field only.
   if (matchMedia('(pointer: coarse)').matches) return;
   let isBetween = false;
-  document.addEventListener('click', ({ target }) => {
+  const noteClick = ({ target }: MouseEvent): void => {
     isBetween = target instanceof Element && target.closest(BETWEEN_COMMANDS) !== null;
-  });
+  };
+  // Captured, because the click may remove its button from the page.
+  document.addEventListener('click', noteClick, { capture: true });
   document.addEventListener('keydown', ({ key, target, ctrlKey, metaKey, altKey }) => {
     if (!isBetween || !/^[a-z]$/i.test(key) || ctrlKey || metaKey || altKey) return;
-    // A button that is gone leaves its focus to the page.
-    const isHere = target === document.body || target instanceof HTMLButtonElement;
+    // A button that is gone leaves its focus to the page, and a stepper's Next to a heading.
+    const isHere = target instanceof Element && target.matches('body, button, h2');
     const terminal = lab.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
     if (isHere) terminal?.focus({ preventScroll: true });
   });
