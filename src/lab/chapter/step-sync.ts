@@ -6,6 +6,8 @@ import { isBefore, stepMarkers } from './step-markers.ts';
 const READING_LINE = 0.4;
 /** The card waits for scrolling to stop, so that a long scroll doesn't flip through every view. */
 const SETTLE_MS = 150;
+/** On a busy page, a smooth scroll can pause for longer than that before it arrives. */
+const ARRIVAL_MS = 3_000;
 /** While the root has one of these, the lab covers the text. */
 const COVERS = ['data-lab-sheet', 'data-lab-wide'];
 
@@ -17,12 +19,17 @@ export function syncSteps(session: LabSession): void {
   let section = sectionInView(markers);
   /** The marker or block that the card has just scrolled to. */
   let followed: HTMLElement | undefined;
+  /** The position that the text is scrolling to, and when to stop waiting for it. */
+  let goal: { y: number; untilMs: number } | undefined;
   /** Where to scroll once the text is visible again. */
   let target: HTMLElement | undefined;
   let move: TextMove | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const handleScrollEnd = (): void => {
+    if (goal && Math.abs(scrollY - goal.y) > 2 && performance.now() < goal.untilMs)
+      return checkSoon();
+    goal = undefined;
     // A short section ends above the reading line, which would select the next step instead.
     const hasArrived = followed !== undefined && isAtTop(followed);
     followed = undefined;
@@ -46,6 +53,10 @@ export function syncSteps(session: LabSession): void {
     const top = Math.round(followed.getBoundingClientRect().top - readableArea().top);
     // A long smooth scroll can stall on a busy page, which would select a step on the way.
     const isFar = Math.abs(top) > innerHeight;
+    const end = document.documentElement.scrollHeight - innerHeight;
+    const y = Math.max(0, Math.min(scrollY + top, end));
+    goal =
+      isFar || behavior === 'instant' ? undefined : { y, untilMs: performance.now() + ARRIVAL_MS };
     // `scrollIntoView` would also scroll the page around an embedded chapter.
     scrollBy({ top, behavior: isFar ? 'instant' : behavior });
   };
