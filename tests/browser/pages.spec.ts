@@ -77,7 +77,7 @@ test('paper has nothing that is only there to be pressed', async ({ page }) => {
 
 test('a full stop stays in the line of the name before it', async ({ page }) => {
   await page.goto('/proxy/');
-  const name = page.locator('p > code', { hasText: /^IP$/ });
+  const name = page.locator('p > code', { hasText: /^LoadBalancer$/ });
   const gap = await name.evaluate((code) => {
     // So narrow that a line breaks wherever it may.
     code.parentElement!.style.cssText = 'width: 1px; overflow-wrap: normal';
