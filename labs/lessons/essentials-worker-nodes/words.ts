@@ -103,7 +103,7 @@ export const words: LessonWords = {
         serviceTask('stop', 'worker-1', 'kubelet', 'Stop the `kubelet` on `worker-1`.'),
         { text: 'Try to read the logs again.', hint: curl.hint, command: LOGS },
       ],
-      done: 'without its kubelet, a node’s logs are out of reach.',
+      done: 'without its kubelet, you can’t read the logs of a node’s pods.',
     }),
     checklistStep({
       id: 'not-ready',
