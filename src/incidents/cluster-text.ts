@@ -23,9 +23,9 @@ export function describeCluster(incident: IncidentSummary): string {
     `The control plane runs on ${hosts('cp', controlPlaneNodes)} with ${etcd}, behind ` +
     `${balancer}. Workloads run on ${hosts('worker', workers)}. You’re on \`workstation\`, ` +
     'with `kubectl` and `ssh` access to every host.\n\n' +
-    'Customers connect to NodePort 30080 on any worker. That leads to the `storefront` ' +
-    'DaemonSet, which calls the `shop` Service by its DNS name. The `shop` Deployment serves ' +
-    'the page.'
+    'Customers connect to NodePort 30080 on any worker, and reach `storefront`, a DaemonSet ' +
+    '(one pod on each worker). It calls the `shop` Service by its DNS name, and the `shop` ' +
+    'Deployment serves the page.'
   );
 }
 

@@ -28,6 +28,8 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   await expect(lab.lab.getByRole('tab', { name: 'Workloads' })).toHaveCount(0);
   await expect(button('Trace')).toHaveCount(0);
 
+  await card.getByRole('button', { name: 'Hints' }).click();
+  await expect(page.getByRole('heading', { name: 'Hints' })).toBeFocused();
   await button('Show hint 1 of 3').click();
   await button('Check my fix').click();
   await expect(card).toContainText('Not fixed yet.', SLOW);
@@ -82,7 +84,8 @@ test('an embedded incident is playable at phone width and reports its result', a
   await expect(frame.getByRole('region', { name: 'Ticket' })).toContainText('patched', SLOW);
   await button('Check my fix').click(SLOW);
   await expect(frame.locator('.q-verdict')).toContainText('Not fixed yet.', SLOW);
-  await button('Ticket').click();
+  await button('Hints').click();
+  await expect(frame.getByRole('region', { name: 'Ticket' })).toContainText('systemctl enable');
   await button('Show the solution').click();
   await button('Show it').click();
   await button(`Run ${FIX}`).click();

@@ -23,3 +23,11 @@ test('every incident has a page that the list links to, and neither names a caus
     expect(secrets.filter((text) => (html + list.html).includes(text))).toEqual([]);
   }
 });
+
+test('the incident that Essentials ends with lists the commands that it takes', () => {
+  const { html } = pages.get('/incidents/node-not-ready/')!;
+  const needed = ['get nodes', 'describe node', 'ssh ', 'systemctl start', 'systemctl enable'];
+  expect(needed.filter((command) => !html.includes(command))).toEqual([]);
+  // Without this mark, a line can break between a host name and its full stop.
+  expect(html).toMatch(/<code data-short[^>]*>worker-2<\/code>\./);
+});

@@ -32,7 +32,8 @@ const LINE_TIMEOUT_US = 200 * SECOND;
 /** Longer than any request's timeout, so one that's in flight has been counted. */
 const IN_FLIGHT_US = 6 * SECOND;
 
-const BACK_OFF = 'If you’ve just fixed it, a back-off can delay recovery by a few minutes.';
+const BACK_OFF = 'If you’ve just fixed it, check again: crashed pods can take minutes to restart.';
+const REPAIR_AGAIN = 'Repair it again, in a way that lasts.';
 const RELAPSED = 'An earlier check brought the fault back, so you may need to repair it again.';
 
 export interface CheckSetting {
@@ -101,7 +102,8 @@ export class Check {
       const relapse = yield* this.#restart(restart);
       if (relapse === undefined) continue;
       const action = restart.title[0]!.toLowerCase() + restart.title.slice(1);
-      return { state: 'relapsed', message: `Your fix didn’t survive ${action}. ${relapse}` };
+      const message = `The fault came back after ${action}. ${relapse} ${REPAIR_AGAIN}`;
+      return { state: 'relapsed', message };
     }
     return { state: 'passed', message: 'The cluster works, and the fix survives a restart.' };
   }

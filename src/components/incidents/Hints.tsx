@@ -18,7 +18,9 @@ export default function Hints({ session, play }: GuideProps) {
   };
   return (
     <section aria-labelledby="hints">
-      <h2 id="hints">Hints</h2>
+      <h2 id="hints" tabIndex={-1}>
+        Hints
+      </h2>
       <ol class="q-hints" aria-live="polite">
         {brief?.hints.slice(0, hints).map((hint, at) => (
           <li key={hint}>

@@ -62,6 +62,11 @@ export default function IncidentCard({ session, relay, play }: Props) {
         >
           {isResolved ? 'Read the debrief' : isChecking ? 'Checking…' : 'Check my fix'}
         </button>
+        {!play.isAnswered.value && (
+          <button type="button" onClick={() => showGuideSection(session, 'hints', true)}>
+            Hints
+          </button>
+        )}
         <RewindMenu session={session} relay={relay} pagedUs={play.brief.value?.pagedUs ?? 0} />
       </div>
       <p class="q-verdict" role="status">

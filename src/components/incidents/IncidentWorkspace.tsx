@@ -30,6 +30,7 @@ import IncidentCard from './IncidentCard.tsx';
 import Paragraphs from './Paragraphs.tsx';
 import Ticket from './Ticket.tsx';
 import TopologyStage from './TopologyStage.tsx';
+import UsefulCommands from './UsefulCommands.tsx';
 
 type Props = WorkspaceProps & { play: IncidentPlay };
 
@@ -119,6 +120,7 @@ function TicketPane({ session, play, next }: Omit<Props, 'relay'>) {
     <section class="q-guide-pane" aria-label="Ticket" tabIndex={0}>
       <h2>{play.incident.title}</h2>
       <Ticket incident={play.incident} />
+      <UsefulCommands />
       <details>
         <summary>The cluster</summary>
         <Paragraphs text={describeCluster(play.incident)} />

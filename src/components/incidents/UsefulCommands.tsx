@@ -1,0 +1,34 @@
+/** The same for every incident, so the list gives no cause away. */
+const COMMANDS: readonly (readonly [command: string, purpose: string])[] = [
+  ['kubectl get nodes', 'Which nodes are ready'],
+  ['kubectl get pods -A -o wide', 'Every pod, with its status and node'],
+  ['kubectl describe node NODE', 'Why it isn’t ready, under Conditions. Works for pods too'],
+  ['ssh NODE', 'Opens a shell there, for the commands below. Leave with exit'],
+  ['systemctl status kubelet', 'Whether a service is running, and whether it starts at boot'],
+  ['systemctl start SERVICE', 'Starts it now. Use restart after changing its configuration'],
+  ['systemctl enable SERVICE', 'Makes it start at boot'],
+  ['journalctl -u SERVICE -n 20', 'The last lines of its log'],
+  ['crictl ps -a', 'The node’s containers, even if the API server is down'],
+];
+
+export default function UsefulCommands() {
+  return (
+    <details class="q-useful-commands">
+      <summary>New to this? Useful commands</summary>
+      <dl class="not-content">
+        {COMMANDS.map(([command, purpose]) => (
+          <div key={command}>
+            <dt>
+              <code>{command}</code>
+            </dt>
+            <dd>{purpose}</dd>
+          </div>
+        ))}
+      </dl>
+      <p>
+        <em>Check my fix</em> tests the cluster, then restarts what you repaired to see whether the
+        fix lasts. You can check as often as you like.
+      </p>
+    </details>
+  );
+}
