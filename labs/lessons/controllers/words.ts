@@ -71,7 +71,7 @@ export const words: LessonWords = {
       title: 'Restart the controller manager',
       view: 'workloads',
       highlight: ['kube-controller-manager', 'worker-1'],
-      text: 'Move the manifest back. Wait seven minutes, then list the nodes and pods.',
+      text: 'Move the manifest back. Wait for the eviction, then list the nodes and pods.',
       done: 'the failed node’s pods were evicted and replaced.',
       hints: [
         'It takes about a minute for the node to become `NotReady`.',
