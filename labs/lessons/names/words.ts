@@ -67,7 +67,7 @@ export const words: LessonWords = {
           "sed 's/errors/log/' | kubectl apply -f -",
         'kubectl rollout restart deployment coredns -n kube-system; sleep 20',
         'kubectl exec tools -- wget -qO- http://example.com/',
-        "kubectl logs -n kube-system -l k8s-app=kube-dns | grep ' IN ' | cut -d' ' -f7,12 | " +
+        "kubectl logs -n kube-system -l k8s-app=kube-dns | grep example | cut -d' ' -f7,12 | " +
           'sort | uniq -c',
       ],
     },
