@@ -46,12 +46,17 @@ test('stacked: an early look counts once the cluster gets there', async () => {
     'passed',
   );
   // The reader forgets to restart that API server.
+  const loseNode = [{ kind: 'power-off', machine: 'cp-3' } as const, 'sleep 30', NODES];
+  expect(run('machine', ...loseNode)).toContain('Restart the stopped API server first. On `cp-1`');
   const power = (kind: 'power-on' | 'power-off') =>
     ['cp-2', 'cp-3'].map((machine) => ({ kind, machine }));
   expect(run('two-machines', ...power('power-off'), 'sleep 20', NODES)).toBe('passed');
   expect(run('back', ...power('power-on'), 'sleep 60', NODES)).toContain(
     'On `cp-1`, `kube-apiserver.yaml` is missing',
   );
+  const restart = `ssh cp-1 mv /root/kube-apiserver.yaml ${MANIFESTS}/`;
+  expect(run('machine', restart)).toBe('Power off one control-plane node.');
+  expect(run('machine', ...loseNode)).toBe('passed');
 });
 
 test('certificates: the group gets the access, and only to read', async () => {

@@ -110,10 +110,13 @@ function checkServer(view: LabView): string | undefined {
 }
 
 function checkMachine(view: LabView): string | undefined {
-  const seen = view.commands.some(
-    (command) => worked(command, GET_NODES) && countOff(command.scene) === 1,
-  );
-  if (seen) return undefined;
+  const hasStoppedServer = (at: Scene): boolean => countStopped(at, 'kube-apiserver') > 0;
+  const isLook = (command: CommandRecord): boolean =>
+    worked(command, GET_NODES) && countOff(command.scene) === 1 && !hasStoppedServer(command.scene);
+  if (view.commands.some(isLook)) return undefined;
+  if (hasStoppedServer(view.scene)) {
+    return withCause('Restart the stopped API server first.', view.scene, 'kube-apiserver');
+  }
   const now = countOff(view.scene);
   if (now === 0) return 'Power off one control-plane node.';
   return now === 1 ? 'One node is off. List the nodes.' : 'Only one node should be off.';
