@@ -86,7 +86,7 @@ export class LabState {
   readonly onOutput = new Set<(terminal: string, text: string) => void>();
   /** Hears of each terminal that something is typed into, by whatever key or button. */
   readonly onType = new Set<(terminal: string, text: string) => void>();
-  readonly onCommand = new Set<(line: string) => void>();
+  readonly onCommand = new Set<(line: string, code: number) => void>();
   readonly onFault = new Set<(fault: Fault) => void>();
   /** Called when the reader moves to another step on the card. */
   readonly onNavigate = new Set<(step: string | undefined, move?: TextMove) => void>();
@@ -111,7 +111,7 @@ export class LabState {
   protected show(reply: LabReply): void {
     switch (reply.type) {
       case 'command':
-        for (const listener of this.onCommand) listener(reply.line);
+        for (const listener of this.onCommand) listener(reply.line, reply.code);
         return;
       case 'scene':
         this.scene.value = applySceneReply(this.scene.peek(), reply);

@@ -22,6 +22,10 @@ test('a prediction is answered after its experiment, run or typed', async ({ pag
   const [questions, results] = [page.locator('.predict'), page.locator('.prediction-result')];
   const explanation = page.getByText('Two of three members are left').locator('visible=true');
   const textAfter = page.locator('.prediction-result + *').first();
+  // With every member up, this write succeeds, where the chapter declares a timeout.
+  await runButton(page, 'etcdctl put course two-down').click();
+  await expect(results.nth(1)).toContainText('didn’t run as expected');
+  await expect(results.nth(1).getByRole('button', { name: 'Show it now' })).toBeVisible();
   await scrollTo(results.first(), 0.8);
   await expect(textAfter).toHaveCSS('filter', /blur/);
   await questions.first().getByRole('radio', { name: 'Yes.' }).check();
@@ -43,6 +47,11 @@ test('a prediction is answered after its experiment, run or typed', async ({ pag
   await lab.terminal('workstation').focus();
   await lab.run('ssh etcd-3 systemctl stop etcd');
   await expect(results.nth(1)).not.toContainText('Not this time.');
+  // It fails, but not with the declared error.
+  await lab.run('path=$PATH; PATH=/nowhere');
+  await lab.run('etcdctl put course two-down');
+  await expect(results.nth(1)).toContainText('didn’t run as expected');
+  await lab.run('PATH=$path');
   await lab.run('etcdctl put course two-down');
   await expect(results.nth(1)).toContainText('Not this time.');
 });

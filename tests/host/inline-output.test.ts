@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { words } from '../../labs/lessons/quorum/words.ts';
-import { watchOutcome } from '../../src/lab/chapter/command-outcome.ts';
+import { formatOutcome, watchExitCode } from '../../src/lab/chapter/command-outcome.ts';
 import { CommandOutput } from '../../src/lab/chapter/command-output.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';
 import { Storage } from '../back-in-time/storage.ts';
@@ -20,10 +20,11 @@ function run(session: LabSession, command: string): Promise<string[]> {
   return new Promise((resolve) => {
     session.runCommand(command, 'workstation', () => {
       const output = new CommandOutput();
-      const label = watchOutcome(session, command);
+      const exitCode = watchExitCode(session, command);
       session.onOutput.add((_, text) => {
         output.write(text);
-        if (output.isDone) resolve([output.text, label(output.text)]);
+        if (!output.isDone) return;
+        resolve([output.text, formatOutcome({ code: exitCode(), output: output.text })]);
       });
     });
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ExperimentProgress } from '../../src/components/quiz/experiment-progress.ts';
+import { ExperimentProgress, isAsDeclared } from '../../src/components/quiz/experiment-progress.ts';
 
 const experiment = ['Power off cp-2', "ssh cp-1 'date'; sleep 20; kubectl get nodes"];
 
@@ -19,4 +19,20 @@ test('`kubectl wait` can be skipped, unless it ends the experiment', () => {
   expect([run, 'kubectl get pods'].map((line) => skipped.add(line))).toEqual([false, true]);
   const last = new ExperimentProgress([run, wait]);
   expect([run, wait].map((line) => last.add(line))).toEqual([false, true]);
+});
+
+test('the last command can be tried again', () => {
+  const progress = new ExperimentProgress(['date', 'kubectl get nodes']);
+  const lines = ['date', 'kubectl get nodes', 'ls', 'kubectl get nodes'];
+  expect(lines.map((line) => progress.add(line))).toEqual([false, true, false, true]);
+});
+
+test.each([
+  [0, 'No resources found', undefined, true],
+  [1, 'error: context "kim" does not exist', undefined, false],
+  [1, 'Error from server (Forbidden)', 'Forbidden', true],
+  [1, 'error: context "kim" does not exist', 'Forbidden', false],
+  [0, 'No resources found', 'Forbidden', false],
+])('exit code %i with %j, where fails is %j: %s', (code, output, fails, isExpected) => {
+  expect(isAsDeclared({ code, output }, fails)).toBe(isExpected);
 });

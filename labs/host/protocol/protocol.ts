@@ -277,7 +277,7 @@ export type LabReply =
     }
   | { readonly type: 'output'; readonly terminal: string; readonly text: string }
   /** A command line has just ended. Replayed commands aren't reported. */
-  | { readonly type: 'command'; readonly line: string }
+  | { readonly type: 'command'; readonly line: string; readonly code: number }
   | SceneReply
   | { readonly type: 'steps'; readonly steps: readonly StepResult[] }
   | { readonly type: 'clock'; readonly clock: ClockState }

@@ -55,7 +55,9 @@ export class Reporter {
     const recorded = pacer && session.takeRecorded();
     if (recorded) this.#reply({ type: 'recorded', ...recorded });
     this.reportOutput();
-    for (const { line } of this.#takeCommands()) if (pacer) this.#reply({ type: 'command', line });
+    for (const { line, code } of this.#takeCommands()) {
+      if (pacer) this.#reply({ type: 'command', line, code });
+    }
     // Checks and scenes must not see a half-finished turn.
     if (session.isStalled) return;
     for (const piece of session.takeHttp()) this.#reply({ type: 'http', piece });

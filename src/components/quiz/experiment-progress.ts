@@ -1,3 +1,5 @@
+import type { Outcome } from '../../lab/chapter/activity.ts';
+
 const WAIT = /^kubectl (-n \S+ )?(wait|rollout status) /;
 
 /** Follows a reader who types an experiment by hand, in any split into lines and with any waits. */
@@ -13,17 +15,24 @@ export class ExperimentProgress {
     );
   }
 
-  /** Returns true if `action` completes the experiment. */
+  /** Returns true if `action` ends the experiment. Its last command can be tried again. */
   add(action: string): boolean {
-    if (this.#remaining.length === 0) return false;
     for (const command of splitCommands(action)) {
-      if (command === this.#remaining[0]) this.#remaining.shift();
+      if (command !== this.#remaining[0]) continue;
+      if (this.#remaining.length === 1) return true;
+      this.#remaining.shift();
     }
-    return this.#remaining.length === 0;
+    return false;
   }
 }
 
-function splitCommands(line: string): string[] {
+/** Whether a command succeeded, or printed the error that its Run declares in `fails`. */
+export function isAsDeclared({ code, output }: Outcome, fails: string | undefined): boolean {
+  return fails === undefined ? code === 0 : output.includes(fails);
+}
+
+/** The commands of a line, apart from `sleep`. */
+export function splitCommands(line: string): string[] {
   return line
     .split(/;|&&|\n/)
     .map((command) => command.replace(/['"]/g, '').replace(/\s+/g, ' ').trim())

@@ -3,7 +3,7 @@ import { isBefore, stepAround, stepMarkers } from '../../lab/chapter/step-marker
 import { readProgress } from '../../lab/progress.ts';
 import { keepAnswer, readAnswers } from './answers.ts';
 import type { Choice } from './choice.ts';
-import { ExperimentProgress } from './experiment-progress.ts';
+import { ExperimentProgress, isAsDeclared, splitCommands } from './experiment-progress.ts';
 import { blockOf, findExperiment } from './experiment.ts';
 import { optionText, predictionVerdict } from './options.ts';
 import { isPending, setPending } from './pending-predictions.ts';
@@ -12,13 +12,15 @@ import { addGuard, noteGuess, removeGuard } from './spoiler-guard.ts';
 
 /**
  * A prediction with an experiment in the page's lab. Choosing an option records the guess, and the
- * answer appears under the experiment once that has run.
+ * answer appears under the experiment once that has run as the chapter declares.
  */
 class Prediction {
   readonly #choice: HTMLElement;
   readonly #options: HTMLInputElement[];
   readonly #name: string;
   readonly #lastRun: HTMLElement;
+  /** Typed by hand, an experiment ends before any final `sleep`. */
+  readonly #lastTyped: HTMLElement | undefined;
   readonly #progress: ExperimentProgress;
   readonly #result: HTMLElement;
   #isRevealed = false;
@@ -28,9 +30,8 @@ class Prediction {
     this.#options = [...choice.querySelectorAll<HTMLInputElement>('input[type=radio]')];
     this.#name = this.#options[0]?.name ?? '';
     this.#lastRun = experiment.at(-1)!;
-    this.#progress = new ExperimentProgress(
-      experiment.map(({ dataset }) => dataset['command'] ?? dataset['words'] ?? ''),
-    );
+    this.#lastTyped = experiment.findLast((run) => splitCommands(actionOf(run)).length > 0);
+    this.#progress = new ExperimentProgress(experiment.map(actionOf));
     const template = choice.querySelector<HTMLTemplateElement>(':scope > template')!;
     this.#result = template.content.firstElementChild!.cloneNode(true) as HTMLElement;
     blockOf(this.#lastRun).after(this.#result);
@@ -42,7 +43,7 @@ class Prediction {
       this.#result.focus({ preventScroll: true });
     });
     onActivity((activity) => {
-      if (!this.#isRevealed && this.#isFinishedBy(activity)) this.#reveal();
+      if (!this.#isRevealed && this.#isFinishedBy(activity)) this.#handleEnd(activity);
     });
     this.#restore();
   }
@@ -57,6 +58,14 @@ class Prediction {
     if (this.#guess === undefined) return false;
     if (activity.type === 'step') return activity.id === stepAround(this.#lastRun);
     return this.#progress.add(activity.text);
+  }
+
+  #handleEnd(activity: LabActivity): void {
+    if (activity.type === 'step' || activity.outcome === undefined) return this.#reveal();
+    const run = activity.type === 'button' ? this.#lastRun : this.#lastTyped;
+    if (isAsDeclared(activity.outcome, run?.dataset['fails'])) return this.#reveal();
+    this.#result.querySelector('.pending span')!.textContent =
+      'The command didn’t run as expected. Check the earlier steps, then run it again.';
   }
 
   #restore(): void {
@@ -104,6 +113,10 @@ class Prediction {
     explanation.querySelector('summary')!.remove();
     this.#result.querySelector('[role=status]')!.append(verdict, ...explanation.childNodes);
   }
+}
+
+function actionOf({ dataset }: HTMLElement): string {
+  return dataset['command'] ?? dataset['words'] ?? '';
 }
 
 /** The experiment's own step isn't enough, because it can pass before the experiment starts. */

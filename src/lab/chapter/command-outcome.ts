@@ -1,22 +1,22 @@
 import type { CommandResult } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../lab-session.ts';
+import type { Outcome } from './activity.ts';
 
 /** The exit status of a command that was interrupted with Ctrl-C. */
 const INTERRUPTED = 130;
 
-/** Call as `command` is typed. The result labels its outcome, once the prompt has returned. */
-export function watchOutcome(session: LabSession, command: string): (output: string) => string {
+/** Call as `command` is typed. The result gives its exit status, once the prompt has returned. */
+export function watchExitCode(session: LabSession, command: string): () => number {
   const earlier = resultsOf(session).length;
-  return (output) => {
-    // The record shortens long lines.
-    const { code = 0 } =
-      resultsOf(session)
-        .slice(earlier)
-        .find(({ line }) => command.startsWith(line.replace(/…$/, ''))) ?? {};
-    if (code === INTERRUPTED) return 'Stopped';
-    if (code !== 0) return `Failed (exit code ${code})`;
-    return output === '' ? 'Done, no output' : 'Finished';
-  };
+  // The record shortens long lines.
+  const isOwn = ({ line }: CommandResult): boolean => command.startsWith(line.replace(/…$/, ''));
+  return () => resultsOf(session).slice(earlier).find(isOwn)?.code ?? 0;
+}
+
+export function formatOutcome({ code, output }: Outcome): string {
+  if (code === INTERRUPTED) return 'Stopped';
+  if (code !== 0) return `Failed (exit code ${code})`;
+  return output === '' ? 'Done, no output' : 'Finished';
 }
 
 function resultsOf({ keeper }: LabSession): CommandResult[] {

@@ -2,6 +2,9 @@ import { formatFault } from '../../components/fault-words.ts';
 import type { LabSession } from '../lab-session.ts';
 import { reportActivity } from './activity.ts';
 
+/** A command's error is near the end of its output. Units: characters */
+const OUTPUT_KEPT = 10_000;
+
 /** Reports a session's commands, faults and passed steps to the chapter. */
 export function reportActivityOf(session: LabSession): void {
   // A button reports its own end. Its step may pass a command earlier than its experiment ends.
@@ -10,12 +13,27 @@ export function reportActivityOf(session: LabSession): void {
   document.addEventListener('quorate:run', () => (isByButton = true));
   document.getElementById('lab')?.addEventListener('focusin', () => (isByButton = false));
   document.getElementById('lab')?.addEventListener('click', () => (isByButton = false));
-  session.onCommand.add((text) => reportActivity({ type: 'action', text }));
+  reportCommands(session);
   session.onFault.add((fault) => reportActivity({ type: 'action', text: formatFault(fault) }));
   session.steps.subscribe((steps) => {
     const previous = steps.find(({ id }) => id === current);
     current = steps.find(({ state }) => state === 'current')?.id;
     if (previous?.state === 'passed' && !isByButton)
       reportActivity({ type: 'step', id: previous.id });
+  });
+}
+
+/** A command's output arrives before the news that it has ended. */
+function reportCommands(session: LabSession): void {
+  let output = '';
+  let hasEnded = false;
+  session.onOutput.add((_, text) => {
+    // Not cleared any earlier, because pasted lines can end together and share their output.
+    output = (hasEnded ? text : output + text).slice(-OUTPUT_KEPT);
+    hasEnded = false;
+  });
+  session.onCommand.add((text, code) => {
+    hasEnded = true;
+    reportActivity({ type: 'action', text, outcome: { code, output } });
   });
 }

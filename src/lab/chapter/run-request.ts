@@ -4,9 +4,9 @@ import type { LabSession } from '../lab-session.ts';
 import type { LabPart } from '../lab-state.ts';
 import { isNarrow, openSheet } from '../sheet.ts';
 import { traceWhenTyped } from '../trace-command.ts';
-import { reportActivity } from './activity.ts';
+import { reportActivity, type Outcome } from './activity.ts';
 import { clickOrderOf } from './click-order.ts';
-import { watchOutcome } from './command-outcome.ts';
+import { formatOutcome, watchExitCode } from './command-outcome.ts';
 import { CommandOutput } from './command-output.ts';
 import { RunPanel, type RunStatus } from './run-panel.ts';
 import { stepAround } from './step-markers.ts';
@@ -105,12 +105,13 @@ function runCommand(
 ): void {
   const run = session.run.peek();
   let output: CommandOutput | undefined;
-  let labelOutcome: ((output: string) => string) | undefined;
+  let exitCode: (() => number) | undefined;
+  const outcome = (): Outcome => ({ code: exitCode!(), output: output!.text });
   const resume = (): void => session.togglePause();
   const stop = (): void => session.type(machine, '\x03');
   const update = (): void => {
     const text = output?.text ?? '';
-    if (output?.isDone) return report({ label: labelOutcome!(text), output: text });
+    if (output?.isDone) return report({ label: formatOutcome(outcome()), output: text });
     if (session.run.peek() !== run || session.failure.peek() !== undefined) {
       queueMicrotask(stopListening);
       return report({ label: STOPPED, output: text });
@@ -124,7 +125,7 @@ function runCommand(
     const wasDone = output.isDone;
     output.write(text);
     update();
-    if (output.isDone && !wasDone) reportActivity({ type: 'button', source });
+    if (output.isDone && !wasDone) reportActivity({ type: 'button', source, outcome: outcome() });
   };
   // Background jobs, such as a watch, keep printing under this command until the next one is typed.
   const handleInput = (terminal: string): void => {
@@ -147,7 +148,7 @@ function runCommand(
   if (trace) traceWhenTyped(session, command);
   const handleTyped = (): void => {
     output = new CommandOutput();
-    labelOutcome = watchOutcome(session, command);
+    exitCode = watchExitCode(session, command);
     update();
   };
   clickOrderOf(session).runCommand(command, machine, handleTyped, () => {
