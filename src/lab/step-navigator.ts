@@ -2,6 +2,7 @@ import { batch, computed, effect, untracked } from '@preact/signals';
 import type { StepResult } from '../../labs/host/protocol/protocol.ts';
 import type { StepWords } from '../../labs/lessons/words.ts';
 import type { LabState } from './lab-state.ts';
+import { isStepperLab } from './stepper-lab.ts';
 
 /** The first unfinished step after `id`, or else one that the reader left behind. */
 export function nextOpenStep(steps: readonly StepResult[], id: string): string | undefined {
@@ -33,7 +34,7 @@ export class StepNavigator {
   constructor(lab: LabState, closeTrace: () => void) {
     this.#lab = lab;
     this.#closeTrace = closeTrace;
-    this.#isPaged = lab.words.steps.some(({ tasks }) => tasks !== undefined);
+    this.#isPaged = isStepperLab(lab.words);
     this.showFirst();
     lab.steps.subscribe((steps) => this.#handleResults(steps));
     effect(() => {

@@ -31,6 +31,8 @@ export interface ApiRequestState {
   /** `create pods/hello`, or '' if the client sent nothing. */
   readonly request: string;
   readonly status?: number;
+  /** `Forbidden`, for 403. */
+  readonly statusText?: string;
   readonly error?: string;
   /** The client has no response yet, and hasn't given up. */
   readonly isWaiting: boolean;

@@ -1,4 +1,5 @@
 import { API_STAGES, type ApiStage } from '../../cluster/api/index.ts';
+import { statusTexts } from '../../cluster/net/http/status.ts';
 import type { ApiRequestState, StageState } from '../state/state-shape.ts';
 import { isStream, parseJson, succeeded, type ApiObject, type Call } from './call.ts';
 
@@ -12,9 +13,11 @@ const verbs: Readonly<Record<string, string>> = {
 /** A request's way through the API server. `isOver` says that its client has stopped waiting. */
 export function apiRequestOf(call: Call, isOver: boolean): ApiRequestState {
   const { error, stages, status } = call;
+  const statusText = statusTexts[Number(status)];
   return {
     request: formatRequest(call),
     ...(status !== undefined && { status: Number(status) }),
+    ...(statusText !== undefined && { statusText }),
     ...(error !== undefined && { error }),
     isWaiting: status === undefined && !isOver,
     stages: API_STAGES.map(

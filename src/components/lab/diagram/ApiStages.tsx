@@ -27,23 +27,6 @@ const icons: Readonly<Partial<Record<StageState['outcome'], string>>> = {
   skipped: 'M5 8h6',
 };
 
-const reasons: Readonly<Record<number, string>> = {
-  101: 'Switching Protocols',
-  200: 'OK',
-  201: 'Created',
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  405: 'Method Not Allowed',
-  409: 'Conflict',
-  422: 'Invalid',
-  429: 'Too Many Requests',
-  500: 'Internal Server Error',
-  503: 'Service Unavailable',
-  504: 'Timeout',
-};
-
 const emptyStages = (Object.keys(names) as StageState['stage'][]).map((stage): StageState => ({
   stage,
   outcome: 'unreached',
@@ -95,8 +78,8 @@ function StageName({ name }: { name: string }) {
 
 function formatResult(state: ApiRequestState | undefined): string {
   if (!state) return 'No request yet';
-  const { isWaiting, request, status } = state;
-  if (status !== undefined) return `${status} ${reasons[status] ?? ''}`.trim();
+  const { isWaiting, request, status, statusText = '' } = state;
+  if (status !== undefined) return `${status} ${statusText}`.trim();
   if (isWaiting) return 'No response yet';
   return request === '' ? 'Your request never arrived' : 'No response';
 }

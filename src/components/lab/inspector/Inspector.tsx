@@ -3,6 +3,7 @@ import { useRef } from 'preact/hooks';
 import { targetId } from '../../../diagram/target.ts';
 import { codeSpan } from '../../../lab/code-span.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
+import { isStepperLab } from '../../../lab/stepper-lab.ts';
 import CodeText from '../CodeText.tsx';
 import { formatFault } from '../../fault-words.ts';
 import { isPowerAction, WORKSTATION, type Action } from './actions/action.ts';
@@ -28,7 +29,7 @@ export default function Inspector({ session }: { session: LabSession }) {
     if (fault) session.fault(fault, `${formatFault(fault)}: ${codeSpan(command)}`);
     else session.runCommand(command, WORKSTATION);
     // On a phone, Essentials asks the reader to watch the diagram, not the command.
-    if (session.words.steps.some(({ tasks }) => tasks)) session.shownPart.value = 'picture';
+    if (isStepperLab(session.words)) session.shownPart.value = 'picture';
     // A repair lets a blocked trace continue. Anything else is a new experiment.
     if (!isRestore) session.leaveTrace();
   };
