@@ -47,6 +47,7 @@ test('tasks tick, the diagram grows, and a reload keeps the page @firefox', asyn
   await run(lab, 'kubectl delete pod hello --as=guest');
   const stages = lab.stage.getByRole('region', { name: 'Inside the API server' });
   await expect(stages.locator('[data-outcome=refused]')).toContainText('Authorization');
+  await expect(stages).toContainText('403 Forbidden');
   await expectTicks(page, 2);
 
   await page.reload();
@@ -118,6 +119,21 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await expect(card).toContainText('Swipe the terminal sideways');
   await button(page, 'Read why').click();
   await expect(shown(page).locator('.q-why')).toBeVisible();
+
+  const lab = new LabPage(page);
+  await button(page, 'Open the lab').click();
+  await run(lab, 'seq 100');
+  await lab.show('Diagram');
+  const pod = lab.picture.locator('[data-target^="pod/default/shop-"]').first();
+  const deleted = lab.shape((await pod.getAttribute('data-target'))!);
+  await lab.perform(deleted, 'Delete pod');
+  await expect(deleted).toHaveCount(0);
+  await expect(lab.picture).toBeVisible();
+
+  // The terminal comes back smaller, with output that it got while it was hidden.
+  await page.setViewportSize({ width: 360, height: 640 });
+  await lab.show('Terminal');
+  await lab.expectLastLine(/deleted[^#]*~#$/);
 
   // Without an anchor, it resumes after the last finished step.
   await page.goto(`${CONTROL_PLANE}?embed=lab`);

@@ -33,8 +33,9 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   await button('Show hint 1 of 3').click();
   await button('Check my fix').click();
   await expect(card).toContainText('Not fixed yet.', SLOW);
-  await lab.terminal('workstation').focus();
+  // Typing goes to the terminal without a click.
   await page.keyboard.type('cat\n');
+  await expect(lab.screen).toContainText('~# cat');
   await button('Check my fix').click();
   await expect(card.locator('.q-verdict')).toHaveText('Checking…');
   await lab.terminal('workstation').press('Control+c');

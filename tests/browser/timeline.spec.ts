@@ -23,7 +23,8 @@ test('goes back before a fault and returns, by keyboard', async ({ page }) => {
   await expect(lab.clock).toBeFocused();
   await expect(line).toBeHidden();
   await expect(lab.machine('etcd-2')).not.toHaveAccessibleName(/stopped/);
-  await lab.terminal('workstation').focus();
+  // Typing goes to the terminal without a click.
+  await lab.expectPrompt();
   await lab.run('echo $marker');
   await expect(lab.screen).toContainText(/echo \$marker\s*kept/);
 
