@@ -65,7 +65,7 @@ class Prediction {
     const run = activity.type === 'button' ? this.#lastRun : this.#lastTyped;
     if (isAsDeclared(activity.outcome, run?.dataset['fails'])) return this.#reveal();
     this.#result.querySelector('.pending span')!.textContent =
-      'The command didn’t run as expected. Check the earlier steps, then run it again.';
+      'The command didn’t run as expected. Check the earlier steps, then retry to see the answer.';
   }
 
   #restore(): void {
