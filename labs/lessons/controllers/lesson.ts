@@ -172,7 +172,7 @@ function checkNoticed(view: LabView): string | undefined {
   }
   return darkFor(scene) === 0
     ? 'Every worker is on, so there is nothing to evict. Power off `worker-1`.'
-    : 'The controller manager is back. Wait seven minutes (`sleep 420`), then list the pods.';
+    : 'The controller manager is back. Wait for the eviction (seven minutes), then list the pods.';
 }
 
 /** Without its kubelet, an evicted pod stays `Terminating`. */
