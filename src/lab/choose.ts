@@ -3,6 +3,7 @@
  * the first. The choices stand on the page as links: in the playground see Topologies.astro, in a
  * chapter that goes on with a second cluster ChangeCluster.astro.
  */
+import { setBarLab } from './chapter/lab-bar.ts';
 
 /** Tells the lab's place which cluster it is of, and marks the choice in the text. */
 export function choose(root: HTMLElement): void {
@@ -50,6 +51,7 @@ export function chooseLab(root: HTMLElement): void {
   }
   root.dataset['lesson'] = chosen.dataset['labChoice'];
   root.dataset['profile'] = chosen.dataset['profile'];
+  setBarLab(chosen.dataset['labTitle'] ?? '', chosen.dataset['labSteps'] ?? '');
   for (const words of chosen.querySelectorAll<HTMLElement>('[data-when]')) {
     words.hidden = words.dataset['when'] !== 'second';
   }

@@ -49,6 +49,10 @@ test('Run shows its output in the text, and Back returns there from the terminal
   await expect(progress).toHaveText(/^[12] of 8 steps done$/);
   await expect(first).toHaveAttribute('data-has-run');
   expect(page.workers()).toHaveLength(0);
+
+  await page.goto('/balancer/?lab=balancer-pair');
+  await expect(page.getByRole('navigation', { name: 'Lab' })).toContainText('a virtual IP');
+  await expect(progress).toHaveText('0 of 3 steps done');
 });
 
 test('a command can be stopped from the text, and a fault leads to the diagram', async ({

@@ -8,6 +8,14 @@ function findStatus(): HTMLElement | null {
   return document.querySelector('.split-jump [role=status]');
 }
 
+/** The bar is built for a chapter's first lab. `stepIds` are separated by spaces. */
+export function setBarLab(title: string, stepIds: string): void {
+  const status = findStatus();
+  if (!status) return;
+  status.dataset['steps'] = stepIds;
+  status.parentElement!.replaceChildren(title, status);
+}
+
 /** Shows how many of the lab's steps are among `passed`, and `news` before that. */
 export function showBarProgress(passed: readonly string[], news?: string): void {
   const status = findStatus();
