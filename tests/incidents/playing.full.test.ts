@@ -54,6 +54,14 @@ test('after a relapse, the verdict says to repair the fault again, not to wait',
     state: 'failed',
     message: expect.stringMatching(/repair it again\.$/),
   });
+
+  attempt.type('ssh worker-1\nsystemctl start kubelet\nexit');
+  attempt.wait(180);
+  const texts = attempt.run.timeline.map(({ text }) => text);
+  const outage = [expect.stringContaining('start failing'), 'Customer requests succeed again.'];
+  expect(texts.filter((text) => text.startsWith('Customer'))).toEqual([...outage, ...outage]);
+  expect(texts).toContain('systemctl start kubelet');
+  expect(texts).not.toContain('ssh worker-1');
 });
 
 test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', async () => {

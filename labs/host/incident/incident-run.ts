@@ -47,6 +47,8 @@ export class IncidentRun {
   /** Replaced on every change. */
   timeline: readonly TimelineEntry[] = [];
   readonly #cluster: Cluster;
+  /** Outages that the check's own restarts caused. They count only if the fix relapses. */
+  readonly #restartOutages = new Map<string, TimelineEntry>();
   #resolvedUs: number | undefined;
   #sent: { status?: IncidentStatus; timeline?: readonly TimelineEntry[] } = {};
 
@@ -134,12 +136,11 @@ export class IncidentRun {
   }
 
   #history(kind: string): RequestHistory {
-    let isNoted = false;
     return new RequestHistory(({ atUs, error }: Sample) => {
-      // The check's own restarts aren't part of the incident.
-      if (error !== undefined) isNoted = this.check?.isRestarting !== true && !this.#isFull;
       const change = error === undefined ? 'succeed again' : `start failing (${error})`;
-      if (isNoted) this.#note({ atUs, kind: 'monitor', text: `${kind} requests ${change}.` });
+      const entry = { atUs, kind: 'monitor', text: `${kind} requests ${change}.` } as const;
+      if (error !== undefined && this.check?.isRestarting) this.#restartOutages.set(kind, entry);
+      else if (!this.#restartOutages.delete(kind) && !this.#isFull) this.#note(entry);
     });
   }
 
@@ -149,12 +150,19 @@ export class IncidentRun {
 
   #noteCommand({ atUs, code = 0, from: host, kind, what: text }: TraceEvent): void {
     if (kind !== 'command' || this.#isFull || text.trim() === 'incident check') return;
+    // A login is reported when it ends, after the commands typed in it, which name their own host.
+    const previous = this.timeline.findLast((entry) => entry.kind === 'command');
+    if (/^ssh (\S+@)?(\S+)$/.exec(text.trim())?.[2] === (previous?.host ?? '')) return;
     this.#note({ atUs, kind: 'command', text, host, exitCode: code });
   }
 
   #noteVerdict({ state }: CheckState): void {
     if (state === 'idle' || state === 'running') return;
     const atUs = this.#cluster.kernel.nowUs;
+    if (state === 'relapsed') {
+      for (const outage of this.#restartOutages.values()) this.#note(outage);
+      this.#restartOutages.clear();
+    }
     this.#note({ atUs, kind: 'monitor', text: verdictEntries[state] });
     if (state === 'passed') this.#resolvedUs = atUs;
   }

@@ -1,7 +1,6 @@
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { ViewName } from '../../../labs/lessons/words.ts';
 import { drawView } from '../../diagram/index.ts';
-import { omitComponents } from '../../diagram/introduced.ts';
 import type { Size } from '../../diagram/shapes/geometry.ts';
 import { summarize } from '../../diagram/summary.ts';
 import type { Target } from '../../diagram/target.ts';
@@ -13,16 +12,14 @@ interface Props {
   size: Size;
   highlight?: readonly string[] | undefined;
   focus?: readonly string[] | undefined;
-  /** Components to leave out. */
-  omits?: readonly string[] | undefined;
   /** Turns boxes into links. */
   hrefOf?: ((target: Target) => string | undefined) | undefined;
 }
 
 /** A view as plain SVG, which needs no script. */
 export default function StaticDiagram(props: Props) {
-  const { scene, view, size, highlight = [], focus = highlight, omits = [], hrefOf } = props;
-  const drawing = omitComponents(drawView(view, scene, size, focus), omits);
+  const { scene, view, size, highlight = [], focus = highlight, hrefOf } = props;
+  const drawing = drawView(view, scene, size, focus);
   const { width, height } = drawing;
   return (
     <svg

@@ -21,8 +21,8 @@ export default function Guide({ session, play, next }: GuideProps) {
       )}
       <section class="q-attempt print:hidden" aria-label="Attempt">
         <p>
-          This is attempt <code>{play.attempt}</code>. Everyone who opens its link gets the same
-          cause, in a cluster of their own.
+          This attempt’s code is <code>{play.attempt}</code>. Everyone who opens its link gets the
+          same cause, in a cluster of their own.
         </p>
         <div class="q-row">
           <CopyButton label="Copy link to this attempt" text={() => pageAddress()} />

@@ -2,13 +2,14 @@
 const COMMANDS: readonly (readonly [command: string, purpose: string])[] = [
   ['kubectl get nodes', 'Which nodes are ready'],
   ['kubectl get pods -A -o wide', 'Every pod, with its status and node'],
-  ['kubectl describe node NODE', 'Why it isn’t ready, under Conditions. Works for pods too'],
-  ['ssh NODE', 'Opens a shell there, for the commands below. Leave with exit'],
-  ['systemctl status kubelet', 'Whether a service is running, and whether it starts at boot'],
+  ['kubectl describe node NODE', 'Why it isn’t ready: scroll up to Conditions'],
+  ['ssh NODE', 'Opens a shell there, for the commands below'],
+  ['systemctl status kubelet', 'Whether a systemd service (a unit) runs, and starts at boot'],
   ['systemctl start SERVICE', 'Starts it now. Use restart after changing its configuration'],
   ['systemctl enable SERVICE', 'Makes it start at boot'],
   ['journalctl -u SERVICE -n 20', 'The last lines of its log'],
   ['crictl ps -a', 'The node’s containers, even if the API server is down'],
+  ['exit', 'Back to the workstation. kubectl isn’t set up on the workers'],
 ];
 
 export default function UsefulCommands() {
