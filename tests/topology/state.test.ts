@@ -89,6 +89,11 @@ curl worker-1:${port}`);
     { kind: 'request', pod: 'tools', service: 'default/shop', result: 'ok' },
     { host: 'workstation', program: 'curl', service: 'default/shop', result: 'ok' },
   ]);
+  expect(
+    read()
+      .requests.slice(-2)
+      .map(({ via }) => via),
+  ).toEqual([undefined, 'worker-1']);
   expect(shop().endpoints.map(({ ip }) => ip)).toContain(read().requests.at(-1)!.target);
 });
 

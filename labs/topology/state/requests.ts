@@ -141,6 +141,8 @@ export class RequestLog implements Tap {
     const service = this.#serviceAt(process, wanted);
     if (!host || (!service && !this.#isPodAddress(reached))) return undefined;
     const pod = host.podOf(process);
+    const node = this.#hosts.find(({ machine }) => machine.netns.holds(wanted.address));
+    const via = service && node !== host ? node?.name : undefined;
     // kube-proxy rejects a Service without endpoints by sending the client to port 0.
     const hasTarget =
       reached.port !== 0 && !reached.isDropped && (!service || reached.address !== wanted.address);
@@ -152,6 +154,7 @@ export class RequestLog implements Tap {
       program,
       ...(pod && { pod }),
       ...(service && { service }),
+      ...(via && { via }),
       ...(hasTarget && { target: reached.address }),
       result: 'pending',
     };

@@ -290,6 +290,8 @@ export interface RequestState {
   readonly program: string;
   /** `namespace/name`, if it was addressed to a Service. */
   readonly service?: string;
+  /** The other node whose NodePort it was sent to. That node's rules chose the pod. */
+  readonly via?: string;
   /** The name that a lookup asked for. */
   readonly query?: string;
   /** The pod IP that it was sent to, after DNAT. */

@@ -11,6 +11,9 @@ const STATUSES: Readonly<Record<RequestState['result'], LineStatus>> = {
   failed: 'failing',
 };
 const LANE_SPACING = 4;
+const RULES_APPROACH = 10;
+
+type Turn = { readonly x: number } | { readonly y: number };
 
 /** One end of a request. */
 interface End {
@@ -29,15 +32,20 @@ export function drawRequests(
 ): Shapes {
   const backends = cards.flatMap((card) => card.backends.map((one) => ({ card, ...one })));
   const drawn = latestRequests(requests).flatMap((request, at) => {
-    const { host, id, result, service = '', target = '' } = request;
-    const card = cards.find(({ hosts }) => hosts.includes(host));
+    const { host, id, result, service = '', target = '', via = '' } = request;
+    const origin = cards.find(({ hosts }) => hosts.includes(host));
+    const entry = cards.find(({ hosts, rules }) => hosts.includes(via) && rules.has(service));
+    const card = entry?.isWorker && origin?.client && !origin.isWorker ? entry : origin;
     const table = card?.rules.get(service);
     const box = table ?? card?.client ?? card?.proxy;
     if (!card || !box) return [];
     const status = STATUSES[result];
     const backend = backends.find(({ addresses }) => addresses.includes(target));
-    const offset = ((at % 3) - 1) * LANE_SPACING;
-    const first = table && card.client && intoRules(card.client, table);
+    const isForwarded = card !== origin;
+    const offset = (isForwarded ? 1 : (at % 3) - 1) * LANE_SPACING;
+    const first = isForwarded
+      ? toNodePort({ card: origin!, box: origin!.client! }, { card, box }, trunkX)
+      : table && card.client && intoRules(card.client, table);
     const second =
       backend && toBackend({ card, box: ruleRow(box, target) ?? box }, backend, trunkX, offset);
     return [
@@ -58,13 +66,21 @@ function intoRules(client: Box, table: Box): Point[] {
   return horizontal(client, table, centerY(table));
 }
 
+/** From outside the workers into a node's rules, through the gap beside its own client. */
+function toNodePort(from: End, to: End, trunkX: number): Point[] {
+  const arrival = [{ x: to.box.x - RULES_APPROACH }, { y: centerY(to.box) }, { x: to.box.x }];
+  return alongLane(from, to, trunkX, -LANE_SPACING, arrival);
+}
+
 function toBackend(from: End, to: End, trunkX: number, offset: number): Point[] {
+  const arrival = [{ x: centerX(to.box) + 2 * offset }, { y: to.box.y }];
+  return alongLane(from, to, trunkX, offset, arrival);
+}
+
+/** The way to the free strip of the card of `to`, followed by `turns`. */
+function alongLane(from: End, to: End, trunkX: number, offset: number, turns: Turn[]): Point[] {
   const { box, card } = from;
-  const arrival = [
-    { y: to.card.laneY + offset },
-    { x: centerX(to.box) + 2 * offset },
-    { y: to.box.y },
-  ];
+  const arrival = [{ y: to.card.laneY + offset }, ...turns];
   const viaTrunk = (y: number) => [{ y }, { x: trunkX + offset / 2 }];
   const start: Point = [right(box), centerY(box)];
   if (!card.isWorker) {
