@@ -21,9 +21,14 @@ export const onRequest = defineRouteMiddleware(async (context) => {
   const isPath = (href: string): boolean => paths.some(({ id }) => href === linkTo(`/${id}/`));
   const pages = linksOf(starlightRoute.sidebar).filter(({ href }) => !isPath(href));
   const at = pages.findIndex(({ isCurrent }) => isCurrent);
+  const following = at < 0 ? undefined : pages[at + 1];
+  const { next } = starlightRoute.entry.data;
   starlightRoute.pagination = {
     prev: pages[at - 1],
-    next: at < 0 ? undefined : pages[at + 1],
+    next:
+      following && typeof next === 'object' && next.link && next.label
+        ? { ...following, href: linkTo(next.link), label: next.label }
+        : following,
   };
   await addLabSteps(pages);
   adaptToIncident(starlightRoute, pages);

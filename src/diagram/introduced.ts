@@ -1,7 +1,10 @@
 /*
  * In Essentials the diagram grows: a component is a question mark until its step introduces it.
- * Besides components, the name `tunnel` stands for the API server's lines to the kubelets.
+ * Besides components, the name `tunnel` stands for the API server's lines to the kubelets, and
+ * `coredns` for the cluster's DNS Service.
  */
+import type { ClusterState } from '../../labs/host/protocol/protocol.ts';
+import { isClusterDns } from './network/services.ts';
 import type { Box, Drawing, Line } from './shapes/shapes.ts';
 
 const LINE_HEIGHT = 14;
@@ -13,8 +16,13 @@ export function hideComponents(drawing: Drawing, names: readonly string[]): Draw
   return { ...rest, boxes: [...rest.boxes, ...hidden.map(blank)] };
 }
 
-/** The same, but it leaves their places empty. */
-export function omitComponents(drawing: Drawing, names: readonly string[]): Drawing {
+/** The Network view gives a hidden Service's room to the others, so it's removed before drawing. */
+export function hideServices(cluster: ClusterState, names: readonly string[]): ClusterState {
+  if (!names.includes('coredns')) return cluster;
+  return { ...cluster, services: cluster.services.filter((one) => !isClusterDns(one)) };
+}
+
+function omitComponents(drawing: Drawing, names: readonly string[]): Drawing {
   const hasTunnel = !names.includes('tunnel') && !names.includes('kubelet');
   const isBoxShown = ({ id, kind, target, tone }: Box): boolean => {
     if (kind === 'note' && id.includes('tunnel')) return hasTunnel;

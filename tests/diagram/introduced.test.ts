@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stackedTopology } from '../../labs/topology/spec.ts';
 import { drawView } from '../../src/diagram/index.ts';
-import { hideComponents } from '../../src/diagram/introduced.ts';
+import { hideComponents, hideServices } from '../../src/diagram/introduced.ts';
 import { summarize } from '../../src/diagram/summary.ts';
 import { madeUpScene } from './made-up-scene.ts';
 import { SIZES } from './sizes.ts';
@@ -29,4 +29,12 @@ test('a failed component is shown even before it is introduced', () => {
   );
   const drawing = hideComponents({ ...whole, boxes }, ['kube-scheduler']);
   expect(drawing.boxes).toContainEqual(expect.objectContaining({ id, tone: 'fault' }));
+});
+
+test('the cluster’s DNS Service is left out until it is introduced', () => {
+  const shop = scene.cluster!.services[0]!;
+  const dns = { ...shop, namespace: 'kube-system', name: 'kube-dns' };
+  const cluster = { ...scene.cluster!, services: [dns, shop] };
+  expect(hideServices(cluster, ['coredns']).services).toEqual([shop]);
+  expect(hideServices(cluster, ['kubelet']).services).toEqual([dns, shop]);
 });

@@ -49,7 +49,7 @@ export const words: LessonWords = {
       hides: ['tunnel'],
       tasks: [
         {
-          text: `See who holds the Lease: \`${GET_LEASE}\`.`,
+          text: `See who holds the Lease, in the namespace \`kube-system\`: \`${GET_LEASE}\`.`,
           hint: '`HOLDER` starts with the node’s name. `-n` gives the Lease’s namespace.',
           command: GET_LEASE,
         },

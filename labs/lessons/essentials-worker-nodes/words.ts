@@ -64,6 +64,7 @@ export const words: LessonWords = {
       title: 'Reach the pods through a Service',
       view: 'network',
       highlight: ['Service/shop'],
+      hides: ['coredns'],
       tasks: [
         {
           text: 'Find the shop’s address and ports: `kubectl get services`.',
@@ -83,6 +84,7 @@ export const words: LessonWords = {
       title: 'Freeze kube-proxy',
       view: 'network',
       highlight: ['worker-1/kube-proxy'],
+      hides: ['coredns'],
       tasks: [
         proxyTask('Freeze', 'Select `kube-proxy` on `worker-1`, and freeze it.'),
         { text: 'Send the shop another request through `worker-1`.', ...curl },

@@ -3,7 +3,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
 import type { ViewName } from '../../../../labs/lessons/words.ts';
 import { drawView } from '../../../diagram/index.ts';
-import { hideComponents } from '../../../diagram/introduced.ts';
+import { hideComponents, hideServices } from '../../../diagram/introduced.ts';
 import { recentRequests } from '../../../diagram/network/services.ts';
 import type { Size } from '../../../diagram/shapes/geometry.ts';
 import type { Drawing } from '../../../diagram/shapes/shapes.ts';
@@ -34,18 +34,19 @@ export function useDrawing(
   const traced = trace.value?.hops[trace.value.current]?.path.flatMap(focusOf) ?? [];
   const focus = [...traced, ...picked.current, ...highlight.value];
 
+  const hides = session.words.steps.find(({ id }) => id === session.shownStep.value)?.hides;
   const scene = session.scene.value;
   const atUs = useComputed(() => drawingTime(session.scene.value, session.clock.value.nowUs)).value;
   const drawing = useMemo(() => {
     if (!scene?.cluster || !size) return undefined;
     const room = { width: size.width - 2 * MARGIN, height: size.height - 2 * MARGIN };
-    const cluster = trace.value ? stateAtHop(scene.cluster, trace.value) : scene.cluster;
+    const state = trace.value ? stateAtHop(scene.cluster, trace.value) : scene.cluster;
+    const cluster = hideServices(state, hides ?? []);
     const draw = (width: number): Drawing =>
       drawView(view, { ...scene, atUs, cluster }, { ...room, width }, focus);
     const full = draw(room.width);
     return full.height > room.height ? draw(room.width - SCROLLBAR) : full;
-  }, [scene, size, view, atUs, trace.value, focus.join()]);
-  const hides = session.words.steps.find(({ id }) => id === session.shownStep.value)?.hides;
+  }, [scene, size, view, atUs, trace.value, focus.join(), hides]);
   return { view, drawing: drawing && hides ? hideComponents(drawing, hides) : drawing };
 }
 
