@@ -124,3 +124,16 @@ test('quorum: the guided steps don’t rig the election of Your turn', async () 
   const lines = [etcd('stop', 2), put, etcd('stop', 1), put, etcd('start', 2)];
   expect(run('your-turn', ...lines)).toContain('last member of an earlier step');
 });
+
+test('stacked: powering a node off and on doesn’t count as moving a manifest back', async () => {
+  const { run } = await open('stacked');
+  const power = (kind: 'power-off' | 'power-on') => ({ kind, machine: 'cp-3' });
+  const cycle = [power('power-off'), 'sleep 20', power('power-on'), 'sleep 1', 'sleep 60', NODES];
+  expect(run('member-back', ...cycle)).toBe('No member has been stopped yet.');
+});
+
+test('scheduler: after a cordon, the advice is to create pods before uncordoning', async () => {
+  const { run } = await open('scheduler');
+  expect(run('stays', 'kubectl cordon worker-1')).toContain('Create some pods');
+  expect(run('stays', SHOP)).toContain('Now run `kubectl uncordon`');
+});

@@ -150,11 +150,17 @@ function checkFull(view: LabView): string | undefined {
 }
 
 function checkStays({ commands }: LabView): string | undefined {
+  const isGrowing = (command: CommandRecord): boolean => worked(command, GROW);
   const closed = commands.findIndex((command) => worked(command, /kubectl\b.*\bcordon\b/));
   if (closed === -1) return 'No node has been cordoned yet. Use `kubectl cordon`.';
   const opened = commands.findLastIndex((command) => worked(command, /kubectl\b.*\buncordon\b/));
-  if (opened < closed) return 'The node is cordoned. Now run `kubectl uncordon`.';
-  if (!commands.slice(closed, opened + 1).some((command) => worked(command, GROW))) {
+  const cordoned = commands.findLastIndex((command) => worked(command, /kubectl\b.*\bcordon\b/));
+  if (opened < cordoned && !commands.slice(closed, opened + 1).some(isGrowing)) {
+    return commands.slice(cordoned).some(isGrowing)
+      ? 'The node is cordoned. Now run `kubectl uncordon`.'
+      : 'The node is cordoned. Create some pods before you uncordon it.';
+  }
+  if (!commands.slice(closed, opened + 1).some(isGrowing)) {
     return 'No pod was created while the node was cordoned. Cordon it again and create some.';
   }
   const isSeen = commands.slice(opened).some((command) => worked(command, GET_PODS));

@@ -74,7 +74,13 @@ function checkMember(view: LabView): string | undefined {
 }
 
 function checkMemberBack(view: LabView): string | undefined {
-  const lost = view.commands.findIndex(({ scene }) => countServing(scene, 'etcd') < 3);
+  const isShort = (command?: CommandRecord): boolean =>
+    command !== undefined && countServing(command.scene, 'etcd') < 3;
+  // A member that went down with its node belongs to the later steps.
+  const lost = view.commands.findIndex(
+    (command, at, all) =>
+      isShort(command) && !isShort(all[at - 1]) && countOff(command.scene) === 0,
+  );
   return lost === -1 ? 'No member has been stopped yet.' : checkRecovered(view, lost);
 }
 
