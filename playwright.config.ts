@@ -58,7 +58,7 @@ export default defineConfig({
       use: {
         browserName: 'chromium',
         viewport: { width: 1400, height: 900 },
-        // Dots that move in every open lab take a third of a core; lab.spec.ts has one with them.
+        // Animated dots cost a third of a core per open lab. lab.full.spec.ts tests them.
         contextOptions: { reducedMotion: 'reduce' },
         launchOptions: {
           ...(paths.chromium && { executablePath: paths.chromium }),

@@ -32,7 +32,9 @@ if (leftOut.length > 0) {
   console.error(`✗ The lab ${name} is invalid. ${findFault(findLesson(name))}`);
   process.exitCode = 1;
 } else {
-  const files = ['lessons', 'any-state', 'chapters'].map((file) => `tests/lessons/${file}.test.ts`);
+  const files = ['lessons', 'any-state.full', 'chapters.full'].map(
+    (file) => `tests/lessons/${file}.test.ts`,
+  );
   console.log(`Testing ${name} and its page. This takes about 30 seconds.\n`);
   run(files, { QUORATE_LAB: name });
 }

@@ -1,7 +1,20 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { fullNodeTests } from '../scripts/testing/test-sets.mjs';
 
-const slowest = ['tests/lessons/lessons.test.ts', '.full.test.ts', ...fullNodeTests];
+/** Path prefixes, roughly slowest first. They affect only the order, not which set a file is in. */
+export const startFirst = [
+  'lessons/lessons.',
+  'records/samples-',
+  'lessons/any-state.',
+  'incidents/causes-',
+  'lessons/chapters.',
+  'reference/failure-matrix.',
+  'troubleshooting/messages.',
+  'lessons/other-ways.',
+  'host/record.',
+  'transcripts/lab.',
+  'drills/',
+  'simulation/',
+].map((prefix) => `tests/${prefix}`);
 
 /**
  * On a fresh clone Vitest starts the largest files first. Our slowest files are short loops over
@@ -14,6 +27,6 @@ export class SlowestFirst extends BaseSequencer {
 }
 
 function rank({ moduleId }: TestSpecification): number {
-  const index = slowest.findIndex((suffix) => moduleId.endsWith(suffix));
-  return index === -1 ? slowest.length : index;
+  const index = startFirst.findIndex((prefix) => moduleId.includes(`/${prefix}`));
+  return index === -1 ? startFirst.length : index;
 }

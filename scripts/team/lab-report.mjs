@@ -2,7 +2,7 @@
 // tried, and below it what was found. Whatever no test has words for comes in full.
 
 /** Where the tests of pages stand; all others are about the lab. */
-const ofPages = /chapters\.test/;
+const ofPages = /chapters\.full\.test/;
 
 /** @implements {import('vitest/node').Reporter} */
 export default class LabReport {

@@ -39,7 +39,7 @@ test('every control of a Kubernetes lab works', async ({ double, page }) => {
   expect(unused, 'controls that this test never used').toEqual([]);
 });
 
-/** Shown while a lab loads. comeback.spec.ts and loading.spec.ts slow it down to use them. */
+/** Shown while a lab loads. comeback.full.spec.ts and loading.full.spec.ts cover them. */
 const transient = ['Start over instead', 'Input for HOST (loading)'];
 
 function button({ lab }: ContainerPage, name: string | RegExp): Locator {

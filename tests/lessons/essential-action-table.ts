@@ -1,7 +1,7 @@
 /*
  * The action that each step is about, by lesson and step. An entry is part of a command in the
- * step's solution, or a fault as `KIND HOST`. any-state.test.ts leaves out whatever matches, does
- * the rest, and expects the step to stay open.
+ * step's solution, or a fault as `KIND HOST`. any-state.full.test.ts leaves out whatever matches,
+ * does the rest, and expects the step to stay open.
  */
 export const essentialActions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   quorum: {

@@ -1,13 +1,8 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import {
-  fullBrowserSpecs,
-  fullNodeTests,
-  listNodeTests,
-  quickBrowserTests,
-  setOf,
-} from '../../scripts/testing/test-sets.mjs';
+import { listNodeTests, quickBrowserTests, setOf } from '../../scripts/testing/test-sets.mjs';
 import { chosenLessons } from '../lessons/chosen.ts';
+import { startFirst } from '../sequencer.ts';
 
 const quick = listNodeTests('quick');
 
@@ -23,9 +18,9 @@ test('every Node test file is in exactly one set', () => {
   expect([...quick, ...listNodeTests('full')].sort()).toEqual(all.sort());
 });
 
-test('the full set lists only files that exist', () => {
-  const specs = fullBrowserSpecs.map((name) => `tests/browser/${name}.spec.ts`);
-  expect([...fullNodeTests, ...specs].filter((file) => !existsSync(file))).toEqual([]);
+test('the start order in tests/sequencer.ts names only files that exist', () => {
+  const all = [...quick, ...listNodeTests('full')];
+  expect(startFirst.filter((prefix) => !all.some((file) => file.startsWith(prefix)))).toEqual([]);
 });
 
 test('a new file is quick unless its name says otherwise', () => {
@@ -36,10 +31,10 @@ test('a new file is quick unless its name says otherwise', () => {
 test.each([
   ['chromium every-control.spec.ts title', true],
   ['chromium lab-new.spec.ts title', true],
-  ['chromium lab.spec.ts title @smoke', true],
-  ['chromium lab.spec.ts title', false],
-  ['chromium new.full.spec.ts title', false],
-  ['chromium webcontainer\\moves.spec.ts title', false],
+  ['chromium lab.full.spec.ts title @smoke', true],
+  ['chromium lab.full.spec.ts title', false],
+  ['chromium new.spec.ts like lab.full.spec.ts', true],
+  ['chromium webcontainer\\moves.full.spec.ts title', false],
   ['firefox new.spec.ts title @smoke @firefox', false],
 ])('browser test "%s" is quick: %s', (title, isQuick) => {
   expect(new RegExp(quickBrowserTests).test(title)).toBe(isQuick);

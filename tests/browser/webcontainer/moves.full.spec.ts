@@ -5,7 +5,7 @@ import { words as quorum } from '../../../labs/lessons/quorum/words.ts';
 import { words as stacked } from '../../../labs/lessons/stacked/words.ts';
 import { ContainerPage, test } from './container-page.ts';
 
-// In Node every lab does so: tests/host/webcontainer.test.ts.
+// In Node every lab does so: tests/host/webcontainer.full.test.ts.
 for (const words of process.env['DEEP'] === '1' ? [quorum, stacked] : [quorum]) {
   // Either way it moves only if both labs have the same trace: see move.ts.
   test(

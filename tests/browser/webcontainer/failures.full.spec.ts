@@ -170,7 +170,7 @@ test('a page that is not isolated: nothing is offered', async ({ page }) => {
   await expect(lab.switch).toHaveCount(0);
 });
 
-// That no page asks anybody by itself is held for each of them in pages.spec.ts.
+// That no page asks anybody by itself is held for each of them in pages.full.spec.ts.
 for (const lesson of ['quorum', 'stacked']) {
   test(`every other origin blocked: ${lesson} asks none until its reader does`, async ({
     baseURL,
