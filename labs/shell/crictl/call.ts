@@ -6,21 +6,21 @@ import type { ParsedFlags } from '../../cluster/flags/index.ts';
 const SOCKET = '/run/containerd/containerd.sock';
 const DEADLINE_US = 2 * SECOND;
 
-/** One call of crictl: its words and the runtime that it asks. */
+/** The context that every crictl subcommand runs with. */
 export interface Call {
   readonly process: Process;
   readonly runtime: ContainerRuntime;
   readonly flags: ParsedFlags;
 }
 
-/** Ends the call in logrus' way. */
+/** Prints a fatal error in logrus format and returns exit code 1. */
 export function* fail(process: Process, why: string): Task<number> {
   const seconds = Math.floor((process.nowUs - process.startedAtUs) / SECOND);
   yield* process.warn(`FATA[${String(seconds).padStart(4, '0')}] ${why}\n`);
   return 1;
 }
 
-/** Errors: why nobody answers, in gRPC's words */
+/** @returns the runtime, or gRPC's error message if the connection fails */
 export function* connect(process: Process, endpoint = ''): Task<ContainerRuntime | string> {
   const socket = endpoint.replace(/^unix:\/\//, '') || SOCKET;
   const runtime = machineOf(process).sockets.connect<ContainerRuntime>(

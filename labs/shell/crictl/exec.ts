@@ -17,7 +17,7 @@ export const execFlags: readonly Flag[] = [
 ];
 
 /**
- * Runs a command in a container, on the terminal that crictl itself has.
+ * Runs a command in a container, attached to crictl's own terminal.
  *
  * Source: cri-tools cmd/crictl/exec.go
  */
@@ -43,7 +43,7 @@ export function* execute({ flags, process, runtime }: Call, container: Container
   return yield* fail(process, `${what}: command terminated with exit code ${code}`);
 }
 
-/** Gives the command the terminal for as long as it runs. */
+/** Makes the child the terminal's foreground process group until it exits. */
 function* waitInFront(process: Process, child: Process): Task<void> {
   const terminal = process.streams[0]?.terminal;
   const before = terminal?.foregroundGroup;

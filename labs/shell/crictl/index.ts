@@ -1,11 +1,11 @@
 /**
- * crictl: what runs on this machine, asked of the container runtime itself.
+ * crictl: inspects a node's containers by querying the container runtime directly.
  *
- * It speaks with containerd over its socket, as the kubelet does, and with nobody else: it works
- * where the API server does not, which is what it is for. list.ts filters and rows.ts prints
- * the tables, logs.ts a container's output, inspect.ts its status; exec.ts runs a command in it.
+ * Like the kubelet, it connects to containerd's socket. It needs nothing else, so it still works
+ * when the API server is down. list.ts filters the tables and rows.ts formats them; logs.ts,
+ * inspect.ts and exec.ts implement the commands of the same name.
  *
- * What it leaves out: every command that is not in the table below; images have made-up ids.
+ * Only the commands in the table below are modelled, and image IDs are made up.
  *
  * Source: cri-tools v1.36 cmd/crictl
  */
@@ -49,14 +49,14 @@ const commands: readonly Command[] = [
   { names: ['version'], flags: [], run: showVersion },
 ];
 
-/** What else the real one can do. */
+/** Real crictl commands that the lab doesn't implement. */
 const absent = new Set([
   ...['attach', 'checkpoint', 'completion', 'config', 'create', 'events', 'imagefsinfo'],
   ...['inspecti', 'inspectp', 'metricsp', 'port-forward', 'pull', 'rm', 'rmi', 'rmp', 'run'],
   ...['runp', 'runtime-config', 'start', 'stats', 'statsp', 'stopp', 'update'],
 ]);
 
-/** These come before the command's name, and its own flags after it. */
+/** Global flags go before the subcommand's name; the subcommand's own flags go after it. */
 const globalFlags = [
   text('runtime-endpoint', 'r'),
   text('image-endpoint', 'i'),
@@ -67,7 +67,7 @@ const globalFlags = [
 
 const commonFlags = [text('output', 'o'), choice('help', 'h')];
 
-/** Real flags that the lab lacks. */
+/** Real crictl flags that the lab doesn't implement. */
 const ABSENT_FLAG =
   /^(-[cDn]|--(config|debug|digests|filter|image|last|no-trunc|since|template|verbose))(=|$)/;
 
@@ -100,7 +100,7 @@ export const crictl: Program = function* (process, argv) {
     yield* process.warn(`No help topic for '${name}'\n`);
     return 3;
   }
-  // What follows a container's id belongs to the command that is to run there.
+  // Everything after the container ID is the command to run, so don't parse it as crictl flags.
   const id = words.findIndex((word) => !word.startsWith('-'));
   if (name === 'exec' && id >= 0 && !words.slice(0, id).includes('--')) words.splice(id, 0, '--');
   const flags = yield* readFlags(process, words, [...command.flags, ...commonFlags]);
@@ -121,7 +121,7 @@ export const crictl: Program = function* (process, argv) {
   return yield* command.run({ process, runtime, flags });
 };
 
-/** Errors: undefined, after saying what is wrong */
+/** @returns undefined if the flags are invalid, after printing the error */
 function* readFlags(
   process: Process,
   words: readonly string[],
@@ -174,7 +174,7 @@ function* withContainer(
   return container ? yield* run(call, container) : yield* fail(call.process, notFound(id));
 }
 
-/** An id may be cut short. */
+/** Accepts an ID prefix. */
 function findContainer({ store }: ContainerRuntime, id: string): Container | undefined {
   return [...store.containers.values()].find((one) => one.id.startsWith(id));
 }

@@ -2,10 +2,10 @@ import type { Task } from '../../cluster/kernel/index.ts';
 import type { Call } from './call.ts';
 
 /**
- * The runtime's conditions, from which the kubelet decides whether its node is ready.
+ * Prints the runtime's conditions, which the kubelet uses to decide whether its node is ready. The
+ * real command also prints containerd's configuration.
  *
- * Source:  containerd 1.7 pkg/cri/server/status.go
- * Differs: containerd's configuration, which the real command also prints, is left out
+ * Source: containerd 1.7 pkg/cri/server/status.go
  */
 export function* showInfo({ process, runtime }: Call): Task<number> {
   const { fault } = runtime.store.network;

@@ -3,9 +3,8 @@ import type { Container } from '../../cluster/kubelet/runtime/index.ts';
 import { imageId } from './rows.ts';
 
 /**
- * What is known of a container, as CRI's ContainerStatus has it.
- *
- * Differs: `info` holds only the process id
+ * Formats a container as a CRI ContainerStatus. Unlike the real output, `info` holds only the PID
+ * and the sandbox ID.
  */
 export function formatInspect(container: Container, calendar: Calendar): string {
   const { attempt, createdAtUs, exitCode, finishedAtUs, id, image, logPath, name } = container;

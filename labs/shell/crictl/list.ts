@@ -23,7 +23,7 @@ export const containerFlags: readonly Flag[] = [
   flag('pod', 'string', '', '', 'p'),
 ];
 
-/** What the filters of `ps` and `pods` look at. */
+/** The fields that `ps` and `pods` can filter on. */
 interface Entry {
   readonly id: string;
   readonly name: string;

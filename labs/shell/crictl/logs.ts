@@ -11,13 +11,12 @@ export const logFlags: readonly Flag[] = [
   flag('previous', 'bool', 'false', '', 'p'),
 ];
 
-/** How often a followed file is looked at. */
+/** How often `--follow` polls the log file. */
 const LOOK_US = 200 * MILLISECOND;
 
 /**
- * A container's output, each line on the stream that it was written to.
- *
- * Shape:   the file's lines are `2026-11-02T08:00:01.034567000Z stderr F text`
+ * Prints a container's log, sending each line to the stream it was originally written to. Lines in
+ * the log file look like `2026-11-02T08:00:01.034567000Z stderr F text`.
  */
 export function* showLogs({ flags, process, runtime }: Call, container: Container): Task<number> {
   const isOn = (name: string): boolean => flags.values.get(name) === 'true';
@@ -40,7 +39,7 @@ export function* showLogs({ flags, process, runtime }: Call, container: Containe
   }
 }
 
-/** The run before this one. */
+/** The container's previous attempt, or the container itself if there is none. */
 function previous(
   container: Container,
   { containers }: { readonly containers: ReadonlyMap<string, Container> },

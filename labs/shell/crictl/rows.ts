@@ -36,7 +36,7 @@ export function formatPods(sandboxes: readonly Sandbox[], { calendar, wallUs }: 
   return table([head, ...rows]);
 }
 
-/** Differs: the lab's images have no size */
+/** Image sizes aren't modelled, so SIZE is always 0B. */
 export function formatImages(images: readonly string[]): string {
   const rows = images.map((image) => {
     const at = image.lastIndexOf(':');
@@ -45,7 +45,7 @@ export function formatImages(images: readonly string[]): string {
   return table([['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]);
 }
 
-/** An id that an image always has. Shape: 16 hexadecimal digits */
+/** A stable ID of 16 hex digits, derived from the image name. */
 export function imageId(image: string): string {
   const part = (salt: number): string => hash32(image, salt).toString(16).padStart(8, '0');
   return part(1) + part(2);
@@ -60,8 +60,9 @@ function capitalize(word: string): string {
 }
 
 /**
- * Shape:   `12 seconds ago`, `About a minute ago`, `3 days ago`
- * Source:  docker/go-units duration.go `HumanDuration`
+ * Formats an age such as `12 seconds ago`, `About a minute ago` or `3 days ago`.
+ *
+ * Source: docker/go-units duration.go `HumanDuration`
  */
 function formatAge(us: number): string {
   const count = (unit: number): number => Math.floor(us / unit);
