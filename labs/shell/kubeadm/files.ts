@@ -12,7 +12,7 @@ export function writeFile(
   return error && new KubeadmError(describeFileError('open', path, error));
 }
 
-/** Shape: `open /etc/kubernetes/pki/ca.crt: no such file or directory` */
+/** Formats an error as Go does: `open /etc/kubernetes/pki/ca.crt: no such file or directory`. */
 export function describeFileError(action: string, path: string, error: FileError): string {
   return `${action} ${path}: ${fileErrorTexts[error].toLowerCase()}`;
 }

@@ -22,7 +22,7 @@ const UNSIMULATED_COMMANDS = ['alpha', 'completion'];
 export const kubeadm: Program = function* (process, argv) {
   const error = yield* dispatch(process, argv.slice(1));
   if (error === undefined) {
-    // Linux would write the files back within 30 s, but a reader cuts the power sooner than that.
+    // Linux would flush the files within 30 s, but a lab user may power off the host before then.
     process.host.disk.syncAll();
     return 0;
   }

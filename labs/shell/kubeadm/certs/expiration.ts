@@ -11,7 +11,7 @@ import { managedCertificates, pathOf, readCertificate } from './managed.ts';
 interface Expiration {
   readonly name: string;
   readonly expirationDate: string | null;
-  /** Units: seconds */
+  /** Seconds until the certificate expires. */
   readonly residualTime: number;
   readonly externallyManaged: boolean;
   readonly caName?: string;

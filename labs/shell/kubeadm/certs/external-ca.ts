@@ -4,7 +4,10 @@ import type { ClusterConfiguration } from '../config/types.ts';
 import { baseNameOf, type AuthorityName } from '../generate/certificates.ts';
 import { pathOf, readCertificate } from './managed.ts';
 
-/** For each CA: its name in messages, and likewise the certificates that it must have signed. */
+/**
+ * For each CA: its display name, and the certificates it must have signed, with their display
+ * names.
+ */
 const expected: Readonly<Record<AuthorityName, [string, Readonly<Record<string, string>>]>> = {
   ca: ['CA', { apiserver: 'API server', 'apiserver-kubelet-client': 'API server kubelet client' }],
   'front-proxy-ca': ['front-proxy CA', { 'front-proxy-client': 'front-proxy client' }],
@@ -20,10 +23,10 @@ const expected: Readonly<Record<AuthorityName, [string, Readonly<Record<string, 
 };
 
 /**
- * True if the node has a CA's certificate but not its key.
+ * True if the node has a CA's certificate but not its key. Returns an error if such an external CA
+ * should have signed a certificate that is missing or invalid.
  *
- * Errors:  the CA is external, and a certificate that it should have signed is missing or invalid
- * Source:  cmd/kubeadm/app/phases/certs/certs.go `UsingExternalCA`
+ * Source: cmd/kubeadm/app/phases/certs/certs.go `UsingExternalCA`
  */
 export function isExternallyManaged(
   context: Context,

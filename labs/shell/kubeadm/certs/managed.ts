@@ -41,7 +41,7 @@ export const allCertificates: readonly ManagedCertificate[] = rows.map(
   ([name, authority, purpose]) => ({ name, authority, longName: `certificate ${purpose}` }),
 );
 
-/** With external etcd, its certificates are the administrator's job. */
+/** With external etcd, the etcd certificates are omitted: the administrator manages them. */
 export function managedCertificates({ etcd }: ClusterConfiguration): ManagedCertificate[] {
   return allCertificates.filter(({ authority }) => !etcd.external || authority !== 'etcd-ca');
 }
@@ -50,7 +50,7 @@ export function isEmbedded(name: string): boolean {
   return name.endsWith('.conf');
 }
 
-/** The file of a managed certificate or a CA, or that of its key. */
+/** The path of a managed certificate or CA, or of its private key. */
 export function pathOf(cluster: ClusterConfiguration, name: string, extension = 'crt'): string {
   if (isEmbedded(name)) return `${KUBERNETES_DIR}/${name}`;
   return `${baseOf(cluster, name)}.${extension}`;

@@ -18,7 +18,7 @@ export class KubeadmError {
   }
 }
 
-/** One run of kubeadm. */
+/** The state of one kubeadm invocation. */
 export interface Context {
   readonly process: Process;
   readonly machine: Machine;
@@ -28,18 +28,18 @@ export interface Context {
 export interface Command {
   readonly name: string;
   readonly alias?: string;
-  /** Its line in the parent's help. */
+  /** The one-line summary shown in the parent command's help. */
   readonly short: string;
-  /** What its own help starts with. Left out: `short`. */
+  /** The description at the top of the command's own help. Defaults to `short`. */
   readonly long?: string;
-  /** Its name and arguments in the help, such as `create [token]`. */
+  /** The usage line in the help, such as `create [token]`. */
   readonly usage?: string;
   readonly flags?: readonly Flag[];
-  /** Flags that the commands below it accept too. */
+  /** Flags that subcommands inherit. */
   readonly persistentFlags?: readonly Flag[];
   readonly takesArguments?: true;
   readonly commands?: readonly Command[];
-  /** Left out for a command that only groups others. */
+  /** Omitted for a command that only groups subcommands. */
   readonly run?: (context: Context) => Task<KubeadmError | undefined>;
 }
 

@@ -1,4 +1,4 @@
-/* Reads flag values, and checks the rules that several commands have for them. */
+/* Flag accessors, and the flag validation that several commands share. */
 import { parseBool } from '../../../cluster/flags/index.ts';
 import { KubeadmError, type Context } from './command.ts';
 

@@ -2,10 +2,10 @@ import type { Flag } from '../../../cluster/flags/index.ts';
 import { formatUsage, helpFlag } from '../../cobra.ts';
 import type { Command } from './command.ts';
 
-/** A command and where it is in the tree. */
+/** A command and its position in the command tree. */
 export interface PlacedCommand {
   readonly command: Command;
-  /** Shape: `kubeadm config print` */
+  /** For example, `kubeadm config print`. */
   readonly path: string;
   readonly inherited: readonly Flag[];
 }

@@ -13,7 +13,7 @@ export interface Phase<Data> {
   readonly name: string;
   readonly short: string;
   readonly long?: string;
-  /** The workflow's flags that `phase NAME` accepts. Left out: the same as its parent. */
+  /** The workflow flags that `phase NAME` accepts. Defaults to the parent phase's. */
   readonly flags?: readonly string[];
   readonly phases?: readonly Phase<Data>[];
   /** The description of a subcommand `all`, which runs every one of `phases`. */
@@ -27,7 +27,7 @@ export interface Workflow<Data> extends Omit<Command, 'commands' | 'run'> {
   /** Flags that only `phase` subcommands have. */
   readonly phaseFlags?: readonly Flag[];
   readonly phases: readonly Phase<Data>[];
-  /** Builds what the phases share. `isWhole` is false under `phase`. */
+  /** Builds the data that the phases share. `isWhole` is false when running `phase NAME`. */
   readonly prepare: (context: Context, isWhole: boolean) => Task<Data | KubeadmError>;
   /** The configuration file's `skipPhases`, which `--skip-phases` overrides. */
   readonly skipped?: (data: Data) => readonly string[] | undefined;

@@ -24,7 +24,7 @@ const REQUEST_TIMEOUT_US = 10 * SECOND;
 const RETRY_INTERVAL_US = 500 * MILLISECOND;
 const API_CALL_TIMEOUT_US = MINUTE;
 
-/** A client for a kubeconfig file. `server` replaces the file's own. */
+/** Creates a client from a kubeconfig file. `server` overrides the server URL in the file. */
 export function openClient(
   { process, machine }: Context,
   path: string,
@@ -78,7 +78,8 @@ export function* createOrUpdate<T extends KubeObject>(
   const objects = resource(client, kindOf(object) as Kind<T>, object.metadata.namespace);
   const result = yield* withRetry(client, function* () {
     const created = yield* objects.create(object);
-    // A Service's fixed ClusterIP is found to be taken before its name is.
+    // For an existing Service with a fixed ClusterIP, the API server reports the IP conflict
+    // (Invalid) before the name conflict.
     const isTaken = object.kind === 'Service' && hasReason(created, 'Invalid');
     const exists = isTaken || hasReason(created, 'AlreadyExists');
     return exists ? yield* objects.update(object) : created;

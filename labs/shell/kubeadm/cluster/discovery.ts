@@ -16,7 +16,7 @@ import { KubeadmError } from '../cli/command.ts';
 import { resource, toError, USER_AGENT } from './client.ts';
 
 export interface TokenDiscovery {
-  /** `lb:6443` */
+  /** For example, `lb:6443`. */
   readonly apiServerEndpoint: string;
   readonly token: string;
   /** Empty if the user chose to skip the verification of the CA. */
@@ -25,7 +25,7 @@ export interface TokenDiscovery {
 }
 
 export interface DiscoveredCluster {
-  /** The control plane endpoint, which may differ from the address that was asked. */
+  /** The control plane endpoint, which may differ from the address used for discovery. */
   readonly server: string;
   /** The CA, as PEM. */
   readonly authority: string;
@@ -55,7 +55,8 @@ export function* discover(
         `none of the public keys "${hashes.join(':')}" are pinned`,
     );
   }
-  // Anyone can serve a copy of cluster-info, so the server must also prove that this CA signed it.
+  // Anyone can serve a copy of cluster-info, so also verify the server's certificate against this
+  // CA.
   const secure = new RestClient(process, { ...config, authorities, isInsecure: false });
   const verified = yield* fetchClusterInfo(secure, discovery);
   if (verified instanceof KubeadmError) return verified;

@@ -21,7 +21,7 @@ const ENDPOINT_ANNOTATION = 'kubeadm.kubernetes.io/kube-apiserver.advertise-addr
 const NODE_USER_PREFIX = 'system:node:';
 const POLL_US = 500 * MILLISECOND;
 
-/** Prints where the configuration comes from under `[prefix]`, if there is one, then reads it. */
+/** Fetches the ClusterConfiguration. With a `prefix`, first prints where it is being read from. */
 export function* fetchClusterConfiguration(
   context: Context,
   client: RestClient,

@@ -90,7 +90,7 @@ function* checkExpiration(context: Context): Task<KubeadmError | undefined> {
   return undefined;
 }
 
-/** Renews one certificate, or all that the configuration has. */
+/** Renews the certificate `only`, or all managed certificates if it's omitted. */
 function* renew(context: Context, only?: ManagedCertificate): Task<KubeadmError | undefined> {
   const { process } = context;
   const cluster = yield* findConfiguration(context, 'renew');
@@ -114,8 +114,8 @@ function* renew(context: Context, only?: ManagedCertificate): Task<KubeadmError 
 }
 
 /**
- * From `--config`, the cluster or the defaults, in that order, so that renewal works while the API
- * is down. Without a `prefix` it prints nothing.
+ * Loads the configuration from `--config`, the cluster or the defaults, in that order, so that
+ * renewal works while the API server is down. Prints nothing without a `prefix`.
  */
 function* findConfiguration(
   context: Context,

@@ -22,7 +22,7 @@ type Result = Task<KubeadmError | undefined>;
 
 interface ResetData {
   readonly context: Context;
-  /** Left out on a worker, and wherever the cluster can't be reached. */
+  /** Undefined on a worker, or if the cluster is unreachable. */
   readonly member?: { readonly client: RestClient; readonly config: NodeConfiguration };
 }
 

@@ -22,7 +22,9 @@ export interface InitConfiguration extends NodeConfiguration {
   readonly timeouts: Timeouts;
 }
 
-/** From `--config` if it's given, and otherwise from whichever of init's flags the command has. */
+/**
+ * Loads the configuration from `--config` if it's given, and otherwise from the command's flags.
+ */
 export function* loadInitConfiguration(context: Context): Task<InitConfiguration | KubeadmError> {
   const mixed = checkMixedFlags(context);
   if (mixed) return mixed;
@@ -72,13 +74,16 @@ export function completeInit(
   return { ...config, kubelet: overrides ? mergeYaml(kubelet, overrides) : kubelet };
 }
 
-/** Sets fields of a YAML document. Text that isn't YAML is returned for its reader to reject. */
+/**
+ * Sets fields of a YAML document. Invalid YAML is returned unchanged, to be rejected when it's
+ * parsed later.
+ */
 export function mergeYaml(text: string, fields: Json): string {
   const parsed = parseOneYaml(text);
   return typeof parsed === 'string' ? text : formatYaml(applyMergePatch(parsed.value, fields));
 }
 
-/** `own` is kubeadm's version. */
+/** @param own - the version of kubeadm itself */
 export function completeCluster(
   document: ClusterDocument,
   own: string,

@@ -141,7 +141,7 @@ export function* decodeDocuments(
       if (isStrict) return new KubeadmError(message);
       yield* warn('initconfiguration.go:332', message);
     }
-    // Going on without it would change a host that the reader meant to leave alone.
+    // Ignoring `dryRun` would modify a host that the user meant to leave untouched.
     if (decoded.unsimulated.includes('dryRun')) return notSimulated('dryRun');
     if (decoded.unsimulated.length > 0) {
       yield* warn('lab', `This lab does not model ${decoded.unsimulated.join(', ')}: ignored`);
@@ -173,7 +173,7 @@ function readHeader(value: Json): Header | KubeadmError {
   return { kind, apiVersion, document };
 }
 
-/** Undefined for a kind that kubeadm doesn't know. Errors: a value of the wrong type */
+/** Returns undefined for an unknown kind, and an error if a value has the wrong type. */
 function decodeKind(
   kind: string,
   apiVersion: string,

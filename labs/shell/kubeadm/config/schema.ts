@@ -2,7 +2,10 @@
 import { isFields, type Json, type JsonFields } from '../../../cluster/api/index.ts';
 import { checkDuration } from '../../../cluster/flags/index.ts';
 
-/** `unsimulated` is a real field that has no effect in the lab. A list has one item's shape. */
+/**
+ * `unsimulated` marks a real field that has no effect in the lab. A list is described by the shape
+ * of its items.
+ */
 type Shape =
   | 'string'
   | 'int32'
@@ -133,7 +136,7 @@ export function hasSchema(kind: string): boolean {
   return Object.hasOwn(schemas, kind);
 }
 
-/** Errors: Go's message for a value of the wrong type */
+/** @returns Go's error message if a value has the wrong type */
 export function decodeDocument(kind: string, document: JsonFields): Decoded | string {
   const unknown: string[] = [];
   const unsimulated: string[] = [];

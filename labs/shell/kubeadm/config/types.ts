@@ -34,7 +34,7 @@ export interface ExternalEtcd {
   readonly keyFile?: string;
 }
 
-/** What all nodes share. kubeadm stores it in the ConfigMap `kubeadm-config`. */
+/** Cluster-wide settings, which kubeadm stores in the `kubeadm-config` ConfigMap. */
 export interface ClusterConfiguration {
   readonly apiServer: ControlPlaneComponent & { readonly certSANs?: readonly string[] };
   readonly apiVersion: string;
@@ -43,7 +43,7 @@ export interface ClusterConfiguration {
   readonly certificateValidityPeriod: string;
   readonly certificatesDir: string;
   readonly clusterName: string;
-  /** `lb:6443` or `lb` */
+  /** A host with an optional port, such as `lb:6443` or `lb`. */
   readonly controlPlaneEndpoint?: string;
   readonly controllerManager: ControlPlaneComponent;
   readonly dns: { readonly disabled?: boolean };
@@ -52,7 +52,7 @@ export interface ClusterConfiguration {
   readonly etcd: { readonly local?: LocalEtcd; readonly external?: ExternalEtcd };
   readonly imageRepository: string;
   readonly kind: 'ClusterConfiguration';
-  /** `v1.36.3` */
+  /** For example, `v1.36.3`. */
   readonly kubernetesVersion: string;
   readonly networking: {
     readonly dnsDomain: string;
@@ -71,13 +71,15 @@ export interface ApiEndpoint {
 export interface NodeRegistration {
   readonly name: string;
   readonly criSocket: string;
-  /** Left out: the control plane taint on control-plane nodes, and none on workers. */
+  /** Defaults to the control plane taint on control-plane nodes, and to no taints on workers. */
   readonly taints?: readonly Taint[];
   readonly kubeletExtraArgs?: readonly Argument[];
   readonly ignorePreflightErrors?: readonly string[];
 }
 
-/** Everything that decides one node's files: upstream's internal `InitConfiguration`. */
+/**
+ * All the settings needed to generate one node's files: upstream's internal `InitConfiguration`.
+ */
 export interface NodeConfiguration {
   readonly cluster: ClusterConfiguration;
   readonly localAPIEndpoint: ApiEndpoint;

@@ -10,7 +10,7 @@ import type { ClusterConfiguration, ExternalEtcd } from './types.ts';
 
 const NODE_MASK_SIZE = 24;
 
-/** Returns kubeadm's message for everything that is wrong. */
+/** Returns one message that lists all validation errors, or undefined if there are none. */
 export function validateInit(config: Omit<InitConfiguration, 'kubelet'>): string | undefined {
   const { cluster, certificateKey, localAPIEndpoint, nodeRegistration } = config;
   const { advertiseAddress, bindPort } = localAPIEndpoint;

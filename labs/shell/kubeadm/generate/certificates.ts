@@ -11,7 +11,7 @@ import { SECOND } from '../../../cluster/kernel/index.ts';
 import { ADMINS_GROUP, serviceAddress } from '../config/defaults.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../config/types.ts';
 
-/** What signing needs from the outside world. */
+/** The inputs to signing that callers supply, so that this module has no side effects. */
 export interface Issuance {
   readonly nowSeconds: number;
   /** Returns 16 hex digits for a new key or serial number. `label` says what they are for. */
@@ -26,7 +26,6 @@ export interface KeyPair {
 
 export type AuthorityName = 'ca' | 'front-proxy-ca' | 'etcd-ca';
 
-/** What a certificate says about its holder. */
 export type CertificateContent = Pick<Certificate, 'subject' | 'sans' | 'usages'>;
 
 export interface CertificateSpec extends CertificateContent {
@@ -34,7 +33,7 @@ export interface CertificateSpec extends CertificateContent {
   readonly name: string;
   /** The path below the certificates folder, without `.crt`: `etcd/server`. */
   readonly baseName: string;
-  /** Left out for a CA. */
+  /** The signing CA. Omitted if this certificate is itself a CA. */
   readonly authority?: AuthorityName;
 }
 
@@ -160,7 +159,7 @@ export function issueServiceAccountKey({ newId }: Issuance): { key: string; pub:
   return { key: encodeKey(key), pub: encodePublicKey(key) };
 }
 
-/** kubeadm keeps everything under /etc/kubernetes from other users, except certificates. */
+/** kubeadm makes everything under /etc/kubernetes private to its owner, except certificates. */
 export function fileModeOf(path: string): number {
   return path.endsWith('.crt') ? 0o644 : 0o600;
 }

@@ -35,7 +35,7 @@ export function kubeletConfigManifest(kubelet: string): string {
   );
 }
 
-/** What a joining node and a kubelet that rotates its certificate may do, in kubeadm's order. */
+/** RBAC manifests for node bootstrap and kubelet certificate rotation, in kubeadm's order. */
 export function bootstrapRules(): Record<'getNodes' | 'postCsrs' | 'approve' | 'rotate', string> {
   const rules = [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }];
   const approve = 'kubeadm:node-autoapprove';

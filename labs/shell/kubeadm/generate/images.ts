@@ -4,7 +4,10 @@ const ETCD_TAG = '3.5.30-0';
 
 export const ETCD_IMAGE = `registry.k8s.io/etcd:${ETCD_TAG}`;
 
-/** Both Kubernetes versions get these. Real kubeadm of either installs etcd 3.6. */
+/**
+ * Image tags shared by both of the lab's Kubernetes versions. Real kubeadm installs etcd 3.6 for
+ * both.
+ */
 const fixedTags: Readonly<Record<string, string>> = {
   etcd: ETCD_TAG,
   'coredns/coredns': 'v1.14.2',

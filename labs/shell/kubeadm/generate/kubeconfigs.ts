@@ -6,7 +6,7 @@ import type { NodeConfiguration } from '../config/types.ts';
 import { subjectOf, type CertificateContent, type KeyPair } from './certificates.ts';
 
 export interface KubeconfigSpec extends CertificateContent {
-  /** In /etc/kubernetes: `admin.conf`. */
+  /** The file name in /etc/kubernetes, such as `admin.conf`. */
   readonly file: string;
   readonly server: string;
 }

@@ -4,7 +4,7 @@ import type { Argument, HostPathMount } from '../config/types.ts';
 
 export interface StaticPod {
   readonly name: string;
-  /** Its key follows `kubeadm.kubernetes.io/`. */
+  /** The key is given without its `kubeadm.kubernetes.io/` prefix. */
   readonly annotation?: readonly [key: string, value: string];
   readonly image: string;
   readonly flags: Flags;
@@ -43,7 +43,7 @@ export function flagValue(flags: Flags, name: string): string | undefined {
   return flags.findLast((one) => one.name === name)?.value;
 }
 
-/** A host path that the container sees at the same place. */
+/** Mounts a host path at the same path inside the container. */
 export function hostMount(name: string, path: string, readOnly = true): HostPathMount {
   const pathType = path.endsWith('.conf') ? 'FileOrCreate' : 'DirectoryOrCreate';
   return { name, hostPath: path, mountPath: path, readOnly, pathType };

@@ -16,7 +16,10 @@ import {
   type Issuance,
 } from '../generate/certificates.ts';
 
-/** The labels of the keys that sign others. Readers copy their hashes and what they signed. */
+/**
+ * Labels of signing keys. Their IDs are saved for replay, because users paste CA hashes and signed
+ * tokens into later commands.
+ */
 const SIGNING_KEY = /^(?:kubernetes\/|front-proxy-ca\/|etcd-ca\/|service accounts$)/;
 
 export function issuanceOf({ process }: Context): Issuance {
@@ -41,7 +44,7 @@ export function loadCertificate({ machine }: Context, base: string): Certificate
   return certificate ?? new KubeadmError(`couldn't load the certificate file ${path}: ${why}`);
 }
 
-/** A CA that can sign, which takes its key too. */
+/** Loads a CA for signing, so its private key must exist too. */
 export function loadAuthority(context: Context, base: string): Certificate | KubeadmError {
   const certificate = loadCertificate(context, base);
   if (certificate instanceof KubeadmError) return certificate.wrap('failed to load certificate');
@@ -58,7 +61,9 @@ export function loadAuthority(context: Context, base: string): Certificate | Kub
   return new KubeadmError(`failed to load key: couldn't load the private key file ${path}: ${why}`);
 }
 
-/** Creates a certificate such as `etcd-server`, or keeps the one on disk whatever its names. */
+/**
+ * Creates a certificate such as `etcd-server`. An existing one is kept, even if its SANs differ.
+ */
 export function* ensureCertificate(
   context: Context,
   config: NodeConfiguration,

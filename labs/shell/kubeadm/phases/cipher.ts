@@ -11,7 +11,7 @@ export function encrypt(text: string, key: string, nonce: string): string {
   return btoa(body + digest(key, body).slice(0, TAG_BYTES));
 }
 
-/** Errors: undefined if the key is wrong or the data was changed. */
+/** @returns undefined if the key is wrong or the data was modified */
 export function decrypt(encoded: string, key: string): string | undefined {
   const sealed = atob(encoded);
   const body = sealed.slice(0, -TAG_BYTES);

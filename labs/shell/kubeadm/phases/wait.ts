@@ -31,7 +31,7 @@ commands:
 
 `;
 
-/** Repeats `attempt` until it returns no error. Errors: the last attempt's, once time is up */
+/** Repeats `attempt` until it succeeds. On timeout, returns the last attempt's error. */
 export function* poll(
   process: Process,
   timeoutUs: number,

@@ -54,7 +54,10 @@ export function checkDirectoryAvailable({ machine }: Context, path: string): Fin
   return [{ check: `DirAvailable-${path.replaceAll('/', '-')}`, text: `${path} is not empty` }];
 }
 
-/** What every node needs: a runtime, a name that resolves, and a kubelet that isn't serving yet. */
+/**
+ * Checks that apply to every node: the runtime is up, the node name resolves, and no kubelet is
+ * serving yet.
+ */
 export function* checkNode(
   context: Context,
   { name, criSocket }: NodeRegistration,

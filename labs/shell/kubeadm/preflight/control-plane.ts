@@ -9,7 +9,10 @@ import type { Finding } from './checks.ts';
 import { checkEtcdFiles, checkEtcdVersion } from './external-etcd.ts';
 
 export interface Joining {
-  /** True if the external etcd's client files are yet to come from the `kubeadm-certs` Secret. */
+  /**
+   * True if the external etcd client files will be downloaded later from the `kubeadm-certs`
+   * Secret.
+   */
   readonly downloadsCerts: boolean;
 }
 

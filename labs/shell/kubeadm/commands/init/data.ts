@@ -40,7 +40,10 @@ export class InitData {
     return parseDuration(this.config.timeouts[name])!;
   }
 
-  /** A client for `--kubeconfig`, or else for admin.conf, whose user gets its permissions here. */
+  /**
+   * A client for `--kubeconfig`, or else for admin.conf. In the latter case it also creates the
+   * admin user's ClusterRoleBinding.
+   */
   *client(): Task<RestClient | KubeadmError> {
     if (this.#client) return this.#client;
     const { context } = this;

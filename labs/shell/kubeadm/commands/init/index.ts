@@ -2,9 +2,9 @@
  * `kubeadm init`: sets up the first control-plane node.
  *
  * `host-phases.ts` has the phases that write files and start the kubelet, and `cluster-phases.ts`
- * those that need the API server which then comes up. They share an `InitData`.
+ * has those that need a running API server. They share an `InitData`.
  *
- * Left out: dry runs, patches and feature gates.
+ * Not modelled: dry runs, patches and feature gates.
  *
  * Source: cmd/kubeadm/app/cmd/init.go, app/cmd/phases/init
  */

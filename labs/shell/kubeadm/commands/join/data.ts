@@ -9,7 +9,7 @@ import { fetchClusterConfiguration, fetchConfigMapKey } from '../../cluster/fetc
 import type { NodeConfiguration } from '../../config/types.ts';
 import { ADMIN_KUBECONFIG, type JoinConfiguration } from './configuration.ts';
 
-/** A join after discovery. */
+/** The state of a join once discovery has finished. */
 export interface Joining {
   readonly context: Context;
   readonly join: JoinConfiguration;
@@ -22,7 +22,7 @@ export interface Joining {
   readonly kubelet: string;
 }
 
-/** What the phases share. Whichever runs first discovers the cluster. */
+/** Data shared by the join phases. The first phase to run triggers discovery. */
 export class JoinData {
   readonly context: Context;
   readonly join: JoinConfiguration;

@@ -72,7 +72,7 @@ function withTaintsFlag(node: NodeRegistration): NodeRegistration {
   return { ...node, kubeletExtraArgs: [taints, ...(node.kubeletExtraArgs ?? [])] };
 }
 
-/** However it ends, the token is removed from the disk. */
+/** Removes the bootstrap token from disk whether or not the TLS bootstrap succeeds. */
 export function* waitForBootstrap(joining: Joining): Result {
   const { context, join } = joining;
   const error =

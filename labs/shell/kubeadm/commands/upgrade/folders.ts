@@ -10,7 +10,7 @@ export function temporaryFolder({ process }: Context, name: string): string {
   return `${PARENT}/${name}${parseInt(process.random.hex(8), 16)}`;
 }
 
-/** Shape: `…/kubeadm-backup-etcd-2026-11-02-08-00-12` */
+/** Returns a timestamped path such as `…/kubeadm-backup-etcd-2026-11-02-08-00-12`. */
 export function backupFolder({ process }: Context, name: string): string {
   return `${PARENT}/${name}-${formatRfc3339(process.wallUs).slice(0, 19).replace(/[T:]/g, '-')}`;
 }

@@ -21,7 +21,7 @@ export function manifestPath(component: Component, folder = MANIFESTS_DIR): stri
   return `${folder}/${component}.yaml`;
 }
 
-/** It depends only on the configuration, so edits to the node's own manifest are lost. */
+/** Generated from the configuration alone, so manual edits to the node's manifest are lost. */
 export function newManifest(component: Component, config: NodeConfiguration): string {
   return component === 'etcd' ? etcdManifest(config) : controlPlaneManifest(component, config);
 }

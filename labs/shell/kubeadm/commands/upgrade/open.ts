@@ -1,4 +1,7 @@
-/* What every upgrade command starts with: its arguments, a client and the configuration. */
+/*
+ * Setup shared by the upgrade commands: parses arguments, opens a client and loads the
+ * configuration.
+ */
 import type { RestClient } from '../../../../cluster/client/rest/rest.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { resolvePath } from '../../../../cluster/machine/index.ts';
@@ -13,7 +16,7 @@ import { normalizeVersion } from './versions.ts';
 export interface Upgrade {
   readonly context: Context;
   readonly client: RestClient;
-  /** Its `kubernetesVersion` is the target. */
+  /** `kubernetesVersion` is set to the version being upgraded to. */
   readonly config: NodeConfiguration;
 }
 

@@ -29,7 +29,7 @@ export function* upgradeControlPlane(upgrade: Upgrade): Result {
   return yield* say(upgrade, 'control-plane', done);
 }
 
-/** Upstream uses it to migrate kubeconfig files. Those of the lab's two versions are the same. */
+/** Upstream migrates kubeconfig files here. The lab's two Kubernetes versions need no migration. */
 export const kubeconfigPhase: Phase<Upgrade> = {
   name: 'kubeconfig',
   short: 'Upgrade kubeconfig files for this node',
@@ -108,7 +108,9 @@ function addon(name: string, title: string, apply: (upgrade: Upgrade) => Result)
   return { name, short: `Upgrade the ${title} addon`, run };
 }
 
-/** Reserved for the migrations of one release. There are none between the lab's two. */
+/**
+ * Upstream reserves this phase for release-specific migrations. The lab's two versions need none.
+ */
 export const postUpgradePhase: Phase<Upgrade> = {
   name: 'post-upgrade',
   short: 'Run post upgrade tasks',

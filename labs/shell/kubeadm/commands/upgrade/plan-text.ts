@@ -6,10 +6,10 @@ import type { NodeVersion } from './versions.ts';
 export type Inventory = ReadonlyMap<string, readonly NodeVersion[]>;
 
 export interface Offer {
-  /** It follows “Upgrade to the latest”. */
+  /** The text printed after “Upgrade to the latest”. */
   readonly description: string;
   readonly version: string;
-  /** The components whose version doesn't follow that of Kubernetes. */
+  /** Target versions of the components that are versioned independently of Kubernetes. */
   readonly fixed: Readonly<Record<string, string>>;
   readonly needsNewKubeadm: boolean;
 }

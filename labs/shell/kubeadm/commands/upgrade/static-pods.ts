@@ -1,8 +1,8 @@
 /*
- * Replaces a node's static pods one at a time, and restores the old manifests if one fails.
+ * Replaces a node's static pods one at a time, and restores the old manifests if one fails. Unlike
+ * upstream, etcd's data is backed up but never rolled back, since its version doesn't change.
  *
- * Source:  cmd/kubeadm/app/phases/upgrade/staticpods.go, app/util/apiclient/wait.go
- * Differs: etcd's data is backed up but never rolled back, since its version doesn't change.
+ * Source: cmd/kubeadm/app/phases/upgrade/staticpods.go, app/util/apiclient/wait.go
  */
 import { podKind, type Status } from '../../../../cluster/api/index.ts';
 import { failureText, isFailure } from '../../../../cluster/client/rest/resource.ts';
@@ -79,7 +79,7 @@ export class StaticPodUpgrade {
     const etcdError =
       etcd && isFlagSet(context, 'etcd-upgrade') && (yield* this.#upgradeEtcd(etcd));
     if (etcdError) return etcdError;
-    // A later failure leaves etcd as it is.
+    // Don't roll etcd back if a later component fails.
     this.#replaced = [];
     for (const component of controlPlaneComponents) {
       const error = yield* this.#upgrade(component);
@@ -224,7 +224,8 @@ export class StaticPodUpgrade {
 
   #move(from: string, to: string): string | undefined {
     const error = this.#context.machine.files.rename(from, to);
-    // The lab's upgrade ends before Linux's writeback, so a power cut would empty the manifests.
+    // The simulated upgrade finishes before page cache writeback. Without a sync, a power failure
+    // would leave the manifests empty.
     this.#context.process.host.disk.syncAll();
     return error && describeFileError('rename', `${from} ${to}`, error);
   }
