@@ -5,8 +5,9 @@
  * arguments and `-f` files become objects (objects/), the command sends its REST requests
  * (commands/), and the result is formatted (printers/). Errors are values: see cli/failure.ts.
  *
- * Not simulated: commands missing from cli/commands.ts and the flags in cli/absent-flags.ts, which
- * say so; the prose of help texts; plugins; log levels above 6, which print what 6 prints.
+ * Commands missing from cli/commands.ts and the flags in cli/absent-flags.ts report that they
+ * aren't simulated. Also not modelled: descriptions in help texts, plugins, and the extra detail of
+ * log levels above 8.
  *
  * Source: k8s.io/kubectl, k8s.io/cli-runtime v1.36; recordings of the real program
  */
@@ -32,7 +33,7 @@ import { formatHelp, formatOptions } from './cli/help.ts';
 import { RECORD_WARNING } from './objects/record.ts';
 import { Session } from './client/session.ts';
 
-/** Stands for the API server's work on a typical command, which isn't metered. */
+/** A flat charge for the API server's work on a typical command, since that work isn't metered. */
 const START_WORK = 500;
 
 export const kubectl: Program = function* (process, argv, env) {
@@ -79,7 +80,7 @@ function* complain(process: Process, session: Session, failed: Failure): Task<vo
   if (failed.message !== '') yield* process.warn(`${failed.message}\n`);
 }
 
-/** Finds the command whose words come first; flags may stand between them. */
+/** Finds the command that the leading arguments name. Flags may appear between them. */
 function findCommand(
   commands: readonly Command[],
   argv: readonly string[],
@@ -116,7 +117,7 @@ function withImpliedOutput(flags: ParsedFlags): ParsedFlags {
   return { ...flags, values: new Map([...flags.values, ['output', 'go-template']]) };
 }
 
-/** There is nothing to run: no command was named, or none that the lab has. */
+/** Prints help or an error when no command was given, or the lab doesn't implement it. */
 function* explain(
   process: Process,
   words: readonly string[],

@@ -3,7 +3,7 @@ import { make, type Flag } from './flags.ts';
 
 const { choice, count, list, span, text } = make;
 
-/** Flags that every command of kubectl takes, and that the lab does not model. */
+/** Real global kubectl flags that the lab doesn't model. */
 export const absentGlobalFlags: readonly Flag[] = [
   text('as-uid'),
   list('as-user-extra'),
@@ -18,7 +18,7 @@ export const absentGlobalFlags: readonly Flag[] = [
   choice('warnings-as-errors'),
 ];
 
-/** Each row has flags, and the commands in which the lab does not model them. */
+/** Each row lists unmodelled flags and the commands that have them in real kubectl. */
 const rows: readonly (readonly [flags: readonly Flag[], commands: readonly string[]])[] = [
   [
     [text('kustomize', '', 'k')],
@@ -87,7 +87,7 @@ const rows: readonly (readonly [flags: readonly Flag[], commands: readonly strin
   [[choice('resolve')], ['set env']],
 ];
 
-/** What the real command takes beyond the flags of the lab's. Source: `--help` of kubectl 1.36 */
+/** The real command's flags that the lab doesn't model. Source: `--help` of kubectl 1.36 */
 export function absentFlagsOf({ name }: Command): readonly Flag[] {
   return rows.flatMap(([flags, commands]) => (commands.includes(name) ? flags : []));
 }

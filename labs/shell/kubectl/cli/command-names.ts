@@ -1,12 +1,15 @@
 import type { Command } from './command.ts';
 import { absentCommands, commandGroups } from './root-help-table.ts';
 
-/** True for words that name a command below another, which the lab has not. */
+/** True for a real kubectl subcommand that the lab doesn't implement. */
 export function isAbsent(name: string): boolean {
   return absentCommands.some((names) => names.includes(name));
 }
 
-/** The full name of words that have commands below them: `create service` for `create svc`. */
+/**
+ * Resolves the name or alias of a parent command to its full name: `create svc` gives `create
+ * service`.
+ */
 export function findParent(commands: readonly Command[], words: string): string | undefined {
   const child = commands.find(({ aliases = [], name }) =>
     [name, ...aliases].some((one) => one.startsWith(`${words} `)),
@@ -14,12 +17,12 @@ export function findParent(commands: readonly Command[], words: string): string 
   return child?.name.split(' ', words.split(' ').length).join(' ');
 }
 
-/** True for a command that kubectl has, whether the lab has it or not. */
+/** True for a real top-level kubectl command, whether or not the lab implements it. */
 export function isKnown(name: string): boolean {
   return commandGroups.some(([, group]) => name in group);
 }
 
-/** What `kubectl` alone prints. Source: kubectl pkg/util/templates/templates.go */
+/** The help for `kubectl` with no arguments. Source: kubectl pkg/util/templates/templates.go */
 export function rootHelp(): string {
   const groups = commandGroups.map(([title, group]) => {
     const width = Math.max(...Object.keys(group).map((name) => name.length));

@@ -3,12 +3,12 @@ import type { Failure } from './failure.ts';
 import type { Flag } from './flags.ts';
 import type { Session } from '../client/session.ts';
 
-/** One command of kubectl, as cobra knows it. */
+/** A kubectl command, modelled on cobra's `Command`. */
 export interface Command {
-  /** The words that call it: `config view`. */
+  /** The full command path, such as `config view`. */
   readonly name: string;
   readonly aliases?: readonly string[];
   readonly flags: readonly Flag[];
-  /** Shape: the exit code, or why it could not be done */
+  /** Returns the exit code, or a failure to print. */
   readonly run: (session: Session) => Task<number | Failure>;
 }

@@ -57,7 +57,6 @@ import { topCommands } from '../commands/top.ts';
 import { version, versionFlags } from '../commands/version.ts';
 import { waitCommand, waitFlags } from '../commands/wait/wait.ts';
 
-/** Every command that can be run. */
 export const commands: readonly Command[] = [
   { name: 'annotate', flags: annotateFlags, run: annotate },
   { name: 'api-resources', flags: apiResourcesFlags, run: apiResources },

@@ -5,13 +5,12 @@ import { commands } from './commands.ts';
 import { completeFields } from '../commands/explain/index.ts';
 import { globalFlags } from './flags.ts';
 
-/** Resources that the word after these verbs may name. */
-// Completion can't wait for a schema to load.
+// Register all schemas up front, because completion is synchronous and can't load them on demand.
 addTypes(moreTypeTable);
 
 const resources = kinds.flatMap(({ plural, shortNames }) => [plural, ...shortNames]);
 
-/** Commands whose words are a type and then names, or `TYPE/NAME`. */
+/** Commands that take `TYPE NAME...` or `TYPE/NAME`. */
 const takesTypes = new Set([
   ...[
     'get',
@@ -30,13 +29,13 @@ const takesTypes = new Set([
   ...['history', 'pause', 'restart', 'resume', 'status', 'undo'].map((verb) => `rollout ${verb}`),
 ]);
 
-/** Commands whose first word is the name of one kind. */
+/** Commands whose first argument names an object of a fixed resource type. */
 const takesNames: ReadonlyMap<string, string> = new Map([
   ...['cordon', 'drain', 'uncordon'].map((verb) => [verb, 'nodes'] as const),
   ...['exec', 'logs', 'port-forward'].map((verb) => [verb, 'pods'] as const),
 ]);
 
-/** The kind that a resource's name or its short one stands for. */
+/** Resolves a plural, singular or short resource name to its kind. */
 function kindNamed(name: string): string | undefined {
   return kinds.find(({ plural, shortNames, singular }) =>
     [plural, singular, ...shortNames].includes(name),
@@ -44,7 +43,7 @@ function kindNamed(name: string): string | undefined {
 }
 
 /**
- * Words that may come next on a kubectl command line.
+ * Tab completion for kubectl.
  *
  * Source: kubectl pkg/util/completion
  */
@@ -78,7 +77,7 @@ export const completeKubectl: Completion = (words) => {
   return [...new Set(offered)].filter((word) => word.startsWith(last)).sort();
 };
 
-/** Asks the server which objects there are. Shape: with `TYPE/` before each where `last` has it */
+/** Completes object names by running `kubectl get`. Keeps the `TYPE/` prefix if `last` has one. */
 function namesOf(
   type: string,
   flags: readonly string[],
@@ -99,9 +98,9 @@ function namesOf(
 
 interface Words {
   readonly args: readonly string[];
-  /** Those that say which cluster and which namespace is meant. */
+  /** Global flags such as `--context` and `-n`, which are passed on to the name lookup. */
   readonly flags: readonly string[];
-  /** The flag whose value comes next. */
+  /** The flag whose value is being completed, if any. */
   readonly open: string | undefined;
 }
 

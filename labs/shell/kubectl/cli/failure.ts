@@ -2,15 +2,15 @@ import type { Status } from '../../../cluster/api/index.ts';
 import type { RestError } from '../../../cluster/client/rest/rest.ts';
 
 /**
- * Why a command can't go on. `text` is the error itself, `told` what kubectl makes of an error of
- * the API or of the connection.
+ * A command error. `text` is the raw message. `told`, if set, is kubectl's user-facing wording for
+ * an API or connection error.
  *
- * Source:  kubectl pkg/cmd/util/helpers.go `checkErr`, `StandardErrorMessage`
+ * Source: kubectl pkg/cmd/util/helpers.go `checkErr`, `StandardErrorMessage`
  */
 export class Failure {
   readonly text: string;
   readonly told: string | undefined;
-  /** What the server said, where it was the server. */
+  /** Set if the error came from the API server. */
   readonly status: Status | undefined;
   readonly code: number;
 
@@ -25,34 +25,37 @@ export class Failure {
     return this.status?.reason === 'NotFound';
   }
 
-  /** What stands on standard error where this is all that went wrong. */
+  /** The text printed to stderr when this is the only error. */
   get message(): string {
     if (this.told !== undefined) return this.told;
     return this.text === '' || this.text.startsWith('error: ') ? this.text : `error: ${this.text}`;
   }
 
-  /** The same as one of several errors. Only alone is an invalid object told by its fields. */
+  /**
+   * The text printed when this is one of several errors. Invalid objects get no per-field breakdown
+   * here.
+   */
   get listed(): string {
     if (this.status?.reason === 'Invalid') return `Error from server (Invalid): ${this.text}`;
     return this.told ?? this.text;
   }
 }
 
-/** Several errors at once: each on its line, without `error:` before it. */
+/** Combines errors into one, a line each, without the `error:` prefix. */
 export function severalFailures(failures: readonly Failure[]): Failure | undefined {
   if (failures.length === 0) return undefined;
   const lines = failures.map(({ listed }) => listed).join('\n');
   return new Failure(lines, lines, failures[0]!.status);
 }
 
-/** One error as it is, several each on its line. */
+/** Like `severalFailures`, but returns a single error unchanged. */
 export function joinFailures(failures: readonly Failure[]): Failure | undefined {
   return failures.length === 1 ? failures[0] : severalFailures(failures);
 }
 
 /**
- * What went wrong with the files, and with the objects that they name. Beside others the errors of
- * the files are one.
+ * Combines errors from reading files with errors about the objects in them. If there are both,
+ * multiple file errors collapse into one bracketed list.
  */
 export function joinWithFiles(
   ofFiles: readonly Failure[],
@@ -77,7 +80,7 @@ export function connectionFailure(error: RestError, server: string): Failure {
   return new Failure(message, told);
 }
 
-/** Shape: `context` stands before the server's words: `error when creating "x.yaml"` */
+/** @param context - a prefix for the server's message, such as `error when creating "x.yaml"` */
 export function statusFailure(status: Status, context?: string): Failure {
   const said = status.message ?? '';
   const text = context === undefined ? said : `${context}: ${said}`;

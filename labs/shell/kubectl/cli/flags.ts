@@ -10,7 +10,10 @@ const count = (name: string, initial: string, short?: string): Flag =>
   flag(name, 'int64', initial, '', short);
 const span = (name: string, initial: string): Flag => flag(name, 'duration', initial, '');
 
-/** Flags of each type, with no help text: kubectl's own is not modelled. */
+/**
+ * Flag constructors by type. They take no help text, because kubectl's flag descriptions aren't
+ * modelled.
+ */
 export const make = { text, choice, list, count, span };
 
 /** Source: cli-runtime genericclioptions/config_flags.go; component-base logs */
@@ -52,9 +55,12 @@ export const selectorFlags: readonly Flag[] = [
   choice('all-namespaces', 'A'),
 ];
 
-/** Given without a value, `--dry-run` means what it meant long ago. */
+/**
+ * A bare `--dry-run` is the deprecated boolean form, which kubectl marks with the value
+ * `unchanged`.
+ */
 export const dryRunFlag: Flag = { ...text('dry-run', 'none'), implied: 'unchanged' };
 
-/** Accepted, and sent to the server. */
+/** `--field-manager`, with `name` as its default. */
 export const managerFlag = (name: string): Flag => text('field-manager', name);
 export const validateFlag: Flag = { ...text('validate', 'strict'), implied: 'strict' };

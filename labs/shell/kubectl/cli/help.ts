@@ -6,9 +6,8 @@ import { absentCommands, commandGroups } from './root-help-table.ts';
 const REFERENCE = 'Descriptions and examples: https://kubernetes.io/docs/reference/kubectl/\n';
 
 /**
- * What `--help` prints of a command, or of a word that only has commands below it.
- *
- * Differs: it lists what the lab has and has not, and explains nothing
+ * The `--help` text for a command or command group. Unlike real kubectl, it only lists which
+ * subcommands and flags the lab supports, without descriptions.
  */
 export function formatHelp(name: string, commands: readonly Command[]): string {
   const command = commands.find((one) => one.name === name);
@@ -38,7 +37,7 @@ export function formatHelp(name: string, commands: readonly Command[]): string {
   ].join('');
 }
 
-/** What `kubectl options` prints. */
+/** The output of `kubectl options`. */
 export function formatOptions(): string {
   const absent = formatList('Not part of this lab', formatNames(absentGlobalFlags));
   return formatList('Global options', formatFlags(globalFlags)) + absent + REFERENCE;
@@ -49,7 +48,7 @@ function wordsBelow(parent: string, names: readonly string[]): string[] {
   return [...new Set(below.map((name) => name.slice(parent.length).split(' ')[1]!))].sort();
 }
 
-/** Shape: `-o, --output=''`, with the value that a flag has unless it is given */
+/** Formats each flag with its default value, such as `-o, --output=''`. */
 function formatFlags(flags: readonly Flag[]): string[] {
   const sorted = [...flags].sort((a, b) => (a.name < b.name ? -1 : 1));
   return sorted.map(({ initial, name, short, type }) => {

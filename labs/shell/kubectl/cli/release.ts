@@ -1,7 +1,7 @@
 import type { Process } from '../../../cluster/kernel/index.ts';
 import { buildOf, machineOf, minorOf, packagedVersion } from '../../../cluster/machine/index.ts';
 
-/** The workstation's kubectl. Source: the release that the recordings were made with */
+/** The workstation's kubectl version: the release that the recordings were made with. */
 const downloaded = {
   buildDate: '2026-09-29T20:03:31Z',
   compiler: 'gc',
@@ -16,7 +16,7 @@ const downloaded = {
 
 export type ClientVersion = typeof downloaded;
 
-/** Which kubectl this is. On a node, it's the version of the installed package. */
+/** On a node, the client version is that of the installed kubectl package. */
 export function clientVersionOf(process: Process): ClientVersion {
   const gitVersion = packagedVersion(machineOf(process), 'kubectl');
   if (gitVersion === undefined) return downloaded;

@@ -1,4 +1,7 @@
-/** kubectl's commands, in its own groups and words. Source: kubectl pkg/cmd/cmd.go */
+/**
+ * kubectl's top-level commands, with upstream's grouping and descriptions. Source: kubectl
+ * pkg/cmd/cmd.go
+ */
 export const commandGroups: readonly (readonly [
   title: string,
   commands: Readonly<Record<string, string>>,
@@ -92,7 +95,7 @@ export const commandGroups: readonly (readonly [
   ],
 ];
 
-/** Commands below others that kubectl has and the lab has not. */
+/** Real kubectl subcommands that the lab doesn't implement. */
 export const absentCommands: readonly (readonly [name: string, alias?: string])[] = [
   ['apply edit-last-applied'],
   ['apply set-last-applied'],

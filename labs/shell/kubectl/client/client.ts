@@ -32,25 +32,24 @@ export interface Call {
   readonly body?: object | string;
   readonly contentType?: string;
   readonly accept?: string;
-  /** Units: microseconds. */
   readonly timeoutUs?: number;
 }
 
-/** What `--request-timeout` says. Shape: `5s`, as the server is told */
+/** The value of `--request-timeout`. `text` is the form sent to the server, such as `5s`. */
 export interface Limit {
   readonly text: string;
   readonly us: number;
 }
 
-/** Waits for a watch's next event. Shape: undefined once the watch is over */
+/** Waits for the next watch event. Returns undefined once the watch has ended. */
 export type NextEvent = () => Task<WatchEvent | undefined>;
 
-/** kubectl's way to the API server: what it sends is logged where `-v` asks for it. */
+/** kubectl's API client. Logs requests at `-v=6` and above. */
 export class Client {
   readonly #rest: RestClient;
   readonly #verbosity: number;
   readonly #limit: Limit | undefined;
-  /** Each warning is printed once. */
+  /** Server warnings already printed, so that each appears only once. */
   readonly #warned = new Set<string>();
 
   constructor(rest: RestClient, verbosity: number, limit: Limit | undefined) {
@@ -63,7 +62,10 @@ export class Client {
     return this.#rest.config.server;
   }
 
-  /** Asks for one thing. Errors: no answer, or one that is an error */
+  /**
+   * Sends a request and decodes the JSON response. Connection and API errors are returned as a
+   * `Failure`.
+   */
   *call<T>(method: Method, path: string, call: Call = {}): Task<T | Failure> {
     const response = yield* this.#request(method, path, call);
     if (response instanceof Failure) return response;
@@ -77,7 +79,7 @@ export class Client {
     return this.call('GET', path, { query, ...(accept !== undefined && { accept }) });
   }
 
-  /** Asks for text. */
+  /** Sends a request and returns the response body undecoded. */
   *raw(method: Method, path: string, call: Call = {}): Task<string | Failure> {
     const response = yield* this.#request(method, path, call);
     if (response instanceof Failure) return response;
@@ -104,10 +106,11 @@ export class Client {
   }
 
   /**
-   * Asks for text that comes bit by bit.
+   * Opens a streaming GET request.
    *
-   * Shape:   each call waits for the next piece; undefined once there is no more
-   * Errors:  no answer, or one that is an error; later, that the connection was lost
+   * @returns a `Failure` if the request fails, or else a function that waits for the next chunk.
+   * That function returns undefined at the end of the stream, and a `Failure` if the connection
+   * drops.
    */
   *stream(path: string, query: Query): Task<(() => Task<string | Failure | undefined>) | Failure> {
     const startUs = this.#rest.process.nowUs;
@@ -142,10 +145,9 @@ export class Client {
   }
 
   /**
-   * Opens a conversation that the server passes on to a node: first as WebSockets do, and where
-   * that is refused as SPDY did.
+   * Opens a bidirectional stream that the API server proxies to a node. Tries a WebSocket upgrade
+   * (GET) first and falls back to SPDY (POST). Fails if the server is unreachable or refuses both.
    *
-   * Errors: no answer, or one in the conversation's place
    * Source: client-go tools/remotecommand/fallback.go, transport/spdy
    */
   *converse(path: string): Task<HttpStream | Failure> {
@@ -218,7 +220,9 @@ export class Client {
   }
 }
 
-/** Shape: `299 - "unknown field \\"spec.x\\""`, several with commas between them */
+/**
+ * Matches one entry of a comma-separated `Warning` header: `299 - "unknown field \\"spec.x\\""`.
+ */
 const WARNING = /299 \S+ "((?:[^"\\]|\\.)*)"/g;
 
 const genericReasons: Readonly<Record<number, readonly [string, string]>> = {
@@ -238,7 +242,10 @@ const genericReasons: Readonly<Record<number, readonly [string, string]>> = {
   ],
 };
 
-/** An error that the server gave no Status for. Source: api/errors `NewGenericServerResponse` */
+/**
+ * Builds a Status for an error response that has none. Source: api/errors
+ * `NewGenericServerResponse`
+ */
 function genericStatus({ body, status }: HttpResponse): Status {
   const known = genericReasons[status];
   if (known) return failure(status, known[0], known[1]);

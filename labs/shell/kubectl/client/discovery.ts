@@ -7,19 +7,19 @@ import { machineOf, parentPath } from '../../../cluster/machine/index.ts';
 import type { Client } from './client.ts';
 import { Failure } from '../cli/failure.ts';
 
-/** A resource that the server serves. */
+/** An API resource, as reported by discovery. */
 export interface Resource {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
-  /** The plural, which stands in paths. */
+  /** The plural name used in URL paths. */
   readonly name: string;
   readonly singular: string;
   readonly shortNames: readonly string[];
   readonly categories: readonly string[];
   readonly verbs: readonly string[];
   readonly isNamespaced: boolean;
-  /** Set where its group prefers another version. */
+  /** True if this isn't the group's preferred version. */
   readonly isOtherVersion?: boolean;
 }
 
@@ -48,15 +48,18 @@ const ACCEPT =
 
 const CACHE_TTL_US = 6 * HOUR;
 
-/** The shortcut expander and the mappers ask one after the other, after the category expander. */
+/**
+ * Real kubectl's category expander, shortcut expander and REST mappers each attempt discovery in
+ * turn.
+ */
 const ATTEMPTS = 4;
 
 /**
- * What the server serves, by the server's own word. kubectl keeps it for six hours under
- * ~/.kube/cache, so most commands are a single request; a name that is not in the cache makes it
- * ask again.
+ * API discovery: which resources the server offers. kubectl caches the result for six hours under
+ * ~/.kube/cache, so most commands need only one request. An unknown resource name refreshes the
+ * cache.
  *
- * Source:  client-go discovery/cached/disk, restmapper
+ * Source: client-go discovery/cached/disk, restmapper
  */
 export class Discovery {
   readonly #process: Process;
@@ -72,7 +75,7 @@ export class Discovery {
     this.#cachePath = `${home}/.kube/cache/discovery/${host}/aggregated.json`;
   }
 
-  /** All resources, the core group first and the others by name. */
+  /** All resources, sorted by group name with the core group first. */
   *resources(): Task<readonly Resource[] | Failure> {
     if (this.#resources) return this.#resources;
     const cached = this.#readCache();
@@ -80,7 +83,7 @@ export class Discovery {
     return yield* this.refresh();
   }
 
-  /** Asks the server, whatever the cache says. */
+  /** Queries the server, bypassing the cache. */
   *refresh(): Task<readonly Resource[] | Failure> {
     const lists: GroupList[] = [];
     for (const path of ['/api', '/apis']) {
@@ -96,9 +99,8 @@ export class Discovery {
   }
 
   /**
-   * Finds what a word stands for: `pods`, `pod`, `po`, `leases.coordination.k8s.io`.
-   *
-   * Errors: the server has no such resource
+   * Resolves a resource name such as `pods`, `pod`, `po` or `leases.coordination.k8s.io`. Fails if
+   * the server has no such resource.
    */
   *find(word: string): Task<Resource | Failure> {
     const resources = yield* this.#retry(() => this.resources());
@@ -114,7 +116,6 @@ export class Discovery {
     return new Failure(`the server doesn't have a resource type "${word}"`);
   }
 
-  /** Finds the resource of an object's kind. */
   *findKind(apiVersion: string, kind: string): Task<Resource | undefined | Failure> {
     const fits = (one: Resource): boolean => one.kind === kind && groupVersion(one) === apiVersion;
     const resources = yield* this.#retry(() => this.resources());
@@ -126,7 +127,7 @@ export class Discovery {
     return fresh instanceof Failure ? fresh : fresh.find(fits);
   }
 
-  /** kubectl's mappers each try by themselves before they give up. */
+  /** Mimics real kubectl, where each mapper retries discovery before the command fails. */
   *#retry<T>(attempt: () => Task<T | Failure>): Task<T | Failure> {
     for (let left = ATTEMPTS - 1; ; left--) {
       const result = yield* attempt();
@@ -155,17 +156,17 @@ export class Discovery {
   }
 }
 
-/** Shape: `v1`, `coordination.k8s.io/v1` */
+/** For example, `v1` or `coordination.k8s.io/v1`. */
 export function groupVersion({ group, version }: Resource): string {
   return group === '' ? version : `${group}/${version}`;
 }
 
-/** Shape: `pod`, `lease.coordination.k8s.io`: what stands before a name */
+/** The `TYPE` in `TYPE/NAME` output, such as `pod` or `lease.coordination.k8s.io`. */
 export function kindPrefix({ group, kind }: Resource): string {
   return group === '' ? kind.toLowerCase() : `${kind.toLowerCase()}.${group}`;
 }
 
-/** The path of a collection, or of one object in it. */
+/** The URL path of a collection, or of the named object in it. */
 export function resourcePath(resource: Resource, namespace: string, name?: string): string {
   const root = resource.group === '' ? '/api' : '/apis';
   const inside = resource.isNamespaced && namespace !== '' ? `/namespaces/${namespace}` : '';
@@ -201,7 +202,7 @@ function readResources({ items }: GroupList): Resource[] {
   );
 }
 
-/** Shape: `deployments`, `deployments.apps` or `deployments.v1.apps` */
+/** Accepts `deployments`, `deployments.apps` or `deployments.v1.apps`. */
 function parseResource(word: string): [name: string, group: string] {
   const [name = '', ...rest] = word.toLowerCase().split('.');
   return [name, rest.join('.').replace(/^v\d\w*\.?/, '')];
@@ -218,7 +219,7 @@ function match(resources: readonly Resource[], word: string): Resource | undefin
   );
 }
 
-/** kubectl needs a kind's schema to compute patches and to explain it. */
+/** Loads the kind's schema, which kubectl needs to compute patches and for `kubectl explain`. */
 function* withSchema(resource: Resource): Task<Resource> {
   yield* loadKind(findResource(resource.group, resource.version, resource.name));
   return resource;

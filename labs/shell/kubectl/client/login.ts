@@ -4,16 +4,15 @@ import { readHidden } from '../../hidden-line.ts';
 import { LineReader } from '../../line-reader.ts';
 import { Failure } from '../cli/failure.ts';
 
-/** True where a kubeconfig says nothing of who one is, to a server that would ask. */
+/** True if the server uses HTTPS and the kubeconfig has no credentials for it. */
 export function lacksUser({ certificate, server, token }: RestConfig): boolean {
   return server.startsWith('https:') && certificate === undefined && token === undefined;
 }
 
 /**
- * Asks for a name and a password. No API server takes them any more: whoever gives them is asked
- * for in vain, and stays `system:anonymous`.
+ * Prompts for a username and password, and fails if they can't be read. The API server no longer
+ * supports basic auth, so the input is discarded and the user stays `system:anonymous`.
  *
- * Errors: there is nobody who could answer
  * Source: client-go tools/clientcmd/auth_loaders.go `PromptingAuthLoader`
  */
 export function* askWho(process: Process): Task<Failure | undefined> {

@@ -1,7 +1,7 @@
 import type { Headers } from '../../../cluster/net/http/http.ts';
 import { statusTexts } from '../../../cluster/net/http/status.ts';
 
-/** A request and its answer. Shape: `status` is 0 where there was no answer */
+/** A request and its response. `status` is 0 if there was no response. */
 export interface Logged {
   readonly method: string;
   readonly url: string;
@@ -15,15 +15,14 @@ export interface Logged {
 
 type Line = readonly [source: string, text: string];
 
-/** How much of a body `-v=8` shows. Units: characters */
+/** `-v=8` truncates bodies to this many characters. */
 const BODY_MAX = 1_024;
 
 /**
- * The klog lines for one request: its URL at `-v=6`, the request's headers at 7, and bodies and
- * the response's headers at 8.
+ * The klog lines for one request: its URL at `-v=6`, request headers at 7, and bodies and response
+ * headers at 8. In the lab, higher levels only turn off body truncation.
  *
- * Source:  client-go transport/round_trippers.go, rest/request.go `logBody`
- * Differs: higher levels log the same as 8, but with whole bodies
+ * Source: client-go transport/round_trippers.go, rest/request.go `logBody`
  */
 export function formatRequestLog(verbosity: number, logged: Logged): Line[] {
   const { method, url, status, received = {}, receivedBody, milliseconds } = logged;
@@ -60,7 +59,7 @@ function formatHeaders(headers: Headers): string {
   return `headers=${formatValue(lines.sort().join(''))}`;
 }
 
-/** klog quotes one line, and indents several between angle brackets. */
+/** klog quotes a single-line value, and indents a multi-line value between angle brackets. */
 function formatValue(text: string): string {
   if (!text.includes('\n')) return JSON.stringify(text);
   return `<\n${text.replace(/\n$/, '').replace(/^/gm, '\t')}\n >`;

@@ -18,7 +18,7 @@ import { askWho, lacksUser } from './login.ts';
 import { withTlsFlags } from './tls-flags.ts';
 import { userAgentOf } from '../cli/release.ts';
 
-/** Where a kubeconfig file is. `shown` is its name as errors print it. */
+/** The location of a kubeconfig file. `shown` is the path as it appears in error messages. */
 export interface ConfigSource {
   readonly path: string;
   readonly shown: string;
@@ -33,7 +33,7 @@ const BAD_TIMEOUT =
   'by a ' +
   'corresponding time unit (e.g. 1s | 2m | 3h)';
 
-/** What a command works with: its words, its flags, its kubeconfig, its way to the server. */
+/** The context of one kubectl invocation: arguments, flags, kubeconfig and API client. */
 export class Session {
   readonly process: Process;
   readonly env: Environment;
@@ -51,12 +51,12 @@ export class Session {
     this.called = called;
   }
 
-  /** True where `--` parts the flags from words that are not read as such. */
+  /** True if the command line has a `--` separator. */
   get hasDashes(): boolean {
     return this.#flags.hasDashes;
   }
 
-  /** The words before `--`, and those behind it: a command for a container. */
+  /** The arguments before `--`. Those after it are `command`, the command to run in a container. */
   get operands(): readonly string[] {
     return this.args.slice(0, this.#flags.operandCount);
   }
@@ -65,7 +65,7 @@ export class Session {
     return this.args.slice(this.#flags.operandCount);
   }
 
-  /** A flag's value; '' where it was not given and has none. */
+  /** A flag's value, or '' if it wasn't given and has no default. */
   text(name: string): string {
     return this.#flags.values.get(name) ?? '';
   }
@@ -78,12 +78,12 @@ export class Session {
     return this.#flags.changed.has(name);
   }
 
-  /** Every value of a flag that may be given more than once. */
+  /** All values of a repeatable flag. */
   list(name: string): readonly string[] {
     return this.#flags.all.get(name) ?? [];
   }
 
-  /** The same command line, but one flag has no value. */
+  /** A copy of this session with one flag's value cleared. */
   without(name: string): Session {
     const values = new Map(this.#flags.values).set(name, '');
     const other = new Session(this.process, this.env, { ...this.#flags, values }, this.called);
@@ -91,7 +91,7 @@ export class Session {
     return other;
   }
 
-  /** The command line with its flags last, each in its long form. */
+  /** The normalized command line: arguments first, then flags in their long form. */
   get line(): string {
     const flags = [...this.#flags.all].flatMap(([name, values]) =>
       values.map((value) => `--${name}=${value}`),
@@ -116,7 +116,7 @@ export class Session {
 
   get overrides(): Overrides {
     const given = (name: string): string | undefined => {
-      // A command's flags come before global ones of the same name.
+      // A command's own flag shadows a global flag of the same name.
       const isOwn = this.called.flags.some((flag) => flag.name === name);
       return isOwn ? undefined : this.text(name) || undefined;
     };
@@ -131,7 +131,7 @@ export class Session {
     };
   }
 
-  /** The namespace of the command line, else of the context, else `default`. */
+  /** The namespace from `--namespace`, else from the current context, else `default`. */
   get namespace(): string {
     const given = this.text('namespace');
     if (given !== '') return given;
@@ -140,7 +140,7 @@ export class Session {
     return typeof context === 'string' ? 'default' : (context.namespace ?? 'default');
   }
 
-  /** The way to the server. Errors: the kubeconfig is missing or wrong */
+  /** Creates the API client on first use. Fails if the kubeconfig is missing or invalid. */
   *client(): Task<Client | Failure> {
     if (this.#client) return this.#client;
     const read = this.restConfig();
@@ -158,7 +158,6 @@ export class Session {
     return this.#client;
   }
 
-  /** What the server serves. */
   *discovery(): Task<Discovery | Failure> {
     const client = yield* this.client();
     if (client instanceof Failure) return client;
@@ -166,7 +165,7 @@ export class Session {
     return this.#discovery;
   }
 
-  /** Which server there is, and who one is there. Errors: the kubeconfig is missing or wrong */
+  /** Resolves the server URL and credentials. Fails if the kubeconfig is missing or invalid. */
   restConfig(): RestConfig | Failure {
     const { isExplicit, path, shown } = this.configSource;
     const machine = machineOf(this.process);
@@ -181,7 +180,7 @@ export class Session {
     return this.#impersonating(config);
   }
 
-  /** With no kubeconfig at all, kubectl looks for a server on its own machine. */
+  /** Without a kubeconfig, kubectl falls back to localhost:8080. */
   #withoutConfig(): RestConfig {
     const server = this.text('server') || USUAL_SERVER;
     const isInsecure = this.isOn('insecure-skip-tls-verify');

@@ -7,9 +7,8 @@ import type { Session } from './session.ts';
 const FILE_FLAGS = ['certificate-authority', 'client-certificate', 'client-key'];
 
 /**
- * Applies the TLS flags of the command line, which override the kubeconfig.
- *
- * Errors: a file is missing, or the key isn't the certificate's
+ * Applies the command line's TLS flags, which override the kubeconfig. Fails if a file is missing
+ * or the key doesn't match the certificate.
  */
 export function withTlsFlags(session: Session, config: RestConfig): RestConfig | Failure {
   const { process } = session;

@@ -6,15 +6,14 @@ import type { Session } from './session.ts';
 import { targetPath, type Target } from '../objects/target.ts';
 
 /**
- * Is shown an object as it is now and after each change; undefined stands for one that is not
- * there. Shape: true once it has seen enough
+ * Called with the object's current state and after each change, or with undefined if the object
+ * doesn't exist. Returns true to stop watching.
  */
 export type Look = (object: KubeObject | undefined) => boolean | Failure;
 
 /**
- * Watches one object until somebody has seen enough of it.
- *
- * Errors:  time is up; the list or the watch is refused
+ * Watches one object until the callback returns true. Fails on timeout, or if the list or watch
+ * request is rejected.
  */
 export function* watchObject(
   session: Session,

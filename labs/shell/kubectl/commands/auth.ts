@@ -22,7 +22,9 @@ const verbsOfResources = [
 ];
 const verbsOfPaths = ['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*'];
 
-/** Sends a question as an object, and reads the answer's status. */
+/**
+ * Creates a review object, such as a SelfSubjectAccessReview, and returns the server's response.
+ */
 function* ask<T>(client: Client, kind: string, spec?: object): Task<T | Failure> {
   const group = kind === 'SelfSubjectReview' ? 'authentication.k8s.io' : 'authorization.k8s.io';
   const apiVersion = `${group}/v1`;
@@ -31,7 +33,7 @@ function* ask<T>(client: Client, kind: string, spec?: object): Task<T | Failure>
 }
 
 /**
- * `kubectl auth can-i`: asks the server whether it would allow something.
+ * `kubectl auth can-i`: asks the API server whether the user is authorized for an action.
  *
  * Source: kubectl pkg/cmd/auth/cani.go
  */
@@ -64,7 +66,7 @@ export function* canI(session: Session): Task<number | Failure> {
   return allowed ? 0 : 1;
 }
 
-/** The line that ends the warning has one more after it, as in the real program. */
+/** Real kubectl prints a blank line after these warnings. */
 function warn({ process }: Session, text: string): Task<unknown> {
   return process.warn(`Warning: ${text}\n\n`);
 }

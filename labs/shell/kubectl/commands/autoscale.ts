@@ -87,7 +87,7 @@ export function* autoscale(session: Session): Task<number | Failure> {
 
 const scalable = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']);
 
-/** What the flags aim at. Errors: bounds that make no sense, a share that is none */
+/** Validates `--min` and `--max`, and builds the metric targets from the CPU and memory flags. */
 function readMetrics(session: Session, min: number, max: number): readonly MetricSpec[] | Failure {
   if (max < 1) {
     return new Failure(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
@@ -113,7 +113,10 @@ function readMetrics(session: Session, min: number, max: number): readonly Metri
 
 type Aim = NonNullable<MetricSpec['resource']>['target'];
 
-/** Shape: `80%` of what was requested, or an amount; without a unit `m` of CPU, `Mi` of memory */
+/**
+ * Parses a percentage of the request (`80%`) or a quantity. A bare number means `m` for CPU and
+ * `Mi` for memory.
+ */
 function readTarget(name: string, text: string): Aim | Failure {
   if (text.endsWith('%')) {
     const percent = text.slice(0, -1);

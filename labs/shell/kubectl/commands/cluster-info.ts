@@ -31,7 +31,7 @@ export function* clusterInfo(session: Session): Task<number | Failure> {
   return failed ?? 0;
 }
 
-/** The Service and its first port as a proxy URL names them: `kube-dns:dns`. */
+/** The Service and its first port as written in a proxy URL, such as `kube-dns:dns`. */
 function proxyName({ metadata, spec }: Service): string {
   const [first] = spec.ports ?? [];
   const port = first?.name ?? '';

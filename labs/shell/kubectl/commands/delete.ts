@@ -65,7 +65,7 @@ export function* deleteCommand(session: Session): Task<number | Failure> {
   return joinWithFiles(read.failures, failures) ?? 0;
 }
 
-/** Shape: seconds; -1 for the object's own */
+/** @returns -1 to use the object's own grace period */
 function graceSeconds(session: Session): number | Failure {
   const given = Number(session.text('grace-period'));
   const isForced = session.isOn('force');
@@ -120,7 +120,7 @@ function* findTargets(session: Session, client: Client): Task<Manifests | Failur
   return { targets: named, failures: [] };
 }
 
-/** Shape: the uid of what was deleted, where the server tells it */
+/** @returns the deleted object's UID, if the server reports it */
 export function* deleteOne(
   session: Session,
   client: Client,

@@ -28,14 +28,17 @@ export const diffFlags: readonly Flag[] = [
   make.count('concurrency', '1'),
 ];
 
-/** 1 says that something differs. Source: kubectl pkg/cmd/util/helpers.go `CheckDiffErr` */
+/**
+ * The exit code for errors, since 1 means that differences were found. Source: kubectl
+ * pkg/cmd/util/helpers.go `CheckDiffErr`
+ */
 const TROUBLE = 2;
 
 /**
- * `kubectl diff`: what `kubectl apply` would change, found out by a rehearsal on the server.
+ * `kubectl diff`: shows what `kubectl apply` would change, using a server-side dry run. Pruning
+ * isn't modelled.
  *
- * Source:  kubectl pkg/cmd/diff/diff.go
- * Differs: no pruning
+ * Source: kubectl pkg/cmd/diff/diff.go
  */
 export function* diff(session: Session): Task<number | Failure> {
   const { process } = session;
@@ -93,13 +96,13 @@ function* writeBoth(session: Session, live: string, merged: string): Task<Failur
   return joinFailures(failures);
 }
 
-/** Shape: `apps.v1.Deployment.default.web` */
+/** The object's file name in the diff, such as `apps.v1.Deployment.default.web`. */
 function nameOf({ name, namespace, resource }: Target): string {
   const { group, kind, version } = resource;
   return [...(group === '' ? [] : [group]), version, kind, namespace, name].join('.');
 }
 
-/** What the server would make of an object. */
+/** Applies the object as a server-side dry run and returns the result. */
 function* rehearse(
   session: Session,
   client: Client,
@@ -135,7 +138,7 @@ function shownOf(
   return [old && masked(old, next, 'before'), masked(next, old, 'after')];
 }
 
-/** Source: diff.go `Masker`: only that something changes is told */
+/** Hides a Secret's values and shows only which ones changed. Source: diff.go `Masker` */
 function masked(secret: Secret, other: Secret | undefined, when: string): KubeObject {
   if (secret.data === undefined) return secret;
   const entries = Object.entries(secret.data).map(([key, value]) => {
@@ -145,7 +148,9 @@ function masked(secret: Secret, other: Secret | undefined, when: string): KubeOb
   return { ...secret, data: Object.fromEntries(entries) } as KubeObject;
 }
 
-/** Runs the program that compares the two folders. Shape: 0 where they are the same, else 1 */
+/**
+ * Runs the diff program on the two directories. Returns its exit code: 0 if they match, 1 if not.
+ */
 function* compare(session: Session, live: string, merged: string): Task<number | Failure> {
   const { env, process } = session;
   const [program = '', ...words] = (env['KUBECTL_EXTERNAL_DIFF'] ?? '').split(' ');

@@ -22,7 +22,7 @@ export const eventsFlags: readonly Flag[] = [
 
 const CHUNK = '500';
 
-/** What was noticed, the newest last. Source: kubectl pkg/cmd/events */
+/** `kubectl events`: lists events, oldest first. Source: kubectl pkg/cmd/events */
 export function* events(session: Session): Task<number | Failure> {
   const fieldSelector = yield* readSubject(session);
   if (fieldSelector instanceof Failure) return fieldSelector;
@@ -51,7 +51,7 @@ interface Asked {
   isWanted(event: Event): boolean;
 }
 
-/** `--for TYPE/NAME`, as a field selector. Errors: no such type */
+/** Converts `--for TYPE/NAME` to a field selector. Fails on an unknown type. */
 function* readSubject(session: Session): Task<string | Failure> {
   const subject = session.text('for');
   if (subject === '') return '';
@@ -94,7 +94,7 @@ function* list(session: Session, client: Client, asked: Asked): Task<number | Fa
   return 0;
 }
 
-/** What is there comes first, in the server's order, and then whatever happens. */
+/** `--watch`: prints existing events in the server's order, then new ones as they occur. */
 function* follow(session: Session, client: Client, asked: Asked): Task<number | Failure> {
   const next = yield* client.watch(asked.path, { ...asked.query, limit: CHUNK });
   if (next instanceof Failure) return next;
@@ -119,7 +119,7 @@ function withKind(event: Event): Event {
   return { ...event, apiVersion: 'v1', kind: 'Event' };
 }
 
-/** Events are printed as what they are a list of, not as several objects. */
+/** `kubectl events` prints an EventList rather than a generic List. */
 function eventList(items: readonly Event[]): ObjectList {
   const list = { apiVersion: 'v1', items, kind: 'EventList', metadata: {} };
   return list as unknown as ObjectList;

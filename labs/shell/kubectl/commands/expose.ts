@@ -33,7 +33,10 @@ const NO_PORT =
   "couldn't find port via --port flag or introspection\n" +
   "See 'kubectl expose -h' for help and examples";
 
-/** Makes a Service for what is there already. Source: kubectl pkg/cmd/expose/expose.go */
+/**
+ * `kubectl expose`: creates a Service for an existing object. Source: kubectl
+ * pkg/cmd/expose/expose.go
+ */
 export function* expose(session: Session): Task<number | Failure> {
   if (session.args.length + session.list('filename').length === 0) {
     return usageFailure(
@@ -45,7 +48,7 @@ export function* expose(session: Session): Task<number | Failure> {
   if (dryRun instanceof Failure) return dryRun;
   const client = yield* session.client();
   if (client instanceof Failure) return client;
-  // Here `--selector` is the Service's, and chooses nothing to expose.
+  // Here `--selector` sets the Service's selector. It doesn't filter the objects to expose.
   const chooser = session.without('selector');
   const targets = yield* session.args.length > 0
     ? readTargets(chooser, session.args)
@@ -135,7 +138,7 @@ function serviceFor(session: Session, object: KubeObject): Service | Failure {
   };
 }
 
-/** Shape: `app=web,tier=front`; undefined for none */
+/** Parses `app=web,tier=front`. Returns undefined for an empty string. */
 function parseLabels(text: string): Record<string, string> | Failure | undefined {
   if (text === '') return undefined;
   const pairs = text.split(',').map((pair) => pair.split('='));

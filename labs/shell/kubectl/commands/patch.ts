@@ -81,7 +81,7 @@ function typeOf(session: Session): PatchType {
   return (session.text('type').toLowerCase() || 'strategic') as PatchType;
 }
 
-/** A patch may be YAML, too. What begins with a brace goes to the server as it is. */
+/** A patch may be JSON or YAML. Text that starts with a brace is sent to the server unchanged. */
 function readPatch(session: Session): string | Failure {
   const file = session.text('patch-file');
   let text: string | undefined = session.text('patch');

@@ -21,10 +21,11 @@ export const proxyFlags: readonly Flag[] = [
 ];
 
 /**
- * Serves the API on plain HTTP, as whoever the kubeconfig says one is.
+ * `kubectl proxy`: serves the API over plain HTTP, authenticating with the kubeconfig's
+ * credentials. Unlike real kubectl, it listens on all of the host's addresses, but the filter still
+ * checks the Host header.
  *
- * Source:  kubectl pkg/cmd/proxy/proxy.go, pkg/proxy/proxy_server.go
- * Differs: listens on every address of its machine; the filter still asks for the host
+ * Source: kubectl pkg/cmd/proxy/proxy.go, pkg/proxy/proxy_server.go
  */
 export function* proxy(session: Session): Task<number | Failure> {
   const { process } = session;
@@ -68,7 +69,8 @@ function* answer(
     respondText(stream, 404, '404 page not found');
     return;
   }
-  // Source: `stripLeaveSlash`: a prefix below /api is part of the API's own paths.
+  // A prefix that starts with /api is part of the API path, so it isn't stripped. Source:
+  // `stripLeaveSlash`
   const inside = prefix.startsWith('/api') ? path : `/${path.slice(prefix.length)}`;
   const host = (headers['host'] ?? '').replace(/:\d+$/, '');
   if (isFiltering && (!acceptedHosts.test(host) || rejectedPaths.test(inside))) {
@@ -78,7 +80,7 @@ function* answer(
   yield* forward(client, stream, inside);
 }
 
-/** What belongs to one connection and is not passed on. Source: Go net/http/httputil */
+/** Per-connection headers that a proxy doesn't forward. Source: Go net/http/httputil */
 const HOP_BY_HOP = /^(connection|content-length|host|keep-alive|te|transfer-encoding|upgrade)$/;
 
 function* forward(client: RestClient, stream: HttpStream, path: string): Task<void> {
@@ -102,7 +104,7 @@ function* forward(client: RestClient, stream: HttpStream, path: string): Task<vo
   }
 }
 
-/** Errors: undefined where the client went before it had said all. */
+/** @returns undefined if the client disconnects before sending the whole body */
 function* readBody(stream: HttpStream): Task<string | undefined> {
   let body = '';
   for (;;) {
@@ -113,7 +115,7 @@ function* readBody(stream: HttpStream): Task<string | undefined> {
   }
 }
 
-/** Passes an answer on as it comes: a watch never ends. */
+/** Streams the response without buffering, since a watch never ends. */
 function* pass(from: HttpStream, to: HttpStream): Task<void> {
   for (;;) {
     const frame = yield* from.receive();

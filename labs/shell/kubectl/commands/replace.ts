@@ -26,7 +26,9 @@ export const replaceFlags: readonly Flag[] = [
   make.text('subresource'),
 ];
 
-/** Source: kubectl pkg/cmd/replace/replace.go, whose time-out it is */
+/**
+ * How long `--force` waits for the deletion by default. Source: kubectl pkg/cmd/replace/replace.go
+ */
 const GONE_WITHIN_US = 5 * MINUTE;
 
 export function* replace(session: Session): Task<number | Failure> {
@@ -94,7 +96,9 @@ function* replaceRaw(session: Session, client: Client): Task<number | Failure> {
   return 0;
 }
 
-/** Without a version of its own a file takes the place of whatever is there now. */
+/**
+ * If the manifest has no `resourceVersion`, uses the current one, which overwrites the live object.
+ */
 function* putObject(
   session: Session,
   client: Client,
@@ -118,7 +122,7 @@ function* putObject(
   return made instanceof Failure ? explain(made) : made;
 }
 
-/** `--force`: deletes what is there, and waits until it is gone. */
+/** `--force`: deletes the existing objects and waits until they are gone. */
 function* clearAway(
   session: Session,
   client: Client,

@@ -36,10 +36,10 @@ export const runFlags: readonly Flag[] = [
 const policies = ['Always', 'OnFailure', 'Never'];
 
 /**
- * Starts one pod.
+ * `kubectl run`: creates a single pod. With `--expose`, the lab creates the Service before the pod;
+ * real kubectl only prints it first.
  *
- * Source:  kubectl pkg/cmd/run/run.go
- * Differs: `--expose` makes the Service first, where the real one only says so first
+ * Source: kubectl pkg/cmd/run/run.go
  */
 export function* run(session: Session): Task<number | Failure> {
   const [name, ...words] = session.args;
@@ -90,7 +90,10 @@ export function* run(session: Session): Task<number | Failure> {
   return made instanceof Failure ? made : yield* runAttached(session, client, made);
 }
 
-/** What `--expose` puts before the pod. Source: kubectl pkg/generate/versioned/service.go */
+/**
+ * The Service that `--expose` creates for the pod. Source: kubectl
+ * pkg/generate/versioned/service.go
+ */
 function serviceOf(session: Session, { metadata, spec }: Pod): Service {
   const port = spec.containers[0]?.ports?.[0]?.containerPort ?? 0;
   const { labels = {}, name = '' } = metadata;

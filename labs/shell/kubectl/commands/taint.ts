@@ -36,7 +36,7 @@ export const taintFlags: readonly Flag[] = [
   make.choice('all'),
 ];
 
-/** A taint as the command line names it: to be taken away it needs no effect. */
+/** A taint from the command line. The effect is optional when removing a taint. */
 type Mark = Pick<Taint, 'key' | 'value'> & { readonly effect?: Taint['effect'] };
 
 interface Options {
@@ -126,7 +126,7 @@ function readOptions(specs: readonly string[]): Options | string {
   return { added, removed };
 }
 
-/** Shape: `key=value:Effect`, `key:Effect`, `key` */
+/** Parses `key=value:Effect`, `key:Effect` or `key`. */
 function readMark(spec: string): Mark | string {
   const refuse = (why: readonly string[] = []): string => {
     return `invalid taint spec: ${spec}${why.length > 0 ? `, ${why.join('; ')}` : ''}`;

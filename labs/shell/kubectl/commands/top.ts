@@ -9,8 +9,8 @@ interface Groups {
 }
 
 /**
- * `kubectl top` asks the API for what a metrics server measures. The lab has none, and neither has
- * a new cluster.
+ * `kubectl top` needs metrics-server. Like a fresh cluster, the lab doesn't have it, so this always
+ * fails.
  *
  * Source: kubectl pkg/cmd/top/top_node.go, top_pod.go
  */

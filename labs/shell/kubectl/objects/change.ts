@@ -7,7 +7,7 @@ import type { Session } from '../client/session.ts';
 
 export type DryRun = 'none' | 'client' | 'server';
 
-/** What `--dry-run` says. Errors: a word that it does not know */
+/** Parses `--dry-run`. The bare flag means `client` and prints a deprecation warning. */
 export function* readDryRun(session: Session): Task<DryRun | Failure> {
   const word = session.text('dry-run');
   if (word === 'none' || word === 'client' || word === 'server') return word;
@@ -20,7 +20,7 @@ export function* readDryRun(session: Session): Task<DryRun | Failure> {
   return new Failure(`Invalid dry-run value (${word}). Must be "none", "server", or "client".`);
 }
 
-/** The query that a write carries. */
+/** The query parameters for a write request. */
 export function writeQuery(session: Session, dryRun: DryRun): Record<string, string> {
   const query: Record<string, string> = {};
   const manager = session.text('field-manager');
@@ -33,9 +33,9 @@ export function writeQuery(session: Session, dryRun: DryRun): Record<string, str
 }
 
 /**
- * Prints what became of an object: it itself where `-o` asks for it, else `pod/x created`.
+ * Prints the result of a write: the object if `-o` is set, or else a line such as `pod/x created`.
  *
- * Source:  cli-runtime printers/name.go
+ * Source: cli-runtime printers/name.go
  */
 export function* printChange(
   session: Session,
@@ -50,7 +50,7 @@ export function* printChange(
   return 0;
 }
 
-/** A complaint about a command line. Shape: `command` with its words, without `kubectl` */
+/** @param command - the command path without `kubectl`, such as `create job` */
 export function usageFailure(command: string, why: string): Failure {
   return new Failure(`${why}\nSee 'kubectl ${command} -h' for help and examples`);
 }

@@ -7,18 +7,17 @@ import { readEachManifest } from './manifest.ts';
 import type { Session } from '../client/session.ts';
 import { readTargets, type Target } from './target.ts';
 
-/** An object as the server has it, and where it is. */
+/** A live object and the target that identifies it. */
 export interface Found {
   readonly target: Target & { readonly name: string };
   readonly object: KubeObject;
 }
 
 /**
- * The objects that a command is about: named by words, chosen by a selector, or read off the files
- * given with `-f`.
+ * Fetches the objects that a command targets, by name, by selector or from `-f` files. Fails
+ * outright if the arguments are invalid.
  *
- * Shape:   those that are there, and a failure for each that is not
- * Errors:  words that name nothing
+ * @returns the objects found, and a failure for each one that couldn't be fetched
  */
 export function* findObjects(
   session: Session,

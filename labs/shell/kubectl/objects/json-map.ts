@@ -1,4 +1,3 @@
-/** True for what JSON writes in braces. */
 export function isMap(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

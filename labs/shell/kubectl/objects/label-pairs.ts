@@ -2,16 +2,15 @@ import { Failure } from '../cli/failure.ts';
 
 export type Marks = 'labels' | 'annotations';
 
-/** What is to be set, and which keys are to go. */
 export interface Pairs {
   readonly set: ReadonlyMap<string, string>;
   readonly removed: readonly string[];
 }
 
 /**
- * Parts `pod x tier=front old-` into what is named and what is to change.
+ * Splits arguments such as `pod x tier=front old-` into resources and changes.
  *
- * Source:  kubectl pkg/cmd/util/helpers.go `GetResourcesAndPairs`; label.go `parseLabels`
+ * Source: kubectl pkg/cmd/util/helpers.go `GetResourcesAndPairs`; label.go `parseLabels`
  */
 export function readPairs(
   args: readonly string[],
@@ -64,7 +63,7 @@ function checkLabelValue(spec: string, value: string): Failure | undefined {
   return new Failure(`invalid label value: "${spec}": ${why}`);
 }
 
-/** Errors: a key has another value, and `--overwrite` was not given */
+/** Fails if a key already has a different value. `--overwrite` skips this check. */
 export function checkPairs(
   present: Readonly<Record<string, string>>,
   { set }: Pairs,

@@ -23,7 +23,7 @@ export const overrideFlags: readonly Flag[] = [
   make.text('override-type', 'merge'),
 ];
 
-/** An object with what `--overrides` says. Source: kubectl pkg/cmd/util/override_options.go */
+/** Applies the `--overrides` patch. Source: kubectl pkg/cmd/util/override_options.go */
 export function withOverrides(session: Session, object: KubeObject): KubeObject | Failure {
   const [text, word] = [session.text('overrides'), session.text('override-type') || 'merge'];
   if (text === '') return object;
@@ -32,12 +32,12 @@ export function withOverrides(session: Session, object: KubeObject): KubeObject 
   if (type === 'merge' && findJsonFault(text)) return new Failure('Invalid JSON Patch');
   const patched = patchHere(object, type, text);
   if (patched instanceof Failure) return patched;
-  // A patch may take away what every object has.
+  // The patch may have removed required fields, so restore them.
   const { apiVersion, kind } = object;
   return { ...patched, apiVersion, kind, metadata: patched?.metadata ?? {} };
 }
 
-/** Patches without a server. Source: kubectl pkg/cmd/patch/patch.go `getPatchedJSON` */
+/** Applies a patch on the client. Source: kubectl pkg/cmd/patch/patch.go `getPatchedJSON` */
 export function patchHere(object: KubeObject, type: PatchType, text: string): KubeObject | Failure {
   const fault = findJsonFault(text);
   if (fault) return new Failure(fault.text);

@@ -18,14 +18,14 @@ const TURN_OFF = 'if you choose to ignore these errors, turn validation off with
 
 type Purpose = 'get' | 'create' | 'apply' | 'delete';
 
-/** What the files given with `-f` say. */
+/** The objects read from the `-f` files. */
 export interface Manifests {
   readonly targets: readonly Target[];
-  /** One for each object that is of no use, and for each file that can't be read to its end. */
+  /** One for each invalid object, and for each file that couldn't be fully parsed. */
   readonly failures: readonly Failure[];
 }
 
-/** The objects of all files given with `-f`. Errors: any of them is of no use */
+/** Like `readEachManifest`, but fails if any object is invalid. */
 export function* readManifests(
   session: Session,
   purpose: Purpose,
@@ -36,11 +36,11 @@ export function* readManifests(
 }
 
 /**
- * The objects of all files given with `-f`: YAML or JSON, several documents in a file, folders, and
- * `-` for standard input. One that is wrong does not keep the others.
+ * Reads the objects from all `-f` arguments: YAML or JSON, multi-document files, directories, and
+ * `-` for stdin. An invalid object doesn't block the others. Fails if a file is missing or the
+ * server is unreachable.
  *
- * Errors:  a file is missing, or the server does not answer
- * Source:  cli-runtime resource/builder.go, visitor.go
+ * Source: cli-runtime resource/builder.go, visitor.go
  */
 export function* readEachManifest(session: Session, purpose: Purpose): Task<Manifests | Failure> {
   const discovery = yield* session.discovery();
@@ -81,13 +81,16 @@ function* placeObject(
   return { resource, name, namespace, object: placed, source };
 }
 
-/** Whether kubectl looks at an object before it sends it. */
+/** Whether client-side validation applies. */
 function validates(session: Session, purpose: Purpose): boolean {
   const isSent = purpose === 'create' || purpose === 'apply';
   return isSent && !/^(false|ignore)$/.test(session.text('validate'));
 }
 
-/** What the file calls the object. What is no text is left for the server to judge. */
+/**
+ * The manifest's name and namespace. Non-string values are ignored here and left for the server to
+ * reject.
+ */
 function namesOf({ metadata }: KubeObject): {
   readonly name?: string;
   readonly namespace?: string;
@@ -105,9 +108,8 @@ function withNamespace(object: KubeObject, namespace: string): KubeObject {
 }
 
 /**
- * Before it sends an object kubectl asks for the schema of what it sends.
- *
- * Differs: the lab's servers have no schema to give, so that there is an answer is enough
+ * kubectl downloads the OpenAPI schema before it sends an object. The lab's API servers have none
+ * to serve, so any response counts as success.
  */
 function* checkReachable(
   session: Session,
@@ -125,7 +127,7 @@ function* checkReachable(
   );
 }
 
-/** The text of every file, unread. Errors: a path that does not exist */
+/** Reads each `-f` file's text without parsing it. Fails if a path doesn't exist. */
 export function* readSources(session: Session): Task<readonly SourceText[] | Failure> {
   const sources: SourceText[] = [];
   for (const name of session.list('filename').flatMap((names) => names.split(','))) {
@@ -163,7 +165,10 @@ function offline(url: string): Failure {
   );
 }
 
-/** Items of a list come one by one. Shape: `fault` is why nothing more was read of the file */
+/**
+ * Parses a file, flattening any `List` into its items. `fault` is the error that stopped parsing
+ * early.
+ */
 function parseObjects(
   name: string,
   text: string,

@@ -13,7 +13,7 @@ export const RECORD_WARNING =
 export const recordFlag: Flag = make.choice('record');
 
 /**
- * An object with the command line written on it, where `--record` asks for that.
+ * With `--record`, stores the command line in the change-cause annotation.
  *
  * Source: cli-runtime genericclioptions/record_flags.go
  */
@@ -23,7 +23,10 @@ export function withCause(session: Session, object: KubeObject): KubeObject {
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/** The same by a patch of its own, after a change. If that is refused, the change still counts. */
+/**
+ * Like `withCause`, but sends a separate patch after the change. A failure of that patch is
+ * ignored.
+ */
 export function* maybeRecord(
   session: Session,
   target: Target,

@@ -4,15 +4,15 @@ import { resourcePath, type Discovery, type Resource } from '../client/discovery
 import { Failure, statusFailure } from '../cli/failure.ts';
 import type { Session } from '../client/session.ts';
 
-/** What a command line names: one object, or where no name is given all of a kind. */
+/** What a command acts on: one object, or all objects of a type if `name` is undefined. */
 export interface Target {
   readonly resource: Resource;
   readonly name: string | undefined;
-  /** '' for all namespaces, and for what is in none. */
+  /** Empty for all namespaces, and for cluster-scoped resources. */
   readonly namespace: string;
   /** What to read instead of the object itself, such as `scale`. */
   readonly subresource?: string;
-  /** The object as a file has it, and the file. */
+  /** For `-f` targets: the object from the manifest, and (`source`) the file name. */
   readonly object?: KubeObject;
   readonly source?: string;
 }
@@ -29,10 +29,10 @@ const NEEDLESS_TYPE =
   "resource/<resource_name>'";
 
 /**
- * Reads `TYPE[,TYPE…] [NAME …]` or `TYPE/NAME …`.
+ * Parses `TYPE[,TYPE…] [NAME …]` or `TYPE/NAME …`. Fails on an unknown resource type or conflicting
+ * arguments.
  *
- * Errors:  no such resource; words that do not go together
- * Source:  cli-runtime resource/builder.go `ResourceTypeOrNameArgs`
+ * Source: cli-runtime resource/builder.go `ResourceTypeOrNameArgs`
  */
 export function* readTargets(
   session: Session,
@@ -93,7 +93,7 @@ function* readTypes(
   return pairs;
 }
 
-/** `all` stands for every resource of that category. */
+/** Expands a category such as `all` into its resources. */
 function* expand(discovery: Discovery, word: string): Task<readonly Resource[] | Failure> {
   const all = yield* discovery.resources();
   const preferred = all instanceof Failure ? [] : all.filter((one) => !one.isOtherVersion);
@@ -114,7 +114,7 @@ function place(session: Session, resource: Resource, name: string | undefined): 
 }
 
 /**
- * A list that the server refused, with what was asked for.
+ * Adds the resource type and selectors to the error from a failed list request.
  *
  * Source: cli-runtime resource/selector.go `EnhanceListError`
  */
@@ -131,7 +131,7 @@ export function explainList(failed: Failure, session: Session, { resource }: Tar
   return statusFailure(status, context);
 }
 
-/** What `-l` and `--field-selector` ask for. */
+/** The query parameters for `-l` and `--field-selector`. */
 export function selectorQuery(session: Session): Record<string, string> {
   const query: Record<string, string> = {};
   const [labels, fields] = [session.text('selector'), session.text('field-selector')];

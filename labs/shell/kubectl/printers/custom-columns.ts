@@ -5,10 +5,9 @@ import { isPathError, parseRelaxed, type Path } from '../../../cluster/encoding/
 import { alignTabs, tableStyle } from '../../tab-writer.ts';
 
 /**
- * A table of the columns that the user names.
+ * `-o custom-columns`, with a `spec` such as `NAME:.metadata.name,NODE:.spec.nodeName`.
  *
- * Shape:   `spec` such as `NAME:.metadata.name,NODE:.spec.nodeName`
- * Source:  kubectl pkg/cmd/get/customcolumn.go
+ * Source: kubectl pkg/cmd/get/customcolumn.go
  */
 export function formatColumns(
   spec: string,

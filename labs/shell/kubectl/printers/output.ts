@@ -11,7 +11,7 @@ const KNOWN =
   'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,' +
   'jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml';
 
-/** Several objects as one. */
+/** The generic `List` that kubectl wraps several objects in. */
 export interface ObjectList {
   readonly apiVersion: 'v1';
   readonly kind: 'List';
@@ -23,12 +23,15 @@ export function listOf(items: readonly KubeObject[]): ObjectList {
   return { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } };
 }
 
-/** True where the server's tables are to be shown. */
+/** True if the output format uses server-side tables. */
 export function isTableOutput(session: Session): boolean {
   return ['', 'wide'].includes(session.text('output'));
 }
 
-/** Looks at `-o` before anything is asked. Errors: no such form, or one that the lab has not */
+/**
+ * Validates `-o` before any request is sent. Fails on an unknown format, or one that the lab
+ * doesn't support.
+ */
 export function checkOutput(session: Session): Failure | undefined {
   const output = session.text('output');
   const form = output.replace(/=.*/s, '');
@@ -46,10 +49,9 @@ const forms = new Set([
 ]);
 
 /**
- * Objects in the form that `-o` asks for.
+ * Formats objects as `-o` specifies. Fails on an unknown format or an invalid expression.
  *
- * Shape:   undefined for the forms that are tables: none, and `wide`
- * Errors:  no such form; an expression that is wrong
+ * @returns undefined for the table formats (the default and `wide`)
  */
 export function formatOutput(
   session: Session,
@@ -106,7 +108,7 @@ export function itemsOf(value: KubeObject | ObjectList): readonly KubeObject[] {
   return 'items' in value ? value.items : [value];
 }
 
-/** Shape: `pod/etcd-cp-1`, `lease.coordination.k8s.io/cp-1` */
+/** For example, `pod/etcd-cp-1` or `lease.coordination.k8s.io/cp-1`. */
 export function objectName({ apiVersion, kind, metadata }: KubeObject): string {
   const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : '';
   return `${kind.toLowerCase()}${group}/${metadata.name}`;

@@ -11,10 +11,10 @@ const nothing: WholeRule = {
 };
 
 /**
- * Rules as rows that people read: one resource or path each, with all its verbs.
+ * Formats RBAC rules as table rows in kubectl's order, with one resource or URL path per row:
+ * `['pods.apps/status', '[]', '[web]', '[get list]']`.
  *
- * Shape:   `pods.apps/status⇥[]⇥[web]⇥[get list]`, sorted as kubectl sorts them
- * Source:  kubectl pkg/util/rbac/rbac.go `BreakdownRule`, `CompactRules`; pkg/describe
+ * Source: kubectl pkg/util/rbac/rbac.go `BreakdownRule`, `CompactRules`; pkg/describe
  */
 export function formatRules(rules: readonly PolicyRule[]): string[][] {
   const sorted = compact(rules.flatMap(breakDown)).map((rule) => ({ rule, key: goString(rule) }));
@@ -26,7 +26,7 @@ export function formatRules(rules: readonly PolicyRule[]): string[][] {
   });
 }
 
-/** A rule as rules of one verb, and one resource or path, each. */
+/** Splits a rule into rules with one verb and one resource or URL path each. */
 function breakDown(rule: PolicyRule): WholeRule[] {
   const { apiGroups = [], nonResourceURLs = [], resources = [], verbs } = rule;
   const names = rule.resourceNames?.length ? rule.resourceNames.map((name) => [name]) : [[]];
@@ -46,7 +46,7 @@ function breakDown(rule: PolicyRule): WholeRule[] {
   return [...ofResources, ...ofPaths];
 }
 
-/** Joins those of one resource. Paths stay apart, as they do in the real program. */
+/** Merges rules for the same resource. As in real kubectl, non-resource URL rules aren't merged. */
 function compact(rules: readonly WholeRule[]): WholeRule[] {
   const compacted: WholeRule[] = [];
   const simple = new Map<string, WholeRule>();
@@ -63,7 +63,7 @@ function compact(rules: readonly WholeRule[]): WholeRule[] {
   return [...compacted, ...simple.values()];
 }
 
-/** What Go prints of a rule, by which the rows are sorted. */
+/** The rule's string form in Go, which kubectl uses as the sort key. */
 function goString(rule: WholeRule): string {
   const { apiGroups, nonResourceURLs, resourceNames, resources, verbs } = rule;
   return [verbs, apiGroups, resources, resourceNames, nonResourceURLs]
@@ -71,7 +71,7 @@ function goString(rule: WholeRule): string {
     .join(',');
 }
 
-/** Shape: `replicasets.apps/status` */
+/** Inserts the group before any subresource: `replicasets.apps/status`. */
 function combine(resource = '', group = ''): string {
   const [name = '', ...below] = resource.split('/');
   const inGroup = group === '' ? name : `${name}.${group}`;

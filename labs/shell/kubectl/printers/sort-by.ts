@@ -4,9 +4,9 @@ import { walk } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
 import { isPathError, parseRelaxed } from '../../../cluster/encoding/jsonpath/syntax.ts';
 
 /**
- * Puts things in the order of a field of their objects, those without it first.
+ * `--sort-by`: sorts items by a JSONPath field. Items without the field come first.
  *
- * Source:  kubectl pkg/cmd/get/sorter.go
+ * Source: kubectl pkg/cmd/get/sorter.go
  */
 export function sortBy<T>(
   expression: string,
@@ -31,7 +31,7 @@ function compare(a: unknown, b: unknown): number {
   return compareNaturally(String(a), String(b));
 }
 
-/** Numbers within texts count as numbers: `cp-2` before `cp-10`. */
+/** Compares runs of digits numerically, so `cp-2` sorts before `cp-10`. */
 function compareNaturally(a: string, b: string): number {
   const [left, right] = [a.split(/(\d+)/), b.split(/(\d+)/)];
   for (let at = 0; at < Math.min(left.length, right.length); at++) {

@@ -2,7 +2,6 @@ import type { Session } from '../client/session.ts';
 import type { TableOptions } from './table.ts';
 import type { Target } from '../objects/target.ts';
 
-/** What the flags of `get` say about its tables. */
 export function tableOptions(
   session: Session,
   { resource }: Target,

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../cluster/api/index.ts';
 import { alignTabs, type TabStyle } from '../../tab-writer.ts';
 
-/** What the server answers where it is asked for a table. Source: meta/v1 `Table` */
+/** The API server's response to a request with `as=Table`. Source: meta/v1 `Table` */
 export interface Table {
   readonly kind: 'Table';
   readonly metadata?: { readonly resourceVersion?: string; readonly continue?: string };
@@ -15,7 +15,7 @@ export interface TableRow {
   readonly object: KubeObject;
 }
 
-/** How `kubectl get` was asked to show it. */
+/** Display options, from the flags of `kubectl get`. */
 export interface TableOptions {
   readonly isWide: boolean;
   readonly hasNamespaces: boolean;
@@ -23,9 +23,9 @@ export interface TableOptions {
   readonly hasLabels: boolean;
   /** `-L`: a column for each of these labels. */
   readonly labelColumns: readonly string[];
-  /** Stands before each name, with a slash: `pod`. */
+  /** A kind to prefix each name with: `pod` gives `pod/NAME`. */
   readonly kindPrefix?: string | undefined;
-  /** A first column: what a watch says of the row. */
+  /** The watch event type, shown in a leading EVENT column. */
   readonly event?: string | undefined;
 }
 
@@ -78,7 +78,7 @@ function formatRow(columns: Columns, { cells, object }: TableRow, options: Table
   ].join('\t');
 }
 
-/** A cell ends at its first line's end. */
+/** Truncates a multi-line cell to its first line. */
 function formatCell(cell: unknown): string {
   if (cell === null || cell === undefined) return '';
   const [line = '', ...more] = String(cell).split(/[\f\n\r]/);

@@ -1,9 +1,9 @@
 /**
- * YAML as kubectl prints it: keys sorted, lists not indented, strings quoted only where they must
- * be.
+ * Formats YAML as kubectl does: sorted keys, unindented lists, and strings quoted only when
+ * necessary.
  *
- * Source:  sigs.k8s.io/yaml over go-yaml v2: encode.go `stringv`, emitterc.go
- *          `yaml_emitter_analyze_scalar`
+ * Source: sigs.k8s.io/yaml over go-yaml v2: encode.go `stringv`, emitterc.go
+ * `yaml_emitter_analyze_scalar`
  */
 import { resolveScalar } from '../../../cluster/encoding/yaml/scalar.ts';
 
@@ -38,7 +38,7 @@ function inline(value: unknown, indent: string): string {
   return block(value, `${indent}  `).slice(indent.length + 2);
 }
 
-/** What stands after a key. */
+/** Formats the value that follows `key:`. */
 function field(value: unknown, indent: string): string {
   if (Array.isArray(value) && value.length > 0) return `\n${block(value, indent)}`;
   if (mapEntries(value).length > 0) return `\n${block(value, `${indent}  `)}`;
@@ -59,7 +59,10 @@ function scalar(value: unknown, indent: string): string {
   return value.includes('\n') ? literal(value, `${indent}  `) : quote(value);
 }
 
-/** A text of several lines. With blanks at a line's end or odd characters it has to be quoted. */
+/**
+ * Formats a multi-line string as a literal block, or double-quotes it if it has trailing spaces or
+ * unprintable characters.
+ */
 function literal(text: string, indent: string): string {
   if (/ (\n|$)/.test(text) || text.search(UNPRINTABLE) >= 0) return doubleQuote(text);
   const ends = /\n*$/.exec(text)![0].length;
@@ -70,7 +73,7 @@ function literal(text: string, indent: string): string {
   return `|${lead}${chomping}\n${body}`;
 }
 
-/** Texts that YAML 1.1 would read as something else than text. */
+/** Strings that YAML 1.1 would parse as another type unless quoted. */
 const otherwise = [
   /^(|~|null|Null|NULL|<<)$/,
   /^(y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF|true|True|TRUE|false|False|FALSE)$/,
@@ -88,7 +91,7 @@ function quote(text: string): string {
   return isPlain ? text : `'${text.replaceAll("'", "''")}'`;
 }
 
-/** A JSON string is a YAML string, once the characters that only JSON allows are escaped too. */
+/** A JSON string is valid YAML once the characters that YAML forbids are also escaped. */
 function doubleQuote(text: string): string {
   return JSON.stringify(text).replace(
     UNPRINTABLE,

@@ -26,10 +26,10 @@ export const applyFlags: readonly Flag[] = [
 ];
 
 /**
- * `kubectl apply`: makes an object, or changes it to what the file says.
+ * `kubectl apply`: creates objects, or updates them to match their manifests. Pruning and
+ * kustomizations aren't modelled.
  *
- * Source:  kubectl pkg/cmd/apply/apply.go
- * Differs: no pruning; kustomizations are not built
+ * Source: kubectl pkg/cmd/apply/apply.go
  */
 export function* apply(session: Session): Task<number | Failure> {
   const dryRun = yield* readDryRun(session);

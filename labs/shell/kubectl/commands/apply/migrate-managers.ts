@@ -11,11 +11,12 @@ const BEFORE = 'kubectl-client-side-apply';
 const NOTE = 'f:kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * Gives the fields that `kubectl apply` has set to who applies on the server now, so that they go
- * once they are gone from the file.
+ * Transfers the fields owned by client-side apply to the server-side apply manager, so that
+ * removing a field from the manifest also removes it from the object.
  *
- * Shape:   true where there was something to give
- * Source:  client-go util/csaupgrade; kubectl pkg/cmd/apply/apply.go `migrateToSSAIfNecessary`
+ * Source: client-go util/csaupgrade; kubectl pkg/cmd/apply/apply.go `migrateToSSAIfNecessary`
+ *
+ * @returns true if any fields were transferred
  */
 export function* migrateManagers(
   client: Client,
@@ -40,7 +41,10 @@ export function* migrateManagers(
   return done instanceof Failure ? done : true;
 }
 
-/** True for what an apply with its note has left, and for no other write under that name. */
+/**
+ * True for a client-side apply entry that owns the last-applied annotation. Other writes under the
+ * same manager name don't count.
+ */
 function isBefore({ fieldsV1, manager, operation, subresource }: ManagedFieldsEntry): boolean {
   const notes = fieldsV1['f:metadata']?.['f:annotations'] ?? {};
   return manager === BEFORE && operation === 'Update' && !subresource && NOTE in notes;

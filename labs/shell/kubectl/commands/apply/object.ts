@@ -16,7 +16,6 @@ import type { Session } from '../../client/session.ts';
 import { targetPath, type Target } from '../../objects/target.ts';
 import { waitDeleted } from '../wait/deleted.ts';
 
-/** What became of an object. */
 export interface Applied {
   readonly object: KubeObject;
   readonly operation: 'created' | 'configured' | 'unchanged' | 'serverside-applied';
@@ -27,11 +26,11 @@ const RETRIES_MAX = 5;
 const QUICK_RETRIES = 1;
 
 /**
- * Makes an object what a file says. What the file said last time stands in an annotation, so a
- * field that has gone from the file goes from the object too, and what others have set stays.
+ * Client-side apply for one object. The previous manifest is stored in the last-applied annotation,
+ * so fields removed from the manifest are deleted while fields set by other clients are kept.
+ * `--overwrite=false` isn't modelled.
  *
- * Source:  kubectl pkg/cmd/apply/apply.go `applyOneObject`, patcher.go
- * Differs: `--overwrite=false` is not modelled
+ * Source: kubectl pkg/cmd/apply/apply.go `applyOneObject`, patcher.go
  */
 export function* applyToObject(
   session: Session,
@@ -92,14 +91,14 @@ function* change(
   }
 }
 
-/** The patch that makes `current` what `wanted` says. */
+/** The three-way merge patch from the last applied configuration, `wanted` and `current`. */
 export function patchFor(kind: string, wanted: KubeObject, current: KubeObject): JsonFields {
   const original = JSON.parse(lastApplied(current) ?? '{}') as JsonFields;
   const [after, before] = [wanted, current] as unknown[] as JsonFields[];
   return diffThreeWays(kind, original, after!, before!);
 }
 
-/** `--force`: what can't be changed is deleted and made anew. */
+/** `--force`: deletes and recreates an object that can't be patched. */
 function* replaceWhole(
   session: Session,
   client: Client,
@@ -141,7 +140,7 @@ function describeTarget({ name = '', namespace, resource }: Target): string {
   );
 }
 
-/** A null says that a field is to go: of what is not there yet nothing can. */
+/** A null means "delete this field", which doesn't apply when creating an object. */
 function withoutNulls(value: Json): Json {
   if (Array.isArray(value)) return value.map(withoutNulls);
   if (!isMap(value)) return value;

@@ -8,9 +8,10 @@ import type { Session } from '../../client/session.ts';
 import { targetPath, type Target } from '../../objects/target.ts';
 
 /**
- * `kubectl apply --server-side`: sends the whole file, and the server works out what changes.
+ * `kubectl apply --server-side`: sends the whole manifest and lets the API server compute the
+ * changes.
  *
- * Source:  kubectl pkg/cmd/apply/apply.go `applyOneObject`
+ * Source: kubectl pkg/cmd/apply/apply.go `applyOneObject`
  */
 export function* applyOnServer(
   session: Session,

@@ -16,7 +16,7 @@ export const viewLastAppliedFlags: readonly Flag[] = [
 ];
 
 /**
- * `kubectl apply view-last-applied`: what a file said when it was applied last.
+ * `kubectl apply view-last-applied`: prints the last-applied-configuration annotation.
  *
  * Source: kubectl pkg/cmd/apply/apply_view_last_applied.go
  */

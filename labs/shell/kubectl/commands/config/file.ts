@@ -6,7 +6,7 @@ import { formatHelp } from '../../cli/help.ts';
 import type { Session } from '../../client/session.ts';
 import { formatYaml } from '../../printers/yaml.ts';
 
-/** The kubeconfig that a command reads and changes. Where none is, it is empty. */
+/** Loads the kubeconfig. A missing file counts as empty, unless `--kubeconfig` named it. */
 export function loadConfig(session: Session): Kubeconfig | Failure {
   const { isExplicit, path, shown } = session.configSource;
   const config = loadKubeconfig(machineOf(session.process), path);
@@ -21,7 +21,7 @@ export function loadOrCreateConfig(session: Session): Kubeconfig | Failure {
   return exists ? loadConfig(session) : {};
 }
 
-/** Writes it back. A list without entries is `null` there, as Go has it. */
+/** Writes the kubeconfig. Empty lists are written as `null`, like Go's nil slices. */
 export function saveConfig(session: Session, config: Kubeconfig): void {
   const { clusters = [], contexts = [], users = [] } = config;
   const lists = Object.entries({ clusters, contexts, users });
@@ -38,7 +38,10 @@ export function saveConfig(session: Session, config: Kubeconfig): void {
   files.write(path, text, 0o600);
 }
 
-/** Too few words or too many: help comes first, then the reason. Source: config.go `helpErrorf` */
+/**
+ * For a wrong number of arguments: prints the help, then returns the error. Source: config.go
+ * `helpErrorf`
+ */
 export function* helpFailure(session: Session, why: string): Task<Failure> {
   yield* session.process.print(formatHelp(session.called.name, [session.called]));
   return new Failure(why);

@@ -6,7 +6,7 @@ import { helpFailure, loadConfig, saveConfig } from './file.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 
-/** The lists of a kubeconfig, by what one entry is called. */
+/** Maps each kind of kubeconfig entry to the field that lists it. */
 const lists = { context: 'contexts', cluster: 'clusters', user: 'users' } as const;
 type Kind = keyof typeof lists;
 
@@ -88,7 +88,10 @@ export function* unset(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** What may follow an entry's name, which may have dots in it. Source: clientcmd api/types.go */
+/**
+ * Each entry's known fields, used to find where a name containing dots ends. Source: clientcmd
+ * api/types.go
+ */
 const fields: Readonly<Record<Kind, readonly string[]>> = {
   context: ['cluster', 'user', 'namespace', 'extensions'],
   cluster: [
@@ -102,7 +105,10 @@ const fields: Readonly<Record<Kind, readonly string[]>> = {
   ],
 };
 
-/** Errors: why there is no such property. Source: navigation_step_parser.go, set.go */
+/**
+ * Returns an error message if the property path is invalid. Source: navigation_step_parser.go,
+ * set.go
+ */
 function unsetPath(config: Kubeconfig, path: string): Kubeconfig | string {
   const [first = '', ...rest] = path.split('.');
   const kind = (Object.keys(lists) as Kind[]).find((one) => lists[one] === first);

@@ -12,7 +12,7 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 
 /**
- * `kubectl config set-context`: most people type it to work in another namespace from now on.
+ * `kubectl config set-context`, most often used to change the default namespace.
  *
  * Source: kubectl pkg/cmd/config/set_context.go
  */
@@ -39,7 +39,7 @@ export function* setContext(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** What is not given stays as it was. */
+/** Fields whose flags weren't given keep their values. */
 function withContext(session: Session, config: Kubeconfig, name: string): Kubeconfig {
   const { contexts = [] } = config;
   const before = contexts.find((one) => one.name === name)?.context ?? { cluster: '', user: '' };
@@ -91,7 +91,7 @@ export function* setCluster(session: Session): Task<number | Failure> {
   const failure = setFiles(session, cluster, ['certificate-authority']);
   if (failure) return failure;
   if (session.isGiven('server')) cluster.server = session.text('server');
-  // A server name belongs to the server that it was set for.
+  // Changing the server also resets `tls-server-name`, which only applied to the old one.
   if (session.isGiven('server') || session.isGiven('tls-server-name')) {
     delete cluster['tls-server-name'];
   }

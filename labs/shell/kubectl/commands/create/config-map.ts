@@ -10,8 +10,9 @@ import type { Session } from '../../client/session.ts';
 export const configMapFlags: readonly Flag[] = [...generatorFlags, ...dataFlags];
 
 /**
- * Source:  kubectl pkg/cmd/create/create_configmap.go
- * Differs: a file is text; `binaryData` is not modelled
+ * Files are always read as text; `binaryData` isn't modelled.
+ *
+ * Source: kubectl pkg/cmd/create/create_configmap.go
  */
 export function* createConfigMap(session: Session): Task<number | Failure> {
   const name = readName(session, 'create configmap');

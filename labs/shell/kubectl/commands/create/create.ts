@@ -18,7 +18,7 @@ import { recordFlag, withCause } from '../../objects/record.ts';
 import type { Session } from '../../client/session.ts';
 import type { Target } from '../../objects/target.ts';
 
-/** Of the commands that make an object of their words. */
+/** Flags shared by the commands that generate an object from their arguments. */
 export const generatorFlags: readonly Flag[] = [
   ...printFlags,
   dryRunFlag,
@@ -80,7 +80,7 @@ function* createRaw(session: Session, client: Client): Task<number | Failure> {
   return 0;
 }
 
-/** Sends an object of a file. Errors: told with the file's name before it */
+/** Creates an object from a manifest. Errors are prefixed with the file name. */
 export function* postObject(
   client: Client,
   { namespace, object, resource, source }: Target,
@@ -104,14 +104,14 @@ export function withLastApplied(session: Session, object: KubeObject): KubeObjec
   return session.isOn('save-config') ? annotateApplied(object) : object;
 }
 
-/** Writes down on an object what it was made of, as `apply` needs it later. */
+/** Adds the last-applied-configuration annotation, which a later `kubectl apply` diffs against. */
 export function annotateApplied(object: KubeObject): KubeObject {
   const noted = withoutNote(object);
   noted.metadata.annotations![LAST_APPLIED] = `${sortedJson(noted)}\n`;
   return noted;
 }
 
-/** What a file says, and nothing of what it said before. */
+/** A copy of the object without the last-applied-configuration annotation. */
 export function withoutNote(object: KubeObject): KubeObject {
   const plain = copyOf(object);
   plain.metadata.annotations = { ...plain.metadata.annotations };
@@ -119,7 +119,6 @@ export function withoutNote(object: KubeObject): KubeObject {
   return plain;
 }
 
-/** What an object was made of; undefined where nobody wrote it down. */
 export function lastApplied({ metadata }: KubeObject): string | undefined {
   return metadata.annotations?.[LAST_APPLIED];
 }

@@ -3,17 +3,17 @@ import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 
-/** Where the values of a ConfigMap or a Secret come from. */
+/** The data sources for `create configmap` and `create secret generic`. */
 export const dataFlags: readonly Flag[] = [
   make.list('from-literal'),
   make.list('from-file'),
   make.list('from-env-file'),
 ];
 
-/** What is said of a key that may not be, or that is there already. */
+/** Returns a failure for an invalid or duplicate key. */
 export type CheckKey = (key: string, data: Readonly<Record<string, string>>) => Failure | undefined;
 
-/** Reads all values that the command line names. Errors: no such file, a key that is none */
+/** Collects the data from the `--from-*` flags. Fails on a missing file or an invalid key. */
 export function readData(session: Session, checkKey: CheckKey): Record<string, string> | Failure {
   const data: Record<string, string> = {};
   const add = (key: string, value: string): Failure | undefined => {

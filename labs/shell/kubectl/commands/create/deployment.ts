@@ -54,7 +54,7 @@ export function* createDeployment(session: Session): Task<number | Failure> {
   return yield* sendObject(session, path, deployment, failedTo('deployment:'));
 }
 
-/** Shape: `registry.k8s.io/nginx:1.27` → `nginx` */
+/** Derives the name from the image: `registry.k8s.io/nginx:1.27` → `nginx`. */
 function containerName(image: string): string {
   const name = image.split('/').at(-1)!.split(/[:@]/)[0]!;
   return (

@@ -37,7 +37,7 @@ export function* createJob(session: Session): Task<number | Failure> {
   return yield* sendObject(session, path, job, failedTo('job:'));
 }
 
-/** What a job is made of, but for its name. */
+/** A Job without its name and namespace. */
 interface Draft {
   readonly metadata?: ObjectMeta;
   readonly spec: JobSpec;
@@ -54,7 +54,7 @@ function ofImage(
   return { spec: { template: { metadata: {}, spec: { containers, restartPolicy } } } };
 }
 
-/** What a CronJob would start at its next time. */
+/** `--from=cronjob/NAME`: copies the CronJob's job template. */
 function* copyTemplate(session: Session, from: string): Task<Draft | Failure> {
   const targets = yield* readTargets(session, [from]);
   if (targets instanceof Failure) return targets;

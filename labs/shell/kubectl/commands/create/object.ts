@@ -4,21 +4,21 @@ import { printChange, readDryRun, usageFailure, writeQuery } from '../../objects
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 
-/** The one name that most of the commands below `create` take. */
+/** Reads the single NAME argument that most `create` subcommands take. */
 export function readName({ args }: Session, command: string): string | Failure {
   if (args.length === 1) return args[0]!;
   return usageFailure(command, `exactly one NAME is required, got ${args.length}`);
 }
 
-/** A name, and the namespace where the command line has one. */
+/** Includes the namespace only if `--namespace` was given. */
 export function metaOf(session: Session, name: string): KubeObject['metadata'] {
   return { name, ...(session.isGiven('namespace') && { namespace: session.namespace }) };
 }
 
 /**
- * Makes an object that the command line describes.
+ * Creates a generated object and prints the result, honouring `--dry-run`.
  *
- * Shape: `explain` puts a failure of the request into the command's own words
+ * @param explain - rewords an API error for the calling command
  */
 export function* sendObject(
   session: Session,
@@ -37,7 +37,7 @@ export function* sendObject(
   return yield* printChange(session, made, 'created', dryRun);
 }
 
-/** Shape: `failed to create rolebinding: …` */
+/** Wraps an error as, for example, `failed to create rolebinding: …`. */
 export function failedTo(create: string): (failed: Failure) => Failure {
   return ({ text }) => new Failure(`failed to create ${create} ${text}`);
 }

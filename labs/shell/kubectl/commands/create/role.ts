@@ -26,7 +26,7 @@ const verbsOfResources = [
 ];
 const verbsOfPaths = ['*', 'get', 'post', 'put', 'delete', 'patch', 'head', 'options'];
 
-/** Verbs that mean something for these alone. Some of them cannot be listed. */
+/** Verbs that are only valid on these resources, some of which don't appear in discovery. */
 const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
   bind: [`roles.${RBAC_GROUP}`, `clusterroles.${RBAC_GROUP}`],
@@ -68,7 +68,7 @@ function typeOf(kind: string) {
   return { apiVersion: `${RBAC_GROUP}/v1`, kind };
 }
 
-/** The words of a flag, each once; they may be given one by one or with commas. */
+/** The distinct values of a flag that can be repeated or comma-separated. */
 function listOf(session: Session, flag: string): string[] {
   return [...new Set(session.list(flag).flatMap((words) => words.split(',')))].filter(Boolean);
 }
@@ -123,7 +123,9 @@ function* warnOfVerbs(session: Session): Task<void> {
   }
 }
 
-/** One rule for each API group. Errors: no such resource; a verb that is not for it */
+/**
+ * Builds one rule per API group. Fails on an unknown resource or a verb that doesn't apply to it.
+ */
 function* readRules(session: Session): Task<PolicyRule[] | Failure> {
   yield* warnOfVerbs(session);
   const discovery = yield* session.discovery();
@@ -148,7 +150,7 @@ function* readRules(session: Session): Task<PolicyRule[] | Failure> {
     }));
 }
 
-/** Shape: `deploy.apps/scale` → `['apps', 'deployments/scale']` */
+/** Resolves `deploy.apps/scale` to `['apps', 'deployments/scale']`. */
 function* readResource(
   discovery: Discovery,
   word: string,

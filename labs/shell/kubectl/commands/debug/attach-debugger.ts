@@ -8,11 +8,12 @@ import { readTargets } from '../../objects/target.ts';
 import { watchObject, type Look } from '../../client/watch-object.ts';
 import type { Debugger } from './index.ts';
 
-/** kubectl waits for as long as it takes. Units: microseconds */
+/** `kubectl debug` waits for the container with no timeout. */
 const FOREVER_US = Number.MAX_SAFE_INTEGER / 2;
 
 /**
- * Waits until a debugger runs, and attaches to it. One that has ended by then is told by its log.
+ * Waits for the debug container to start and attaches to it. If it has already exited, prints its
+ * logs instead.
  *
  * Source: debug.go `handleAttachPod`, `waitForContainer`
  */

@@ -8,8 +8,9 @@ import { withRights } from './profile.ts';
 import { newContainer, type Options } from './options.ts';
 
 /**
- * Starts a copy of a pod: with another container beside the others, or with one of them changed. So
- * that no Service sends it requests, it loses the labels, and so that nobody ends it, the probes.
+ * `--copy-to`: creates a copy of a pod, with a debug container added or an existing container
+ * modified. By default the copy has no labels, so Services don't route to it, and no probes, so the
+ * kubelet doesn't restart it.
  *
  * Source: debug.go `debugByCopy`, `generatePodCopyWithDebugContainer`
  */
@@ -37,7 +38,7 @@ export function* debugCopy(session: Session, pod: Pod, options: Options): Task<D
   return { pod: made, container };
 }
 
-/** The pod as it is, but for its images, and free to run elsewhere. */
+/** Copies the pod and applies `--set-image`. Clears `nodeName` unless `--same-node` is set. */
 function copyOf(session: Session, { metadata, spec }: Pod, { images }: Options): Pod {
   const { annotations, labels, namespace } = metadata;
   const { ephemeralContainers: _added, nodeName, ...rest } = spec;
@@ -64,7 +65,7 @@ function copyOf(session: Session, { metadata, spec }: Pod, { images }: Options):
   };
 }
 
-/** Makes the copy one to debug. Source: profiles.go `Apply` */
+/** Adds or updates the debug container and applies the profile. Source: profiles.go `Apply` */
 function change(session: Session, { metadata, spec }: Pod, name: string, options: Options): void {
   const isLegacy = session.text('profile') === 'legacy';
   const before = spec.containers.find((one) => one.name === name);
@@ -84,7 +85,7 @@ function change(session: Session, { metadata, spec }: Pod, name: string, options
   spec.shareProcessNamespace ??= true;
 }
 
-/** A command takes the place of the old one, with its arguments. */
+/** A new command replaces both the old command and its arguments. */
 function renew(
   { args, stdin: _stdin, tty: _tty, ...rest }: Container,
   options: Options,

@@ -1,17 +1,16 @@
 /**
- * `kubectl debug`: brings tools to where there are none.
+ * `kubectl debug`: starts a container with debugging tools next to a workload or on a node.
  *
- * Many images have no shell, and not everybody can log in to a node. So kubectl starts a container
- * from an image that has what you need, as near to the trouble as it gets, and attaches to it
- * (`attach-debugger.ts`):
+ * Many images have no shell, and not everyone can log in to a node. So kubectl starts a container
+ * from an image of your choice and attaches to it (`attach-debugger.ts`). There are three modes:
  *
- *     into-pod.ts     in the pod that runs
- *     copy-pod.ts     in a copy of it, where also its own containers can be changed
- *     onto-node.ts    on a node, whose files are then at /host
+ *     into-pod.ts     an ephemeral container in the running pod
+ *     copy-pod.ts     a copy of the pod, whose own containers can also be changed
+ *     onto-node.ts    a pod on a node, with the node's filesystem at /host
  *
- * `options.ts` reads the command line, and `profile.ts` says what such a container may do and see.
+ * `options.ts` parses the flags, and `profile.ts` defines the container's privileges.
  *
- * What it leaves out: `-f` and `--custom`.
+ * Not modelled: `-f` and `--custom`.
  *
  * Source: kubectl v1.36 pkg/cmd/debug
  */
@@ -75,10 +74,10 @@ export function* debug(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** A container with tools, and the pod that it is in. */
+/** A debug container and its pod. */
 export interface Debugger {
   readonly pod: Pod;
-  /** '' where a copy has none, but other images. */
+  /** Empty if a pod copy only changes images and has no debug container. */
   readonly container: string;
 }
 

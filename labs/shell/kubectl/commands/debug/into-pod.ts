@@ -13,7 +13,8 @@ import { withRights } from './profile.ts';
 import { newContainer, type Options } from './options.ts';
 
 /**
- * Puts a container into a pod that runs. It shares the pod's network, and stays in its spec.
+ * Adds an ephemeral container to a running pod. It shares the pod's network and is never removed
+ * from the spec.
  *
  * Source: debug.go `debugByEphemeralContainer`
  */
@@ -36,7 +37,7 @@ export function* debugPod(session: Session, pod: Pod, options: Options): Task<De
   return changed instanceof Failure ? changed : { pod: changed, container: name };
 }
 
-/** The name that was given, or one that no container of the pod has. */
+/** The `--container` name, or else a generated one that is unique in the pod. */
 export function* chooseName(session: Session, { spec }: Pod, { isQuiet }: Options): Task<string> {
   const given = session.text('container');
   if (given !== '') return given;

@@ -7,8 +7,8 @@ import { makeSuffix } from './into-pod.ts';
 import { newContainer, type Options } from './options.ts';
 
 /**
- * Starts a pod on a node, past the scheduler and whatever the node's taints say. It stays when its
- * container has ended.
+ * Creates a debug pod on a node, bypassing the scheduler and tolerating all taints. The pod isn't
+ * deleted when its container exits.
  *
  * Source: debug.go `visitNode`, `generateNodeDebugPod`
  */

@@ -3,14 +3,13 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import { profiles, type Profile } from './profile.ts';
 
-/** What a command line asks for. */
 export interface Options {
-  /** What is said of the container with the tools. */
+  /** The debug container's fields, from the flags. */
   readonly container: Omit<Container, 'name'>;
-  /** Other images for the containers of a copy, by their names; `*` is all. */
+  /** `--set-image`: replacement images by container name. `*` matches all containers. */
   readonly images: ReadonlyMap<string, string>;
   readonly profile: Profile;
-  /** The container whose processes it is to see; '' for none. */
+  /** `--target`: the container whose process namespace to share, or '' for none. */
   readonly target: string;
   readonly isAttached: boolean;
   readonly isQuiet: boolean;
@@ -18,7 +17,7 @@ export interface Options {
 
 const policies = ['Always', 'IfNotPresent', 'Never', ''];
 
-/** Errors: kubectl's, for what does not go together. Source: debug.go `Complete`, `Validate` */
+/** Parses and validates the flags. Source: debug.go `Complete`, `Validate` */
 export function readOptions(session: Session): Options | Failure {
   const env = readPairs(session, 'env');
   if (env instanceof Failure) return env;
@@ -101,7 +100,7 @@ function isReference(image: string): boolean {
   return new RegExp(`^${host}${part}(?:/${part})*${rest}$`).test(image);
 }
 
-/** Shape: `--env=A=b,C=d`, or the flag for each. Source: pflag string_to_string.go */
+/** Parses a repeatable flag such as `--env=A=b,C=d`. Source: pflag string_to_string.go */
 function readPairs(session: Session, flag: string): Pairs | Failure {
   const pairs = session.list(flag).flatMap((some) => some.split(','));
   const wrong = pairs.find((pair) => !pair.includes('='));

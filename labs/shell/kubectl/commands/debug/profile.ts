@@ -1,20 +1,20 @@
 import type { Container } from '../../../../cluster/api/index.ts';
 
 /**
- * What a debugger's container may do, and what of a node it sees.
+ * A `--profile`: the debug container's privileges and access to the node. The lab writes the
+ * security context but doesn't enforce it.
  *
- * Source:  kubectl pkg/cmd/debug/profiles.go
- * Differs: the lab's containers may do everything, whatever their security context says
+ * Source: kubectl pkg/cmd/debug/profiles.go
  */
 export interface Profile {
-  /** What a container in a pod may do, and one on a node. */
+  /** The security contexts for debugging a pod and for debugging a node. */
   readonly inPod?: Rights;
   readonly onNode?: Rights;
-  /** True where nothing counts that a container was allowed before. */
+  /** Discards the container's existing security context. */
   readonly isStrict?: true;
-  /** True where a node's debugger shares its network and sees its processes. */
+  /** A node debug pod uses the host's network, PID and IPC namespaces. */
   readonly joinsNode?: true;
-  /** True where a node's files are at /host. */
+  /** A node debug pod mounts the node's root filesystem at /host. */
   readonly hasFiles?: true;
   readonly warning?: string;
 }
@@ -55,7 +55,7 @@ export const profiles: ReadonlyMap<string, Profile> = new Map<string, Profile>([
   ['sysadmin', { inPod: all, onNode: all, joinsNode: true, hasFiles: true }],
 ]);
 
-/** A container in a pod with what the profile allows it, beside what it was allowed before. */
+/** Merges the profile's security context into the container's. A strict profile replaces it. */
 export function withRights({ inPod, isStrict }: Profile, container: Container): Container {
   const { securityContext, ...rest } = container;
   const before = (isStrict ? undefined : securityContext) as Rights | undefined;

@@ -14,7 +14,10 @@ import type { View } from './view.ts';
 
 const TOKEN_TYPE = 'kubernetes.io/service-account-token';
 
-/** Says how long each value is, and not what it is. Source: describe.go `describeSecret` */
+/**
+ * Shows only each value's size, except for service account tokens. Source: describe.go
+ * `describeSecret`
+ */
 export function describeSecret({ data = {}, metadata, type }: Secret, wallUs: number): string {
   const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);

@@ -114,7 +114,7 @@ function describeProbes(page: Page, container: Container): void {
   if (startupProbe) page.line(2, 'Startup:', formatProbe(startupProbe));
 }
 
-/** Shape: `http-get https://10.0.0.21:6443/livez delay=10s timeout=15s period=10s …` */
+/** For example, `http-get https://10.0.0.21:6443/livez delay=10s timeout=15s period=10s …`. */
 function formatProbe(probe: Probe): string {
   const { exec, httpGet, tcpSocket } = probe;
   const rest =

@@ -4,7 +4,7 @@ import { Failure } from '../../cli/failure.ts';
 import type { Page } from './page.ts';
 import type { View } from './view.ts';
 
-/** Whose events are looked for. */
+/** The `involvedObject` to fetch events for. */
 export interface Subject {
   readonly kind: string;
   readonly name: string;
@@ -12,7 +12,9 @@ export interface Subject {
   readonly uid: string;
 }
 
-/** Shape: undefined where they can't be had or aren't wanted, and then nothing is said of them */
+/**
+ * Returns undefined if events are turned off or can't be fetched, which omits the Events section.
+ */
 export function* fetchEvents(view: View, subject: Subject): Task<Event[] | undefined> {
   if (!view.hasEvents) return undefined;
   const { kind, name, namespace, uid } = subject;
@@ -51,14 +53,14 @@ export function describeEvents(page: Page, events: readonly Event[] | undefined)
   }
 }
 
-/** Those of one second stay in the server's order, in which they happened. */
+/** Events from the same second compare equal, so they keep the server's chronological order. */
 export function byTime(a: Event, b: Event): number {
   const latest = ({ eventTime, lastTimestamp, series }: Event): string =>
     series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? '';
   return Number(latest(a) > latest(b)) - Number(latest(b) > latest(a));
 }
 
-/** Shape: `3s`, `3s (x2 over 5s)` */
+/** For example, `3s`, or `3s (x2 over 5s)` for a repeated event. */
 export function formatInterval(page: Page, event: Event): string {
   const { count = 0, eventTime, firstTimestamp, lastTimestamp, series } = event;
   const first = page.since(eventTime ?? firstTimestamp);

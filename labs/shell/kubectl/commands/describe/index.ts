@@ -1,13 +1,14 @@
 /**
- * `kubectl describe`: what is known of an object, with its events, in the layout that people read.
+ * `kubectl describe`: a human-readable summary of an object and its events.
  *
- * kubectl has a describer for each kind, and a general one that prints every field of the rest.
- * Here are those for nodes (node.ts, node-resources.ts), pods (pod.ts, container.ts), what keeps
- * pods running (workload.ts, job.ts, template.ts), budgets and priorities (policy.ts), Services
- * (service.ts, endpoints.ts), who may do what (access.ts), namespaces, config maps and all others
- * (other.ts); events.ts finds and prints events, page.ts indents and aligns.
+ * kubectl has a describer for each built-in kind, and a generic one that prints every field of any
+ * other kind. Ours cover nodes (node.ts, node-resources.ts), pods (pod.ts, container.ts), workloads
+ * (workload.ts, job.ts, template.ts), PodDisruptionBudgets and PriorityClasses (policy.ts),
+ * Services (service.ts, endpoints.ts), and Secrets and RBAC (access.ts). other.ts has Namespaces,
+ * ConfigMaps and the generic describer. events.ts fetches and prints events, and page.ts indents
+ * and aligns the output.
  *
- * Left out: describers for the kinds that no lab has, most kinds of volumes.
+ * Not modelled: describers for kinds that no lab uses, and most volume types.
  *
  * Source: kubectl pkg/cmd/describe/describe.go, pkg/describe/describe.go
  */
@@ -104,7 +105,9 @@ export function* describe(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** A name that no object has may be the beginning of some. Source: `DescribeMatchingResources` */
+/**
+ * If no object has the exact name, treats it as a name prefix. Source: `DescribeMatchingResources`
+ */
 function* describeAlike(
   session: Session,
   view: View,

@@ -11,7 +11,7 @@ import { Page } from './page.ts';
 import { describeTemplate } from './template.ts';
 import type { View } from './view.ts';
 
-/** How much of a list of numbers is shown, at least. Units: characters */
+/** The list of completed indexes is cut at the first comma after this many characters. */
 const INDEXES_MAX = 50;
 
 /** Source: kubectl pkg/describe/describe.go `describeJob` */
@@ -55,7 +55,7 @@ export function* describeJob(view: View, { metadata, spec, status = {} }: Job): 
   return page.finish();
 }
 
-/** Shape: `0-2,5,7,...` where it is long. Source: `capIndexesListOrNone` */
+/** Truncates a long index list, as in `0-2,5,7,...`. Source: `capIndexesListOrNone` */
 function shorten(indexes = ''): string {
   const comma = indexes.indexOf(',', INDEXES_MAX);
   if (comma < 0) return indexes || '<none>';

@@ -38,7 +38,7 @@ export function describeNodeResources(page: Page, node: Node, pods: readonly Pod
   }
 }
 
-/** What the containers of pods ask for, or may have. Units: thousandths */
+/** The total requests or limits of the pods' containers, in milli-units. */
 function sum(pods: readonly Pod[], name: string, side: Side): bigint {
   let total = 0n;
   for (const { spec } of pods) {
@@ -49,7 +49,7 @@ function sum(pods: readonly Pod[], name: string, side: Side): bigint {
   return total;
 }
 
-/** Shape: `250m (12%)`, `100Mi (2%)` */
+/** An amount and its percentage of the node's allocatable resources: `250m (12%)`, `100Mi (2%)`. */
 function formatShare(amount: bigint, name: string, room: Amounts): string {
   const whole = parseQuantity(room?.[name] ?? '0') ?? 0n;
   const percent = whole === 0n ? 0n : (amount * 100n) / whole;
@@ -60,7 +60,7 @@ function formatCpu(thousandths: bigint): string {
   return thousandths % 1_000n === 0n ? String(thousandths / 1_000n) : `${thousandths}m`;
 }
 
-/** In the largest unit that leaves a whole number. */
+/** Uses the largest binary unit that gives a whole number. */
 function formatBytes(bytes: bigint): string {
   let [amount, unit] = [bytes, 0];
   while (amount !== 0n && amount % 1_024n === 0n && unit < 4) {

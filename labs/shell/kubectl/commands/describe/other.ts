@@ -35,7 +35,7 @@ export function* describeNamespace(
   return page.finish();
 }
 
-/** Why a namespace does not end. */
+/** The conditions explain why a namespace is stuck in Terminating. */
 function describeConditions(page: Page, conditions: readonly NamespaceCondition[]): void {
   if (conditions.length === 0) return;
   const columns = ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'];
@@ -65,9 +65,7 @@ export function* describeConfigMap(view: View, object: ConfigMap): Task<string> 
   return page.finish();
 }
 
-/**
- * What kubectl prints of a kind that it knows nothing of. Source: describe.go `genericDescriber`
- */
+/** The fallback for kinds without their own describer. Source: describe.go `genericDescriber` */
 export function* describeOther(view: View, object: KubeObject): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: object.kind, name, namespace, uid });
@@ -100,7 +98,7 @@ function describeFields(page: Page, level: number, fields: object, path: string)
   }
 }
 
-/** Shape: `holderIdentity` becomes `Holder Identity`, `uid` becomes `UID` */
+/** `holderIdentity` becomes `Holder Identity`, and `uid` becomes `UID`. */
 function labelOf(field: string): string {
   if (!/^[A-Za-z-]+$/.test(field)) return field;
   const parts = field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g) ?? [field];

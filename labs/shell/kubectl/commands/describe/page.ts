@@ -5,10 +5,10 @@ import { alignTabs, textStyle } from '../../../tab-writer.ts';
 type Marks = Readonly<Record<string, string>> | undefined;
 
 /**
- * The text of `kubectl describe` while it is written: lines with tabs, indented by level, aligned
- * at the end.
+ * Builds `kubectl describe` output from indented, tab-separated lines, and aligns the columns on
+ * flush.
  *
- * Source:  kubectl pkg/describe/describe.go `PrefixWriter`, `printLabelsMultiline` …
+ * Source: kubectl pkg/describe/describe.go `PrefixWriter`, `printLabelsMultiline` …
  */
 export class Page {
   readonly nowSeconds: number;
@@ -19,12 +19,12 @@ export class Page {
     this.nowSeconds = EPOCH_SECONDS + wallUs / SECOND;
   }
 
-  /** Adds a line. Shape: cells are joined by tabs; two blanks for each level stand before them */
+  /** Adds a line of tab-separated cells, indented by two spaces per level. */
   line(level: number, ...cells: readonly (string | number | boolean | undefined)[]): void {
     this.#text += `${'  '.repeat(level)}${cells.map((cell) => cell ?? '').join('\t')}\n`;
   }
 
-  /** What follows is not aligned with what came before. */
+  /** Aligns the pending lines. Later lines get their own column widths. */
   flush(): void {
     this.#done += alignTabs(this.#text, textStyle);
     this.#text = '';
@@ -35,7 +35,7 @@ export class Page {
     return this.#done;
   }
 
-  /** A title with the values below one another. */
+  /** Prints a title and one value per line, or `<none>`. */
   list(title: string, values: readonly string[]): void {
     if (values.length === 0) this.line(0, `${title}:`, '<none>');
     for (const [at, value] of values.entries()) this.line(0, at === 0 ? `${title}:` : '', value);
@@ -55,7 +55,7 @@ export class Page {
     this.list(title, lines);
   }
 
-  /** Shape: `Mon, 23 Nov 2026 08:42:44 +0000` */
+  /** Formats a timestamp like `Mon, 23 Nov 2026 08:42:44 +0000`. */
   time(timestamp: string | null | undefined): string {
     const seconds = parseTimestamp(timestamp ?? undefined);
     if (seconds === undefined) return ZERO_TIME;
@@ -84,7 +84,7 @@ function sorted(marks: Marks): [string, string][] {
   return Object.entries(marks ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** A long value stands on lines of its own. */
+/** A long or multi-line value goes on separate lines below its key. */
 function formatAnnotation(key: string, value: string): string[] {
   if (value.length + key.length + 2 <= ANNOTATION_MAX && !value.includes('\n')) {
     return [`${key}: ${value}`];

@@ -5,8 +5,9 @@ import { Page } from './page.ts';
 import type { View } from './view.ts';
 
 /**
- * Source:  kubectl pkg/describe/describe.go `describeHorizontalPodAutoscalerV2`
- * Differs: of the metrics only those of resources, and no `behavior`
+ * Shows only resource metrics, and omits `behavior`.
+ *
+ * Source: kubectl pkg/describe/describe.go `describeHorizontalPodAutoscalerV2`
  */
 export function* describePodAutoscaler(
   view: View,

@@ -54,7 +54,7 @@ export function* describeService(view: View, service: Service): Task<string> {
   return page.finish();
 }
 
-/** Shape: `10.244.1.2:80,10.244.2.2:80 + 2 more...` */
+/** The ready endpoints for a port name, such as `10.244.1.2:80,10.244.2.2:80 + 2 more...`. */
 export function formatEndpoints(slices: readonly EndpointSlice[], name: string): string {
   const all = slices.flatMap(({ endpoints = [], ports = [] }) => {
     const port = ports.find((one) => (one.name ?? '') === name)?.port;

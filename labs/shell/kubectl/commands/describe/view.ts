@@ -1,9 +1,9 @@
 import type { Client } from '../../client/client.ts';
 
-/** What a describer looks with. */
+/** The context passed to every describer. */
 export interface View {
   readonly client: Client;
   readonly wallUs: number;
-  /** Off where several objects are described at once. */
+  /** Whether to show events. Off when describing several objects at once. */
   readonly hasEvents: boolean;
 }

@@ -1,7 +1,7 @@
 import type { PersistentVolume, Volume } from '../../../../cluster/api/index.ts';
 import type { Page } from './page.ts';
 
-/** What a volume may be filled with, as far as it is told. */
+/** The volume source fields that `describe` prints. */
 interface Source {
   readonly configMap?: { readonly name?: string; readonly optional?: boolean };
   readonly secret?: {
@@ -21,8 +21,9 @@ interface FieldFile {
 }
 
 /**
- * Source:  kubectl pkg/describe/describe.go `describeVolumes`
- * Differs: sources that the lab can't mount, except CSI, are shown as unknown
+ * Volume types that the lab can't mount, other than CSI, are shown as unknown.
+ *
+ * Source: kubectl pkg/describe/describe.go `describeVolumes`
  */
 export function describeVolumes(page: Page, volumes: readonly Volume[], isTemplate = false): void {
   const level = isTemplate ? 1 : 0;

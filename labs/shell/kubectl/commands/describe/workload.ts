@@ -64,7 +64,6 @@ export function* describeDeployment(view: View, deployment: Deployment): Task<st
   return page.finish();
 }
 
-/** Shape: `web-7d876db474 (3/3 replicas created)` */
 function formatSet({ metadata, spec, status }: ReplicaSet): string {
   return `${metadata.name} (${status?.replicas ?? 0}/${spec.replicas ?? 0} replicas created)`;
 }

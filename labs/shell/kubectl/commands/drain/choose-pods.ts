@@ -7,14 +7,14 @@ import { Failure } from '../../cli/failure.ts';
 import { fetchAll } from '../get/get.ts';
 import type { Session } from '../../client/session.ts';
 
-/** What is to happen with a pod, and what the administrator has to know of it. */
+/** Whether to remove a pod, with any warning or error to report about it. */
 interface Verdict {
   readonly goes: boolean;
   readonly warning?: string;
   readonly error?: string;
 }
 
-/** The pods that have to leave, and those that must not go without a further word. */
+/** The pods to remove, and errors for those that block the drain unless a flag overrides them. */
 export interface Choice {
   readonly pods: readonly Pod[];
   readonly warnings: readonly string[];
@@ -24,11 +24,10 @@ export interface Choice {
 const STATIC = 'kubernetes.io/config.mirror';
 
 /**
- * Looks through the pods of a node.
+ * Selects the pods to remove from a node. If there are any errors, the caller must not delete
+ * anything. Messages are listed in pod order, whereas upstream's order is unspecified.
  *
- * Shape:   where there are errors, nothing may be deleted
- * Source:  kubectl pkg/drain/drain.go `GetPodsForDeletion`, filters.go
- * Differs: where pods give several reasons, they come in the pods' order; in Go's they come in any
+ * Source: kubectl pkg/drain/drain.go `GetPodsForDeletion`, filters.go
  */
 export function* choosePods(session: Session, client: Client, node: string): Task<Choice> {
   const labels = session.text('pod-selector');
@@ -62,7 +61,7 @@ function addTo(reasons: Map<string, string[]>, why: string, name: string): void 
   reasons.set(why, [...(reasons.get(why) ?? []), name]);
 }
 
-/** The last rule has the last word: its warning is told, and no earlier one. */
+/** Runs the drain filters in order. Only the warning of the last filter to run is reported. */
 function* judge(session: Session, client: Client, pod: Pod): Task<Verdict> {
   if (isLongGone(session, pod)) return { goes: false };
   const ofDaemonSet = yield* judgeDaemon(session, client, pod);
@@ -80,7 +79,7 @@ function* judge(session: Session, client: Client, pod: Pod): Task<Verdict> {
     : { goes: false, error: 'Pods that declare no controller (use --force to override)' };
 }
 
-/** A DaemonSet would put its pod back at once: it heeds no cordon. */
+/** DaemonSets ignore cordons, so their pods would be recreated immediately. */
 function* judgeDaemon(session: Session, client: Client, pod: Pod): Task<Verdict> {
   const owner = controllerOf(pod);
   const isDaemon = owner?.kind === 'DaemonSet' && owner.apiVersion === 'apps/v1';
@@ -96,7 +95,7 @@ function* judgeDaemon(session: Session, client: Client, pod: Pod): Task<Verdict>
     : { goes: false, error: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
 }
 
-/** True for a pod that should have been gone for longer than anybody wants to wait. */
+/** True if the pod has been terminating for longer than `--skip-wait-for-delete-timeout`. */
 export function isLongGone(session: Session, { metadata }: Pod): boolean {
   const seconds = Number(session.text('skip-wait-for-delete-timeout'));
   const sinceSeconds = parseTimestamp(metadata.deletionTimestamp);

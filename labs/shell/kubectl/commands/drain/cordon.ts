@@ -31,7 +31,7 @@ function* changeNodes(session: Session, verb: 'cordon' | 'uncordon'): Task<numbe
   return 0;
 }
 
-/** A command about nodes names them, or chooses them by their labels. */
+/** Requires either node names or `--selector`, but not both. */
 export function checkWords(session: Session, command: string): Failure | undefined {
   const { args } = session;
   if (args.length === 0 && !session.isGiven('selector')) {
@@ -42,7 +42,7 @@ export function checkWords(session: Session, command: string): Failure | undefin
   return usageFailure(command, why);
 }
 
-/** Errors: one that is not there, or is no node */
+/** Fails if a named object doesn't exist or isn't a Node. */
 export function* findNodes(session: Session, client: Client): Task<readonly Node[] | Failure> {
   const named = session.args.map((arg) => (arg.includes('/') ? arg : `nodes/${arg}`));
   const targets = yield* readTargets(session, named.length > 0 ? named : ['nodes']);

@@ -12,22 +12,24 @@ import { isLongGone } from './choose-pods.ts';
 const RETRY_US = 5 * SECOND;
 const LOOK_US = SECOND;
 
-/** How the pods are to end. */
+/** The context for evicting or deleting a node's pods. */
 interface Ending {
   readonly session: Session;
   readonly client: Client;
   readonly dryRun: DryRun;
-  /** Units: microseconds of the lab's time, and of the whole wait as `--timeout` gives it. */
+  /** The deadline in simulated time. `limitUs` is the `--timeout` duration it was computed from. */
   readonly endUs: number;
   readonly limitUs: number;
 }
 
 /**
- * Ends pods and waits until they are gone: by the polite way, where the server has it, which may
- * be refused for as long as an application can't spare the pod.
+ * Removes pods and waits until they are gone. Uses the Eviction API if the server supports it, so a
+ * PodDisruptionBudget can hold up the drain.
  *
- * Shape:   one failure that ended all, or one for each pod that stayed
- * Source:  kubectl pkg/drain/drain.go `DeleteOrEvictPods`
+ * Source: kubectl pkg/drain/drain.go `DeleteOrEvictPods`
+ *
+ * @returns a single failure if the whole operation was aborted, or else one per pod that couldn't
+ * be evicted
  */
 export function* endPods(
   session: Session,
@@ -63,13 +65,13 @@ function* knowsEviction(client: Client): Task<boolean | Failure> {
   return list.resources.some(({ kind, name }) => name === 'pods/eviction' && kind === 'Eviction');
 }
 
-/** Failures stand in the order in which they came. */
+/** Collects failures in the order they occur. */
 function* keepFailure(task: Task<Failure | undefined>, failures: Failure[]): Task<void> {
   const failed = yield* task;
   if (failed) failures.push(failed);
 }
 
-/** Asks for a pod's end until it is granted, and waits for it. */
+/** Retries the eviction until it's accepted, then waits for the pod to be deleted. */
 function* evictPod(ending: Ending, pod: Pod): Task<Failure | undefined> {
   const { client, dryRun, endUs, limitUs, session } = ending;
   const { process } = session;
@@ -127,16 +129,15 @@ function deleteOptions(session: Session, dryRun: DryRun): object {
   };
 }
 
-/** Nothing is made in a namespace that is going, and an eviction is made, too. */
+/** An eviction is a create request, so it's rejected in a terminating namespace. */
 function isNamespaceEnding(status: Status | undefined): boolean {
   const causes = status?.reason === 'Forbidden' ? (status.details?.causes ?? []) : [];
   return causes.some(({ reason }) => reason === 'NamespaceTerminating');
 }
 
 /**
- * Deletes pods without asking anybody.
- *
- * Differs: kubectl 1.36 waits for the end of pods also where it only rehearses; 1.37 does not
+ * Deletes pods directly, bypassing PodDisruptionBudgets. kubectl 1.36 waits for the pods even in a
+ * server-side dry run; like 1.37, we don't.
  */
 function* deletePods(ending: Ending, pods: readonly Pod[]): Task<Failure | undefined> {
   const { client, dryRun, limitUs, session } = ending;
@@ -151,7 +152,7 @@ function* deletePods(ending: Ending, pods: readonly Pod[]): Task<Failure | undef
   return yield* waitGone({ ...ending, endUs }, pods, 'deletion');
 }
 
-/** Looks every second which pods are still there. Errors: the time is up */
+/** Polls every second until the pods are gone or the deadline passes. */
 function* waitGone(
   { client, endUs, session }: Ending,
   pods: readonly Pod[],

@@ -1,10 +1,10 @@
 /**
- * `kubectl drain`: empties a node before somebody works on it.
+ * `kubectl drain`: removes the pods from a node before maintenance.
  *
- * The node is cordoned first (`cordon.ts`), so that no new pod comes. Then its pods are looked
- * through (`choose-pods.ts`): where one would be lost for good, or come back at once, nothing is
- * deleted until a flag says that this is meant. The others are asked to go (`end-pods.ts`). The
- * command ends when they are gone, and not before, since only then the machine may be switched off.
+ * It first cordons the node (`cordon.ts`) so that no new pods are scheduled there. It then checks
+ * each pod (`choose-pods.ts`). If any would be lost permanently or recreated on the node at once,
+ * nothing is deleted unless a flag allows it. Finally it evicts the pods (`end-pods.ts`) and waits
+ * until they are gone, since only then is it safe to shut down the node.
  *
  * Source: kubectl pkg/cmd/drain/drain.go, pkg/drain
  */
@@ -32,7 +32,7 @@ export const drainFlags: readonly Flag[] = [
   make.text('pod-selector'),
 ];
 
-/** Why a node was not drained: one reason that stands alone, or a list, be it of one. */
+/** Why a drain failed: a single error, or an aggregate (which may have just one element). */
 type Trouble = Failure | readonly Failure[];
 
 export function* drain(session: Session): Task<number | Failure> {
@@ -65,7 +65,7 @@ export function* drain(session: Session): Task<number | Failure> {
   return sumUp([...pending.values()]);
 }
 
-/** Shape: an empty list where the node is drained */
+/** @returns an empty list on success */
 function* drainNode(
   session: Session,
   client: Client,
@@ -98,14 +98,17 @@ function* drainNode(
   return trouble;
 }
 
-/** Shape: `[a, b]`. Source: apimachinery util/errors `aggregate.Error` */
+/** Formats several errors as `[a, b]`. Source: apimachinery util/errors `aggregate.Error` */
 function textOf(trouble: Trouble): string {
   if (trouble instanceof Failure) return trouble.text;
   const texts = [...new Set(trouble.map(({ text }) => text))];
   return texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`;
 }
 
-/** What the command ends with. Source: kubectl pkg/cmd/util/helpers.go `checkErr` */
+/**
+ * Combines the nodes' errors into the command's final error. Source: kubectl
+ * pkg/cmd/util/helpers.go `checkErr`
+ */
 function sumUp(troubles: readonly Trouble[]): Failure {
   const [first] = troubles;
   if (troubles.length === 1 && first instanceof Failure) return first;

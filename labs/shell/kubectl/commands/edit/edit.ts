@@ -44,10 +44,9 @@ export const editFlags: readonly Flag[] = [
 const CANCELLED = 'Edit cancelled, no valid changes were saved.';
 
 /**
- * `kubectl edit`: opens an object in an editor, and sends what was changed.
+ * `kubectl edit`: opens an object in an editor and sends the changes. The lab only edits YAML.
  *
- * Source:  kubectl pkg/cmd/util/editor/editoptions.go `Run`, in its normal mode
- * Differs: always YAML
+ * Source: kubectl pkg/cmd/util/editor/editoptions.go `Run`, in its normal mode
  */
 export function* edit(session: Session): Task<number | Failure> {
   const { env, process } = session;

@@ -10,11 +10,12 @@ import { spawnChild } from '../../../procps/spawn-child.ts';
 import { Failure } from '../../cli/failure.ts';
 
 /**
- * Lets the user change a text in the editor that the environment names.
+ * Opens `text` in $KUBE_EDITOR, $EDITOR or vi. Fails if the editor can't be started or exits
+ * non-zero.
  *
- * Shape:   the text as it was saved, and the file that has it
- * Errors:  there is no such editor, or it failed
- * Source:  kubectl pkg/cmd/util/editor/editor.go
+ * Source: kubectl pkg/cmd/util/editor/editor.go
+ *
+ * @returns the saved text and the path of its temporary file
  */
 export function* launchEditor(
   process: Process,
@@ -37,7 +38,7 @@ function editorOf(env: Environment): string {
   return env['KUBE_EDITOR'] || env['EDITOR'] || 'vi';
 }
 
-/** What has quotes in it is left for the shell to read. */
+/** An editor command with quotes or backslashes is run through the shell. */
 function editorWords(env: Environment, path: string): readonly string[] {
   const editor = editorOf(env);
   if (!/["'\\]/.test(editor)) return [...editor.split(' '), path];

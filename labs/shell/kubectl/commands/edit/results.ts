@@ -1,6 +1,6 @@
 import type { Failure } from '../../cli/failure.ts';
 
-/** Why an object has to be edited again. */
+/** An error shown in the header when the editor is reopened. */
 interface Reason {
   readonly head: string;
   readonly others: readonly string[];
@@ -11,7 +11,7 @@ const HEADER =
   '# and an empty file will abort the edit. If an error occurs while saving this file will be\n' +
   '# reopened with the relevant failures.\n#\n';
 
-/** What stands above the object in the editor. Source: editoptions.go `editHeader` */
+/** The comment block at the top of the edited file. Source: editoptions.go `editHeader` */
 export function headerOf(reasons: readonly Reason[]): string {
   const lines = reasons.map(({ head, others }) => {
     const rest = others.map((other) => `# * ${hash(other)}\n`).join('');
@@ -24,7 +24,7 @@ function hash(text: string): string {
   return text.replace(/\n(?=[^#])/g, '\n# ');
 }
 
-/** Takes away what was said of the last try. */
+/** Removes the leading comment block, including errors from the previous attempt. */
 export function stripHeader(text: string): string {
   return text.replace(/^(#.*\n)+/, '');
 }
@@ -33,12 +33,12 @@ export function stripComments(text: string): string {
   return text.replace(/^\s*#.*\n?/gm, '');
 }
 
-/** True where two texts say the same, whatever their comments. */
+/** True if two texts are equal apart from comments and surrounding whitespace. */
 export function sameWords(one: string, other: string): boolean {
   return stripComments(one).trim() === stripComments(other).trim();
 }
 
-/** What became of one try to save. */
+/** The outcome of one attempt to save an edit. */
 export class EditResults {
   readonly path: string | undefined;
   readonly reasons: Reason[] = [];
@@ -53,7 +53,11 @@ export class EditResults {
     this.reasons.push({ head: `The edited file had a syntax error: ${why}`, others: [] });
   }
 
-  /** Notes why the server refused an object. Shape: what is printed; `of` is `pods "web"` */
+  /**
+   * Records an API error and returns the message to print.
+   *
+   * @param of - the object's description, such as `pods "web"`
+   */
   addFailure(failed: Failure, of: string): string {
     const { status, text } = failed;
     if (status?.reason === 'Invalid') {
@@ -70,7 +74,7 @@ export class EditResults {
     return `error: ${of} could not be patched: ${text}`;
   }
 
-  /** What is left to do where editing again would not help. */
+  /** A hint for errors that reopening the editor wouldn't fix. */
   get advice(): string | undefined {
     if (this.#isRetryable) {
       return `You can run \`kubectl replace -f ${this.path}\` to try this update again.\n`;

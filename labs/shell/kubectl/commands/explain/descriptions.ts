@@ -2,7 +2,7 @@ import { apiServiceDescriptions } from '../../../../cluster/api/api-service-type
 import { descriptionTable } from './description-table.ts';
 
 interface TypeNotes {
-  /** By field; the type's own stands under ''. */
+  /** Descriptions by field name. The type's own description has the key ''. */
   readonly texts: Map<string, string>;
   readonly needed: Set<string>;
 }
@@ -33,7 +33,7 @@ function notesOf(type: string): TypeNotes | undefined {
   return notes.get(type);
 }
 
-/** What is said of a field, or of a type itself. Errors: undefined where nothing is */
+/** The description of a field, or of the type itself if `field` is omitted. */
 export function descriptionOf(type: string, field = ''): string | undefined {
   const text = notesOf(type)?.texts.get(field) ?? notesOf('TypeMeta')?.texts.get(field);
   return text?.replace(/ ?¶ ?/g, '\n');
@@ -43,7 +43,7 @@ export function isNeeded(type: string, field: string): boolean {
   return notesOf(type)?.needed.has(field) ?? false;
 }
 
-/** The only words that a type knows. */
+/** The type's enum values, if any. */
 export function wordsOf(type: string): readonly string[] {
   notes ??= readTable();
   return words.get(type) ?? [];

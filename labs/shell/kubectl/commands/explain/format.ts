@@ -4,12 +4,12 @@ import { fieldsOf, structWithin } from './fields.ts';
 
 export { typesOfSchema } from './schema-types.ts';
 
-/** How wide a page is. Source: kubectl pkg/explain/v2/templates/plaintext.tmpl */
+/** The output width in columns. Source: kubectl pkg/explain/v2/templates/plaintext.tmpl */
 const WIDTH = 78;
-/** So many words a list of fields shows. */
+/** The most enum values shown per field in a field list. */
 const WORDS_MAX = 4;
 
-/** Shape: `<[]Container>` without its brackets, as OpenAPI calls a type */
+/** The OpenAPI type name that is printed between angle brackets, such as `[]Container`. */
 function nameOfType(type: string): string {
   const shape = shapeOf(type);
   if (shape.is === 'list') return `[]${nameOfType(shape.of)}`;
@@ -31,7 +31,7 @@ export const builtInTypes = {
   structWithin,
 };
 
-/** What a page needs to know about types, each of which has a name. */
+/** Type lookups by name, for either built-in types or a custom resource's schema. */
 export type Types = typeof builtInTypes;
 
 function wrap(text: string, width: number): string {
@@ -53,7 +53,7 @@ function indent(text: string, by: number): string {
   return text.replace(/^/gm, ' '.repeat(by));
 }
 
-/** One field, with what is said of it. */
+/** Formats a field with its description. */
 function formatField(types: Types, struct: string, name: string, type: string): string {
   const said = types.descriptionOf(struct, name) ?? '<no description>';
   return `${formatLine(types, struct, name, type, 1)}${indent(wrap(said, WIDTH - 2), 4)}\n\n`;
@@ -74,7 +74,9 @@ function formatLine(
   return `${margin}${name}\t<${types.nameOfType(type)}>${mark}${known.length > 0 ? words : ''}\n`;
 }
 
-/** All fields below a type, each on its line. A type within itself is not opened again. */
+/**
+ * Formats nested fields for `--recursive`, one per line. Recursive types are expanded only once.
+ */
 function formatTree(
   types: Types,
   struct: string,
@@ -92,7 +94,12 @@ function formatTree(
   return lines.join('');
 }
 
-/** Shape: `depthMax` for all fields below, 0 for no end. Errors: undefined for no such field */
+/**
+ * Formats the `kubectl explain` output for a field path.
+ *
+ * @param depthMax - if set, lists fields recursively to this depth; 0 means unlimited
+ * @returns undefined if the field doesn't exist
+ */
 export function formatPage(
   types: Types,
   kind: string,

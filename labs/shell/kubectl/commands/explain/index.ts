@@ -1,12 +1,12 @@
 /**
- * `kubectl explain`: what a kind's fields are for, read off the table of types that the API server
- * holds objects against.
+ * `kubectl explain`: documents a kind's fields, using the same type table that the API server
+ * validates objects against.
  *
- * descriptions.ts knows the words of Kubernetes' own source, format.ts lays them out as the
- * template of the real program does.
+ * descriptions.ts provides the descriptions from the Kubernetes source, and format.ts lays them out
+ * like real kubectl's template.
  *
- * What it leaves out: OpenAPI from the server, except for custom resources;
- * `-o plaintext-openapiv2`.
+ * Not modelled: fetching OpenAPI from the server (except for custom resources), and `-o
+ * plaintext-openapiv2`.
  *
  * Source: kubectl pkg/cmd/explain/explain.go, pkg/explain/v2
  */
@@ -74,7 +74,7 @@ function* fetchSchema(session: Session, resource: Resource): Task<Schema | Failu
   );
 }
 
-/** The group may stand behind the whole name of a resource: `daemonsets.apps.spec`. */
+/** The field path may follow a group-qualified resource name, as in `daemonsets.apps.spec`. */
 function readPath(asked: string, { group, name }: Resource): readonly string[] {
   const whole = group === '' ? name : `${name}.${group}`;
   return (asked.startsWith(whole) ? asked.slice(whole.length) : asked).split('.').slice(1);
@@ -85,7 +85,7 @@ function formatHead({ group, kind, version }: Resource): string {
   return `${first}KIND:       ${kind}\nVERSION:    ${version}\n\n`;
 }
 
-/** Names that may go on a word like `pod.spec.con`. */
+/** Completes a partial field path such as `pod.spec.con`. */
 export function completeFields(word: string, kindOf: (resource: string) => string | undefined) {
   const [resource = '', ...path] = word.split('.');
   let struct = kindOf(resource);

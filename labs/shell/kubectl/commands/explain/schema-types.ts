@@ -42,7 +42,8 @@ export function typesOfSchema(root: string, rootSchema: Schema, builtIn: Types):
     descriptionOf(type, field = '') {
       const schema = schemas.get(type);
       if (!schema) return builtIn.descriptionOf(type, field);
-      // A field's schema is its type's too, so the field already has this description.
+      // A field and its type share one schema, so don't repeat the field's description for the
+      // type.
       if (field === '')
         return type === root || type.endsWith('[]') ? schema.description : undefined;
       const standard = type === root && ['apiVersion', 'kind', 'metadata'].includes(field);

@@ -85,7 +85,7 @@ function* getRaw(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** Asks for one object or for a whole list, in chunks. */
+/** Fetches one object or a paginated list as a server-side Table. */
 function* fetchTable(session: Session, client: Client, target: Target): Task<Table | Failure> {
   const query: Record<string, string> = {};
   if (target.name === undefined) {
@@ -138,7 +138,7 @@ function* printTables(
   return 0;
 }
 
-/** Joins what follows one another and is of one kind. */
+/** Merges consecutive groups of the same resource type. */
 function merge(groups: readonly Group[]): Group[] {
   const merged: Group[] = [];
   for (const group of groups) {
@@ -188,7 +188,7 @@ function* printObjects(
   return severalFailures(failures) ?? 0;
 }
 
-/** One object or all of a list, each with its kind, which lists leave out. */
+/** Fetches one object or a whole list. Fills in `apiVersion` and `kind`, which list items omit. */
 export function* fetchObjects(
   session: Session,
   client: Client,
@@ -206,7 +206,7 @@ export function* fetchObjects(
   return items.map((item) => ({ ...item, ...named }));
 }
 
-/** Everything that a path lists, in chunks. */
+/** Lists a collection, following `continue` tokens. */
 export function* fetchAll<T extends KubeObject>(
   client: Client,
   path: string,

@@ -12,11 +12,11 @@ import { selectorQuery, targetPath, type Target } from '../../objects/target.ts'
 const ONE_TYPE = 'you may only specify a single resource type';
 
 /**
- * `kubectl get -w`: prints what is there, then every change, until it is interrupted or the server
- * closes the watch. Columns keep the width that they had, so a longer word shifts only its own
- * line.
+ * `kubectl get -w`: prints the current objects, then every change, until it's interrupted or the
+ * server closes the watch. Column widths are remembered between events, and earlier lines aren't
+ * realigned for a longer value.
  *
- * Source:  kubectl pkg/cmd/get/get.go `watch`
+ * Source: kubectl pkg/cmd/get/get.go `watch`
  */
 export function* getWatched(
   session: Session,
@@ -46,7 +46,9 @@ export function* getWatched(
   return yield* follow(screen, next, isOne);
 }
 
-/** A watch of one object repeats it first: that event is not shown. */
+/**
+ * A watch on a single object starts with an ADDED event for its current state, which is skipped.
+ */
 function* follow(screen: WatchScreen, next: NextEvent, skips: boolean): Task<number | Failure> {
   let isSkipping = skips;
   for (let event = yield* next(); event !== undefined; event = yield* next()) {
@@ -62,7 +64,7 @@ function* follow(screen: WatchScreen, next: NextEvent, skips: boolean): Task<num
   return 0;
 }
 
-/** What a watch has printed so far: its columns and their widths. */
+/** Prints watch events, remembering the table's columns and their widths. */
 class WatchScreen {
   readonly #session: Session;
   readonly #target: Target;
@@ -84,7 +86,7 @@ class WatchScreen {
     return this.#isTable ? TABLE_ACCEPT : undefined;
   }
 
-  /** Takes the columns of a table that is not shown. */
+  /** Records a table's column definitions without printing it. */
   learn(value: unknown): void {
     const { columnDefinitions } = value as Partial<Table>;
     if (columnDefinitions) this.#columns = columnDefinitions;

@@ -40,9 +40,8 @@ export function* attach(session: Session): Task<number | Failure> {
 }
 
 /**
- * Looks on while a pod's first process runs, and passes on what is typed.
- *
- * Differs: no keys that detach it, but ^C where there is no terminal
+ * Attaches to a container's main process, streaming its output and forwarding stdin. Detach keys
+ * aren't modelled; without a TTY, Ctrl-C detaches.
  */
 export function* attachTo(
   session: Session,

@@ -14,7 +14,7 @@ import { fetchObjects } from '../get/get.ts';
 import type { Session } from '../../client/session.ts';
 import { readTargets } from '../../objects/target.ts';
 
-/** Reads `POD` or `TYPE/NAME`, and fetches what it names. */
+/** Fetches the object named by a `POD` or `TYPE/NAME` argument. */
 export function* fetchNamed(
   session: Session,
   client: Client,
@@ -27,7 +27,7 @@ export function* fetchNamed(
   return found instanceof Failure ? found : found[0]!;
 }
 
-/** What picks out the pods behind an object. */
+/** An object that selects pods, such as a Deployment or a Service. */
 interface Owner extends KubeObject {
   readonly spec?: { readonly selector?: MetaSelector | Record<string, string> };
 }
@@ -35,9 +35,11 @@ interface Owner extends KubeObject {
 const owners = ['DaemonSet', 'Deployment', 'Job', 'ReplicaSet', 'StatefulSet'];
 
 /**
- * Shape:  a label selector, as a query has it
- * Errors: an object that has no pods; `what` is what was wanted of them
+ * The object's pod selector as a query string. Fails if it doesn't select pods.
+ *
  * Source: kubectl pkg/polymorphichelpers/helpers.go `SelectorsForObject`
+ *
+ * @param what - the action to name in the error message, such as `attach to`
  */
 function selectorOf(object: KubeObject, what: string): string | Failure {
   const { apiVersion, kind, metadata } = object;
@@ -54,19 +56,19 @@ function selectorOf(object: KubeObject, what: string): string | Failure {
   return new Failure(`cannot ${what} ${type}: ${why}`);
 }
 
-/** How long a pod is waited for where there is none. Units: microseconds */
+/** How long to wait for a matching pod to exist, in microseconds. */
 function patienceOf(session: Session): number {
   return parseDuration(session.text('pod-running-timeout')) ?? 0;
 }
 
 /**
- * All pods behind an object, the one that tells most first.
+ * The pods that an object selects, best candidate first. Fails if none appears within
+ * `--pod-running-timeout`. Polls once a second, whereas real kubectl watches.
  *
- * Shape:   `isQuiet` prefers pods that were started again less often
- * Errors:  there was none for as long as `--pod-running-timeout`
- * Source:  kubectl pkg/polymorphichelpers/helpers.go `GetFirstPod`; podutils `ByLogging`,
- *          `ActivePods`
- * Differs: looks once a second, where the real one watches
+ * Source: kubectl pkg/polymorphichelpers/helpers.go `GetFirstPod`; podutils `ByLogging`,
+ * `ActivePods`
+ *
+ * @param isQuiet - prefer pods with fewer restarts rather than more
  */
 export function* podsBehind(
   session: Session,
@@ -109,7 +111,7 @@ function compare(a: Pod, b: Pod, isQuiet: boolean): number {
   return at < 0 ? 0 : left[at]! - right[at]!;
 }
 
-/** Every container of a pod, as a sentence lists them. Source: `podcmd.AllContainerNames` */
+/** All of a pod's container names, for use in messages. Source: `podcmd.AllContainerNames` */
 function listContainers({ spec }: Pod): string {
   const own = spec.containers.map(({ name }) => name);
   const added = (spec.ephemeralContainers ?? []).map(({ name }) => `${name} (ephem)`);
@@ -118,11 +120,10 @@ function listContainers({ spec }: Pod): string {
 }
 
 /**
- * The container that is meant: the one that was named, or else the pod's default, of which the user
- * is told where there are others.
+ * Returns the named container, or else the pod's default. Prints a notice if it falls back to the
+ * first of several, and fails if the name doesn't exist.
  *
- * Errors:  it has none of that name
- * Source:  kubectl pkg/cmd/util/podcmd/podcmd.go `FindOrDefaultContainerByName`
+ * Source: kubectl pkg/cmd/util/podcmd/podcmd.go `FindOrDefaultContainerByName`
  */
 export function* chooseContainer(
   session: Session,

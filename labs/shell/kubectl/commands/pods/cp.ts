@@ -25,7 +25,7 @@ export const copyFlags: readonly Flag[] = [
   make.count('retries', '0'),
 ];
 
-/** Shape: without a pod it is a file of this machine */
+/** A source or destination. Without `pod`, it's a local path. */
 interface FileSpec {
   readonly namespace?: string | undefined;
   readonly pod?: string;
@@ -57,12 +57,12 @@ function readSpec(word: string): FileSpec | undefined {
   return pod && more.length === 0 ? { pod, namespace, file: word.slice(at + 1) } : undefined;
 }
 
-/** `tar` packs in the container, and this unpacks here. */
+/** Runs `tar` in the container and extracts the archive locally. */
 function* copyFrom(session: Session, from: FileSpec, to: string): Task<number | Failure> {
   const { process } = session;
   const { reader, writer } = makePipe();
   reader.retain();
-  // What tar complains of goes where kubectl prints.
+  // tar's stderr goes to kubectl's stdout.
   const streams = [new NullStream(), writer, process.streams[1]!];
   const child = execIn(session, from, ['tar', 'cf', '-', from.file], streams);
   const archive = yield* readAll(reader, process);
@@ -85,7 +85,7 @@ function* copyFrom(session: Session, from: FileSpec, to: string): Task<number | 
   return 0;
 }
 
-/** This packs here, and `tar` unpacks in the container. */
+/** Builds an archive locally and extracts it with `tar` in the container. */
 function* copyTo(session: Session, from: string, to: FileSpec): Task<number | Failure> {
   const { process } = session;
   const { files } = machineOf(process);
@@ -113,7 +113,7 @@ function collect(files: FileSystem, path: string, name: string): Member[] {
   return inner.flatMap((one) => collect(files, `${path}/${one}`, `${name}/${one}`));
 }
 
-/** Runs a command in the pod, as `kubectl exec` does. */
+/** Runs a command in the pod by spawning `kubectl exec`. */
 function execIn(
   session: Session,
   { namespace, pod = '' }: FileSpec,

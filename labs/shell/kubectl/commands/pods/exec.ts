@@ -59,7 +59,10 @@ export function* exec(session: Session): Task<number | Failure> {
   return yield* talk(process, new ChannelStream(stream), hasInput, terminal);
 }
 
-/** The pod that is named, or one behind what is. Source: `AttachablePodForObjectFn` */
+/**
+ * The named pod, or one of the pods that the named object selects. Source:
+ * `AttachablePodForObjectFn`
+ */
 export function* findPod(session: Session, word: string, what: string): Task<Pod | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;

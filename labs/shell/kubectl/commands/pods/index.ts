@@ -1,10 +1,10 @@
 /**
- * `kubectl logs`, `exec`, `attach`, `cp` and `port-forward`: what leads into a pod.
+ * The commands that connect to a pod: `kubectl logs`, `exec`, `attach`, `cp` and `port-forward`.
  *
- * None of them talks to the pod, nor to its machine. Each asks the API server, which finds the
- * kubelet and then only passes on what both sides say. `choose-pod.ts` finds the pod that is meant
- * where a Deployment or a Service is named: one, and for as long as the command runs. `talk.ts` is
- * our side of a terminal in a container, and `run-attached.ts` what `kubectl run -it` does.
+ * None of them connects to the pod or its node directly. Each calls the API server, which proxies
+ * the stream to the kubelet. Given a Deployment or a Service, `choose-pod.ts` picks one pod, which
+ * is used for the rest of the command. `talk.ts` is the client side of a container's terminal
+ * session, and `run-attached.ts` implements `kubectl run -it`.
  *
  * Source: kubectl pkg/cmd/{logs,exec,portforward}; client-go tools/{remotecommand,portforward}
  */

@@ -30,7 +30,7 @@ const USAGE =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n" +
   'POD or TYPE/NAME is a required argument for the logs command';
 
-/** The output of one container, which is still to be asked for. */
+/** One container log to fetch. */
 interface Source {
   readonly pod: string;
   readonly container: string;
@@ -38,10 +38,10 @@ interface Source {
 }
 
 /**
- * Prints what containers have written.
+ * `kubectl logs`. Without `--follow`, several logs are printed in pod order, which real kubectl
+ * does not guarantee.
  *
- * Source:  kubectl pkg/cmd/logs/logs.go, pkg/polymorphichelpers/logsforobject.go
- * Differs: several logs come in the order of their pods
+ * Source: kubectl pkg/cmd/logs/logs.go, pkg/polymorphichelpers/logsforobject.go
  */
 export function* logs(session: Session): Task<number | Failure> {
   const wrong = checkWords(session);
@@ -166,7 +166,10 @@ function logQuery(session: Session): Query {
   );
 }
 
-/** Copies one log to standard output, to its end. Errors: why it broke off */
+/**
+ * Streams one log to stdout until it ends. Returns a failure if the request fails or the stream
+ * breaks.
+ */
 function* copyLog(
   session: Session,
   client: Client,

@@ -19,17 +19,17 @@ export const portForwardFlags: readonly Flag[] = [
   make.span('pod-running-timeout', '1m0s'),
 ];
 
-/** A port of this machine, and the one of the pod that it leads to. */
+/** A local port and the pod port that it forwards to. */
 interface PortPair {
   readonly local: number;
   readonly remote: number;
 }
 
 /**
- * Leads ports of this machine to those of one pod, for as long as both live.
+ * Forwards local ports to one pod until kubectl exits or the connection is lost. Unlike real
+ * kubectl, it listens on all of the host's addresses, and only on IPv4.
  *
- * Source:  kubectl pkg/cmd/portforward/portforward.go; client-go tools/portforward
- * Differs: listens on every address of its machine, and there is no IPv6
+ * Source: kubectl pkg/cmd/portforward/portforward.go; client-go tools/portforward
  */
 export function* portForward(session: Session): Task<number | Failure> {
   const { args, process } = session;
@@ -62,7 +62,10 @@ export function* portForward(session: Session): Task<number | Failure> {
   return yield* new Forwarder(process, stream).run(pairs);
 }
 
-/** Errors: what is no port, or none of the Service's */
+/**
+ * Parses `[LOCAL:]REMOTE` arguments. Fails on an invalid port, or one that the Service doesn't
+ * have.
+ */
 function readPorts(
   words: readonly string[],
   object: KubeObject,
@@ -106,7 +109,7 @@ function targetOf({ metadata, spec }: Service, pod: Pod, word: string): number |
   return portOf(pod, target, () => `Pod '${pod.metadata.name}' does not have a named port`);
 }
 
-/** One conversation with a pod's kubelet, and the connections on it. */
+/** Multiplexes local connections over one stream to the pod's kubelet. */
 class Forwarder {
   readonly #process: Process;
   readonly #stream: HttpStream;
@@ -118,7 +121,9 @@ class Forwarder {
     this.#stream = stream;
   }
 
-  /** Errors: no port could be had, or the pod was lost */
+  /**
+   * Only returns on failure: no local port could be opened, or the connection to the pod was lost.
+   */
   *run(pairs: readonly PortPair[]): Task<Failure> {
     const listening = yield* this.#listen(pairs);
     if (listening === 0) {
@@ -140,7 +145,7 @@ class Forwarder {
     return new Failure('lost connection to pod');
   }
 
-  /** Shape: how many ports lead somewhere now */
+  /** @returns the number of ports opened */
   *#listen(pairs: readonly PortPair[]): Task<number> {
     const process = this.#process;
     let count = 0;

@@ -5,16 +5,15 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import { attachTo } from './attach.ts';
 
-/** How often a pod is looked at, and for how long. */
+/** The interval and the timeout for polling the pod. */
 const LOOK_US = SECOND / 5;
 const PATIENCE_US = MINUTE;
 
 /**
- * Attaches to a pod that was just made, waits for its end where it has one, and removes it where
- * `--rm` says so.
+ * Attaches to a newly created pod, waits for it to finish unless its restart policy is Always, and
+ * deletes it if `--rm` is set. Polls five times a second, whereas real kubectl watches.
  *
- * Source:  kubectl pkg/cmd/run/run.go `Run`, `handleAttachPod`
- * Differs: looks five times a second, where the real one watches
+ * Source: kubectl pkg/cmd/run/run.go `Run`, `handleAttachPod`
  */
 export function* runAttached(session: Session, client: Client, made: Pod): Task<number | Failure> {
   const { name, namespace } = made.metadata;
@@ -60,7 +59,7 @@ function* follow(
   return ended instanceof Failure ? ended : resultOf(ended);
 }
 
-/** Errors: the pod is gone, or not so far in time */
+/** Polls the pod until the predicate holds. Fails on timeout or if the pod can't be fetched. */
 function* waitFor(
   { process }: Session,
   client: Client,

@@ -4,7 +4,7 @@ import { wait, type Process, type Task, type Terminal } from '../../../../cluste
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 
-/** The terminal that the command gets the other end of. Source: `SetupTTY` */
+/** The local terminal to connect to the container's TTY, if `-it` was given. Source: `SetupTTY` */
 export function* findTerminal(session: Session): Task<Terminal | undefined> {
   const { process } = session;
   if (!session.isOn('stdin') || !session.isOn('tty')) return undefined;
@@ -19,7 +19,7 @@ const LOST =
   'error reading from error stream: next reader: websocket: close 1006 (abnormal closure): ' +
   'unexpected EOF';
 
-/** Passes on what is typed and what is said, until the command has ended. */
+/** Forwards stdin to the remote command and prints its output until it exits. */
 export function* talk(
   process: Process,
   channels: ChannelStream,
@@ -57,7 +57,11 @@ function resultOf(end: Status): number | Failure {
   return new Failure(told, told, undefined, Number(cause.message));
 }
 
-/** Has every key passed on, and tells how large the terminal is. Shape: how to undo that */
+/**
+ * Puts the terminal in raw mode and sends its size, now and on every resize.
+ *
+ * @returns a function that restores the previous mode
+ */
 function makeRaw(process: Process, channels: ChannelStream, terminal: Terminal): () => void {
   const before = terminal.mode;
   terminal.mode = 'raw';

@@ -13,16 +13,18 @@ import { readManifests } from '../../objects/manifest.ts';
 import type { Session } from '../../client/session.ts';
 import { readTargets, targetPath } from '../../objects/target.ts';
 
-/** What has versions, and changes from one to the next by itself. */
+/** A workload that keeps revisions and rolls out changes. */
 export type Rollout = Deployment | DaemonSet | StatefulSet;
 
-/** One that the command line names, and its path. */
+/** A workload named on the command line, with its API path. */
 export interface Named {
   readonly object: Rollout;
   readonly path: string;
 }
 
-/** What the command is about. Errors: of what it is about something has no rollouts */
+/**
+ * Fetches the workloads from the arguments or `-f`. Fails if any object doesn't support rollouts.
+ */
 export function* findRollouts(
   session: Session,
   client: Client,
@@ -75,7 +77,7 @@ function describeMisfit(
   return `no ${what} has been implemented for ${verb === 'status' ? of : JSON.stringify(of)}`;
 }
 
-/** Shape: `pods "web" restarting is not supported` */
+/** For example, `pods "web" restarting is not supported`. */
 export function describeUnable(
   resource: string,
   { name }: KubeObject['metadata'],

@@ -1,9 +1,9 @@
 /**
- * `kubectl rollout`: how far a new version has come, and the way back to an old one.
+ * `kubectl rollout`: monitors and controls rollouts of Deployments, DaemonSets and StatefulSets.
  *
- * `status.ts` waits and says how far it is, `history.ts` lists the versions, `undo.ts` goes back to
- * one, `toggle.ts` pauses, resumes and restarts. `find-rollouts.ts` finds what they are about:
- * Deployments, DaemonSets and StatefulSets, whose revisions `versions.ts` finds.
+ * `status.ts` reports progress, `history.ts` lists revisions, `undo.ts` rolls back, and `toggle.ts`
+ * pauses, resumes and restarts. `find-rollouts.ts` fetches the workloads, and `versions.ts` their
+ * revisions.
  *
  * Source: kubectl pkg/cmd/rollout
  */

@@ -8,7 +8,7 @@ import { watchWithRelist } from '../../client/watch-object.ts';
 import { findRollouts, isDeployment, type Named, type Rollout } from './find-rollouts.ts';
 import { revisionOf } from './versions.ts';
 
-/** Says how far a new version has come, until it is there. Source: rollout_status.go */
+/** Prints a rollout's progress until it completes. Source: rollout_status.go */
 export function* status(session: Session): Task<number | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;

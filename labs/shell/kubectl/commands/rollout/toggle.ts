@@ -18,7 +18,7 @@ export const resume = (session: Session): Task<number | Failure> =>
     return rollout.spec.paused ? { spec: { paused: null } } : 'is not paused';
   });
 
-/** Makes every pod anew, by a note in the template that says when. */
+/** Triggers a rollout by setting a timestamp annotation on the pod template. */
 export const restart = (session: Session): Task<number | Failure> =>
   change(session, 'restart', 'restarted', (rollout) => {
     if (isDeployment(rollout) && rollout.spec.paused) {
@@ -29,8 +29,10 @@ export const restart = (session: Session): Task<number | Failure> =>
   });
 
 /**
- * Shape:  `patchOf` says in words why not, and nothing where the kind can't be changed so
  * Source: rollout_pause.go, rollout_resume.go, rollout_restart.go
+ *
+ * @param patchOf - returns the patch, an error message, or undefined if the kind doesn't support
+ * the action
  */
 function* change(
   session: Session,

@@ -15,7 +15,7 @@ const PAUSED =
   "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and " +
   'try again';
 
-/** Goes back to an older version. Source: rollout_undo.go; polymorphichelpers/rollback.go */
+/** Rolls back to an earlier revision. Source: rollout_undo.go; polymorphichelpers/rollback.go */
 export function* undo(session: Session): Task<number | Failure> {
   const { process } = session;
   const client = yield* session.client();
@@ -63,7 +63,7 @@ function warnOfApply({ kind, metadata }: Rollout): string {
   );
 }
 
-/** What `--dry-run=client` prints in the place of what was done. */
+/** `--dry-run=client` prints this pod template instead of "rolled back". */
 function describeVersion({ kind }: Rollout, { template }: Version, wallUs: number): string {
   const page = new Page(wallUs);
   describeTemplate(page, template);
@@ -84,7 +84,10 @@ function patchTo(rollout: Rollout, version: Version): { body: object; contentTyp
   return { body, contentType: 'application/json-patch+json' };
 }
 
-/** The notes on a version come back with it, the others stay. Source: `annotationsToSkip` */
+/**
+ * Restores the old revision's annotations, except those in `kept`, which keep their current values.
+ * Source: `annotationsToSkip`
+ */
 function annotationsOf(
   now: KubeObject['metadata'],
   then: KubeObject['metadata'],
@@ -103,7 +106,7 @@ const kept = new Set([
   'deprecated.deployment.rollback.to',
 ]);
 
-/** The version with a number; 0 is the one before the newest. */
+/** Finds a revision by number. 0 means the previous revision. */
 function chooseVersion(
   versions: ReadonlyMap<number, Version>,
   { kind, metadata }: Rollout,

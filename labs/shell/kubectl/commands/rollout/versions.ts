@@ -13,7 +13,7 @@ import type { Client } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
 import { isDeployment, type Rollout } from './find-rollouts.ts';
 
-/** A version that there was, as its ReplicaSet or its ControllerRevision has it. */
+/** One revision of a workload, from its ReplicaSet or ControllerRevision. */
 export interface Version {
   readonly metadata: KubeObject['metadata'];
   readonly template: PodTemplate;
@@ -44,7 +44,7 @@ export function* findVersions(
   return new Map(versions.sort(([a], [b]) => a - b));
 }
 
-/** The sets of a Deployment, by the number of their version. */
+/** A Deployment's ReplicaSets, by revision number. */
 export function* findSets(
   client: Client,
   deployment: Deployment,

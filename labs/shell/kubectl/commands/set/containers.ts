@@ -36,13 +36,16 @@ export const commonFlags: readonly Flag[] = [
 
 export const containersFlag: Flag = make.text('containers', '*', 'c');
 
-/** An object with a copy of it, which a command changes through its containers. */
+/** An object and a mutable copy of it. Commands edit `containers`, which belong to the copy. */
 export interface Draft extends Found {
   readonly copy: KubeObject;
   readonly containers: readonly Container[];
 }
 
-/** Shape: `named` are words of the command line. Errors: one is missing, or has no containers */
+/**
+ * Fetches the objects from the `named` arguments or `-f`. Fails if one is missing or has no
+ * containers.
+ */
 export function* findDrafts(
   session: Session,
   named: readonly string[],
@@ -123,7 +126,7 @@ function containersOf(object: KubeObject): Container[] {
   return [...containers, ...initContainers];
 }
 
-/** The containers that `-c` means. Shape: a star in it stands for any letters */
+/** The containers that match `-c`, in which `*` is a wildcard. */
 export function chooseContainers(session: Session, { containers }: Draft): Container[] {
   const pattern = session.text('containers').replace(/[^\w*]/g, '\\$&');
   return containers.filter(({ name }) => matchesPattern(name, pattern));

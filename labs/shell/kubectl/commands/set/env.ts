@@ -24,7 +24,7 @@ export const envFlags: readonly Flag[] = [
   { ...make.choice('overwrite'), initial: 'true' },
 ];
 
-/** Shape: `deployment/web COLOUR=red OLD-`. Source: set_env.go */
+/** `kubectl set env deployment/web COLOUR=red OLD-`. Source: set_env.go */
 export function* setEnv(session: Session): Task<number | Failure> {
   const { args, process } = session;
   const named = args.filter((word) => !word.includes('=') && !word.endsWith('-'));
@@ -72,7 +72,7 @@ function checkFree({ env = [] }: Container, { set }: Variables): string | undefi
   return old && `'${old.name}' already has a value (${old.value ?? ''}), and --overwrite is false`;
 }
 
-/** Keeps: the order, since a value may refer to the variables before it */
+/** Preserves the order of the variables, since a value may refer to earlier ones. */
 function changeEnv(container: Container, { removed, set }: Variables): void {
   const old = (container.env ?? []).map((one) => [one.name, one] as const);
   const env = [...new Map([...old, ...set]).values()].filter(({ name }) => !removed.has(name));

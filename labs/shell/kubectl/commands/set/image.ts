@@ -3,7 +3,7 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import { findDrafts, sendDrafts } from './containers.ts';
 
-/** Shape: `deployment/web nginx=nginx:1.28`. Source: set_image.go */
+/** `kubectl set image deployment/web nginx=nginx:1.28`. Source: set_image.go */
 export function* setImage(session: Session): Task<number | Failure> {
   const pairs = session.args.filter((word) => word.includes('='));
   const named = session.args.filter((word) => !word.includes('='));

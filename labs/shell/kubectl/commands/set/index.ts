@@ -1,9 +1,9 @@
 /**
- * `kubectl set`: changes one setting of an existing object, without a file.
+ * `kubectl set`: changes one setting of an existing object, without a manifest.
  *
- * `containers.ts` finds the objects and sends what changes; each subcommand has its own file.
+ * `containers.ts` fetches the objects and sends the patches. Each subcommand has its own file.
  *
- * Left out: subject; `--resolve` and `--local`.
+ * Not modelled: `set subject`, `--resolve` and `--local`.
  *
  * Source: kubectl pkg/cmd/set
  */

@@ -6,7 +6,7 @@ import { chooseContainers, findDrafts, sendDrafts } from './containers.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 
-/** Shape: `deployment/web --requests=cpu=1,memory=1Gi`. Source: set_resources.go */
+/** `kubectl set resources deployment/web --requests=cpu=1,memory=1Gi`. Source: set_resources.go */
 export function* setResources(session: Session): Task<number | Failure> {
   const limits = readAmounts(session.text('limits'));
   if (limits instanceof Failure) return limits;
@@ -33,7 +33,7 @@ export function* setResources(session: Session): Task<number | Failure> {
   return yield* sendDrafts(session, drafts, 'resource requirements updated');
 }
 
-/** Shape: `cpu=200m,memory=512Mi`; undefined for none */
+/** Parses `cpu=200m,memory=512Mi`. Returns undefined for an empty string. */
 function readAmounts(text: string): Amounts | Failure | undefined {
   if (text === '') return undefined;
   const amounts: Record<string, string> = {};

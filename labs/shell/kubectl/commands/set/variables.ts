@@ -5,7 +5,7 @@ import { Failure, joinFailures } from '../../cli/failure.ts';
 import { findObjects } from '../../objects/find-objects.ts';
 import type { Session } from '../../client/session.ts';
 
-/** What `set env` is to do, by the names of the variables. */
+/** The environment variables to set and remove, by name. */
 export interface Variables {
   readonly set: ReadonlyMap<string, EnvVar>;
   readonly removed: ReadonlySet<string>;
@@ -17,7 +17,10 @@ const NAME_RULE =
   "or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or " +
   `'MyEnvName1', regex used for validation is '${NAME}')`;
 
-/** Reads `-e`, the words and `--from`. Shape: `NAME=value`, `NAME-`, or `-` for standard input */
+/**
+ * Parses `-e`, the arguments and `--from`. Each argument is `NAME=value`, `NAME-` to remove a
+ * variable, or `-` to read stdin.
+ */
 export function* readVariables(
   session: Session,
   words: readonly string[],
@@ -53,7 +56,7 @@ function* readInput({ process }: Session): Task<string[]> {
   return text.split(/#.*|\r?\n/).filter((line) => line.includes('='));
 }
 
-/** A variable for each key of a ConfigMap or Secret: it points there, and holds no value. */
+/** `--from`: one `valueFrom` reference for each key of a ConfigMap or Secret. */
 function* readReferences(session: Session): Task<EnvVar[] | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;

@@ -3,14 +3,14 @@ import { Failure } from '../../cli/failure.ts';
 import { isPathError, parseRelaxed } from '../../../../cluster/encoding/jsonpath/syntax.ts';
 import { walk } from '../../../../cluster/encoding/jsonpath/jsonpath.ts';
 
-/** What `kubectl wait` is to wait for: that something is there, is gone, or is so. */
+/** What `kubectl wait` waits for: creation, deletion, or a predicate on the object. */
 export type WaitCondition = 'create' | 'delete' | ((object: KubeObject) => boolean | Failure);
 
 /**
- * Reads one `--for`.
+ * Parses one `--for` value, such as `condition=Ready`, `condition=Ready=False` or
+ * `jsonpath={.status.phase}=Running`.
  *
- * Shape:   `condition=Ready`, `condition=Ready=False`, `jsonpath={.status.phase}=Running`
- * Source:  kubectl pkg/cmd/wait/wait.go `conditionFuncsFor`, condition.go, json.go
+ * Source: kubectl pkg/cmd/wait/wait.go `conditionFuncsFor`, condition.go, json.go
  */
 export function readWaitCondition(word: string): WaitCondition | Failure {
   const lower = word.toLowerCase();
@@ -29,7 +29,7 @@ interface Condition {
   readonly observedGeneration?: number;
 }
 
-/** What was observed of an older generation says nothing of this one. */
+/** A condition doesn't count if its `observedGeneration` is behind the object's generation. */
 function hasCondition({ metadata, status = {} }: KubeObject, name: string, value: string): boolean {
   const { conditions = [], observedGeneration } = status as {
     readonly conditions?: readonly Condition[];
@@ -44,7 +44,7 @@ function hasCondition({ metadata, status = {} }: KubeObject, name: string, value
 
 const EXAMPLE = "--for=jsonpath='{.status.readyReplicas}'=3";
 
-/** A doubled `=` belongs to the path, as in a filter. */
+/** Splits on a single `=`, because `==` is part of a JSONPath filter. */
 function readJsonPathCondition(text: string): WaitCondition | Failure {
   const [expression = '', given, ...more] = text.split(/(?<!=)=(?!=)/);
   if (more.length > 0) {

@@ -7,13 +7,16 @@ import type { Session } from '../../client/session.ts';
 import { targetPath, type Target } from '../../objects/target.ts';
 import { watchObject } from '../../client/watch-object.ts';
 
-/** What `--timeout=0s` means for a delete, and a negative one for `kubectl wait`. */
+/**
+ * The timeout used for `kubectl delete --timeout=0s`, and for `kubectl wait` with a negative
+ * timeout.
+ */
 export const LONGEST_US = 168 * HOUR;
 
 /**
- * Waits until an object is gone, or another of its name has taken its place.
+ * Waits until an object is deleted, or replaced by one with a different UID.
  *
- * Source:  kubectl pkg/cmd/wait/delete.go `IsDeleted`
+ * Source: kubectl pkg/cmd/wait/delete.go `IsDeleted`
  */
 export function* waitDeleted(
   session: Session,

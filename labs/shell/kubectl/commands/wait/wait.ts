@@ -28,7 +28,7 @@ export const waitFlags: readonly Flag[] = [
   make.choice('local'),
 ];
 
-/** Source: `RunWaitContext`, which looks twice a second whether something is there */
+/** The polling interval for `--for=create`. Source: `RunWaitContext` */
 const LOOK_EVERY_US = SECOND / 2;
 
 /** Source: kubectl pkg/cmd/wait/wait.go */
@@ -93,7 +93,7 @@ function* awaitCreation(
   }
 }
 
-/** Shape: `leftUs` is 0 for a single look. Errors: it is not so, or not in time */
+/** Fails if the condition isn't met within `leftUs`. If that is 0, checks only once. */
 function* awaitWaitCondition(
   session: Session,
   client: Client,

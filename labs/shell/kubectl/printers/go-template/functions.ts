@@ -3,7 +3,7 @@ import { decodeBase64 } from '../../../../cluster/api/index.ts';
 import { formatNumber } from '../../../number-format.ts';
 import { TemplateFault } from './syntax.ts';
 
-/** A value as Go's `%v` shows it. Shape: numbers are floats, as JSON has no others */
+/** Formats a value like Go's `%v`. All numbers are treated as floats, as in decoded JSON. */
 export function formatValue(value: unknown): string {
   charge(0.5 + (typeof value === 'string' ? value.length * COST.copy : 0));
   if (value === undefined || value === null) return '<no value>';
@@ -17,7 +17,7 @@ export function formatValue(value: unknown): string {
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** From a million on Go writes an exponent: 1e+06. */
+/** Go uses exponent notation from one million up: 1e+06. */
 function formatFloat(value: number): string {
   if (Math.abs(value) < 1e21 && Math.abs(value) < 1e6) return String(value);
   return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
@@ -41,7 +41,9 @@ const compare =
     return isSo(a === b ? 0 : a < (b as typeof a) ? -1 : 1);
   };
 
-/** Go's own functions, and those that kubectl adds. Source: text/template funcs.go */
+/**
+ * Go's built-in template functions, plus those that kubectl adds. Source: text/template funcs.go
+ */
 export const functions: Readonly<Record<string, TemplateFunction>> = {
   and: (...given) => given.find((one) => !isTrue(one)) ?? given.at(-1),
   or: (...given) => given.find(isTrue) ?? given.at(-1),

@@ -1,11 +1,10 @@
 /**
- * `-o go-template`: Go's own templates, filled with an object.
+ * `-o go-template`: renders an object with a Go template.
  *
- * syntax.ts reads one, functions.ts has what can be called in it.
+ * syntax.ts parses templates, and functions.ts has the functions they can call.
  *
- * What it leaves out: `define`, `template`, `block`, `break`, `html`, `js`, `urlquery`.
- *
- * Differs: `eq` compares a whole number with what JSON has, which Go refuses: write `2.0` there.
+ * Not modelled: `define`, `template`, `block`, `break`, `html`, `js` and `urlquery`. Our `eq` can
+ * compare an integer literal with a JSON number; Go rejects that and needs `2.0` instead of `2`.
  *
  * Source: Go text/template; k8s.io/cli-runtime pkg/printers/template.go
  */
@@ -20,7 +19,7 @@ import {
   type Term,
 } from './syntax.ts';
 
-/** Errors: kubectl's words of what is wrong with the template, or with the object for it */
+/** @returns the rendered text, or kubectl's message for a parse or execution error */
 export function fillTemplate(source: string, value: unknown): string | { readonly error: string } {
   let parts;
   try {
@@ -38,7 +37,7 @@ export function fillTemplate(source: string, value: unknown): string | { readonl
 }
 
 class Filling {
-  /** By name, with the mark. Those of a block are forgotten at its end. */
+  /** Keyed by name, including the `$`. Variables declared in a block go out of scope at its end. */
   #variables: Map<string, unknown>;
 
   constructor(value: unknown) {
@@ -134,7 +133,7 @@ function call(name: string, given: readonly unknown[]): unknown {
   return result;
 }
 
-/** Shape: a map's keys are in their order */
+/** Maps are iterated in sorted key order, as in Go templates. */
 function entriesOf(value: unknown): [key: unknown, value: unknown][] {
   if (value === undefined || value === null) return [];
   if (Array.isArray(value)) return [...value.entries()];

@@ -1,4 +1,4 @@
-/** A step of a pipeline: a value, or a function with what it is given. */
+/** One stage of a pipeline: a value, or a function and its arguments. */
 export interface Call {
   readonly terms: readonly Term[];
 }
@@ -10,7 +10,7 @@ export type Term =
   | { readonly kind: 'inner'; readonly pipeline: Pipeline; readonly fields: readonly string[] };
 
 export interface Pipeline {
-  /** `$x := …`; with two names in a `range` the first is the index. */
+  /** The variables assigned by `$x := …`. In a `range` with two, the first is the index. */
   readonly names: readonly string[];
   readonly calls: readonly Call[];
 }
@@ -25,14 +25,14 @@ export type Part =
       readonly otherwise: readonly Part[];
     };
 
-/** Why a template cannot be used. */
+/** A template parse or execution error. */
 export class TemplateFault extends Error {}
 
 const ACTION = /\{\{(-\s)?\s*((?:"(?:[^"\\]|\\.)*"|`[^`]*`|[^"`])*?)\s*(\s-)?\}\}/;
 const TERM =
   /^\s*(?:("(?:[^"\\]|\\.)*"|`[^`]*`)|(-?\d+(?:\.\d+)?)|([A-Za-z]\w*)|(\$\w*)?((?:\.[\w-]+)+|\.)?)/;
 
-/** Reads a template. Errors: throws a TemplateFault */
+/** @throws TemplateFault on a syntax error */
 export function parseTemplate(source: string): readonly Part[] {
   const actions = cut(source);
   const parts = readParts(actions, []);
@@ -63,7 +63,7 @@ function cut(source: string): Piece[] {
   }
 }
 
-/** Reads up to one of the words that end a block, which stays. */
+/** Parses up to the next `end` or `else` action, without consuming it. */
 function readParts(pieces: Piece[], ends: readonly string[]): Part[] {
   const parts: Part[] = [];
   for (;;) {
