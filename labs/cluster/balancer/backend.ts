@@ -5,14 +5,14 @@ import { Server, type AdminState } from './server.ts';
 import { Tally } from './tally.ts';
 import { Uptime } from './uptime.ts';
 
-/** A group of servers, and which of them is to take the next connection. */
+/** A pool of servers and the load-balancing algorithm that assigns connections to them. */
 export class Backend {
   readonly proxy: Proxy;
   readonly servers: readonly Server[];
   readonly tally = new Tally();
-  /** Without servers it counts as up. */
+  /** A backend with no servers counts as up. */
   readonly uptime: Uptime;
-  /** How often a server was chosen. */
+  /** How many times a server was selected (`lbtot` in the statistics). */
   turns = 0;
 
   constructor(proxy: Proxy, nowUs: number) {
@@ -21,7 +21,7 @@ export class Backend {
     this.uptime = new Uptime(this.servers.length === 0 || this.usable.length > 0, nowUs);
   }
 
-  /** Servers that take connections now: those that are up, or else the first spare one. */
+  /** The servers that accept new connections. Falls back to the first usable backup server. */
   get usable(): readonly Server[] {
     const up = this.servers.filter((server) => server.isUsable);
     const active = up.filter(({ config }) => !config.isBackup);
@@ -29,10 +29,10 @@ export class Backend {
   }
 
   /**
-   * The server for the next connection: another one than `except` where there is another.
+   * Selects the server for a new connection, avoiding `except` if there is an alternative. The
+   * order for unequal weights and the source hash don't match real HAProxy's.
    *
-   * Errors:  undefined where none is up
-   * Differs: the order among servers of unlike weight, and which address meets which server
+   * @returns undefined if no server is usable
    */
   choose(client: string, except?: Server): Server | undefined {
     const chosen = this.#pick(client, except);
@@ -56,7 +56,7 @@ export class Backend {
     }
   }
 
-  /** A check had another result than before: tells the log, and of the last server to go. */
+  /** Logs a change in a server's health. `isTurn` means that the server went up or down. */
   tell(server: Server, isPassed: boolean, isTurn: boolean, logger: Logger): void {
     const { name, options } = this.proxy;
     const isTold = options.has('log-health-checks');
@@ -75,9 +75,9 @@ export class Backend {
   }
 
   /**
-   * An administrator wants something else of a server: tells the log.
+   * Changes a server's administrative state and logs the change.
    *
-   * Source:  HAProxy 2.6 src/server.c `srv_update_status`
+   * @see HAProxy 2.6 src/server.c `srv_update_status`
    */
   setState(server: Server, state: AdminState, nowUs: number, logger: Logger): void {
     const { admin: before, isUp: wasUp } = server;
@@ -106,7 +106,7 @@ export class Backend {
     return `${kind} ${this.proxy.name}/${config.name}`;
   }
 
-  /** Who is left, in the words that follow on news of a server. */
+  /** The count of available servers that HAProxy appends to a server's state-change message. */
   #rest({ isUp, sessions }: Server): string {
     const { active, backup } = this.count();
     const onBackup = backup > 0 && active === 0 ? ' Running on backup.' : '';
@@ -116,7 +116,7 @@ export class Backend {
     return `${active} active and ${backup} backup servers ${rest}`;
   }
 
-  /** Notes that the last server went, or the first one came. */
+  /** Updates the backend's own up/down state, and logs an alert if no server is left. */
   #turn(nowUs: number, logger: Logger): void {
     const { active, backup } = this.count();
     const isUp = active + backup > 0;
@@ -127,7 +127,7 @@ export class Backend {
     logger.announce('ALERT', `backend '${name}' ${none}`, 'emerg', `backend ${name} ${none}`);
   }
 
-  /** How many servers take connections, spare ones apart. */
+  /** Counts the active and backup servers that are up and neither draining nor in maintenance. */
   count(): { readonly active: number; readonly backup: number } {
     const up = this.servers.filter((server) => server.isUp && server.admin === 'ready');
     const backup = up.filter(({ config }) => config.isBackup).length;
@@ -135,7 +135,7 @@ export class Backend {
   }
 }
 
-/** Each as often as its weight says, and as far apart as can be. */
+/** Smooth weighted round-robin, which spreads each server's turns evenly over the cycle. */
 function inTurn(servers: readonly Server[]): Server | undefined {
   let chosen: Server | undefined;
   let sum = 0;
@@ -148,14 +148,14 @@ function inTurn(servers: readonly Server[]): Server | undefined {
   return chosen;
 }
 
-/** The one with the fewest connections for its weight; in turn where that says nothing. */
+/** Picks the server with the fewest connections per unit of weight. Ties use round-robin. */
 function least(servers: readonly Server[]): Server | undefined {
   const load = ({ sessions, config }: Server): number => sessions.size / config.weight;
   const lowest = Math.min(...servers.map(load));
   return inTurn(servers.filter((server) => load(server) === lowest));
 }
 
-/** The same server for the same client, as long as the same servers are up. */
+/** Hashes the client IP, so a client keeps its server while the same servers stay up. */
 function bySource(servers: readonly Server[], client: string): Server | undefined {
   const slots = servers.flatMap((server) => Array<Server>(server.config.weight).fill(server));
   return slots[hash32(client) % slots.length];

@@ -1,6 +1,6 @@
 import type { HealthCheck, Proxy } from './configuration.ts';
 
-/** `option httpchk`, with what its line may say of the request. Errors: HAProxy's sentence. */
+/** Parses `option httpchk [method] [uri]`. Returns HAProxy's error message if it's invalid. */
 export function takeHttpchk(proxy: Proxy, words: readonly string[]): string | undefined {
   const { check } = proxy;
   check.kind = 'http';
@@ -11,9 +11,9 @@ export function takeHttpchk(proxy: Proxy, words: readonly string[]): string | un
 }
 
 /**
- * `http-check …`, and `tcp-check connect`, which is written alike.
+ * Parses `http-check …` and `tcp-check connect`, which share a syntax.
  *
- * Errors:  HAProxy's sentence
+ * @returns HAProxy's error message if the rule is invalid
  */
 export function takeCheckRule(
   proxy: Proxy,
@@ -79,7 +79,7 @@ function takeSend(check: HealthCheck, words: readonly string[]): string | undefi
   return undefined;
 }
 
-/** Differs: patterns of the answer's text are accepted and not looked for. */
+/** Only `expect status` is modelled. Other match types are accepted and ignored. */
 function takeExpect(check: HealthCheck, words: readonly string[]): string | undefined {
   const isNegated = words[0] === '!';
   const [kind, pattern] = isNegated ? words.slice(1) : words;

@@ -4,14 +4,14 @@ import { checkServer } from './health-check.ts';
 import type { Logger } from './logger.ts';
 import type { Server } from './server.ts';
 
-/** Servers that are asked more often than this are left out when first checks are spread. */
+/** Check intervals shorter than this are ignored when staggering the first checks. */
 const SPREAD_FROM_US = SECOND;
 
 /**
- * Starts the checks of all servers. The first ones are spread over the shortest pause between two,
- * in the order of the file.
+ * Starts every server's health checks. The first checks are staggered over the shortest check
+ * interval, in configuration order.
  *
- * Source: HAProxy 2.6 src/check.c `start_checks`
+ * @see HAProxy 2.6 src/check.c `start_checks`
  */
 export function startChecks(
   process: Process,

@@ -1,16 +1,16 @@
 import type { Certificate } from '../api/index.ts';
 import { SECOND } from '../kernel/index.ts';
 
-/** What a `server` or a `default-server` line may say of a server. Times in microseconds. */
+/** The settings of a `server` or `default-server` line. */
 export interface ServerSettings {
   isChecked: boolean;
   isCheckedOverTls: boolean;
-  /** Whose certificates a check trusts; anybody's with 'none'. */
+  /** With 'none', health checks accept any server certificate. */
   verify: 'none' | 'required' | undefined;
   authorities: readonly Certificate[] | undefined;
   checkPort: number | undefined;
   interUs: number;
-  /** Between checks while the server is on its way up or down. */
+  /** The check interval while the server is transitioning between up and down. */
   fastInterUs: number | undefined;
   downInterUs: number | undefined;
   fall: number;
@@ -18,7 +18,7 @@ export interface ServerSettings {
   weight: number;
   isBackup: boolean;
   isDisabled: boolean;
-  /** `on-marked-down shutdown-sessions`. */
+  /** Set by `on-marked-down shutdown-sessions`. */
   endsSessions: boolean;
 }
 
@@ -28,7 +28,7 @@ export interface ServerConfig extends ServerSettings {
   readonly port: number;
 }
 
-/** What is asked of a server to know whether it works; with 'tcp' a connection is enough. */
+/** A backend's health check. A 'tcp' check passes as soon as it connects. */
 export interface HealthCheck {
   kind: 'http' | 'tcp-check' | 'tcp';
   method: string;
@@ -36,17 +36,17 @@ export interface HealthCheck {
   headers: Record<string, string>;
   isTls: boolean;
   port: number | undefined;
-  /** Statuses from … to; 200 to 399 where left out. */
+  /** Inclusive ranges of HTTP status codes. The default is 200 to 399. */
   expected:
     { readonly isNegated: boolean; readonly ranges: readonly [number, number][] } | undefined;
 }
 
 export interface LogTarget {
-  /** 'nowhere': a syslog server on the network, where nobody listens. */
+  /** 'nowhere' stands for a remote syslog server. Messages to it are discarded. */
   readonly to: 'stdout' | 'stderr' | 'journal' | 'nowhere';
   readonly format: 'raw' | 'short' | 'rfc3164';
   readonly facility: number;
-  /** Syslog's number of the least urgent level that is written. */
+  /** The numeric syslog level of the least severe messages that are logged. */
   readonly maxLevel: number;
 }
 
@@ -57,18 +57,18 @@ export const timeoutNames = [
 
 export type Timeout = (typeof timeoutNames)[number];
 
-/** What `stats` lines ask for. */
+/** The statistics page, as configured by a proxy's `stats` lines. */
 export interface StatsSettings {
   uri: string;
   realm: string;
   refreshSeconds: number | undefined;
-  /** `user:password`; anybody may look where there is none. */
+  /** `user:password` pairs. If there are none, the page needs no authentication. */
   readonly accounts: string[];
 }
 
 export type AccessLevel = 'user' | 'operator' | 'admin';
 
-/** A socket in the file system at which HAProxy takes commands. */
+/** A Unix socket for HAProxy's runtime API. */
 export interface StatsSocket {
   readonly path: string;
   readonly level: AccessLevel;
@@ -77,25 +77,25 @@ export interface StatsSocket {
 export interface Bind {
   readonly address: string;
   readonly port: number;
-  /** `haproxy.cfg:17`. */
+  /** The file and line, such as `haproxy.cfg:17`. */
   readonly where: string;
 }
 
-/** A `frontend`, a `backend`, or a `listen`, which is both; or the `defaults` of those below it. */
+/** A proxy section: `frontend`, `backend`, `listen` (both in one) or `defaults`. */
 export interface Proxy {
   readonly kind: 'defaults' | 'frontend' | 'backend' | 'listen';
   readonly name: string;
-  /** `haproxy.cfg:16`. */
+  /** The file and line, such as `haproxy.cfg:16`. */
   readonly where: string;
   readonly binds: Bind[];
   readonly servers: ServerConfig[];
-  /** What holds for the servers below, unless their lines say otherwise. */
+  /** The defaults for later `server` lines. */
   readonly defaultServer: ServerSettings;
   readonly timeouts: Partial<Record<Timeout, number>>;
   readonly logs: LogTarget[];
   readonly options: Set<string>;
   readonly check: HealthCheck;
-  /** Where `option httplog` stands. */
+  /** The file and line of `option httplog`, if it's in effect. */
   httplogAt: string | undefined;
   mode: 'tcp' | 'http';
   defaultBackend: string | undefined;
@@ -109,7 +109,7 @@ export interface Configuration {
   readonly proxies: readonly Proxy[];
   readonly isDaemon: boolean;
   readonly statsSockets: readonly StatsSocket[];
-  /** How many clients are served at a time, by one frontend or by all. */
+  /** The global `maxconn`. It's also reported as each frontend's limit. */
   readonly maxConnections: number;
 }
 

@@ -1,17 +1,17 @@
 export type Level = 'NOTICE' | 'WARNING' | 'ALERT';
 
-/** A word about the file: an alert stops HAProxy, a warning does not. */
+/** A configuration diagnostic. An alert stops HAProxy from starting; a warning doesn't. */
 export interface Finding {
   readonly level: Level;
   readonly text: string;
 }
 
-/** Shape: `[ALERT]    (412) : config : …` and a line's end, as HAProxy writes to its stderr. */
+/** Formats a line of HAProxy's stderr, such as `[ALERT] (412) : config : …`. */
 export function formatFinding(pid: number, level: Level, text: string): string {
   return `${`[${level}]`.padEnd(10)} (${pid}) : ${text}\n`;
 }
 
-/** What was found in one reading of the configuration. */
+/** Collects the diagnostics from one parse of the configuration. */
 export class Findings {
   readonly all: Finding[] = [];
 

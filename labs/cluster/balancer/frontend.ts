@@ -1,11 +1,11 @@
 import type { Proxy } from './configuration.ts';
 import { Rate, Tally } from './tally.ts';
 
-/** What takes connections, and what was counted of them. */
+/** The connection and request counters of a frontend. */
 export class Frontend {
   readonly proxy: Proxy;
   readonly tally = new Tally();
-  /** Requests that HAProxy itself has answered, and with which status how many. */
+  /** Counts only the requests that HAProxy answers itself, as does `statuses`. */
   readonly requests = new Rate();
   readonly statuses = new Map<number, number>();
 
@@ -13,7 +13,7 @@ export class Frontend {
     this.proxy = proxy;
   }
 
-  /** How many requests HAProxy itself has answered. */
+  /** The number of requests that HAProxy has answered itself. */
   get answers(): number {
     return [...this.statuses.values()].reduce((sum, count) => sum + count, 0);
   }

@@ -13,11 +13,11 @@ interface Options {
   readonly pidFile: string | undefined;
 }
 
-/** Options that take a word; what is not `-f` or `-p` changes nothing here. */
+/** Options that take a value. Only `-f` and `-p` have an effect. */
 const valued = new Set(['-f', '-p', '-n', '-m', '-N', '-L', '-C', '-S', '-x']);
 const plain = /^-(v|vv|d[a-zA-Z]*|V|D|W|Ws|q|c)$/;
 
-/** Errors: 'usage' for an option that is unknown, 'no word' where one lacks its word */
+/** Returns 'usage' for an unknown option, and 'no word' if an option's value is missing. */
 function parseOptions(words: readonly string[]): Options | 'usage' | 'no word' {
   const flags = new Set<string>();
   const values = new Map<string, string>();
@@ -34,10 +34,10 @@ function parseOptions(words: readonly string[]): Options | 'usage' | 'no word' {
 }
 
 /**
- * `/usr/sbin/haproxy`: checks a file, or serves by it, as a master with a worker (`-W`, `-Ws`), in
- * the background (`-D`), or as it is.
+ * `/usr/sbin/haproxy`. Validates a configuration (`-c`), or runs it in master-worker mode (`-W`,
+ * `-Ws`), as a daemon (`-D`) or in the foreground.
  *
- * Differs: one file; where several `-f` stand, the last counts
+ * Unlike real HAProxy, it reads only one file: the last `-f` wins.
  */
 export const haproxy: Program = function* (process, argv) {
   const options = parseOptions(argv.slice(1));
@@ -59,7 +59,7 @@ export const haproxy: Program = function* (process, argv) {
   return yield* serve(process, parsed, loader, options);
 };
 
-/** What `-c` says of a file without errors. */
+/** Prints the result of `-c` for a file that has no errors, and returns the exit code. */
 function* judge(process: Process, parsed: Parsed, isQuiet: boolean): Task<number> {
   const hasListener = parsed.proxies.some(({ binds }) => binds.length > 0);
   if (!isQuiet) {

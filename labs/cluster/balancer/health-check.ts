@@ -4,14 +4,14 @@ import { dialTls, faultOf } from '../net/tls/tls.ts';
 import { after, MILLISECOND, select, type Process, type Task } from '../kernel/index.ts';
 import type { HealthCheck, Proxy, ServerConfig } from './configuration.ts';
 
-/** What one check found, in HAProxy's words. */
+/** The outcome of one health check, in HAProxy's wording. */
 interface Outcome {
   readonly isPassed: boolean;
-  /** How far it came: `Layer7 wrong status`. */
+  /** For example, `Layer7 wrong status`. */
   readonly description: string;
-  /** The server's HTTP status. */
+  /** The HTTP status code of the response. */
   readonly code?: number;
-  /** The error behind it, or what the server said beside its status. */
+  /** The underlying error, or the response's reason phrase. */
   readonly info?: string;
 }
 
@@ -24,13 +24,13 @@ const fail = (description: string, info?: string): Outcome => {
 };
 
 /**
- * Asks a server once whether it works: can it be connected to (layer 4), does TLS come about (6),
- * is the answer the right one (7).
+ * Runs one health check: TCP connect (layer 4), TLS handshake (layer 6), then HTTP request (layer
+ * 7).
  *
- * Connection and TLS together have as long as lies between two checks, or `timeout connect` where
- * that is less; the answer then has `timeout check`. Without that one there is one limit for all.
+ * With `timeout check`, connecting is limited by the smaller of `inter` and `timeout connect`, and
+ * the response by `timeout check`. Without it, `inter` limits the whole check.
  *
- * Source: HAProxy 2.6 src/check.c, src/tcpcheck.c, and its words on loopback
+ * Based on HAProxy 2.6 src/check.c and src/tcpcheck.c, and on its output in loopback tests.
  */
 export function* checkServer(
   process: Process,
@@ -50,7 +50,7 @@ export function* checkServer(
   return { ...outcome, durationMs: Math.floor((process.nowUs - startUs) / MILLISECOND) };
 }
 
-/** Shape: `Layer7 wrong status, code: 500, info: "…", check duration: 1ms` */
+/** For example, `Layer7 wrong status, code: 500, info: "…", check duration: 1ms`. */
 export function formatResult({ description, code, info, durationMs }: CheckResult): string {
   const status = code === undefined ? '' : `, code: ${code}`;
   const more = info === undefined ? '' : `, info: "${info}"`;

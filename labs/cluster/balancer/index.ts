@@ -1,11 +1,11 @@
 /*
- * The balancer: HAProxy, before the API servers.
+ * HAProxy, the load balancer in front of the API servers.
  *
- * A cluster with several API servers needs one address that stays when one of them dies. kubeadm's
- * guide puts HAProxy at it: it accepts connections and passes each on to the next server that
- * works; whether one does, it finds out by asking for `/healthz` every two seconds. In TCP mode it
- * does not look into what it passes on: TLS goes through it, clients never learn which server they
- * talk to, and a request that was under way when its server died is lost.
+ * A cluster with several API servers needs one endpoint that survives the loss of any of them, and
+ * kubeadm's guide uses HAProxy for it. HAProxy forwards each connection to the next healthy server,
+ * and checks health by requesting `/healthz` every two seconds. In TCP mode it doesn't inspect
+ * traffic: TLS passes through, clients don't know which server they reach, and a request in flight
+ * is lost if its server dies.
  *
  *     client ══► Worker ── Session ── Relay ══► server
  *                  │          ▲                    ▲
@@ -13,19 +13,18 @@
  *                  │          └── Server: up? ◄── checkServer
  *     SIGUSR2 ──► Master
  *
- * The process that systemd knows is a master; the work is done by a worker that it starts. A reload
- * starts another worker, which takes the ports over; the old one goes when its connections have
- * ended. A file that is wrong changes nothing, and the journal says why.
+ * systemd runs a master process, which starts a worker to handle traffic. A reload starts a new
+ * worker that takes over the ports, and the old one exits when its last connection closes.
+ * Reloading an invalid configuration changes nothing and logs the errors to the journal.
  *
- * `parse-configuration.ts` reads haproxy.cfg, `haproxy.ts` is the program; what a worker counts,
- * and the commands that it takes, are in `stats/`.
+ * `parse-configuration.ts` parses haproxy.cfg, `haproxy.ts` is the program, and `stats/` has the
+ * statistics and the runtime API.
  *
- * What it leaves out: looking into HTTP (in HTTP mode, too, bytes are passed on as they are), ACLs,
- * stick tables, queues and limits, TLS of its own, slow starts, agents. Keywords for these are
- * accepted.
+ * Not modelled: HTTP inspection (HTTP mode also forwards bytes unchanged), ACLs, stick tables,
+ * queues and limits, TLS termination, slow start and agent checks. Their keywords are accepted.
  *
- * Source: HAProxy 2.6's manual; its words, log lines and waits as 2.6.12 of Debian 12 was heard to
- * say and seen to take them, with dead, frozen, slow and wrong servers
+ * Sources: the HAProxy 2.6 manual, and the messages and timings of Debian 12's 2.6.12, observed
+ * with dead, frozen, slow and misbehaving servers.
  */
 import type { Program } from '../kernel/index.ts';
 import { haproxy } from './haproxy.ts';

@@ -1,4 +1,4 @@
-/** Words that HAProxy knows. What is not handled elsewhere is accepted and changes nothing here. */
+/** Splits a keyword list. A listed keyword that has no handler is accepted and ignored. */
 const words = (text: string): readonly string[] => text.split(' ');
 
 export const sectionNames = words('global defaults frontend backend listen');
@@ -15,7 +15,7 @@ export const globalKeywords = words(
     'mworker-max-reloads zero-warning global frontend backend listen defaults',
 );
 
-/** In the order in which a near one is looked for. */
+/** The order breaks ties between "did you mean" suggestions. */
 export const proxyKeywords = words(
   'clitcpka-cnt clitcpka-idle clitcpka-intvl compression errorfile errorfiles errorloc ' +
     'errorloc302 errorloc303 external-check filter http-check http-error max-keep-alive-queue ' +
@@ -42,17 +42,17 @@ export const optionNames = words(
     'ldap-check spop-check external-check tcpka',
 );
 
-/** Options that `no` may stand before. */
+/** Options that can be negated with `no`. */
 export const plainOptionNames = optionNames.slice(0, optionNames.indexOf('forwardfor'));
 
-/** Words of a server's line that stand alone. */
+/** `server` keywords that take no value. */
 export const serverFlags = words(
   'agent-check allow-0rtt backup check check-send-proxy check-ssl check-via-socks4 disabled ' +
     'enabled no-agent-check no-backup no-check no-check-ssl no-send-proxy no-ssl non-stick ' +
     'send-proxy send-proxy-v2 ssl stick tfo',
 );
 
-/** Words of a server's line that take one more. */
+/** `server` keywords that take a value. */
 export const serverOptions = words(
   'addr agent-addr agent-inter agent-port agent-send alpn ca-file check-alpn check-proto ' +
     'check-sni ciphers ciphersuites cookie crl-file crt downinter error-limit fall fastinter ' +

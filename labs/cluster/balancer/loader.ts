@@ -5,8 +5,8 @@ import { parseConfiguration, type Parsed } from './parse-configuration.ts';
 import { VERSION } from './version.ts';
 
 /**
- * Reads the configuration for a process, and says for it what there is to say. Before the first
- * warning or alert it says which HAProxy speaks.
+ * Loads the configuration and prints diagnostics to stderr. Like HAProxy, it prints the version and
+ * executable path before the first warning or alert.
  */
 export class Loader {
   readonly #process: Process;
@@ -18,7 +18,7 @@ export class Loader {
     this.#path = path;
   }
 
-  /** Reads the file, and says what is wrong with it. Errors: undefined where it is of no use */
+  /** Parses the file and prints its diagnostics. Returns undefined on a fatal error. */
   *read(): Task<Parsed | undefined> {
     const machine = machineOf(this.#process);
     const text = machine.files.read(resolvePath(this.#process.cwd, this.#path));
@@ -46,7 +46,7 @@ export class Loader {
     yield* this.#process.warn(lines);
   }
 
-  /** The master runs itself anew when it reloads, and has then said nothing yet. */
+  /** The real master re-executes itself on reload, so it prints its version again. */
   forget(): void {
     this.#hasGreeted = false;
   }

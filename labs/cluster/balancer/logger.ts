@@ -4,7 +4,7 @@ import type { LogTarget } from './configuration.ts';
 import { formatFinding, type Level } from './findings.ts';
 import { logLevels } from './keywords.ts';
 
-/** How many lines may wait to be written; more are dropped. */
+/** Lines are dropped once this many are queued. */
 const LINES_MAX = 1_000;
 
 interface Line {
@@ -12,7 +12,7 @@ interface Line {
   readonly text: string;
 }
 
-/** Writes lines to a process's own streams, in order, without anybody waiting for it. */
+/** Writes lines to a process's stdout and stderr in order, without blocking the caller. */
 export class LineWriter {
   readonly process: Process;
   readonly #lines = new Channel<Line>(LINES_MAX);
@@ -26,7 +26,7 @@ export class LineWriter {
     this.#lines.offer({ descriptor, text });
   }
 
-  /** Waits until all is written. */
+  /** Closes the queue and flushes the remaining lines. */
   *drain(): Task<void> {
     this.#lines.close();
     for (let line = this.#lines.poll(); line; line = this.#lines.poll()) {
@@ -43,7 +43,7 @@ export class LineWriter {
   }
 }
 
-/** What a proxy's `log` lines ask for. */
+/** Sends messages to the targets of a proxy's `log` lines. */
 export class Logger {
   readonly #writer: LineWriter;
   readonly #targets: readonly LogTarget[];
@@ -53,13 +53,13 @@ export class Logger {
     this.#targets = targets;
   }
 
-  /** Says something to standard error, and to the log in the same words or in others. */
+  /** Writes `text` to stderr and `logged` to the log targets. */
   announce(level: Level, text: string, urgency: string, logged = text): void {
     this.#writer.write(2, formatFinding(this.#writer.process.pid, level, text));
     this.log(logged, urgency);
   }
 
-  /** Shape: `urgency` is syslog's word: `info`, `notice`, `alert`. */
+  /** `urgency` is a syslog level name, such as `info` or `alert`. */
   log(message: string, urgency: string): void {
     const level = logLevels.indexOf(urgency);
     for (const target of this.#targets)
@@ -87,14 +87,14 @@ const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 
 const pad = (value: number, width = 2): string => String(value).padStart(width, '0');
 
-/** Shape: `Nov  2 08:00:03` */
+/** For example, `Nov 12 08:00:03`. The day is padded with a space. */
 function syslogTime(atUs: number): string {
   const { month, day, hour, minute, second } = calendarTime(atUs);
   const name = MONTHS.slice(month * 3 - 3, month * 3);
   return `${name} ${String(day).padStart(2)} ${pad(hour)}:${pad(minute)}:${pad(second)}`;
 }
 
-/** Shape: `02/Nov/2026:08:00:03.123` */
+/** For example, `02/Nov/2026:08:00:03.123`. */
 export function logTime(atUs: number): string {
   const { year, month, day, hour, minute, second, microsecond } = calendarTime(atUs);
   const date = `${pad(day)}/${MONTHS.slice(month * 3 - 3, month * 3)}/${year}`;

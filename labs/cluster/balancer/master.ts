@@ -7,20 +7,21 @@ import { Worker } from './worker.ts';
 
 type Event = 'reload' | 'SIGTERM' | 'SIGUSR1' | Process;
 
-/** How many signals and dead workers may wait to be looked at. */
+/** The queue limit for pending signals and worker exits. */
 const EVENTS_MAX = 64;
 
 /**
- * The process that systemd knows. It starts a worker, and another one when it is asked to reload; a
- * file that is wrong leaves the old worker at its work. When the present worker dies, it ends too.
+ * The main process of the systemd unit. It starts a worker, and a new one on each reload. If the
+ * new configuration is invalid, the old worker keeps running. If the current worker dies, the
+ * master exits too.
  *
- * Source: HAProxy 2.6 src/mworker.c, and what it says when signalled
+ * Based on HAProxy 2.6 src/mworker.c and its output when signalled.
  */
 export class Master {
   readonly #process: Process;
   readonly #loader: Loader;
   readonly #events = new Channel<Event>(EVENTS_MAX);
-  /** Present and former, in the order of their start. */
+  /** The current worker and any old ones that are still draining, oldest first. */
   #workers: Process[] = [];
   #current: { readonly process: Process; readonly worker: Worker } | undefined;
 
@@ -58,7 +59,7 @@ export class Master {
     if (!isStarted) yield* this.#loader.say('WARNING', 'Loading failure!');
   }
 
-  /** Starts a worker; the one before gives its ports up. Errors: false where a port is taken */
+  /** Starts a worker that takes over the old one's ports. Returns false if a port is in use. */
   *#start(parsed: Parsed): Task<boolean> {
     const process = this.#process;
     const former = this.#current?.process;
@@ -93,7 +94,7 @@ export class Master {
     this.#events.offer(child);
   }
 
-  /** Says how a worker ended. */
+  /** Removes a worker that has exited, and logs its exit code. */
   *#mourn(child: Process): Task<void> {
     this.#workers = this.#workers.filter((other) => other !== child);
     const code = exitStatus(child.exit!);
@@ -103,7 +104,7 @@ export class Master {
     yield* this.#loader.say(level, `${isCurrent ? 'Current' : 'Former'} worker ${how}`);
   }
 
-  /** Ends with its workers: at once, or once their last connections have ended. */
+  /** Stops the workers and exits. SIGUSR1 lets open connections finish; SIGTERM doesn't. */
   *#stop(signal: 'SIGTERM' | 'SIGUSR1'): Task<number> {
     yield* this.#loader.say('WARNING', 'Exiting Master process...');
     for (const child of this.#workers) child.signal(signal);
@@ -127,7 +128,7 @@ export class Master {
   }
 }
 
-/** A worker that has lost its master ends. */
+/** Kills a worker when its master exits. */
 function endWith(child: Process, isPowerLoss: boolean): void {
   if (!isPowerLoss) child.signal('SIGKILL');
 }

@@ -17,15 +17,11 @@ import { didYouMean } from './word-match.ts';
 
 export interface Parsed extends Configuration {
   readonly findings: readonly Finding[];
-  /** True where nothing can be started by it. */
+  /** True if the configuration has errors that stop HAProxy from starting. */
   readonly isFatal: boolean;
 }
 
-/**
- * Reads haproxy.cfg.
- *
- * Source:  HAProxy 2.6 src/cfgparse.c and what that program says of wrong files
- */
+/** Parses haproxy.cfg. Error messages match those of HAProxy 2.6 (src/cfgparse.c). */
 export function parseConfiguration(machine: Machine, path: string, text: string): Parsed {
   const reader = new Reader(machine, path);
   const lines = text.split('\n');
@@ -41,7 +37,7 @@ class Reader {
   readonly #findings = new Findings();
   readonly #proxies: Proxy[] = [];
   readonly #globalLogs: LogTarget[] = [];
-  /** Said once the whole file is read and nothing else was wrong with it. */
+  /** Errors that are reported after parsing, and only if there were no others. */
   readonly #afterwards: string[] = [];
   readonly #unresolved: string[] = [];
   readonly #serverLines = new Map<string, number>();
@@ -82,7 +78,7 @@ class Reader {
     else this.#takeOfProxy(keyword, rest, number, hasNo);
   }
 
-  /** The last line, where nothing ends it: a file that was cut off. */
+  /** Reports a last line with no newline, which HAProxy treats as a truncated file. */
   takeUnended(raw: string, number: number): void {
     const what = 'Missing LF on last line, file might have been truncated at position';
     this.#findings.alert(`parsing [${this.#path}:${number}]: ${what} ${raw.length + 1}.`);
@@ -229,21 +225,21 @@ class Reader {
   }
 }
 
-/** Differs: a real one counts how many files it may open. */
+/** The default `maxconn`. Real HAProxy derives it from the file descriptor limit. */
 const MAX_CONNECTIONS = 20_000;
 
 const NO_WHAT =
   'negation/default currently supported only for options, log, busy-polling, set-dumpable, ' +
   'strict-limits, insecure-fork-wanted and numa-cpu-mapping.';
 
-/** Words of a line; quotes keep blanks, `#` begins a remark. */
+/** Splits a line into words. Quotes preserve spaces, and `#` starts a comment. */
 function splitLine(line: string): string[] {
   return [...line.matchAll(/"([^"]*)"|'([^']*)'|(#.*)|([^\s#"']+)/g)]
     .filter(([, , , remark]) => remark === undefined)
     .map(([, double, single, , plain]) => double ?? single ?? plain ?? '');
 }
 
-/** Where a quote opens that nothing closes. Errors: −1 where there is none */
+/** Returns the index of an unclosed quote, or -1. */
 function unmatchedQuote(line: string): number {
   let open = -1;
   for (let at = 0; at < line.length; at++) {

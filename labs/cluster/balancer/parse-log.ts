@@ -2,10 +2,10 @@ import type { LogTarget } from './configuration.ts';
 import { facilities, logLevels } from './keywords.ts';
 
 /**
- * Reads the words behind `log`: where to, which facility, how urgent at least.
+ * Parses the arguments of `log`: target, facility and level. Messages to a remote syslog server are
+ * discarded, and rings and sampling are accepted but ignored.
  *
- * Errors:  HAProxy's sentence, without its place in the file
- * Differs: a server's address leads nowhere, rings and sampling are accepted and ignored
+ * @returns the target, or HAProxy's error message without the file and line
  */
 export function parseLog(words: readonly string[], isGlobal: boolean): LogTarget | string {
   const [address, ...rest] = words;

@@ -5,14 +5,14 @@ import { serverFlags, serverOptions } from './keywords.ts';
 import { parseTime } from './parse-time.ts';
 import { didYouMean } from './word-match.ts';
 
-/** What is wrong with a server: HAProxy's sentence, and when it is said. */
+/** HAProxy's error message for an invalid `server` line. */
 export interface ServerFault {
   readonly fault: string;
-  /** 'end' once the whole file is read and nothing else was wrong, 'address' after that. */
+  /** When it's reported: at once, after an otherwise clean parse, or during name resolution. */
   readonly said: 'now' | 'end' | 'address';
 }
 
-/** What a line's word changes. Errors: HAProxy's sentence. */
+/** Applies one keyword's value. Returns HAProxy's error message if the value is invalid. */
 type Setter = (settings: ServerSettings, value: string, server: string) => string | undefined;
 
 const flags: Readonly<Record<string, Partial<ServerSettings>>> = {
@@ -63,7 +63,7 @@ const setters: Readonly<Record<string, Setter>> = {
   },
 };
 
-/** Source: that inter's sentence speaks of `agent-inter` is HAProxy 2.6's own slip. */
+/** The error names `agent-inter` whatever the keyword was, just as HAProxy 2.6's does. */
 function setTime(
   value: string,
   name: string,
@@ -88,10 +88,10 @@ function setCount(value: string, name: string, set: (count: number) => void): st
 }
 
 /**
- * Takes the words of a `server` or a `default-server` line into `settings`.
+ * Applies the keywords of a `server` or `default-server` line to `settings`.
  *
- * Shape:   `server` is the server's name, or `default-server`
- * Errors:  HAProxy's sentence
+ * @param server the server's name, or `default-server`
+ * @returns HAProxy's error message if a keyword is invalid
  */
 export function takeServerWords(
   machine: Machine,
@@ -131,7 +131,6 @@ function readAuthorities(machine: Machine, settings: ServerSettings, path: strin
   return `Couldn't open the ca-file '${path}' (${why}).`;
 }
 
-/** Reads a `server` line. */
 export function parseServer(
   machine: Machine,
   proxy: Proxy,

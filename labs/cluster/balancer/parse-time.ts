@@ -11,10 +11,9 @@ const unitsUs: Readonly<Record<string, number>> = {
 };
 
 /**
- * Reads a time as HAProxy writes it: `2s`, `500ms`, `5000`.
+ * Parses an HAProxy duration, such as `2s`, `500ms` or `5000`.
  *
- * Units:   microseconds
- * Errors:  the character that does not belong there
+ * @returns the duration in microseconds, or the offending character if it's invalid
  */
 export function parseTime(text: string): number | string {
   const [, digits = '', unit = ''] = /^(\d*)(.*)$/.exec(text) ?? [];

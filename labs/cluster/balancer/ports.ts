@@ -2,11 +2,11 @@ import type { NetworkNamespace } from '../kernel/index.ts';
 import type { Configuration } from './configuration.ts';
 
 /**
- * What stands in the way of a configuration's ports.
+ * Checks that a configuration's ports can be bound.
  *
- * Shape:   `isOurs` says of a process that it gives its ports up; a master has a socket of its own,
- *          so it does not mind a file without ports
- * Errors:  HAProxy's two sentences; none where all ports are free
+ * @param isOurs whether a process will hand its ports over
+ * @param isMaster a master has its own socket, so it accepts a configuration with no ports
+ * @returns HAProxy's error messages, or an empty list if all ports are free
  */
 export function portFaults(
   { listeners }: NetworkNamespace,

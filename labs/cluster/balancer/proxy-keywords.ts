@@ -7,20 +7,20 @@ import { parseTime } from './parse-time.ts';
 import { takeStats } from './stats-keywords.ts';
 import { didYouMean } from './word-match.ts';
 
-/** One line of a proxy's section, and whom to tell what is wrong with it. */
+/** One line of a proxy section, with the context that a keyword handler needs. */
 export interface ProxyLine {
   readonly proxy: Proxy;
   readonly words: readonly string[];
   readonly findings: Findings;
-  /** `haproxy.cfg:17`. */
+  /** The file and line, such as `haproxy.cfg:17`. */
   readonly where: string;
   readonly hasNo: boolean;
 }
 
-/** Errors: HAProxy's sentence, without its place in the file. */
+/** Handles one keyword. On error, returns HAProxy's message without the file and line. */
 type Keyword = (line: ProxyLine) => string | undefined;
 
-/** The keywords of proxies that change something here; servers are read elsewhere. */
+/** The proxy keywords that have an effect. `server` lines are handled in parse-server.ts. */
 export const keywords: Readonly<Record<string, Keyword>> = {
   log: takeLog,
   mode({ proxy, words: [mode = ''] }) {
@@ -73,13 +73,13 @@ export const keywords: Readonly<Record<string, Keyword>> = {
   },
 };
 
-/** Differs: what would look into requests is taken for roundrobin. */
+/** Algorithms other than `leastconn` and `source` are treated as `roundrobin`. */
 const BALANCE = /^(roundrobin|static-rr|leastconn|source|first|random.*|uri|url_param|hdr\(.*)$/;
 const BALANCE_WORDS =
   "balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', " +
   "'hdr(name)' and 'rdp-cookie(name)' options.";
 
-/** Warns where a keyword stands in a section that has no use for it. */
+/** Warns and returns true if the section lacks the capability that a keyword needs. */
 function isIgnored(
   { proxy, findings, where }: ProxyLine,
   what: string,
@@ -161,14 +161,14 @@ function takeOption(line: ProxyLine): string | undefined {
     const what = `'option ${name}' directive is ignored in backends.`;
     line.findings.warn(`parsing [${line.where}] : backend '${proxy.name}' : ${what}`);
   }
-  // A proxy has one format, so the later line counts, `log-format` too.
+  // A proxy has only one log format, so the last of `httplog`, `tcplog` and `log-format` wins.
   if (name === 'httplog') proxy.httplogAt = line.where;
   if (name === 'tcplog') proxy.httplogAt = undefined;
   proxy.options.add(name);
   return undefined;
 }
 
-/** Differs: TLS on the client's side is accepted and not done. */
+/** Parses a `bind` line. TLS termination isn't modelled. */
 function takeBind(line: ProxyLine): string | undefined {
   const [text, ...rest] = line.words;
   const { proxy, where } = line;

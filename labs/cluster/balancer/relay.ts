@@ -10,17 +10,18 @@ import {
 } from '../kernel/index.ts';
 import type { Tally } from './tally.ts';
 
-/** How long either side may be silent. Units: microseconds */
+/** The idle timeouts: `timeout client` and `timeout server`. */
 export interface Patience {
   readonly clientUs: number;
   readonly serverUs: number;
 }
 
 /**
- * Passes messages on between a client and a server, both ways, without a look at them, until one
- * side ends or nothing was said for too long.
+ * Forwards messages between a client and a server until either side closes or an idle timeout
+ * expires.
  *
- * Differs: a connection of the kernel closes both ways at once, so there is no half-closed one
+ * Half-closed connections aren't modelled, because the simulated kernel closes both directions at
+ * once.
  */
 export class Relay {
   bytes = 0;
@@ -32,7 +33,7 @@ export class Relay {
   readonly #tallies: readonly Tally[];
   readonly #ended = new Condition();
   #heardUs: number;
-  /** How it ended, in the log's two letters. */
+  /** The session's two-letter termination state. Empty while the relay is running. */
   #flags = '';
 
   constructor(
@@ -50,7 +51,7 @@ export class Relay {
     this.#heardUs = process.nowUs;
   }
 
-  /** Shape: who ended it and when, as the log has it: `--`, `CD`, `sD` … */
+  /** Returns the termination state for the log, such as `--`, `CD` or `sD`. */
   *run(): Task<string> {
     const { clientUs, serverUs } = this.#patience;
     const threads = [
@@ -98,7 +99,7 @@ export class Relay {
   }
 }
 
-/** About how long a message would be on a real wire. Units: bytes */
+/** Estimates a message's size on a real network, in bytes. */
 function sizeOf({ kind, body }: Message): number {
   if (kind.startsWith('tls/')) return 1_500;
   const { frame } = (body ?? {}) as { readonly frame?: { readonly data?: unknown } };

@@ -3,29 +3,29 @@ import { formatResult, type CheckResult } from './health-check.ts';
 import { Tally } from './tally.ts';
 import { Uptime } from './uptime.ts';
 
-/** What an administrator wants of a server. */
+/** Set by `set server … state`. */
 export type AdminState = 'ready' | 'drain' | 'maint';
 
 /**
- * One server as a worker sees it: up or down, and how far from the other.
+ * A backend server and its health.
  *
- * At the start a server counts as up, but the first failure takes it down; later it takes `fall` in
- * a row, and `rise` successes to come up again.
+ * A server starts up, but goes down on its first failed check. Once it has passed a check, it takes
+ * `fall` consecutive failures to go down and `rise` successes to come back.
  *
- * Source: HAProxy 2.6 src/check.c `check_notify_failure`, `check_notify_success`
+ * @see HAProxy 2.6 src/check.c `check_notify_failure`, `check_notify_success`
  */
 export class Server {
   readonly config: ServerConfig;
-  /** What ends each connection that it has now. */
+  /** One callback per open connection. Calling it closes the connection. */
   readonly sessions = new Set<() => void>();
   readonly tally = new Tally();
   readonly uptime: Uptime;
   lastResult: CheckResult | undefined;
-  /** Failures while it was up. */
+  /** Counts only the checks that failed while the server was up. */
   failedChecks = 0;
-  /** How often it was chosen. */
+  /** How many times it was selected (`lbtot` in the statistics). */
   turns = 0;
-  /** Its place in the round: see `Backend.choose`. */
+  /** Its current weight in the smooth round-robin of `Backend.choose`. */
   turn = 0;
   #health: number;
   #admin: AdminState;
@@ -41,7 +41,7 @@ export class Server {
     return this.#admin;
   }
 
-  /** What comes back from maintenance counts as up and must still prove it. */
+  /** A server that leaves maintenance is up, but a single failed check takes it down. */
   setAdmin(state: AdminState, nowUs: number): void {
     if (this.#admin === 'maint') this.#health = this.config.rise;
     this.#admin = state;
@@ -52,12 +52,12 @@ export class Server {
     return this.#admin !== 'maint' && (!this.config.isChecked || this.#health >= this.config.rise);
   }
 
-  /** Takes new connections. */
+  /** Whether it accepts new connections. */
   get isUsable(): boolean {
     return this.#admin === 'ready' && this.isUp && this.config.weight > 0;
   }
 
-  /** From 0 up to `rise` − 1 it is down, above that up. */
+  /** The health counter. The server is down while this is below `rise`. */
   get health(): number {
     return this.#health;
   }
@@ -66,27 +66,32 @@ export class Server {
     return this.lastResult === undefined ? '' : formatResult(this.lastResult);
   }
 
-  /** How many failures in a row would take it down, or how many successes up. */
+  /**
+   * The number of consecutive failures (if up) or successes (if down) that would flip its state.
+   */
   get checksLeft(): number {
     const { rise } = this.config;
     return this.isUp ? this.#health - rise + 1 : rise - this.#health;
   }
 
-  /** How it stands, as the log has it: `3/3 UP`, `1/2 DOWN`. */
+  /** The status in health check log lines, such as `3/3 UP` or `1/2 DOWN`. */
   get standing(): string {
     const { rise, fall } = this.config;
     if (!this.isUp) return `${this.#health}/${rise} DOWN`;
     return `${this.#health - rise + 1}/${fall} UP`;
   }
 
-  /** How long after a check the next one comes. Source: src/check.c `srv_getinter` */
+  /** The delay before the next check. See `srv_getinter` in HAProxy's src/check.c. */
   get pauseUs(): number {
     const { rise, fall, interUs, fastInterUs, downInterUs } = this.config;
     if (this.#health === rise + fall - 1) return interUs;
     return (this.#health === 0 ? downInterUs : fastInterUs) ?? interUs;
   }
 
-  /** Takes a check's result. Shape: whether anything is other than before, and up or down is. */
+  /**
+   * Records a check result. `isNews` means that the health counter changed, and `isTurn` that the
+   * server went up or down.
+   */
   take(result: CheckResult, nowUs: number): { readonly isNews: boolean; readonly isTurn: boolean } {
     this.lastResult = result;
     const { rise, fall } = this.config;

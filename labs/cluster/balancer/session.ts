@@ -12,18 +12,18 @@ import { logTime } from './logger.ts';
 import { Relay } from './relay.ts';
 import type { Server } from './server.ts';
 
-/** The pause before a server that refused is tried again. Source: HAProxy's turn-around */
+/** HAProxy's turn-around timer: the delay before retrying a refused connection. */
 const TURN_AROUND_US = SECOND;
 
 /**
- * One client's connection, from its first moment to its last.
+ * One client connection, from accept to close.
  *
- * A server that cannot be reached is tried again, the same one: after a second where it refused, at
- * once where it was silent. With `option redispatch` another one is tried: at once where servers
- * take turns, else in the place of the last try. When all tries have failed, or no server is up,
- * the client is closed.
+ * A failed connection attempt is retried on the same server: after a second if it was refused, at
+ * once if it timed out. `option redispatch` switches to another server, immediately with
+ * round-robin and otherwise for the last retry. If all attempts fail or no server is up, the client
+ * is disconnected.
  *
- * Source: HAProxy 2.6 src/backend.c `back_handle_st_cer`
+ * @see HAProxy 2.6 src/backend.c `back_handle_st_cer`
  */
 export class Session {
   readonly #process: Process;
@@ -67,17 +67,16 @@ export class Session {
     client.close();
   }
 
-  /** True where the session is worth a line: with `dontlognull`, where the client said anything. */
+  /** `option dontlognull` suppresses sessions in which the client sent nothing. */
   get isLogged(): boolean {
     return this.#hasSpoken || !this.#frontend.proxy.options.has('dontlognull');
   }
 
   /**
-   * The line of `option tcplog`.
+   * Formats the `option tcplog` line: client, time, frontend, backend/server, timers in ms, bytes
+   * (an estimate), termination state and connection counts.
    *
-   * Shape:   client, time, frontend, backend/server, waits in ms, bytes, how it ended, counts; the
-   *          first count is `all`, the connections of all frontends
-   * Differs: bytes are estimated
+   * @param all the number of connections across all frontends
    */
   describe(all: number): string {
     const { name } = this.#frontend.proxy;
@@ -94,7 +93,7 @@ export class Session {
     return `${from} ${name} ${to} ${waits} ${this.#bytes} ${this.#flags} ${counts}`;
   }
 
-  /** Connects to a server. Errors: undefined where none could be reached */
+  /** Connects to a server, with retries. Returns undefined if every attempt fails. */
   *#reach(backend: Backend): Task<Connection | undefined> {
     const { options, retries, timeouts, balance } = backend.proxy;
     const client = this.#client.remote.address;
@@ -154,7 +153,7 @@ export class Session {
     this.#hasSpoken = relay.hasClientSpoken;
   }
 
-  /** Counts as one of a server's connections. Shape: how to be counted no more */
+  /** Registers a connection with a server, and returns a function that unregisters it. */
   #enter(server: Server, end: () => void): () => void {
     const own = (): void => end();
     server.sessions.add(own);

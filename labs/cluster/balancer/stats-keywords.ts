@@ -5,7 +5,7 @@ import { didYouMean } from './word-match.ts';
 
 const levels: readonly AccessLevel[] = ['user', 'operator', 'admin'];
 
-/** Each takes a word. */
+/** The options of `stats socket`. Each takes a value. */
 const socketWords = [
   'expose-fd',
   'gid',
@@ -19,10 +19,10 @@ const socketWords = [
 ];
 
 /**
- * Reads a `stats` line of `global`.
+ * Parses a `stats` line in the `global` section.
  *
- * Shape:   undefined for what changes nothing here: `stats timeout`, and a socket at a port
- * Errors:  HAProxy's sentence
+ * @returns the socket, HAProxy's error message, or undefined for a line that has no effect, such as
+ * `stats timeout` or a TCP socket
  */
 export function parseStats([what = '', path, ...rest]: readonly string[]):
   StatsSocket | string | undefined {
@@ -50,7 +50,7 @@ export function parseStats([what = '', path, ...rest]: readonly string[]):
   return path.startsWith('/') ? { path, level } : undefined;
 }
 
-/** Reads a `stats` line of a proxy: any of them switches the page on. Errors: HAProxy's sentence */
+/** Parses a proxy's `stats` line, which also enables the page. Returns any error message. */
 export function takeStats(proxy: Proxy, [what, value]: readonly string[]): string | undefined {
   if (what === undefined) return `missing keyword in 'stats', ${EXPECTED}`;
   if (!known.has(what)) return `unknown stats parameter '${what}', ${EXPECTED}`;

@@ -1,20 +1,20 @@
 import { SECOND } from '../kernel/index.ts';
 
-/** What is counted of the connections of one place: a frontend, a backend, a server. */
+/** The connection counters of a frontend, backend or server. */
 export class Tally {
   current = 0;
   max = 0;
   total = 0;
   bytesIn = 0;
   bytesOut = 0;
-  /** Tries to reach a server, those that were repeated, and those that went to another one. */
+  /** Attempts to connect to a server, including retries. */
   connects = 0;
   retries = 0;
   redispatches = 0;
   failures = 0;
   clientAborts = 0;
   serverAborts = 0;
-  /** When the last one came. */
+  /** When the latest connection arrived. */
   lastUs: number | undefined;
   readonly rate = new Rate();
 
@@ -30,7 +30,7 @@ export class Tally {
     this.current--;
   }
 
-  /** Forgets the highest figures, and with `isAll` all that is not a present state. */
+  /** `clear counters` resets the maximums. With `isAll`, it also resets the totals. */
   clear(isAll: boolean): void {
     this.max = this.current;
     this.rate.max = 0;
@@ -43,9 +43,10 @@ export class Tally {
 }
 
 /**
- * Events in a second: those of this one, and of the one before as far as it lies within a second.
+ * Events per second over a sliding window: the current second's count plus a proportional share of
+ * the previous second's.
  *
- * Source:  HAProxy 2.6 src/freq_ctr.c
+ * @see HAProxy 2.6 src/freq_ctr.c
  */
 export class Rate {
   max = 0;

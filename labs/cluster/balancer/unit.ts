@@ -1,4 +1,4 @@
-/** Debian's unit, without what confines it. */
+/** Debian's systemd unit, without its sandboxing options. */
 export const haproxyUnit = `[Unit]
 Description=HAProxy Load Balancer
 Documentation=man:haproxy(1)

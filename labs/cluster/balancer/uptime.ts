@@ -1,8 +1,8 @@
-/** Whether something is up, since when, and how long it was down in all. */
+/** Tracks the up/down state of a server or backend, and its total downtime. */
 export class Uptime {
   isUp: boolean;
   changedUs: number;
-  /** How often it went down. */
+  /** The number of transitions from up to down. */
   falls = 0;
   #downUs = 0;
 
@@ -11,7 +11,7 @@ export class Uptime {
     this.changedUs = nowUs;
   }
 
-  /** It is up or down from now on; what is as it was counts as a change too. */
+  /** Sets the state. `changedUs` is updated even if the state stays the same. */
   turn(isUp: boolean, nowUs: number): void {
     if (!this.isUp) this.#downUs += nowUs - this.changedUs;
     if (this.isUp && !isUp) this.falls++;

@@ -2,7 +2,7 @@ import { LINUX_RELEASE, LINUX_VERSION } from '../machine/index.ts';
 
 export const VERSION = '2.6.12-1+deb12u4';
 
-/** What `-v` prints; the last line names the machine's kernel. */
+/** The output of `haproxy -v`. */
 export const BANNER = `HAProxy version ${VERSION} 2026/10/17 - https://haproxy.org/
 Status: long-term supported branch - will stop receiving fixes around Q2 2027.
 Known bugs: http://www.haproxy.org/bugs/bugs-2.6.12.html

@@ -2,10 +2,10 @@ import type { Proxy } from './configuration.ts';
 import type { Findings } from './findings.ts';
 
 /**
- * Says what can only be said once the whole file is read: names that lead nowhere, servers without
- * a port, timeouts that are missing.
+ * Runs the checks that need the whole configuration, such as unknown backend names, servers without
+ * a port and missing timeouts.
  *
- * Source:  HAProxy 2.6 src/cfgparse.c `check_config_validity`
+ * @see HAProxy 2.6 src/cfgparse.c `check_config_validity`
  */
 export function checkWhole(proxies: readonly Proxy[], findings: Findings): void {
   for (const proxy of proxies) {

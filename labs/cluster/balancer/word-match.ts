@@ -1,4 +1,4 @@
-/** What HAProxy adds where a word looks like one that it knows; '' where none is near. */
+/** Returns HAProxy's suggestion for a misspelled keyword, or '' if nothing is similar. */
 export function didYouMean(word: string, known: readonly string[]): string {
   const print = fingerprint(word);
   let best = '';
@@ -16,9 +16,10 @@ export function didYouMean(word: string, known: readonly string[]): string {
 const END = '^';
 
 /**
- * Which letters a word has, and how often each follows each other one, its ends included.
+ * Records which letters a word contains and counts each pair of adjacent letters, including the
+ * word's start and end.
  *
- * Source:  HAProxy 2.6 src/tools.c `make_word_fingerprint`
+ * @see HAProxy 2.6 src/tools.c `make_word_fingerprint`
  */
 function fingerprint(word: string): Map<string, number> {
   const pairs = new Map<string, number>();
@@ -36,7 +37,7 @@ function fingerprint(word: string): Map<string, number> {
   return pairs;
 }
 
-/** The sum of the squares of what two words differ by. */
+/** The squared Euclidean distance between two fingerprints. */
 function distance(a: ReadonlyMap<string, number>, b: ReadonlyMap<string, number>): number {
   let sum = 0;
   for (const pair of new Set([...a.keys(), ...b.keys()])) {

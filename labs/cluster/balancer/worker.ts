@@ -18,15 +18,15 @@ import { Session } from './session.ts';
 import { Commands, serveStats, type Overview } from './stats/index.ts';
 import type { Tally } from './tally.ts';
 
-/** What a picture shows of one server. */
+/** The server state that the diagram shows. */
 export interface ServerView {
   readonly backend: string;
   readonly name: string;
   readonly address: string;
   readonly isUp: boolean;
-  /** Whether it takes new connections. */
+  /** Whether it accepts new connections. */
   readonly isUsable: boolean;
-  /** How many results in a row would change that. */
+  /** The number of consecutive check results needed to flip `isUp`. */
   readonly checksLeft: number;
   readonly sessions: number;
   readonly lastCheck: string;
@@ -39,9 +39,9 @@ export interface BalancerView {
 }
 
 /**
- * What does the work, for one reading of the configuration: ports, checks, sessions.
+ * A worker process, which runs the listeners, health checks and sessions of one configuration.
  *
- * SIGUSR1 asks it to take nothing new and to end with its last connection.
+ * On SIGUSR1 it stops accepting connections, and exits when the last one closes.
  */
 export class Worker {
   readonly #configuration: Configuration;
@@ -108,7 +108,7 @@ export class Worker {
     return 0;
   }
 
-  /** Takes nothing new: whoever comes next may have the ports. */
+  /** Starts a graceful stop, and frees the ports for the next worker. */
   #stop(writer: LineWriter): void {
     if (this.#isStopping) return;
     this.#isStopping = true;
@@ -135,7 +135,7 @@ export class Worker {
     };
   }
 
-  /** More clients than are served at a time wait at the port. */
+  /** Once `maxconn` is reached, new clients wait in the listen backlog. */
   *#accept(overview: Overview, frontend: Frontend, listener: Listener, logger: Logger): Task<void> {
     const { maxConnections, process } = overview;
     for (;;) {

@@ -44,13 +44,13 @@ const commands: Readonly<Record<string, Command>> = {
 };
 
 /**
- * The program of Kubernetes' own tests and tutorials: one name for many small ones.
+ * The multi-purpose binary of Kubernetes' end-to-end tests and tutorials. Only the four subcommands
+ * above are modelled, without UDP.
  *
- * Source:  kubernetes test/images/agnhost
- * Differs: those four alone; nothing answers over UDP
+ * @see kubernetes test/images/agnhost
  */
 const agnhost: Program = function* (process, argv) {
-  // Go's runtime ends a program that does not listen. Source: runtime/signal_unix.go
+  // Go's runtime exits on a SIGTERM that the program doesn't handle (runtime/signal_unix.go).
   process.onSignal('SIGTERM', () => process.end({ code: 2 }));
   const [name, ...words] = argv.slice(1);
   const command = name === undefined ? undefined : commands[name];
@@ -112,7 +112,7 @@ function* serveHostname(process: Process, { values }: ParsedFlags): Task<number>
   return 0;
 }
 
-/** Its health ends after ten seconds, so that a probe has something to find. */
+/** `/healthz` starts failing after ten seconds, to demonstrate liveness probes. */
 function* beAliveForAWhile(process: Process): Task<number> {
   const listener = yield* listen(process, 8080);
   if (listener === undefined) return 1;
@@ -219,7 +219,7 @@ function clientOf({ link }: HttpStream): string {
   return `${address}:${port}`;
 }
 
-/** As Go's own log has it. Shape: `2026/11/02 08:00:01 GET /hostname` */
+/** Logs in the format of Go's `log` package: `2026/11/02 08:00:01 GET /hostname`. */
 function note(process: Process, text: string): Task<void> {
   const { day, hour, minute, month, second, year } = calendarTime(process.wallUs);
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -18,7 +18,7 @@ Query DNS about HOST
 QUERY_TYPE: soa,ns,a,aaaa,cname,mx,txt,ptr,srv,any
 `;
 
-/** Units: seconds, and how often it asks in that time */
+/** In seconds, shared by all the tries on one server. */
 const TIMEOUT = 5;
 const TRIES = 2;
 
@@ -26,13 +26,15 @@ const ADDRESS = /^\d+(\.\d+){3}$/;
 const recordTypes: readonly RecordType[] = ['A', 'AAAA', 'CNAME', 'PTR', 'SOA', 'SRV'];
 
 /**
- * busybox's `nslookup`, which surprises people twice. It asks for a short name with every ending of
- * `/etc/resolv.conf` at once, and fails if one of them is no name. And a name with a dot in it gets
- * no ending at all, whatever `ndots` says. Other programs of the same image ask the C library,
- * which does neither.
+ * BusyBox's `nslookup`, which has two well-known quirks. It queries a short name in all search
+ * domains at once, and fails if any of them returns NXDOMAIN. It also never applies search domains
+ * to a name that contains a dot, whatever `ndots` says. Other programs in the image use the C
+ * library's resolver, which has neither quirk.
  *
- * Source:  busybox 1.37 networking/nslookup.c, with its `FEATURE_NSLOOKUP_BIG`
- * Differs: `-debug`, `-port`, `-retry` and `-timeout` have no effect. A server is an address
+ * Here, `-debug`, `-port`, `-retry` and `-timeout` have no effect, and the server must be an IP
+ * address.
+ *
+ * @see busybox 1.37 networking/nslookup.c, built with `FEATURE_NSLOOKUP_BIG`
  */
 export const nslookup: Program = function* (process, argv) {
   const words = argv.slice(1);
@@ -71,7 +73,7 @@ function questionsFor(
   return wanted.flatMap((type) => names.map((one) => ({ name: one, type })));
 }
 
-/** The first server that says anything is the last one asked. */
+/** Tries the servers in order, and stops at the first one that responds. */
 function* askAll(
   process: Process,
   servers: readonly string[],

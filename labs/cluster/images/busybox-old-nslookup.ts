@@ -7,11 +7,11 @@ import {
 import type { Process, Program, Task } from '../kernel/index.ts';
 
 /**
- * `nslookup` up to busybox 1.28. It asks the C library, and so finds what any program would: that
- * is why many guides to Kubernetes name this version.
+ * `nslookup` in BusyBox 1.28 and earlier. It uses the C library's resolver, so it gets the same
+ * answers as any other program, which is why many Kubernetes guides pin that version. Unlike the
+ * real one, its reverse lookups skip /etc/hosts.
  *
- * Source:  busybox networking/nslookup.c, without `FEATURE_NSLOOKUP_BIG`
- * Differs: the name of an address is not looked for in /etc/hosts
+ * @see busybox networking/nslookup.c, built without `FEATURE_NSLOOKUP_BIG`
  */
 export const oldNslookup: Program = function* (process, argv) {
   const [, name, server, ...others] = argv;

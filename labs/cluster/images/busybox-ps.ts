@@ -2,11 +2,10 @@ import type { Program } from '../kernel/index.ts';
 import { processName, surroundingsOf } from '../machine/index.ts';
 
 /**
- * busybox's `ps`: every process that can be seen, whatever letters stand behind it. That is how one
- * learns in a pod whose processes a container shares.
+ * BusyBox's `ps`, which lists every visible process regardless of flags. In a pod, that shows whose
+ * PID namespace a container shares. `-o` is delegated to the host's `ps`.
  *
- * Source:  busybox 1.37 procps/ps.c, with its `DESKTOP`
- * Differs: `-o` and its columns are the machine's own
+ * @see busybox 1.37 procps/ps.c, built with `DESKTOP`
  */
 export function makePs(machines: Program): Program {
   return function* (process, argv, env) {

@@ -35,7 +35,7 @@ const applets: ProgramTable = new Map<string, Program>([
   ['/bin/wget', wget],
 ]);
 
-/** `busybox NAME ARGUMENTS` runs what NAME alone would. Source: busybox libbb/appletlib.c */
+/** `busybox NAME ARGS` runs the applet NAME. See busybox libbb/appletlib.c. */
 function makeMulticall(version: string): Program {
   return function* (process, argv, env) {
     const [, name, ...rest] = argv;
@@ -53,10 +53,8 @@ function makeMulticall(version: string): Program {
 }
 
 /**
- * The image `busybox`: a shell and the small programs of a Linux system, for whatever a pod says
- * that it should do.
- *
- * Source: the image docker.io/library/busybox, which has no entrypoint and starts `sh`
+ * The image docker.io/library/busybox: a shell and basic Linux utilities. Like the real image, it
+ * has no entrypoint and runs `sh` by default.
  */
 export function makeBusybox(version: string): Image {
   const isOld = Number(version.split('.')[1]) <= 28;

@@ -1,6 +1,6 @@
 import type { Image } from '../machine/index.ts';
 
-/** Releases, with the tags that lead to them. */
+/** Maps each version to the tags that point to it. */
 export type Tags = Readonly<Record<string, readonly string[]>>;
 
 export function released(

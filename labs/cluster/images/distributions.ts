@@ -3,17 +3,17 @@ import { makeBusybox } from './busybox.ts';
 import { commonNames, machinePrograms } from './machine-programs.ts';
 
 /**
- * Distributions as images: a shell, and what each has before anybody installs more. Started without
- * a command and without somebody at its terminal, that shell has nothing to read and ends at once.
+ * The programs that the Ubuntu and Debian base images have in common. A distribution image runs a
+ * shell by default, which exits at once unless a terminal is attached.
  *
- * Source:  docker-library/repo-info `repos/ubuntu`, `repos/debian`, `repos/alpine`: packages,
- *          commands, and sizes for amd64
- * Differs: nothing can be installed; all releases of Debian, and of Alpine, have one size
+ * Packages can't be installed. All Debian releases share one image size, as do all Alpine releases.
+ * Packages, commands and amd64 sizes come from docker-library/repo-info (`repos/ubuntu`,
+ * `repos/debian`, `repos/alpine`).
  */
 const essentials = [...commonNames, 'apt', 'apt-get', 'bash', 'getent', 'pidof'];
 
 interface Release {
-  /** As in `24.04.5`, which is 24.04 for most purposes. */
+  /** The point release, such as `24.04.5`. */
   readonly full: string;
   readonly title: string;
   readonly size: number;
@@ -26,7 +26,7 @@ const ubuntuReleases: Readonly<Record<string, Release>> = {
   resolute: { full: '26.04.1', title: 'Resolute Raccoon', size: 42_140_312 },
 };
 
-/** What it lacks surprises many: `curl`, `ping` and `ip`. `ps` is there. */
+/** Like the real image, it has `ps` but no `curl`, `ping` or `ip`. */
 export function makeUbuntu(code: string): Image {
   const { full, size, title } = ubuntuReleases[code]!;
   const number = full.slice(0, 5);
@@ -59,7 +59,7 @@ const debianCodes: Readonly<Record<string, string>> = {
   13: 'trixie',
 };
 
-/** It has not even `ps`. */
+/** Like the real image, it doesn't even have `ps`. */
 export function makeDebian(number: string): Image {
   const code = debianCodes[number]!;
   return describe(
@@ -81,7 +81,7 @@ export function makeDebian(number: string): Image {
   );
 }
 
-/** busybox, and a way to install more. There is no bash. */
+/** BusyBox plus `apk`. There is no bash. */
 export function makeAlpine(version: string): Image {
   const busybox = makeBusybox('1.37.0');
   return {

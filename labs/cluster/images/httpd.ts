@@ -20,16 +20,14 @@ const CONFIGURATION = '/usr/local/apache2/conf';
 const WELCOME = '<html><body><h1>It works!</h1></body></html>\n';
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
-/** What an onlooker sees of a web server. */
+/** Lets an observer recognize the process as a running httpd. */
 export interface HttpdView {
   readonly kind: 'httpd';
 }
 
 /**
- * The web server of the image `httpd`, Apache's, with the configuration that the image brings.
- *
- * Source:  httpd 2.4 as the image docker.io/library/httpd runs it
- * Differs: one process, which reads no configuration
+ * The image docker.io/library/httpd: Apache httpd 2.4 with its default configuration. Here it's a
+ * single process, and it ignores its configuration files.
  */
 export function makeHttpd(version: string): Image {
   const httpd: Program = function* (process, argv) {
@@ -139,7 +137,9 @@ function fault(status: number): string {
   ].join('\n');
 }
 
-/** Shape: `[Mon Nov 02 08:00:01.034567 2026] [core:notice] [pid 1:tid 1] AH00094: …` */
+/**
+ * Logs a line such as `[Mon Nov 02 08:00:01.034567 2026] [core:notice] [pid 1:tid 1] AH00094: …`.
+ */
 function note(process: Process, module: string, text: string): Task<void> {
   const { day, microsecond, month, weekday, year } = calendarTime(process.wallUs);
   const time = `${clock(process.wallUs)}.${String(microsecond).padStart(6, '0')}`;

@@ -1,28 +1,25 @@
 /**
- * Images: what an application's containers may be made of.
+ * The container images that workloads can run.
  *
- * To a cluster an application is a name in a pod's `image`, and a program that runs where that pod
- * is. There is no registry here to fetch one from, so this folder holds what a registry would: a
- * small catalogue of programs that behave as the real ones do. The control plane's own images are
- * made where its components are.
+ * The lab has no registry, so this folder stands in for one, with a small catalogue of programs
+ * that behave like the real images. Control plane images are defined next to their components.
  *
- *     nginx, httpd    web servers: they serve the files of a folder
- *     busybox         a shell and small programs: whatever a pod's `command` says
- *     ubuntu, debian, alpine    the same of a distribution, which has no `curl` either
- *     agnhost         what Kubernetes' own tests and tutorials run: it says who and where it is
+ *     nginx, httpd    web servers for static files
+ *     busybox         a shell and utilities, to run a pod's `command`
+ *     ubuntu, debian, alpine    base images, which don't have `curl` either
+ *     agnhost         Kubernetes' test image: reports its hostname and the client's IP
  *     pause           does nothing, and has no shell
- *     stress          eats memory, to see what a limit does
+ *     stress          allocates memory, to demonstrate limits
  *     storefront      the front end of the shop in incidents
- *     mysql           starts slowly, and without a password crashes
+ *     mysql           starts slowly, and crashes without a password
  *     redis/, extra/  Redis, http-echo and the official tutorials' images
  *
  * This file lists the images that clusters boot with. `extra/` lists the rest, and loads on demand.
  *
- * An image brings files and programs (`Image` in ../machine). Those of a Linux system are the
- * machine's own, run among the container's files: `machine-programs.ts`.
+ * An image is a set of files and programs (`Image` in ../machine). Standard Linux utilities are the
+ * host's own, run against the container's file system (`machine-programs.ts`).
  *
- * What it leaves out: layers, and every other name, which fails to be pulled as a name that
- * no registry knows.
+ * Layers aren't modelled. Pulling any other image fails as if the registry didn't have it.
  */
 import { CNI_IMAGE, cniImage } from './lab-cni/index.ts';
 import { loadModule, type Task } from '../kernel/index.ts';
@@ -65,7 +62,7 @@ const nginxTags: Tags = {
 
 const pauseTags = ['3.1', '3.2', '3.5', '3.6', '3.7', '3.8', '3.9', '3.10', '3.10.1', 'latest'];
 
-/** By the whole name, as containerd stores it. */
+/** Keyed by fully qualified name, as containerd stores it. */
 export const baseImages: ReadonlyMap<string, Image> = new Map([
   ...released('docker.io/library/nginx', nginxTags, makeNginx),
   ...tagged('registry.k8s.io/pause', pauseTags, pauseImage),
@@ -73,18 +70,18 @@ export const baseImages: ReadonlyMap<string, Image> = new Map([
   [PROVISIONER_IMAGE, provisionerImage],
 ]);
 
-/** What the machines of a lab have from the start: its own web servers run it. */
+/** Preloaded on every node, because the lab's sample web servers use it. */
 export const deliveredImages: ReadonlyMap<string, Image> = new Map(
   [...baseImages].filter(([name]) => name === 'docker.io/library/nginx:latest'),
 );
 
-/** What every machine can pull from. */
+/** The registry that all nodes pull from. */
 export const registry = {
   names: [...baseImages.keys()],
   missing:
     'this lab has no registry; its images are nginx, httpd, mysql, redis, busybox, alpine,' +
     ' ubuntu, debian, agnhost, hashicorp/http-echo and polinux/stress',
-  /** Errors: undefined for a name or a version that there is not */
+  /** Returns undefined for an unknown name or tag. */
   find(whole: string): Image | undefined {
     return baseImages.get(whole);
   },

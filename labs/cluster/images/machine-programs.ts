@@ -2,10 +2,8 @@ import type { Program } from '../kernel/index.ts';
 import { machineOf, type ProgramTable } from '../machine/index.ts';
 
 /**
- * The programs of a Linux system that an image brings beside its own: the lab has one of each, on
- * its machines, and a container runs that one among its own files.
- *
- * Differs: they speak as those of the machine do, Debian's
+ * Adds standard Linux utilities to an image. Each runs the host's implementation against the
+ * container's file system, so its output matches Debian's whatever the image is based on.
  */
 export function machinePrograms(folder: string, names: readonly string[]): ProgramTable {
   return new Map(names.map((name) => [`${folder}/${name}`, machineProgram(name)]));
@@ -18,7 +16,7 @@ export function machineProgram(name: string): Program {
   };
 }
 
-/** Programs that the real image has and the lab lacks: each says so. */
+/** Stubs for programs that the real image has but the lab doesn't. Each prints an error. */
 export function absentPrograms(folder: string, names: readonly string[]): ProgramTable {
   return new Map(names.map((name) => [`${folder}/${name}`, absentProgram(name)]));
 }
@@ -30,7 +28,7 @@ function absentProgram(name: string): Program {
   };
 }
 
-/** What coreutils, findutils, grep, sed, awk and a shell are everywhere. */
+/** The utilities that most images have: a shell, coreutils, findutils, grep, sed and awk. */
 export const commonNames = [
   ...['sh', 'awk', 'basename', 'base64', 'cat', 'chmod', 'clear', 'cp', 'cut', 'date', 'df'],
   ...['diff', 'dirname', 'du', 'echo', 'egrep', 'env', 'expr', 'false', 'find', 'grep', 'head'],
@@ -38,6 +36,6 @@ export const commonNames = [
   ...['realpath', 'rm', 'rmdir', 'sed', 'seq', 'sleep', 'sort', 'stat', 'tac', 'tail', 'tar'],
   ...['tee', 'test', 'timeout', 'touch', 'tr', 'true', 'tty', 'uname', 'uniq', 'wc', 'which'],
   ...['printenv', 'readlink', 'sha256sum', 'whoami', 'xargs', 'yes'],
-  // The hosts lack these, so they say that they aren't part of the lab.
+  // Hosts don't implement these, so they print "not part of this lab".
   ...['chown', 'dd', 'gunzip', 'gzip', 'ln', 'md5sum', 'mktemp', 'nohup', 'nproc', 'od'],
 ] as const;

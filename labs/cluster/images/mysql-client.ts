@@ -2,7 +2,7 @@ import type { Environment, Process, Program, Task } from '../kernel/index.ts';
 import { baseName } from '../machine/index.ts';
 import { logIn, PORT, SOCKET, type Refusal } from './mysql-login.ts';
 
-/** Options that take the next word where none is attached. A password never does. */
+/** Options whose value may be the next argument. A password must be attached to its option. */
 const withValue = [
   ...['u', 'h', 'P', 'S', 'e', 'D', 'user', 'host', 'port', 'socket', 'protocol', 'execute'],
   ...['database', 'connect-timeout', 'connect_timeout'],
@@ -38,7 +38,7 @@ function parse(words: readonly string[]): Request {
   return { options, operands };
 }
 
-/** What both clients do first. Errors: why they are not let in */
+/** Logs in for `mysql` or `mysqladmin`. Returns the error if the login fails. */
 function* enter(
   process: Process,
   name: string,
@@ -58,10 +58,10 @@ function* enter(
 }
 
 /**
- * What probes ask: whether the server lives. It does, too, where it lets nobody in, and so does the
- * one that only prepares the database.
+ * `mysqladmin ping`, a common probe command. It succeeds even if access is denied, and also against
+ * the temporary server that initializes the database.
  *
- * Source: MySQL's client/mysqladmin.cc `main`, `sql_connect`
+ * @see MySQL's client/mysqladmin.cc `main`, `sql_connect`
  */
 export const mysqladmin: Program = function* (process, argv, env) {
   const request = parse(argv.slice(1));
@@ -93,10 +93,9 @@ export const mysqladmin: Program = function* (process, argv, env) {
 };
 
 /**
- * The client that people and probes log in with.
+ * The `mysql` client. The only SQL it supports is `SELECT 1`, which probes use to test a login.
  *
- * Source:  MySQL's client/mysql.cc
- * Differs: no SQL but `SELECT 1`, with which probes ask whether they are let in
+ * @see MySQL's client/mysql.cc
  */
 export const mysql: Program = function* (process, argv, env) {
   const request = parse(argv.slice(1));

@@ -1,14 +1,14 @@
-/** After how long it comes, and what it says. Units: milliseconds since the line before */
+/** A log message and its delay after the previous one. */
 export type LogLine = readonly [pauseMs: number, words: string];
 
-/** The image's script, which starts anew as another user. */
+/** The entrypoint script's first lines. It re-executes itself as the `mysql` user. */
 export const begun: readonly LogLine[] = [
   [100, 'Entrypoint script for MySQL Server VERSION-1.el9 started.'],
   [150, "Switching to dedicated user 'mysql'"],
   [100, 'Entrypoint script for MySQL Server VERSION-1.el9 started.'],
 ];
 
-/** Source: a first start of 9.6.0, with its pauses */
+/** Messages and timings from a first start of MySQL 9.6.0. */
 export const firstStart: readonly LogLine[] = [
   [600, 'Initializing database files'],
   [90, '0 [System] [MY-015017] [Server] MySQL Server Initialization - start.'],
@@ -28,10 +28,10 @@ export const firstStart: readonly LogLine[] = [
   ...startOf('process 117', 'Socket: /var/run/mysqld/mysqlx.sock', 0),
 ];
 
-/** The server that only prepares the database has come up, on its socket alone. */
+/** Logged once the temporary server is up. It listens only on the Unix socket. */
 export const prepared: readonly LogLine[] = [[20, 'Temporary server started.']];
 
-/** What takes it most of its time: it learns the world's time zones. Units: milliseconds */
+/** The time spent loading the time zone tables, the slowest step of initialization. */
 export const PREPARES_MS = 1_900;
 
 export const unprepared: readonly LogLine[] = [
@@ -45,7 +45,7 @@ export const unprepared: readonly LogLine[] = [
   [5, 'MySQL init process done. Ready for start up.'],
 ];
 
-/** The server that stays. With its last line it listens. */
+/** The startup of the permanent server, which starts listening at the last line. */
 export const served = startOf(
   'process 1',
   "Bind-address: '::' port: 33060, socket: /var/run/mysqld/mysqlx.sock",

@@ -5,10 +5,10 @@ import { surroundingsOf } from '../machine/index.ts';
 export const PORT = 3306;
 export const SOCKET = '/var/run/mysqld/mysqld.sock';
 
-/** It is there once the database has been made, and says who may log in. */
+/** Exists once the database is initialized. Here it holds the accounts as JSON. */
 export const TABLES = '/var/lib/mysql/mysql.ibd';
 
-/** Passwords by their users' names. */
+/** Passwords by user name. */
 export type Accounts = Readonly<Record<string, string>>;
 
 export interface Login {
@@ -16,20 +16,20 @@ export interface Login {
   readonly password: string;
 }
 
-/** Where a client looks for its server: by the socket, where it names no host but `localhost`. */
+/** Where a client connects. For `localhost`, it uses the Unix socket unless told to use TCP. */
 export interface Place {
   readonly host: string;
   readonly port: number;
   readonly isByNetwork: boolean;
 }
 
-/** Why somebody is not let in, and the number that the real ones give to it. */
+/** A failed login, with MySQL's error code. */
 export interface Refusal {
   readonly code: 1045 | 2002 | 2003 | 2005;
   readonly text: string;
 }
 
-/** The server's part: it says to each client whether it may come in, and hears no more. */
+/** The server side: answers each client's login, then closes the connection. */
 export function* admitClients(process: Process, listener: Listener): Task<void> {
   for (;;) {
     const connection = yield* listener.accept();
@@ -49,7 +49,7 @@ function* admit(process: Process, connection: Connection): Task<void> {
   connection.close();
 }
 
-/** Source: MySQL's messages_to_clients.txt ER_ACCESS_DENIED_ERROR */
+/** The message is ER_ACCESS_DENIED_ERROR from MySQL's messages_to_clients.txt. */
 function check(process: Process, { password, user }: Login, from: string): Refusal | undefined {
   const accounts = JSON.parse(surroundingsOf(process).files.read(TABLES) ?? '{}') as Accounts;
   if (accounts[user] === password) return undefined;
@@ -58,10 +58,11 @@ function check(process: Process, { password, user }: Login, from: string): Refus
 }
 
 /**
- * The client's part. Errors: why it is not let in
+ * The client side of a login. The Unix socket is a plain file here, so a local client checks the
+ * password itself.
  *
- * Source:  MySQL's include/errmsg.h, libmysql/errmsg.cc
- * Differs: a socket is a file here, so who comes by it looks up himself who may log in
+ * @returns the error if the login fails
+ * @see MySQL's include/errmsg.h, libmysql/errmsg.cc
  */
 export function* logIn(process: Process, place: Place, login: Login): Task<Refusal | undefined> {
   const { host, port } = place;

@@ -2,10 +2,8 @@ import type { Environment, Random } from '../kernel/index.ts';
 import type { Files } from '../machine/index.ts';
 
 /**
- * What the image's script makes of its variables before there is a database.
- *
- * Source: docker-library/mysql docker-entrypoint.sh `file_env`, `docker_verify_minimum_env`,
- *         `docker_setup_db`
+ * The `MYSQL_*` variables that have a `_FILE` variant. This file follows `file_env`,
+ * `docker_verify_minimum_env` and `docker_setup_db` in docker-library/mysql's docker-entrypoint.sh.
  */
 const fromFiles = ['ROOT_HOST', 'DATABASE', 'USER', 'PASSWORD', 'ROOT_PASSWORD'];
 
@@ -24,10 +22,10 @@ const isRoot = `MYSQL_USER="root", ${purpose}
 ${choice}`;
 
 /**
- * Variables with those whose value stands in a file: `MYSQL_PASSWORD_FILE` names one, as a Secret
- * is mounted.
+ * Resolves variables such as `MYSQL_PASSWORD_FILE`, which typically point to a mounted Secret.
  *
- * Errors: a text, which has a time before it where it is the script's own
+ * @returns the environment or an error message. The script's own errors start with `[ERROR]` and
+ * are logged with a timestamp.
  */
 export function readVariables(
   env: Environment,
@@ -46,7 +44,7 @@ export function readVariables(
   return found;
 }
 
-/** Errors: what keeps a database from being made, or what is only odd, by its level */
+/** Returns an `[ERROR]` that prevents initialization, a `[Warn]` message, or '' if all is valid. */
 export function checkVariables(env: Environment): string {
   const { MYSQL_PASSWORD: password, MYSQL_USER: user } = env;
   if (!passwords.some((name) => env[`MYSQL_${name}`])) return `[ERROR] ${noPassword}`;
@@ -57,7 +55,7 @@ export function checkVariables(env: Environment): string {
   return password && !user ? odd('PASSWORD', 'USER', 'be ignored') : '';
 }
 
-/** As `openssl rand -base64 24` makes one. */
+/** Imitates `openssl rand -base64 24`. */
 export function drawPassword(random: Random): string {
   const signs = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'];
   return Array.from({ length: 32 }, () => random.pick(signs)).join('');

@@ -29,12 +29,11 @@ import { admitClients, PORT, SOCKET, TABLES, type Accounts } from './mysql-login
 const SCRIPT = '/usr/local/bin/docker-entrypoint.sh';
 
 /**
- * A database that takes its time: it makes its files before it listens. Without a password it ends
- * at once, and many a user meets his first CrashLoopBackOff so.
+ * The image docker.io/library/mysql. It starts slowly, because it initializes its data directory
+ * before listening. Without a password it exits at once, a classic cause of CrashLoopBackOff.
  *
- * Source:  the image docker.io/library/mysql: its entry point, and the log of 9.6.0
- * Differs: it speaks no SQL: whoever connects only hears whether he may; no option has an
- *          effect; all versions log as 9.6 does
+ * The server only checks logins: it runs no SQL and ignores its options. Startup follows the real
+ * entrypoint script, and every version logs like 9.6.0.
  */
 export function makeMysql(version: string): Image {
   const mysqld: Program = (process, _, env) => serve(process, version, env);
@@ -53,7 +52,7 @@ export function makeMysql(version: string): Image {
   };
 }
 
-/** What a pod's `args` are given to: options are the server's, and any other word is a program. */
+/** The entrypoint. It passes options to mysqld, and runs any other first argument as a program. */
 function makeScript(mysqld: Program): Program {
   return function* (process, argv, env) {
     const words = argv.slice(1);
@@ -105,7 +104,7 @@ function* serve(process: Process, version: string, given: Environment): Task<num
 
 type Say = (lines: readonly LogLine[]) => Task<void>;
 
-/** A server that only its socket reaches: many a probe takes it for the real one. */
+/** Runs the temporary, socket-only server, which probes often mistake for the real one. */
 function* prepare(process: Process, env: Environment, say: Say): Task<void> {
   const { files } = surroundingsOf(process);
   const write = (accounts: Accounts): unknown => files.write(TABLES, JSON.stringify(accounts));
@@ -131,7 +130,7 @@ function* prepare(process: Process, env: Environment, say: Say): Task<void> {
   yield* say(unprepared);
 }
 
-/** The server's lines have the time to the microsecond, those of the entry point to the second. */
+/** The server's timestamps have microseconds; the entrypoint script's have whole seconds. */
 function formatLine(wallUs: number, words: string): string {
   if (/^\d+ \[/.test(words)) return `${formatRfc3339(wallUs, 6)} ${words}\n`;
   const [, level = '[Note]', text = ''] = /^(\[(?:ERROR|Warn)\])? ?(.*)$/s.exec(words) ?? [];

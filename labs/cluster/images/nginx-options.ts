@@ -1,6 +1,6 @@
 import type { Signal } from '../kernel/index.ts';
 
-/** What `nginx -s` sends. */
+/** The signal that each `nginx -s` command sends. */
 export const signals: ReadonlyMap<string, Signal> = new Map([
   ['stop', 'SIGTERM'],
   ['quit', 'SIGQUIT'],
@@ -16,7 +16,7 @@ const values: Readonly<Record<string, string>> = {
   s: 'parameter',
 };
 
-/** Shape: values by letter. Errors: nginx's words. Source: src/core/nginx.c `ngx_get_options` */
+/** Returns values by option letter, or an error. See `ngx_get_options` in src/core/nginx.c. */
 export function parseOptions(words: readonly string[]): ReadonlyMap<string, string> | string {
   const given = new Map<string, string>();
   const rest = [...words];

@@ -25,11 +25,11 @@ const CONFIGURATION = '/etc/nginx/nginx.conf';
 const PID_FILE = '/run/nginx.pid';
 const folders = ['/etc/nginx', '/etc/nginx/conf.d', '/etc/nginx/templates'];
 
-/** Somebody else has the port: so many tries, so far apart. Source: ngx_connection.c */
+/** nginx retries when its port is in use. See ngx_connection.c. */
 const BIND_TRIES = 5;
 const BIND_PAUSE_US = 500 * MILLISECOND;
 
-/** What the image's script says before it starts the server. Source: docker-nginx entrypoint */
+/** The output of docker-nginx's entrypoint script, printed before the server starts. */
 const prepared = `
 /docker-entrypoint.sh: /docker-entrypoint.d/ is not empty, will attempt to perform configuration
 /docker-entrypoint.sh: Looking for shell scripts in /docker-entrypoint.d/
@@ -42,20 +42,20 @@ const prepared = `
 /docker-entrypoint.sh: Configuration complete; ready for start up
 `.trimStart();
 
-/** What an onlooker sees of a web server. */
+/** Lets an observer recognize the process as a running nginx. */
 export interface NginxView {
   readonly kind: 'nginx';
 }
 
-/** What each running server says it is. Shape: `nginx/1.29.6` */
+/** Each process's `Server` header, such as `nginx/1.29.6`. */
 const versions = new WeakMap<Process, string>();
 
 /**
- * The web server of the image `nginx`, with the configuration that the image brings: it serves the
- * files below /usr/share/nginx/html at port 80, and writes a line for each request.
+ * The image docker.io/library/nginx, modelled on 1.29 with its default configuration. It serves
+ * /usr/share/nginx/html on port 80 and writes an access log.
  *
- * Source:  nginx 1.29 as the image docker.io/library/nginx runs it
- * Differs: one process, which reads no configuration; no ranges, no conditional requests
+ * Here it's a single process that ignores its configuration files. Range and conditional requests
+ * aren't supported.
  */
 export function makeNginx(version: string): Image {
   const nginx: Program = function* (process, argv) {
@@ -88,14 +88,14 @@ export function makeNginx(version: string): Image {
       '/etc/nginx/conf.d/default.conf': STAND_IN,
     },
     size: 72_223_946,
-    // The image's own script steps aside for whatever it is given to run.
+    // The real entrypoint script just execs its arguments, so it's omitted.
     entrypoint: [],
     command: ['nginx', '-g', 'daemon off;'],
     stopSignal: 'SIGQUIT',
   };
 }
 
-/** A configuration that nobody has read is not called good. */
+/** `nginx -t` fails for a custom configuration, because the lab can't validate it. */
 function* testConfiguration(process: Process, unread: string, isQuiet: boolean): Task<number> {
   if (unread !== '') {
     yield* process.warn(unread);
@@ -107,7 +107,7 @@ function* testConfiguration(process: Process, unread: string, isQuiet: boolean):
   return 0;
 }
 
-/** Differs: there is no file with its number, which would have all files of the image laid out */
+/** Finds the server by its process. Writing a PID file would instantiate all the image's files. */
 function* signalServer(process: Process, signal: Signal): Task<number> {
   const { processes } = surroundingsOf(process);
   yield* note(process, 'notice', 'signal process started');
@@ -219,7 +219,7 @@ function pageFor(
   return [200, text, { 'Content-Type': type, 'Last-Modified': httpDate(modifiedAtUs) }];
 }
 
-/** The folder that a path ending in a slash asks for. */
+/** Returns the directory for a path that ends in a slash, and undefined for any other path. */
 function folderOf(path: string): string | undefined {
   return /^[^?#]*\/([?#]|$)/.test(path)
     ? fileOf(ROOT, path).replace(/index\.html$/, '')
@@ -239,7 +239,7 @@ function fault(process: Process, title: string): string {
   ].join('\r\n');
 }
 
-/** Shape: `2026/11/02 08:00:01 [notice] 1#1: nginx/1.29.6` */
+/** Logs a line such as `2026/11/02 08:00:01 [notice] 1#1: nginx/1.29.6`. */
 function* note(process: Process, level: string, text: string): Task<void> {
   const at = calendarTime(process.wallUs);
   const pid = pidOf(process);

@@ -1,7 +1,7 @@
 import { Condition, wait, type Program } from '../kernel/index.ts';
 import type { Image } from '../machine/index.ts';
 
-/** Source: kubernetes build/pause/linux/pause.c */
+/** Follows build/pause/linux/pause.c in Kubernetes. */
 const pause: Program = function* (process, argv) {
   if (argv.includes('-v')) {
     yield* process.print('pause.c v3.10.1\n');
@@ -24,8 +24,8 @@ const pause: Program = function* (process, argv) {
 };
 
 /**
- * What holds a pod's network open. Kubernetes' own pages run it as an application, too: it has no
- * shell, so that one needs `kubectl debug` to look into it.
+ * The sandbox image, which holds a pod's network namespace open. The Kubernetes docs also run it as
+ * a workload: it has no shell, so inspecting it takes `kubectl debug`.
  */
 export const pauseImage: Image = {
   programs: new Map([['/pause', pause]]),

@@ -9,7 +9,7 @@ import { makeNginx } from './nginx.ts';
 interface Series {
   /** The highest patch number of each minor version. */
   readonly lastPatch: Readonly<Record<number, number>>;
-  /** What may follow the version and a hyphen. */
+  /** The allowed tag suffixes, such as `alpine` in `1.27-alpine`. */
   readonly variants?: RegExp;
   readonly make: (version: string) => Image;
 }

@@ -12,7 +12,7 @@ export interface Page {
   readonly modifiedAtUs: number;
 }
 
-/** What a web server finds for a request's path in the folder that it serves. */
+/** Resolves a request path to a file under the document root. */
 export function findPage(process: Process, root: string, path: string): Page | undefined {
   const file = fileOf(root, path);
   const { files } = surroundingsOf(process);
@@ -22,7 +22,7 @@ export function findPage(process: Process, root: string, path: string): Page | u
   return { text, type, modifiedAtUs: files.stat(file)!.modifiedAtUs };
 }
 
-/** A folder is answered with its index. */
+/** A path that ends in a slash maps to that directory's index.html. */
 export function fileOf(root: string, path: string): string {
   const plain = path.replace(/[?#].*/s, '');
   return resolvePath(
@@ -31,13 +31,13 @@ export function fileOf(root: string, path: string): string {
   );
 }
 
-/** Shape: `02/Nov/2026:08:00:01 +0000` */
+/** An access log timestamp, such as `02/Nov/2026:08:00:01 +0000`. */
 export function logTime(atUs: number): string {
   const { day, month, year } = calendarTime(atUs);
   return `${two(day)}/${months[month - 1]}/${year}:${clock(atUs)} +0000`;
 }
 
-/** Shape: `08:00:01` */
+/** Formats the time of day as `08:00:01`. */
 export function clock(atUs: number): string {
   const { hour, minute, second } = calendarTime(atUs);
   return [hour, minute, second].map(two).join(':');
@@ -47,7 +47,7 @@ export function two(value: number): string {
   return String(value).padStart(2, '0');
 }
 
-/** Shape: `Nov` */
+/** The three-letter name of a month, where January is 1. */
 export function monthName(month: number): string {
   return months[month - 1]!;
 }

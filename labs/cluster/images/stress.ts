@@ -2,7 +2,7 @@ import { never, SECOND, select, after, sleep, type Program, type Task } from '..
 import { takeMemory, type Image } from '../machine/index.ts';
 import { commonNames, machinePrograms } from './machine-programs.ts';
 
-/** How fast a program touches what it has asked for. Units: bytes */
+/** How fast the allocated memory is touched, in bytes per second. */
 const TOUCHED_PER_SECOND = 2_000_000_000;
 
 const units: Readonly<Record<string, number>> = { B: 1, K: 1_024, M: 1_048_576, G: 1_073_741_824 };
@@ -14,10 +14,8 @@ const choices = ['quiet', 'verbose', 'vm-keep'];
 const values = ['cpu', 'io', 'vm', 'hdd', 'timeout', 'vm-bytes', 'vm-hang', 'vm-stride', 'backoff'];
 
 /**
- * A program that eats memory, as much as it is told to: to see what a limit does.
- *
- * Source:  stress 1.0.4, which Kubernetes' own page on memory limits uses
- * Differs: processors are never busy here, and disks are left alone
+ * stress 1.0.4, which the Kubernetes docs use to demonstrate memory limits. Only memory load is
+ * modelled, not CPU or disk load.
  */
 const stress: Program = function* (process, argv) {
   const given = parse(argv.slice(1));
@@ -39,7 +37,7 @@ const stress: Program = function* (process, argv) {
   return 0;
 };
 
-/** Errors: what is said of an option that there is not */
+/** Returns an error message for an unknown option. */
 function parse(words: readonly string[]): ReadonlyMap<string, string> | string {
   const given = new Map<string, string>();
   const rest = [...words];
@@ -54,7 +52,7 @@ function parse(words: readonly string[]): ReadonlyMap<string, string> | string {
   return given;
 }
 
-/** Shape: `250M` */
+/** Converts a size such as `250M` to bytes. */
 function sizeOf(text: string): number {
   const [, amount = '0', unit = 'B'] = /^(\d+)([BKMG]?)$/i.exec(text) ?? [];
   return Number(amount) * (units[unit.toUpperCase()] ?? 1);

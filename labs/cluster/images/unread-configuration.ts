@@ -2,9 +2,9 @@ import type { Process } from '../kernel/index.ts';
 import { containerOf, surroundingsOf } from '../machine/index.ts';
 
 /**
- * The lab's web servers read no configuration, and say so of each file that they are given.
+ * The lab's web servers ignore configuration files, so they warn about any that the user supplies.
  *
- * Shape: a line for each file in `folders`, and each of `others`; '' where there is none
+ * @returns one line for each custom file in `folders` and each of `others`, or '' if there are none
  */
 export function formatUnread(
   process: Process,
@@ -21,6 +21,6 @@ export function formatUnread(
     .join('');
 }
 
-/** What stands in the files of configuration that an image brings. */
+/** The placeholder content of an image's default configuration files. */
 export const STAND_IN =
   '# In this lab the server ignores its configuration and serves files on port 80.\n';

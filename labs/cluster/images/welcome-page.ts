@@ -1,4 +1,4 @@
-/** The page that the image brings. Source: nginx html/index.html */
+/** nginx's default page, html/index.html. */
 export const WELCOME = `<!DOCTYPE html>
 <html>
 <head>

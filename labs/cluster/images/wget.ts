@@ -20,10 +20,9 @@ Retrieve files via HTTP
 	-U STR		Use STR for User-Agent header
 `;
 
-/** busybox's own. Units: seconds */
+/** BusyBox's default, in seconds. */
 const TIMEOUT = 900;
 
-/** How often it follows an answer that leads elsewhere. */
 const REDIRECTS_MAX = 5;
 
 const withValue = ['O', 'T', 'U', 'P', 'o', 'Y', 'header', 'post-data'];
@@ -45,10 +44,10 @@ interface Request {
 }
 
 /**
- * busybox's `wget`, with which people look from within a pod who answers.
+ * BusyBox's `wget`, the usual way to test a Service from inside a pod. Only plain HTTP is
+ * supported.
  *
- * Source:  busybox 1.37 networking/wget.c, libbb/xconnect.c
- * Differs: HTTP alone
+ * @see busybox 1.37 networking/wget.c, libbb/xconnect.c
  */
 export const wget: Program = function* (process, argv) {
   const request = parse(argv.slice(1));
@@ -77,7 +76,7 @@ export const wget: Program = function* (process, argv) {
   return 0;
 };
 
-/** Errors: what is said of an option that there is not */
+/** Returns an error message for an invalid option. */
 function parse(words: readonly string[]): Request | string {
   const urls: string[] = [];
   const values = new Map<string, string>();
@@ -107,7 +106,7 @@ function parse(words: readonly string[]): Request | string {
   return { urls, values, headers };
 }
 
-/** Errors: what wget says of it */
+/** Downloads a URL, following redirects. Returns wget's error message on failure. */
 function* fetch(process: Process, request: Request, url: string): Task<string | undefined> {
   const isQuiet = request.values.has('q');
   const say = (text: string): Task<void> => process.warn(isQuiet ? '' : text);

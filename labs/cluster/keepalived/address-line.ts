@@ -2,10 +2,10 @@ import type { Draft, InstanceSettings } from './configuration.ts';
 import type { Findings } from './findings.ts';
 import { Numbers } from './numbers.ts';
 
-/** The interfaces of a machine. */
+/** Every simulated host has exactly these interfaces. */
 const interfaces = new Set(['lo', 'eth0']);
 
-/** Words that stand before a value in a line of `virtual_ipaddress`. */
+/** The `virtual_ipaddress` options that take a value. */
 const valued = new Set(['scope', 'broadcast', 'brd', 'label', 'peer', 'preferred_lft']);
 const plain = new Set(['home', '-nodad', 'mngtmpaddr', 'noprefixroute', 'autojoin', 'no_track']);
 
@@ -14,7 +14,7 @@ export function isAddress(text: string): boolean {
   return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) < 256);
 }
 
-/** Errors: false where the machine has no such interface, which is then remembered */
+/** Returns false for an unknown interface, and flags the draft so that validation fails later. */
 export function knowsInterface(draft: Draft, name: string): boolean {
   if (interfaces.has(name)) return true;
   draft.namesMissingInterface = true;
@@ -22,10 +22,9 @@ export function knowsInterface(draft: Draft, name: string): boolean {
 }
 
 /**
- * Reads a line of `virtual_ipaddress`.
+ * Parses a line of `virtual_ipaddress`. IPv6 isn't supported, and labels and scopes have no effect.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp_ipaddress.c `parse_ipaddress`, `alloc_ipaddress`
- * Differs: no IPv6; where an address is to be shown with a label or in a scope changes nothing
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp_ipaddress.c `parse_ipaddress`, `alloc_ipaddress`
  */
 export function takeAddress(
   draft: Draft,

@@ -1,12 +1,12 @@
 import { SECOND } from '../kernel/index.ts';
 import type { Instance } from './configuration.ts';
 
-/** What one router tells the others: that it is there, and holds the addresses. */
+/** A VRRP advertisement, which the master sends to show that it's alive and holds the VIPs. */
 export interface Advert {
   readonly version: 2 | 3;
-  /** The number that the routers of one address share. */
+  /** The virtual router ID (VRID). */
   readonly id: number;
-  /** 0: it gives the addresses up now. */
+  /** 0 means that the master is giving up the addresses. */
   readonly priority: number;
   readonly advertUs: number;
   readonly addresses: readonly string[];
@@ -15,7 +15,7 @@ export interface Advert {
   readonly isUnicast: boolean;
 }
 
-/** Numbers of the ways to authenticate. Source: RFC 2338 5.3.6 */
+/** The authentication type codes of RFC 2338, section 5.3.6. */
 const authenticationNumbers = { none: 0, PASS: 1, AH: 2 } as const;
 
 export function makeAdvert(instance: Instance, priority: number): Advert {
@@ -33,10 +33,10 @@ export function makeAdvert(instance: Instance, priority: number): Advert {
 }
 
 /**
- * What keeps an instance from taking an advert.
+ * Validates a received advert against the instance's configuration.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_check_packet`
- * Errors:  its words; undefined where the advert is fine
+ * @returns keepalived's error message, or undefined if the advert is valid
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_check_packet`
  */
 export function checkAdvert(instance: Instance, advert: Advert): string | undefined {
   const { addresses, id, peers, version } = instance;

@@ -3,11 +3,11 @@ import type { Draft, Script } from './configuration.ts';
 import type { Findings } from './findings.ts';
 
 /**
- * Looks whether the commands of all scripts are there, and puts away those that can't be run.
+ * Removes the scripts whose command is missing or not executable. Root owns every file in the
+ * simulation, so no path is reported as insecure.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp.c `check_vrrp_script_security`, lib/notify.c
- *          `check_script_secure`
- * Differs: everything on a machine is root's, so that no path is insecure
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `check_vrrp_script_security`, lib/notify.c
+ * `check_script_secure`
  */
 export function checkScripts(machine: Machine, draft: Draft, findings: Findings): void {
   if (draft.instances.length === 0) return;
@@ -24,7 +24,7 @@ export function checkScripts(machine: Machine, draft: Draft, findings: Findings)
   removeWhere(scripts, isDisabled);
 }
 
-/** Shape: true where there is a file, whether or not it can be run */
+/** Returns whether the script's file exists. Disables the script if it can't be run. */
 function isThere(machine: Machine, script: Script, findings: Findings): boolean {
   const name = script.words[0]!;
   const path = name.includes('/') ? name : machine.findProgram(name, '/')?.path;

@@ -9,16 +9,16 @@ import {
 import type { Findings } from './findings.ts';
 import { formatDecimal } from './numbers.ts';
 
-/** VRRP version 3 counts in hundredths of a second. */
+/** VRRPv3 measures intervals in centiseconds. */
 const CENTISECOND = 10 * MILLISECOND;
 const ADVERT_SECONDS_BEYOND = 256;
 const ADVERT_CENTISECONDS_BEYOND = 4_096;
 
 /**
- * Gives an instance what it leaves out, and takes from it what can't go together.
+ * Fills in an instance's defaults and resolves conflicting settings.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_complete_instance`
- * Errors:  undefined where it can't run
+ * @returns undefined if the instance can't run
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_complete_instance`
  */
 export function completeInstance(
   settings: InstanceSettings,
@@ -63,7 +63,7 @@ export function completeInstance(
 
 type Report = (text: string) => void;
 
-/** Says twice what keepalived says twice. */
+/** Called twice, because real keepalived reports a missing VIP twice. */
 function checkAddresses(
   { addresses }: InstanceSettings,
   isRequired: boolean,
@@ -91,7 +91,7 @@ function stateOf(
   return fitting;
 }
 
-/** How adverts of others are answered. */
+/** Resolves how a master responds to adverts with a lower or higher priority. */
 function answersOf(settings: InstanceSettings, globals: GlobalSettings, isStrict: boolean) {
   const { garpDelayUs, garpRepeat } = globals;
   const lowerDelayUs = isStrict ? 0 : (globals.garpLowerDelayUs ?? garpDelayUs);
@@ -148,7 +148,7 @@ function fitPreemption(instance: Instance, isStrict: boolean, report: Report): v
   }
 }
 
-/** Version 2 counts in seconds, version 3 in hundredths. */
+/** Clamps and rounds the advert interval: to seconds in VRRPv2, and to centiseconds in VRRPv3. */
 function fitAdvert(instance: Instance, report: Report): void {
   const isOld = instance.version === 2;
   const unitUs = isOld ? SECOND : CENTISECOND;
@@ -171,7 +171,7 @@ function fitAdvert(instance: Instance, report: Report): void {
   }
 }
 
-/** Whoever owns the address has the highest priority whatever its scripts say. */
+/** The address owner's priority is always 255, so weighted scripts are dropped. */
 function dropWeights({ scripts }: Instance, report: Report): void {
   const unweighted = scripts.filter(({ weight, script }) => {
     if (weight === 0) return true;

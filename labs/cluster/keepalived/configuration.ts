@@ -1,13 +1,13 @@
 import { SECOND } from '../kernel/index.ts';
 
-/** VRRP's own numbers. Source: RFC 3768, RFC 5798; keepalived's include/vrrp.h */
+/** The special priorities of RFC 3768, RFC 5798 and keepalived's include/vrrp.h. */
 export const PRIORITY_OWNER = 255;
 export const PRIORITY_DEFAULT = 100;
 export const PRIORITY_STOP = 0;
 
-/** What `global_defs` says. Times in microseconds. */
+/** The settings of the `global_defs` block. */
 export interface GlobalSettings {
-  /** Whom scripts run as; 'nobody' where a user was named that the machine does not have. */
+  /** The user that scripts run as. 'nobody' means that the configured user doesn't exist. */
   scriptUser: 'root' | 'unset' | 'nobody';
   isScriptSecurityOn: boolean;
   version: 2 | 3;
@@ -16,7 +16,7 @@ export interface GlobalSettings {
   startupDelayUs: number;
   garpDelayUs: number;
   garpRepeat: number;
-  /** After an advert from somebody of lower priority; as above where left out. */
+  /** The gratuitous ARP delay after a lower-priority advert. Defaults to `garpDelayUs`. */
   garpLowerDelayUs: number | undefined;
   garpLowerRepeat: number | undefined;
   isLowerUnanswered: boolean;
@@ -24,23 +24,23 @@ export interface GlobalSettings {
   logsUnknownIds: boolean;
 }
 
-/** A `vrrp_script`: a command that is run again and again. Times in microseconds. */
+/** A `vrrp_script`: a health check command that runs periodically. */
 export interface Script {
   readonly name: string;
   words: readonly string[];
   intervalUs: number;
-  /** 0: as long as the interval. */
+  /** 0 means the same as the interval. */
   timeoutUs: number;
   weight: number;
   isReverse: boolean;
   rise: number;
   fall: number;
-  /** `init_fail`: it counts as failed until it has succeeded. */
+  /** `init_fail`: the script counts as failed until it succeeds. */
   startsFailed: boolean;
   isDisabled: boolean;
 }
 
-/** A line of `track_script`. A weight of 0: the instance falls with the script. */
+/** A line of `track_script`. With a weight of 0, a failure puts the instance into FAULT. */
 export interface TrackedScript {
   readonly script: Script;
   weight: number;
@@ -53,15 +53,15 @@ export interface VirtualAddress {
   readonly prefixLength: number;
 }
 
-/** A `vrrp_instance`. Times in microseconds. */
+/** A `vrrp_instance` as parsed, before defaults are applied. */
 export interface InstanceSettings {
   readonly name: string;
-  /** What `state` says; undefined where it is left out. */
+  /** The initial state, if one is configured. */
   state: 'MASTER' | 'BACKUP' | undefined;
   interface: string | undefined;
-  /** `virtual_router_id`; 0 where it is left out. */
+  /** The `virtual_router_id`, or 0 if unset. */
   id: number;
-  /** 0 where it is left out. */
+  /** 0 if unset. */
   priority: number;
   version: 2 | 3 | undefined;
   advertUs: number;
@@ -85,7 +85,7 @@ export interface InstanceSettings {
   isHigherAnswered: boolean | undefined;
 }
 
-/** An instance as it runs, with nothing left to defaults. */
+/** An instance with all defaults applied. */
 export interface Instance extends InstanceSettings {
   state: 'MASTER' | 'BACKUP';
   interface: string;
@@ -99,14 +99,14 @@ export interface Instance extends InstanceSettings {
   isHigherAnswered: boolean;
 }
 
-/** The whole file, as far as one of keepalived's processes has read it. */
+/** The configuration that one keepalived process has parsed so far. */
 export interface Draft {
   readonly globals: GlobalSettings;
   readonly scripts: Script[];
   readonly instances: InstanceSettings[];
-  /** True where there is something for the VRRP process to do. */
+  /** True if the file has a `vrrp_instance`, so the VRRP process is needed. */
   hasVrrp: boolean;
-  /** True where an interface was named that the machine does not have. */
+  /** True if the file refers to an interface that the host doesn't have. */
   namesMissingInterface: boolean;
 }
 

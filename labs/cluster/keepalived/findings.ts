@@ -1,23 +1,23 @@
-/** How bad it is: what keepalived can't run with, what it mends or ignores, an open door. */
+/** keepalived can't run with a 'fatal' problem, but corrects or ignores an 'error'. */
 export type Severity = 'fatal' | 'error' | 'security';
 
 const ranks: readonly Severity[] = ['fatal', 'error', 'security'];
 
-/** Thrown where a line lacks a word: keepalived reads no further, and ends. */
+/** Thrown when a keyword lacks a required parameter. keepalived then stops parsing and exits. */
 export class MissingWord extends Error {}
 
 /**
- * What keepalived has to say of a file, each sentence with the line that it was reading.
+ * Collects configuration diagnostics, each prefixed with its line number.
  *
- * Source:  keepalived 2.2.7 lib/parser.c `vreport_config_error`, `null_strvec`
+ * @see keepalived 2.2.7 lib/parser.c `vreport_config_error`, `null_strvec`
  */
 export class Findings {
   readonly lines: string[] = [];
-  /** What a line's number stands behind: the file's name, or nothing at the first reading. */
+  /** The file name to print before line numbers. The main process prints none. */
   readonly #file: string | undefined;
-  /** True for `--config-test`, which takes no half of a number for a whole. */
+  /** True for `--config-test`, which rejects numbers with trailing characters. */
   readonly isTest: boolean;
-  /** The line that is being read; 0 before and after. */
+  /** The line being parsed, or 0 before and after parsing. */
   line = 0;
   worst: Severity | undefined;
 
@@ -33,12 +33,12 @@ export class Findings {
     if (isWorse) this.worst = severity;
   }
 
-  /** Says something to the journal alone, which a test of the file leaves silent. */
+  /** Adds a message for the journal only. `--config-test` doesn't print it. */
   note(text: string): void {
     if (!this.isTest) this.lines.push(text);
   }
 
-  /** A word of a line. Errors: throws where the line has no such word, which was then reported */
+  /** Returns a required parameter. If it's missing, reports that and throws `MissingWord`. */
   word(words: readonly string[], at: number): string {
     const word = words[at];
     if (word !== undefined) return word;

@@ -7,10 +7,10 @@ import { Numbers } from './numbers.ts';
 const SECONDS_MAX = 4_294;
 const UNSIGNED_MAX = 4_294_967_295;
 
-/** Users that a machine has; to be another than root changes nothing here. */
+/** The users that exist on a host. Scripts behave the same under any of them. */
 export const users = new Set(['root', 'nobody', 'daemon']);
 
-/** Keywords that keepalived takes and that nothing here depends on. */
+/** Keywords that are accepted but have no effect. */
 const idle = [
   ...['router_id', 'process_name', 'vrrp_process_name', 'notification_email_from', 'smtp_server'],
   ...['smtp_helo_name', 'smtp_connect_timeout', 'smtp_alert', 'no_email_faults', 'vrrp_iptables'],

@@ -1,29 +1,28 @@
 /*
- * keepalived: an address that moves between two balancers.
+ * keepalived, which moves a virtual IP (VIP) between two load balancers.
  *
- * One balancer before the API servers is a single point of failure, so kubeadm's guide has two, and
- * clients reach whichever of them holds a virtual address. Two keepalived decide which one that is,
- * by the Virtual Router Redundancy Protocol: the one with the higher priority is the master, holds
- * the address and says so every second; the other takes the address over when it hears nothing. A
- * check of HAProxy lowers the priority of a balancer that has lost it.
+ * One load balancer in front of the API servers is a single point of failure, so kubeadm's guide
+ * uses two, and clients reach whichever holds the VIP. The two keepalived daemons elect the holder
+ * with the Virtual Router Redundancy Protocol (VRRP). The one with the higher priority becomes
+ * master, holds the VIP and sends an advert every second. The backup takes over when the adverts
+ * stop. A check script lowers the priority of a host whose HAProxy has failed.
  *
- *     Parent ── starts, again if it must ──► VrrpProcess
- *                                             │  VirtualRouter: INIT, BACKUP, MASTER, FAULT
- *     the others ◄── vrrp/advert, each second ┤    └── VirtualAddresses: taken, announced
- *                                             └─ ScriptTracker: runs vrrp_script
+ *     Parent ── starts and restarts ──► VrrpProcess
+ *                                        │  VirtualRouter: INIT, BACKUP, MASTER, FAULT
+ *     peers ◄── vrrp/advert, each second ┤    └── VirtualAddresses: added, announced
+ *                                        └─ ScriptTracker: runs vrrp_script
  *
- * Nothing here knows of faults. Where the cable between two balancers is cut each hears nothing and
- * takes the address, and each client stays with the one that it heard last: a split brain.
+ * Faults need no special handling. If the two hosts are partitioned, both become master, and each
+ * client uses the one whose ARP announcement it received last: a split brain.
  *
- * `read-configuration.ts` reads keepalived.conf the way the real one does, once for each of its
- * processes, and says what is wrong in its words.
+ * `read-configuration.ts` parses keepalived.conf once per process, as the real daemon does, and
+ * reports the same errors.
  *
- * What it leaves out: Linux Virtual Server (`virtual_server`), groups of instances, BFD, virtual
- * MAC addresses, IPv6, tracked interfaces, files and processes, notify scripts, mail, SNMP,
- * `include`, parameters and conditions in the file. Keywords for these are accepted.
+ * Not modelled: Linux Virtual Server (`virtual_server`), sync groups, BFD, virtual MAC addresses,
+ * IPv6, tracked interfaces, files and processes, notify scripts, email, SNMP, `include`, and
+ * configuration parameters and conditionals. Their keywords are accepted.
  *
- * Source: keepalived 2.2.7 of Debian 12, its source and its answers to `--config-test`; RFC 3768,
- * RFC 5798
+ * Sources: the code and `--config-test` output of Debian 12's keepalived 2.2.7; RFC 3768; RFC 5798.
  */
 import type { Program } from '../kernel/index.ts';
 import { keepalived } from './keepalived.ts';

@@ -17,7 +17,7 @@ const PREEMPT_SECONDS_MAX = 1_000;
 const ADVERT_SECONDS_MAX = 255;
 const PASSWORD_LENGTH = 8;
 
-/** Keywords that keepalived takes and that nothing here depends on. */
+/** Keywords that are accepted but have no effect. */
 const idle = [
   ...['use_vmac', 'use_vmac_addr', 'vmac_xmit_base', 'use_ipvlan', 'native_ipv6', 'vrf', 'debug'],
   ...['dont_track_primary', 'track_src_ip', 'unicast_ttl', 'mcast_dst_ip', 'accept', 'no_accept'],
@@ -33,9 +33,9 @@ const idleBlocks = [
 ];
 
 /**
- * `vrrp_instance` and the keywords of its block.
+ * The parser for a `vrrp_instance` block.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp_parser.c `vrrp_…_handler`
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp_parser.c `vrrp_…_handler`
  */
 export function instanceKeyword(draft: Draft, findings: Findings): Keyword {
   const latest = (): InstanceSettings => draft.instances.at(-1)!;
@@ -134,7 +134,7 @@ function authenticationKeywords(latest: () => InstanceSettings, findings: Findin
   ]);
 }
 
-/** The keywords with one value. */
+/** Handlers for the keywords that take a single value. */
 class Scalars {
   readonly #draft: Draft;
   readonly #findings: Findings;

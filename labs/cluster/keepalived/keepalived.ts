@@ -7,15 +7,15 @@ import { BANNER } from './version.ts';
 
 const DEFAULT_FILE = '/etc/keepalived/keepalived.conf';
 
-/** What `--config-test` ends with. Source: lib/scheduler.h `chk_exit_code` */
+/** The exit codes of `--config-test`, from `chk_exit_code` in lib/scheduler.h. */
 const testCodes = { fatal: 4, error: 5, security: 6 } as const;
 
-/** A line without a word that it needs ends the program wherever it is read. */
+/** The exit code for a missing parameter, whichever process finds it. */
 const BROKEN = 2;
 
 /**
- * `/usr/sbin/keepalived`: tests a file (`-t`), or serves by it, in the background where it is not
- * told to stay (`-n`).
+ * `/usr/sbin/keepalived`. Validates a configuration (`-t`) or runs it. It daemonizes unless `-n` is
+ * given.
  */
 export const keepalived: Program = function* (process, argv) {
   const given = parseOptions(argv.slice(1));
@@ -45,7 +45,7 @@ export const keepalived: Program = function* (process, argv) {
   return 0;
 };
 
-/** Reads the file as each of the processes would, and says what is wrong with it. */
+/** `--config-test`: parses the file once for each keepalived process, and prints the errors. */
 function* testFile(process: Process, file: string): Task<number> {
   const machine = machineOf(process);
   const text = machine.files.read(resolvePath(process.cwd, file));

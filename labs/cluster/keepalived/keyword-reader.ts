@@ -1,32 +1,32 @@
 import type { Findings } from './findings.ts';
 import type { LineReader } from './line-reader.ts';
 
-/** What a word at the beginning of a line leads to; what has nothing here is accepted. */
+/** The handlers for one keyword. An empty object accepts the keyword and ignores it. */
 export interface Keyword {
   readonly take?: (words: readonly string[], reader: KeywordReader) => void;
-  /** Called wherever the word stands, even where it is passed over. */
+  /** Called for every occurrence of the keyword, even if its block is skipped. */
   readonly meet?: () => void;
-  /** The keywords of the block behind it. */
+  /** The keywords allowed inside its block. */
   readonly block?: Keywords;
-  /** At the end of the block. */
+  /** Called at the end of its block. */
   readonly end?: () => void;
-  /** For another of keepalived's processes: passed over with its block. */
+  /** The keyword belongs to another keepalived process, so it's skipped along with its block. */
   readonly isForeign?: boolean;
 }
 
 export type Keywords = ReadonlyMap<string, Keyword>;
 
 /**
- * Walks through a configuration and calls what its words lead to. The braces are counted in the odd
- * way of the real one, so that a missing or misspelt word has the same sentences follow it.
+ * Walks a configuration and calls each keyword's handlers. It copies keepalived's quirky brace
+ * counting, so a missing or misspelled keyword causes the same follow-on errors.
  *
- * Source:  keepalived 2.2.7 lib/parser.c `process_stream`, `alloc_value_block`, `skip_block`
+ * @see keepalived 2.2.7 lib/parser.c `process_stream`, `alloc_value_block`, `skip_block`
  */
 export class KeywordReader {
   readonly #lines: LineReader;
   readonly #findings: Findings;
   #level = 0;
-  /** Braces open in what is passed over; -1 where the first is still to come. */
+  /** The brace depth inside a skipped block, or -1 while waiting for its opening brace. */
   #skipped = 0;
 
   constructor(lines: LineReader, findings: Findings) {
@@ -40,12 +40,12 @@ export class KeywordReader {
     if (missing > 0) this.#findings.report(`There are ${missing} missing '}'s or extra '{'s`);
   }
 
-  /** For a keyword that can't use the block behind it. */
+  /** Skips the block that follows the current keyword. */
   skipBlock(): void {
     this.#skipped = -1;
   }
 
-  /** Reads the block behind a keyword whose lines are values. */
+  /** Reads a block whose lines are values rather than keywords, such as `virtual_ipaddress`. */
   values(words: readonly string[], take: (words: readonly string[]) => void): void {
     if (words.length > 1) {
       this.#findings.report(`Block ${words[0]} has extra parameters ${words[1]} ...`);
@@ -60,7 +60,7 @@ export class KeywordReader {
     }
   }
 
-  /** Shape: true where the block's end was passed over, so that nobody is told of it */
+  /** Reads one block. Returns true if its end was skipped, in which case `end` isn't called. */
   #stream(keywords: Keywords, needsBrace: boolean): boolean {
     let isBraceDue = needsBrace;
     for (let words = this.#lines.next(); words !== undefined; words = this.#lines.next()) {
@@ -90,7 +90,7 @@ export class KeywordReader {
     return false;
   }
 
-  /** Shape: true where a block that was passed over ends, and with it the one being read */
+  /** Skips one token. Returns true if that closes both the skipped block and the one being read. */
   #pass(word: string): boolean {
     if (word === '{') this.#skipped++;
     return word === '}' && --this.#skipped === 0 && this.#level > 0;

@@ -1,10 +1,11 @@
 import type { Findings } from './findings.ts';
 
 /**
- * Reads a configuration piece by piece: a line without its comment, cut before and behind braces.
+ * Tokenizes a configuration. It strips comments and treats each brace as a line of its own.
  *
- * Source:  keepalived 2.2.7 lib/parser.c `read_line`, `decomment`, `alloc_strvec_r`
- * Differs: no `include`, no `$NAME=` definitions, no `@id` lines, no line continued by `\`
+ * `include`, `$NAME=` definitions, `@id` conditionals and `\` continuations aren't supported.
+ *
+ * @see keepalived 2.2.7 lib/parser.c `read_line`, `decomment`, `alloc_strvec_r`
  */
 export class LineReader {
   readonly #findings: Findings;
@@ -18,7 +19,7 @@ export class LineReader {
     this.#lines = text.split('\n');
   }
 
-  /** The words of the next piece. Errors: undefined at the end of the file */
+  /** Returns the words of the next line or brace, or undefined at the end of the file. */
   next(): string[] | undefined {
     for (;;) {
       const piece = this.#piece();
@@ -28,7 +29,7 @@ export class LineReader {
     }
   }
 
-  /** How many blocks are open. */
+  /** The number of open blocks. */
   get depth(): number {
     return this.#depth;
   }
@@ -86,7 +87,7 @@ export class LineReader {
   }
 }
 
-/** Where the first brace outside quotes is; the text's length where there is none. */
+/** Returns the index of the first unquoted brace, or the text's length if there is none. */
 function findBrace(text: string): number {
   let isQuoted = false;
   for (let at = 0; at < text.length; at++) {

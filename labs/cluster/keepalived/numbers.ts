@@ -4,11 +4,11 @@ import type { Findings } from './findings.ts';
 const UNSIGNED_MAX = 4_294_967_295;
 
 /**
- * Reads numbers as keepalived does: it says what is wrong with one, and then, unless the file is
- * only tested or the value is too important, makes do with the digits that it begins with.
+ * Parses numbers as keepalived does. A malformed number is reported, and its leading digits are
+ * then used, except under `--config-test` or for a strict setting.
  *
- * Source:  keepalived 2.2.7 lib/parser.c `read_int_func`, `read_unsigned_func`,
- *          `read_decimal_unsigned_long_func`
+ * @see keepalived 2.2.7 lib/parser.c `read_int_func`, `read_unsigned_func`,
+ * `read_decimal_unsigned_long_func`
  */
 export class Numbers {
   readonly #findings: Findings;
@@ -17,7 +17,7 @@ export class Numbers {
     this.#findings = findings;
   }
 
-  /** A whole number, not negative. Errors: undefined where it is of no use */
+  /** Parses a non-negative integer. Returns undefined if it's invalid or out of range. */
   unsigned(text: string, min: number, max: number, isLenient = true): number | undefined {
     const warning = isLenient && !this.#findings.isTest ? 'WARNING - ' : '';
     if (text.startsWith('-')) {
@@ -33,7 +33,7 @@ export class Numbers {
     return isWhole || warning !== '' ? within(value, min, max) : undefined;
   }
 
-  /** A whole number. Errors: undefined where it is of no use */
+  /** Parses an integer. Returns undefined if it's invalid or out of range. */
   signed(text: string, min: number, max: number): number | undefined {
     const warning = this.#findings.isTest ? '' : 'WARNING - ';
     const value = Number.parseInt(text, 10);
@@ -44,10 +44,9 @@ export class Numbers {
   }
 
   /**
-   * A time with up to six decimals.
+   * Parses seconds with up to six decimal places. `min` and `max` are in microseconds.
    *
-   * Units:   seconds in the text, microseconds in `min`, `max` and what comes out
-   * Errors:  undefined where it is of no use
+   * @returns microseconds, or undefined if the value is out of range
    */
   time(text: string, min: number, max: number): number | undefined {
     const warning = this.#findings.isTest ? '' : 'WARNING - ';
@@ -78,7 +77,7 @@ function within(value: number, min: number, max: number): number | undefined {
   return value >= min && value <= max ? value : undefined;
 }
 
-/** Shape: `0.010000` for 10,000 µs */
+/** Formats microseconds as seconds: 10,000 becomes `0.010000`. */
 export function formatDecimal(us: number): string {
   return `${Math.floor(us / SECOND)}.${String(us % SECOND).padStart(6, '0')}`;
 }

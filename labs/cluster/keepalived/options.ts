@@ -1,4 +1,4 @@
-/** keepalived's options by their letters; a colon stands behind one that takes a word. */
+/** Maps short options to long ones. A trailing colon marks an option that takes a value. */
 const table: ReadonlyMap<string, string> = new Map(
   Object.entries({
     f: 'use-file:',
@@ -37,10 +37,10 @@ const table: ReadonlyMap<string, string> = new Map(
 const entries = new Set(table.values());
 
 /**
- * Reads keepalived's options, long and short.
+ * Parses keepalived's command line.
  *
- * Shape:   by long name; a flag has ''
- * Errors:  what keepalived says of one that it does not know, or that lacks its word
+ * @returns values by long option name ('' for a flag), or keepalived's error for an unknown option
+ * or a missing value
  */
 export function parseOptions(
   words: readonly string[],
@@ -61,7 +61,7 @@ export function parseOptions(
   return given;
 }
 
-/** Shape: `-nD` gives `dont-fork`, `log-detail`; '?' for a letter that is unknown */
+/** Expands `-nD` to `dont-fork` and `log-detail`. An unknown letter becomes '?'. */
 function namesOf(word: string): string[] {
   return [...word.slice(1)].map((letter) => table.get(letter)?.replace(':', '') ?? '?');
 }

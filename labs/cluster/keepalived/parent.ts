@@ -20,17 +20,17 @@ import { EXIT_CONFIG, VrrpProcess } from './vrrp-process.ts';
 
 type Event = 'read' | 'reload' | 'stop' | 'ended';
 
-/** How many signals and news of the child may wait to be looked at. */
+/** The queue limit for pending signals and child events. */
 const EVENTS_MAX = 16;
-/** Source: keepalived 2.2.7 lib/scheduler.h `KEEPALIVED_EXIT_NO_CONFIG` */
+/** `KEEPALIVED_EXIT_NO_CONFIG` in keepalived 2.2.7 lib/scheduler.h. */
 const EXIT_NO_CONFIG = 6;
-/** How long the child may take to end. Source: core/main.c `CHILD_WAIT_SECS` */
+/** How long the child gets to exit before it's killed: `CHILD_WAIT_SECS` in core/main.c. */
 const CHILD_WAIT_US = 5 * SECOND;
-/** A child that has lived as long is started again at once. Source: `calc_restart_delay` */
+/** A child that ran this long is restarted without backoff. See `calc_restart_delay`. */
 const LONG_LIFE_US = 60 * SECOND;
 const RESTART_SECONDS_MAX = 60;
 
-/** keepalived's first process: it reads the file, starts the one that does the work, and again. */
+/** keepalived's main process. It starts the VRRP child process and restarts it if it dies. */
 export class Parent {
   readonly #file: string;
   readonly #isDetailed: boolean;
@@ -39,7 +39,7 @@ export class Parent {
   #child: Process | undefined;
   #childStartUs = 0;
   #restartSeconds = 0;
-  /** How many times the child is still to say that it has read the file. */
+  /** The number of "configuration loaded" notifications that the child still owes. */
   #unread = 0;
   #hasStarted = false;
 
@@ -138,7 +138,7 @@ export class Parent {
     machineOf(this.#process).systemd.notifyReady(this.#process);
   }
 
-  /** Shape: the new `global_defs`; undefined where the file is gone */
+  /** Returns the new `global_defs`, or undefined if the file is missing. */
   #reload(): GlobalSettings | undefined {
     this.#log('Reloading ...');
     const text = this.#text();
@@ -150,7 +150,7 @@ export class Parent {
     return draft?.globals;
   }
 
-  /** The child has ended. Shape: the code to end with; undefined where another was started */
+  /** Handles the child's exit. Returns an exit code, or undefined if the child was restarted. */
   *#mourn(globals: GlobalSettings): Task<number | undefined> {
     const { exit, pid } = this.#child!;
     this.#child = undefined;
@@ -195,7 +195,7 @@ export class Parent {
     return 0;
   }
 
-  /** Linux tells the child of its parent's death by SIGTERM, as it has asked for. */
+  /** The real child asks Linux to send it SIGTERM when its parent dies. */
   #endChild(isPowerLoss: boolean): void {
     if (!isPowerLoss) this.#child?.signal('SIGTERM');
   }
@@ -205,7 +205,7 @@ export class Parent {
   }
 }
 
-/** Source: lib/scheduler.c `report_child_status` */
+/** Follows `report_child_status` in lib/scheduler.c. */
 function describeExit({ code, signal }: Exit): string {
   if (signal === undefined) return `exited with status ${code}`;
   const text = signal === 'SIGKILL' ? 'Killed) - has rlimit_rttime been exceeded?' : 'Terminated)';

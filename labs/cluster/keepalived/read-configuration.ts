@@ -15,10 +15,10 @@ import { KeywordReader, type Keyword, type Keywords } from './keyword-reader.ts'
 import { LineReader } from './line-reader.ts';
 import { scriptKeyword } from './script-keywords.ts';
 
-/** keepalived's processes. Each reads the file, and passes over what is for the others. */
+/** keepalived's processes. Each parses the whole file and skips the other processes' blocks. */
 export type Part = 'main' | 'checker' | 'vrrp' | 'bfd';
 
-/** Blocks that are known and not modelled, by the process that would read them. */
+/** Blocks that are recognized but not modelled, with the process that would parse them. */
 const foreignBlocks: readonly (readonly [name: string, part: Part])[] = [
   ...(['vrrp_sync_group', 'static_ipaddress', 'static_routes', 'static_rules'] as const),
   ...(['track_group', 'garp_group', 'linkbeat_interfaces', 'vrrp_track_process'] as const),
@@ -29,14 +29,14 @@ const otherBlocks = ['virtual_server', 'virtual_server_group', 'SSL', 'bfd_insta
 export interface Reading {
   readonly draft: Draft;
   readonly findings: Findings;
-  /** False where a line lacked a word, behind which nothing was read. */
+  /** False if parsing stopped early at a missing parameter. */
   readonly isWhole: boolean;
 }
 
 /**
- * Reads the file for one of keepalived's processes.
+ * Parses the file for one of keepalived's processes.
  *
- * Shape:   `path` stands in what is said of its lines; the first reading goes without
+ * @param path the file name for diagnostics, or undefined for the main process
  */
 export function readPart(
   text: string,
@@ -58,9 +58,9 @@ export function readPart(
 
 export interface ReadOptions {
   readonly isTest: boolean;
-  /** What an earlier reading found in `global_defs`. */
+  /** The `global_defs` that the main process has already parsed. */
   readonly globals?: GlobalSettings;
-  /** After a reload every process reads `global_defs` for itself. */
+  /** On a reload, every process parses `global_defs` itself. */
   readonly isReload?: boolean;
 }
 
@@ -85,10 +85,10 @@ function rootKeywords(draft: Draft, findings: Findings, part: Part, isReload: bo
 }
 
 /**
- * What the VRRP process makes of what it has read.
+ * Validates the VRRP process's configuration and applies defaults.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_complete_init`
- * Errors:  undefined where it can't run
+ * @returns undefined if the configuration can't run
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_complete_init`
  */
 export function complete(machine: Machine, reading: Reading): Configuration | undefined {
   const { draft, findings } = reading;
@@ -113,7 +113,7 @@ export function complete(machine: Machine, reading: Reading): Configuration | un
   return { globals, scripts, instances };
 }
 
-/** Two instances of one number on one interface can't tell their adverts apart. */
+/** Two instances with the same VRID on one interface can't tell their adverts apart. */
 function hasConflict(instances: readonly Instance[], findings: Findings): boolean {
   const conflicts = instances.flatMap((one, at) =>
     instances

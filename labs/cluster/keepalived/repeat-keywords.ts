@@ -8,7 +8,7 @@ const SECONDS_MAX = 4_294;
 const UNSIGNED_MAX = 4_294_967_295;
 const ADVERTS_MAX = 100;
 
-/** The keywords of an instance about how often something is said, and missed. */
+/** The instance keywords for gratuitous ARP timing and the number of missed adverts. */
 export function repeatKeywords(
   latest: () => InstanceSettings,
   findings: Findings,

@@ -10,9 +10,9 @@ const SECONDS_MAX = 4_294;
 const COUNT_MAX = 2_147_483_647;
 
 /**
- * `vrrp_script` and the keywords of its block.
+ * The parser for a `vrrp_script` block.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp_parser.c `vrrp_vscript_…_handler`
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp_parser.c `vrrp_vscript_…_handler`
  */
 export function scriptKeyword(draft: Draft, findings: Findings): Keyword {
   const numbers = new Numbers(findings);
@@ -64,7 +64,7 @@ export function scriptKeyword(draft: Draft, findings: Findings): Keyword {
   };
 }
 
-/** Shape: `'/usr/bin/killall' '-0' 'haproxy'` */
+/** Quotes each word as keepalived's log does: `'/usr/bin/killall' '-0' 'haproxy'`. */
 export function formatCommand(words: readonly string[]): string {
   return words.map((word) => `'${word}'`).join(' ');
 }
@@ -82,7 +82,7 @@ function takeWeight(script: Script, words: readonly string[], findings: Findings
   }
 }
 
-/** A script needs a command, and with script security on a user that there is. */
+/** A script needs a command and, if script security is enabled, an existing user. */
 function isUsable(
   { globals }: Draft,
   { name, words }: Script,

@@ -13,34 +13,33 @@ import { findInterpreter, machineOf } from '../machine/index.ts';
 import type { Script } from './configuration.ts';
 import type { Condition } from './virtual-router.ts';
 
-/** How long a script that ran too long has after SIGTERM. Source: vrrp_scheduler.c */
+/** The grace period between SIGTERM and SIGKILL for a timed-out script. See vrrp_scheduler.c. */
 const GRACE_US = 2 * SECOND;
 
-/** How one run ended: the program's own exit code, a signal, or keepalived's patience. */
 type Outcome =
   | { readonly kind: 'exited'; readonly code: number }
   | { readonly kind: 'signal'; readonly signal: number }
   | { readonly kind: 'timed_out' };
 
-/** What a tracker tells of: `before` is how the script did until now. */
+/** A change in a script's state. `before` is the previous state. */
 export interface ScriptChange {
   readonly before: Condition;
   readonly isOk: boolean;
 }
 
 /**
- * Runs one `vrrp_script` for ever, as a process of the machine, and counts how it ends: after
- * `fall` failures it has failed, after `rise` successes it succeeds again; the first end decides at
- * once.
+ * Runs one `vrrp_script` periodically and tracks its state. The first result sets the state. After
+ * that, it takes `fall` failures to fail and `rise` successes to recover.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp_scheduler.c `vrrp_script_thread`,
- *          `vrrp_script_child_thread`
- * Differs: a run that is due while the last one has not ended is left out
+ * As a simplification, a run is skipped if the previous one hasn't finished.
+ *
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp_scheduler.c `vrrp_script_thread`,
+ * `vrrp_script_child_thread`
  */
 export class ScriptTracker {
   readonly script: Script;
   readonly #log: (text: string) => void;
-  /** From 0 up to `rise` − 1 it fails, from `rise` up to `rise` + `fall` − 1 it succeeds. */
+  /** A counter from 0 to `rise + fall - 1`. The script is failing while it's below `rise`. */
   #result: number;
   #condition: Condition;
   #lastStatus: number | undefined;
@@ -54,12 +53,12 @@ export class ScriptTracker {
     this.#condition = script.startsFailed ? 'failed' : fresh;
   }
 
-  /** How the script does, for an instance that begins. */
+  /** The script's state, which a new instance starts from. */
   get condition(): Condition {
     return this.#condition;
   }
 
-  /** Goes on as the script of that name before a reload. */
+  /** Carries over the state of the script that had this name before a reload. */
   adopt(former: ScriptTracker): void {
     const { fall, name, rise } = this.script;
     this.#condition = former.#condition;
@@ -102,7 +101,7 @@ export class ScriptTracker {
     return { kind: 'timed_out' };
   }
 
-  /** Errors: undefined where there is nothing to run any more, which does not count as failed */
+  /** Returns undefined if the command no longer exists, which doesn't count as a failure. */
   #spawn(process: Process): Process | undefined {
     const machine = machineOf(process);
     const [path = '', ...rest] = this.script.words;

@@ -2,13 +2,13 @@ import type { Draft, InstanceSettings } from './configuration.ts';
 import type { Findings } from './findings.ts';
 import { Numbers } from './numbers.ts';
 
-/** The largest that may be written; it counts as one less. */
+/** A weight of ±254 is accepted, but clamped to ±253. */
 const WEIGHT_MAX = 254;
 
 /**
- * Reads a line of `track_script`: a script's name, and perhaps `weight N`.
+ * Parses a line of `track_script`: a script name and an optional `weight N`.
  *
- * Source:  keepalived 2.2.7 keepalived/vrrp/vrrp_track.c `alloc_track_script`
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp_track.c `alloc_track_script`
  */
 export function takeTrackedScript(
   draft: Draft,

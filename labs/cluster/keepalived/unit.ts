@@ -1,4 +1,4 @@
-/** Debian's unit. */
+/** The systemd unit from Debian's package. */
 export const keepalivedUnit = `[Unit]
 Description=Keepalive Daemon (LVS and VRRP)
 After=network-online.target

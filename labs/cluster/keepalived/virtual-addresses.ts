@@ -1,16 +1,16 @@
 import type { NetworkNamespace } from '../kernel/index.ts';
 import type { Instance, VirtualAddress } from './configuration.ts';
 
-/** What holds the addresses of an instance needs of its surroundings. */
+/** The host services that `VirtualAddresses` needs. */
 export interface Announcer {
   readonly netns: NetworkNamespace;
   readonly log: (text: string) => void;
-  /** What is only said with `--log-detail`. */
+  /** Logs only with `--log-detail`. */
   readonly logDetail: (text: string) => void;
   readonly afterwards: (delayUs: number, run: () => void) => void;
 }
 
-/** The addresses of an instance: held or not, and announced to who may remember another holder. */
+/** Adds and removes an instance's VIPs, and announces them with gratuitous ARP. */
 export class VirtualAddresses {
   areHeld = false;
   readonly #instance: Instance;
@@ -34,7 +34,7 @@ export class VirtualAddresses {
     this.areHeld = false;
   }
 
-  /** Announces them now and, where `delayUs` is not 0, once more after it. */
+  /** Sends `repeat` gratuitous ARPs now, and again after `delayUs` unless that is 0. */
   announce(repeat: number, delayUs = 0): void {
     if (!this.areHeld) return;
     const { netns, logDetail } = this.#around;
@@ -50,7 +50,7 @@ export class VirtualAddresses {
     if (delayUs > 0) this.#around.afterwards(delayUs, () => this.announce(repeat));
   }
 
-  /** Takes the place of the addresses of the configuration before a reload. */
+  /** After a reload, takes over the held VIPs and removes those that are no longer configured. */
   adopt(former: VirtualAddresses): void {
     if (!former.areHeld) return;
     const { netns, log } = this.#around;

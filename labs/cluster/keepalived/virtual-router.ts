@@ -10,50 +10,51 @@ import { VirtualAddresses, type Announcer } from './virtual-addresses.ts';
 
 export type RouterState = 'INIT' | 'BACKUP' | 'MASTER' | 'FAULT';
 
-/** What a router acts on: its host, the journal, the clock, the other routers. */
+/** A router's access to its host, the journal, the clock and its peers. */
 export interface Surroundings extends Announcer {
   readonly send: (instance: Instance, advert: Advert) => void;
 }
 
 /**
- * How a script does: it has not ended yet since the start, or since a reload; or how it ended.
+ * A script's state. 'pending' and 'reloaded' mean that it has no result yet since startup or since
+ * a reload.
  */
 export type Condition = 'pending' | 'reloaded' | 'ok' | 'failed';
 
-/** An address as a number, by which two routers of equal priority are told apart. */
+/** Converts an IP address to a number, to break ties between routers of equal priority. */
 function rank(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
 /**
- * One `vrrp_instance` at work: who of several routers holds the addresses.
+ * The VRRP state machine of one `vrrp_instance`, which decides whether this host holds the VIPs.
  *
- * The master says every second that it is there. A backup that has heard nothing for three times as
- * long, and a moment more the lower its priority is, takes the addresses. A master that stops says
- * so, with priority 0, and then the backup waits for that moment alone. Who comes back with a
- * higher priority does not listen to a lower one, and so takes the addresses again.
+ * By default, the master sends an advert every second. A backup takes over after three missed
+ * adverts plus a skew time, which is longer for lower priorities. A master that stops cleanly
+ * advertises priority 0, so backups wait only for the skew time. A returning router with a higher
+ * priority ignores the master's adverts, and so preempts it.
  *
- * Source:  RFC 3768 and RFC 5798, 6.4; keepalived 2.2.7 keepalived/vrrp/vrrp.c
- *          `vrrp_state_backup`, `vrrp_state_master_rx`, `vrrp_state_master_tx`, …,
- *          vrrp_track.c `process_script_update_priority`
+ * @see RFC 3768 and RFC 5798, section 6.4
+ * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_state_backup`, `vrrp_state_master_rx`,
+ * `vrrp_state_master_tx`; vrrp_track.c `process_script_update_priority`
  */
 export class VirtualRouter {
   readonly instance: Instance;
   readonly addresses: VirtualAddresses;
   state: RouterState = 'INIT';
-  /** When the next advert is due, or the master counts as gone; undefined where nothing is. */
+  /** When a master's next advert is due, or when a backup declares the master down. */
   deadlineUs: number | undefined;
-  /** With what its scripts take from it or add. */
+  /** The effective priority, including script weights. */
   priority: number;
-  /** Scripts without weight that have not ended once yet. */
+  /** The number of unweighted scripts that have no result yet. */
   pendingScripts = 0;
   readonly #around: Surroundings;
   #totalPriority: number;
   #faults = 0;
   #wanted: 'BACKUP' | 'MASTER' | 'FAULT';
-  /** How often the master says that it is there: version 3 learns it from the master. */
+  /** The master's advert interval. VRRPv3 learns it from the adverts. */
   #masterAdvertUs: number;
-  /** `Master_Down_Interval`, or what is left of it. */
+  /** The remaining `Master_Down_Interval`. */
   #downUs: number;
   #preemptAtUs: number | undefined;
 
@@ -72,7 +73,7 @@ export class VirtualRouter {
     return this.#around.netns.host.kernel.nowUs;
   }
 
-  /** The lower the priority, the longer: the best of several backups comes first. */
+  /** Shorter for higher priorities, so the best backup takes over first. */
   get #skewUs(): number {
     const unitUs = this.instance.version === 3 ? this.#masterAdvertUs : SECOND;
     return Math.floor(((256 - this.priority) * unitUs) / 256);
@@ -82,7 +83,7 @@ export class VirtualRouter {
     return this.instance.downAdverts * this.#masterAdvertUs + this.#skewUs;
   }
 
-  /** Begins, `delayUs` later than it could. */
+  /** Enters the initial state. `delayUs` postpones the first timeout. */
   start(delayUs = 0): void {
     const isUp = this.#faults === 0 && this.pendingScripts === 0;
     const isOwner = this.instance.priority === PRIORITY_OWNER;
@@ -105,7 +106,7 @@ export class VirtualRouter {
     if (this.deadlineUs !== undefined) this.deadlineUs += delayUs;
   }
 
-  /** Goes on as a router of the configuration before a reload. */
+  /** Carries over the state and VIPs of the matching router from before a reload. */
   adopt(former: VirtualRouter): void {
     if (former.state !== 'FAULT' && this.#faults === 0 && this.pendingScripts === 0) {
       this.state = former.state;
@@ -114,7 +115,7 @@ export class VirtualRouter {
     this.addresses.adopt(former.addresses);
   }
 
-  /** The deadline has come. */
+  /** Called when `deadlineUs` is reached. */
   handleTimeout(): void {
     if (this.state === 'BACKUP') {
       this.#detail('Receive advertisement timeout');
@@ -125,7 +126,7 @@ export class VirtualRouter {
     this.#arm();
   }
 
-  /** Shape: `from` is the address that the advert was sent from */
+  /** `from` is the advert's source IP address. */
   handleAdvert(advert: Advert, from: string): void {
     if (this.state === 'BACKUP') this.#handleAsBackup(advert, from);
     else if (this.state === 'MASTER') this.#handleAsMaster(advert, from);
@@ -133,18 +134,18 @@ export class VirtualRouter {
     if (this.state !== 'MASTER' || !this.instance.isLowerUnanswered) this.#arm();
   }
 
-  /** Says that it is there, once more. */
+  /** Sends an extra advert if this router is the master. */
   advertise(): void {
     if (this.state === 'MASTER') this.#send(this.priority);
   }
 
-  /** A master gives the addresses up and says so. */
+  /** A master releases its VIPs and advertises priority 0. */
   stop(): void {
     if (this.state === 'MASTER') this.#release(true);
     this.deadlineUs = undefined;
   }
 
-  /** What a script means for the instance before anything has run. */
+  /** Applies a tracked script's initial state, before the router starts. */
   begin({ weight, isReverse, script: { name } }: TrackedScript, condition: Condition): void {
     if (condition === 'reloaded') return;
     if (weight !== 0) {
@@ -158,7 +159,7 @@ export class VirtualRouter {
     }
   }
 
-  /** A script has come to succeed, or to fail. Shape: `before` is how it did */
+  /** Handles a tracked script's change of state. `before` is its previous state. */
   handleScript({ weight, isReverse }: TrackedScript, before: Condition, isOk: boolean): void {
     const isFirst = before === 'pending' || before === 'reloaded';
     if (weight !== 0) {
@@ -191,7 +192,7 @@ export class VirtualRouter {
       this.#log(`${what} - discarding`);
       isIgnored = true;
     }
-    // What was not listened to does not put the deadline off.
+    // A discarded advert doesn't reset the master-down timer.
     if (isIgnored) this.#downUs = Math.max((this.deadlineUs ?? 0) - this.#nowUs, 0);
   }
 
@@ -230,7 +231,7 @@ export class VirtualRouter {
     }
   }
 
-  /** Another master of lower rank: it is to hear of us, and so are those who went to it. */
+  /** Responds to a lower-ranked master with an advert, and wins its clients back with ARP. */
   #outrank(advert: Advert, from: string): void {
     const { garpLowerDelayUs, garpLowerRepeat, isLowerUnanswered } = this.instance;
     const who = `Received advert from ${from} with lower priority ${advert.priority}`;
@@ -294,7 +295,7 @@ export class VirtualRouter {
     this.#leaveFault();
   }
 
-  /** Comes out of FAULT or goes into it, from another state than MASTER. */
+  /** Leaves or enters FAULT from any state except MASTER. */
   #leaveFault(): void {
     this.#masterAdvertUs = this.instance.advertUs;
     this.#downUs = this.#masterDownUs;
@@ -341,7 +342,7 @@ export class VirtualRouter {
   }
 }
 
-/** A positive weight counts while the script succeeds, a negative one while it fails. */
+/** A positive weight applies while the script succeeds, and a negative one while it fails. */
 function firstChange(weight: number, isOk: boolean): number {
   return isOk === weight > 0 ? weight : 0;
 }

@@ -19,7 +19,7 @@ import { complete, readPart } from './read-configuration.ts';
 import { ScriptTracker, type ScriptChange } from './track-script.ts';
 import { VirtualRouter, type RouterState, type Surroundings } from './virtual-router.ts';
 
-/** What a picture shows of one instance. */
+/** The instance state that the diagram shows. */
 export interface VirtualRouterView {
   readonly name: string;
   readonly state: RouterState;
@@ -31,23 +31,22 @@ export interface KeepalivedView {
   readonly instances: readonly VirtualRouterView[];
 }
 
-/** Source: keepalived 2.2.7 lib/scheduler.h `exit_code` */
+/** From `exit_code` in keepalived 2.2.7 lib/scheduler.h. */
 export const EXIT_CONFIG = 2;
 
-/** How many signals may wait to be looked at. */
 const SIGNALS_MAX = 16;
-/** How long it stays after it has said goodbye. Source: vrrp_daemon.c `vrrp_terminate_phase1` */
+/** The delay between the last advert and exit. See `vrrp_terminate_phase1` in vrrp_daemon.c. */
 const FAREWELL_US = SECOND;
 
-/** The process that speaks VRRP: `Keepalived_vrrp` in the journal. */
+/** The child process that runs VRRP. It logs as `Keepalived_vrrp`. */
 export class VrrpProcess {
   readonly #file: string;
   readonly #isDetailed: boolean;
   readonly #globals: GlobalSettings;
-  /** Tells the process that started this one. */
+  /** Notifies the parent process that the configuration is loaded. */
   readonly #onRead: () => void;
   readonly #signals = new Channel<'reload' | 'stop'>(SIGNALS_MAX);
-  /** What a script has changed may have changed what is due next. */
+  /** Wakes the event loop after a script result, which may have moved a deadline. */
   readonly #wake = new Condition();
   #process!: Process;
   #socket!: RawSocket;
@@ -81,7 +80,7 @@ export class VrrpProcess {
     this.#socket = RawSocket.open(process, 'vrrp');
     this.#begin(configuration, false);
     this.#onRead();
-    // An earlier keepalived that was killed has left them.
+    // Remove any VIPs left behind by a keepalived that was killed.
     for (const { addresses } of this.#routers) addresses.giveUp();
     yield* sleep(0);
     this.#start(configuration.globals.startupDelayUs);
@@ -94,7 +93,7 @@ export class VrrpProcess {
     }
   }
 
-  /** Errors: the code to end with, after it was said why */
+  /** Loads the configuration. If it's invalid, logs the errors and returns an exit code. */
   #read(isReload: boolean): Configuration | number {
     const machine = machineOf(this.#process);
     const text = machine.files.read(this.#file) ?? '';
@@ -118,7 +117,7 @@ export class VrrpProcess {
     return { globals, instances, scripts: used };
   }
 
-  /** Sets up what the configuration asks for; what ran before a reload goes on in it. */
+  /** Creates the routers and script trackers, carrying over their state on a reload. */
   #begin({ instances, scripts }: Configuration, isReload: boolean): void {
     const [formerRouters, formerTrackers] = [this.#routers, this.#trackers];
     const log = (text: string): void => this.#log(text);
@@ -161,7 +160,7 @@ export class VrrpProcess {
     this.#wake.notify();
   }
 
-  /** Waits for one thing to happen, and handles it. Shape: the signal, where it was one */
+  /** Waits for one event and handles it. A signal is returned to the caller instead. */
   *#next(): Task<'reload' | 'stop' | undefined> {
     const deadlines = this.#routers.flatMap(({ deadlineUs }) => deadlineUs ?? []);
     const dueUs = Math.min(...deadlines);
@@ -192,7 +191,7 @@ export class VrrpProcess {
     router?.handleAdvert(advert, packet.from);
   }
 
-  /** Errors: the code to end with, where the new configuration is of no use */
+  /** Returns an exit code if the new configuration is invalid. */
   #reload(): number | undefined {
     for (const router of this.#routers) router.advertise();
     this.#log('Reloading');
@@ -231,7 +230,7 @@ export class VrrpProcess {
   }
 }
 
-/** True where two configurations mean the same router by an instance. */
+/** Whether instances from before and after a reload are the same virtual router. */
 function isSame(one: Instance, two: Instance): boolean {
   const isUnicast = (instance: Instance): boolean => instance.peers.length > 0;
   return one.id === two.id && isUnicast(one) === isUnicast(two);

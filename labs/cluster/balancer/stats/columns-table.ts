@@ -1,6 +1,6 @@
 /**
- * The columns of the statistics, in HAProxy 2.6's order, and which rows have them: those of
- * frontends, servers and backends; in capitals in HTTP mode alone.
+ * The statistics columns in HAProxy 2.6's order. The letters say which rows have the column:
+ * frontends (f), servers (s) and backends (b). A capital letter means only in HTTP mode.
  */
 const table =
   'pxname:fsb svname:fsb qcur:sb qmax:sb scur:fsb smax:fsb slim:fb stot:fsb bin:fsb ' +
@@ -27,7 +27,7 @@ const table =
 
 export const columns: readonly string[] = table.split(' ').map((word) => word.split(':')[0]!);
 
-/** A row in which nothing was counted. Shape: `kind` has letters of the table */
+/** A row of zeros. `kind` holds the table's letters for that row, such as `fF`. */
 export function emptyRow(kind: string): Record<string, number> {
   const isOf = (rows = ''): boolean => [...rows].some((letter) => kind.includes(letter));
   return Object.fromEntries(

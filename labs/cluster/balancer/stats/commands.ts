@@ -10,16 +10,16 @@ import { rowsOf, type Row } from './rows.ts';
 
 type LoggerOf = (backend: { readonly proxy: Proxy }) => Logger;
 
-/** Errors: what is said instead. */
+/** Returns the command's output or an error message. */
 type Command = (words: readonly string[]) => string;
 
 const states: readonly AdminState[] = ['ready', 'drain', 'maint'];
 
 /**
- * What takes commands at a socket of HAProxy's: a line, with `;` between several commands.
+ * The runtime API on HAProxy's stats socket. An unknown command gets a plain error, whereas real
+ * HAProxy suggests similar commands.
  *
- * Source:  HAProxy 2.6 src/cli.c, src/server.c, src/stats.c, src/proxy.c, and its answers
- * Differs: a command that is not there is named so, where HAProxy proposes others
+ * Based on HAProxy 2.6 (src/cli.c, src/server.c, src/stats.c, src/proxy.c) and its responses.
  */
 export class Commands {
   readonly #overview: Overview;
@@ -32,7 +32,7 @@ export class Commands {
     this.#loggerOf = loggerOf;
   }
 
-  /** Answers one line. Shape: an empty line ends the answer to each command */
+  /** Runs a line of commands separated by `;`. Each response ends with a blank line. */
   ask(line: string): string {
     return line
       .trim()
@@ -71,7 +71,7 @@ export class Commands {
     return `# name\n${names.join('')}`;
   }
 
-  /** Shape: perhaps a proxy, by name or number, a sum of kinds (1, 2, 4) and a server's number */
+  /** The optional filters are a proxy name or ID, a bitmask of row types and a server ID. */
   #showStat([proxy = '', kinds = '-1', server = '-1', ...rest]: readonly string[]): string {
     const rows = rowsOf(this.#overview);
     if (proxy === '') return formatCsv(rows);
@@ -130,7 +130,7 @@ export class Commands {
     return '';
   }
 
-  /** Errors: HAProxy's sentence */
+  /** Looks up `backend/server`. Returns HAProxy's error message if there is no such server. */
   #find(name = ''): Place | string {
     const [backendName, serverName] = name.split('/');
     if (!backendName || !serverName) return "Require 'backend/server'.\n";
@@ -153,7 +153,7 @@ const SET_USAGE =
   'check-addr | check-port | fqdn | health | ssl | state | weight\n';
 const STATE_USAGE = "'set server <srv> state' expects 'ready', 'drain' and 'maint'.\n";
 
-/** What of a server a real HAProxy lets one set besides its state. */
+/** The `set server` attributes that real HAProxy supports and this model doesn't. */
 const settable = new Set([
   ...['addr', 'agent', 'agent-addr', 'agent-port', 'agent-send', 'check-addr', 'check-port'],
   ...['fqdn', 'health', 'ssl', 'weight'],
@@ -167,7 +167,7 @@ const UNKNOWN = 'Unknown command, or one that is not modelled in this lab.\n';
 
 const DISABLE = "disable a server for maintenance (use 'set server' instead)";
 
-/** As HAProxy has them, but for what is not modelled. */
+/** HAProxy's help text, without the commands that aren't modelled. */
 const HELP = `The following commands are valid at this level:
   clear counters [all]                    : clear max statistics counters (or all counters)
   disable server (DEPRECATED)             : ${DISABLE}

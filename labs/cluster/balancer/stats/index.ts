@@ -1,18 +1,19 @@
 /*
- * HAProxy's statistics: how its frontends, backends and servers are, for those who watch it, and
- * the commands by which a server is taken out and put back.
+ * HAProxy's statistics for frontends, backends and servers, and the runtime commands that take a
+ * server out of rotation and put it back.
  *
  *     curl lb:8404/stats;csv            ──► page.ts      ┐
  *                                                        ├──► rows.ts ──► csv.ts
  *     echo show stat | socat stdio PATH ──► commands.ts  ┘
  *
- * `columns-table.ts` has the columns of 2.6 in their order. A row has a value for those of its
- * kind: what the model does not count, such as HTTP/2 frames, is 0.
+ * `columns-table.ts` lists the columns of HAProxy 2.6. Counters that the model doesn't track, such
+ * as HTTP/2 frames and average times, are 0.
  *
- * What it leaves out: the page in HTML and in JSON, and changing anything by it; all commands but
- * those that `help` lists, the interactive mode, and sockets at a port. Average times are 0.
+ * Not modelled: the HTML and JSON pages, admin actions on the page, commands that `help` doesn't
+ * list, interactive mode and TCP stats sockets.
  *
- * Source: HAProxy 2.6.12 of Debian 12, asked on loopback with servers that work, fail and are gone
+ * Source: Debian 12's HAProxy 2.6.12, queried on loopback with healthy, failing and stopped
+ * servers.
  */
 export { Commands } from './commands.ts';
 export type { Overview } from './overview.ts';

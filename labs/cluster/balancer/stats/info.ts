@@ -2,11 +2,7 @@ import { SECOND } from '../../kernel/index.ts';
 import { VERSION } from '../version.ts';
 import type { Overview } from './overview.ts';
 
-/**
- * What `show info` says of the process.
- *
- * Differs: the lines about memory, TLS, pipes and compression are left out
- */
+/** The output of `show info`, without the lines on memory, TLS, pipes and compression. */
 export function formatInfo(overview: Overview): string {
   const { frontends, maxConnections, process, startUs } = overview;
   const seconds = Math.floor((process.nowUs - startUs) / SECOND);
@@ -42,7 +38,7 @@ export function formatInfo(overview: Overview): string {
   return lines.map(([name, value]) => `${name}: ${value}\n`).join('');
 }
 
-/** Shape: `0d 0h00m25s` */
+/** For example, `0d 0h00m25s`. */
 function formatUptime(seconds: number): string {
   const pad = (value: number): string => String(value).padStart(2, '0');
   const [minutes, hours, days] = [60, 3_600, 86_400].map((unit) => Math.floor(seconds / unit));

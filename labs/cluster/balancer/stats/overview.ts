@@ -3,10 +3,10 @@ import type { Backend } from '../backend.ts';
 import type { Proxy } from '../configuration.ts';
 import type { Frontend } from '../frontend.ts';
 
-/** All that statistics tell of, and commands change. */
+/** The worker state that statistics read and runtime commands change. */
 export interface Overview {
   readonly process: Process;
-  /** In the order of the file. */
+  /** In configuration order. */
   readonly proxies: readonly Proxy[];
   readonly frontends: readonly Frontend[];
   readonly backends: readonly Backend[];
@@ -14,10 +14,10 @@ export interface Overview {
   readonly maxConnections: number;
 }
 
-/** The number of the first proxy; HAProxy keeps 1 for its own socket. */
+/** HAProxy reserves ID 1 for its own stats socket. */
 const FIRST_ID = 2;
 
-/** The number by which a proxy is known: `iid`. */
+/** A proxy's `iid` column. */
 export function proxyId({ proxies }: Overview, proxy: Proxy): number {
   return FIRST_ID + proxies.indexOf(proxy);
 }

@@ -14,9 +14,8 @@ interface Answer {
 }
 
 /**
- * Answers a client of the statistics' page until it goes.
- *
- * Differs: what is not the page is answered with 503, servers or not; nothing is changed by it
+ * Serves the read-only statistics page until the client disconnects. Unlike real HAProxy, it
+ * answers every other path with 503, even if the proxy has servers.
  */
 export function* serveStats(
   overview: Overview,
@@ -79,7 +78,7 @@ function pageFor(
   };
 }
 
-/** Shape: `user:password`; '' where none is given */
+/** Decodes a Basic `Authorization` header to `user:password`, or '' if there is none. */
 function accountOf(authorization = ''): string {
   const [, encoded = ''] = /^Basic (.*)$/i.exec(authorization) ?? [];
   return decodeBase64(encoded) ?? '';

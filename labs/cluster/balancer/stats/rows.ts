@@ -7,13 +7,13 @@ import type { Tally } from '../tally.ts';
 import { emptyRow } from './columns-table.ts';
 import { proxyId, type Overview } from './overview.ts';
 
-/** One place's figures, by column. A column that is left out stays empty. */
+/** The statistics of one frontend, backend or server. Missing columns are printed empty. */
 export type Row = Readonly<Record<string, string | number>>;
 
-/** Each kind's number. */
+/** The values of the `type` column. */
 const kinds = { frontend: 0, backend: 1, server: 2 } as const;
 
-/** For each proxy its frontend, its servers and its backend, as far as it has them. */
+/** Lists each proxy's rows in HAProxy's order: frontend, servers, backend. */
 export function rowsOf(overview: Overview): Row[] {
   return overview.proxies.flatMap((proxy) => {
     const frontend = overview.frontends.find((one) => one.proxy === proxy);
@@ -94,7 +94,7 @@ function checkColumns({ config, health, lastResult }: Server): Row {
   };
 }
 
-/** Source: HAProxy 2.6 src/check.c `check_statuses` */
+/** From `check_statuses` in HAProxy 2.6 src/check.c. */
 const shortResults: Readonly<Record<string, string>> = {
   'Socket error': 'SOCKERR',
   'Layer4 check passed': 'L4OK',
@@ -109,7 +109,7 @@ const shortResults: Readonly<Record<string, string>> = {
   'Layer7 wrong status': 'L7STS',
 };
 
-/** Shape: `UP`, `UP 1/3`, `DOWN`, `DOWN 1/2`, `NOLB`, `DRAIN`, `MAINT`, `no check` */
+/** Returns `UP`, `UP 1/3`, `DOWN`, `DOWN 1/2`, `NOLB`, `DRAIN`, `MAINT` or `no check`. */
 function statusOf({ admin, config, health, isUp }: Server): string {
   const { fall, isChecked, rise, weight } = config;
   if (admin === 'maint') return 'MAINT';
@@ -145,7 +145,9 @@ function backendRow(overview: Overview, backend: Backend): Row {
   };
 }
 
-/** A tenth of what the frontends before it may take. Source: cfgparse.c, `fullconn` */
+/**
+ * The default `fullconn`: 10% of the total `maxconn` of its frontends. See HAProxy's cfgparse.c.
+ */
 function fullConnections({ maxConnections, proxies }: Overview, proxy: Proxy): number {
   const before = proxies.filter(({ defaultBackend, kind, name }) => {
     return kind !== 'backend' && (defaultBackend ?? name) === proxy.name;
@@ -178,7 +180,7 @@ function countColumns(tally: Tally, nowUs: number): Row {
   };
 }
 
-/** What servers and backends count of their way to a server. */
+/** The columns on connection attempts and aborts, which only servers and backends have. */
 function triesColumns(tally: Tally, nowUs: number): Row {
   return {
     econ: tally.failures,
@@ -191,7 +193,7 @@ function triesColumns(tally: Tally, nowUs: number): Row {
   };
 }
 
-/** Shape: `hrsp_2xx` … */
+/** Counts responses by status class, as `hrsp_2xx` and so on. */
 function statusColumns({ statuses }: Frontend): Row {
   const counts: Record<string, number> = {};
   for (const [status, count] of statuses) {

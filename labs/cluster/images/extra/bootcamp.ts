@@ -11,7 +11,7 @@ const PORT = 8080;
  * The web server of the Kubernetes Basics tutorial. Like the real one, it doesn't handle SIGTERM,
  * so its pods take the whole grace period to terminate.
  *
- * Differs: `server.js` only describes the server, and `node` runs nothing else
+ * `server.js` only describes the server, and `node` can't run any other script.
  */
 export function makeBootcamp(version: number): Image {
   const node: Program = function* (process, [, script], { HOSTNAME: host = '' }) {

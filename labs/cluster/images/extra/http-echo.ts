@@ -12,7 +12,7 @@ const headers = {
   'Content-Type': 'text/plain; charset=utf-8',
 };
 
-/** Source: hashicorp/http-echo main.go, handlers.go. Differs: every tag behaves as 1.0.0 */
+/** Based on hashicorp/http-echo's main.go and handlers.go. Every tag behaves like 1.0.0. */
 const httpEcho: Program = function* (process, argv, env) {
   const exit = function* (code: number, message: string) {
     yield* process.warn(`${message}\n`);
@@ -48,7 +48,7 @@ const httpEcho: Program = function* (process, argv, env) {
   return yield* wait(never);
 };
 
-/** It has no shell. */
+/** Like the real image, it has no shell. */
 export const httpEchoImage: Image = {
   programs: new Map([['/http-echo', httpEcho]]),
   files: {},

@@ -48,7 +48,7 @@ const debianTags: Tags = {
 
 const alpineTags = ['3', '3.24', '3.24.4', 'latest'];
 
-/** Those that Kubernetes' own pages name. */
+/** The tags that the Kubernetes documentation uses. */
 const agnhostTags = ['2.39', '2.40', '2.45', '2.47', '2.53', '2.54', '2.57'];
 
 const REDIS_VERSIONS = ['5.0.14', '6.2.20', '7.0.15', '7.2.11', '7.4.6', '8.0.4', '8.2.2'];
@@ -63,12 +63,12 @@ const redisTags = Object.fromEntries(
   }),
 );
 
-/** The StatefulSet tutorial's web server. Differs: the real tags hold older releases of nginx */
+/** The StatefulSet tutorial's web server. The real tags contain older nginx releases. */
 const slimTags = ['0.7', '0.8', '0.21', '0.24'];
 
 const echoTags = ['0.2.1', '0.2.3', '1.0', '1.0.0', 'latest'];
 
-/** By the whole name, as containerd stores it. */
+/** Keyed by fully qualified name, as containerd stores it. */
 export const extraImages: ReadonlyMap<string, Image> = new Map([
   ...released('docker.io/library/httpd', httpdTags, makeHttpd),
   ...released('docker.io/library/mysql', mysqlTags, makeMysql),

@@ -102,7 +102,7 @@ const nfs: Backend = {
   },
 };
 
-/** By the `provisioner` of a StorageClass. */
+/** Keyed by a StorageClass's `provisioner` field. */
 export const backends: ReadonlyMap<string, Backend> = new Map([
   ['lab.example.com/local', local],
   ['lab.example.com/nfs', nfs],

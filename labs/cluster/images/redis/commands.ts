@@ -12,13 +12,13 @@ export interface Database {
 }
 
 interface Command {
-  /** The least and the most arguments. */
+  /** The minimum and maximum number of arguments. */
   readonly arity: readonly [number, number];
   readonly isWrite?: true;
   readonly run: (database: Database, args: readonly string[]) => Reply;
 }
 
-/** Units: characters of all keys and values together */
+/** The limit on the total length of all keys and values, in characters. */
 const DATA_SIZE_MAX = 256 * 1024;
 const INT64_MAX = 2n ** 63n - 1n;
 export const OK: Reply = { status: 'OK' };

@@ -4,9 +4,10 @@
  * It exists to show what happens to data when a pod is replaced. Like the real server, it saves on
  * `SAVE` and on SIGTERM, and after every write with `--appendonly yes`.
  *
- * Source:  the image docker.io/library/redis; Redis 8 src/server.c, src/redis-cli.c
- * Differs: only the commands in commands.ts; no expiry, replication or periodic snapshots; its
- *          files hold JSON; clients and server exchange whole messages rather than RESP
+ * It supports only the commands in commands.ts, with no expiry, replication or periodic snapshots.
+ * Its files hold JSON, and clients send whole messages rather than RESP.
+ *
+ * Sources: the image docker.io/library/redis; Redis 8 src/server.c, src/redis-cli.c
  */
 import type { Program } from '../../kernel/index.ts';
 import { surroundingsOf, type Image } from '../../machine/index.ts';

@@ -148,7 +148,7 @@ function* fail(process: Process, text: string): Task<number> {
   return 1;
 }
 
-/** Shape: `1:M 02 Nov 2026 08:00:01.250 * Server initialized` */
+/** Logs a line such as `1:M 02 Nov 2026 08:00:01.250 * Server initialized`. */
 function log(process: Process, text: string, level = '*'): Task<void> {
   const date = httpDate(process.wallUs).slice(5, 16);
   const time = formatRfc3339(process.wallUs, 3).slice(11, -1);
