@@ -22,14 +22,14 @@ import type {
 import type * as credentials from './kubernetes/rotate-credentials.ts';
 import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
 
-/** What a full disk is full of. */
+/** The file that takes up the free space in a `fill-disk` fault. */
 const FILLER = '/root/filler';
 
 /**
- * Does to a cluster what a fault says, at the present moment. Stopping and starting take their
- * time: they are systemd's work, or the kubelet's, as they are when an administrator asks for them.
+ * Applies a fault at the current virtual time. Stops and starts aren't instant: they go through
+ * systemd or the kubelet, as they would for an administrator.
  *
- * Errors:  throws for a machine or a zone that the topology does not have: a bug of the caller
+ * @throws if the topology has no such machine or zone
  */
 export function applyFault(cluster: Cluster, fault: Fault): void {
   switch (fault.kind) {
@@ -74,7 +74,7 @@ type RunningFault = Exclude<
   CalendarJump | LinkFault | ZoneFault | { readonly kind: 'power-on' | 'power-off' }
 >;
 
-/** What needs a machine that has power. */
+/** Applies the faults that have no effect on a powered-off machine. */
 function applyToRunning(cluster: Cluster, fault: RunningFault): void {
   const machine = cluster.machine(fault.machine);
   if (!machine.isOn) return;
@@ -110,7 +110,7 @@ function applyToDisk({ disk, files }: Machine, fault: DiskFault): void {
   }
 }
 
-/** What an administrator types on another machine that has a member. */
+/** Runs `etcdctl member remove` on another etcd host, as an administrator would. */
 function removeMember(cluster: Cluster, machine: Machine): void {
   const memberOn = (one: Machine) =>
     [...one.processes.values()].find(({ argv }) => baseName(argv[0] ?? '') === 'etcd');
@@ -145,7 +145,7 @@ function applyToService(machine: Machine, fault: ServiceFault): void {
   }
 }
 
-/** A container's process has its image's name. */
+/** Finds a container's process by its executable, which is named after the image. */
 function signalContainers(machine: Machine, name: string, signal: Signal): void {
   for (const process of [...machine.processes.values()]) {
     if (baseName(process.argv[0] ?? '') === name) process.signal(signal);

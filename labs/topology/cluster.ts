@@ -1,14 +1,13 @@
 /**
- * The cluster: every machine of a topology, wired to one kernel.
+ * Builds a simulated cluster: every machine of a topology, attached to one kernel.
  *
- * A topology (spec.ts) says which machines there are, a profile (profiles/) what each is delivered
- * with: the files that make it what it is, and the daemons. The profiles and this file are the only
- * ones that know every component. A page loads only the profile that its lab needs, so it is handed
- * in.
+ * The topology (spec.ts) lists the machines, and a profile (profiles/) supplies their files and
+ * daemons. Only the profiles and this file know about every component. The profile is passed in so
+ * that a page loads only the one its lab needs.
  *
- * From the moment the power comes on nothing here scripts anything: systemd starts what is enabled,
- * the kubelet starts static pods, members find one another over the network, and what a fault does
- * follows from the model.
+ * After power-on, no behaviour is scripted: systemd starts the enabled units, the kubelet starts
+ * static pods, etcd members find each other over the network, and the effects of a fault follow
+ * from the model.
  */
 import {
   Kernel,
@@ -40,16 +39,16 @@ import type { Profile } from './profiles/profiles.ts';
 import { machinesOf, type MachineSpec, type TopologySpec } from './spec.ts';
 import { layZones } from './zones.ts';
 
-/** Debian's size for a terminal that has not said its own. */
+/** Debian's default terminal size. */
 const CONSOLE_SIZE = { columns: 80, rows: 24 };
 
-/** A line of an installer that takes longer is given up. */
+/** The timeout for each of the installer's commands. */
 const LAST_LINE_US = 10 * SECOND;
 
-/** What a lesson has typed before its reader comes may wait for pods. */
+/** The timeout for a lesson's setup commands. It's long because they may wait for pods. */
 const PAST_LINE_US = 120 * SECOND;
 
-/** Keeps what a command says, for whoever wrote it. */
+/** Captures a command's output. */
 class Heard extends Stream {
   text = '';
   override *write(text: string): Task<undefined> {
@@ -68,7 +67,7 @@ export class Cluster {
   readonly kernel: Kernel;
   readonly topology: TopologySpec;
   readonly machines = new Map<string, Machine>();
-  /** One terminal for each machine, by its name. */
+  /** Each machine's terminal, by machine name. */
   readonly consoles = new Map<string, Console>();
   readonly #profile: Profile;
   readonly #isFormat1: boolean;
@@ -102,7 +101,7 @@ export class Cluster {
     layZones(this.kernel, topology, (name) => this.machine(name));
   }
 
-  /** The files that a machine had before its first boot, by path. Errors: as `machine` */
+  /** A machine's files before its first boot. Throws if there is no such machine. */
   deliveredFiles(name: string): MachineFiles {
     const { topology } = this;
     const spec = topology.machines.find((machine) => machine.name === name);
@@ -112,12 +111,11 @@ export class Cluster {
     return { ...commonFiles(topology), ...installed, ...own };
   }
 
-  /** Switches every machine on. */
   boot(): void {
     for (const machine of this.machines.values()) machine.boot();
   }
 
-  /** Gives every machine the programs that a reader types. A boot needs none of them. */
+  /** Installs the command-line tools on every machine. Booting doesn't need them. */
   addToolbox({ language, programs, completions }: Toolbox): void {
     this.#language = language;
     for (const machine of this.machines.values()) machine.addPrograms(programs);
@@ -125,11 +123,10 @@ export class Cluster {
   }
 
   /**
-   * Does what an installer does last: runs its lines on their machines, one after another, and lets
-   * the cluster settle. Then what a lesson wants to have happened happens.
+   * Runs the installer's final commands in order and lets the cluster settle, then does the same
+   * for the lesson's setup commands.
    *
-   * Units:   at most `LAST_LINE_US` of virtual time for each
-   * Errors:  throws where a lesson's line fails, which it does for every reader or for none
+   * @throws if a setup command fails. That's deterministic, so it fails for every reader or none.
    */
   *finish(between?: () => void): HostTask {
     if (!this.topology.isEmpty) yield* this.#install(between);
@@ -150,11 +147,11 @@ export class Cluster {
     yield* this.kernel.runTask(this.kernel.nowUs + (this.#profile.settleUs ?? 0), between);
   }
 
-  /** Runs a line on the workstation to its end, unseen by the reader. Throws if it fails. */
+  /** Runs a hidden command on the workstation and waits for it. Throws if it fails. */
   *runSetupLine(line: string, timeoutUs = PAST_LINE_US, between?: () => void): HostTask {
     const workstation = this.machine(this.#workstation.name);
     const heard = new Heard();
-    // Whoever has typed it had logged in.
+    // Use a login shell, as if someone had typed the command.
     const argv = [...LOGIN_ARGV, '-c', `cd\n${line}`];
     const process = this.#spawn(workstation, argv, loginEnvironment(workstation, 'dumb'), heard);
     if (process) yield* this.#await(process, timeoutUs, between);
@@ -195,7 +192,7 @@ export class Cluster {
     }
   }
 
-  /** Runs a command line on a machine, unseen. Errors: undefined where there is no shell. */
+  /** Starts a hidden command on a machine. Returns undefined if the machine has no shell. */
   runLine(machine: Machine, line: string): Process | undefined {
     return this.#spawn(machine, ['bash', '-c', line], { PATH: DEFAULT_PATH, HOME: '/root' });
   }
@@ -211,14 +208,14 @@ export class Cluster {
     return program && machine.systemd.spawn({ program, argv, env, streams });
   }
 
-  /** Errors: throws for a name that the topology does not have, which is a bug of the caller. */
+  /** Throws if the topology has no machine with that name. */
   machine(name: string): Machine {
     const machine = this.machines.get(name);
     if (machine === undefined) throw new Error(`topology ${this.topology.name} has no ${name}`);
     return machine;
   }
 
-  /** What a machine needs to boot and to show a prompt. */
+  /** The programs that a machine needs to boot and show a prompt. */
   #programsOf({ role }: MachineSpec, { daemons, emptyHostDaemons }: Profile): ProgramTable {
     const own = (this.topology.isEmpty && emptyHostDaemons?.[role]) || daemons[role];
     const language = (): Language => this.#language ?? fail('a shell has no language yet');
@@ -227,7 +224,7 @@ export class Cluster {
   }
 }
 
-/** Errors: throws, for what nothing in a lab can bring about. */
+/** Throws for a condition that no lab should be able to cause. */
 function fail(why: string): never {
   throw new Error(why);
 }

@@ -29,7 +29,7 @@ export function keepsManifest({ files }: Machine, pod: string): boolean {
   return files.isFile(manifestPath(pod)) || files.isFile(shelvedPath(pod));
 }
 
-/** An etcdctl for a host's own member. One built by the guide doesn't listen on 127.0.0.1. */
+/** The etcdctl command for a host's own member. A reader-built one doesn't listen on 127.0.0.1. */
 export function etcdctlOn({ isEmpty }: TopologySpec, { addresses }: Machine): string {
   return isEmpty ? `etcdctl --endpoints=https://${addresses[0]}:2379` : 'etcdctl';
 }

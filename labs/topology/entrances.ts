@@ -3,10 +3,10 @@ import type { Cluster } from './cluster.ts';
 import type { Entrance } from './gateway-shape.ts';
 import { machinesOf, type TopologySpec } from './spec.ts';
 
-/** Where API servers serve, and the balancer before them. */
+/** The port of the API servers and their load balancer. */
 const PORT = 6443;
 
-/** Who takes requests for the API: first the balancer, where there is one, then each API server. */
+/** Lists the API endpoints: the load balancer, if any, and then each API server. */
 export function entrancesOf(topology: TopologySpec): Pick<Entrance, 'name' | 'address' | 'port'>[] {
   const balancers = topology.virtual ? [topology.virtual] : machinesOf(topology, 'balancer');
   const servers = machinesOf(topology, 'control-plane');
@@ -14,8 +14,8 @@ export function entrancesOf(topology: TopologySpec): Pick<Entrance, 'name' | 'ad
 }
 
 /**
- * What a client at the workstation would find at each entrance now. Nothing is sent for it: who
- * looks on changes nothing.
+ * Works out what a connection from the workstation to each API endpoint would get. It sends no
+ * traffic, so it doesn't affect the simulation.
  */
 export function seeEntrances(cluster: Cluster): Entrance[] {
   return entrancesOf(cluster.topology).map((entrance) => ({
@@ -41,7 +41,7 @@ function stateOf(
   if (!listener?.isBoundTo(address)) return 'refused';
   const { process } = listener;
   if (process.state === 'stopped') return 'silent';
-  // HAProxy's worker serves, and its master tells how it is.
+  // HAProxy's worker owns the listener, but its master exposes the server states.
   const master = there.host.processes.get(process.parentPid);
   const view = master?.look() as Partial<BalancerView> | undefined;
   const isEmpty = view?.kind === 'haproxy' && view.servers?.every(({ isUp }) => !isUp);

@@ -1,19 +1,19 @@
 /**
- * What a reader can break or mend with a click, a key, or a lesson. Each has a command that does
- * the same; a fault is an input like a keystroke, so it replays.
+ * A failure or repair that the reader or a lesson can trigger. Each has an equivalent shell
+ * command. Faults are recorded as inputs, like keystrokes, so they can be replayed.
  */
 export type Fault =
   | ServiceFault
-  /** The power button: no shutdown, no farewell. */
+  /** Cuts the power without a clean shutdown. */
   | { readonly kind: 'power-off'; readonly machine: string }
   | { readonly kind: 'power-on'; readonly machine: string }
-  /** Stops everything in order, and starts the machine again. */
+  /** Shuts down cleanly, then boots again. */
   | { readonly kind: 'reboot'; readonly machine: string }
   | DiskFault
   | LinkFault
   | ZoneFault
   | CalendarJump
-  /** Takes a machine's etcd member out of its cluster, as another member is asked to. */
+  /** Runs `etcdctl member remove` for the machine's etcd member. */
   | { readonly kind: 'remove-member'; readonly machine: string };
 
 /** Moves the wall clock of every host forward by whole days, without simulating the gap. */
@@ -22,25 +22,25 @@ export interface CalendarJump {
   readonly days: number;
 }
 
-/** To a machine's disk: nothing fits on it any more, or an fsync takes very long. */
+/** Fills a machine's disk, slows down its fsyncs, or undoes both. */
 export type DiskFault =
   | { readonly kind: 'fill-disk'; readonly machine: string }
   | { readonly kind: 'slow-disk'; readonly machine: string; readonly syncMs: number }
   | { readonly kind: 'repair-disk'; readonly machine: string };
 
 /**
- * To the power of all machines of a zone at once: what cloud operators mean by a zone that is lost,
- * and what they rehearse. Where only its cables are cut, its machines run on by themselves.
+ * Powers every machine in a zone off or on, like a cloud zone outage. In a network partition, by
+ * contrast, the zone's machines keep running.
  */
 export type ZoneFault =
   | { readonly kind: 'zone-off'; readonly zone: string }
   | { readonly kind: 'zone-on'; readonly zone: string };
 
 /**
- * To a service of a machine, by its name without `.service`, or to a static pod.
+ * Acts on a systemd unit (named without `.service`) or a static pod.
  *
- * `stop` and `start` are `systemctl stop|start`, or moving a static pod's manifest away and back;
- * `kill` is a signal: SIGKILL ends it, SIGSTOP freezes it, SIGCONT lets it go on.
+ * `stop` and `start` use systemctl, or move a static pod's manifest away and back. `kill` sends a
+ * signal: SIGSTOP freezes the process and SIGCONT resumes it.
  */
 export type ServiceFault =
   | ({ readonly kind: 'stop' } & Service)
@@ -57,8 +57,8 @@ interface Service {
 }
 
 /**
- * To one direction of the cable between two machines, or to both. `delayMs` is added to each
- * message, one way; of a hundred messages `percent` are lost.
+ * Acts on the network link between two machines, in one direction or both. `delayMs` is the added
+ * one-way latency, and `percent` is the packet loss.
  */
 export type LinkFault =
   | ({ readonly kind: 'cut' } & Cable)

@@ -1,52 +1,52 @@
-/** A request of a client outside the cluster. `id` is the client's choice, and never used twice. */
+/** A request from a client outside the cluster. The client picks a unique `id`. */
 export interface HttpRequest {
   readonly id: number;
   readonly method: string;
-  /** With the query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Who is asked, over TLS; left out, it is `kubectl proxy` on the workstation. */
+  /** The server to call over TLS. The default is `kubectl proxy` on the workstation. */
   readonly to?: ServerAddress;
 }
 
-/** An API server or a balancer, and who asks it. */
+/** An API server or load balancer, and the credentials to present to it. */
 export interface ServerAddress {
   readonly address: string;
   readonly port: number;
-  /** The client's own, as PEM. */
+  /** The client certificate, as PEM. */
   readonly certificate?: string;
 }
 
-/** What a client outside goes on to say, where his request was for a conversation. */
+/** A later message from the client on an upgraded connection. */
 export interface HttpWord {
   readonly id: number;
-  /** A plain value, as the lab's own programs send it. */
+  /** Plain data, in the format that the lab's own programs send. */
   readonly data?: unknown;
   readonly isEnd?: boolean;
 }
 
-/** A piece of the answer. The first one has the status, the last one says so. */
+/** A chunk of a response. The first chunk has `status`, and the last has `end`. */
 export interface HttpPiece {
   readonly id: number;
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly text?: string;
-  /** Of a conversation: what is no text. */
+  /** A non-text message on an upgraded connection. */
   readonly data?: unknown;
-  /** `broken` where the answer ended before its end. */
+  /** 'broken' means that the response was cut off. */
   readonly end?: 'complete' | 'broken';
 }
 
-/** A way to the API, as it looks from the workstation. */
+/** An API endpoint, as seen from the workstation. */
 export interface Entrance {
-  /** The machine, or the name that two balancers share. */
+  /** The machine's name, or the host name of the virtual IP. */
   readonly name: string;
   readonly address: string;
   readonly port: number;
   /**
-   * What becomes of a connection: a server takes it, a balancer without servers closes it, the
-   * machine refuses it, or nobody answers.
+   * 'open': a server accepts the connection. 'closed': a load balancer with no healthy servers
+   * closes it. 'refused': nothing listens on the port. 'silent': there is no response.
    */
   readonly state: 'open' | 'closed' | 'refused' | 'silent';
 }

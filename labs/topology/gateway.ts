@@ -20,27 +20,26 @@ import {
 import { loginEnvironment, type Machine } from '../cluster/machine/index.ts';
 import type { HttpPiece, HttpRequest, HttpWord, ServerAddress } from './gateway-shape.ts';
 
-/** Where `kubectl proxy` serves. */
+/** The default port of `kubectl proxy`. */
 const PORT = 8001;
-/** How long it may take to start: so many looks, so far apart. */
+/** How many times to poll for `kubectl proxy` while it starts. */
 const LOOKS_MAX = 100;
 const LOOK_US = 10 * MILLISECOND;
-/** How many clients outside may wait at a time. */
+/** The limit on requests in flight. */
 const REQUESTS_MAX = 1_000;
 
 /**
- * The way in for clients outside the cluster, such as a program of the reader's on the machine
- * around the lab: a published port. What arrives there goes to port 8001 of the workstation, where
- * `kubectl proxy` serves the API; it is started where nobody has done so. Who shows a certificate
- * of his own is led to the server that he names.
+ * Lets clients outside the simulation, such as the reader's own program, call the API. Like a
+ * published port, it forwards requests to `kubectl proxy` on the workstation, and starts the proxy
+ * if needed. A client with its own certificate connects directly to the server it names.
  *
- * Keeps:   a request is sent by a process of the workstation over the simulated network, so what
- *          breaks the workstation's way breaks this one
+ * A workstation process sends each request over the simulated network, so any fault that affects
+ * the workstation also affects these clients.
  */
 export class Gateway {
   readonly #findWorkstation: () => Machine | undefined;
   readonly #carriers = new Map<number, Thread>();
-  /** Those in which the client may go on. */
+  /** The upgraded streams, on which the client can keep sending. */
   readonly #conversations = new Map<number, HttpStream>();
   #pieces: HttpPiece[] = [];
   #process: Process | undefined;
@@ -65,12 +64,12 @@ export class Gateway {
     }
   }
 
-  /** The client goes on in a conversation; nobody may listen any more. */
+  /** Forwards a client message on an upgraded stream. It's dropped if the stream has closed. */
   say({ data, id, isEnd = false }: HttpWord): void {
     this.#conversations.get(id)?.send('http/DATA', { data, isEnd });
   }
 
-  /** The client has gone. */
+  /** Called when the client disconnects. */
   cancel(id: number): void {
     const carrier = this.#carriers.get(id);
     this.#carriers.delete(id);
@@ -81,7 +80,7 @@ export class Gateway {
     return this.#carriers.has(id);
   }
 
-  /** What has come back since it was last asked. */
+  /** Returns the response chunks received since the last call. */
   take(): HttpPiece[] {
     return this.#pieces.length === 0 ? [] : this.#pieces.splice(0);
   }
@@ -106,7 +105,7 @@ export class Gateway {
     } finally {
       link?.close();
       this.#conversations.delete(id);
-      // The workstation lost its power under a client that still waits.
+      // The response never finished, for example because the workstation lost power.
       if (this.#carriers.delete(id)) this.#pieces.push({ id, end: 'broken' });
     }
   }
@@ -148,11 +147,11 @@ export class Gateway {
   }
 }
 
-/** Errors: undefined where nobody is there, or does not speak TLS */
+/** Returns undefined if the connection or the TLS handshake fails. */
 function* connectTo(process: Process, to: ServerAddress): Task<HttpLink | undefined> {
   const { address, certificate: pem = '', port } = to;
   const [certificate] = decodeCertificates(pem);
-  // Whether the server is who it should be is for the client to find out.
+  // Verifying the server's certificate is the external client's job.
   const who = { serverName: address, authorities: [], isInsecure: true, certificate };
   const dialled = yield* dialTls(process, address, port, who);
   return 'error' in dialled ? undefined : new HttpLink(dialled.connection);
@@ -167,7 +166,7 @@ function pieceOf(id: number, { data, isEnd, response }: Frame): HttpPiece {
   };
 }
 
-/** Starts a program as a login of root would, with nobody at its terminal. */
+/** Starts a program with root's login environment and no terminal. */
 function startQuietly(machine: Machine, argv: readonly string[], program: Program): Process {
   const streams = [new NullStream(), new NullStream(), new NullStream()];
   const env = loginEnvironment(machine, 'dumb');

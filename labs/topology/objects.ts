@@ -5,10 +5,10 @@ import type { Cluster } from './cluster.ts';
 import type { SeenObject } from './scene-shape.ts';
 
 /**
- * An object of the API, as it lies in etcd.
+ * Reads an API object directly from etcd's store.
  *
- * Shape:   `key` as etcd has it, `/registry/deployments/default/shop`
- * Errors:  undefined where there is none, and where no member is there to be looked at
+ * @param key an etcd key, such as `/registry/deployments/default/shop`
+ * @returns undefined if the object doesn't exist or no etcd member is running
  */
 export function objectAt(cluster: Cluster, key: string): SeenObject | undefined {
   const folder = key.slice(0, key.lastIndexOf('/') + 1);
@@ -26,7 +26,7 @@ export function objectsAt(cluster: Cluster, prefix: string): SeenObject[] {
     .flatMap(({ value }) => (parseObject(value) as SeenObject | undefined) ?? []);
 }
 
-/** What the etcd member sees that has come farthest. Errors: undefined where none runs */
+/** The view of the running etcd member with the highest applied index, if there is one. */
 export function newestMember({ machines }: Cluster): EtcdView | undefined {
   const views = [...machines.values()].flatMap(({ processes }) =>
     [...processes.values()]
@@ -36,7 +36,7 @@ export function newestMember({ machines }: Cluster): EtcdView | undefined {
   return views.toSorted((a, b) => b.appliedIndex - a.appliedIndex)[0];
 }
 
-/** Errors: undefined where somebody has written something else there */
+/** Returns undefined if the value isn't an API object, such as after a manual `etcdctl put`. */
 export function parseObject(value: string): KubeObject | undefined {
   try {
     const object = JSON.parse(value) as Partial<KubeObject> | null;

@@ -1,40 +1,40 @@
 import type { MachineRole } from './spec.ts';
 import type { ClusterState } from './state/state-shape.ts';
 
-/** What the picture shows of one unit of a machine: a service that systemd runs. */
+/** The state of a systemd service. */
 export interface SeenUnit extends Insight {
-  /** Without `.service`. */
+  /** Without the `.service` suffix. */
   readonly name: string;
   readonly state: 'active' | 'activating' | 'deactivating' | 'inactive' | 'failed';
   readonly pid?: number;
   readonly isFrozen: boolean;
-  /** When it stopped; left out while it runs. Units: microseconds of virtual time. */
+  /** The virtual time when it stopped. Absent while it runs. */
   readonly stoppedUs?: number;
 }
 
-/** What the picture shows of a static pod: one container that the kubelet keeps running. */
+/** The state of a static pod. */
 export interface SeenPod extends Insight {
   readonly name: string;
-  /** 'absent' is between two starts, or where its manifest is gone. */
+  /** 'absent' means that it's between restarts or that its manifest was removed. */
   readonly state: 'running' | 'absent';
   readonly hasManifest: boolean;
   readonly pid?: number;
   readonly isFrozen: boolean;
 }
 
-/** The web server that the cluster's users know, on the worker that it has its place on. */
+/** The state of the sample web server on one worker. */
 export interface SeenApplication {
-  /** True where whoever reaches the machine would get the page. */
+  /** True if a client that can reach the node would get the page. */
   readonly isAnswering: boolean;
 }
 
-/** Pods of one kind on a machine: copies have one name. */
+/** A group of replicas on one node, under their workload's name. */
 export interface SeenUserPods {
   readonly name: string;
   readonly count: number;
 }
 
-/** What a program itself lets an onlooker see. */
+/** The internal state that a component exposes to the diagram. */
 export interface Insight {
   readonly etcd?: SeenEtcd;
   readonly apiserver?: SeenApiServer;
@@ -44,9 +44,8 @@ export interface Insight {
   readonly router?: SeenRouter;
 }
 
-/** What the picture shows of one etcd member. */
 export interface SeenEtcd {
-  /** Shape: 16 hexadecimal digits. */
+  /** 16 hexadecimal digits. */
   readonly memberId: string;
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   readonly term: number;
@@ -57,23 +56,23 @@ export interface SeenEtcd {
   readonly voters: readonly string[];
   /** The member id of the leader that this member knows. */
   readonly leaderId?: string;
-  /** True while the cluster takes no values because a database is full. */
+  /** True while a NOSPACE alarm blocks writes. */
   readonly hasNoSpace?: boolean;
 }
 
 export interface SeenApiServer {
   readonly isReady: boolean;
-  /** How many watches it serves. */
+  /** The number of open watches. */
   readonly watches: number;
 }
 
-/** What the picture shows of a keepalived. */
+/** keepalived's VRRP state. */
 export interface SeenRouter {
   readonly state: 'INIT' | 'BACKUP' | 'MASTER' | 'FAULT';
   readonly priority: number;
 }
 
-/** A server as its balancer sees it. */
+/** A server's health according to the load balancer. */
 export interface BalancedServer {
   readonly name: string;
   readonly isUp: boolean;
@@ -85,52 +84,52 @@ export interface SeenMachine {
   readonly name: string;
   readonly address: string;
   readonly role: MachineRole;
-  /** The zone that it stands in; left out where it stands in none. */
+  /** Absent if the topology doesn't put it in a zone. */
   readonly zone?: string;
   readonly isOn: boolean;
-  /** When it lost its power; left out while it has any. Units: microseconds of virtual time. */
+  /** The virtual time when it lost power. Absent while it's on. */
   readonly lostPowerUs?: number;
   /** True while it has no part in a cluster: kubeadm hasn't set it up yet, or has reset it. */
   readonly isEmpty?: boolean;
   /** True while `kubeadm init` or `join` runs on it. */
   readonly isJoining?: boolean;
   readonly units: readonly SeenUnit[];
-  /** Static pods, on a control-plane machine. */
+  /** Only the static pods. */
   readonly pods: readonly SeenPod[];
-  /** What the cluster is there for; on a worker only. */
+  /** The sample web server. Only workers have one. */
   readonly application?: SeenApplication;
-  /** What else runs for the cluster's users; left out where there is nothing. */
+  /** The other workload pods on this node. Absent if there are none. */
   readonly userPods?: readonly SeenUserPods[];
-  /** The released name of `userPods`, which teams' checks may use. */
+  /** An alias of `userPods`, kept because teams' checks may use this released name. */
   readonly guests?: readonly SeenUserPods[];
-  /** True while no container can be started on it, because containerd is stopped; else left out. */
+  /** True while containerd is stopped, so no container can start. Otherwise absent. */
   readonly isRuntimeStopped?: boolean;
-  /** True while its kube-proxy is there and does nothing; left out while all is well. */
+  /** True while kube-proxy is frozen by SIGSTOP. Otherwise absent. */
   readonly isProxyFrozen?: boolean;
-  /** True while its pods get no network, because the plugin's file is gone; else left out. */
+  /** True while the CNI configuration is missing, so pods get no network. Otherwise absent. */
   readonly hasLostPodNetwork?: boolean;
-  /** Ports at which it drops whatever comes; left out where there are none. */
+  /** The ports on which the firewall drops all incoming traffic. Absent if there are none. */
   readonly closedPorts?: readonly number[];
-  /** How its disk is where it is not well. */
+  /** Present only while the disk is full or slow. */
   readonly disk?: SeenDisk;
-  /** Virtual addresses that it holds now; left out where there are none. */
+  /** The virtual IPs that it currently holds. Absent if there are none. */
   readonly heldAddresses?: readonly string[];
 }
 
 export interface SeenDisk {
   readonly isFull: boolean;
-  /** How long an fsync takes. Units: milliseconds */
+  /** The fsync latency. */
   readonly syncMs: number;
 }
 
-/** One direction between two machines that is not as it should be. */
+/** One direction of a faulty network link. */
 export interface SeenLink {
   readonly from: string;
   readonly to: string;
   readonly state: 'cut' | 'slow' | 'lossy';
 }
 
-/** An object of the API: as `kubectl get -o json` prints it. */
+/** An API object, as `kubectl get -o json` prints it. */
 export interface SeenObject {
   readonly metadata: {
     readonly name?: string;
@@ -141,9 +140,9 @@ export interface SeenObject {
   readonly status?: Readonly<Record<string, unknown>>;
 }
 
-/** The cluster at one moment, as a picture needs it: a plain value. */
+/** A snapshot of the cluster for the diagram, as plain data. */
 export interface Scene {
-  /** Units: microseconds of virtual time. */
+  /** Virtual time. */
   readonly atUs: number;
   /** How far calendar jumps have moved the wall clock ahead of `atUs`. Absent before the first. */
   readonly skippedUs?: number;
@@ -153,13 +152,13 @@ export interface Scene {
   readonly cluster?: ClusterState;
 }
 
-/** One message on the network, for the picture and the wire. */
+/** One network message, for the diagram and the request log. */
 export interface Traffic {
   readonly atUs: number;
   readonly from: string;
   readonly to: string;
-  /** `<protocol>/<what>`: `raft/MsgHeartbeat`, `grpc/KV.Put`. */
+  /** The protocol and message type, such as `raft/MsgHeartbeat` or `grpc/KV.Put`. */
   readonly kind: string;
-  /** Missing where it was lost on the way. */
+  /** Absent if the message was dropped. */
   readonly arrivesAtUs?: number;
 }

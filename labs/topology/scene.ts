@@ -26,17 +26,17 @@ import type {
   SeenUnit,
 } from './scene-shape.ts';
 
-/** Units that every machine has and no picture needs while they run. */
+/** Infrastructure units that the diagram doesn't draw. */
 const UNDRAWN = new Set(['ssh.service', 'containerd.service']);
 
-/** Where visitors of the cluster's application come in. */
+/** The sample application's port. */
 const WEB_PORT = 80;
 
-/** What the programs of a cluster let an onlooker see. */
+/** The state that each component exposes to observers. */
 type View =
   EtcdView | ApiServerView | ControllerManagerView | SchedulerView | BalancerView | KeepalivedView;
 
-/** What the cluster looks like now. Keeps: only looks; nothing in the cluster changes by it. */
+/** Takes a snapshot of the cluster without affecting the simulation. */
 export function takeScene(cluster: Cluster): Scene {
   const { skippedUs } = cluster.kernel.calendar;
   return {
@@ -47,7 +47,7 @@ export function takeScene(cluster: Cluster): Scene {
   };
 }
 
-/** What one machine looks like now. Keeps: as `takeScene` */
+/** Takes a snapshot of one machine without affecting the simulation. */
 export function seeMachine(cluster: Cluster, spec: MachineSpec): SeenMachine {
   const { name, address, role, zone } = spec;
   const machine = cluster.machine(name);
@@ -130,7 +130,7 @@ function applicationOn({ netns }: Machine): SeenApplication {
   return { isAnswering: view?.kind === 'nginx' && server?.state === 'running' };
 }
 
-/** A machine without power has lost more than that, and says so itself. */
+/** False for a powered-off machine, which is already shown as off. */
 function isRuntimeStopped({ isOn, systemd }: Machine): boolean {
   const unit = isOn ? systemd.find('containerd.service') : undefined;
   return unit?.state === 'inactive' || unit?.state === 'failed';
@@ -154,7 +154,7 @@ function hasLostPodNetwork({ systemd }: Machine): boolean {
   return view?.hasLostNetwork === true;
 }
 
-/** Closed to everybody, by a rule that is about this port alone. */
+/** The ports that a port-specific DROP rule closes to every source. */
 function closedPortsOf({ netns }: Machine): number[] {
   const rules = netns.filter.rules.INPUT;
   const ports = rules.flatMap(({ verdict, source, tcp }, at) => {
@@ -177,7 +177,7 @@ function processOf(
   return { isFrozen, pid: process.pid, ...insightOf(viewOf(process, machine)) };
 }
 
-/** A program that forks, as HAProxy does, lets its newest child be looked at. */
+/** A process with no view of its own, such as a forking daemon, uses its newest child's. */
 function viewOf(process: Process, machine: Machine): View | undefined {
   const { pid, view } = process;
   if (view) return process.look() as View | undefined;
@@ -210,7 +210,7 @@ function insightOf(view: View | undefined): Insight {
   }
 }
 
-/** Of several instances the first that is master says how it is. */
+/** With several VRRP instances, shows the first master, or else the first instance. */
 function routerOf({ instances }: KeepalivedView): SeenRouter {
   const shown = instances.find(({ state }) => state === 'MASTER') ?? instances[0];
   return { state: shown?.state ?? 'INIT', priority: shown?.priority ?? 0 };

@@ -1,43 +1,42 @@
 export { withStorage } from './with-storage.ts';
 
-/** What a machine is for. It decides its files, its units and its daemons. */
+/** A machine's role determines its files, units and daemons. */
 export type MachineRole = 'etcd' | 'workstation' | 'control-plane' | 'worker' | 'balancer';
 
-/** One machine to build. */
 export interface MachineSpec {
   readonly name: string;
   readonly address: string;
   readonly role: MachineRole;
-  /** The zone that it stands in; left out where it stands in none: see zones.ts. */
+  /** Its availability zone, if any. See zones.ts. */
   readonly zone?: string;
 }
 
-/** What the machines of a topology are delivered with: see profiles/. A page loads no other. */
+/** Selects the preinstalled software (see profiles/). A page loads only that profile. */
 export type ProfileName = 'etcd' | 'kubernetes' | 'kubernetes-vip';
 
-/** What to build: the machines, in the order in which a picture shows them. */
+/** A cluster to build. The diagram shows the machines in this order. */
 export interface TopologySpec {
   readonly name: string;
   readonly profile: ProfileName;
   readonly machines: readonly MachineSpec[];
   readonly virtual?: VirtualAddress;
-  /** True where Services have names: CoreDNS runs, and the machines know a name server. */
+  /** True if CoreDNS runs and the hosts have an upstream DNS server. */
   readonly hasNames?: true;
   /** The Kubernetes release, such as `v1.35.7`. The default is the latest that the lab has. */
   readonly version?: string;
-  /** True where Kubernetes isn't installed yet. Roles then only say what a host is meant for. */
+  /** True if Kubernetes isn't installed yet. Roles then only say what a host is meant for. */
   readonly isEmpty?: true;
-  /** True where the API holds kubeadm's ConfigMaps and RBAC, so nodes can join and upgrade. */
+  /** True if the API holds kubeadm's ConfigMaps and RBAC, so nodes can join and upgrade. */
   readonly hasKubeadm?: true;
-  /** True where the default namespace starts empty, and its workloads' outages are tracked. */
+  /** True if the default namespace starts empty and its workloads' outages are tracked. */
   readonly isForManifests?: true;
-  /** What lies on the workstation besides, by path. */
+  /** Extra files for the workstation, by path. */
   readonly files?: Readonly<Record<string, string>>;
-  /** What was typed at the workstation before a reader comes. */
+  /** Setup commands that run on the workstation before the lab opens. */
   readonly past?: readonly string[];
 }
 
-/** What two balancers share: the one that is master is reached by it. */
+/** The virtual IP that two load balancers share. It leads to the current VRRP master. */
 export interface VirtualAddress {
   readonly name: string;
   readonly address: string;
@@ -52,9 +51,9 @@ const workstation: MachineSpec = {
 };
 
 /**
- * A number of etcd members, each on a machine of its own, and a workstation to command them from.
+ * An etcd cluster with one member per machine, plus a workstation.
  *
- * Units:   `members` from 1 to 9
+ * @param members from 1 to 9
  */
 export function etcdTopology(members: number): TopologySpec {
   const machines = numbered(members, 'etcd', 'etcd', 11);
@@ -62,10 +61,11 @@ export function etcdTopology(members: number): TopologySpec {
 }
 
 /**
- * A Kubernetes cluster with stacked etcd: every control-plane machine runs an API server, a
- * controller manager and the etcd member that serves it; a balancer stands before the API servers.
+ * A Kubernetes cluster with stacked etcd: each control plane node runs its own etcd member, and a
+ * load balancer fronts the API servers.
  *
- * Units:   `controlPlanes` from 1 to 7, `workers` from 0 to 9
+ * @param controlPlanes from 1 to 7
+ * @param workers from 0 to 9
  */
 export function stackedTopology(controlPlanes: number, workers: number): TopologySpec {
   return {
@@ -81,10 +81,12 @@ export function stackedTopology(controlPlanes: number, workers: number): Topolog
 }
 
 /**
- * A Kubernetes cluster with external etcd: the members are on machines of their own, and every API
- * server may ask any of them.
+ * A Kubernetes cluster with external etcd: the members run on their own hosts, and every API server
+ * can use any of them.
  *
- * Units:   `members` and `controlPlanes` from 1 to 7, `workers` from 0 to 9
+ * @param members from 1 to 7
+ * @param controlPlanes from 1 to 7
+ * @param workers from 0 to 9
  */
 export function externalTopology(
   members: number,
@@ -100,9 +102,8 @@ export function externalTopology(
 }
 
 /**
- * Stacked etcd with two balancers, `lb-1` and `lb-2`: `lb` is whichever of them holds the address.
- *
- * Units:   as for `stackedTopology`
+ * Like `stackedTopology`, but with two load balancers, `lb-1` and `lb-2`. The name `lb` resolves to
+ * their virtual IP.
  */
 export function virtualTopology(controlPlanes: number, workers: number): TopologySpec {
   const { name, machines } = stackedTopology(controlPlanes, workers);
@@ -118,9 +119,9 @@ export function virtualTopology(controlPlanes: number, workers: number): Topolog
 }
 
 /**
- * Stacked etcd on three control-plane machines, with some workers, in two zones (two of the three
- * control-plane machines are in the first) or in three. Balancer and workstation are in none: a
- * cloud's balancer is the region's, and it outlives a zone.
+ * A stacked cluster with three control plane nodes, spread over two or three zones. With two zones,
+ * the first has two of those nodes. The load balancer and workstation are in no zone, because a
+ * cloud load balancer is regional and survives a zone outage.
  */
 export function zonedTopology(zones: 2 | 3, workers = 2): TopologySpec {
   const { profile, machines } = stackedTopology(3, workers);
@@ -159,7 +160,7 @@ export function withKubeadm(topology: TopologySpec): TopologySpec {
   return { ...withNames(topology), hasKubeadm: true };
 }
 
-/** The same with files on its workstation. Shape: `shop.yaml` lies where the reader works */
+/** Adds files to the workstation. Relative paths are placed under /root. */
 export function withFiles(
   topology: TopologySpec,
   files: Readonly<Record<string, string>>,
@@ -172,19 +173,18 @@ export function withFiles(
 }
 
 /**
- * The same after some command lines, which were typed at the workstation before the reader comes. A
- * line that fails is a fault of the lab, and ends it: `… || true` where it may.
+ * Adds setup commands that run on the workstation before the lab opens. A failing command aborts
+ * the lab, so append `|| true` to any that is allowed to fail.
  */
 export function withPast(topology: TopologySpec, ...lines: readonly string[]): TopologySpec {
   return { ...topology, past: [...(topology.past ?? []), ...lines] };
 }
 
-/** True where every control-plane machine has an etcd member of its own. */
+/** True if etcd runs on the control plane nodes rather than on separate hosts. */
 export function isStacked(topology: TopologySpec): boolean {
   return machinesOf(topology, 'etcd').length === 0;
 }
 
-/** The machines of a topology with a role. */
 export function machinesOf(topology: TopologySpec, role: MachineRole): MachineSpec[] {
   return topology.machines.filter((machine) => machine.role === role);
 }

@@ -1,6 +1,6 @@
 import { isStacked, type TopologySpec } from './spec.ts';
 
-/** The static pods of a control-plane machine, in the order in which a picture shows them. */
+/** The control plane's static pods, in diagram order. */
 export const staticPodNames = [
   'kube-apiserver',
   'etcd',
@@ -8,17 +8,16 @@ export const staticPodNames = [
   'kube-scheduler',
 ] as const;
 
-/** Those that a topology's control-plane machines have. */
+/** With external etcd, control plane nodes have no etcd pod. */
 export function staticPodsOf(topology: TopologySpec): readonly (typeof staticPodNames)[number][] {
   return isStacked(topology) ? staticPodNames : staticPodNames.filter((name) => name !== 'etcd');
 }
 
-/** Where the kubelet finds a static pod's manifest. */
 export function manifestPath(pod: string): string {
   return `/etc/kubernetes/manifests/${pod}.yaml`;
 }
 
-/** Where a manifest lies while its pod is meant to be stopped. */
+/** Where a manifest is moved to stop its static pod. */
 export function shelvedPath(pod: string): string {
   return `/root/${pod}.yaml`;
 }

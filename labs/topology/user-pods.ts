@@ -1,15 +1,15 @@
 import type { Machine } from '../cluster/machine/index.ts';
 import type { SeenUserPods } from './scene-shape.ts';
 
-/** Those of names that are made up. Source: apimachinery pkg/util/rand `alphanums` */
+/** The characters of generated names: `alphanums` in apimachinery's pkg/util/rand. */
 const LETTER = '[bcdfghjklmnpqrstvwxz2456789]';
 
-/** What a ReplicaSet or a DaemonSet ends its pods' names with, behind the hash of a Deployment. */
+/** Matches a pod name's random suffix, and the Deployment's template hash if there is one. */
 const MADE_UP = new RegExp(`(?:-${LETTER}{6,10})?-${LETTER}{5}$`);
 
 /**
- * The pods that run on a machine in a network of their own: those that the cluster's users want,
- * where the cluster's own parts share the network of their machine.
+ * Counts the pods that have their own network namespace, grouped by workload name. That excludes
+ * the cluster's own components, which use the host network.
  */
 export function userPodsOn({ netns, processes }: Machine): SeenUserPods[] {
   const inPods = [...processes.values()].filter((process) => process.netns !== netns);

@@ -6,7 +6,7 @@ export const NFS_EXPORT = '/srv/nfs';
 
 /**
  * The same cluster with lab-provisioner and two StorageClasses: `local`, the default, and `nfs`,
- * whose server is the workstation. They're installed before the rest of the topology's past.
+ * whose server is the workstation. They're installed before any other setup commands run.
  */
 export function withStorage(topology: TopologySpec): TopologySpec {
   const { address } = topology.machines.find(({ role }) => role === 'workstation')!;

@@ -3,11 +3,11 @@ import type { Machine } from '../cluster/machine/index.ts';
 import type { TopologySpec } from './spec.ts';
 
 /**
- * Between two zones of a region: a round trip takes about a millisecond. Providers promise less
- * than 1 ms nineteen times in twenty (Google Cloud) or less than 2 ms (Azure).
+ * The link between two zones of a region, with a round trip of about 1 ms. Google Cloud states
+ * under 1 ms at the 95th percentile, and Azure under 2 ms.
  *
- * Source: cloud.google.com/solutions/best-practices-compute-engine-region-selection;
- *         learn.microsoft.com/azure/reliability/availability-zones-overview
+ * @see cloud.google.com/solutions/best-practices-compute-engine-region-selection
+ * @see learn.microsoft.com/azure/reliability/availability-zones-overview
  */
 const BETWEEN_ZONES: Link = {
   latencyUs: 500 * MICROSECOND,
@@ -16,7 +16,7 @@ const BETWEEN_ZONES: Link = {
   isCut: false,
 };
 
-/** Lays the cables between machines of different zones. All others are a local network. */
+/** Adds cross-zone latency between machines in different zones. Other links stay at LAN speed. */
 export function layZones(
   kernel: Kernel,
   { machines }: TopologySpec,

@@ -1,22 +1,22 @@
 import { machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 import type { MachineFiles } from '../profiles/machine-files.ts';
 
-/** Where the workstation keeps the application's pods. */
+/** The sample application's manifest on the workstation. */
 export const APPLICATION_PATH = '/root/web.yaml';
 
-/** Where a worker keeps the page. The web server finds it at its own place. */
+/** The host directory that is mounted as nginx's document root. */
 const PAGES = '/srv/www';
 
-/** The page says whose it is, so that a visitor sees who answered. */
+/** The page names its node, so a response shows which replica served it. */
 export function pageFiles({ name }: MachineSpec): MachineFiles {
   return { [`${PAGES}/index.html`]: `<h1>Hello from ${name}</h1>\n` };
 }
 
 /**
- * A web server for each worker, at port 80 of the machine.
+ * One nginx pod per worker, on the host's port 80.
  *
- * A team would leave it to a Deployment how many there are and where they run. There are none here,
- * so each pod names its node, and who wants a lost one back applies the file again.
+ * A real team would use a Deployment. These are bare pods pinned to their nodes, so a lost one only
+ * comes back when the manifest is applied again.
  */
 export function applicationManifest(topology: TopologySpec): string {
   return machinesOf(topology, 'worker').map(podManifest).join('---\n');

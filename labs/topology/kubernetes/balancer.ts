@@ -2,7 +2,7 @@ import { haproxyUnit } from '../../cluster/balancer/unit.ts';
 import { machinesOf, type TopologySpec } from '../spec.ts';
 import { enabledUnit, type MachineFiles } from '../profiles/machine-files.ts';
 
-/** A machine with HAProxy before the API servers. */
+/** The files of a load balancer host, with HAProxy configured for the API servers. */
 export function balancerFiles(topology: TopologySpec): MachineFiles {
   return {
     '/etc/haproxy/haproxy.cfg': haproxyConfiguration(topology),
@@ -41,10 +41,11 @@ export function stockBalancerFiles(topology: TopologySpec): MachineFiles {
 }
 
 /**
- * Passes TCP on and asks each server for `/healthz` over TLS, so that one which hangs or drains is
- * taken out. Its figures are at port 8404, and at the socket that Debian's own file has.
+ * Proxies TCP and checks each server's `/healthz` over TLS, so a hung or draining server is taken
+ * out of rotation. Statistics are on port 8404 and on Debian's default admin socket.
  *
- * Source: kubernetes/kubeadm docs/ha-considerations.md; times as in the recordings
+ * Based on docs/ha-considerations.md in kubernetes/kubeadm. The timings match the recordings of
+ * real clusters.
  */
 function haproxyConfiguration(topology: TopologySpec): string {
   const servers = machinesOf(topology, 'control-plane').map(

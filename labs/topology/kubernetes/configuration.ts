@@ -44,7 +44,9 @@ export function nodeConfiguration(machine: MachineSpec, topology: TopologySpec):
   return { ...config, nodeRegistration: { ...config.nodeRegistration, kubeletExtraArgs } };
 }
 
-/** The same with local etcd, which is how the kubeadm guide certifies external etcd hosts. */
+/**
+ * A configuration with local etcd, which kubeadm's guide uses to issue etcd hosts' certificates.
+ */
 export function etcdHostConfiguration({ name, address }: MachineSpec): NodeConfiguration {
   return defaultNodeConfiguration(defaultClusterConfiguration(LATEST_VERSION), name, address);
 }

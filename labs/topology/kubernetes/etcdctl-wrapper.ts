@@ -3,8 +3,8 @@ import type { MachineFiles } from '../profiles/machine-files.ts';
 const ETCD_PKI = '/etc/kubernetes/pki/etcd';
 
 /**
- * Variables alone would not do: etcdctl ends where a flag says again what a variable has said, and
- * so every command line that names its certificates would fail.
+ * Setting the variables globally wouldn't work: etcdctl exits if an option is given both as a flag
+ * and as a variable, so every command with certificate flags would fail.
  */
 const ETCDCTL = `#!/bin/bash
 # etcd requires a client certificate. This wrapper supplies one unless you pass your own.

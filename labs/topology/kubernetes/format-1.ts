@@ -53,7 +53,7 @@ export function toFormat1Proxy(manifest: string, config: NodeConfiguration): str
   ].join('---\n');
 }
 
-/** Their API server certificates were also valid for localhost and the load balancer's address. */
+/** In format 1 labs, API server certificates also covered localhost and the load balancer's IP. */
 export function withFormat1Names(
   config: NodeConfiguration,
   topology: TopologySpec,

@@ -4,7 +4,7 @@ import { machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 
 const CHECK = '/etc/keepalived/check_apiserver.sh';
 
-/** keepalived's files on one of two balancers. The first holds the address while it works. */
+/** keepalived's files for one of two load balancers. The first holds the VIP while it's healthy. */
 export function keepalivedFiles({ name }: MachineSpec, topology: TopologySpec): MachineFiles {
   const isFirst = machinesOf(topology, 'balancer')[0]?.name === name;
   return {
@@ -15,9 +15,9 @@ export function keepalivedFiles({ name }: MachineSpec, topology: TopologySpec): 
 }
 
 /**
- * The second balancer is weaker by one, and a balancer whose check fails by two.
+ * The backup's priority is 1 lower and a failed check subtracts 2, so a failure moves the VIP.
  *
- * Source: kubernetes/kubeadm docs/ha-considerations.md
+ * @see kubernetes/kubeadm docs/ha-considerations.md
  */
 function keepalivedConfiguration(isFirst: boolean, address: string): string {
   const [state, priority] = isFirst ? ['MASTER', 101] : ['BACKUP', 100];
@@ -54,7 +54,7 @@ vrrp_instance VI_1 {
 `;
 }
 
-/** Fails where this machine's HAProxy leads to no API server that works. */
+/** Fails if no healthy API server can be reached through this host's HAProxy. */
 const checkScript = `#!/bin/sh
 exec curl -sfk --max-time 2 https://localhost:6443/healthz -o /dev/null
 `;

@@ -3,10 +3,10 @@ import { Host, type Kernel } from '../../cluster/kernel/index.ts';
 import type { MachineFiles } from '../profiles/machine-files.ts';
 import type { TopologySpec } from '../spec.ts';
 
-/** Where the network's own name server is. */
+/** The upstream DNS server's IP address. */
 const OUTER_ADDRESS = '10.0.0.2';
 
-/** Puts a name server beside the machines that is none of the cluster's. */
+/** Adds the upstream DNS server, which is on the same network but outside the cluster. */
 export function addOuterServer(kernel: Kernel, { hasNames }: TopologySpec): void {
   if (!hasNames) return;
   const host = new Host(kernel, 'name-server', [OUTER_ADDRESS]);
@@ -14,7 +14,7 @@ export function addOuterServer(kernel: Kernel, { hasNames }: TopologySpec): void
   host.spawn({ program: outerNameServer, argv: ['named'], streams: [] });
 }
 
-/** Whom a machine asks for names that its /etc/hosts does not have. */
+/** Points a host's resolver at the upstream DNS server. */
 export function resolverFiles({ hasNames }: TopologySpec): MachineFiles {
   return hasNames ? { '/etc/resolv.conf': `nameserver ${OUTER_ADDRESS}\n` } : {};
 }

@@ -30,7 +30,6 @@ function issuance(file: string): Issuance {
   return { nowSeconds: BUILT_SECONDS, newId: (label) => half(label, 1) + half(label, 2) };
 }
 
-/** The three CAs. */
 export const authorities = Object.fromEntries(
   certificateSpecs(defaultNodeConfiguration(defaults, '', ''))
     .filter(({ authority }) => authority === undefined)
@@ -43,7 +42,7 @@ export function sign(content: CertificateContent, by: AuthorityName = 'ca', file
   return issueCertificate(content, authority, defaults, issuance(file));
 }
 
-/** A client certificate of the cluster's CA. */
+/** Issues a client certificate from the cluster CA. */
 export function signClient(subject: Subject): KeyPair {
   return sign({ subject, sans: [], usages: ['client auth'] });
 }

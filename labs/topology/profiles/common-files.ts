@@ -1,7 +1,7 @@
 import type { TopologySpec } from '../spec.ts';
 import { enabledUnit, sshUnit, type MachineFiles } from './machine-files.ts';
 
-/** Debian's own, of its package base-files. */
+/** From Debian's base-files package. */
 const OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
 NAME="Debian GNU/Linux"
 VERSION_ID="12"
@@ -13,7 +13,7 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-/** What every machine has: it knows the others by name, and takes logins. */
+/** The files on every machine, including /etc/hosts entries for the others and an SSH server. */
 export function commonFiles(topology: TopologySpec): MachineFiles {
   const named = topology.virtual ? [...topology.machines, topology.virtual] : topology.machines;
   const hosts = named.map(({ name, address }) => `${address}\t${name}\n`).join('');

@@ -2,9 +2,9 @@ import { machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 import { enabledUnit, type MachineFiles } from './machine-files.ts';
 
 /**
- * A machine with one etcd member, which systemd runs.
+ * The files of a host that runs one etcd member under systemd.
  *
- * Shape: `tls` has the flags for certificates; plain text is spoken where there is none
+ * @param tls etcd's certificate flags. Without any, the member uses plain HTTP.
  */
 export function etcdMachineFiles(
   machine: MachineSpec,
@@ -14,13 +14,13 @@ export function etcdMachineFiles(
   return enabledUnit('etcd.service', etcdUnit(machine, topology, tls));
 }
 
-/** A login on the workstation finds the members without being told. */
+/** Sets `ETCDCTL_ENDPOINTS`, so etcdctl on the workstation needs no `--endpoints`. */
 export function etcdctlFiles(topology: TopologySpec, scheme = 'http'): MachineFiles {
   const members = machinesOf(topology, 'etcd').map(({ name }) => `${scheme}://${name}:2379`);
   return { '/etc/environment': `ETCDCTL_ENDPOINTS=${members.join(',')}\n` };
 }
 
-/** The unit file of an etcd member, as an administrator would write it for a few machines. */
+/** The systemd unit of an etcd member in a statically bootstrapped cluster. */
 function etcdUnit(
   machine: MachineSpec,
   topology: TopologySpec,

@@ -2,7 +2,7 @@ import { etcdPrograms } from '../../cluster/etcd/index.ts';
 import { etcdctlFiles, etcdMachineFiles } from './etcd-machine.ts';
 import type { Profile } from './profiles.ts';
 
-/** For labs about etcd alone: members under systemd, and a workstation that knows them. */
+/** For etcd-only labs: members run under systemd, and the workstation's etcdctl points at them. */
 export const profile: Profile = {
   daemons: { etcd: etcdPrograms },
   filesOf: (machine, topology) => {

@@ -48,7 +48,7 @@ const componentImages = new Map([
   ...proxyImages,
 ]);
 
-/** A node starts with the images of its own release, and pulls those of the other one. */
+/** A node has the images of its own Kubernetes version preloaded, and must pull any others. */
 function imagesOf(machine: Machine): ImageTable {
   const tag = `:${installedVersion(machine, 'kubelet')}`;
   return new Map<string, ImageContent>([
@@ -77,19 +77,18 @@ const emptyHostPrograms = new Map<string, Program>([
 ]);
 
 /**
- * A static pod of kubeadm's is not ready before its startup probe has passed, which begins after
- * ten seconds and comes every ten.
+ * kubeadm's static pods aren't ready until their startup probe passes. The probe has an initial
+ * delay and a period of ten seconds each.
  *
- * Source: cmd/kubeadm/app/util/staticpod/utils.go `StartupProbe`
+ * @see cmd/kubeadm/app/util/staticpod/utils.go `StartupProbe`
  */
 const SETTLE_US = 20 * SECOND;
 
-/** The host builds this program around its JavaScript engine. */
+/** The environment that hosts the simulation supplies `node`, using its own JavaScript engine. */
 const node: Program = function* (...args) {
   return yield* (yield* loadModule<Program>('node'))(...args);
 };
 
-/** A whole Kubernetes cluster. */
 export const profile: Profile = {
   daemons: {
     'control-plane': nodePrograms,
@@ -118,7 +117,7 @@ export const profile: Profile = {
   surround: addOuterServer,
 };
 
-/** Source: kubeadm's `EnsureAdminClusterRoleBinding`, phase `kubeconfig` */
+/** Mirrors `EnsureAdminClusterRoleBinding` in kubeadm's `kubeconfig` phase. */
 function bindAdministrators(topology: TopologySpec): LastLine[] {
   const group = 'kubeadm:cluster-admins';
   const what = `clusterrolebinding ${group} --clusterrole=cluster-admin --group=${group}`;
@@ -130,7 +129,7 @@ function bindAdministrators(topology: TopologySpec): LastLine[] {
     }));
 }
 
-/** Source: kubeadm's phase `mark-control-plane`; a kubelet may not give itself such a label. */
+/** Mirrors kubeadm's `mark-control-plane` phase. A kubelet can't set the role label itself. */
 function markControlPlane(topology: TopologySpec): LastLine[] {
   const labels =
     'node-role.kubernetes.io/control-plane= ' +
@@ -141,27 +140,27 @@ function markControlPlane(topology: TopologySpec): LastLine[] {
   }));
 }
 
-/** Source: kubeadm's phase `addon/kube-proxy` */
+/** Mirrors kubeadm's `addon/kube-proxy` phase. */
 function addProxy(topology: TopologySpec): LastLine[] {
   const [first] = machinesOf(topology, 'control-plane');
   return first ? [{ machine: first.name, line: `kubectl apply -f ${PROXY_PATH}` }] : [];
 }
 
-/** Source: kubeadm's phase `addon/coredns` */
+/** Mirrors kubeadm's `addon/coredns` phase. */
 function addNames(topology: TopologySpec): LastLine[] {
   const [first] = machinesOf(topology, 'control-plane');
   if (!first || !topology.hasNames) return [];
   return [{ machine: first.name, line: `kubectl apply -f ${DNS_PATH}` }];
 }
 
-/** Source: kubeadm's phases `upload-config` and `bootstrap-token`, without a token */
+/** Mirrors kubeadm's `upload-config` and `bootstrap-token` phases, but creates no token. */
 function uploadConfiguration(topology: TopologySpec): LastLine[] {
   const [first] = machinesOf(topology, 'control-plane');
   if (!first || !topology.hasKubeadm) return [];
   return [{ machine: first.name, line: `kubectl apply -f ${KUBEADM_PATH}` }];
 }
 
-/** The cluster's users want something of it: a web server on each worker. */
+/** Deploys the sample application: one web server per worker. */
 function startApplication(topology: TopologySpec): LastLine[] {
   if (topology.isForManifests || machinesOf(topology, 'worker').length === 0) return [];
   return [{ machine: 'workstation', line: `kubectl apply -f ${APPLICATION_PATH}` }];

@@ -5,7 +5,7 @@ import { keepalivedFiles } from '../kubernetes/keepalived.ts';
 import { profile as kubernetes } from './kubernetes-profile.ts';
 import type { Profile } from './profiles.ts';
 
-/** A whole Kubernetes cluster whose balancers share an address; keepalived asks by a script. */
+/** Adds keepalived to the load balancers, with the shell and curl that its check script needs. */
 export const profile: Profile = {
   ...kubernetes,
   language,

@@ -1,7 +1,7 @@
-/** Text files of a machine, by path. */
+/** File contents by path. */
 export type MachineFiles = Readonly<Record<string, string>>;
 
-/** A unit file, and the mark that starts it at boot (a link, on a real machine). */
+/** A unit file and the marker that enables it at boot (a symlink on a real host). */
 export function enabledUnit(
   name: string,
   text: string,
@@ -13,7 +13,6 @@ export function enabledUnit(
   };
 }
 
-/** The unit file of the SSH server. */
 export const sshUnit = `[Unit]
 Description=OpenBSD Secure Shell server
 After=network.target

@@ -1,14 +1,13 @@
 /**
- * Profiles: what the machines of a topology are delivered with.
+ * A profile describes what is preinstalled on the machines of a topology.
  *
- * A real machine is set up by an installer: a package brings a daemon and its unit file, `kubeadm`
- * writes manifests, certificates and kubeconfigs. A profile is the result of that, for every
- * machine of one kind of topology: daemons as a table of programs, and files. `etcd-profile.ts` is
- * for labs about etcd alone, `kubernetes-profile.ts` for whole clusters, whose files come from
- * ../kubernetes, and `kubernetes-vip-profile.ts` adds keepalived to it. There is one for each
- * because a page loads only the profile that its lab needs.
+ * On a real host, packages install daemons and unit files, and kubeadm writes manifests,
+ * certificates and kubeconfigs. A profile is the result of those steps: the daemons and files for
+ * each machine role. `etcd-profile.ts` is for etcd-only labs, `kubernetes-profile.ts` is for whole
+ * clusters (with files from ../kubernetes), and `kubernetes-vip-profile.ts` adds keepalived.
+ * They're separate modules so that a page loads only the one its lab needs.
  *
- * What it leaves out: the installing itself. A machine is as it is before its first boot.
+ * The installation itself isn't modelled. A profile gives a machine's state before its first boot.
  */
 import type { Kernel } from '../../cluster/kernel/index.ts';
 import type { Binaries, ProgramTable } from '../../cluster/machine/index.ts';
@@ -21,8 +20,8 @@ export interface Profile {
   /** Replaces `daemons` for these roles in a topology of empty hosts. */
   readonly emptyHostDaemons?: Profile['daemons'];
   /**
-   * Units, configuration, certificates, besides what every machine has. `isFormat1` keeps the boot
-   * sequence that the names and addresses in format 1 records depend on.
+   * A machine's units, configuration and certificates, on top of the common files. `isFormat1`
+   * keeps the boot sequence that the names and addresses in format 1 records depend on.
    */
   readonly filesOf: (
     machine: MachineSpec,
@@ -31,18 +30,17 @@ export interface Profile {
   ) => MachineFiles;
   /** The programs that come from a package, or that the reader has to install. */
   readonly binariesOf?: (machine: MachineSpec, topology: TopologySpec) => Binaries;
-  /** The mode of one of those files, where it isn't the default. */
+  /** Returns a file's permissions if they aren't the default. */
   readonly modeOf?: (path: string) => number | undefined;
-  /** Adds what is around the machines and none of them: others' servers on the same network. */
+  /** Adds servers that share the network but aren't in the topology, such as upstream DNS. */
   readonly surround?: (kernel: Kernel, topology: TopologySpec) => void;
-  /** What shells read with, where daemons run scripts while the toolbox is still on its way. */
-  readonly language?: Language;
-  /** What the installer does once the cluster is up and has its tools: command lines. */
-  readonly lastLines?: (topology: TopologySpec) => readonly LastLine[];
   /**
-   * How long a fresh cluster is left alone after that, until all that runs in it is also told of.
-   * Units: microseconds of virtual time
+   * The shell interpreter, for profiles whose daemons run scripts before the toolbox has loaded.
    */
+  readonly language?: Language;
+  /** The installer's final commands, which run once the cluster is up and has its tools. */
+  readonly lastLines?: (topology: TopologySpec) => readonly LastLine[];
+  /** The virtual time to wait after `lastLines`, so that the API's statuses catch up. */
   readonly settleUs?: number;
 }
 

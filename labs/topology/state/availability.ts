@@ -2,7 +2,7 @@ import { SECOND, type Kernel } from '../../cluster/kernel/index.ts';
 import type { AvailabilityState, ClusterState } from './state-shape.ts';
 
 const SAMPLE_US = SECOND;
-/** Units: evicted pods without a controller, which stay in the list */
+/** The limit on evicted pods without a controller that stay in the list. */
 const GONE_MAX = 50;
 
 type State = Pick<ClusterState, 'nodes' | 'pods' | 'workloads'>;

@@ -41,7 +41,7 @@ interface Client extends End {
 interface Route {
   readonly from: End;
   readonly to: End;
-  /** Missing for a Unix socket. */
+  /** Absent for a Unix socket. */
   readonly port?: number;
   /** No server has the address that the client uses. */
   readonly isUnresolved?: boolean;

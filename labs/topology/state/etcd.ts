@@ -19,7 +19,7 @@ export class EtcdObserver {
   readonly #processes = new Map<ObservedHost, Process>();
   /** The last member on each host, whether or not it still runs. */
   readonly #members = new Map<ObservedHost, Member>();
-  /** Kept after it exits: its store is then the last thing that the cluster stored. */
+  /** The member whose store is read. It's kept after it exits, since it has the latest data. */
   #source: Process | undefined;
 
   constructor(kernel: Kernel, hosts: readonly ObservedHost[]) {

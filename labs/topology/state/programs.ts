@@ -34,7 +34,7 @@ interface OpenCall {
 export class ProgramLog implements Tap {
   readonly #kernel: Kernel;
   readonly #programs = new Map<string, Program>();
-  /** By the client's end of the connection, and the stream on it. */
+  /** Keyed by the client's end of the connection, then by stream ID. */
   readonly #open = new Map<Connection, Map<number, OpenCall>>();
 
   constructor(kernel: Kernel) {

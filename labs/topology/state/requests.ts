@@ -24,7 +24,9 @@ import type { List } from './stored-objects.ts';
 const REQUESTS_MAX = 40;
 /** The resolver's default timeout. */
 const LOOKUP_TIMEOUT_US = 5 * SECOND;
-/** Their traffic is probes, tunnels, forwarded lookups and calls to the control plane. */
+/**
+ * Programs to ignore: they only send probes, tunnels, forwarded lookups and control plane calls.
+ */
 const INFRASTRUCTURE = /^(kube.*|etcd.*|containerd|coredns|haproxy|lab-cni|ssh)$/;
 /** sshd, and the ports of the kubelet and kube-proxy. */
 const SYSTEM_PORTS = new Set([22, 10_248, 10_249, 10_250, 10_256]);
@@ -44,7 +46,7 @@ export class RequestLog implements Tap {
   readonly #hosts: readonly ObservedHost[];
   readonly #services: List<Service>;
   readonly #entries: Entry[] = [];
-  /** By the client's end of the connection. */
+  /** Keyed by the client's end of the connection. */
   readonly #unanswered = new Map<Connection, Entry>();
   #lastId = 0;
 

@@ -2,7 +2,8 @@
  * What the diagram knows about a Kubernetes cluster. Fields come either from the API (as stored in
  * etcd) or from the hosts themselves. The two can disagree, and the diagram shows both.
  *
- * Units: `…Us` is a moment of virtual time, so a value doesn't change while nothing happens.
+ * `…Us` fields are virtual timestamps rather than durations, so they don't change while the cluster
+ * is idle.
  */
 import type { StageEntry } from '../../cluster/api/index.ts';
 
@@ -107,12 +108,12 @@ export interface ConnectionState {
 export interface EtcdState {
   /** Voting members. */
   readonly members: number;
-  /** The most members of one cluster that run and can reach each other. */
+  /** The size of the largest group of running members that can reach each other. */
   readonly available: number;
   readonly hasQuorum: boolean;
 }
 
-/** Units: millicores for CPU, bytes for memory. */
+/** CPU is in millicores, and memory is in bytes. */
 export interface ResourceUse {
   readonly requested: number;
   readonly allocatable: number;
@@ -280,7 +281,7 @@ export interface ServiceState {
 }
 
 export interface RequestState {
-  /** Counts up over the life of the lab. */
+  /** A sequence number that is unique within the lab. */
   readonly id: number;
   readonly atUs: number;
   readonly kind: 'request' | 'lookup';

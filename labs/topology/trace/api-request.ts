@@ -10,7 +10,7 @@ const verbs: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 };
 
-/** A request's way through the API server. `isOver` says that its client has stopped waiting. */
+/** A request's progress through the API server. `isOver` means that the client stopped waiting. */
 export function apiRequestOf(call: Call, isOver: boolean): ApiRequestState {
   const { error, stages, status } = call;
   const statusText = statusTexts[Number(status)];

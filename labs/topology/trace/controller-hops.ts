@@ -6,7 +6,7 @@ import type { Recorder } from './recorder.ts';
 import { PROVISIONER, storageStepOf } from './storage-hops.ts';
 import type { HopEffect } from './trace-shape.ts';
 
-/** By the ServiceAccount that ends each controller's user agent. */
+/** Keyed by the ServiceAccount name at the end of each controller's user agent. */
 const controllerNames: Readonly<Record<string, string>> = {
   'deployment-controller': 'Deployment controller',
   'replicaset-controller': 'ReplicaSet controller',
@@ -67,7 +67,7 @@ function stageOf(calls: readonly Call[]): Stage {
   return method === 'POST' && plurals.has('pods') ? 'create' : 'other';
 }
 
-/** `pod`, `ReplicaSet` */
+/** The noun for a call's object, such as `pod` or `ReplicaSet`. */
 export function nounOf(call: Call): string {
   return kindOf(call).replace(/^Pod$/, 'pod');
 }

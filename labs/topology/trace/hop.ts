@@ -62,13 +62,13 @@ export function blockedHop(
   return { ...makeHop(path, text, requests, path.at(-1)), isBlocked: true };
 }
 
-/** `a pod`, `an EndpointSlice`, `3 pods` */
+/** For example, `a pod`, `an EndpointSlice` or `3 pods`. */
 export function formatCount(count: number, noun: string): string {
   if (count === 1) return `${/^[aeiou]/i.test(noun) ? 'an' : 'a'} ${noun}`;
   return `${count} ${noun.replace(/y$/, 'ie').replace(/ss$/, 'sse').replace(/s$/, '')}s`;
 }
 
-/** `worker-1`, `worker-1 and worker-2`, `5 nodes` */
+/** For example, `worker-1`, `worker-1 and worker-2` or `5 nodes`. */
 export function formatHosts(hosts: readonly string[], noun = 'node'): string {
   const names = [...new Set(hosts)].sort();
   return names.length > 2 ? formatCount(names.length, noun) : names.join(' and ');

@@ -86,7 +86,7 @@ export class Recorder implements Tap {
   /** A later command has written to the API, and its effects would mix with this one's. */
   isSuperseded = false;
   readonly #kernel: Kernel;
-  /** Unanswered calls, by the client's end of the connection and the stream. */
+  /** Unanswered calls, keyed by the client's end of the connection, then by stream ID. */
   readonly #open = new WeakMap<Connection, Map<number, Call>>();
   /** HAProxy forwards the same frame object, which ties its two connections together. */
   readonly #proxiedCalls = new WeakMap<Frame, Call>();
@@ -238,6 +238,6 @@ function isReconciling(call: Call): boolean {
   if (!isWrite(call) || BOOKKEEPING.test(call.path)) return false;
   const [client, server] = call.route;
   if (programOf(client) === PROVISIONER) return call.resource!.plural === 'persistentvolumes';
-  // A program outside the lab is heard twice: before and after the workstation's `kubectl proxy`.
+  // An external program's request is seen twice: before and after `kubectl proxy`.
   return call.readerProgram ? client.host !== server!.host : RECONCILER.test(programOf(client));
 }

@@ -26,7 +26,7 @@ const steps = {
   release: { stage: 'other', describe: (n) => `removes its finalizer from ${claims(n)}` },
 } satisfies Record<string, StorageStep>;
 
-/** Returns 'skip' for bookkeeping, and undefined for a write that needs no special words. */
+/** Returns 'skip' for bookkeeping, and undefined for a write that needs no special description. */
 export function storageStepOf(call: Call): StorageStep | 'skip' | undefined {
   const { method, object, readerProgram, resource, route, userAgent } = call;
   const { plural } = resource!;

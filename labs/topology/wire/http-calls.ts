@@ -5,7 +5,7 @@ import { apiEventOf, etcdEventsOf, etcdKeyOf, raftWordsOf } from './name-message
 import { detourOf, endOf } from './wire-end.ts';
 import type { WireLog } from './wire-log.ts';
 
-/** A request that has no whole answer yet. */
+/** A request whose response isn't complete yet. */
 interface Call {
   readonly row: number;
   readonly sentUs: number;
@@ -13,7 +13,7 @@ interface Call {
   pieces: number;
 }
 
-/** What goes over a connection that carries requests. */
+/** The body of a message on an HTTP connection: a frame or a stream reset. */
 interface Parcel {
   readonly stream: number;
   readonly frame?: Frame;
@@ -24,12 +24,12 @@ export function isParcel(body: unknown): body is Parcel {
   return typeof body === 'object' && body !== null && 'stream' in body;
 }
 
-/** Requests over HTTP, plain or with gRPC on top, each with its answer. */
+/** Logs HTTP and gRPC requests, pairing each with its response. */
 export class HttpCalls {
   readonly #log: WireLog;
-  /** By the client's end of the connection, and the stream on it. */
+  /** Keyed by the client's end of the connection, then by stream ID. */
   readonly #open = new Map<Connection, Map<number, Call>>();
-  /** Heartbeats are counted: a row for each pair of members. */
+  /** Raft heartbeats are counted in one row per pair of members. This maps pairs to row IDs. */
   readonly #heartbeats = new Map<string, number>();
   hasRaft = false;
 
@@ -37,7 +37,7 @@ export class HttpCalls {
     this.#log = log;
   }
 
-  /** Shape: `tookUs` is how long the message itself is on its way; undefined where it was lost */
+  /** `arrivesAtUs` is undefined if the message was dropped. */
   sent(from: Connection, to: Connection, { body, kind }: Message, arrivesAtUs?: number): void {
     const { frame, isReset, stream } = body as Parcel;
     if (kind.startsWith('raft/')) {
@@ -49,7 +49,7 @@ export class HttpCalls {
     else if (frame !== undefined) this.#goOn(from, to, stream, frame, arrivesAtUs);
   }
 
-  /** The connection is over, and with it all that went on there. */
+  /** Marks all the open calls on a closed connection as failed. */
   ended(client: Connection, why: string): void {
     const calls = this.#open.get(client);
     if (calls === undefined) return;
@@ -88,7 +88,7 @@ export class HttpCalls {
     calls.set(stream, { row, sentUs: this.#log.nowUs, isGrpc, pieces: 0 });
   }
 
-  /** A piece of an answer, or of a conversation. */
+  /** Handles a response frame, or a later frame from the client on an open stream. */
   #goOn(
     from: Connection,
     to: Connection,
@@ -119,7 +119,7 @@ export class HttpCalls {
     }
   }
 
-  /** What a watch tells is a message of its own: somebody else's request has caused it. */
+  /** Each watch event gets its own row, because a different request caused it. */
   #noteEvents(from: Connection, to: Connection, data: unknown): void {
     const api = apiEventOf(data);
     const told = api === undefined ? etcdEventsOf(data) : [api];
@@ -162,7 +162,7 @@ export class HttpCalls {
       if (call === undefined) continue;
       this.#open.get(client)!.delete(stream);
       const who = client === from ? 'client' : 'server';
-      // A watch that nobody needs any more ends like this.
+      // Resetting the stream is the normal way to end a watch, so it isn't a failure.
       if (call.pieces > 0) this.#log.change(call.row, { status: `ended by ${who}` });
       else this.#log.change(call.row, { status: `cancelled by ${who}`, isFailure: true });
     }

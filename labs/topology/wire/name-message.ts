@@ -1,9 +1,7 @@
-/*
- * What a message is about, in the words of its own protocol.
- */
+/* Summarizes etcd, Kubernetes watch and Raft messages for the request log. */
 import type { Message as RaftMessage } from '../../cluster/etcd/raft/index.ts';
 
-/** What of a request to etcd is looked at here. */
+/** The fields of an etcd request that identify its key or lease. */
 interface EtcdRequest {
   readonly key?: string;
   readonly range_end?: string;
@@ -13,7 +11,7 @@ interface EtcdRequest {
   readonly create?: EtcdRequest;
 }
 
-/** The key that a call of etcd is about; with `…` where it is about all that begin like it. */
+/** The key that an etcd request acts on. A trailing `…` marks a range. */
 export function etcdKeyOf(request: unknown): string {
   if (typeof request !== 'object' || request === null) return '';
   const { compare, create, key, range_end: end, success } = request as EtcdRequest;
@@ -27,7 +25,7 @@ export function etcdKeyOf(request: unknown): string {
   return lease === undefined ? '' : `lease ${lease}`;
 }
 
-/** The events that etcd tells a watcher of. Shape: `PUT /registry/pods/default/web` */
+/** Summarizes the events in an etcd watch response, as in `PUT /registry/pods/default/web`. */
 export function etcdEventsOf(reply: unknown): readonly string[] {
   if (typeof reply !== 'object' || reply === null || !('events' in reply)) return [];
   const events = reply.events as readonly { type: string; kv: { key: string } }[];
@@ -40,17 +38,17 @@ interface WatchedObject {
   readonly rows?: readonly { readonly object?: WatchedObject }[];
 }
 
-/** What an API server tells a watcher of. Shape: `ADDED Pod default/web` */
+/** Summarizes an API server watch event, as in `ADDED Pod default/web`. */
 export function apiEventOf(line: unknown): string | undefined {
   if (typeof line !== 'string' || !line.startsWith('{"type":')) return undefined;
   const { type, object } = JSON.parse(line) as { type: string; object: WatchedObject };
-  // A table's row carries the object that it shows.
+  // In a Table response, the object is inside the row.
   const { kind = '', metadata } = object.rows?.[0]?.object ?? object;
   const name = [metadata?.namespace, metadata?.name].filter(Boolean).join('/');
   return `${type} ${kind} ${name}`.trim();
 }
 
-/** What a message of Raft brings: the keys that are written, or how far the log has come. */
+/** Summarizes a Raft message by the keys that it writes, or else by its index or term. */
 export function raftWordsOf(message: RaftMessage): string {
   if ('entries' in message && message.entries.length > 0) {
     return message.entries.map(({ data }) => writtenBy(data)).join(', ');

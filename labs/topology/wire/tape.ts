@@ -11,7 +11,7 @@ import type {
 } from '../../cluster/kernel/index.ts';
 import type { Wire } from './wire.ts';
 
-/** The latest of them. Units: messages, and ends of connections */
+/** Only this many of the latest network events are kept. */
 const KEPT_MAX = 1_000;
 
 interface Kept {
@@ -21,8 +21,9 @@ interface Kept {
 }
 
 /**
- * Remembers what inputs have caused on the network, for whoever looks at the wire later. It only
- * puts messages by: to read them takes a fifth of an idle lab's time, and most readers never look.
+ * Buffers the network events that inputs caused, in case the reader opens the request log later.
+ * Decoding is deferred because it takes a fifth of an idle lab's CPU time, and most readers never
+ * open the log.
  */
 export class WireTape implements Tap {
   readonly #kernel: Kernel;
@@ -34,7 +35,7 @@ export class WireTape implements Tap {
     kernel.network.taps.push(this);
   }
 
-  /** Tells somebody all that is remembered, and then what passes; nobody where it is left out. */
+  /** Replays the buffer to `wire`, then forwards live events. Pass undefined to stop. */
   playTo(wire: Wire | undefined): void {
     this.#wire = wire;
     if (wire === undefined) return;

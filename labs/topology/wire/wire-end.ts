@@ -1,7 +1,7 @@
 import type { Connection, Destination, Process } from '../../cluster/kernel/index.ts';
 import type { WireEnd } from './wire-shape.ts';
 
-/** A process, as an onlooker calls it: a pod by its name, all else by its program. */
+/** Labels a process with its pod's name, or with its program's name on the host network. */
 export function endOf({ argv, env, host, isolation, netns }: Process): WireEnd {
   const machine = host.name;
   const pod = env['HOSTNAME'];
@@ -15,12 +15,12 @@ export function endOf({ argv, env, host, isolation, netns }: Process): WireEnd {
   return { machine, who: (script ?? program).replace(/^.*\//, '') };
 }
 
-/** Who listens at an address; undefined where no program does. */
+/** The process that listens on an address and port, if any. */
 export function listenerAt(from: Process, { address, port }: Destination): Process | undefined {
   return from.kernel.network.find(address, from.netns)?.listeners.get(port)?.process;
 }
 
-/** Whoever would answer at an address: a program, or at least the machine that has it. */
+/** Labels a destination with its listening process, or else with the host that has the IP. */
 export function ownerOf(from: Process, to: Destination): WireEnd {
   const listener = listenerAt(from, to);
   if (listener !== undefined) return endOf(listener);
@@ -28,7 +28,7 @@ export function ownerOf(from: Process, to: Destination): WireEnd {
   return { ...(owner && { machine: owner.host.name }), who: to.address };
 }
 
-/** What a rule has made of an address. Errors: undefined where it is what was asked for */
+/** Describes a connection's DNAT, or returns undefined if its destination wasn't rewritten. */
 export function detourOf(client: Connection, server: Connection): string | undefined {
   const { address, port } = client.remote;
   const { localAddress, localPort } = server;

@@ -3,14 +3,14 @@ import { causeNow } from '../../cluster/kernel/index.ts';
 import type { WireBody, WireRow } from './wire-shape.ts';
 
 /**
- * The latest that passed: so many that an input has caused, and so many others. Those come all the
- * time, and would soon push the few out. Units: rows
+ * The row limit. It applies separately to rows caused by inputs and to background traffic, which
+ * would otherwise soon push the others out.
  */
 const ROWS_KEPT = 400;
-/** What one side has said may be long: nobody reads more of it. Units: characters */
+/** Request and response bodies are truncated to this many characters. */
 const TEXT_MAX = 20_000;
 
-/** What is known from the start, and what comes later. */
+/** A row without the fields that the log assigns. */
 export type NewRow = Omit<WireRow, 'id' | 'atUs' | 'inputs'>;
 
 interface Entry {
@@ -19,32 +19,28 @@ interface Entry {
   readonly answered: unknown[];
 }
 
-/**
- * The rows of the wire, oldest first.
- *
- * Keeps:   at most twice `ROWS_KEPT`
- */
+/** Stores the request log's rows, oldest first. It holds at most twice `ROWS_KEPT`. */
 export class WireLog {
   readonly #kernel: Kernel;
   readonly #entries = new Map<number, Entry>();
   #changed = new Set<number>();
-  /** The ids in their order: of what inputs have caused, and of the rest. */
+  /** The IDs of rows caused by inputs, oldest first. `#others` has the rest. */
   readonly #caused: number[] = [];
   readonly #others: number[] = [];
   #next = 1;
-  /** Set while the log hears of what has passed before. Units: microseconds of virtual time */
+  /** The virtual time of a buffered event, set only while it's being replayed. */
   #pastUs: number | undefined;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
   }
 
-  /** When that happens which the log is being told. */
+  /** The virtual time of the event being logged. */
   get nowUs(): number {
     return this.#pastUs ?? this.#kernel.nowUs;
   }
 
-  /** Runs `tell`, which speaks of an earlier time. */
+  /** Runs `tell` with the log's clock set back to `atUs`. */
   recall(atUs: number, tell: () => void): void {
     this.#pastUs = atUs;
     tell();
@@ -67,7 +63,7 @@ export class WireLog {
     return id;
   }
 
-  /** Adds what has become known of a row. One that is forgotten stays so. */
+  /** Updates a row. Does nothing if the row has been evicted. */
   change(id: number, change: Partial<NewRow>): void {
     const entry = this.#entries.get(id);
     if (entry === undefined) return;
@@ -79,25 +75,25 @@ export class WireLog {
     return this.#entries.get(id)?.row;
   }
 
-  /** Keeps the first of what a side has said. */
+  /** Appends a chunk to a row's request or response body, up to `PIECES_KEPT` chunks. */
   say(id: number, side: 'asked' | 'answered', what: unknown): void {
     const said = this.#entries.get(id)?.[side];
     if (said !== undefined && said.length < PIECES_KEPT) said.push(what);
   }
 
-  /** Rows that are new, or have news, since this was last asked. */
+  /** Returns the rows that were added or changed since the last call. */
   take(): readonly WireRow[] {
     const changed = this.#changed;
     this.#changed = new Set();
     return [...changed].map((id) => this.#entries.get(id)!.row);
   }
 
-  /** Has all rows told again. */
+  /** Makes the next `take` return every row. */
   retell(): void {
     this.#changed = new Set(this.#entries.keys());
   }
 
-  /** Errors: undefined for a row that is forgotten */
+  /** Returns undefined if the row has been evicted. */
   bodyOf(id: number): WireBody | undefined {
     const entry = this.#entries.get(id);
     return entry && { asked: textOf(entry.asked), answered: textOf(entry.answered) };
@@ -109,7 +105,7 @@ export class WireLog {
   }
 }
 
-/** Of a stream. Units: pieces of each side */
+/** The number of chunks kept for each direction of a stream. */
 const PIECES_KEPT = 20;
 
 function textOf(said: readonly unknown[]): string {

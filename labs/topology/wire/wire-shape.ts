@@ -1,37 +1,37 @@
-/** Who says something on the network, or hears it. */
+/** The sender or receiver of a message. */
 export interface WireEnd {
-  /** Missing where nobody has the address. */
+  /** Absent if no host has the IP address. */
   readonly machine?: string;
   /** A program, or the pod that it runs in: `kube-apiserver`, `pod web-5d9c7b-x2x4z`. */
   readonly who: string;
 }
 
-/** One request with its answer, or what else passes between two programs: a plain value. */
+/** A row of the request log: a request with its response, or another exchange, as plain data. */
 export interface WireRow {
   readonly id: number;
-  /** Units: microseconds of virtual time. */
+  /** Virtual time. */
   readonly atUs: number;
   readonly from: WireEnd;
   readonly to: WireEnd;
   readonly protocol: 'HTTP' | 'gRPC' | 'Raft' | 'DNS' | 'TCP';
-  /** What is asked: `GET`, `Range`, `MsgApp`, `A`, `connect`. */
+  /** The operation, such as `GET`, `Range`, `MsgApp`, `A` or `connect`. */
   readonly verb: string;
-  /** What it is about: a path, a key, a name, an address. */
+  /** The target: a URL path, an etcd key, a DNS name or an address. */
   readonly path: string;
-  /** How it ended: `200`, `OK`, `NXDOMAIN`, `connection refused`; missing while it goes on. */
+  /** The result, such as `200`, `OK`, `NXDOMAIN` or `connection refused`. Absent while pending. */
   readonly status?: string;
   readonly isFailure?: true;
-  /** From the question to the answer's arrival. */
+  /** The time from sending the request to receiving the response. */
   readonly tookUs?: number;
-  /** Set for what stays open and goes on: how many pieces have come so far. */
+  /** For a stream, the number of messages so far. */
   readonly pieces?: number;
-  /** What else is to be known: where an address has led, that a packet was lost. */
+  /** Extra detail, such as a DNAT or a dropped packet. */
   readonly note?: string;
-  /** The numbers of the inputs that have set it off. */
+  /** The sequence numbers of the inputs that caused it. */
   readonly inputs: readonly number[];
 }
 
-/** What the two sides have said, as text. */
+/** A row's request and response bodies. */
 export interface WireBody {
   readonly asked: string;
   readonly answered: string;

@@ -1,14 +1,14 @@
 /**
- * The wire: all that passes between the parts of a cluster, as rows that a reader can follow.
+ * The request log: the traffic between cluster components, as rows that a reader can follow.
  *
- * It is told what passes the network's tap, as tcpdump is, but also what TLS hides from that. A
- * request and its answer are one row; so is a conversation that goes on. What a watch tells is a
- * row of its own, because somebody else has caused it: that is how one part hears of another.
+ * It taps the network like tcpdump, but also sees inside TLS. A request and its response share one
+ * row, as does a whole stream. Each watch event gets its own row, because a different request
+ * caused it and it's how one component learns of another's changes.
  *
- * `http-calls.ts` has requests over HTTP and gRPC, and Raft; this file connections, names and the
- * rest; `wire-log.ts` keeps the rows. `tape.ts` remembers what has passed before anybody looked.
+ * `http-calls.ts` handles HTTP, gRPC and Raft, and this file handles connections, DNS and other
+ * protocols. `wire-log.ts` stores the rows, and `tape.ts` buffers traffic until the log is opened.
  *
- * What it leaves out: handshakes, pings and what TCP adds; what a keepalived tells the others.
+ * Not shown: handshakes, pings, TCP overhead and VRRP adverts.
  */
 import type {
   Connection,
@@ -33,15 +33,15 @@ const dialErrors: Readonly<Record<DialError, string>> = {
   EHOSTUNREACH: 'no route to host',
 };
 
-/** Names of what a connection carries that is no HTTP, by how its messages begin. */
+/** The message kinds that get no row of their own, by prefix. */
 const silent = new Set(['tls', 'http']);
 
 export class Wire implements Omit<Tap, 'dialling'> {
   readonly log: WireLog;
   readonly #calls: HttpCalls;
-  /** Questions to a name server, by who asks and their number. */
+  /** Unanswered DNS queries, by message ID. */
   readonly #questions = new Map<string, { readonly row: number; readonly sentUs: number }>();
-  /** Conversations that are no HTTP: a row each. */
+  /** The row ID of each connection that carries a protocol other than HTTP. */
   readonly #talks = new Map<Connection, number>();
 
   constructor(kernel: Kernel) {
@@ -141,5 +141,5 @@ export class Wire implements Omit<Tap, 'dialling'> {
   }
 }
 
-/** Questions that are still open. */
+/** The limit on tracked DNS queries that have no answer yet. */
 const QUESTIONS_MAX = 200;
