@@ -1,10 +1,10 @@
-/** Texts that are the same bytes in UTF-8: nearly all that is encoded here. */
+/** Fast path: ASCII needs no UTF-8 conversion, and nearly all input is ASCII. */
 const ASCII = /^[\0-\x7f]*$/;
 
-/** Few enough to pass as the arguments of one call. */
+/** Small enough to stay below the engine's limit on function arguments. */
 const CHUNK_BYTES = 4_096;
 
-/** Encodes text, as UTF-8. */
+/** Encodes the UTF-8 bytes of `text`. */
 export function encodeBase64(text: string): string {
   if (ASCII.test(text)) return btoa(text);
   let bytes = '';
@@ -15,7 +15,7 @@ export function encodeBase64(text: string): string {
   return btoa(bytes);
 }
 
-/** Decodes to text; ignores spaces and line ends. Errors: undefined where it is no base64. */
+/** Decodes to UTF-8 text, ignoring whitespace. Returns undefined for invalid base64. */
 export function decodeBase64(encoded: string): string | undefined {
   try {
     const bytes = atob(encoded.replace(/=*\s*$/, ''));
@@ -27,7 +27,7 @@ export function decodeBase64(encoded: string): string | undefined {
   }
 }
 
-/** How much is encoded. Units: bytes */
+/** Returns the decoded size in bytes. */
 export function sizeOfBase64(encoded: string): number {
   return Math.floor((encoded.replace(/[=\s]+$/, '').length * 3) / 4);
 }

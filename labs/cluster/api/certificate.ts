@@ -7,14 +7,14 @@ export interface Subject {
 }
 
 /**
- * A certificate as a plain value. A PEM file holds it as JSON where a real one holds DER, so a
- * reader sees the armour that he knows, and the lab needs no cryptography.
+ * An X.509 certificate as plain data. Our PEM files wrap JSON instead of DER, so they look familiar
+ * but need no cryptography.
  *
- * Units: `notBefore` and `notAfter` in seconds since 1970
+ * `notBefore` and `notAfter` are Unix times in seconds.
  */
 export interface Certificate {
   readonly subject: Subject;
-  /** DNS names and addresses. */
+  /** DNS names and IP addresses. */
   readonly sans: readonly string[];
   readonly issuer: Subject;
   readonly serial: string;
@@ -22,7 +22,7 @@ export interface Certificate {
   readonly notAfter: number;
   readonly isAuthority: boolean;
   readonly usages: readonly ('client auth' | 'server auth')[];
-  /** Which key it speaks for, and which key signed it. */
+  /** Identifies the certified key. `authorityKeyId` identifies the key that signed it. */
   readonly keyId: string;
   readonly authorityKeyId: string;
 }
@@ -54,7 +54,7 @@ export function encodeCertificateRequest({ subject, sans, keyId }: CertificateRe
   return encodePem(REQUEST, { subject, sans, keyId });
 }
 
-/** Errors: undefined if the text has no well-formed CERTIFICATE REQUEST block. */
+/** Returns undefined if the text has no well-formed CERTIFICATE REQUEST block. */
 export function decodeCertificateRequest(pem: string): CertificateRequest | undefined {
   const [request] = decodePem(REQUEST, pem) as Partial<CertificateRequest>[];
   const isWellFormed =
@@ -68,7 +68,7 @@ export function encodeKey(key: PrivateKey, format: 'pkcs1' | 'pkcs8' = 'pkcs1'):
   return encodePem(format === 'pkcs1' ? KEY : PKCS8_KEY, key);
 }
 
-/** The half that others may have. Differs: it says the same as the private one */
+/** In the simulation, a public key has the same content as its private key. */
 export function encodePublicKey(key: PrivateKey): string {
   return encodePem(PUBLIC_KEY, key);
 }
@@ -78,12 +78,12 @@ function encodePem(label: string, value: object): string {
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`;
 }
 
-/** Reads all certificates of a PEM file; what is none is passed over. */
+/** Returns every certificate in a PEM file, skipping invalid blocks. */
 export function decodeCertificates(pem: string): Certificate[] {
   return decodePem(CERTIFICATE, pem) as Certificate[];
 }
 
-/** Reads a key, or its public half. Errors: undefined where the file holds none. */
+/** Returns the first private or public key in a PEM file, if there is one. */
 export function decodeKey(pem: string): PrivateKey | undefined {
   return decodeKeys(pem)[0];
 }
@@ -101,7 +101,7 @@ function decodePem(label: string, pem: string): unknown[] {
 
 export type CertificateFault = 'expired' | 'not yet valid' | 'unknown authority';
 
-/** Checks that one of the authorities signed a certificate and that it is valid at a time. */
+/** Checks that a certificate was signed by one of the CAs and is valid at the given time. */
 export function verify(
   certificate: Certificate,
   authorities: readonly Certificate[],
@@ -122,7 +122,7 @@ export function allowsClientAuth({ usages }: Certificate): boolean {
   return usages.length === 0 || usages.includes('client auth');
 }
 
-/** True where a certificate speaks for a host name or an address. Knows `*.` at the front. */
+/** Whether a SAN matches the hostname or IP address. Supports a leading `*.` wildcard. */
 export function isValidFor({ sans }: Certificate, host: string): boolean {
   return sans.some(
     (san) =>
@@ -131,11 +131,10 @@ export function isValidFor({ sans }: Certificate, host: string): boolean {
 }
 
 /**
- * What Go says of a certificate that it does not accept.
+ * Returns Go's error message for a rejected certificate. `now` and `limit` are RFC 3339 timestamps.
  *
- * Shape:   `now` and the limit as RFC 3339: the caller has the clock
- * Source:  Go crypto/x509/verify.go `CertificateInvalidError`, `UnknownAuthorityError`,
- *          `HostnameError`
+ * Source: Go crypto/x509/verify.go `CertificateInvalidError`, `UnknownAuthorityError`,
+ * `HostnameError`
  */
 export function describeFault(fault: CertificateFault, now: string, limit: string): string {
   if (fault === 'unknown authority') return 'x509: certificate signed by unknown authority';

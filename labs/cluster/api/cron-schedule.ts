@@ -1,11 +1,10 @@
 import { daysSince1970 } from './timestamp.ts';
 
 /**
- * When something is to be done again and again. Units: seconds since 1970
+ * A parsed cron schedule. `next` returns the first scheduled time after the given one, or undefined
+ * if there is none within five years. Times are Unix seconds, and only UTC is supported.
  *
- * Shape:   `next` is the first time after another; undefined where there is none in five years
- * Source:  github.com/robfig/cron v3: parser.go, spec.go
- * Differs: in UTC alone
+ * Source: github.com/robfig/cron v3: parser.go, spec.go
  */
 export interface CronSchedule {
   next(after: number): number | undefined;
@@ -39,7 +38,10 @@ const descriptors: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
 };
 
-/** Reads `minute hour day month weekday`, `@hourly` or `@every 90s`. Errors: what is wrong */
+/**
+ * Parses `minute hour day month weekday`, `@hourly` or `@every 90s`. Returns an error message if
+ * the schedule is invalid.
+ */
 export function parseSchedule(text: string): CronSchedule | string {
   if (text.startsWith('@every ')) return parseInterval(text);
   const spec = text.startsWith('@') ? descriptors[text] : text;
@@ -55,7 +57,7 @@ export function parseSchedule(text: string): CronSchedule | string {
     sets.push(set);
   }
   const [minutes, hours, days, months, weekdays] = sets as [Set<number>, ...Set<number>[]];
-  // Where both name days, either is enough.
+  // If both day of month and day of week are restricted, cron needs only one of them to match.
   const isAny = isStar(words[2]!) || isStar(words[4]!);
   return {
     next: (after) =>
@@ -66,7 +68,6 @@ export function parseSchedule(text: string): CronSchedule | string {
   };
 }
 
-/** True for a field that leaves all open. */
 function isStar(word: string): boolean {
   return word.split(',').some((part) => /^[*?](\/1)?$/.test(part));
 }
@@ -85,7 +86,7 @@ function parseInterval(text: string): CronSchedule | string {
   return { next: (after) => Math.floor(after) + seconds };
 }
 
-/** Shape: `1,2`, `10-20/5`, `mon-fri`, `*` */
+/** Expands a field such as `1,2`, `10-20/5`, `mon-fri` or `*`, or returns an error message. */
 function parseField(word: string, field: Field): ReadonlySet<number> | string {
   const all = new Set<number>();
   for (const part of word.split(',').filter((one) => one !== '')) {
@@ -147,16 +148,16 @@ function findNext(
   return undefined;
 }
 
-/** Months and days count from 1, weekdays from Sunday, 0. */
+/** `month` and `day` start at 1. `weekday` is 0 for Sunday. */
 interface CalendarDate {
   readonly month: number;
   readonly day: number;
   readonly weekday: number;
 }
 
-/** The days from one on, each with its date. Units: days since 1970 */
+/** Yields each day from `first` onwards, as days since 1970 and as a calendar date. */
 function* datesFrom(first: number): Generator<readonly [number, CalendarDate]> {
-  // No year is longer than 366 days, so this is no later than the month that is looked for.
+  // Dividing by 366 gives a lower bound for the year. The loop below finds the exact month.
   let at = (1970 + Math.floor(first / 366)) * 12;
   const startOf = (month: number): number => {
     return daysSince1970(Math.floor(month / 12), (month % 12) + 1, 1);

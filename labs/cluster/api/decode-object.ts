@@ -4,14 +4,12 @@ import type { KubeObject } from './object.ts';
 import { hasField } from './type-shape.ts';
 
 /**
- * Is told of what a lenient reader overlooks: fields that a kind does not have, or has twice.
- *
- * Shape:   `['unknown field "spec.nodename"']`
- * Errors:  a sentence, where that is reason enough to refuse the whole
+ * Receives messages about unknown and duplicate fields, such as `unknown field "spec.nodename"`.
+ * Returns an error message to reject the object, or undefined to accept it.
  */
 export type Complain = (faults: readonly string[]) => string | undefined;
 
-/** Makes an object of a kind out of JSON. Errors: why it is none */
+/** Decodes JSON into an object of the given kind, or returns an error message. */
 export function decodeObject(
   json: unknown,
   kind: Kind,
@@ -26,12 +24,11 @@ export function decodeObject(
   return complain([...duplicates, ...unknown.map(describeUnknown)]) ?? complete(value, kind);
 }
 
-/** Shape: `unknown field "spec.nodename"` */
 export function describeUnknown(field: string): string {
   return `unknown field ${JSON.stringify(field)}`;
 }
 
-/** What an object has even if nobody wrote it, without what Go leaves out. */
+/** Adds the fields that Go always serializes and drops the empty metadata that it omits. */
 export function complete(object: Partial<KubeObject>, kind: Kind): KubeObject {
   const { metadata: written = {}, ...rest } = object;
   const metadata = withoutEmpty(written);

@@ -3,21 +3,20 @@ import { parseQuantity } from './quantity.ts';
 import { parseTimestamp } from './timestamp.ts';
 import { shapeOf, type Shape } from './type-shape.ts';
 
-/** What came out of JSON. */
 export interface Decoded<T> {
   readonly value: T;
-  /** Fields that the type does not have: they are left out. Shape: `spec.containers[0].imgae` */
+  /** Paths of the unknown fields that were dropped, such as `spec.containers[0].imgae`. */
   readonly unknown: readonly string[];
 }
 
 /**
- * Makes a value of a type out of JSON: nulls count as absent, and what has another shape than the
- * type is refused. What comes out is new and belongs to the caller.
+ * Decodes JSON into a fresh value of the named type. Nulls count as absent, so
+ * `decodeAs<Pod>('Pod', { spec: null })` gives `{ value: {}, unknown: [] }`.
  *
- * Shape:   `decodeAs<Pod>('Pod', { spec: null })` → `{ value: {}, unknown: [] }`; `describe` has
- *          other words for what does not fit
- * Errors:  the sentence of Go's decoder, about the first field that is wrong
- * Source:  sigs.k8s.io/json, which Kubernetes uses; the types' own `UnmarshalJSON`
+ * Source: sigs.k8s.io/json, which Kubernetes uses; the types' own `UnmarshalJSON`
+ *
+ * @param describe Formats the error for a type mismatch.
+ * @returns The value, or the Go decoder's error message for the first invalid field.
  */
 export function decodeAs<T>(
   type: string,
@@ -29,16 +28,16 @@ export function decodeAs<T>(
   return decoder.refusal ?? { value: value as T, unknown: decoder.unknown };
 }
 
-/** Says that some JSON is not of a type. Shape: `place` is the field, `PodSpec.spec.containers` */
+/** Formats a type mismatch error. `place` is the field, such as `PodSpec.spec.containers`. */
 export type Mismatch = (json: unknown, type: string, place: string) => string;
 
 class Decoder {
   readonly unknown: string[] = [];
   readonly #describe: Mismatch;
-  /** The first mismatch; what a type of its own says of its JSON comes before it. */
+  /** The first type mismatch. An error from a custom unmarshaler takes precedence over it. */
   #mismatch: string | undefined;
   #complaint: string | undefined;
-  /** Where the decoder is: the innermost struct, and the fields and items that lead there. */
+  /** The current position: the innermost struct type, and the path from the root. */
   #struct = '';
   readonly #steps: (string | number)[] = [];
 
@@ -50,7 +49,7 @@ class Decoder {
     return this.#complaint ?? this.#mismatch;
   }
 
-  /** Shape: undefined for what is absent */
+  /** Returns undefined for an absent value. */
   decode(type: string, json: unknown): unknown {
     if (json === null && SHOWN_AS_NULL.has(type)) return null;
     if (json === null || json === undefined) return undefined;
@@ -100,7 +99,7 @@ class Decoder {
     });
   }
 
-  /** An item of a list or a map is there, even if it is null. */
+  /** A null list or map item decodes to the type's zero value instead of being dropped. */
   #decodeItem(type: string, json: unknown): unknown {
     return this.decode(type, json ?? zeroOf(type));
   }
@@ -133,7 +132,7 @@ class Decoder {
   }
 }
 
-/** Shape: `spec.containers[0].imgae` */
+/** Formats a path such as `spec.containers[0].imgae`. */
 function describePlace(steps: readonly (string | number)[]): string {
   let place = '';
   for (const step of steps) {
@@ -148,12 +147,12 @@ function describeJson(json: unknown, type: string, place: string): string {
   return cannot(/^int\d\d$/.test(type) ? literalOf(json) : nameOf(json), where, goType(type));
 }
 
-/** Shape: `[]Container` → `[]v1.Container` */
+/** Adds the Go package name: `[]Container` becomes `[]v1.Container`. */
 export function goType(type: string): string {
   return type.replace(/(?<![\w.])[A-Z]/g, 'v1.$&');
 }
 
-/** Go has no empty text for a time that is not there. */
+/** Go serializes a zero time as null instead of omitting it. */
 const SHOWN_AS_NULL = new Set(['Time', 'MicroTime']);
 
 type Fields = Record<string, unknown>;
@@ -185,7 +184,7 @@ function nameOf(json: unknown): string {
   return typeof json === 'boolean' ? 'bool' : typeof json;
 }
 
-/** A number is named with its digits where another number would do. */
+/** For integer fields, Go's error includes the offending number. */
 function literalOf(json: unknown): string {
   return typeof json === 'number' ? `number ${json}` : nameOf(json);
 }
@@ -194,17 +193,17 @@ function cannot(what: string, where: string, type: string): string {
   return `json: cannot unmarshal ${what} into ${where} of type ${type}`;
 }
 
-/** A type that reads its JSON itself. */
+/** A type with its own `UnmarshalJSON` in Go. */
 interface OwnType {
   complain(json: unknown): string | undefined;
-  /** Where it is stored otherwise than it was sent. */
+  /** Normalizes the value, if it's stored in a different form than it was sent. */
   convert?(json: unknown): unknown;
 }
 
 export const NO_QUANTITY =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
-/** Differs: a time that is none is shown as if its first digits were wrong */
+/** Unlike Go, the error for an invalid timestamp always blames the year. */
 function timeType(layout: string): OwnType {
   return {
     complain: (json) => {
@@ -219,7 +218,7 @@ function timeType(layout: string): OwnType {
 const time = timeType('2006-01-02T15:04:05Z07:00');
 const microTime = timeType('2006-01-02T15:04:05.000000Z07:00');
 
-/** Types that are not here take any JSON. */
+/** Types with a custom unmarshaler that aren't listed here accept any JSON. */
 const ownTypes: Readonly<Record<string, OwnType>> = {
   'resource.Quantity': {
     complain: (json) => {

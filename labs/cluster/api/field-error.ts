@@ -1,11 +1,11 @@
-/** What is wrong with one field. `text` is the sentence without the field's name. */
+/** A validation error for one field. `text` is the message without the field name. */
 export interface FieldError {
   readonly field: string;
   readonly reason: string;
   readonly text: string;
 }
 
-/** Source: apimachinery util/validation/field/errors.go, for the words of all below. */
+/** The messages in this file come from apimachinery util/validation/field/errors.go. */
 export function required(field: string, why = ''): FieldError {
   const text = why === '' ? 'Required value' : `Required value: ${why}`;
   return { field, reason: 'FieldValueRequired', text };
@@ -21,7 +21,6 @@ export function forbiddenField(field: string, why: string): FieldError {
   return { field, reason: 'FieldValueForbidden', text: `Forbidden: ${why}` };
 }
 
-/** For a name that leads nowhere. */
 export function notFoundValue(field: string, value: unknown): FieldError {
   return { field, reason: 'FieldValueNotFound', text: `Not found: ${JSON.stringify(value)}` };
 }
@@ -31,7 +30,6 @@ export function duplicate(field: string, value: unknown): FieldError {
   return { field, reason: 'FieldValueDuplicate', text };
 }
 
-/** Shape: `Unsupported value: "x": supported values: "a", "b"` */
 export function unsupported(field: string, value: string, known: readonly string[]): FieldError {
   const list = known.map((one) => JSON.stringify(one)).join(', ');
   const text = `Unsupported value: ${JSON.stringify(value)}: supported values: ${list}`;

@@ -2,7 +2,7 @@ import { goType } from './decode.ts';
 import type { Json } from './json.ts';
 import { shapeOf } from './type-shape.ts';
 
-/** A value as Go's `%+v` prints it. Shape: `map[spec:map[containers:[a b]]]` */
+/** Formats a value like Go's `%+v`, for example `map[spec:map[containers:[a b]]]`. */
 export function describeGo(value: Json): string {
   if (value === null) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(describeGo).join(' ')}]`;
@@ -12,7 +12,7 @@ export function describeGo(value: Json): string {
 }
 
 /**
- * Why a value can't become one of a type, where both are already Go's. It names no field.
+ * Returns Go's error for a failed conversion from unstructured data. It doesn't name the field.
  *
  * Source: apimachinery runtime/converter.go `fromUnstructured`
  */

@@ -1,18 +1,22 @@
 /**
- * The API: what objects there are, and the rules that hold for them, wherever they are.
+ * The Kubernetes API types, with their defaulting and validation rules.
  *
- * In Kubernetes these are the modules k8s.io/api and k8s.io/apimachinery together with what the API
- * server's registry knows of each kind. Client and server speak of the same shapes, so they live on
- * the lowest floor: pure data and pure functions, which import nothing. `kind.ts` says what a kind
- * is, `kinds/` has them, `status.ts` the answers that are no object, `selector.ts` what picks
- * objects out, `timestamp.ts` times and ages, `certificate.ts` certificates as plain values. Which
- * fields there are is data, too: `type-table.ts` has them, and `decode.ts` holds JSON against it.
+ * This corresponds to k8s.io/api, k8s.io/apimachinery and the API server's per-kind registry
+ * strategies. Clients and the server share these types, so this is the lowest layer: pure data and
+ * pure functions that import nothing from other layers.
  *
- * Sentences that the API server says are kept word for word, because readers search for them.
+ * - `kind.ts` defines `Kind`, and `kinds/` holds the built-in kinds.
+ * - `status.ts` builds Status responses.
+ * - `selector.ts` parses and matches selectors.
+ * - `timestamp.ts` handles times and ages.
+ * - `certificate.ts` models certificates as plain data.
+ * - `type-table.ts` lists every field, and `decode.ts` checks JSON against it.
  *
- * What it leaves out: protobuf and CBOR, conversion between versions, OpenAPI.
+ * Error messages match the real API server word for word, because readers search for them.
  *
- * Source:  Kubernetes v1.36
+ * Not modelled: protobuf, CBOR, conversion between versions and OpenAPI.
+ *
+ * Source: Kubernetes v1.36
  */
 export { decodeBase64, encodeBase64, sizeOfBase64 } from './base64.ts';
 export * from './bootstrap-token.ts';

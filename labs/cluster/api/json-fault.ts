@@ -1,14 +1,13 @@
-/** Where a text stops being JSON, and Go's word for it. */
+/** A JSON syntax error, with Go's message. */
 export interface JsonFault {
-  /** Up to and with the character that is wrong. Units: bytes */
+  /** The number of bytes read, including the invalid one. */
   readonly offset: number;
   readonly text: string;
 }
 
-/** What is wrong with a text that is cut short. */
 export const END = 'unexpected end of JSON input';
 
-/** Why a text is not one value of JSON. */
+/** Returns a syntax error unless the text is exactly one JSON value. */
 export function findJsonFault(text: string): JsonFault | undefined {
   const end = passJson(text);
   if (typeof end !== 'number') return end;
@@ -17,11 +16,11 @@ export function findJsonFault(text: string): JsonFault | undefined {
 }
 
 /**
- * Passes one value of a text, from a place on.
+ * Scans one JSON value starting at `from`. Nesting depth is unlimited.
  *
- * Shape:  where the value ends
- * Errors: what is wrong with it. Brackets may stand in one another as deep as they like
  * Source: Go's encoding/json scanner.go
+ *
+ * @returns The index just past the value, or the syntax error.
  */
 export function passJson(text: string, from = 0): number | JsonFault {
   const open: ('{' | '[')[] = [];
@@ -61,7 +60,7 @@ export function passJson(text: string, from = 0): number | JsonFault {
   }
 }
 
-/** Passes the brackets that close behind a value. Shape: where the next comma is, or the end */
+/** Skips the closing brackets after a value. Returns the index of the next comma or the end. */
 function passEnds(text: string, from: number, open: ('{' | '[')[]): number | JsonFault {
   let at = from;
   while (open.length > 0) {
@@ -146,7 +145,7 @@ export function skipSpace(text: string, from: number): number {
   return at;
 }
 
-/** Go looks at bytes: of a letter that has several it names the first. */
+/** Go scans bytes, so it reports only the first byte of a multi-byte character. */
 function wrong(text: string, at: number, where: string): JsonFault {
   const encoder = new TextEncoder();
   const before = encoder.encode(text.slice(0, at)).length;

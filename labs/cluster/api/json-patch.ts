@@ -5,7 +5,7 @@ import { badRequest, failure, type Status } from './status.ts';
 
 type Place = Json[] | { [key: string]: Json };
 
-/** One step of a JSON patch. Source: RFC 6902 */
+/** A JSON Patch operation (RFC 6902). */
 export interface Operation {
   readonly op: string;
   readonly path?: string;
@@ -16,10 +16,13 @@ export interface Operation {
 /** Source: apiserver endpoints/handlers/patch.go `maxJSONPatchOperations` */
 const OPERATIONS_MAX = 10_000;
 
-/** Each copy can double the document. Source: apiserver `JSONPatchMaxCopyBytes`. Units: bytes */
+/** In bytes. Each copy can double the document. Source: apiserver `JSONPatchMaxCopyBytes` */
 export const COPIED_MAX = 3 * 1_024 * 1_024;
 
-/** Errors: 400 and 413, in the words of evanphx/json-patch and of the server */
+/**
+ * Returns the operations, or a 400 or 413 Status worded as in evanphx/json-patch and the API
+ * server.
+ */
 export function readOperations(patch: Json): readonly Operation[] | Status {
   const cannot = 'json: cannot unmarshal';
   if (!Array.isArray(patch)) {
@@ -38,7 +41,7 @@ export function readOperations(patch: Json): readonly Operation[] | Status {
 
 const known = new Set(['op', 'path', 'from', 'value']);
 
-/** Shape: `unknown field "[0].valeu"` */
+/** Returns messages such as `unknown field "[0].valeu"`. */
 export function findUnknown(operations: readonly Operation[]): string[] {
   return operations.flatMap((operation, at) =>
     Object.keys(operation)
@@ -47,7 +50,10 @@ export function findUnknown(operations: readonly Operation[]): string[] {
   );
 }
 
-/** Changes a document. Errors: undefined if an operation doesn't apply; an Error at the limit */
+/**
+ * Patches the document in place. Returns undefined if an operation fails, or an Error if the copy
+ * limit is exceeded.
+ */
 export function applyOperations(
   document: Json,
   operations: readonly Operation[],
@@ -89,7 +95,7 @@ function applyOperation(root: Place, { op, path, from, value = null }: Operation
   }
 }
 
-/** Where a path leads: what holds its last part, and that part. */
+/** A resolved JSON pointer: the parent container and the key within it. */
 interface Target {
   readonly place: Place;
   readonly key: string;
@@ -107,7 +113,7 @@ function find(root: Place, path: unknown): Target | undefined {
   return { place, key: keys.at(-1)! };
 }
 
-/** Where in a list a key points; -1 is its last item. Errors: undefined where it points nowhere */
+/** Parses an array index, where -1 is the last item. Returns undefined if it's out of range. */
 function indexOf(key: string, end: number): number | undefined {
   if (!/^-?\d+$/.test(key)) return undefined;
   const index = Number(key) < 0 ? end + Number(key) : Number(key);
@@ -137,7 +143,7 @@ function add({ place, key }: Target, value: Json): boolean {
   return true;
 }
 
-/** For after a removal, which may have moved what the path names. */
+/** Resolves the path again, because the removal in a `move` may have shifted the target. */
 function addAt(root: Place, path: unknown, value: Json): boolean {
   const target = find(root, path);
   return target !== undefined && add(target, value);

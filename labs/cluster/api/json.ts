@@ -1,4 +1,3 @@
-/** What JSON can say. */
 export type Json = null | boolean | number | string | Json[] | JsonFields;
 export interface JsonFields {
   [key: string]: Json;
@@ -8,7 +7,7 @@ export function isFields(value: unknown): value is JsonFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The order in which Go's structs have these fields; the others keep the order they came in. */
+/** Go's struct field order. Unlisted fields keep their original order. */
 const topOrder = new Set(['kind', 'apiVersion', 'metadata']);
 const metaOrder = new Set([
   ...['name', 'generateName', 'namespace', 'uid', 'resourceVersion', 'generation'],
@@ -22,9 +21,8 @@ const maps = new Set(['labels', 'annotations', 'data', 'binaryData', 'capacity',
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * An object with its fields in the order in which the API server sends them.
- *
- * Differs: below `metadata` and the maps, fields keep the order in which the client sent them
+ * Reorders an object's fields the way the API server serializes them. Only the top level,
+ * `metadata` and known maps are reordered; nested fields keep the order the client sent.
  */
 export function inGoOrder<T extends object>(object: T): T {
   return arrange(object as Fields, topOrder, (key, value) =>
@@ -32,7 +30,7 @@ export function inGoOrder<T extends object>(object: T): T {
   ) as T;
 }
 
-/** The fields that `order` names come first. */
+/** Puts the fields listed in `order` first. */
 function arrange(
   fields: Fields,
   order: ReadonlySet<string>,
@@ -53,7 +51,7 @@ function sortMap(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** JSON as Go's encoder writes it: `<`, `>` and `&` are escaped. Ends without a line's end. */
+/** Encodes JSON like Go, which escapes `<`, `>` and `&`. Adds no trailing newline. */
 export function encodeJson(value: unknown, isPretty = false): string {
   return escapeForGo(JSON.stringify(value, undefined, isPretty ? 2 : undefined));
 }
@@ -64,7 +62,7 @@ function escapeForGo(text: string): string {
   });
 }
 
-/** Reads JSON. Errors: undefined where the text is none. */
+/** Returns undefined for invalid JSON. */
 export function decodeJson(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;

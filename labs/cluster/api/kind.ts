@@ -7,10 +7,9 @@ import { fieldOf } from './selector.ts';
 export type Verb =
   'create' | 'delete' | 'deletecollection' | 'get' | 'list' | 'patch' | 'update' | 'watch';
 
-/** What a cell of a table holds. */
 export type Cell = string | number | boolean | null;
 
-/** One column that `kubectl get` prints. `cell` is given the time in seconds since 1970. */
+/** A column printed by `kubectl get`. `cell` receives the current Unix time in seconds. */
 export interface Column<T extends KubeObject = KubeObject> {
   readonly name: string;
   readonly type?: 'string' | 'integer' | 'number' | 'boolean' | 'date';
@@ -21,28 +20,30 @@ export interface Column<T extends KubeObject = KubeObject> {
   cell(object: T, nowSeconds: number): Cell;
 }
 
-/** A path below an object: `/status`, `/finalize`. */
+/** A subresource, such as `/status` or `/finalize`. */
 export interface Subresource {
   readonly name: string;
   readonly verbs: readonly Verb[];
-  /** What is read and written there, where that is another kind. */
+  /** The request and response kind, if it differs from the parent's. */
   readonly answers?: Pick<Kind, 'kind'> & Partial<Pick<Kind, 'group' | 'version'>>;
-  /** What holds for a write to it, where that is neither the kind's rule nor that of `/status`. */
+  /** Custom update rules, used instead of those for the main resource or `/status`. */
   readonly rule?: SubresourceRule;
 }
 
-/** How a path below an object changes one part of it, which the object itself keeps as it is. */
+/**
+ * Update rules for a subresource that owns a part of the object that ordinary updates can't change.
+ */
 export interface SubresourceRule {
-  /** Takes all from `old` but that part. */
+  /** Resets everything except the subresource's own part to the values in `old`. */
   prepare(draft: KubeObject, old: KubeObject): void;
   validate(draft: KubeObject, old: KubeObject): FieldError[];
 }
 
 /**
- * All that the API server knows of one kind, and all that sets it apart from the others.
+ * Everything the API server knows about one kind.
  *
- * The functions that prepare and set defaults change the draft that they are given: the registry
- * owns it and nobody else has seen it yet.
+ * The `prepare…` and `setDefaults` hooks mutate their draft. That's safe because the registry owns
+ * the draft and hasn't shared it yet.
  */
 export interface Kind<T extends KubeObject = KubeObject> {
   readonly group: string;
@@ -55,38 +56,38 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly shortNames: readonly string[];
   readonly categories: readonly string[];
   readonly isNamespaced: boolean;
-  /** False for a question that is answered and forgotten. */
+  /** False for kinds such as TokenReview, which are answered but never persisted. */
   readonly isStored: boolean;
   readonly verbs: readonly Verb[];
   readonly subresources: readonly Subresource[];
   /** Fields that a field selector may name, besides `metadata.name` and `metadata.namespace`. */
   readonly selectableFields: readonly string[];
-  /** What a field selector finds there. */
+  /** Returns the value that a field selector compares against. */
   readField(object: T, path: string): string;
   readonly storageVersionHash: string;
-  /** The folder in etcd. Nodes lie under their old name, `minions`. */
+  /** The resource's key prefix in etcd. Nodes use the legacy name `minions`. */
   readonly storageName: string;
   readonly columns: readonly Column<T>[];
-  /** True where `spec` counts generations. */
+  /** Whether changes to `spec` increment `metadata.generation`. */
   readonly hasGeneration: boolean;
-  /** A PUT without a `resourceVersion` takes the place of whatever is there. */
+  /** Whether a PUT without a `resourceVersion` overwrites the stored object. */
   readonly allowsUnconditionalUpdate: boolean;
-  /** A PUT makes an object that is not there. */
+  /** Whether a PUT creates the object if it doesn't exist. */
   readonly allowsCreateOnUpdate: boolean;
-  /** What everybody is told who still asks for the kind. */
+  /** The deprecation warning sent to clients that use this kind. */
   readonly deprecation?: string;
-  /** How long a stored object lives. Units: seconds; left out: for ever. */
+  /** If unset, stored objects never expire. */
   readonly ttlSeconds?: number;
   /** Most labs never have one, so its watch cache starts at the first request, not at boot. */
   readonly isCachedOnDemand?: boolean;
   /** The on-demand module with the kind's rules. Until `loadKind` has run, it has only names. */
   readonly module?: string;
-  /** Takes the place of the type table for a definition and its custom resources. */
+  /** Replaces the type table for CRDs and custom resources. */
   readonly schema?: {
     decode(json: unknown): Decoded<Partial<KubeObject>> | string;
     warningsOf?(object: KubeObject): string[];
   };
-  /** Only a custom resource has one. */
+  /** Set only for custom resources. */
   readonly customListKind?: string;
   /** Where `/scale` finds the replicas, if not in `spec.replicas`. */
   readonly scale?: {
@@ -98,24 +99,25 @@ export interface Kind<T extends KubeObject = KubeObject> {
   validate(object: T, old?: T): FieldError[];
   prepareForCreate(draft: T): void;
   /**
-   * Gives a draft what no two objects of the kind may have, as Services have addresses.
+   * Allocates values that must be unique across the kind, such as a Service's cluster IP.
    *
-   * Shape:  `others` are all that there are; `pick(n)` draws a number below n
-   * Errors: what the draft asks for is another's
+   * @param others All existing objects of the kind.
+   * @param pick Returns a random number below its argument.
+   * @returns Errors for requested values that are already taken.
    */
   allocate?(draft: T, others: readonly T[], pick: (below: number) => number): FieldError[];
   prepareForUpdate(draft: T, old: T): void;
-  /** What a write to `/status` may change: all but that is taken from `old`. */
+  /** Resets everything that a write to `/status` may not change to the values in `old`. */
   prepareForStatus(draft: T, old: T): void;
-  /** How long a delete waits for the object's own end. Units: seconds; 0: it goes at once. */
+  /** The deletion grace period in seconds. With 0, the object is deleted immediately. */
   gracePeriod(object: T): number;
-  /** Who still has to let go before a deleted object is gone. */
+  /** The finalizers that block the object's removal. */
   finalizersOf(object: T): readonly string[];
-  /** Shows in a draft that it is being deleted. */
+  /** Marks the draft as terminating, for example by setting a Namespace's phase. */
   prepareForDelete(draft: T): void;
 }
 
-/** What a kind has to say itself; the rest is what most kinds do. */
+/** The argument of `defineKind`. Omitted properties get defaults that suit most kinds. */
 export type KindSpec<T extends KubeObject> = Pick<Kind<T>, 'kind' | 'columns' | 'checkName'> &
   Partial<Kind<T>>;
 
@@ -129,13 +131,12 @@ export const statusSubresource: Subresource = {
   verbs: ['get', 'patch', 'update'],
 };
 
-/** Leads on to the server behind the object. Shape: `kind` is what its query is read as */
+/** The `/proxy` subresource. `kind` is its options kind, such as NodeProxyOptions. */
 export function proxySubresource(kind: string): Subresource {
   const verbs = ['create', 'delete', 'get', 'patch', 'update'] as const;
   return { name: 'proxy', verbs, answers: { kind } };
 }
 
-/** Makes a kind out of what sets it apart. */
 export function defineKind<T extends KubeObject>(spec: KindSpec<T>): Kind<T> {
   const singular = spec.kind.toLowerCase();
   const hasStatus = spec.subresources?.some(({ name }) => name === 'status') ?? false;
@@ -197,7 +198,7 @@ export type KindNames = Pick<Kind, 'kind'> &
     >
   >;
 
-/** The rest of such a kind: columns, defaults, validation and so on. */
+/** The rules of a kind that loads on demand: columns, defaults, validation and so on. */
 export type KindRules<T extends KubeObject = KubeObject> = Omit<KindSpec<T>, keyof KindNames>;
 
 const incomplete = new Map<Kind, KindNames>();
@@ -219,7 +220,7 @@ export function completeKind(kind: Kind, rules: KindRules): void {
   incomplete.delete(kind);
 }
 
-/** Gives `to` the field of `from`, or takes it away where `from` has none. */
+/** Copies a field, or deletes it from `to` if `from` doesn't have it. */
 export function copyField<T extends object>(from: T, to: T, field: keyof T): void {
   if (from[field] === undefined) delete to[field];
   else to[field] = from[field];
@@ -230,7 +231,7 @@ function resourceVersionOf({ metadata }: KubeObject): { resourceVersion?: string
   return resourceVersion === undefined ? {} : { resourceVersion };
 }
 
-/** Shape: `v1`, `coordination.k8s.io/v1` */
+/** For example `v1` or `coordination.k8s.io/v1`. */
 export function groupVersionOf({ group, version }: { group: string; version: string }): string {
   return group === '' ? version : `${group}/${version}`;
 }

@@ -1,10 +1,8 @@
 import { isFields, type Json, type JsonFields } from './json.ts';
 
 /**
- * Applies a JSON merge patch: a null takes a field away, and a list is replaced whole.
- *
- * Keeps:   nothing of what it is given is changed; what the patch leaves alone is shared
- * Source:  RFC 7386
+ * Applies a JSON merge patch (RFC 7386): null deletes a field, and lists are replaced whole. The
+ * inputs aren't mutated, and the result shares unpatched values with `target`.
  */
 export function applyMergePatch(target: Json | undefined, patch: Json): Json {
   if (!isFields(patch)) return patch;

@@ -2,7 +2,7 @@ import { forbiddenField, invalidValue, required, tooLong, type FieldError } from
 import { isDnsLabel, isLabelValue, isQualifiedName } from './name-rule.ts';
 import type { KubeObject, ObjectMeta, OwnerReference } from './object.ts';
 
-/** Units: bytes of keys and values together. Source: `TotalAnnotationSizeLimitB` */
+/** The maximum total size of keys and values, in bytes. Source: `TotalAnnotationSizeLimitB` */
 const ANNOTATIONS_MAX = 262_144;
 
 interface MetaRules {
@@ -11,11 +11,7 @@ interface MetaRules {
   checkName(name: string): string[];
 }
 
-/**
- * Checks what all objects have in common.
- *
- * Source: apimachinery api/validation/objectmeta.go `ValidateObjectMeta`, `…Update`
- */
+/** Source: apimachinery api/validation/objectmeta.go `ValidateObjectMeta`, `…Update` */
 export function checkMeta(object: KubeObject, rules: MetaRules, old?: KubeObject): FieldError[] {
   const { metadata } = object;
   const errors = checkNames(metadata, rules);

@@ -2,7 +2,7 @@ import { forbiddenField, invalidValue, required, type FieldError } from './field
 import { isLabelValue, isQualifiedName } from './name-rule.ts';
 import type { LabelSelector } from './selector.ts';
 
-/** A label selector as objects have it. Source: apimachinery meta/v1 `LabelSelector` */
+/** A label selector as written in an object's spec. Source: apimachinery meta/v1 `LabelSelector` */
 export interface MetaSelector {
   matchLabels?: Record<string, string>;
   matchExpressions?: MetaRequirement[];
@@ -16,7 +16,7 @@ export interface MetaRequirement {
 
 const operators = { In: 'in', NotIn: 'notin', Exists: 'exists', DoesNotExist: '!' } as const;
 
-/** What a selector of an object asks of labels. An empty one asks nothing, and matches all. */
+/** Converts to a list of requirements. An empty selector matches everything. */
 export function asSelector({
   matchExpressions = [],
   matchLabels = {},
@@ -30,7 +30,7 @@ export function asSelector({
   return [...equal, ...others];
 }
 
-/** Shape: `app=web,tier in (a,b)`; '' for one that asks nothing */
+/** For example `app=web,tier in (a,b)`, or '' for an empty selector. */
 export function formatSelector(selector: MetaSelector): string {
   const parts = asSelector(selector).map(({ key, operator, values }) => {
     const list = `(${values.toSorted().join(',')})`;

@@ -1,8 +1,7 @@
 /**
- * Which texts may be names, labels and keys, and what is said of those that may not.
+ * Validates a name, label or key. Returns error messages, or an empty array if it's valid.
  *
- * Errors:  the sentences; none where the text is good
- * Source:  apimachinery util/validation/validation.go
+ * Source: apimachinery util/validation/validation.go
  */
 type NameRule = (text: string) => string[];
 
@@ -52,7 +51,7 @@ export const isDnsLabel: NameRule = (text) => {
   return [...errors, say(what, ['my-name', '123-abc'], LABEL)];
 };
 
-/** The name of a label or an annotation: `app`, `example.com/app`. */
+/** Validates a label or annotation key, such as `app` or `example.com/app`. */
 export const isQualifiedName: NameRule = (text) => {
   const what =
     "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an " +
@@ -99,7 +98,7 @@ export const isConfigMapKey: NameRule = (text) => {
   return [...errors, say(what, ['key.name', 'KEY_NAME', 'key-name'], CONFIG_MAP_KEY)];
 };
 
-/** What may stand in a path: all that roles and their bindings ask of a name. */
+/** Validates a URL path segment, which is the only restriction on RBAC object names. */
 export const isPathSegment: NameRule = (text) => {
   if (text === '.' || text === '..') return [`may not be '${text}'`];
   return ['/', '%']
@@ -108,7 +107,7 @@ export const isPathSegment: NameRule = (text) => {
 };
 
 /**
- * What random parts of names are made of: no vowels, so that no word comes about.
+ * The alphabet for generated name suffixes. It has no vowels, to avoid spelling words.
  *
  * Source: apimachinery util/rand `alphanums`
  */

@@ -1,13 +1,13 @@
 import type { NodeRequirement, NodeSelectorTerm, Pod } from './kinds/index.ts';
 
-/** A node as pods choose it. */
+/** The parts of a node that node selectors can match. */
 export interface NamedNode {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
 }
 
 /**
- * True where a node has what a pod insists on: its `nodeSelector`, and what its affinity requires.
+ * Whether a node satisfies the pod's `nodeSelector` and required node affinity.
  *
  * Source: component-helpers scheduling/corev1/nodeaffinity `GetRequiredNodeAffinity`
  */
@@ -21,7 +21,7 @@ export function isNodeWanted({ spec: { affinity, nodeSelector = {} } }: Pod, nod
   );
 }
 
-/** A term that asks nothing matches nothing. */
+/** An empty term matches no nodes. */
 export function matchesTerm(
   { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
   node: NamedNode,

@@ -1,6 +1,6 @@
 import type { FieldSet } from './managed-fields/field-set.ts';
 
-/** What owns an object. When the owner goes, the garbage collector takes the object too. */
+/** Points to an object's owner. The garbage collector deletes objects whose owners are gone. */
 export interface OwnerReference {
   apiVersion: string;
   kind: string;
@@ -10,7 +10,7 @@ export interface OwnerReference {
   blockOwnerDeletion?: boolean;
 }
 
-/** What one writer manages of an object. Source: apimachinery meta/v1 `ManagedFieldsEntry` */
+/** The fields that one manager owns. Source: apimachinery meta/v1 `ManagedFieldsEntry` */
 export interface ManagedFieldsEntry {
   readonly manager: string;
   readonly operation: 'Apply' | 'Update';
@@ -21,7 +21,7 @@ export interface ManagedFieldsEntry {
   readonly subresource?: string;
 }
 
-/** What every object has. Times are RFC 3339 text. Source: apimachinery meta/v1 `ObjectMeta` */
+/** Timestamps are RFC 3339 strings. Source: apimachinery meta/v1 `ObjectMeta` */
 export interface ObjectMeta {
   name?: string;
   generateName?: string;
@@ -40,9 +40,9 @@ export interface ObjectMeta {
 }
 
 /**
- * An object of any kind, as its JSON says it.
+ * A Kubernetes object of any kind, in its JSON form.
  *
- * Keeps:   an object that came out of a store, a cache or a list is never changed: copy it first
+ * Objects from a store, cache or list are shared, so copy them before making changes.
  */
 export interface KubeObject {
   apiVersion: string;
@@ -65,13 +65,13 @@ export interface KubeList<T extends KubeObject = KubeObject> {
   items: T[];
 }
 
-/** One line of a watch. A bookmark says only how far the watch is. */
+/** One event in a watch stream. A BOOKMARK carries only the current `resourceVersion`. */
 export interface WatchEvent<T = KubeObject> {
   type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
   object: T;
 }
 
-/** A copy that may be changed. */
+/** Deep-copies a JSON value. */
 export function copyOf<T>(value: T): T {
   if (Array.isArray(value)) return value.map((item) => copyOf(item) as unknown) as T;
   if (typeof value !== 'object' || value === null) return value;
@@ -80,7 +80,7 @@ export function copyOf<T>(value: T): T {
   return copy as T;
 }
 
-/** True where two JSON values say the same, whatever the order of their fields. */
+/** Deep equality for JSON values, ignoring key order. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -1,13 +1,14 @@
 import type { Container, Pod } from './kinds/index.ts';
 import { parseQuantity } from './quantity.ts';
 
-/** Amounts by the name of the resource. Units: thousandths */
+/** Quantities by resource name, in thousandths of a unit. */
 export type Resources = ReadonlyMap<string, number>;
 
 const known = new WeakMap<Pod, Resources>();
 
 /**
- * What a pod asks for: its containers together, or its largest init container where that is more.
+ * Returns a pod's effective requests: the sum of its containers and sidecars, or the peak during
+ * initialization if that's higher.
  *
  * Source: component-helpers resource `PodRequests`
  */

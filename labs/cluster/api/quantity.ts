@@ -1,4 +1,4 @@
-/** Powers of a suffix, as numerator and denominator. */
+/** Each suffix's multiplier, as numerator and denominator. */
 const suffixes: Readonly<Record<string, readonly [bigint, bigint]>> = {
   n: [1n, 1_000_000_000n],
   u: [1n, 1_000_000n],
@@ -17,12 +17,11 @@ const suffixes: Readonly<Record<string, readonly [bigint, bigint]>> = {
 };
 
 /**
- * Reads an amount of a resource: `250m`, `1.5`, `512Mi`.
+ * Parses a quantity such as `250m`, `1.5` or `512Mi`. Decimal exponents (`1e3`) aren't supported.
  *
- * Units:   thousandths, rounded up
- * Errors:  undefined where the text is none
- * Source:  apimachinery api/resource/quantity.go `ParseQuantity`
- * Differs: no decimal exponents (`1e3`)
+ * Source: apimachinery api/resource/quantity.go `ParseQuantity`
+ *
+ * @returns Thousandths of a unit, rounded up, or undefined if the value is invalid.
  */
 export function parseQuantity(value: string | number): bigint | undefined {
   const match = /^([+-]?)(\d*)(?:\.(\d*))?([numkMGTP]|[KMGTP]i)?$/.exec(String(value));

@@ -8,10 +8,10 @@ interface Requirement {
   readonly values: readonly string[];
 }
 
-/** What a label selector asks of an object's labels: all of its requirements. */
+/** A parsed label selector. An object must satisfy every requirement. */
 export type LabelSelector = readonly Requirement[];
 
-/** The same for fields: `metadata.name=x`, `spec.nodeName!=y`. */
+/** A parsed field selector, such as `metadata.name=x,spec.nodeName!=y`. */
 export type FieldSelector = readonly {
   readonly path: string;
   readonly value: string;
@@ -19,10 +19,10 @@ export type FieldSelector = readonly {
 }[];
 
 /**
- * Reads a label selector as `-l` takes it: `app=web,tier in (a,b),!old`.
+ * Parses `kubectl -l` syntax, such as `app=web,tier in (a,b),!old`, or returns the API server's
+ * error message.
  *
- * Errors:  the sentence that the API server answers with
- * Source:  apimachinery labels/selector.go `Parse`
+ * Source: apimachinery labels/selector.go `Parse`
  */
 export function parseLabelSelector(text: string): LabelSelector | string {
   const requirements: Requirement[] = [];
@@ -34,7 +34,7 @@ export function parseLabelSelector(text: string): LabelSelector | string {
   return requirements;
 }
 
-/** Splits at the commas that stand outside of parentheses. */
+/** Splits on commas that aren't inside parentheses. */
 function splitOutside(text: string): string[] {
   const parts = text.match(/(?:[^,(]|\([^)]*\)?)+/g) ?? [];
   return parts.filter((part) => part.trim() !== '');
@@ -87,10 +87,9 @@ export function matchesLabels(
 }
 
 /**
- * Reads a field selector.
+ * Returns the parsed selector, or the API server's error message.
  *
- * Errors:  the sentence that the API server answers with
- * Source:  apimachinery fields/selector.go `ParseSelector`
+ * Source: apimachinery fields/selector.go `ParseSelector`
  */
 export function parseFieldSelector(text: string): FieldSelector | string {
   const terms: { path: string; value: string; isEqual: boolean }[] = [];
@@ -102,7 +101,7 @@ export function parseFieldSelector(text: string): FieldSelector | string {
   return terms;
 }
 
-/** Shape: `fieldOf(pod, 'spec.nodeName')`; '' where nothing is there */
+/** Returns the scalar at a path such as `spec.nodeName` as a string, or '' if there is none. */
 export function fieldOf(object: KubeObject, path: string): string {
   let value: unknown = object;
   for (const name of path.split('.')) {
@@ -112,7 +111,7 @@ export function fieldOf(object: KubeObject, path: string): string {
   return typeof value === 'object' || value === undefined ? '' : String(value);
 }
 
-/** Shape: `read` says what is at a path; kinds differ in that */
+/** `read` looks up a field's value, which some kinds customize. */
 export function matchesFields<T extends KubeObject>(
   selector: FieldSelector,
   object: T,

@@ -4,7 +4,7 @@
  * long as callers never modify what they get.
  */
 const ENTRIES_MAX = 64;
-/** Longer texts are parsed each time, to bound the cache's memory. Units: characters */
+/** Texts with more characters than this aren't cached, to bound memory use. */
 const LENGTH_MAX = 16_000;
 
 const values = new Map<string, unknown>();

@@ -18,7 +18,7 @@ export type ApiStage = (typeof API_STAGES)[number];
 export interface StageEntry {
   readonly stage: ApiStage;
   readonly outcome: 'passed' | 'refused' | 'skipped';
-  /** A few words for the reader: the user, role, plugin, field or key. */
+  /** A short explanation for the UI that names the user, role, plugin, field or key. */
   readonly detail: string;
 }
 
@@ -37,7 +37,7 @@ export class StageLog {
   }
 }
 
-/** By the request's head, which is the same object at the client, a proxy and the server. */
+/** Keyed by the request head, which is the same object at the client, any proxy and the server. */
 const logs = new WeakMap<object, StageLog>();
 
 export function requestStageLog(head: object): StageLog {

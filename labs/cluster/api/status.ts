@@ -1,7 +1,7 @@
 import type { FieldError } from './field-error.ts';
 import type { KubeObject } from './object.ts';
 
-/** A resource as errors name it: `pods`, `leases.coordination.k8s.io`. */
+/** Identifies a resource in error messages, such as `pods` or `leases.coordination.k8s.io`. */
 export interface GroupResource {
   readonly group: string;
   readonly resource: string;
@@ -22,7 +22,7 @@ export interface StatusDetails {
   retryAfterSeconds?: number;
 }
 
-/** What the API server answers where there is no object to answer with. */
+/** The response body for errors, and for successful requests that return no object. */
 export interface Status {
   kind: 'Status';
   apiVersion: 'v1';
@@ -38,11 +38,7 @@ export function isStatus(value: unknown): value is Status {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'Status';
 }
 
-/**
- * Makes a failure.
- *
- * Source: apimachinery api/errors/errors.go, for this and for all below
- */
+/** This and the error constructors below follow apimachinery api/errors/errors.go. */
 export function failure(
   code: number,
   reason: string,
@@ -95,7 +91,10 @@ export function forbidden(of: GroupResource, name: string, why: string): Status 
   return failure(403, 'Forbidden', message, what === '' ? {} : detailsOf(of, name));
 }
 
-/** Shape: `The Pod "x" is invalid: spec.containers: Required value` (kubectl puts `The` there) */
+/**
+ * The message reads like `Pod "x" is invalid: spec.containers: Required value`. kubectl prefixes it
+ * with "The".
+ */
 export function invalid(
   of: { readonly group: string; readonly kind: string },
   name: string,
@@ -118,7 +117,6 @@ export function badRequest(message: string): Status {
   return failure(400, 'BadRequest', message);
 }
 
-/** For a path that nothing serves. */
 export function unknownPath(): Status {
   return failure(404, 'NotFound', 'the server could not find the requested resource', {});
 }
@@ -144,12 +142,12 @@ export function expired(message: string): Status {
   return failure(410, 'Expired', message);
 }
 
-/** An error of a layer below that has no words of its own. */
+/** Wraps an error from a lower layer that has no matching Status reason. */
 export function unknownError(message: string): Status {
   return failure(500, '', message);
 }
 
-/** Asked for a revision that this server has not seen yet. */
+/** For a request with a `resourceVersion` that this server hasn't reached yet. */
 export function tooLargeResourceVersion(asked: number, current: number): Status {
   const message = `Too large resource version: ${asked}, current: ${current}`;
   const cause = { reason: 'ResourceVersionTooLarge', message: 'Too large resource version' };
@@ -161,7 +159,6 @@ export function succeeded(): Status {
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
 }
 
-/** What a delete answers with. */
 export function deleted(of: GroupResource, name: string, uid: string): Status {
   const details = { ...detailsOf(of, name), uid };
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details, code: 200 };

@@ -3,19 +3,18 @@ import { isSame } from './object.ts';
 import { innerType, isDeletion, itemType, keyIn } from './strategic-merge.ts';
 import { mergeRuleOf } from './type-shape.ts';
 
-/** What of a difference a patch is to say. */
+/** Which kinds of difference to include in the patch. */
 interface Options {
   readonly hasChanges: boolean;
   readonly hasDeletions: boolean;
 }
 
 /**
- * The strategic merge patch that makes an object what a file says, and leaves alone what others
- * have set: it changes what differs from `wanted`, and deletes what only `original` had, which is
- * what the file said last time.
+ * Computes the strategic merge patch for `kubectl apply`. It sets the fields where `current`
+ * differs from `wanted` and deletes those dropped since `original`, the last applied configuration.
+ * Fields set by other clients are left alone. Returns `{}` if nothing changes.
  *
- * Shape:   `{}` where nothing is to be done
- * Source:  apimachinery util/strategicpatch/patch.go `CreateThreeWayMergePatch`
+ * Source: apimachinery util/strategicpatch/patch.go `CreateThreeWayMergePatch`
  */
 export function diffThreeWays(
   type: string,
@@ -28,7 +27,7 @@ export function diffThreeWays(
   return join(type, deletions, changes);
 }
 
-/** The patch that leads from one object to another. Source: `CreateTwoWayMergePatch` */
+/** Computes the patch that turns `original` into `wanted`. Source: `CreateTwoWayMergePatch` */
 export function diffTwoWays(type: string, original: Fields, wanted: Fields): Fields {
   return diff(type, original, wanted, { hasChanges: true, hasDeletions: true });
 }
@@ -118,7 +117,7 @@ function diffSet(key: string, before: Json[], after: Json[], options: Options): 
   };
 }
 
-/** Joins two patches, of which the second only adds. */
+/** Merges two patches. The second must contain no deletions. */
 function join(type: string, first: Fields, second: Fields): Fields {
   const joined = { ...first };
   for (const [key, value] of Object.entries(second)) {

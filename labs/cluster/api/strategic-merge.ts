@@ -2,19 +2,19 @@ import { describeGo } from './go-value.ts';
 import { isFields, type Json, type JsonFields as Fields } from './json.ts';
 import { mergeRuleOf, shapeOf } from './type-shape.ts';
 
-/** A patch that does not fit: what is wrong, in the words of the original. */
+/** An invalid patch. The message matches upstream's. */
 export class MergeError extends Error {}
 
 const DELETE_FROM = '$deleteFromPrimitiveList/';
 const ORDER = '$setElementOrder/';
 
 /**
- * Applies a strategic merge patch: lists whose items have a key are merged item by item, as the
- * table of types says.
+ * Applies a strategic merge patch without mutating its inputs. Lists that have a merge key in the
+ * type table are merged item by item.
  *
- * Keeps:   neither what is patched nor the patch is changed
- * Errors:  a directive that makes no sense, an item without its key
- * Source:  apimachinery util/strategicpatch/patch.go `StrategicMergeMapPatch`
+ * Source: apimachinery util/strategicpatch/patch.go `StrategicMergeMapPatch`
+ *
+ * @returns The merged object, or a MergeError for an invalid directive or a missing merge key.
  */
 export function mergeStrategically(
   type: string,
@@ -63,7 +63,7 @@ function mergeField(type: string, key: string, merged: Fields, value: Json): voi
   set(merged, key, after);
 }
 
-/** A name like `__proto__` is a field as any other. */
+/** Sets or deletes a field, treating `__proto__` as an ordinary key. */
 function set(fields: Fields, key: string, value: Json | undefined): void {
   if (value === undefined) delete fields[key];
   else if (key !== '__proto__') fields[key] = value;
@@ -73,7 +73,7 @@ function set(fields: Fields, key: string, value: Json | undefined): void {
   }
 }
 
-/** Keeps of an object only what `$retainKeys` names. */
+/** Drops the fields that aren't listed in the patch's `$retainKeys`. */
 function retain(current: Fields, { $retainKeys: keys, ...patch }: Fields): Fields {
   if (keys === undefined) return current;
   const isListed = (key: string): boolean => Array.isArray(keys) && keys.includes(key);
@@ -121,7 +121,7 @@ function checkOrder(patch: Json[], order: Json[], mergeKey: string): void {
   }
 }
 
-/** What identifies a list item. A plain value, whose merge key is '', identifies itself. */
+/** Returns a list item's merge key value. Scalars have the merge key '' and are their own key. */
 export function keyIn(item: Json, mergeKey: string): Json {
   if (mergeKey === '') return item;
   return isFields(item) ? (item[mergeKey] ?? null) : null;
@@ -131,7 +131,7 @@ export function isDeletion(item: Json): boolean {
   return isFields(item) && item['$patch'] === 'delete';
 }
 
-/** Shape: what is new comes in the order of the patch, the rest keeps its own */
+/** Items in the patch follow the patch's order, and the others keep their original order. */
 function mergeLists(type: string, mergeKey: string, before: Json[], patch: Json[]): Json[] {
   return inOrder(mergeItems(type, mergeKey, before, patch), mergeKey, patch, before);
 }
@@ -163,7 +163,7 @@ function mergeItems(type: string, mergeKey: string, before: Json[], patch: Json[
   return items;
 }
 
-/** Puts what `order` names in that order, and the others where they stood between them. */
+/** Sorts the items listed in `order`, then interleaves the others by their position in `before`. */
 function inOrder(items: Json[], mergeKey: string, order: Json[], before: Json[]): Json[] {
   const place = (list: Json[], item: Json): number => {
     const key = keyIn(item, mergeKey);
@@ -193,7 +193,7 @@ function removeFrom(merged: Fields, field: string, gone: Json): void {
   if (Array.isArray(before)) merged[field] = before.filter((item) => !gone.includes(item));
 }
 
-/** What a patch brings where nothing was: without nulls, and without its directives. */
+/** Strips nulls and `$patch` directives from a patch value that has nothing to merge into. */
 function cleaned(value: Json): Json | undefined {
   if (Array.isArray(value)) {
     return value.map(cleaned).filter((item): item is Json => item !== undefined);
@@ -217,7 +217,7 @@ function unknownDirective(directive: Json, patch: Fields): MergeError {
   return new MergeError(`unknown patch type: ${String(directive)} in map: ${describeGo(patch)}`);
 }
 
-/** The type of what stands below a field; '' where nobody knows it. */
+/** Returns a field's type, or '' if it's unknown. */
 export function innerType(type: string, field: string): string {
   const shape = shapeOf(type);
   if (shape.is === 'struct') return shape.fields.get(field) ?? '';

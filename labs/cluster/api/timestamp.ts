@@ -1,9 +1,8 @@
 /**
- * Reads a time in RFC 3339, in UTC or with an offset.
+ * Parses an RFC 3339 timestamp, using the "days from civil" algorithm for the proleptic Gregorian
+ * calendar.
  *
- * Units:   seconds since 1970, with a fraction where the text has one
- * Errors:  undefined where the text is no such time
- * Source:  the "days from civil" algorithm for the proleptic Gregorian calendar
+ * @returns Unix seconds, possibly fractional, or undefined if the text is invalid.
  */
 export function parseTimestamp(text: string | undefined): number | undefined {
   const pattern = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(\.\d+)?(?:Z|([+-])(\d\d):(\d\d))$/;
@@ -26,11 +25,9 @@ export function daysSince1970(year: number, month: number, day: number): number 
 }
 
 /**
- * A time span for readers, as in the AGE column.
+ * Formats a number of seconds as in the AGE column: `12s`, `5m2s`, `47m`, `3h10m`, `2d4h`, `2y35d`.
  *
- * Shape:   `12s`, `5m2s`, `47m`, `3h10m`, `2d4h`, `13d`, `2y35d`
- * Units:   seconds
- * Source:  apimachinery util/duration/duration.go `HumanDuration`
+ * Source: apimachinery util/duration/duration.go `HumanDuration`
  */
 export function humanDuration(span: number): string {
   const seconds = Math.floor(span);
@@ -54,7 +51,7 @@ function joined(large: number, largeUnit: string, small: number, smallUnit: stri
   return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`;
 }
 
-/** The AGE of something since `text`. Shape: `<unknown>` where it has no time. */
+/** Formats the time since a timestamp, or `<unknown>` if it's missing or invalid. */
 export function ageOf(text: string | undefined, nowSeconds: number): string {
   const since = parseTimestamp(text);
   return since === undefined ? '<unknown>' : humanDuration(nowSeconds - since);

@@ -1,11 +1,7 @@
 import type { Taint } from './kinds/node.ts';
 import type { Toleration } from './kinds/pod-spec.ts';
 
-/**
- * True where a pod that says so doesn't mind the taint.
- *
- * Source: component-helpers scheduling/corev1 `ToleratesTaint`
- */
+/** Source: component-helpers scheduling/corev1 `ToleratesTaint` */
 export function tolerates(
   { effect, key, operator, value }: Toleration,
   taint: Pick<Taint, 'effect' | 'key' | 'value'>,

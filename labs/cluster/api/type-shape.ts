@@ -1,6 +1,6 @@
 import { typeTable } from './type-table.ts';
 
-/** A type of Go, as far as JSON goes. `own` types read their JSON in a way of their own. */
+/** The JSON structure of a Go type. `own` means that the type has a custom unmarshaler. */
 export type Shape =
   | { readonly is: 'string' | 'bool' | 'int32' | 'int64' | 'bytes' | 'own' }
   | { readonly is: 'list'; readonly of: string }
@@ -8,19 +8,19 @@ export type Shape =
   | {
       readonly is: 'struct';
       readonly fields: ReadonlyMap<string, string>;
-      /** Server-side apply takes it as one value. */
+      /** Server-side apply treats the struct as a single value. */
       readonly isAtomic: boolean;
     };
 
-/** How a new value of a field joins the old one, where its type alone does not say it. */
+/** A field's patch strategy, for cases that its type alone doesn't determine. */
 export interface MergeRule {
-  /** What a strategic merge tells items apart by; '' for plain values, which it joins. */
+  /** The key that identifies list items in a strategic merge. '' merges scalars as a set. */
   readonly mergeKey?: string;
-  /** The same for server-side apply, which may need several keys. */
+  /** The keys that identify list items in server-side apply. */
   readonly applyKeys?: readonly string[];
-  /** Server-side apply takes the field as one value. */
+  /** Server-side apply treats the field as a single value. */
   readonly isAtomic?: boolean;
-  /** A patch that is made drops the fields that it leaves out. */
+  /** Generated patches include `$retainKeys`, which clears the fields they omit. */
   readonly retainsKeys?: boolean;
 }
 
@@ -35,9 +35,8 @@ const table = new Map<string, string>();
 const addedTables = new Set<string>();
 
 /**
- * What a type is made of.
- *
- * Shape:   `type` as it stands in the table: `[]Container`, `map[string]string`, `int32`
+ * Looks up a type by its name in the type table, such as `[]Container`, `map[string]string` or
+ * `int32`.
  */
 export function shapeOf(type: string): Shape {
   let shape = shapes.get(type);
@@ -50,13 +49,12 @@ export function hasField(type: string, field: string): boolean {
   return shape.is === 'struct' && shape.fields.has(field);
 }
 
-/** How a field of a struct is merged. */
 export function mergeRuleOf(type: string, field: string): MergeRule {
   shapeOf(type);
   return (rules.get(type) ?? rules.get(resolve(type)))?.get(field) ?? NO_RULE;
 }
 
-/** The name under which a type stands in the table, where it stands for another. */
+/** Resolves type aliases. */
 function resolve(type: string): string {
   const fields = readTable().get(type);
   return fields?.startsWith('= ') ? resolve(fields.slice(2)) : type;
@@ -83,7 +81,9 @@ function readShape(type: string): Shape {
   return { is: 'struct', fields, isAtomic };
 }
 
-/** Shape: `['by', 'containerPort+protocol']` */
+/**
+ * Parses a field's merge markers from the type table, such as `['by', 'containerPort+protocol']`.
+ */
 function readRule(marks: readonly string[]): MergeRule {
   const after = (word: string): string | undefined => {
     const at = marks.indexOf(word);
@@ -100,7 +100,7 @@ function readRule(marks: readonly string[]): MergeRule {
   };
 }
 
-/** Each type's name, and what stands below it. */
+/** Returns each type's unparsed definition by name, loading the base table on first use. */
 function readTable(): ReadonlyMap<string, string> {
   if (!addedTables.has(typeTable)) addTypes(typeTable);
   return table;

@@ -95,7 +95,7 @@ export function isReservedFor({ spec }: PersistentVolume, { metadata }: KubeObje
   );
 }
 
-/** The volume with a complete reference to the claim. */
+/** Returns the volume with a `claimRef` that fully identifies the claim. */
 export function reserve(volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume {
   const reserved = { ...volume, spec: { ...volume.spec, claimRef: referenceToClaim(claim) } };
   if (isReservedFor(volume, claim)) return reserved;

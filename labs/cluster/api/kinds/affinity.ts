@@ -1,6 +1,6 @@
 import type { MetaSelector } from '../meta-selector.ts';
 
-/* Where a pod would like to run, and beside whom. Source: k8s.io/api/core/v1/types.go */
+/* Affinity and topology spread types. Source: k8s.io/api/core/v1/types.go */
 
 export interface NodeRequirement {
   key: string;
@@ -15,7 +15,7 @@ export interface NodeSelectorTerm {
 
 export interface PodAffinityTerm {
   labelSelector?: MetaSelector;
-  /** Left out: the pod's own. */
+  /** Defaults to the pod's own namespace. */
   namespaces?: string[];
   topologyKey: string;
 }
@@ -40,16 +40,19 @@ export interface Affinity {
   podAntiAffinity?: PodAffinity;
 }
 
-/** How evenly pods are to stand over zones, machines or whatever a label tells apart. */
+/**
+ * A topology spread constraint: how evenly pods must be spread across zones, nodes or other
+ * domains.
+ */
 export interface SpreadConstraint {
   maxSkew: number;
   topologyKey: string;
   whenUnsatisfiable: 'DoNotSchedule' | 'ScheduleAnyway';
   minDomains?: number;
   matchLabelKeys?: string[];
-  /** Whether a node that the pod does not want is left out of the count: it is, unless ignored. */
+  /** `Honor` (the default) excludes nodes that don't match the pod's node affinity. */
   nodeAffinityPolicy?: 'Honor' | 'Ignore';
-  /** The same for a node whose taints keep the pod away: it counts, unless they are honoured. */
+  /** `Honor` excludes nodes with taints the pod doesn't tolerate. The default is `Ignore`. */
   nodeTaintsPolicy?: 'Honor' | 'Ignore';
   labelSelector?: MetaSelector;
 }

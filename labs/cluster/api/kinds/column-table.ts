@@ -2,8 +2,8 @@ import type { Column } from '../kind.ts';
 import { ageOf } from '../timestamp.ts';
 
 /*
- * Columns that many kinds have, with the field descriptions of Kubernetes' own API (Apache-2.0), which
- * the server sends along.
+ * Shared table columns, and the column descriptions that the API server includes in Table
+ * responses. The descriptions are copied from the Kubernetes API (Apache-2.0).
  */
 const NAME =
   'Name must be unique within a namespace. Is required when creating resources, although some resources may allow a client to request the generation of an appropriate name automatically. Name is primarily intended for creation idempotence and configuration definition. Cannot be updated. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names';
@@ -24,7 +24,7 @@ export const ageColumn: Column = {
   cell: ({ metadata }, nowSeconds) => ageOf(metadata.creationTimestamp, nowSeconds),
 };
 
-/** What kinds have that no printer knows. Source: apiserver registry/rest/table.go */
+/** The default column for kinds without a printer. Source: apiserver registry/rest/table.go */
 export const createdAtColumn: Column = {
   name: 'Created At',
   type: 'date',
@@ -32,7 +32,6 @@ export const createdAtColumn: Column = {
   cell: ({ metadata }) => metadata.creationTimestamp ?? '',
 };
 
-/** Descriptions of the pods' columns. */
 export const podDescriptions = {
   ready: 'The aggregate readiness state of this pod for accepting traffic.',
   status: 'The aggregate status of the containers in this pod.',
@@ -46,7 +45,6 @@ export const podDescriptions = {
     'If specified, all readiness gates will be evaluated for pod readiness. A pod is ready when all its containers are ready AND all conditions specified in the readiness gates have status equal to "True" More info: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates',
 };
 
-/** Descriptions of the nodes' columns. */
 export const nodeDescriptions = {
   status: 'The status of the node',
   roles: 'The roles of the node',
@@ -59,7 +57,6 @@ export const nodeDescriptions = {
     'ContainerRuntime Version reported by the node through runtime remote API (e.g. containerd://1.4.2).',
 };
 
-/** Descriptions of the events' columns. */
 export const eventDescriptions = {
   last: 'The time at which the most recent occurrence of this event was recorded.',
   type: 'Type of this event (Normal, Warning), new types could be added in the future',
@@ -85,7 +82,7 @@ export const bindingDescriptions = {
     'RoleRef can only reference a ClusterRole in the global namespace. If the RoleRef cannot be resolved, the Authorizer must return an error. This field is immutable.',
 };
 
-/** Descriptions of the columns of what keeps pods running. */
+/** For Deployments and ReplicaSets. */
 export const workloadDescriptions = {
   ready: 'Number of the pod with ready state',
   updated:

@@ -10,7 +10,7 @@ export interface ConfigMap extends KubeObject {
   immutable?: boolean;
 }
 
-/** Units: bytes of all values. Source: core/validation `MaxSecretSize` */
+/** The maximum total size of all values, in bytes. Source: core/validation `MaxSecretSize` */
 const CONFIG_MAP_MAX = 1_048_576;
 
 export const configMapKind: Kind<ConfigMap> = defineKind<ConfigMap>({

@@ -17,10 +17,10 @@ import {
 import type { Container, EphemeralContainer, PodSpec, Probe, VolumeMount } from './pod-spec.ts';
 
 /**
- * Checks the containers of a pod, or those that prepare it. `taken` are names of other containers.
+ * Validates a pod's containers or init containers. Names must not clash with those in `taken`.
+ * Security contexts, devices and resource claims aren't validated.
  *
- * Source:  pkg/apis/core/validation/validation.go `validateContainers`, `validateInitContainers`
- * Differs: security contexts, devices and claims are not looked at
+ * Source: pkg/apis/core/validation/validation.go `validateContainers`, `validateInitContainers`
  */
 export function checkContainers(
   containers: readonly Container[],
@@ -75,7 +75,7 @@ function checkRestartPolicy(container: Container, at: string): FieldError[] {
 
 const NOT_EPHEMERAL = 'cannot be set for an Ephemeral Container';
 
-/** What an ephemeral container has not: nothing may rely on it. */
+/** Fields that are forbidden on ephemeral containers. */
 const lasting = [
   ...(['ports', 'resources', 'resizePolicy', 'restartPolicy', 'restartPolicyRules'] as const),
   ...(['livenessProbe', 'readinessProbe', 'startupProbe', 'lifecycle'] as const),
@@ -108,7 +108,7 @@ export function checkEphemeralContainers(
   });
 }
 
-/** Resources always stand there, and mostly say nothing. */
+/** Treats an empty object as unset, because defaulting always adds `resources: {}`. */
 function isSet(container: EphemeralContainer, field: string): boolean {
   const value = (container as unknown as Record<string, object | undefined>)[field];
   return value !== undefined && Object.keys(value).length > 0;
@@ -156,7 +156,7 @@ function checkPorts({ ports = [] }: Container, at: string): FieldError[] {
   return errors;
 }
 
-/** Two containers can't have the same port of their machine. */
+/** Rejects duplicate host ports across the containers. */
 function checkHostPorts(containers: readonly Container[], path: string): FieldError[] {
   const taken = new Set<string>();
   return containers.flatMap(({ ports = [] }, index) =>

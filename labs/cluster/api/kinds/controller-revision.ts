@@ -3,9 +3,9 @@ import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, otherDescriptions as about } from './column-table.ts';
 
-/** A version that a controller has known, kept so that one can go back to it. */
+/** A snapshot of a DaemonSet's or StatefulSet's template, kept for rollbacks. */
 export interface ControllerRevision extends KubeObject {
-  /** What its owner would be changed by. */
+  /** The patch that restores the owner to this revision. */
   data?: Readonly<Record<string, unknown>>;
   revision: number;
 }
@@ -23,7 +23,7 @@ export const controllerRevisionKind: Kind<ControllerRevision> = defineKind<Contr
   checkName: isDnsSubdomain,
 });
 
-/** Shape: `daemonset.apps/agent` */
+/** For example `daemonset.apps/agent`. */
 function ownerOf({ metadata }: ControllerRevision): string {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller);
   if (!owner) return '<none>';

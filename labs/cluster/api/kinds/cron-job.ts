@@ -17,10 +17,10 @@ import { templateColumns } from './pod-template.ts';
 const AREAS = 'Africa|America|Antarctica|Asia|Atlantic|Australia|Etc|Europe|Indian|Pacific|US';
 const TIME_ZONE = new RegExp(`^(UTC|GMT|[CEW]ET|(${AREAS})/[\\w/+-]+)$`);
 
-/** Work that is to be done again and again: a job for each time of a schedule. */
+/** Creates Jobs on a repeating schedule. */
 export interface CronJob extends KubeObject {
   spec: {
-    /** Shape: `minute hour day month weekday` */
+    /** In cron format: `minute hour day month weekday`. */
     schedule: string;
     timeZone?: string;
     startingDeadlineSeconds?: number;
@@ -105,8 +105,9 @@ export const cronJobKind: Kind<CronJob> = defineKind<CronJob>({
 });
 
 /**
- * Source:  pkg/apis/batch/validation/validation.go `validateScheduleFormat`, `validateTimeZone`
- * Differs: UTC is the only time zone that is known
+ * Unlike upstream, checks only the format of the time zone name.
+ *
+ * Source: pkg/apis/batch/validation/validation.go `validateScheduleFormat`, `validateTimeZone`
  */
 function checkTimes({ schedule, timeZone }: CronJob['spec']): FieldError[] {
   if (!schedule) return [required('spec.schedule')];
@@ -131,7 +132,7 @@ function checkPolicy(policy: string): FieldError[] {
   return known.includes(policy) ? [] : [unsupported('spec.concurrencyPolicy', policy, known)];
 }
 
-/** The controller appends eleven characters to make the names of jobs. */
+/** Leaves room for the 11 characters that the controller appends to form Job names. */
 function checkLength(name: string): FieldError[] {
   if (name.length <= 52) return [];
   return [invalidValue('metadata.name', name, 'must be no more than 52 characters')];

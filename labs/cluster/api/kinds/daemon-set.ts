@@ -6,7 +6,7 @@ import { ageColumn, daemonDescriptions as about, nameColumn } from './column-tab
 import { setPodDefaults } from './pod-defaults.ts';
 import { checkWorkload, templateColumns, type PodTemplate } from './pod-template.ts';
 
-/** One pod on every machine, or on every one that suits it. */
+/** Runs one pod on every eligible node. */
 export interface DaemonSet extends KubeObject {
   spec: {
     selector?: MetaSelector;

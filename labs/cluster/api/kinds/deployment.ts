@@ -15,7 +15,7 @@ import {
 import type { WorkloadCondition } from './replica-set.ts';
 import { scaleSubresource } from './scale.ts';
 
-/** A program in several copies, and how one version of it follows another. */
+/** Runs replicas of a pod template and rolls out changes to it through ReplicaSets. */
 export interface Deployment extends KubeObject {
   spec: DeploymentSpec;
   status?: DeploymentStatus;

@@ -4,7 +4,7 @@ import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, sliceDescriptions as about } from './column-table.ts';
 import type { ObjectReference } from './event.ts';
 
-/** Where a Service leads: the addresses of some of its pods. */
+/** Lists a subset of a Service's endpoints. */
 export interface EndpointSlice extends KubeObject {
   addressType?: 'IPv4' | 'IPv6' | 'FQDN';
   endpoints?: Endpoint[];
@@ -14,7 +14,7 @@ export interface EndpointSlice extends KubeObject {
 export interface Endpoint {
   addresses: string[];
   conditions?: { ready?: boolean; serving?: boolean; terminating?: boolean };
-  /** The last part of its name in DNS, for a pod that has one. */
+  /** The pod's hostname, used as the first label of its DNS name. */
   hostname?: string;
   nodeName?: string;
   zone?: string;
@@ -27,7 +27,7 @@ export interface EndpointPort {
   port?: number;
 }
 
-/** The label that says whose slice it is. */
+/** Links an EndpointSlice to its Service. */
 export const SERVICE_LABEL = 'kubernetes.io/service-name';
 
 export const endpointSliceKind: Kind<EndpointSlice> = defineKind<EndpointSlice>({
@@ -59,7 +59,7 @@ export const endpointSliceKind: Kind<EndpointSlice> = defineKind<EndpointSlice>(
 
 const SHOWN_MAX = 3;
 
-/** Shape: `a,b,c + 2 more...` */
+/** For example `a,b,c + 2 more...`. */
 function shorten(texts: readonly string[]): string {
   const more = texts.length - SHOWN_MAX;
   const shown = texts.slice(0, SHOWN_MAX).join(',');

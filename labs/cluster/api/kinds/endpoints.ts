@@ -6,12 +6,12 @@ import { ageColumn, nameColumn, otherDescriptions as about } from './column-tabl
 import type { EndpointPort } from './endpoint-slice.ts';
 import type { ObjectReference } from './event.ts';
 
-/** Where a Service leads, all in one object: what there was before EndpointSlices. */
+/** The deprecated predecessor of EndpointSlice: all of a Service's endpoints in one object. */
 export interface Endpoints extends KubeObject {
   subsets?: EndpointSubset[];
 }
 
-/** Addresses that have the same ports. */
+/** A group of addresses that share the same ports. */
 export interface EndpointSubset {
   addresses?: EndpointAddress[];
   notReadyAddresses?: EndpointAddress[];
@@ -25,7 +25,7 @@ export interface EndpointAddress {
   targetRef?: ObjectReference;
 }
 
-/** The label of what nobody is to copy into an EndpointSlice. */
+/** This label stops an Endpoints object from being mirrored to EndpointSlices. */
 export const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror';
 
 export const endpointsKind: Kind<Endpoints> = defineKind<Endpoints>({
@@ -56,7 +56,7 @@ function checkSubset(subset: EndpointSubset, at: number): FieldError[] {
 const SHOWN_MAX = 3;
 
 /**
- * Those that are ready. Shape: `10.244.1.2:80,10.244.2.2:80 + 2 more...`
+ * Lists the ready endpoints, for example `10.244.1.2:80,10.244.2.2:80 + 2 more...`.
  *
  * Source: printers/internalversion/printers.go `formatEndpoints`
  */

@@ -7,11 +7,11 @@ import { checkPodSpec } from './pod-validation.ts';
 const MIRROR = 'kubernetes.io/config.mirror';
 
 /**
- * The only way by which a pod gets a container while it runs. What it has got, it keeps.
+ * The only way to add a container to a running pod. Existing ephemeral containers can't be changed
+ * or removed. Unlike upstream, the error for a change doesn't include a diff.
  *
- * Source:  pkg/registry/core/pod/strategy.go `dropNonEphemeralContainerUpdates`;
- *          pkg/apis/core/validation/validation.go `ValidatePodEphemeralContainersUpdate`
- * Differs: a change is refused without the difference that upstream appends
+ * Source: pkg/registry/core/pod/strategy.go `dropNonEphemeralContainerUpdates`;
+ * pkg/apis/core/validation/validation.go `ValidatePodEphemeralContainersUpdate`
  */
 export const ephemeralContainers: Subresource = {
   name: 'ephemeralcontainers',

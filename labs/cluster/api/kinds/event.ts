@@ -15,7 +15,7 @@ export interface ObjectReference {
   fieldPath?: string;
 }
 
-/** What somebody noticed about an object. It is forgotten after an hour. */
+/** Reports something that happened to an object. Events expire after an hour. */
 export interface Event extends KubeObject {
   involvedObject: ObjectReference;
   reason?: string;

@@ -2,20 +2,20 @@ import { invalidValue, required, unsupported, type FieldError } from '../field-e
 import { isDnsLabel } from '../name-rule.ts';
 
 /*
- * Checks that many fields share. Each is given the field's value and its path.
+ * Validators shared by many fields. Most take the field's value and its path.
  *
  * Source: pkg/apis/core/validation/validation.go; apimachinery util/validation
  */
 
 export const taintEffects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
-/** A name that has to be there, and to be a DNS label. */
+/** Validates a required DNS label. */
 export function checkLabel(name: string | undefined, at: string): FieldError[] {
   if (!name) return [required(at)];
   return isDnsLabel(name).map((why) => invalidValue(at, name, why));
 }
 
-/** One of a few words. */
+/** Validates a required enum value. */
 export function checkWord(
   word: string | undefined,
   known: readonly string[],
@@ -30,7 +30,7 @@ export function checkNotNegative(value: number | undefined, at: string): FieldEr
   return [invalidValue(at, value, 'must be greater than or equal to 0')];
 }
 
-/** A number, or a share in hundredths. Source: `ValidatePositiveIntOrPercent` */
+/** Validates a non-negative integer or percentage. Source: `ValidatePositiveIntOrPercent` */
 export function checkShare(share: number | string, at: string): FieldError[] {
   if (typeof share === 'number') return checkNotNegative(share, at);
   if (/^\d+%$/.test(share)) return [];
@@ -40,7 +40,7 @@ export function checkShare(share: number | string, at: string): FieldError[] {
   ];
 }
 
-/** The same where more than all makes no sense. Source: `IsNotMoreThan100Percent` */
+/** Like `checkShare`, but also rejects more than 100%. Source: `IsNotMoreThan100Percent` */
 export function checkPartOfAll(share: number | string | undefined, at: string): FieldError[] {
   if (share === undefined) return [];
   const errors = checkShare(share, at);
@@ -49,7 +49,7 @@ export function checkPartOfAll(share: number | string | undefined, at: string): 
   return [invalidValue(at, share, 'must not be greater than 100%')];
 }
 
-/** A port by its number, or by the name that a container gives it. */
+/** Validates a port number or a named port. */
 export function checkPort(port: number | string | undefined, at: string): FieldError[] {
   if (typeof port !== 'string') {
     const isPort = port !== undefined && port >= 1 && port <= 65_535;

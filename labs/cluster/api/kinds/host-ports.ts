@@ -1,10 +1,10 @@
-// The ports of its machine that a pod takes. Scheduler and kubelet must agree on them, or one would
-// place what the other rejects.
+// Host port conflict detection. The scheduler and the kubelet share it, so that the scheduler never
+// places a pod that the kubelet would reject.
 import type { Pod } from './pod.ts';
 
 interface HostPort {
   readonly address: string;
-  /** Shape: `TCP/80` */
+  /** Protocol and number, such as `TCP/80`. */
   readonly port: string;
 }
 

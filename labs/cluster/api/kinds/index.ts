@@ -1,13 +1,13 @@
 /**
- * The kinds that the lab's API servers serve: one file for each, as data and a few functions.
+ * The built-in kinds that the simulated API server serves, one file per kind.
  *
- * In Kubernetes a kind is a Go struct with generated code around it, a strategy in the registry, a
- * printer and a pile of validation. Here all that sets a kind apart stands in one value, and one
- * registry serves them all. To add a kind is to add a file and a line below.
+ * Upstream, a kind is spread across a Go struct, generated code, a registry strategy, a printer and
+ * validation functions. Here it's a single `Kind` value, and one generic registry serves them all.
+ * To add a kind, create a file and list it below.
  *
- * Kinds that most labs never use have only their names here. The rest is in `../rules/`.
+ * Rarely used kinds declare only their names here. Their rules load on demand from `../rules/`.
  *
- * What is left out: alpha and beta versions.
+ * Alpha and beta versions aren't modelled.
  */
 import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
@@ -154,7 +154,7 @@ export * from './used-kind.ts';
 export * from './derived-kind-table.ts';
 export { inertKinds };
 
-/** API groups in the order of discovery, which decides between resources of the same name. */
+/** API groups in discovery order. If two resources share a name, the earlier group wins. */
 const groupOrder = (
   ' apiregistration apps events authentication authorization autoscaling batch certificates ' +
   'networking policy rbac storage admissionregistration apiextensions scheduling coordination ' +
@@ -166,7 +166,7 @@ function compareKinds(a: Kind, b: Kind): number {
   return rank(a) - rank(b) || (a.plural < b.plural ? -1 : Number(a.plural > b.plural));
 }
 
-/** In the order of discovery. */
+/** Sorted in discovery order. */
 export const kinds: readonly Kind[] = [
   configMapKind,
   endpointsKind,
@@ -211,14 +211,12 @@ export const listedKinds: readonly Kind[] = [...kinds, ...derivedKinds].sort(com
 /** Everything that has a URL, including what discovery doesn't list. */
 export const servedKinds: readonly Kind[] = [...listedKinds, usedKindKind];
 
-/** Finds a kind by its resource's name. */
 export function findResource(group: string, version: string, plural: string): Kind | undefined {
   return servedKinds.find(
     (kind) => kind.group === group && kind.version === version && kind.plural === plural,
   );
 }
 
-/** Finds the kind of an object. */
 export function kindOf({ apiVersion, kind: name }: KubeObject): Kind | undefined {
   return listedKinds.find((kind) => {
     return kind.kind === name && (kind.group ? `${kind.group}/` : '') + kind.version === apiVersion;

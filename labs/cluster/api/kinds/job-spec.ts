@@ -3,16 +3,16 @@ import type { KubeObject } from '../object.ts';
 import type { PodTemplate } from './pod-template.ts';
 import type { WorkloadCondition } from './replica-set.ts';
 
-/** Work that ends: pods are started until enough of them have succeeded. */
+/** Runs pods until the required number of them succeed. */
 export interface Job extends KubeObject {
   spec: JobSpec;
   status?: JobStatus;
 }
 
 export interface JobSpec {
-  /** How many pods may run at a time. */
+  /** The maximum number of pods running at once. */
   parallelism?: number;
-  /** How many have to succeed; left out, one is enough and ends the others' wait. */
+  /** The number of pods that must succeed. If unset, one successful pod is enough. */
   completions?: number;
   completionMode?: 'NonIndexed' | 'Indexed';
   activeDeadlineSeconds?: number;
@@ -35,9 +35,9 @@ export interface JobStatus {
   terminating?: number;
   succeeded?: number;
   failed?: number;
-  /** Shape: `0-2,5` */
+  /** Ranges of indexes, such as `0-2,5`. */
   completedIndexes?: string;
-  /** Pods that have ended, by uid, while their finalizers are being taken off. */
+  /** UIDs of finished pods that aren't counted yet because their finalizers are being removed. */
   uncountedTerminatedPods?: { succeeded?: string[]; failed?: string[] };
 }
 
@@ -45,15 +45,15 @@ export interface JobCondition extends WorkloadCondition {
   lastProbeTime?: string;
 }
 
-/** Keeps a pod until the controller has counted how it ended. */
+/** Blocks a pod's deletion until the Job controller has counted its result. */
 export const JOB_TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
-/** Which part of an Indexed job a pod does: an annotation and a label of the pod. */
+/** The annotation and label that hold a pod's index in an Indexed Job. */
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
 
-/** By which a job's pods are found. */
+/** The label that a Job's generated selector matches. */
 export const CONTROLLER_UID_LABEL = 'batch.kubernetes.io/controller-uid';
 
-/** Each under its old name and its new one. */
+/** The labels added to a Job's pods, under both their prefixed and their legacy keys. */
 export function generatedLabels(name: string, uid: string): Record<string, string> {
   return {
     [CONTROLLER_UID_LABEL]: uid,
@@ -67,7 +67,6 @@ export function hasJobCondition({ status }: Job, type: string): boolean {
   return status?.conditions?.some((one) => one.type === type && one.status === 'True') ?? false;
 }
 
-/** True where nothing more will be done for a job. */
 export function isJobFinished(job: Job): boolean {
   return hasJobCondition(job, 'Complete') || hasJobCondition(job, 'Failed');
 }

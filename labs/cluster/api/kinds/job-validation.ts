@@ -11,10 +11,9 @@ import { checkTemplate, type PodTemplate } from './pod-template.ts';
 const PARALLELISM_MAX = 100_000;
 
 /**
- * Checks a job.
+ * Unlike upstream, doesn't validate the Job's status.
  *
- * Source:  pkg/apis/batch/validation/validation.go `ValidateJob`, `ValidateJobUpdate`
- * Differs: what a controller writes to a job's status is not held against its rules
+ * Source: pkg/apis/batch/validation/validation.go `ValidateJob`, `ValidateJobUpdate`
  */
 export function checkJob(job: Job, old?: Job): FieldError[] {
   return [
@@ -26,7 +25,7 @@ export function checkJob(job: Job, old?: Job): FieldError[] {
   ];
 }
 
-/** The labels that the API server gives a job's pods may not be set to anything else. */
+/** Rejects overrides of the pod labels and selector that the API server generates. */
 function checkGenerated({ metadata, spec }: Job): FieldError[] {
   if (spec.manualSelector || spec.selector === undefined) return [];
   const labels = spec.template.metadata?.labels ?? {};
@@ -45,7 +44,7 @@ function checkGenerated({ metadata, spec }: Job): FieldError[] {
   return errors;
 }
 
-/** What holds for a job and for what is to become one. Source: `validateJobSpec` */
+/** Validation shared by Jobs and CronJob templates. Source: `validateJobSpec` */
 export function checkJobSpec(spec: JobSpec, at: string): FieldError[] {
   const numbers = [
     ...(['parallelism', 'completions', 'activeDeadlineSeconds', 'backoffLimit'] as const),
@@ -81,7 +80,7 @@ function checkReplacement({ podReplacementPolicy: policy }: JobSpec, at: string)
   return [unsupported(`${at}.podReplacementPolicy`, policy, known)];
 }
 
-/** A pod that is started again for ever would never be done. */
+/** Rejects `Always`, because a pod that always restarts never completes. */
 function checkRestartPolicy({ template }: JobSpec, at: string): FieldError[] {
   const { restartPolicy = 'Always' } = template.spec;
   if (restartPolicy !== 'Always') return [];
@@ -99,7 +98,7 @@ function checkSelector({ selector, template }: JobSpec): FieldError[] {
   ];
 }
 
-/** A pod of an Indexed job is called by its number, and that has to fit into a host's name. */
+/** Pods of an Indexed Job get the hostname `NAME-INDEX`, which must be a valid DNS label. */
 function checkHostnames({ metadata: { name = '' }, spec }: Job): FieldError[] {
   const { completionMode, completions = 0 } = spec;
   if (completionMode !== 'Indexed' || completions === 0) return [];
@@ -110,8 +109,9 @@ function checkHostnames({ metadata: { name = '' }, spec }: Job): FieldError[] {
 }
 
 /**
- * Source:  `ValidateJobSpecUpdate`
- * Differs: a template is printed with the API's names of its fields, and not with Go's
+ * Unlike upstream, errors print the template with JSON field names instead of Go ones.
+ *
+ * Source: `ValidateJobSpecUpdate`
  */
 function checkUpdate(spec: JobSpec, old: Job): FieldError[] {
   const kept = (field: keyof JobSpec): FieldError[] => {
@@ -140,8 +140,8 @@ function checkResized({ completions, parallelism }: JobSpec, old: JobSpec): Fiel
 }
 
 /**
- * While a job is suspended and none of its pods is left, others may say where its pods are to run
- * and what they get.
+ * The template's scheduling constraints and resources are mutable while the Job is suspended and
+ * has no active pods.
  *
  * Source: strategy.go `shouldAllowMutablePodTemplate`
  */
@@ -151,7 +151,7 @@ function isTemplateFree(job: Job): boolean {
   return spec.suspend === true && isWaiting && (status?.active ?? 0) === 0;
 }
 
-/** What of a template never changes. */
+/** Returns the template fields that stay immutable even while the Job is suspended. */
 function fixedPart({ spec }: PodTemplate): object {
   const {
     affinity: { nodeAffinity: _node, ...affinity } = {},

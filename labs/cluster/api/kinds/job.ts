@@ -68,15 +68,15 @@ export function setJobDefaults(spec: JobSpec): void {
   setTemplateDefaults(spec.template);
 }
 
-/** A job without labels has those of its pods. */
+/** A Job without labels inherits those of its pod template. */
 function inheritLabels({ metadata, spec }: Job): void {
   const { labels } = spec.template.metadata ?? {};
   if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = { ...labels };
 }
 
 /**
- * Gives a job's pods labels that no other job's have. What the author has set stays, and is then
- * refused if it leads elsewhere.
+ * Adds pod labels and a selector that are unique to this Job. Values set by the user are kept, so
+ * validation can reject them if they conflict.
  *
  * Source: pkg/registry/batch/job/strategy.go `generateSelector`
  */
@@ -97,7 +97,7 @@ function statusText(job: Job): string {
   return types.find((type) => hasJobCondition(job, type)) ?? 'Running';
 }
 
-/** Shape: `1/3`, or `0/1 of 4` where any one of four is enough */
+/** For example `1/3`, or `0/1 of 4` if parallelism is 4 and `completions` is unset. */
 function completionsText({ spec, status }: Job): string {
   const { completions, parallelism = 0 } = spec;
   const done = `${status?.succeeded ?? 0}/${completions ?? 1}`;

@@ -9,7 +9,7 @@ export interface Lease extends KubeObject {
   spec?: {
     holderIdentity?: string;
     leaseDurationSeconds?: number;
-    /** With microseconds, as `renewTime`. */
+    /** This and `renewTime` have microsecond precision. */
     acquireTime?: string;
     renewTime?: string;
     leaseTransitions?: number;

@@ -8,7 +8,7 @@ export interface Namespace extends KubeObject {
   status?: { phase?: 'Active' | 'Terminating'; conditions?: NamespaceCondition[] };
 }
 
-/** What the namespace controller says of a namespace that is going. */
+/** The namespace controller reports deletion progress in these conditions. */
 export interface NamespaceCondition {
   type: string;
   status: 'True' | 'False';

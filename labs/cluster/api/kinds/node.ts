@@ -95,7 +95,7 @@ export const nodeKind: Kind<Node> = defineKind<Node>({
   ],
 });
 
-/** Source: core/validation `validateNodeTaints`, whose path it is */
+/** The `metadata.taints` path in errors matches upstream: core/validation `validateNodeTaints`. */
 function checkTaints(taints: readonly Taint[]): FieldError[] {
   const pairs = new Set<string>();
   return taints.flatMap((taint, index) => {
@@ -116,7 +116,7 @@ function checkTaints(taints: readonly Taint[]): FieldError[] {
   });
 }
 
-/** What a node is given once. */
+/** `podCIDRs` and `providerID` are immutable once set. */
 function checkKept(spec: NonNullable<Node['spec']>, old: NonNullable<Node['spec']>): FieldError[] {
   const why = (field: string): string =>
     `node updates may not change ${field} except from "" to valid`;

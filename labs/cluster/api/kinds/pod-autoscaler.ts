@@ -43,7 +43,7 @@ export interface AutoscalerCondition {
   message: string;
 }
 
-/** What is aimed at where nothing is said. Source: autoscaling `DefaultCPUUtilization` */
+/** The default target if no metrics are given. Source: autoscaling `DefaultCPUUtilization` */
 const CPU_PERCENT = 80;
 
 export const horizontalPodAutoscalerKind: Kind<HorizontalPodAutoscaler> =
@@ -117,9 +117,9 @@ function checkSpec(spec: HorizontalPodAutoscaler['spec']): FieldError[] {
 }
 
 /**
- * What is aimed at, and what there is: which nobody knows without a metrics server.
+ * Formats current and target values, such as `cpu: <unknown>/50%`. The current value is always
+ * unknown because there is no metrics server.
  *
- * Shape:  `cpu: <unknown>/50%`
  * Source: printers/internalversion/printers.go `formatHPAMetrics`
  */
 function formatMetrics(metrics: readonly MetricSpec[] = []): string {

@@ -1,7 +1,7 @@
 import type { Pod } from './pod.ts';
 import type { Container, Probe, Volume } from './pod-spec.ts';
 
-/** Fills in what a pod's author left out. Source: pkg/apis/core/v1/defaults.go `SetDefaults_Pod` */
+/** Source: pkg/apis/core/v1/defaults.go `SetDefaults_Pod` */
 export function setPodDefaults({ spec }: Pick<Pod, 'spec'>): void {
   setTemplateDefaults({ spec });
   spec.enableServiceLinks ??= true;
@@ -12,7 +12,7 @@ export function setPodDefaults({ spec }: Pick<Pod, 'spec'>): void {
   }
 }
 
-/** The same for a pod template. Source: `SetDefaults_PodSpec` */
+/** Sets the defaults that apply to both pods and pod templates. Source: `SetDefaults_PodSpec` */
 export function setTemplateDefaults({ spec }: Pick<Pod, 'spec'>): void {
   spec.containers ??= [];
   spec.restartPolicy ??= 'Always';
@@ -30,7 +30,7 @@ export function setTemplateDefaults({ spec }: Pick<Pod, 'spec'>): void {
   }
 }
 
-/** Sources whose files are readable by all: 0644. */
+/** Volume sources whose `defaultMode` defaults to 0644. */
 const modes = ['configMap', 'downwardAPI', 'projected', 'secret'];
 
 function setVolumeDefaults(volume: Volume): void {

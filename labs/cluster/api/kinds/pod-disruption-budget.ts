@@ -7,7 +7,7 @@ import { matchesLabels } from '../selector.ts';
 import { ageColumn, budgetDescriptions as about, nameColumn } from './column-table.ts';
 import { checkPartOfAll } from './field-checks.ts';
 
-/** How many pods of an application may be missing because somebody wants them to end. */
+/** Limits how many of an application's pods voluntary disruptions can take down at once. */
 export interface PodDisruptionBudget extends KubeObject {
   spec?: {
     minAvailable?: number | string;
@@ -20,7 +20,7 @@ export interface PodDisruptionBudget extends KubeObject {
 
 export interface BudgetStatus {
   observedGeneration?: number;
-  /** Pods that may go, by name, since when: the controller has not seen them go yet. */
+  /** Eviction times, by pod name, of evicted pods whose deletion the controller hasn't seen yet. */
   disruptedPods?: Record<string, string>;
   disruptionsAllowed: number;
   currentHealthy: number;
@@ -77,7 +77,7 @@ function checkSpec(spec: NonNullable<PodDisruptionBudget['spec']>): FieldError[]
   const { maxUnavailable, minAvailable, selector, unhealthyPodEvictionPolicy: policy } = spec;
   const errors: FieldError[] = [];
   if (minAvailable !== undefined && maxUnavailable !== undefined) {
-    // Kubernetes shows the struct by which it knows a budget within itself.
+    // Upstream prints its internal Go struct in this error, hence the capitalized names.
     const shown = {
       MinAvailable: minAvailable,
       Selector: selector ?? null,
@@ -98,14 +98,17 @@ function checkSpec(spec: NonNullable<PodDisruptionBudget['spec']>): FieldError[]
   return errors;
 }
 
-/** True for a budget that speaks of a pod: without a selector of none, with an empty one of all. */
+/**
+ * Whether the budget covers the pod. A missing selector matches no pods, and an empty one matches
+ * all pods in the namespace.
+ */
 export function isBudgetOf({ metadata, spec }: PodDisruptionBudget, pod: KubeObject): boolean {
   if (spec?.selector === undefined || metadata.namespace !== pod.metadata.namespace) return false;
   return matchesLabels(asSelector(spec.selector), pod.metadata.labels);
 }
 
 /**
- * The conditions of a budget, brought up to date with the number of pods that may go.
+ * Returns the conditions with `DisruptionAllowed` updated to match `disruptionsAllowed`.
  *
  * Source: component-helpers apps/poddisruptionbudget/helpers.go `UpdateDisruptionAllowedCondition`
  */

@@ -5,16 +5,16 @@ import type { ContainerStatus } from './pod-spec.ts';
 interface Summary {
   readonly reason: string;
   readonly ready: number;
-  /** The containers whose restarts count. */
+  /** The containers included in the RESTARTS column. */
   readonly counted: readonly ContainerStatus[];
 }
 
-/** Source: printers/internalversion/printers.go `printPod`, for all of this file */
+/** The READY column. This whole file follows `printPod` in printers/internalversion/printers.go. */
 export function podReady(pod: Pod): string {
   return `${summarize(pod).ready}/${pod.spec.containers.length + sidecarNames(pod).length}`;
 }
 
-/** What kubectl prints under STATUS. */
+/** The STATUS column of `kubectl get pods`. */
 export function podStatusText(pod: Pod): string {
   const { metadata, status = {} } = pod;
   const { reason } = summarize(pod);
@@ -39,7 +39,7 @@ function summarize(pod: Pod): Summary {
   if (scheduled?.reason === 'SchedulingGated') reason = 'SchedulingGated';
   const sidecars = sidecarNames(pod);
   const isSidecar = ({ name }: ContainerStatus): boolean => sidecars.includes(name);
-  // Init containers after the first unfinished one count for nothing.
+  // Init containers after the first unfinished one are ignored.
   const blocker = initContainerStatuses.findIndex(
     (one) => one.state?.terminated?.exitCode !== 0 && !(isSidecar(one) && one.started),
   );
@@ -84,7 +84,7 @@ function endReason(end: { reason?: string; signal?: number; exitCode: number }):
   return end.signal ? `Signal:${end.signal}` : `ExitCode:${end.exitCode}`;
 }
 
-/** Shape: `3 (2m ago)` */
+/** The RESTARTS column, for example `3 (2m ago)`. */
 export function podRestarts(pod: Pod, nowSeconds: number): string {
   let restarts = 0;
   let lastSeconds: number | undefined;

@@ -3,11 +3,7 @@ import type { Container, PodSpec } from './pod-spec.ts';
 
 const counted = ['cpu', 'memory'];
 
-/**
- * How readily a pod gives way under pressure.
- *
- * Source: pkg/apis/core/helper/qos/qos.go `ComputePodQOS`
- */
+/** Source: pkg/apis/core/helper/qos/qos.go `ComputePodQOS` */
 export function qosClassOf(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEffort' {
   const containers = [...spec.containers, ...(spec.initContainers ?? [])];
   if (!containers.some(asksForAny)) return 'BestEffort';

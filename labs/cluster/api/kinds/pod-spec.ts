@@ -1,6 +1,6 @@
 import type { Affinity, SpreadConstraint } from './affinity.ts';
 
-/** The shapes of a pod. Source: k8s.io/api/core/v1/types.go, the fields that are modelled */
+/** The types in this file are the modelled subset of k8s.io/api/core/v1/types.go. */
 
 export interface ContainerPort {
   name?: string;
@@ -50,13 +50,13 @@ export interface Container {
   restartPolicyRules?: { action: string; exitCodes?: { operator: string; values?: number[] } }[];
 }
 
-/** One that is put into a pod that runs, to look around there. It never starts again. */
+/** A debugging container added to a running pod. It's never restarted. */
 export interface EphemeralContainer extends Container {
-  /** The container whose processes it sees. */
+  /** The container whose process namespace it shares. */
   targetContainerName?: string;
 }
 
-/** What is done after a container's start or before its end. */
+/** A `postStart` or `preStop` hook. */
 export interface LifecycleHandler {
   exec?: { command?: string[] };
   httpGet?: NonNullable<Probe['httpGet']>;
@@ -133,7 +133,7 @@ export interface PodSpec {
   };
   hostAliases?: { ip: string; hostnames?: string[] }[];
   serviceAccountName?: string;
-  /** The same under its old name. */
+  /** A deprecated alias for `serviceAccountName`. */
   serviceAccount?: string;
   automountServiceAccountToken?: boolean;
   imagePullSecrets?: { name?: string }[];

@@ -3,12 +3,11 @@ import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn } from './column-table.ts';
 import type { ObjectReference } from './event.ts';
 
-/** What a scheduler says: this pod goes there. */
+/** Sent by the scheduler to assign a pod to a node. */
 export interface Binding extends KubeObject {
   target?: ObjectReference;
 }
 
-/** A request to evict a pod. */
 export interface Eviction extends KubeObject {
   deleteOptions?: {
     gracePeriodSeconds?: number;
@@ -20,7 +19,7 @@ export interface Eviction extends KubeObject {
 
 const columns = [nameColumn, ageColumn];
 
-/** Neither is stored: both are only sent to a path below a pod. */
+/** Bindings and Evictions are never stored. They're only posted to pod subresources. */
 export const bindingKind: Kind<Binding> = defineKind<Binding>({
   kind: 'Binding',
   columns,

@@ -8,13 +8,12 @@ import { matchesLabels } from '../selector.ts';
 import { checkPodSpec } from './pod-validation.ts';
 import type { PodSpec } from './pod-spec.ts';
 
-/** What the pods are to look like that somebody makes for an object. */
 export interface PodTemplate {
   metadata?: ObjectMeta;
   spec: PodSpec;
 }
 
-/** What kinds have that keep pods running. */
+/** The spec fields that all workload kinds share. */
 interface WorkloadSpec {
   selector?: MetaSelector;
   template: PodTemplate;
@@ -23,7 +22,7 @@ interface WorkloadSpec {
 const ALWAYS = 'Always';
 
 /**
- * Checks a template of pods that are to run for good, and that the selector finds what it makes.
+ * Validates the pod template of a long-running workload and checks that the selector matches it.
  *
  * Source: pkg/apis/apps/validation/validation.go `ValidatePodTemplateSpecForReplicaSet`
  */
@@ -58,7 +57,7 @@ export function checkWorkload(
   return errors;
 }
 
-/** The rules of pods, for what is to become one. */
+/** Applies pod validation to a pod template. */
 export function checkTemplate(
   { metadata = {}, spec }: PodTemplate,
   at = 'spec.template',
@@ -74,7 +73,6 @@ export function checkTemplate(
   ];
 }
 
-/** Shape: `nginx,sidecar` */
 export function containerNames({ spec }: PodTemplate): string {
   return spec.containers.map(({ name }) => name).join(',');
 }
@@ -103,7 +101,10 @@ export function templateColumns<T extends KubeObject>(
   ];
 }
 
-/** What a write to `/status` may change of a kind whose controller keeps notes in annotations. */
+/**
+ * A `prepareForStatus` hook that also lets annotations change, for kinds whose controller records
+ * state in them.
+ */
 export function keepAllButNotes<T extends KubeObject>(draft: T, old: T): void {
   const { annotations, resourceVersion } = draft.metadata;
   const metadata: ObjectMeta = { ...old.metadata };

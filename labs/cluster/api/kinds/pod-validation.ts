@@ -8,11 +8,10 @@ import type { Container, PodSpec, Toleration } from './pod-spec.ts';
 import { checkVolumes } from './volume-validation.ts';
 
 /**
- * Checks a pod.
+ * Unlike upstream, doesn't validate affinity, security contexts or DNS settings, and the error for
+ * a forbidden update doesn't include a diff.
  *
- * Source:  pkg/apis/core/validation/validation.go `ValidatePodCreate`, `ValidatePodUpdate`
- * Differs: an update that is not allowed is refused without the difference that upstream appends;
- *          affinity, security contexts and DNS settings are not looked at
+ * Source: pkg/apis/core/validation/validation.go `ValidatePodCreate`, `ValidatePodUpdate`
  */
 export function checkPod({ spec }: Pick<Pod, 'spec'>, old?: Pod): FieldError[] {
   const errors = checkPodSpec(spec);
@@ -21,7 +20,7 @@ export function checkPod({ spec }: Pick<Pod, 'spec'>, old?: Pod): FieldError[] {
   return [...errors, forbiddenField('spec.ephemeralContainers', 'cannot be set on create')];
 }
 
-/** What holds for the pod that is there and for the one that is only a template. */
+/** Validation shared by pods and pod templates. */
 export function checkPodSpec(spec: PodSpec): FieldError[] {
   const { errors, names } = checkVolumes(spec.volumes ?? []);
   const { containers, initContainers = [] } = spec;
@@ -51,7 +50,7 @@ function checkHostNetwork({ containers, hostNetwork }: PodSpec): FieldError[] {
   );
 }
 
-/** Fields that know only a few words. */
+/** Validates the enum fields. */
 function checkWords({ dnsPolicy, preemptionPolicy, restartPolicy }: PodSpec): FieldError[] {
   const preemptions = ['PreemptLowerPriority', 'Never'];
   return [
@@ -67,7 +66,7 @@ function checkWords({ dnsPolicy, preemptionPolicy, restartPolicy }: PodSpec): Fi
   ];
 }
 
-/** Fields that say where a pod runs, and what it is called there. */
+/** Validates the node selector, gates, references to other objects, hostname and subdomain. */
 function checkPlace(spec: PodSpec): FieldError[] {
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(spec.nodeSelector ?? {})) {
@@ -157,7 +156,7 @@ function checkUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
   return isKept ? errors : [...errors, forbiddenField('spec', ONLY_THESE)];
 }
 
-/** A toleration may be added, and last for another time. */
+/** An update may add tolerations, but may change only `tolerationSeconds` of existing ones. */
 function checkKeptTolerations(spec: PodSpec, old: PodSpec): FieldError[] {
   const withoutTime = ({ tolerationSeconds: _seconds, ...rest }: Toleration): object => rest;
   const present = (spec.tolerations ?? []).map(withoutTime);
@@ -168,7 +167,7 @@ function checkKeptTolerations(spec: PodSpec, old: PodSpec): FieldError[] {
   return isKept ? [] : [forbiddenField('spec.tolerations', why)];
 }
 
-/** What of a pod never changes. */
+/** Returns the immutable part of a pod spec. */
 function fixedPart(spec: PodSpec): object {
   const {
     activeDeadlineSeconds: _deadline,

@@ -5,7 +5,7 @@ import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, priorityDescriptions as about } from './column-table.ts';
 import { checkWord } from './field-checks.ts';
 
-/** A name for how important a pod is. */
+/** Maps a name to a pod priority value. */
 export interface PriorityClass extends KubeObject {
   value?: number;
   globalDefault?: boolean;
@@ -47,7 +47,7 @@ export const priorityClassKind: Kind<PriorityClass> = defineKind<PriorityClass>(
   validate: (object, old) => (old ? checkKept(object, old) : checkNew(object)),
 });
 
-/** The two that every cluster has. Source: pkg/apis/scheduling/v1/helpers.go */
+/** The built-in classes of every cluster. Source: pkg/apis/scheduling/v1/helpers.go */
 export const systemPriorityClasses: readonly PriorityClass[] = [
   makeSystemClass(
     'system-node-critical',

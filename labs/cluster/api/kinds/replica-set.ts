@@ -9,7 +9,7 @@ import { checkWorkload, templateColumns } from './pod-template.ts';
 import type { PodTemplate } from './pod-template.ts';
 import { scaleSubresource } from './scale.ts';
 
-/** So many pods of one kind, whatever becomes of each. */
+/** Keeps a given number of identical pods running. */
 export interface ReplicaSet extends KubeObject {
   spec: ReplicaSetSpec;
   status?: ReplicaSetStatus;

@@ -2,7 +2,7 @@ import { defineKind, type Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
 import { createdAtColumn, nameColumn } from './column-table.ts';
 
-/** What somebody wants to do with a resource. */
+/** The resource request that an access review asks about. */
 export interface ResourceAttributes {
   namespace?: string;
   verb?: string;
@@ -21,7 +21,7 @@ export interface UserInfo {
   extra?: Record<string, string[]>;
 }
 
-/** May somebody do something? Without `user` and `groups` it is about who asks. */
+/** Asks whether a request is authorized. Without `user` and `groups`, it checks the caller. */
 export interface AccessReview extends KubeObject {
   spec?: {
     resourceAttributes?: ResourceAttributes;
@@ -32,7 +32,7 @@ export interface AccessReview extends KubeObject {
   status?: { allowed: boolean; reason?: string; evaluationError?: string };
 }
 
-/** Asks the server for a token of a service account. */
+/** Requests a token for a service account. */
 export interface TokenRequest extends KubeObject {
   spec?: {
     audiences?: string[];
@@ -42,13 +42,13 @@ export interface TokenRequest extends KubeObject {
   status?: { token: string; expirationTimestamp: string };
 }
 
-/** Whose token is this? */
+/** Asks the API server to authenticate a bearer token. */
 export interface TokenReview extends KubeObject {
   spec?: { token?: string; audiences?: string[] };
   status?: { authenticated?: boolean; user?: UserInfo; audiences?: string[]; error?: string };
 }
 
-/** A question in the form of an object: it is answered, and not stored. */
+/** Defines a create-only kind that the API server answers without storing it. */
 function defineReview(group: string, kind: string, more: Partial<Kind> = {}): Kind {
   return defineKind({
     group,
@@ -74,7 +74,7 @@ export const reviewKinds: readonly Kind[] = [
   defineReview(AUTHORIZATION, 'SubjectAccessReview'),
 ];
 
-/** No resource of its own: it is sent to `serviceaccounts/NAME/token`. */
+/** Not a top-level resource: it's posted to `serviceaccounts/NAME/token`. */
 export const tokenRequestKind: Kind = defineReview(AUTHENTICATION, 'TokenRequest', {
   isNamespaced: true,
 });

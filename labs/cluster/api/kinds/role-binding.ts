@@ -5,7 +5,6 @@ import { isSame, type KubeObject } from '../object.ts';
 import { ageColumn, bindingDescriptions as about, nameColumn } from './column-table.ts';
 import { RBAC_GROUP } from './role.ts';
 
-/** Who is given a role. */
 export interface RbacSubject {
   kind: 'User' | 'Group' | 'ServiceAccount';
   apiGroup?: string;
@@ -19,7 +18,7 @@ interface RoleRef {
   name: string;
 }
 
-/** Gives a role to users, groups and service accounts: in its namespace, or everywhere. */
+/** Grants a role to subjects. This type also represents ClusterRoleBindings. */
 export interface RoleBinding extends KubeObject {
   subjects?: RbacSubject[];
   roleRef: RoleRef;

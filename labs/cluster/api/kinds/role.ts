@@ -7,24 +7,24 @@ import { createdAtColumn, nameColumn } from './column-table.ts';
 
 export const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
-/** What may be done: verbs on resources, or on paths that are none. `*` is any. */
+/** Allows verbs on resources or on non-resource URLs. `*` is a wildcard. */
 export interface PolicyRule {
   verbs: string[];
   apiGroups?: string[];
   resources?: string[];
-  /** Left out: all. */
+  /** If omitted, the rule applies to all names. */
   resourceNames?: string[];
   nonResourceURLs?: string[];
 }
 
-/** What may be done in one namespace. */
+/** A set of permissions within one namespace. */
 export interface Role extends KubeObject {
   rules?: PolicyRule[];
 }
 
-/** What may be done in the cluster, or wherever a RoleBinding gives it. */
+/** A set of permissions that can be bound cluster-wide or, with a RoleBinding, in one namespace. */
 export interface ClusterRole extends Role {
-  /** Its rules are those of all others that have such labels: a controller puts them together. */
+  /** A controller fills `rules` with the rules of all ClusterRoles that match these selectors. */
   aggregationRule?: { clusterRoleSelectors?: MetaSelector[] };
 }
 

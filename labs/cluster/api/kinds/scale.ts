@@ -5,13 +5,13 @@ import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn } from './column-table.ts';
 import { checkNotNegative } from './field-checks.ts';
 
-/** How many copies there are to be, asked the same way of every kind that has copies. */
+/** The body of the `/scale` subresource, which exposes the replica count of any scalable kind. */
 export interface Scale extends KubeObject {
   spec: { replicas?: number };
   status: { replicas: number; selector?: string };
 }
 
-/** No resource of its own: it is read and written below others. */
+/** Not a top-level resource: it's served only as a subresource. */
 export const scaleKind: Kind<Scale> = defineKind<Scale>({
   group: 'autoscaling',
   kind: 'Scale',
@@ -31,7 +31,6 @@ export const scaleSubresource: Subresource = {
   answers: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
 };
 
-/** What has copies. */
 interface Scalable extends KubeObject {
   spec: { replicas?: number };
   status?: { replicas?: number };

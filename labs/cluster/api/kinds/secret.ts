@@ -11,21 +11,21 @@ import { isConfigMapKey, isDnsSubdomain } from '../name-rule.ts';
 import { isSame, type KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, secretDescriptions as about } from './column-table.ts';
 
-/** What is not for everybody's eyes. `data` holds base64, which hides nothing. */
+/** Holds sensitive values. `data` is base64-encoded, not encrypted. */
 export interface Secret extends KubeObject {
   data?: Record<string, string>;
-  /** Plain text, which a writer may send in the place of `data`. It is never stored. */
+  /** Write-only plain text that is merged into `data`. It's never stored. */
   stringData?: Record<string, string>;
   immutable?: boolean;
   type?: string;
 }
 
-/** Units: bytes of all values. Source: core/types.go `MaxSecretSize` */
+/** The maximum total size of all values, in bytes. Source: core/types.go `MaxSecretSize` */
 const SECRET_MAX = 1_048_576;
 
 const ACCOUNT_ANNOTATION = 'kubernetes.io/service-account.name';
 
-/** Keys that a type of Secret must have. Source: core/validation `ValidateSecret` */
+/** The required keys for each Secret type. Source: core/validation `ValidateSecret` */
 const requiredKeys: Readonly<Record<string, readonly string[]>> = {
   'kubernetes.io/dockercfg': ['.dockercfg'],
   'kubernetes.io/dockerconfigjson': ['.dockerconfigjson'],

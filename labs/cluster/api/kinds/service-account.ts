@@ -4,7 +4,7 @@ import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, otherDescriptions } from './column-table.ts';
 import type { ObjectReference } from './event.ts';
 
-/** Who a program in a pod is, when it asks the API server for something. */
+/** The identity that a pod uses to call the API server. */
 export interface ServiceAccount extends KubeObject {
   secrets?: ObjectReference[];
   imagePullSecrets?: { name?: string }[];
@@ -34,7 +34,6 @@ export const serviceAccountKind: Kind<ServiceAccount> = defineKind<ServiceAccoun
   checkName: isDnsSubdomain,
 });
 
-/** Shape: `system:serviceaccount:default:builder` */
 export function serviceAccountUser(namespace: string, name: string): string {
   return `system:serviceaccount:${namespace}:${name}`;
 }

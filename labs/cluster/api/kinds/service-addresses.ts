@@ -2,8 +2,8 @@ import { invalidValue, type FieldError } from '../field-error.ts';
 import type { Service } from './service.ts';
 
 /**
- * kubeadm's range for Services, 10.96.0.0/12. The first addresses are kept for those who ask for
- * one by name, as the cluster's DNS does.
+ * kubeadm's Service CIDR, 10.96.0.0/12. The first `kept` addresses are reserved for Services that
+ * request a specific IP, as cluster DNS does.
  *
  * Source: pkg/registry/core/service/ipallocator `calculateRangeOffset`
  */
@@ -13,12 +13,14 @@ const OUT_OF_RANGE =
   'provided port is not in the valid range. The range of valid ports is 30000-32767';
 
 /**
- * Gives a Service the addresses and ports that it needs and has not asked for.
+ * Allocates a cluster IP and node ports where the Service doesn't specify them. Conflicts are
+ * checked against the Services this server knows about, not against IPAddress objects as upstream
+ * does.
  *
- * Shape:   `others` are all other Services; `pick(n)` draws a number below n
- * Errors:  what it asked for is somebody else's
- * Source:  pkg/registry/core/service/storage/alloc.go
- * Differs: taken is what this server knows of, not what stands in objects of its own (IPAddress)
+ * Source: pkg/registry/core/service/storage/alloc.go
+ *
+ * @param pick Returns a random number below its argument.
+ * @returns Errors for requested values that are invalid or already allocated.
  */
 export function allocateAddresses(
   { spec }: Service,

@@ -6,7 +6,7 @@ import { ageColumn, nameColumn, serviceDescriptions as about } from './column-ta
 import { checkPort, checkWord } from './field-checks.ts';
 import { allocateAddresses } from './service-addresses.ts';
 
-/** One address that leads to whichever pods have some labels. */
+/** A stable IP address and DNS name for the pods that match a selector. */
 export interface Service extends KubeObject {
   spec: ServiceSpec;
   status?: { loadBalancer?: { ingress?: { ip?: string; hostname?: string }[] } };
@@ -16,7 +16,7 @@ export interface ServiceSpec {
   type?: 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName';
   selector?: Record<string, string>;
   ports?: ServicePort[];
-  /** `None` for a name that leads to the pods' own addresses. */
+  /** `None` makes the Service headless, so its DNS name resolves to the pod IPs. */
   clusterIP?: string;
   clusterIPs?: string[];
   publishNotReadyAddresses?: boolean;
@@ -157,7 +157,7 @@ function externalAddress({ spec, status }: Service): string {
   return [...given, ...own].join(',') || '<pending>';
 }
 
-/** Shape: `80:30080/TCP,443/TCP` */
+/** For example `80:30080/TCP,443/TCP`. */
 export function formatPorts(ports: readonly ServicePort[]): string {
   const texts = ports.map(({ nodePort, port, protocol = 'TCP' }) => {
     return `${port}${nodePort ? `:${nodePort}` : ''}/${protocol}`;

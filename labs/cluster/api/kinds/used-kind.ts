@@ -3,10 +3,10 @@ import { isDnsSubdomain } from '../name-rule.ts';
 import { ageColumn, nameColumn } from './column-table.ts';
 
 /**
- * Records that a kind which loads on demand has been written to. Components watch this one
- * collection instead of dozens of empty ones. It isn't listed in discovery.
+ * Records that an on-demand kind has been written to. Components watch this one collection instead
+ * of dozens of empty ones. It isn't listed in discovery.
  *
- * Differs: Kubernetes has no such kind, and watches every collection from the start
+ * Real Kubernetes has no such kind and watches every collection from the start.
  */
 export const usedKindKind: Kind = defineKind({
   group: 'lab.quorate',

@@ -3,7 +3,7 @@ import { shapeOf } from '../type-shape.ts';
 import { checkLabel } from './field-checks.ts';
 import type { Volume } from './pod-spec.ts';
 
-/** What a source can't do without. Source: core/validation `validate…VolumeSource` */
+/** The required fields of each volume source. Source: core/validation `validate…VolumeSource` */
 const requiredFields: Readonly<Record<string, readonly string[]>> = {
   configMap: ['name'],
   hostPath: ['path'],
@@ -13,10 +13,10 @@ const requiredFields: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Checks volumes. Shape: the names of those that are good, which a container may mount
+ * Returns the errors and the names of the valid volumes, which containers may mount. Unlike
+ * upstream, most volume sources are checked only for presence.
  *
- * Source:  core/validation `ValidateVolumes`
- * Differs: of most sources only that they are there is looked at
+ * Source: core/validation `ValidateVolumes`
  */
 export function checkVolumes(volumes: readonly Volume[]): {
   readonly errors: readonly FieldError[];

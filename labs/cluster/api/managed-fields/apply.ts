@@ -7,23 +7,24 @@ import { common, isEmpty, pathsOf, union, without, type FieldSet } from './field
 import { isEntryOf, makeEntry, setEntries, type Writer } from './track-write.ts';
 import { mergeApplied, pruneFields } from './merge-applied.ts';
 
-/** What one applies, and how. */
+/** A server-side apply request. */
 export interface Applied {
   readonly object: KubeObject;
   readonly by: Writer;
-  /** Takes over what is somebody else's. */
+  /** Takes ownership of conflicting fields (`--force-conflicts`). */
   readonly isForced: boolean;
 }
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * Server-side apply: the object has what is applied, loses what only its writer had applied before,
- * and keeps all else.
+ * Server-side apply. Sets the applied fields, removes the fields that this manager no longer
+ * applies and no other manager owns, and keeps the rest.
  *
- * Shape:   `current` is undefined where there is none yet
- * Errors:  409 where it would change what others manage
- * Source:  structured-merge-diff merge/update.go `Apply`; apimachinery managedfields/internal
+ * Source: structured-merge-diff merge/update.go `Apply`; apimachinery managedfields/internal
+ *
+ * @param current Undefined if the object doesn't exist yet.
+ * @returns The new object, or a 409 Status if it would change another manager's fields.
  */
 export function applyFields(
   current: KubeObject | undefined,
@@ -61,7 +62,10 @@ function asFields(object: KubeObject): JsonFields {
   return object as unknown as JsonFields;
 }
 
-/** Who moves from `kubectl apply` to server-side apply has no quarrel with himself. */
+/**
+ * The fields set by client-side `kubectl apply`. They don't conflict when kubectl switches to
+ * server-side apply.
+ */
 function lastAppliedFields(current: KubeObject | undefined): FieldSet {
   const text = current?.metadata.annotations?.[LAST_APPLIED];
   if (current === undefined || text === undefined) return {};

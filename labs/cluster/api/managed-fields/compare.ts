@@ -3,7 +3,7 @@ import { isSame } from '../object.ts';
 import { isEmpty, joinBelow, type FieldSet } from './field-set.ts';
 import { grainOf, itemsByName } from './field-items.ts';
 
-/** Which fields have another value than before, or are new; and which are gone. */
+/** `changed` includes both added and modified fields. */
 export interface Difference {
   readonly changed: FieldSet;
   readonly removed: FieldSet;
@@ -16,7 +16,7 @@ interface Below {
 
 const NOTHING: Below = { changed: undefined, removed: undefined };
 
-/** What nobody manages. Source: apimachinery managedfields/internal/stripmeta.go */
+/** Fields that never have a manager. Source: apimachinery managedfields/internal/stripmeta.go */
 const unmanaged: Readonly<Record<string, ReadonlySet<string>>> = {
   '': new Set(['apiVersion', 'kind']),
   metadata: new Set([
@@ -26,14 +26,13 @@ const unmanaged: Readonly<Record<string, ReadonlySet<string>>> = {
 };
 
 /**
- * Structs that Go always has, even in an empty object: nobody can bring them.
- *
- * Differs: upstream this follows from each field's type, which may be a pointer or not
+ * Structs that exist even in an empty Go object, so no write counts as adding them. Upstream
+ * decides this by whether the field is a pointer; we match on the type name.
  */
 const alwaysThere =
   /(^ObjectMeta|^EventSource|^NodeSystemInfo|DaemonEndpoints?|Spec|Status|Strategy)$/;
 
-/** Compares two versions of an object; without an old one all is new. */
+/** Without `before`, every field counts as added. */
 export function compareObjects(
   kind: string,
   before: JsonFields | undefined,
@@ -44,7 +43,7 @@ export function compareObjects(
   return { changed: differences.changed ?? {}, removed: differences.removed ?? {} };
 }
 
-/** All fields of an object, as if somebody had brought it whole. */
+/** Returns the set of all fields present in an object. */
 export function fieldsOf(kind: string, object: JsonFields): FieldSet {
   const { typeOf } = grainOf(kind, '', '') as { typeOf: (name: string) => string };
   return collect(object, kind, typeOf, unmanaged['']!) ?? {};
@@ -82,7 +81,7 @@ function joinSorted(below: [string, FieldSet | undefined][], isIn = false): Fiel
   return joinBelow(below, isIn);
 }
 
-/** Shape: undefined for a value that is not there */
+/** An undefined `old` or `next` means that the field is absent. */
 function compare(
   old: Json | undefined,
   next: Json | undefined,
@@ -165,7 +164,7 @@ function collectValue(
   const grain = grainOf(type, struct, field);
   if (grain.is === 'fields' && isFields(value)) {
     const isBare = Object.keys(value).length === 0;
-    // An empty spec is there without anybody's doing.
+    // Go always has structs such as `spec`, so an empty one has no owner.
     if (isBare) return alwaysThere.test(type) ? undefined : {};
     return collect(value, type, grain.typeOf, skipped, grain.isMap);
   }

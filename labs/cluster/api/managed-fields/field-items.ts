@@ -2,9 +2,9 @@ import { isFields, type Json, type JsonFields } from '../json.ts';
 import { mergeRuleOf, shapeOf, UNSTRUCTURED, type MergeRule, type Shape } from '../type-shape.ts';
 
 /**
- * How a value is taken: field by field, item by item, or as one.
+ * How ownership of a value is tracked: per field, per list item, or atomically.
  *
- * Source:  apimachinery's OpenAPI extensions `x-kubernetes-map-type`, `…-list-type`
+ * Source: the OpenAPI extensions `x-kubernetes-map-type` and `x-kubernetes-list-type`
  */
 export type Grain =
   | { readonly is: 'fields'; readonly typeOf: (name: string) => string; readonly isMap: boolean }
@@ -13,10 +13,10 @@ export type Grain =
 
 const ONE: Grain = { is: 'one' };
 
-/** Every field of every write needs its grain. By type, then by the field's merge rule. */
+/** A cache keyed by type, then by merge rule. It's read for every field of every write. */
 const grains = new Map<string, Map<MergeRule, Grain>>();
 
-/** `struct` and `field` say where the value of that type is. */
+/** `struct` and `field` identify the field that holds the value, which selects its merge rule. */
 export function grainOf(type: string, struct: string, field: string): Grain {
   const rule = mergeRuleOf(struct, field);
   let byRule = grains.get(type);
@@ -45,10 +45,10 @@ function typeOfField(shape: Extract<Shape, { is: 'struct' }>, name: string): str
   return shape.fields.get(name) ?? '';
 }
 
-/** A key that an item may leave out has this value then. */
+/** Default values for list keys that an item may omit. */
 const defaults: JsonFields = { protocol: 'TCP' };
 
-/** What tells an item of a list apart. Shape: `k:{"name":"c"}`, or `v:"x"` for a plain value */
+/** Returns a list item's key in a field set: `k:{"name":"c"}`, or `v:"x"` for a scalar. */
 export function nameOfItem(item: Json, keys: readonly string[]): string {
   if (keys.length === 0 || !isFields(item)) return `v:${JSON.stringify(item)}`;
   const pairs = keys.flatMap((key) => {
@@ -59,7 +59,7 @@ export function nameOfItem(item: Json, keys: readonly string[]): string {
   return `k:${JSON.stringify(Object.fromEntries(pairs))}`;
 }
 
-/** Items by what tells them apart; of two that are alike the first counts. */
+/** Indexes items by their key. For duplicate keys, the first item wins. */
 export function itemsByName(
   items: readonly Json[],
   keys: readonly string[],

@@ -1,8 +1,6 @@
 /**
- * Fields of an object as `managedFields` has them: a name leads to what lies below it. What has
- * nothing below is in the set itself, and otherwise where it has a `.`.
- *
- * Shape:  `{ 'f:data': { '.': {}, 'f:a': {} } }`
+ * A set of fields in the FieldsV1 format, such as `{ 'f:data': { '.': {}, 'f:a': {} } }`. A leaf is
+ * a member of the set. A node with children is a member only if it has a `.` entry.
  */
 export interface FieldSet {
   readonly [name: string]: FieldSet;
@@ -12,14 +10,17 @@ type Growing = Record<string, FieldSet>;
 
 const MEMBER: FieldSet = {};
 
-/** True where the field at the top of a tree is in the set, and not only some below it. */
+/** Whether the node itself is a member, as opposed to only its descendants. */
 export function isMember(set: FieldSet | undefined): boolean {
   if (set === undefined) return false;
   for (const name in set) return name === '.' || '.' in set;
   return true;
 }
 
-/** A tree of what lies below a field. Errors: undefined where nothing is in it */
+/**
+ * Builds a node from its children, with `isIn` marking the node itself as a member. Returns
+ * undefined if the result has no members.
+ */
 export function joinBelow(
   below: readonly (readonly [name: string, set: FieldSet | undefined])[],
   isIn: boolean,
@@ -35,7 +36,7 @@ export function joinBelow(
   return isEmpty && !isIn ? undefined : joined;
 }
 
-/** Which fields are in a set made of two. Shape: `keeps(isInFirst, isInSecond)` */
+/** Combines two sets. `keeps` decides whether each field is in the result. */
 function combine(
   first: FieldSet | undefined,
   second: FieldSet | undefined,
@@ -49,7 +50,7 @@ function combine(
   return joinBelow(below, keeps(isMember(first), isMember(second)));
 }
 
-/** The top of an object is in no set: an empty tree there has no fields. */
+/** Like `combine`, but for the root, where `{}` is the empty set rather than a leaf. */
 function whole(
   first: FieldSet,
   second: FieldSet,
@@ -74,7 +75,7 @@ export function common(first: FieldSet, second: FieldSet): FieldSet {
   return whole(first, second, (one, other) => one && other);
 }
 
-/** True where a set has all the fields of another one. */
+/** Whether `set` is a superset of `other`. */
 export function covers(set: FieldSet | undefined, other: FieldSet): boolean {
   if (set === undefined) return false;
   for (const name in other) {
@@ -89,7 +90,7 @@ export function covers(set: FieldSet | undefined, other: FieldSet): boolean {
   return true;
 }
 
-/** True where two sets have a field in common. */
+/** Whether the two sets intersect. */
 export function meets(set: FieldSet, other: FieldSet): boolean {
   for (const name in other) {
     const [one, two] = [set[name], other[name]!];
@@ -104,7 +105,7 @@ export function isEmpty(set: FieldSet): boolean {
   return true;
 }
 
-/** Shape: `.spec.containers[name="c"].image`, one for each field in the set */
+/** Returns one path per member, such as `.spec.containers[name="c"].image`. */
 export function pathsOf(set: FieldSet, at = ''): string[] {
   return Object.entries(set).flatMap(([name, below]) => {
     if (name === '.') return [];

@@ -1,19 +1,18 @@
 /**
- * Who manages which field of an object.
+ * Field ownership (`metadata.managedFields`) and server-side apply.
  *
- * Several programs write to one object: a user's file has the image, an autoscaler the replicas, a
- * controller the status. The API server notes for each field who wrote it last, so that
- * server-side apply can say "that one is somebody else's" where it would otherwise undo their work.
+ * Several clients can write to one object: a manifest sets the image, an autoscaler the replica
+ * count and a controller the status. The API server records which manager owns each field, so that
+ * server-side apply can report a conflict instead of overwriting another manager's value.
  *
- *     field-set.ts      which fields: a tree as `managedFields` stores it
- *     field-items.ts    how the items of a list are told apart there
- *     compare.ts        which fields two versions of an object differ in
- *     track-write.ts    the entries of `managedFields`, and what an ordinary write does to them
- *     merge-applied.ts  a file's fields put into an object, and taken out of it
- *     apply.ts          server-side apply, which joins these
+ *     field-set.ts      sets of fields, in the format that `managedFields` stores
+ *     field-items.ts    how list items are identified in a set
+ *     compare.ts        diffs two versions of an object
+ *     track-write.ts    updates `managedFields` on an ordinary write
+ *     merge-applied.ts  merges applied fields and prunes dropped ones
+ *     apply.ts          server-side apply, built on the files above
  *
- * What it leaves out: at most ten writers are kept apart upstream, here any number; conversion
- * between versions.
+ * Not modelled: upstream's limit of ten update managers, and conversion between versions.
  *
  * Source: sigs.k8s.io/structured-merge-diff v6; apimachinery pkg/util/managedfields, release 1.36
  */

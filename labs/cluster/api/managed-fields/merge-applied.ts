@@ -3,11 +3,10 @@ import { grainOf, itemsByName, nameOfItem } from './field-items.ts';
 import { isMember, type FieldSet } from './field-set.ts';
 
 /**
- * Puts what somebody applied into an object; lists are joined item by item.
+ * Merges an applied configuration into an object without mutating either. Keyed lists are merged
+ * item by item. Unlike upstream, new items always go at the end.
  *
- * Keeps:   nothing of what it is given is changed
- * Source:  structured-merge-diff typed/merge.go
- * Differs: new items stand behind the old ones
+ * Source: structured-merge-diff typed/merge.go
  */
 export function mergeApplied(
   old: Json | undefined,
@@ -38,9 +37,10 @@ export function mergeApplied(
 }
 
 /**
- * Takes fields out that nobody wants any more.
+ * Removes previously applied fields that no manager owns any more.
  *
- * Shape:   `gone` are the fields that were applied before, `wanted` all that somebody manages now
+ * @param gone The fields that this manager applied last time.
+ * @param wanted All fields that some manager owns now.
  */
 export function pruneFields(
   value: Json,

@@ -4,19 +4,19 @@ import type { KubeObject, ManagedFieldsEntry } from '../object.ts';
 import { compareObjects } from './compare.ts';
 import { covers, isEmpty, meets, union, without, type FieldSet } from './field-set.ts';
 
-/** Who writes, by which way, and when. */
+/** The field manager, subresource and time of a write. */
 export interface Writer {
   readonly name: string;
   readonly subresource: string;
-  /** Shape: `2026-11-02T08:00:12Z` */
+  /** In RFC 3339 format. */
   readonly time: string;
 }
 
 /**
- * Notes who wrote what in an ordinary write: who changes a field takes it from the others.
+ * Updates `after.metadata.managedFields` in place for a write other than an apply. The writer takes
+ * ownership of every field it changed. `before` is undefined for a create.
  *
- * Shape:   `before` is undefined for a new object; `after` is a draft, which is changed
- * Source:  structured-merge-diff merge/update.go `Update`; apimachinery managedfields
+ * Source: structured-merge-diff merge/update.go `Update`; apimachinery managedfields
  */
 export function trackWrite(before: KubeObject | undefined, after: KubeObject, by: Writer): void {
   const entries = startFrom(before, after, by);
@@ -45,9 +45,8 @@ export function trackWrite(before: KubeObject | undefined, after: KubeObject, by
 }
 
 /**
- * The entries where a writer has changed what was his alone, as nearly always: a new time.
- *
- * Errors:  undefined where somebody gains or loses a field
+ * Fast path for the common case: the writer changed only fields that it alone owns, so only its
+ * timestamp needs updating. Returns undefined if ownership changes.
  */
 function renewOwn(
   entries: readonly ManagedFieldsEntry[],
@@ -62,7 +61,7 @@ function renewOwn(
   return entries.map((entry) => (entry === own ? { ...own, time: by.time } : entry));
 }
 
-/** A client may set the entries itself; an empty list takes them away. */
+/** A client may overwrite `managedFields`, or clear them by sending `[]` or `[{}]`. */
 function startFrom(
   before: KubeObject | undefined,
   after: KubeObject,
@@ -101,7 +100,9 @@ export function makeEntry(
   };
 }
 
-/** In the order of `sortEncodedManagedFields`: who applied first, then by time and name. */
+/**
+ * Sorts like upstream's `sortEncodedManagedFields`: Apply entries first, then by time and manager.
+ */
 export function setEntries({ metadata }: KubeObject, entries: ManagedFieldsEntry[]): void {
   if (entries.length === 0) {
     delete metadata.managedFields;

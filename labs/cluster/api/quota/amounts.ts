@@ -9,7 +9,7 @@ export function valueOf(quantity = '0'): bigint {
   return parseQuantity(quantity) ?? 0n;
 }
 
-/** Writes thousandths in the largest whole unit, which is binary if that of `like` is. */
+/** Formats thousandths in the largest whole unit. Uses a binary suffix if `like` has one. */
 export function formatQuantity(thousandths: bigint, like: string): string {
   if (thousandths % 1_000n !== 0n) return `${thousandths}m`;
   const isBinary = like.endsWith('i') && thousandths >= 1_024_000n;

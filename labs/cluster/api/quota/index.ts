@@ -1,6 +1,7 @@
 /**
- * What objects use of a ResourceQuota. The admission plugin and the controller must count alike, so
- * both use this code. It isn't exported from `api/index.ts`, to keep it out of the first download.
+ * ResourceQuota usage accounting. The admission plugin and the quota controller share this code so
+ * that their counts agree. It isn't exported from `api/index.ts`, to keep it out of the initial
+ * bundle.
  *
  * Not simulated: pod-level resources and overhead, and the devices of ResourceClaims.
  *

@@ -25,7 +25,7 @@ export function isUsedBy(kind: Kind, name: string): boolean {
   return name === `count/${resource}` || (specialNames[resource]?.test(name) ?? false);
 }
 
-/** What one object uses. A pod stops using compute resources when it ends. */
+/** The quota usage of one object. Terminated pods use no compute resources. */
 export function usageOf(kind: Kind, object: KubeObject, nowSeconds = 0): Amounts {
   const resource = qualifiedResourceOf(kind);
   const count = { [`count/${resource}`]: '1' };

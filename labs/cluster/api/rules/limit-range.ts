@@ -15,7 +15,7 @@ import { canonicalAmounts, valueOf } from '../quota/index.ts';
 const fields = ['min', 'max', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
 type Field = (typeof fields)[number];
 
-/** Pairs of values that must be in order, the field that gets the blame, and upstream's words. */
+/** Pairs of values that must be in order, with the field to report and upstream's error message. */
 const orders: readonly (readonly [
   low: Field,
   high: Field,

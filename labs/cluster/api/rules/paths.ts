@@ -33,10 +33,10 @@ export function expand(object: object, pattern: string): string[] {
 export interface PathRules {
   /** The columns between the name and the age. */
   readonly columns?: readonly Column[];
-  /** Set where the parent exists and the field doesn't, in this order. */
+  /** Default values by path, applied in order wherever the parent exists and the field doesn't. */
   readonly defaults?: Readonly<Record<string, unknown>>;
   readonly required?: readonly string[];
-  /** Fields that must be one of a few words. */
+  /** Enum fields and their allowed values. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
   readonly validate?: (object: KubeObject, old?: KubeObject) => FieldError[];
 }

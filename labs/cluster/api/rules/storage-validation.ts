@@ -1,6 +1,7 @@
 /*
- * Source:  pkg/apis/core/validation, pkg/apis/storage/validation
- * Differs: the error for an immutable spec doesn't end with a diff
+ * Unlike upstream, the error for an immutable spec doesn't end with a diff.
+ *
+ * Source: pkg/apis/core/validation, pkg/apis/storage/validation
  */
 import { forbiddenField, invalidValue, required, type FieldError } from '../field-error.ts';
 import { checkSelector } from '../meta-selector.ts';
