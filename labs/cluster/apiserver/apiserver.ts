@@ -45,38 +45,45 @@ import { ApiServer } from './server.ts';
 import { loadFiles } from './startup/files.ts';
 import { checkConfig } from './startup/validate.ts';
 
-/** What an onlooker sees of an API server. */
+/** The API server's state, exposed for observers such as the diagram. */
 export interface ApiServerView {
   readonly kind: 'apiserver';
   readonly isReady: boolean;
   readonly isLive: boolean;
   readonly watches: number;
   readonly inFlight: number;
-  /** When the certificate that it last served expires. Units: seconds since 1970 */
+  /** When the most recently served certificate expires, in Unix seconds. */
   readonly certificateExpiry: number;
   /** An etcd key that can't be decrypted, which keeps the server from becoming ready. */
   readonly unreadableKey?: string;
 }
 
-/** Source: etcd3 client `dialTimeout`. Units: microseconds. */
+/** Source: etcd3 client `dialTimeout` */
 const ETCD_DIAL_TIMEOUT_US = 20 * SECOND;
-/** How long the program takes before it looks for etcd, and before it listens. *recorded* */
+/**
+ * Startup delays before dialing etcd (`BOOT`) and before listening (`SETUP`), recorded from a real
+ * server.
+ */
 const BOOT_MIN_US = 150_000;
 const BOOT_MAX_US = 300_000;
 const SETUP_MIN_US = 400_000;
 const SETUP_MAX_US = 900_000;
-/** Source: apiserver `ShutdownDelayDuration` 0, `RequestTimeout` for what is under way. */
+/**
+ * How long shutdown waits for in-flight requests. Source: apiserver `RequestTimeout`, with a
+ * `ShutdownDelayDuration` of 0
+ */
 const DRAIN_US = 60 * SECOND;
-/** How long a server that stops tries to say so. Source: kubernetesservice `Controller.Stop` */
+/**
+ * How long a stopping server tries to remove itself from the `kubernetes` Service's endpoints.
+ * Source: kubernetesservice `Controller.Stop`
+ */
 const LEAVE_MAX_US = 20 * SECOND;
 
 export const kubeApiserver = makeKubeApiserver();
 
 /**
- * Makes the program.
- *
- * Shape:   `onlookers` see each request once it is known who asks, as an audit log would; tests use
- *          them
+ * @param onlookers Filters that see each request after authentication, like an audit log. Used by
+ * tests.
  */
 export function makeKubeApiserver(onlookers: readonly Filter[] = []): Program {
   return function* (process, argv) {
@@ -100,7 +107,7 @@ export function makeKubeApiserver(onlookers: readonly Filter[] = []): Program {
   };
 }
 
-/** Runs until it is told to stop. Errors: why it can't run. */
+/** Serves until SIGTERM or SIGINT. Returns an error message if startup fails. */
 function* run(
   process: Process,
   given: ApiServerConfig,
@@ -177,7 +184,7 @@ function* stopSignal(process: Process): Task<void> {
   yield* wait(stopped.changed);
 }
 
-/** Waits for the requests under way. */
+/** Waits up to `DRAIN_US` for in-flight requests to finish. */
 function* drain(server: ApiServer): Task<void> {
   const endUs = server.process.nowUs + DRAIN_US;
   while (server.openRequests > 0 && server.process.nowUs < endUs) {

@@ -4,7 +4,7 @@ import { answerWith } from './pipeline/pipeline.ts';
 import { healthPaths } from './health.ts';
 import type { Answer, ApiRequest } from './pipeline/request.ts';
 
-/** What `/version` says. The same is asked of by `kubectl version`. */
+/** The body of `/version`, which `kubectl version` reads. */
 function versionInfo(gitVersion: string): Readonly<Record<string, string>> {
   const minor = minorOf(gitVersion);
   const { gitCommit, buildDate, goVersion } = buildOf(gitVersion);
@@ -30,10 +30,9 @@ function groupsOf(kinds: readonly Kind[]): string[] {
 }
 
 /**
- * Tells clients which kinds there are: the paths without a resource below `/api` and `/apis`.
+ * Serves the discovery documents under `/api` and `/apis`. Returns undefined for other paths.
  *
- * Errors:  undefined for a path that is not one of discovery's
- * Source:  apiserver endpoints/discovery, endpoints/discovery/aggregated
+ * Source: apiserver endpoints/discovery, endpoints/discovery/aggregated
  */
 export function discover(
   kinds: readonly Kind[],

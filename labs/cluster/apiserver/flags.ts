@@ -25,14 +25,14 @@ const OTHER_FILE_FLAGS = [
 
 export type OtherFileFlag = (typeof OTHER_FILE_FLAGS)[number];
 
-/** How an API server was told to run. */
+/** The API server's configuration, parsed from its flags. */
 export interface ApiServerConfig {
   readonly advertiseAddress: string;
   readonly bindAddress: string;
   readonly securePort: number;
   readonly serviceRanges: readonly string[];
   readonly etcdServers: readonly string[];
-  /** What it shows to etcd, and by whom etcd's own certificate has to be signed. */
+  /** The client certificate presented to etcd, and the CA that verifies etcd's certificate. */
   readonly etcdTls: TlsFiles;
   readonly clientCaFile: string;
   readonly requestHeaderCaFile: string;
@@ -40,16 +40,16 @@ export interface ApiServerConfig {
   readonly tlsCertFile: string;
   readonly tlsKeyFile: string;
   readonly admissionPlugins: PluginSelection;
-  /** The longest that a request may take which has an end. */
+  /** The timeout for requests that aren't long-running. */
   readonly requestTimeoutUs: number;
-  /** In the order in which they are asked: `Node`, `RBAC` … */
+  /** In evaluation order, for example `Node`, `RBAC`. */
   readonly authorizationModes: readonly string[];
-  /** As given, including those that the lab skips. */
+  /** The authorization modes as given, including those that the lab skips. */
   readonly requestedModes: readonly string[];
   readonly otherFiles: Readonly<Record<OtherFileFlag, string>>;
   readonly serviceAccountIssuers: readonly string[];
   readonly apiAudiences: readonly string[];
-  /** What signs tokens, and what knows them again. */
+  /** Signs service account tokens. `serviceAccountKeyFiles` verify them. */
   readonly serviceAccountSigningKeyFile: string;
   readonly serviceAccountKeyFiles: readonly string[];
   readonly tokenAuthFile: string;
@@ -57,14 +57,14 @@ export interface ApiServerConfig {
   /** The EncryptionConfiguration, or '' for none. */
   readonly encryptionFile: string;
   readonly reloadsEncryption: boolean;
-  /** What it shows to kubelets, and which of a node's addresses it tries, the best first. */
+  /** The client certificate presented to kubelets, and the CA that verifies theirs. */
   readonly kubeletTls: TlsFiles;
   readonly kubeletAddressTypes: readonly string[];
-  /** What the log says of flags without effect. */
+  /** Log messages about flags that have no effect in the lab. */
   readonly warnings: readonly string[];
 }
 
-/** A flag that gets an effect moves from `usual` to `modelled`. */
+/** When you implement a flag, move it from `usual` to `modelled`. */
 const daemon: Daemon = {
   program: 'kube-apiserver',
   table: apiserverFlags,
@@ -110,7 +110,7 @@ const daemon: Daemon = {
   },
 };
 
-/** Reads the command line. Source: cmd/kube-apiserver/app/server.go */
+/** Source: cmd/kube-apiserver/app/server.go */
 export function parseFlags(argv: readonly string[], version?: string): ApiServerConfig | NoStart {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;

@@ -9,7 +9,7 @@ import { decodeQuery, type Answer, type ApiRequest } from './pipeline/request.ts
 /** Source: apiserver server/options/etcd.go `HealthcheckTimeout`, `ReadycheckTimeout`. */
 const ETCD_TIMEOUT_US = 2 * SECOND;
 
-/** What runs once the server has started, in the order in which the checks are listed. */
+/** The post-start hooks, in the order that the health endpoints list them. */
 const hooks = [
   ...['start-apiserver-admission-initializer', 'generic-apiserver-start-informers'],
   ...['priority-and-fairness-config-consumer', 'priority-and-fairness-filter'],
@@ -34,32 +34,31 @@ const hooks = [
   ],
 ].map((hook) => (hook === 'autoregister-completion' ? hook : `poststarthook/${hook}`));
 
-/** What each path checks, in order. Source: *recorded* */
+/** The checks of each endpoint, in the order recorded from a real server. */
 const checks: Readonly<Record<string, readonly string[]>> = {
   healthz: ['ping', 'log', 'loopback-serving-certificate', 'etcd', ...hooks],
   livez: ['ping', 'log', 'loopback-serving-certificate', 'etcd', ...hooks],
   readyz: ['ping', 'log', 'etcd', 'etcd-readiness', 'informer-sync', ...hooks, 'shutdown'],
 };
 
-/** What a server that answers at all has passed. */
+/** These checks pass whenever the server can respond at all. */
 const always = new Set(['ping', 'log', 'loopback-serving-certificate']);
 
-/** All paths of health checks, for the list at `/`. */
+/** All health check paths, for the index served at `/`. */
 export const healthPaths: readonly string[] = Object.entries(checks).flatMap(([name, of]) => [
   `/${name}`,
   ...of.map((check) => `/${name}/${check}`),
 ]);
 
-/** What the checks look at. */
 export interface HealthState {
-  /** The caches are filled. */
+  /** Whether the watch caches have finished their initial list. */
   readonly areInformersSynced: boolean;
   readonly areHooksDone: boolean;
   readonly isShuttingDown: boolean;
 }
 
 /**
- * The health checks: `/healthz`, `/livez`, `/readyz`, each with one path for every check in it.
+ * Serves `/healthz`, `/livez` and `/readyz`, and a subpath for each individual check.
  *
  * Source: apiserver server/healthz/healthz.go; storage/storagebackend/factory/etcd3.go
  */
@@ -76,12 +75,11 @@ export class Health {
     );
   }
 
-  /** What the last looks at etcd found. */
+  /** Whether the most recent etcd probes succeeded. */
   get isEtcdOk(): boolean {
     return [...this.#probes.values()].every(({ wasOk }) => wasOk);
   }
 
-  /** True for the paths that are served here. */
   static serves(path: string): boolean {
     return /^\/(?:healthz|livez|readyz)(?:\/|$)/.test(path);
   }
@@ -113,7 +111,7 @@ export class Health {
   }
 }
 
-/** Shape: a line for each check, and one for each that was to be left out and is none. */
+/** Formats one line per check, then a warning for each excluded name that matches no check. */
 function listChecks(
   all: readonly string[],
   excluded: ReadonlySet<string>,
@@ -130,7 +128,7 @@ function listChecks(
   return [...lines, ...warnings].join('');
 }
 
-/** A check that asks nobody. */
+/** Evaluates a check that depends only on local state. */
 function isFine(check: string, state: HealthState): boolean {
   if (check === 'informer-sync') return state.areInformersSynced;
   if (check === 'shutdown') return !state.isShuttingDown;
@@ -145,8 +143,8 @@ function readAll(path: string, name: string): string[] {
 }
 
 /**
- * Asks etcd, at most once a second; who asks in between gets the last result. Each has a client of
- * its own, so after an outage one may find its member again seconds before the other.
+ * Probes etcd at most once a second, and returns the cached result in between. Each probe has its
+ * own client, so after an outage one can reconnect seconds before the other.
  *
  * Source: factory/etcd3.go `newETCD3ProberMonitor`
  */

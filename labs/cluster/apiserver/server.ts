@@ -64,26 +64,26 @@ import { findTunnel, type KubeletAccess, type TunnelContext } from './tunnel/ind
 import { WatchCache } from './watch/cache.ts';
 
 /**
- * How long the hooks take that run once the caches are filled. Two of them, for roles and for
- * priority classes, look a second after the start for the first time. Units: microseconds.
+ * How long the post-start hooks take once the caches have synced. The RBAC and PriorityClass hooks
+ * first poll after one second, and the remainder was measured on a real server.
  *
- * Source: pkg/registry/rbac/rest/storage_rbac.go, pkg/registry/scheduling/rest/
- *         storage_scheduling.go, `wait.Poll(1*time.Second, …)`; the rest *recorded*
+ * Source: pkg/registry/rbac/rest/storage_rbac.go,
+ * pkg/registry/scheduling/rest/storage_scheduling.go, `wait.Poll(1*time.Second, …)`
  */
 const HOOKS_MIN_US = 1_000_000;
 const HOOKS_MAX_US = 1_300_000;
-/** How long a server that starts waits for the default roles, and how often it looks. */
+/** How long startup waits for the default roles, and how often it polls. */
 const ROLES_MAX_US = SECOND;
 const ROLES_LOOK_US = SECOND / 200;
 
-/** What an API server reads from files as it starts. */
+/** The credentials and keys that the API server loads from files at startup. */
 export interface ServerFiles {
   readonly trust: Trust;
   readonly tokens: TokenSettings;
   readonly kubelets: KubeletAccess;
 }
 
-/** An API server that is running: its registries, and what it does with a request. */
+/** A running API server: its registries, request pipeline and background tasks. */
 export class ApiServer {
   readonly process: Process;
   readonly registries: ReadonlyMap<Kind, Registry>;
@@ -175,22 +175,20 @@ export class ApiServer {
   }
 
   /**
-   * Waits a little for the default roles, before anybody asks for something.
-   *
-   * Differs: a real server makes them while it serves already. So a new cluster's controller
-   *          manager is refused at first
+   * Waits briefly for the default roles before serving. A real server creates them while already
+   * serving, so a new cluster's controller manager gets 403s at first.
    */
   *awaitRoles(): Task<void> {
     const endUs = this.process.nowUs + ROLES_MAX_US;
     while (!this.#areRolesMade && this.process.nowUs < endUs) yield* sleep(ROLES_LOOK_US);
   }
 
-  /** What `/readyz` would say, as far as the last checks go. */
+  /** What `/readyz` would report, based on the most recent checks. */
   get isReady(): boolean {
     return this.isLive && this.#areInformersSynced && !this.isShuttingDown;
   }
 
-  /** What `/livez` would say. */
+  /** What `/livez` would report, based on the most recent checks. */
   get isLive(): boolean {
     return this.#areHooksDone && this.#health.isEtcdOk;
   }
@@ -204,12 +202,12 @@ export class ApiServer {
     return [...this.registries.values()].reduce((sum, { cache }) => sum + cache.watchers.size, 0);
   }
 
-  /** How many requests are under way that have an end. */
+  /** The number of requests being handled, not counting established streams. */
   get openRequests(): number {
     return this.#open;
   }
 
-  /** Answers one request. An exception costs that request, and no other. */
+  /** Serves one request. An exception fails only that request. */
   *serve(stream: HttpStream): Task<void> {
     const request = yield* readRequest(stream, this.#config);
     if (!request) return;
@@ -240,12 +238,12 @@ export class ApiServer {
     }
   }
 
-  /** Takes this server out of the Service by which pods reach it. */
+  /** Removes this server from the `kubernetes` Service's endpoints. */
   leave(): Task<void> {
     return this.#service.leave();
   }
 
-  /** Ends all watches: their clients go on at another server. */
+  /** Ends all watches, so that their clients reconnect to another server. */
   endWatches(): void {
     for (const { cache } of this.registries.values()) cache.watchers.endAll();
     for (const cache of this.#custom.loaded?.caches ?? []) cache.watchers.endAll();
@@ -257,7 +255,7 @@ export class ApiServer {
     return { areInformersSynced, areHooksDone: this.#areHooksDone, isShuttingDown };
   }
 
-  /** Where a request goes that may. */
+  /** Dispatches an authorized request to its handler. */
   *#route(request: ApiRequest): Task<Answer> {
     const { info } = request;
     const review = info.isResourceRequest ? findReview(info) : undefined;
@@ -290,7 +288,7 @@ export class ApiServer {
     return found ?? answerWith(unknownPath());
   }
 
-  /** An object from memory, and where it is not there from etcd. */
+  /** Gets an object from the watch cache, falling back to etcd. */
   *#find<T extends KubeObject>(
     cacheOf: CacheOf,
     kind: Kind<T>,
@@ -312,7 +310,7 @@ export class ApiServer {
     return caches.filter(({ kind }) => !kind.isCachedOnDemand);
   }
 
-  /** Waits until each cache is filled, or has met a value that it can't decrypt. */
+  /** Waits until each cache has synced or has hit a value that it can't decrypt. */
   *#awaitCaches(lookUs: number): Task<void> {
     const caches = this.#bootCaches();
     while (!caches.every((cache) => cache.isReady || cache.unreadableKey)) yield* sleep(lookUs);
@@ -345,7 +343,7 @@ export class ApiServer {
   }
 }
 
-/** Reads a whole request. Errors: undefined where the client gave up before. */
+/** Reads a request, including its body. Returns undefined if the client disconnects first. */
 function* readRequest(
   stream: HttpStream,
   { requestTimeoutUs }: ApiServerConfig,
@@ -356,7 +354,7 @@ function* readRequest(
     const frame = yield* stream.receive();
     if (isStreamEnd(frame)) return undefined;
     if (typeof frame.data === 'string') body += frame.data;
-    // Who wants a conversation sends no body, and goes on when he has his answer.
+    // An upgrade request has no body, and its stream stays open.
     if (frame.isEnd || 'upgrade' in head.headers) break;
   }
   const [path, query] = parsePath(head.path);

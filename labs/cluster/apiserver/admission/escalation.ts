@@ -18,12 +18,13 @@ import { findMissing, formatRule } from '../authorization/rules.ts';
 import { refuse, type Admission, type Plugin } from './plugin.ts';
 
 /**
- * Whoever writes a role, or binds one, must hold all that it gives; or he has the right to
- * `escalate` that role, or to `bind` it. Without this, everybody who may write roles could give
- * himself everything.
+ * Prevents privilege escalation. To write or bind a role, a user must already hold all its
+ * permissions, or have the `escalate` or `bind` verb on it. Otherwise anyone who can edit roles
+ * could grant themselves anything.
  *
- * Source:  pkg/registry/rbac/{role,rolebinding}/policybased/storage.go, escalation_check.go
- * Differs: upstream looks in the storage of these kinds, just after admission
+ * Upstream runs this check in the RBAC storage layer, just after admission.
+ *
+ * Source: pkg/registry/rbac/{role,rolebinding}/policybased/storage.go, escalation_check.go
  */
 export const escalation: Plugin = {
   name: 'RBAC escalation',

@@ -1,13 +1,13 @@
 /**
- * Admission: a last look at what somebody is about to write.
+ * Admission control: the last check before a write is stored.
  *
- * Authorization knows who asks and for what, but not what the object says. Admission does: a row of
- * plugins sees each write after that, each with the draft and with what is there now. A plugin may
- * fill something in, look at other objects and wait for them, or refuse. A cluster's own rules live
- * here: that a namespace which is going takes nothing new, that a kubelet writes only about itself,
- * that nobody hands out rights which he does not have.
+ * Authorization sees the user, verb and resource, but not the object's contents. Admission runs
+ * afterwards and passes the new and old objects through a chain of plugins. A plugin can mutate the
+ * object, look up or wait for other objects, or reject the request. This is how a terminating
+ * namespace refuses new objects, a kubelet is restricted to its own node, and users are stopped
+ * from granting permissions they don't have.
  *
- * What it leaves out: webhooks, policies in CEL, and the other plugins that `selection.ts` lists.
+ * Not modelled: webhooks, CEL policies, and the other plugins that `selection.ts` lists.
  *
  * Source: apiserver admission; plugin/pkg/admission
  */

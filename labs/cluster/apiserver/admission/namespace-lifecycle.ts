@@ -11,7 +11,8 @@ import { refuse, type Plugin } from './plugin.ts';
 const permanentNamespaces = new Set(['default', 'kube-system', 'kube-public']);
 
 /**
- * Lets objects live in namespaces that there are and that stay.
+ * Rejects writes to missing namespaces, creates in terminating ones, and deletion of the system
+ * namespaces.
  *
  * Source: apiserver admission/plugin/namespace/lifecycle
  */
@@ -32,7 +33,7 @@ export const namespaceLifecycle: Plugin = {
   },
 };
 
-/** The refusal of something new where everything is going. */
+/** The 403 for creating an object in a terminating namespace. */
 export function endingNamespace(of: GroupResource, name: string, namespace: string): Status {
   const what = `unable to create new content in namespace ${namespace}`;
   const refusal = forbidden(of, name, `${what} because it is being terminated`);

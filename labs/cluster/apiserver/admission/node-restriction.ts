@@ -5,10 +5,10 @@ import { refuse, type Admission, type Plugin } from './plugin.ts';
 import { MIRROR } from './service-account.ts';
 
 /**
- * Keeps a kubelet to its own node, its own pods and its own Lease.
+ * Lets a kubelet modify only its own Node, pods and Lease. Upstream's rules for other kinds aren't
+ * modelled.
  *
- * Source:  plugin/pkg/admission/noderestriction
- * Differs: only what the kinds here have
+ * Source: plugin/pkg/admission/noderestriction
  */
 export const nodeRestriction: Plugin = {
   name: 'NodeRestriction',
@@ -55,7 +55,9 @@ function checkNode(admission: Admission, node: string): Status | undefined {
 
 type Labels = Readonly<Record<string, string>>;
 
-/** What kubelets may say of themselves. Source: kubelet/pkg/apis/well_known_labels.go */
+/**
+ * Reserved labels that a kubelet may set on its Node. Source: kubelet/pkg/apis/well_known_labels.go
+ */
 const kubeletLabels = new Set([
   ...['kubernetes.io/hostname', 'kubernetes.io/os', 'kubernetes.io/arch'],
   ...['beta.kubernetes.io/os', 'beta.kubernetes.io/arch', 'beta.kubernetes.io/instance-type'],
@@ -66,7 +68,10 @@ const kubeletLabels = new Set([
 const KUBELET_DOMAIN = /^([^/]+\.)?(kubelet|node)\.kubernetes\.io\//;
 const RESERVED_DOMAIN = /^([^/]+\.)?(kubernetes|k8s)\.io\//;
 
-/** Labels by which a node would draw work to itself that is not meant for it. */
+/**
+ * Returns the changed labels that a kubelet may not set, because it could use them to attract pods
+ * meant for other nodes.
+ */
 function findForbiddenLabels(labels: Labels = {}, before: Labels = {}): string[] {
   return [...new Set([...Object.keys(labels), ...Object.keys(before)])]
     .filter((key) => labels[key] !== before[key])
@@ -96,7 +101,7 @@ function* checkPod(admission: Admission, node: string): Task<Status | undefined>
   return refuse(admission, `unexpected operation "UPDATE", ${why}`);
 }
 
-/** A kubelet makes no pods but the images of those that files tell it to run. */
+/** A kubelet may create only mirror pods, bound to and owned by its own node. */
 function* checkMirror(admission: Admission, node: string): Task<Status | undefined> {
   const { deadlineUs, object, surroundings } = admission;
   const { metadata, spec } = object as Pod;

@@ -3,13 +3,13 @@ import type { Random, Task } from '../../kernel/index.ts';
 import type { Authorizer } from '../authorization/index.ts';
 import type { User } from '../pipeline/request.ts';
 
-/** What plugins may look at besides the object itself. */
+/** Gives plugins access to the authorizer and to other objects. */
 export interface Surroundings {
   readonly authorizer: Authorizer;
   /**
-   * An object of any kind: from the server's memory, and where it is not there from etcd.
+   * Gets an object from the watch cache, falling back to etcd.
    *
-   * Errors: undefined where there is none; a Status where etcd does not answer
+   * @returns Undefined if the object doesn't exist, or a Status if etcd doesn't respond.
    */
   find<T extends KubeObject>(
     kind: Kind<T>,
@@ -17,11 +17,11 @@ export interface Surroundings {
     name: string,
     deadlineUs: number,
   ): Task<T | Status | undefined>;
-  /** All objects of a kind that the server knows at the moment. */
+  /** Lists a kind's objects from the watch cache. */
   listKnown<T extends KubeObject>(kind: Kind<T>): readonly T[];
   /**
-   * The objects of a kind that loads on demand, in one namespace or, for '', in all. It reads etcd,
-   * but only in a cluster that has used the kind.
+   * Lists an on-demand kind in one namespace, or in all for ''. It reads etcd, but only if the
+   * cluster has used the kind.
    */
   listUsed<T extends KubeObject>(
     kind: Kind<T>,
@@ -38,7 +38,7 @@ export interface Surroundings {
   usageOf(kind: Kind): { readonly count: number; readonly bytes: number };
 }
 
-/** What is about to happen to an object. */
+/** The request under review, as passed to each plugin. */
 export interface Admission {
   readonly kind: Kind;
   readonly operation: 'create' | 'update' | 'delete';
@@ -47,28 +47,33 @@ export interface Admission {
   readonly user: User;
   readonly namespace: string;
   readonly name: string;
-  /** The draft of a write; what is there, for a delete. */
+  /** The incoming object or, for a delete, the stored one. */
   readonly object: KubeObject;
-  /** What is there, where something is. */
+  /** The stored object, if there is one. */
   readonly old: KubeObject | undefined;
-  /** When the request is given up. Units: microseconds of virtual time */
+  /** The request's deadline, in virtual time. */
   readonly deadlineUs: number;
   readonly surroundings: Surroundings;
   /** Plugins append the warnings that the client should see. */
   readonly warnings: string[];
-  /** For names that a plugin makes up. */
+  /** For generating names, such as that of the token volume. */
   readonly random: () => Random;
 }
 
-/** A plugin changes the draft, or says why not. */
+/**
+ * An admission plugin. `admit` may mutate the object, and returns a Status to reject the request.
+ */
 export interface Plugin {
   readonly name: string;
-  /** The kinds that it is about; all where left out. */
+  /** The kinds it applies to. Defaults to all. */
   readonly kinds?: readonly string[];
   admit(admission: Admission): Task<Status | undefined>;
 }
 
-/** Rejects the request. Upstream hasn't generated a name at this stage, and shows its prefix. */
+/**
+ * Builds a 403. For a generated name it shows only the prefix, because upstream hasn't generated
+ * the name at this stage.
+ */
 export function refuse({ kind, name, object, operation }: Admission, why: string): Status {
   const { generateName } = object.metadata;
   const isGenerated = operation === 'create' && generateName && name.startsWith(generateName);

@@ -16,10 +16,10 @@ import { refuse, type Admission, type Plugin } from './plugin.ts';
 import { formatCount, PODS_MAX } from './storage-limit.ts';
 
 /**
- * Refuses a workload that asks for more pods than a lab can hold. storage-limit.ts would stop the
+ * Rejects a workload that asks for more pods than a lab can hold. storage-limit.ts would stop the
  * pods too, but only minutes later, and only the controller would see that error.
  *
- * Differs: Kubernetes has no such plugin
+ * Real Kubernetes has no such plugin.
  */
 export const podLimit: Plugin = {
   name: 'LabPodLimit',
@@ -46,7 +46,7 @@ export const podLimit: Plugin = {
     if (surge > 0) parts.push(`${formatCount(surge)} more during a rollout`);
     if (others > 0) parts.push(`${formatCount(others)} in other workloads`);
     const limit = `lab limit: ${formatCount(PODS_MAX)} pods`;
-    // After kubectl's long prefix, the rest of the line is beyond the terminal's right edge.
+    // The newlines keep the details visible in the terminal after kubectl's long error prefix.
     return refuse(admission, `too many pods:\n${parts.join(', ')}\n(${limit})`);
   },
 };

@@ -9,8 +9,8 @@ import type { Task } from '../../kernel/index.ts';
 import { refuse, type Admission, type Plugin } from './plugin.ts';
 
 /**
- * Gives each pod the number and the rule that its priority class stands for: the scheduler reads
- * those, and never the class. So a class that goes or changes touches no pod that is there.
+ * Copies the PriorityClass's value and preemption policy into each new pod. The scheduler reads
+ * only the pod's fields, so changing or deleting a class doesn't affect existing pods.
  *
  * Source: plugin/pkg/admission/priority
  */
@@ -45,7 +45,7 @@ function* admitPod(admission: Admission): Task<Status | undefined> {
   return undefined;
 }
 
-/** Shape: undefined for a pod that names none, where no class is the default */
+/** Returns undefined if the pod names no class and there is no default class. */
 function* findClass(
   admission: Admission,
   name: string | undefined,
@@ -56,7 +56,7 @@ function* findClass(
   return found ?? refuse(admission, `no PriorityClass with name ${name} was found`);
 }
 
-/** Those that are marked as the default, the least important first. There ought to be one. */
+/** Returns the classes with `globalDefault`, lowest value first. Normally there is at most one. */
 function defaultsOf({ surroundings }: Admission): PriorityClass[] {
   return surroundings
     .listKnown(priorityClassKind)
@@ -73,7 +73,7 @@ function checkDefault(admission: Admission): Status | undefined {
   return refuse(admission, `${what}. Only one default can exist`);
 }
 
-/** Who writes a pod anew without its priority means no change. */
+/** An update that omits the priority fields keeps their old values. */
 function keepOld({ object, old }: Admission): undefined {
   const [spec, before] = [(object as Pod).spec, (old as Pod).spec];
   if (before.priority !== undefined) spec.priority ??= before.priority;

@@ -12,14 +12,14 @@ import { mountToken, wantsToken } from './token-volume.ts';
 
 export const MIRROR = 'kubernetes.io/config.mirror';
 
-/** Source: plugin/pkg/admission/serviceaccount `getServiceAccount`. Units: microseconds */
+/** Source: plugin/pkg/admission/serviceaccount `getServiceAccount` */
 const RETRY_US = 100 * MILLISECOND;
 const TRIES_MAX = 10;
 
 /**
- * Gives each pod a service account: `default` where it names none. That of a new namespace may
- * still be on its way, so a pod waits for it a little. From its account the pod has a token, and
- * the secrets with which images are pulled.
+ * Assigns each pod a service account (`default` if unset), mounts its token and copies its image
+ * pull secrets. The lookup retries briefly, because a new namespace's default account may not exist
+ * yet.
  *
  * Source: plugin/pkg/admission/serviceaccount
  */

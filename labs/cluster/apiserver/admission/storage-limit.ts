@@ -3,7 +3,7 @@ import { refuse, type Admission, type Plugin } from './plugin.ts';
 
 export const PODS_MAX = 3_000;
 
-/** Units: objects of one kind */
+/** The limit applies to each kind separately. */
 const OBJECTS_MAX = 5_000;
 const OBJECTS_MAX_BY_KIND: Readonly<Record<string, number>> = {
   Pod: PODS_MAX,
@@ -18,14 +18,17 @@ const OBJECTS_MAX_BY_KIND: Readonly<Record<string, number>> = {
 /** For all objects as stored in etcd. Events have a separate allowance of the same size. */
 const STORED_MIB_MAX = 16;
 
-/** In a full lab, statuses and leases must still be updated. Units: bytes */
+/**
+ * Updates may grow an object by this many bytes even in a full lab, so that statuses and leases
+ * keep working.
+ */
 const SMALL_GROWTH = 4_096;
 
 /**
  * Limits the number and size of objects, which all live in the browser's memory. It reads the watch
  * cache instead of etcd, so concurrent writes can overshoot a limit slightly.
  *
- * Differs: Kubernetes has no such plugin
+ * Real Kubernetes has no such plugin.
  */
 export const storageLimit: Plugin = {
   name: 'LabStorageLimit',

@@ -6,10 +6,11 @@ const PREFIX = 'kube-api-access-';
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /**
- * What a program needs to talk to the API server: who it is, whom to believe, and where it lives.
+ * The projected volume that a pod needs to call the API server: its token, the cluster CA and its
+ * namespace. The odd lifetime of 3,607 seconds distinguishes this token from one that a user
+ * requested.
  *
- * Source: plugin/pkg/admission/serviceaccount `TokenVolumeSource`. Units: seconds; the 7 above an
- *         hour tell this request from one that somebody typed
+ * Source: plugin/pkg/admission/serviceaccount `TokenVolumeSource`
  */
 const makeSources = (): object[] => [
   { serviceAccountToken: { expirationSeconds: 3_607, path: 'token' } },
@@ -23,13 +24,12 @@ const makeSources = (): object[] => [
   },
 ];
 
-/** Whether a pod wants to be able to talk to the API server: it says so, or its account, or yes. */
 export function wantsToken({ spec }: Pod, account: ServiceAccount): boolean {
   return spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true;
 }
 
 /**
- * Gives each container the files of its service account, unless it has something at that place.
+ * Mounts the service account volume in every container that has nothing at that path already.
  *
  * Source: plugin/pkg/admission/serviceaccount `mountServiceAccountToken`
  */

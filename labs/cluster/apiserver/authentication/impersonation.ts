@@ -8,7 +8,7 @@ import { serviceAccountGroups } from './tokens.ts';
 const ACCOUNT = /^system:serviceaccount:([^:]+):([^:]+)$/;
 
 /**
- * Lets those who may speak for somebody else: `kubectl --as alice --as-group developers`.
+ * Handles `kubectl --as alice --as-group developers`, if the caller may impersonate them.
  *
  * Source: apiserver endpoints/filters/impersonation
  */
@@ -33,7 +33,9 @@ export function impersonation(authorizer: Authorizer): Gate {
   };
 }
 
-/** What one must be allowed: to be that user, and a member of each group. */
+/**
+ * Yields the permissions needed: `impersonate` on the user or service account, and on each group.
+ */
 function* wantedOf(user: User, name: string, groups: readonly string[]): Generator<Attributes> {
   const verb = 'impersonate';
   const [, namespace, account] = ACCOUNT.exec(name) ?? [];

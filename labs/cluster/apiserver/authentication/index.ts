@@ -1,13 +1,16 @@
 /**
- * Authentication: who asks?
+ * Authentication: identifies the user behind a request.
  *
- * Kubernetes keeps no list of people. It believes two things. A certificate that the cluster's
- * authority signed: its common name is the user, its organizations are the user's groups. And a
- * token that it signed itself, for a service account (tokens.ts), or that stands in a file
- * (`--token-auth-file`). Who shows neither is `system:anonymous`. Who shows something false is
- * refused, and not taken for nobody. impersonation.ts lets those who may speak for somebody else.
+ * Kubernetes has no user database. It accepts two kinds of credentials:
  *
- * What it leaves out: OpenID Connect, webhooks, and the front proxy's headers.
+ * - A client certificate signed by the cluster CA. The common name is the username, and the
+ *   organizations are the groups.
+ * - A bearer token, such as a service account token (tokens.ts) or one from `--token-auth-file`.
+ *
+ * A request without credentials runs as `system:anonymous`. Invalid credentials are rejected rather
+ * than treated as anonymous. impersonation.ts lets authorized users act as another user.
+ *
+ * Not modelled: OpenID Connect, webhooks and front proxy headers.
  *
  * Source: apiserver authentication/request/{x509,bearertoken,anonymous}; pkg/serviceaccount
  */
@@ -32,7 +35,7 @@ export interface Trust {
 
 /**
  * Identifies the client by its certificate or, failing that, its token. Invalid credentials get a
- * 401, and so do none at all unless `allowsAnonymous`.
+ * 401. So do missing ones, unless `allowsAnonymous` is set.
  */
 export function authentication(
   trust: Trust,
@@ -108,7 +111,7 @@ function readToken(
   return undefined;
 }
 
-/** Differs: not SHA-256, but as long as one */
+/** A stand-in with the same length as the SHA-256 fingerprint that upstream uses. */
 function fingerprint(certificate: Certificate): string {
   const known = fingerprints.get(certificate);
   if (known !== undefined) return known;

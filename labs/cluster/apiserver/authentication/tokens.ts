@@ -24,13 +24,13 @@ import { storageKey } from '../storage/storage.ts';
 import { authenticateBootstrapToken } from './bootstrap-token.ts';
 import { CREDENTIAL_ID } from './index.ts';
 
-/** An object that a token names: who it is for, and what it ends with. */
+/** A reference to a token's service account, or to an object that the token is bound to. */
 interface Named {
   readonly name: string;
   readonly uid: string;
 }
 
-/** What a token says. Times are seconds since 1970. Source: pkg/serviceaccount/claims.go */
+/** The JWT claims. Times are Unix seconds. Source: pkg/serviceaccount/claims.go */
 export interface Claims {
   readonly aud: readonly string[];
   readonly exp: number;
@@ -53,10 +53,10 @@ export interface TokenSettings {
   readonly issuers: readonly string[];
   /** A token for the API must name one of these. */
   readonly audiences: readonly string[];
-  /** The keys' ids: the lab's keys are no more than that. */
+  /** Key IDs. Simulated keys have no other content. */
   readonly signingKey: string;
   readonly verifyingKeys: readonly string[];
-  /** The text of `--token-auth-file`. Shape: lines of `token,user,uid,"group,group"` */
+  /** The contents of `--token-auth-file`: lines of `token,user,uid,"group,group"`. */
   readonly staticTokens: string;
   readonly allowsBootstrapTokens: boolean;
 }
@@ -70,7 +70,7 @@ export function isRefused(found: object): found is Refused {
   return 'refused' in found;
 }
 
-/** Units: tokens. */
+/** The maximum number of cached tokens. */
 const KNOWN_MAX = 256;
 
 function refuse(...reasons: string[]): Refused {
@@ -78,21 +78,21 @@ function refuse(...reasons: string[]): Refused {
 }
 
 /**
- * The tokens of service accounts: signs them, and knows its own again.
+ * Issues service account tokens and authenticates bearer tokens.
  *
- * A token is a JSON Web Token: a header, what it says, and a signature, each as base64 with dots
- * between. Everybody can read it. No server has a list of them: one counts as long as its
- * signature is good, its time has not come, and the objects that it names are still the same.
+ * A service account token is a JWT, so anyone can read its claims. The server keeps no list of
+ * issued tokens. A token is valid as long as its signature verifies, it hasn't expired, and the
+ * objects it references still exist with the same UIDs. Our signature is a checksum of the payload
+ * and key, not real cryptography.
  *
- * Source:  pkg/serviceaccount/jwt.go, claims.go
- * Differs: the signature is a sum over text and key, and no cryptography
+ * Source: pkg/serviceaccount/jwt.go, claims.go
  */
 export class TokenAuthenticator {
   readonly #process: Process;
   readonly #settings: TokenSettings;
   readonly #cacheOf: CacheOf;
   readonly #static: ReadonlyMap<string, User>;
-  /** What the tokens say that were read last. Source: authentication/token/cache */
+  /** Caches the claims of recently verified tokens. Source: authentication/token/cache */
   readonly #known = new Map<string, Claims>();
 
   constructor(process: Process, settings: TokenSettings, cacheOf: CacheOf) {
@@ -106,7 +106,7 @@ export class TokenAuthenticator {
     return this.#settings.audiences;
   }
 
-  /** Shape: `about` is what the token says of Kubernetes' objects */
+  /** Issues a token valid for `seconds`. `about` names its service account and bound objects. */
   sign(
     about: Claims['kubernetes.io'],
     audiences: readonly string[],
@@ -127,7 +127,7 @@ export class TokenAuthenticator {
     return { token: signJwt(claims, signingKey), claims };
   }
 
-  /** Whose token it is. Errors: why it is nobody's */
+  /** Returns the token's user, or the reasons it was rejected. */
   authenticate(token: string, audiences?: readonly string[]): User | Refused {
     const known = this.#static.get(token) ?? this.#findBootstrapUser(token);
     if (known) return known;
@@ -187,7 +187,10 @@ export class TokenAuthenticator {
     return { name: claims.sub, uid, groups: serviceAccountGroups(namespace) };
   }
 
-  /** What a token names must still be the same object. Source: claims.go `Validate` */
+  /**
+   * Checks the validity period, and that referenced objects still exist with the same UIDs. Source:
+   * claims.go `Validate`
+   */
   #findFault(claims: Claims): string | undefined {
     const now = wallSeconds(this.#process);
     if (now > claims.exp) return 'service account token has expired';
@@ -227,7 +230,6 @@ export function serviceAccountGroups(namespace: string): string[] {
   return ['system:serviceaccounts', `system:serviceaccounts:${namespace}`];
 }
 
-/** Names an object for a token. */
 export function nameOf({ metadata: { name = '', uid = '' } }: KubeObject): Named {
   return { name, uid };
 }

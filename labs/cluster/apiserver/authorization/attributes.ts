@@ -2,7 +2,7 @@ import { parseFieldSelector, type FieldSelector } from '../../api/index.ts';
 import type { ApiRequest, RequestInfo, User } from '../pipeline/request.ts';
 
 /**
- * What an authorizer is asked about: who wants to do what, to which resource or path.
+ * The input to an authorizer: the user, the verb, and the resource or non-resource path.
  *
  * Source: apiserver authorization/authorizer/interfaces.go `Attributes`
  */
@@ -18,13 +18,13 @@ export interface Attributes extends Pick<
   | 'name'
 > {
   readonly user: User;
-  /** Which of the objects: only lists and watches have it. */
+  /** The field selector of a list, watch or deletecollection request. */
   readonly fields: FieldSelector;
 }
 
 export interface Decision {
   readonly isAllowed: boolean;
-  /** What the authorizer says of it; '' for nothing. */
+  /** The authorizer's explanation, or '' if it gave none. */
   readonly reason: string;
   /** What allowed the request: `role cluster-admin`. */
   readonly allowedBy?: string;
@@ -33,7 +33,7 @@ export interface Decision {
 export const ALLOWED: Decision = { isAllowed: true, reason: '' };
 export const undecided: Decision = { isAllowed: false, reason: '' };
 
-/** Makes attributes of what matters; the rest is empty. */
+/** Fills in omitted attributes with empty values. */
 export function makeAttributes(
   user: User,
   asked: Partial<Omit<Attributes, 'user'>> & Pick<Attributes, 'verb'>,
@@ -45,10 +45,11 @@ export function makeAttributes(
 const verbsWithSelector = new Set(['list', 'watch', 'deletecollection']);
 
 /**
- * Reads them off a request. A list of the one object that has a name counts as a look at it.
+ * Extracts the attributes from a request. A list that selects on `metadata.name` is authorized as a
+ * request for that name.
  *
  * Source: apiserver endpoints/filters/authorization.go `GetAuthorizerAttributes`;
- *         endpoints/request/requestinfo.go
+ * endpoints/request/requestinfo.go
  */
 export function attributesOf({ info, query, user }: ApiRequest): Attributes {
   const text = verbsWithSelector.has(info.verb) ? query.get('fieldSelector') : undefined;
@@ -58,7 +59,7 @@ export function attributesOf({ info, query, user }: ApiRequest): Attributes {
   return { ...info, name, fields, user };
 }
 
-/** The value that a field must have. Shape: undefined where it may have several */
+/** Returns the exact value that the selector requires for a field, if it requires one. */
 export function valueOf(fields: FieldSelector, wanted: string): string | undefined {
   return fields.find(({ isEqual, path }) => isEqual && path === wanted)?.value;
 }

@@ -20,7 +20,7 @@ const READ = ['get', 'list', 'watch'];
 const WRITE = ['create', 'delete', 'deletecollection', 'patch', 'update'];
 const words: Readonly<Record<string, readonly string[]>> = { read: READ, write: WRITE, '-': [''] };
 const AGGREGATE = 'rbac.authorization.k8s.io/aggregate-to-';
-/** Whether a server's start mends the object. */
+/** Set this annotation to `false` to stop the API server from reconciling the object at startup. */
 export const AUTO_UPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 
 const eventsRule: PolicyRule = {
@@ -29,13 +29,12 @@ const eventsRule: PolicyRule = {
   resources: ['events'],
 };
 
-/** A role of the table, with the binding that goes with it, if there is one. */
 interface Entry {
   readonly role: ClusterRole;
   readonly binding: RoleBinding | undefined;
 }
 
-/** Reads a table. Its form is told in policy-table.ts */
+/** Parses the table format described in policy-table.ts. */
 function* readTable(table: string): Generator<Entry> {
   const roles = table.trim().split(/\n(?! )/);
   for (const text of roles) {
@@ -141,14 +140,14 @@ function metaOf(
   };
 }
 
-/** All default roles and their bindings, as objects. */
+/** Builds all the default roles and bindings from the policy tables. */
 export function readDefaults(): { readonly roles: Role[]; readonly bindings: RoleBinding[] } {
   const entries = [...readTable(clusterRoleTable), ...readTable(roleTable)];
   const roles = entries.map(({ role }) => role);
   return { roles, bindings: entries.flatMap(({ binding }) => binding ?? []) };
 }
 
-/** The rules of one of the cluster's default roles, whatever has become of the object. */
+/** Returns a default ClusterRole's built-in rules, ignoring any changes to the stored object. */
 export function defaultRulesOf(name: string): readonly PolicyRule[] {
   for (const { role } of readTable(clusterRoleTable)) {
     if (role.metadata.name === name) return role.rules ?? [];

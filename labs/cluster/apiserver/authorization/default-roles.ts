@@ -14,17 +14,18 @@ import { findMissing } from './rules.ts';
 
 type RegistryOf = (kind: Pick<Kind, 'kind'>) => Registry;
 
-/** Units: microseconds. Source: storage_rbac.go, `wait.Poll(1*time.Second, …)` */
+/** Source: storage_rbac.go, `wait.Poll(1*time.Second, …)` */
 const RETRY_US = SECOND;
 
 /**
- * Makes the default roles and bindings that are missing, and gives those that lost something their
- * rules and subjects back: at each start of a server. Who wants one left as he changed it says so
- * in its annotation.
+ * Runs at every startup. Creates missing default roles and bindings, and restores rules and
+ * subjects that were removed, unless the `autoupdate` annotation is `false`.
  *
- * Source:  pkg/registry/rbac/rest/storage_rbac.go `ensureRBACPolicy`; component-helpers
- *          auth/rbac/reconciliation
- * Differs: what is missing is written in two transactions, not one by one, so that a lab opens soon
+ * Unlike upstream, missing objects are written in two batched transactions so that labs start
+ * quickly.
+ *
+ * Source: pkg/registry/rbac/rest/storage_rbac.go `ensureRBACPolicy`; component-helpers
+ * auth/rbac/reconciliation
  */
 export function* ensureDefaultRoles(
   process: Process,
@@ -37,7 +38,7 @@ export function* ensureDefaultRoles(
   }
 }
 
-/** Shape: false where it has to be tried again */
+/** Returns false if a write failed and the caller should retry. */
 function* ensureAll(
   process: Process,
   registryOf: RegistryOf,
@@ -66,7 +67,7 @@ function* ensureAll(
   return (yield* storage.createAll(missing, makeContext().deadlineUs)) === true;
 }
 
-/** An object with all that its default has. Shape: itself where it has that */
+/** Adds any missing default rules or subjects. Returns the same object if nothing changes. */
 function mend(object: KubeObject, wanted: KubeObject): KubeObject {
   if (object.metadata.annotations?.[AUTO_UPDATE] === 'false') return object;
   return 'roleRef' in wanted

@@ -1,22 +1,20 @@
 /**
- * Authorization: may this user do that?
+ * Authorization: decides whether a user may make a request.
  *
- * Every request is put to a row of authorizers, in the order of `--authorization-mode`. Each may
- * allow it; where none does, it is forbidden, and the answer has what they said. Nobody can say no
- * for the others. A kubeadm cluster has two: `Node` for kubelets (node-authorizer.ts), who may see
- * their own node, its pods, and what those pods use; and `RBAC` for all others (rbac.ts), which
- * reads Roles and their bindings. The group `system:masters` goes past them all.
+ * Authorizers run in `--authorization-mode` order, and any of them can allow the request. None can
+ * veto the others. If none allows it, the response is a 403 with their reasons. A kubeadm cluster
+ * has two. `Node` (node-authorizer.ts) lets a kubelet read its own node, its pods and the objects
+ * those pods use. `RBAC` (rbac.ts) evaluates roles and bindings. The group `system:masters`
+ * bypasses both.
  *
- * The authorizers read the server's own caches: no request waits for etcd to be authorized, and a
- * server without etcd still knows who may do what. policy-table.ts has the roles that a cluster is
- * born with, and default-roles.ts makes them. Who writes a role or a binding must hold all that it
- * gives (escalation.ts): without that rule, the right to write roles would be the right to
- * everything.
+ * Authorizers read the watch caches, so they never wait for etcd and keep working while it's down.
+ * policy-table.ts lists the default roles, and default-roles.ts creates them.
+ * admission/escalation.ts stops users from granting permissions they don't hold.
  *
- * What it leaves out: the modes `ABAC` and `Webhook`, conditions, the feature of constrained
+ * Not modelled: the `ABAC` and `Webhook` modes, conditional authorization and constrained
  * impersonation.
  *
- * Source:  apiserver authorization/union; plugin/pkg/auth/authorizer/{node,rbac}
+ * Source: apiserver authorization/union; plugin/pkg/auth/authorizer/{node,rbac}
  */
 import { forbidden } from '../../api/index.ts';
 import { answerStatus, type Gate } from '../pipeline/pipeline.ts';
@@ -39,7 +37,7 @@ export class Authorizer implements Authorizing {
   readonly rbac: RbacAuthorizer;
   readonly #row: readonly Authorizing[];
 
-  /** Shape: `modes` as the flag has them: `Node`, `RBAC`, `AlwaysAllow`, `AlwaysDeny` */
+  /** @param modes From `--authorization-mode`: `Node`, `RBAC`, `AlwaysAllow` or `AlwaysDeny`. */
   constructor(modes: readonly string[], cacheOf: CacheOf) {
     this.rbac = new RbacAuthorizer(cacheOf);
     const known: Readonly<Record<string, () => Authorizing>> = {
@@ -88,7 +86,7 @@ export function describeDenial({ path, resource, subresource, verb }: Attributes
   return `No role lets you ${verb} ${target}`;
 }
 
-/** What somebody is told who may not. */
+/** Builds the 403 Status for a denied request. */
 export function refusal(attributes: Attributes, reason: string) {
   const { group, isResourceRequest, name, path, resource, user, verb } = attributes;
   const why = reason === '' ? '' : `: ${reason}`;

@@ -15,12 +15,7 @@ import { allows } from './rules.ts';
 
 const PREFIX = 'system:node:';
 
-/**
- * Whose kubelet somebody is.
- *
- * Shape:  undefined for who is none
- * Source: pkg/auth/nodeidentifier
- */
+/** Returns the node name if the user is a kubelet. Source: pkg/auth/nodeidentifier */
 export function nodeOf({ groups, name }: User): string | undefined {
   const isNode = name.startsWith(PREFIX) && groups.includes('system:nodes');
   return isNode ? name.slice(PREFIX.length) : undefined;
@@ -30,17 +25,17 @@ function no(reason: string): Decision {
   return { isAllowed: false, reason };
 }
 
-/** What a node wants, and which node it is. */
+/** Authorizes a node's request for one resource type. */
 type Judge = (node: string, attributes: Attributes) => Decision;
 
 /**
- * Lets a kubelet see its own node, the pods on it, and the objects that those pods use. So who
- * takes over one machine cannot read the secrets of all others.
+ * Lets a kubelet read its own node, the pods on it, and the objects those pods use. An attacker who
+ * compromises one node therefore can't read the Secrets used on other nodes.
  *
- * What a kubelet may write is looked at where the object is known: by the plugin NodeRestriction.
+ * Writes are restricted further by the NodeRestriction admission plugin, which can see the object.
+ * Upstream maintains a graph of relationships; we scan the pods instead.
  *
- * Source:  plugin/pkg/auth/authorizer/node/node_authorizer.go, for the words, too
- * Differs: looks through the node's pods where upstream keeps a graph
+ * Source, including messages: plugin/pkg/auth/authorizer/node/node_authorizer.go
  */
 export class NodeAuthorizer {
   readonly #cacheOf: CacheOf;
@@ -117,7 +112,7 @@ export class NodeAuthorizer {
     return no('can only list/watch pods with spec.nodeName field selector');
   }
 
-  /** True for a pod on the node, and for what one of those uses. */
+  /** Whether the object is a pod on this node, or is used by such a pod. */
   #isRelated(
     node: string,
     { name, namespace, resource }: Pick<Attributes, 'name' | 'namespace' | 'resource'>,
@@ -135,7 +130,10 @@ export class NodeAuthorizer {
     return false;
   }
 
-  /** Goes by the claim, whose cache the kubelet's previous request has started on this server. */
+  /**
+   * Looks up the volume through its claim. The kubelet's previous request has already started the
+   * claims' watch cache on this server.
+   */
   #usesVolume(node: string, volumeName: string): boolean {
     return this.#cacheOf(persistentVolumeClaimKind)
       .list('')
@@ -155,7 +153,7 @@ export class NodeAuthorizer {
 
 const writes = new Set(['patch', 'update']);
 
-/** Compares names, so that a kubelet may look for its Node before there is one. */
+/** Compares only names, so that a kubelet can get its Node before it has registered. */
 const judgeNode: Judge = (node, { name, subresource, verb }) => {
   if (subresource === 'status') return writes.has(verb) ? ALLOWED : undecided;
   if (subresource !== '') return undecided;

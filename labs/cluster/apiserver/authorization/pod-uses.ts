@@ -8,8 +8,9 @@ interface Reference {
 }
 
 /**
- * True where a pod uses an object of its namespace: as a volume, in its environment, to pull its
- * images, or as who it is. A mirror pod uses nothing: its kubelet reads files.
+ * Whether a pod references an object in its namespace as a volume, an environment source, an image
+ * pull secret or its service account. Mirror pods never count, because static pods can't use API
+ * objects.
  *
  * Source: plugin/pkg/auth/authorizer/node/graph.go `AddPod`; pkg/api/pod/util.go
  */
@@ -42,7 +43,7 @@ export function uses(pod: Pod, resource: string, name: string): boolean {
   );
 }
 
-/** Where volumes and variables may come from, as far as objects go. */
+/** The volume sources that can reference a Secret or ConfigMap. */
 interface VolumeSources {
   readonly secret?: Reference;
   readonly configMap?: Reference;

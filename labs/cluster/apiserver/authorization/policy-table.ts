@@ -1,14 +1,20 @@
 /**
- * The roles that a cluster is born with. A line that begins at the margin is a role: its name, whom
- * it is bound to (`user:`, `group:`, `account:` in kube-system; `nobody`), the binding's name if it
- * has another (`as:`), and where roles gather the rules of others which label they look for
- * (`from:`) or bear (`to:`). A controller's role is bound to the account of its name. What is
- * indented is a rule: verbs, groups and resources, and names if it is about some alone; `/` stands
- * for the groups where the rest are paths. `-` is the group without a name, `read` is get, list and
- * watch, `write` all verbs that change something, and `events` a whole rule.
+ * The default ClusterRoles and their bindings.
  *
- * Source:  plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go, controller_policy.go, at the
- *          features that release 1.36 has switched on
+ * An unindented line starts a role. It has the role's name, then any of these markers:
+ * - `user:`, `group:`, `account:` (in kube-system): a subject. `nobody` makes an empty binding.
+ * - `as:`: the binding's name, if it differs from the role's.
+ * - `from:`, `to:`: the aggregation label that the role selects or carries.
+ *
+ * A controller's role is bound to the service account of the same name.
+ *
+ * An indented line is a rule: verbs, API groups, resources and optional resource names.
+ * - `-` is the core group, and `/` in place of the groups marks non-resource URLs.
+ * - `read` means get, list and watch, and `write` means all mutating verbs.
+ * - `events` alone is the standard rule for recording events.
+ *
+ * Source: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go, controller_policy.go, with the
+ * default feature gates of release 1.36
  */
 export const clusterRoleTable = `
 cluster-admin group:system:masters
@@ -397,9 +403,9 @@ system:controller:selinux-warning-controller
 `;
 
 /**
- * The same for one namespace each, whose name stands before the role's.
+ * The default namespaced Roles, in the same format, named `NAMESPACE/NAME`.
  *
- * Source:  bootstrappolicy/namespace_policy.go
+ * Source: bootstrappolicy/namespace_policy.go
  */
 export const roleTable = `
 kube-system/extension-apiserver-authentication-reader as:system::extension-apiserver-authentication-reader user:system:kube-controller-manager user:system:kube-scheduler

@@ -15,24 +15,24 @@ import { ALLOWED, undecided, type Attributes, type Decision } from './attributes
 import type { CacheOf } from './caches.ts';
 import { allows } from './rules.ts';
 
-/** What somebody has by one binding: a role, in a namespace or everywhere (''). */
+/** A role granted by one binding. `namespace` is '' for a ClusterRoleBinding. */
 interface Grant {
   readonly namespace: string;
   readonly roleRef: RoleBinding['roleRef'];
 }
 
 /**
- * Role-based access control: what the bindings of a user and his groups give him.
+ * Role-based access control: evaluates the roles bound to a user and the user's groups.
  *
- * Bindings are looked up by subject. That index is made anew when a binding has changed, and not
- * for each request; the roles themselves are read where they are.
+ * Bindings are indexed by subject, and the index is rebuilt only when a binding changes. Roles are
+ * read directly from the watch cache.
  *
  * Source: plugin/pkg/auth/authorizer/rbac/rbac.go; pkg/registry/rbac/validation/rule.go
  */
 export class RbacAuthorizer {
   readonly #cacheOf: CacheOf;
   #grants = new Map<string, Grant[]>();
-  /** How many changes of bindings the index has seen. */
+  /** The binding caches' change count when the index was last built. */
   #changes = -1;
 
   constructor(cacheOf: CacheOf) {
@@ -52,7 +52,7 @@ export class RbacAuthorizer {
     return { isAllowed: false, reason: `RBAC: ${all}` };
   }
 
-  /** All that a user may do in a namespace, and besides what could not be found out. */
+  /** Returns all of a user's rules in a namespace, plus an error for each missing role. */
   rulesFor(user: User, namespace: string): { rules: PolicyRule[]; errors: string[] } {
     const found = [...this.#grantsOf(user, namespace)].map((grant) =>
       this.rulesOf(grant.roleRef, grant.namespace),
@@ -61,7 +61,7 @@ export class RbacAuthorizer {
     return { rules: found.flatMap((one) => (typeof one === 'string' ? [] : one)), errors };
   }
 
-  /** Errors: that there is no such role */
+  /** Returns an error message if the role doesn't exist. */
   rulesOf(
     { kind, name }: RoleBinding['roleRef'],
     namespace: string,
@@ -72,7 +72,7 @@ export class RbacAuthorizer {
     return role ? (role.rules ?? []) : `${of.singular}.${of.group} "${name}" not found`;
   }
 
-  /** Those for the whole cluster come first. */
+  /** Yields cluster-wide grants first. */
   *#grantsOf({ groups, name }: User, namespace: string): Generator<Grant> {
     this.#refresh();
     const lists = [this.#grants.get(`User/${name}`)];
@@ -102,7 +102,7 @@ export class RbacAuthorizer {
   }
 }
 
-/** A service account is a user, too. */
+/** Service accounts are indexed under their username, `system:serviceaccount:NAMESPACE:NAME`. */
 function subjectKey({ kind, name, namespace }: RbacSubject, home: string): string {
   if (kind !== 'ServiceAccount') return `${kind}/${name}`;
   return `User/${serviceAccountUser(namespace || home, name)}`;

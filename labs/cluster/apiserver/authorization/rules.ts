@@ -1,7 +1,7 @@
 import type { PolicyRule } from '../../api/index.ts';
 import type { Attributes } from './attributes.ts';
 
-/** True where a rule allows what is asked. Source: rbac/rbac.go `RuleAllows` */
+/** Source: rbac/rbac.go `RuleAllows` */
 export function allows(rule: PolicyRule, attributes: Attributes): boolean {
   const { group, isResourceRequest, name, path, resource, subresource, verb } = attributes;
   if (!hasOrAll(rule.verbs, verb)) return false;
@@ -14,7 +14,10 @@ export function allows(rule: PolicyRule, attributes: Attributes): boolean {
   return isNamed && coversResource(rule.resources, what);
 }
 
-/** A star is all, with what lies below; one before a slash is that thing below any resource. */
+/**
+ * `*` matches every resource and subresource. Followed by `/scale`, for example, it matches that
+ * subresource of any resource.
+ */
 function coversResource(owned: readonly string[], resource: string): boolean {
   if (hasOrAll(owned, resource)) return true;
   const slash = resource.indexOf('/');
@@ -30,9 +33,8 @@ function hasOrAll(list: readonly string[], one: string): boolean {
 }
 
 /**
- * What some rules give that others do not.
+ * Returns the permissions in `wanted` that `owned` doesn't cover, as one rule per resource or path.
  *
- * Shape:  a rule for each resource or path, with all the verbs that are missing there
  * Source: component-helpers auth/rbac/validation/policy_comparator.go `Covers`; rbac `CompactRules`
  */
 export function findMissing(
@@ -51,7 +53,7 @@ export function findMissing(
   return [...missing.values()];
 }
 
-/** A rule as rules of one group, resource and name each, or of one path. */
+/** Splits a rule into one rule per combination of group, resource and name, and one per path. */
 function splitRule(rule: PolicyRule): PolicyRule[] {
   const { apiGroups = [], nonResourceURLs = [], resourceNames = [], resources = [], verbs } = rule;
   const names = resourceNames.length === 0 ? [{}] : resourceNames.map(toNames);
@@ -87,7 +89,7 @@ function covers(owned: PolicyRule, part: PolicyRule, verb: string): boolean {
   );
 }
 
-/** Shape: `{APIGroups:[""], Resources:["pods"], Verbs:["get" "list"]}` */
+/** For example `{APIGroups:[""], Resources:["pods"], Verbs:["get" "list"]}`. */
 export function formatRule(rule: PolicyRule): string {
   const parts: readonly (readonly [string, readonly string[] | undefined])[] = [
     ['APIGroups', rule.apiGroups],

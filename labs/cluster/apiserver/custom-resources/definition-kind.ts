@@ -6,7 +6,7 @@ import { decodeDefinition } from './definition-schema.ts';
 import { decodeWithinLimits, validateWithinLimits } from './within-limits.ts';
 import { checkDefinition, checkUnmodelled } from './validate-definition.ts';
 
-/** Holds a deleted definition until all of its objects are gone. */
+/** Blocks a CRD's deletion until all of its custom resources are gone. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
 /** Source: apiextensions-apiserver pkg/registry/customresourcedefinition */

@@ -101,7 +101,7 @@ const definitionSchema: Schema = {
   }),
 };
 
-/** The same without its cycle, so that it can be published as JSON. */
+/** `definitionSchema` without its cycle, so that it can be published as JSON. */
 export const definitionOutline = JSON.parse(
   JSON.stringify(definitionSchema, (_key, value: unknown) => {
     return value === schemaProps ? { type: 'object' } : value;

@@ -37,7 +37,7 @@ export class CustomResourceGate {
     parts.process.go(this.#awaitUse());
   }
 
-  /** The custom resources, if the request could concern them. */
+  /** Returns the custom resource module, if the request could involve a custom resource. */
   *openFor({ info, deadlineUs }: ApiRequest): Task<extension.CustomResources | undefined> {
     if (info.isResourceRequest && findResource(info.group, info.version, info.resource))
       return undefined;

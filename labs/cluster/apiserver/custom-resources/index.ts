@@ -50,7 +50,7 @@ interface Installed {
 export class CustomResources {
   readonly #parts: ServerParts;
   readonly #definitions: Registry;
-  /** By the definition's name. */
+  /** Keyed by CRD name. */
   readonly #installed = new Map<string, Installed>();
   #seenChanges = -1;
 
@@ -80,7 +80,9 @@ export class CustomResources {
     return { count, bytes: this.caches.reduce((sum, cache) => sum + cache.bytes, bytes) };
   }
 
-  /** The registry that serves a request. Errors: a create while the definition is being deleted */
+  /**
+   * Returns the registry for a request, or an error for a create while the CRD is being deleted.
+   */
   find({
     group,
     version,
@@ -105,7 +107,7 @@ export class CustomResources {
 
   #list(): CustomResourceDefinition[] {
     const objects = this.#definitions.cache.list('').map(({ object }) => object);
-    // Anything can be written to etcd directly.
+    // An object written directly to etcd may be malformed.
     return (objects as CustomResourceDefinition[]).filter(({ spec }) => {
       return Array.isArray(spec?.versions) && spec.names !== undefined;
     });

@@ -1,13 +1,13 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { charge, LimitError } from '../../kernel/index.ts';
 
-/** Units: characters */
+/** The maximum pattern length, in characters. */
 const PATTERN_MAX = 4_096;
-/** RE2's worst case is the program's size times the text's length. Units: steps */
+/** Limits RE2's worst-case cost, which is the program size times the text length. */
 const STEPS_MAX = 10_000_000;
-/** Units: work */
+/** The units of work charged for each matching step. */
 const STEP_WORK = 1 / 32;
-/** Units: patterns */
+/** The maximum number of compiled patterns to cache. */
 const CACHED_MAX = 256;
 
 const compiled = new Map<string, RE2JS>();
@@ -23,7 +23,7 @@ export function checkPattern(pattern: string): string | undefined {
   }
 }
 
-/** Errors: throws a LimitError if the match could take too long */
+/** @throws LimitError if the match could take too long. */
 export function matchesPattern(pattern: string, text: string): boolean {
   const regex = compile(pattern);
   const steps = regex.programSize() * text.length;

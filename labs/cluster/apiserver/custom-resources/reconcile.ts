@@ -30,7 +30,9 @@ export function* syncStatus(
   return true;
 }
 
-/** Deletes a deleted definition's objects, then lets it go. False while any of them remain. */
+/**
+ * Deletes a terminating CRD's objects, then removes its finalizer. Returns false while any remain.
+ */
 export function* finalize(
   process: Process,
   definitions: Registry,

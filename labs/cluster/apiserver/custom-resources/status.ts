@@ -9,8 +9,8 @@ type Status = NonNullable<CustomResourceDefinition['status']>;
 type Finding = readonly [type: string, isTrue: boolean, reason: string, message: string];
 
 /**
- * The status that a definition should have. It gets each name that no other definition in its group
- * has, and is established, for good, once it has them all.
+ * Computes a CRD's status. A name is accepted if no other CRD in the group uses it. Once all names
+ * are accepted, the CRD becomes Established and stays that way.
  *
  * Source: apiextensions-apiserver pkg/controller/status, establish, finalizer
  */

@@ -121,7 +121,7 @@ function checkNames(names: CustomNames): FieldError[] {
   ];
 }
 
-/** Differs: an error about the whole list shows the versions' names, not their Go values */
+/** Unlike upstream, errors about the whole list show version names instead of Go values. */
 function checkVersions({ spec: { versions } }: CustomResourceDefinition): FieldError[] {
   const names = versions.map(({ name }) => name);
   const errors = versions.flatMap((version, at) => [

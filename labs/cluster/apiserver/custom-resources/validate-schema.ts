@@ -24,7 +24,7 @@ const MUST_HAVE_TYPE = {
   item: 'must not be empty for specified array items',
 };
 
-/** Every schema within a schema, itself first. */
+/** Yields a schema and then all its nested schemas. */
 export function* schemasIn(
   schema: Schema,
   path: string,
@@ -49,10 +49,10 @@ export function* schemasIn(
 }
 
 /**
- * Checks that a schema is structural, and that its defaults satisfy it.
+ * Checks that a schema is structural, and that its defaults satisfy it. Unlike upstream, `anyOf`
+ * and the other junctors may name a field that the enclosing schema doesn't have.
  *
- * Source:  apiextensions-apiserver pkg/apiserver/schema, pkg/apis/apiextensions/validation
- * Differs: a junctor may name a field that the schema outside it doesn't have
+ * Source: apiextensions-apiserver pkg/apiserver/schema, pkg/apis/apiextensions/validation
  */
 export function checkSchema(root: Schema, rootPath: string): FieldError[] {
   const all = [...schemasIn(root, rootPath)];

@@ -21,7 +21,7 @@ interface ComponentStatus extends KubeObject {
 /** Source: pkg/registry/core/componentstatus/validator.go `probeTimeOut` */
 const PROBE_US = 20 * SECOND;
 
-/** The API server only looks on its own host. */
+/** The API server probes these ports only on its own host. */
 const ports: Readonly<Record<string, number>> = { scheduler: 10_259, 'controller-manager': 10_257 };
 
 const conditionOf = (object: KubeObject) => (object as ComponentStatus).conditions[0];
@@ -72,7 +72,7 @@ export function* handleComponentStatus(
   }
 }
 
-/** Shape: why the component is unhealthy, if it is */
+/** Returns an error message if the component is unhealthy. */
 function* probe(process: Process, port: number): Task<string | undefined> {
   const client = new RestClient(process, {
     server: `https://127.0.0.1:${port}`,

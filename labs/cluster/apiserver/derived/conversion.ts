@@ -20,7 +20,7 @@ import type { Registry } from '../registry/registry.ts';
 export interface Conversion {
   readonly stored: Kind;
   fromStored(object: KubeObject): KubeObject;
-  /** Shape: `old` is the stored object, whose fields this version can't express are kept */
+  /** Fields that this version can't express are kept from `old`, the stored object. */
   toStored(object: KubeObject, old?: KubeObject): KubeObject;
   /** Rules for new objects that only this version has. */
   checkNew?(object: KubeObject): FieldError[];
@@ -30,9 +30,8 @@ export interface Conversion {
 const APPLY = 'application/apply-patch+yaml';
 
 /**
- * Converts a request to the stored version, and its answer back.
- *
- * Differs: `managedFields` and validation errors name the fields of the stored version
+ * Converts a request to the stored version, and the response back. Unlike upstream, `managedFields`
+ * and validation errors use the stored version's field names.
  */
 export function* handleConverted(
   kind: Kind,
@@ -98,7 +97,7 @@ interface Answered {
   readonly rows?: readonly { readonly object: object | null }[];
 }
 
-/** Shape: `body` is an object, a list or a table; anything else stays as it is */
+/** Converts an object, list or table. Other bodies are returned unchanged. */
 function convertAnswer(kind: Kind, conversion: Conversion, body: Answered): object {
   const apiVersion = groupVersionOf(kind);
   if (body.kind === kind.kind) return { ...conversion.fromStored(body as KubeObject), apiVersion };

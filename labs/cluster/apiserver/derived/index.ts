@@ -55,7 +55,7 @@ export function* handleDerived(
   return failed ? answerWith(failed) : yield* handleResource(registries, request);
 }
 
-/** The Binding's own name says which pod is meant. */
+/** The Binding's name identifies the pod. */
 function* bind(request: ApiRequest, pods: Registry): Task<Answer> {
   const binding = decodeBody(request, bindingKind, () => undefined);
   if (isStatus(binding)) return answerWith(binding);

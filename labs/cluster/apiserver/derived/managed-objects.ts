@@ -28,8 +28,8 @@ const IP_MANAGER = 'ipaddress.kubernetes.io/managed-by';
 /**
  * Stores the objects of a kind that the API server manages itself, and deletes the stale ones.
  *
- * Differs: it happens before each request for the kind, so that other labs don't pay for it at
- *          boot. A watch therefore sees a new IPAddress only when somebody else asks
+ * Unlike upstream, this runs before each request for the kind, so that other labs don't pay for it
+ * at boot. A watch therefore sees a new IPAddress only after another request triggers a sync.
  */
 export function* syncManagedObjects(
   kind: Kind,
@@ -81,7 +81,7 @@ function draftsOf(kind: Kind, { customKinds, registries }: DerivedContext): Draf
   return [{ metadata, spec: { cidrs: [SERVICE_RANGE] }, status: { conditions: [ready] } }];
 }
 
-/** Differs: all groups have the same priority and age */
+/** Unlike upstream, all groups have the same priority and age. */
 function apiServiceOf({ group, version }: Kind, time: string, isCustom: boolean): Draft {
   const labels = { [AUTOMANAGED]: isCustom ? 'true' : 'onstart' };
   const available = {

@@ -56,7 +56,7 @@ function isCpuUtilization({ resource }: MetricSpec): boolean {
   return resource?.name === 'cpu' && resource.target.averageUtilization !== undefined;
 }
 
-/** Differs: what v1 can't express is hidden, where upstream moves it to annotations */
+/** Hides the fields that v1 can't express. Upstream moves them to annotations. */
 const autoscalers: Conversion = {
   stored: horizontalPodAutoscalerKind,
   fromStored(object) {

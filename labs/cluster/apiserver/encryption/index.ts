@@ -27,7 +27,7 @@ const wrongKeyErrors: Readonly<Record<Cipher, string>> = {
   secretbox: 'output array was not large enough for encryption',
 };
 
-/** Errors: why the API server can't start. */
+/** Returns an error message if the configuration prevents the API server from starting. */
 export function loadEncryption(
   process: Process,
   { encryptionFile: path, reloadsEncryption }: ApiServerConfig,

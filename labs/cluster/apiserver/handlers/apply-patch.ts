@@ -22,16 +22,16 @@ interface AppliedPatch {
   readonly isNew: boolean;
 }
 
-/** How often an object may come and go between a look and a write. */
+/** Limits retries when the object is concurrently created and deleted. */
 const ATTEMPTS_MAX = 5;
 
 /**
- * Server-side apply: a PATCH that says what its writer wants of an object, and makes it where there
- * is none.
+ * Handles a server-side apply PATCH, creating the object if it doesn't exist.
  *
- * Shape:   `refusal` is for who may change such an object, and not make one
- * Errors:  400 for what is no object of the kind, 409 for what others manage, 422
- * Source:  apiserver endpoints/handlers/patch.go `applyPatcher`
+ * Source: apiserver endpoints/handlers/patch.go `applyPatcher`
+ *
+ * @returns The object or an error Status (400 for a malformed body, 409 for a conflict, 422 for an
+ * invalid object), or `refusal` if the user may patch but not create.
  */
 export function* applyPatch(
   registry: Registry,
@@ -62,7 +62,9 @@ export function* applyPatch(
   }
 }
 
-/** Reads the object. Errors: a field that the kind does not have is always one */
+/**
+ * Decodes the applied object. Unknown fields are always an error, regardless of `fieldValidation`.
+ */
 function readApplied(
   body: string,
   kind: Kind,
@@ -90,7 +92,7 @@ function readApplied(
   if (typeof object === 'string') {
     const { group, kind: named, version: own } = kind;
     const what = `${info.namespace}/${info.name}; ${group}/${own}, Kind=${named}`;
-    // Upstream's answer has the same words, but 500 as its code.
+    // Upstream returns the same message with status 500.
     return failure(422, '', `failed to create typed patch object (${what}): ${object}`);
   }
   // Decoding with a schema also fills in defaults, which the applier must not come to own.
@@ -100,7 +102,7 @@ function readApplied(
   return checkPlace(applied, kind, info) ?? applied;
 }
 
-/** Shape: `unknown field "spec.foo"` → `.spec.foo: field not declared in schema` */
+/** Rewrites `unknown field "spec.foo"` as `.spec.foo: field not declared in schema`. */
 function describeFaults(faults: readonly string[]): string | undefined {
   const said = faults.map((fault) => {
     return `.${JSON.parse(/".*"$/.exec(fault)![0]) as string}: field not declared in schema`;

@@ -15,16 +15,15 @@ import type { ApiRequest } from '../pipeline/request.ts';
 
 type TypeMeta = Partial<Pick<KubeObject, 'apiVersion' | 'kind'>>;
 
-/** Source: apiserver server/config.go `MaxRequestBodyBytes`. Units: bytes. */
+/** In bytes. Source: apiserver server/config.go `MaxRequestBodyBytes` */
 const BODY_MAX = 3_145_728;
 
 /**
- * Reads the object that a client sent.
+ * Decodes a JSON or YAML request body. Protobuf isn't supported.
  *
- * Errors:  413, 415, and 400 with the sentences of Go's decoder
- * Source:  apiserver endpoints/handlers/create.go, negotiation; apimachinery
- *          runtime/serializer/json
- * Differs: no protobuf
+ * Source: apiserver endpoints/handlers/create.go, negotiation; apimachinery runtime/serializer/json
+ *
+ * @returns The object, or a Status: 413, 415, or 400 with the Go decoder's message.
  */
 export function decodeBody(
   request: ApiRequest,
@@ -58,13 +57,13 @@ export function checkSize(body: string): Status | undefined {
   return failure(413, 'RequestEntityTooLarge', message);
 }
 
-/** Differs: nobody hears of a field that stands twice: the last one counts */
+/** Unlike upstream, duplicate keys aren't reported; the last one wins. */
 function readYaml(text: string): ParsedJson | { readonly error: string } {
   const document = parseOneYaml(text);
   return typeof document === 'string' ? { error: document } : { ...document, duplicates: [] };
 }
 
-/** Go reads version and kind into a type without a name. */
+/** Go decodes `apiVersion` and `kind` into an anonymous struct, which its errors spell out. */
 function anonymous(said: string): string {
   const tags = ['APIVersion string "json:\\"apiVersion', 'Kind string "json:\\"kind'];
   const struct = `struct { ${tags.map((tag) => `${tag},omitempty\\""`).join('; ')} }`;
@@ -98,7 +97,9 @@ function unrecognized(kind: Kind, why: string, body: string): string {
   );
 }
 
-/** Puts an object where the path says. Errors: it says otherwise itself */
+/**
+ * Fills in the name and namespace from the URL. Returns a 400 if the object's own values differ.
+ */
 export function checkPlace(
   object: KubeObject,
   kind: Kind,

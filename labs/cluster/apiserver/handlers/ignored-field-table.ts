@@ -11,7 +11,10 @@ const container = 'resizePolicy volumeDevices';
 const securityContext =
   'runAsUser runAsGroup seLinuxOptions windowsOptions seccompProfile appArmorProfile';
 
-/** Field names by the type in `type-table.ts`. Values after `=` are what the lab does anyway. */
+/**
+ * Field names, keyed by their type in `type-table.ts`. Values after `=` match the lab's behaviour,
+ * so they need no warning.
+ */
 export const ignoredFields: Readonly<Record<string, string>> = {
   PodSpec: `hostIPC runtimeClassName overhead setHostnameAsFQDN hostnameOverride hostUsers=true
     resourceClaims resources schedulingGroup`,

@@ -51,6 +51,6 @@ function isIgnoredValue(field: string, value: unknown): boolean {
   if (!harmlessValues.has(field)) return false;
   const harmless = harmlessValues.get(field);
   if (harmless !== undefined) return !harmless.split('|').includes(String(value));
-  // Zero, false and an empty list ask for what the lab does anyway.
+  // Zero, false and an empty list match the lab's behaviour, so they need no warning.
   return Array.isArray(value) ? value.length > 0 : Boolean(value);
 }

@@ -1,19 +1,17 @@
 import { findJsonFault } from '../../api/index.ts';
 
 /**
- * How many brackets may stand within one another: so much no stack is too small for.
- *
- * Differs: 10,000 in sigs.k8s.io/json
+ * The maximum nesting depth, low enough to avoid a stack overflow. sigs.k8s.io/json allows 10,000.
  */
 const DEPTH_MAX = 500;
 
-/** What a JSON text says. `duplicates` are fields that stand twice: the last one counts. */
+/** `duplicates` has a message for each repeated key. The last occurrence wins in `value`. */
 export interface ParsedJson {
   readonly value: unknown;
   readonly duplicates: readonly string[];
 }
 
-/** Reads JSON that a server has written: no name stands twice there. Errors: as below */
+/** Like `parseJson`, but skips the duplicate key check, which server-written JSON doesn't need. */
 export function parseStored(
   text: string,
   parse: (text: string) => unknown = JSON.parse,
@@ -28,7 +26,7 @@ export function parseStored(
   }
 }
 
-/** A text with few brackets is not deep, and to count them is quick. */
+/** A cheap precheck: the depth can't exceed the number of opening brackets. */
 function mayBeDeep(text: string): boolean {
   let count = 0;
   for (const bracket of '{[') {
@@ -37,7 +35,7 @@ function mayBeDeep(text: string): boolean {
   return count > DEPTH_MAX;
 }
 
-/** Reads JSON. Errors: what Go's decoder says. */
+/** Parses JSON, with errors worded as in Go's decoder. */
 export function parseJson(text: string): ParsedJson | { readonly error: string } {
   const { deepest, names } = measure(text);
   if (deepest > DEPTH_MAX) return { error: 'exceeded max depth' };
@@ -55,10 +53,13 @@ function countNames(value: unknown): number {
   return Object.values(value).reduce((sum: number, inner) => sum + countNames(inner), own);
 }
 
-/** Units: how many are told. Source: sigs.k8s.io/json, internal/golang/encoding/json */
+/**
+ * The maximum number of duplicates reported. Source: sigs.k8s.io/json,
+ * internal/golang/encoding/json
+ */
 const DUPLICATES_MAX = 100;
 
-/** Shape: `spec.containers[0].image`, of a text that is JSON */
+/** Returns messages such as `duplicate field "spec.replicas"`. The text must be valid JSON. */
 function findDuplicates(text: string): string[] {
   const found: string[] = [];
   const open: { path: string; names?: Set<string>; item: number; name: string }[] = [];
@@ -90,7 +91,7 @@ function pathOf({ item, name, names, path }: Place): string {
   return path === '' ? name : `${path}.${name}`;
 }
 
-/** How deep the brackets of a JSON text stand in one another, and how many names it has. */
+/** Returns the maximum nesting depth and the number of object keys in a JSON text. */
 function measure(text: string): { readonly deepest: number; readonly names: number } {
   let [depth, deepest, isInText, names] = [0, 0, false, 0];
   for (let at = 0; at < text.length; at++) {

@@ -27,16 +27,17 @@ import {
 import { checkSize } from './decode.ts';
 import { parseJson } from './parse-json.ts';
 
-/** A patch that could be read: makes the next version of an object, which it does not change. */
+/** A parsed patch. It returns the patched object without mutating the current one. */
 export type Patch = (current: KubeObject) => KubeObject | Status;
 
 /**
- * Reads a patch of any of the three kinds.
+ * Parses a JSON patch, a merge patch or a strategic merge patch.
  *
- * Shape:   `complain` is told of fields that the kind does not have, and of what stands twice
- * Errors:  413, 415, 400 for what is no patch; 422 for one that does not fit the object, or that
- *          leaves something of another shape
- * Source:  apiserver endpoints/handlers/patch.go; RFC 6902, RFC 7386
+ * Source: apiserver endpoints/handlers/patch.go; RFC 6902, RFC 7386
+ *
+ * @param complain Receives unknown and duplicate fields.
+ * @returns The patch, or a 400, 413 or 415 Status. The patch itself returns a 422 if it doesn't
+ * apply or its result can't be decoded.
  */
 export function readPatch(
   type: string,
@@ -47,7 +48,7 @@ export function readPatch(
   const tooLarge = checkSize(body);
   if (tooLarge) return tooLarge;
   const isKnown = /^application\/(json|merge|strategic-merge)-patch\+json$/.test(type);
-  // Only a Go type says how to merge its lists.
+  // Strategic merge needs the merge keys from a Go type, which custom resources don't have.
   if (kind.customListKind && (!isKnown || type.includes('strategic'))) {
     const accepted = UNKNOWN_TYPE.replace(/, application\/(strategic|apply-patch\+cbor)[^,]*/g, '');
     return failure(415, 'UnsupportedMediaType', accepted);
@@ -76,13 +77,13 @@ export function readPatch(
     const before = current as unknown as JsonFields;
     if (!isStrategic) return decode(applyMergePatch(before, patch), kind, complain, duplicates);
     const merged = mergeStrategically(kind.kind, before, patch);
-    // Upstream's answer to these has no reason either, but 500 as its code.
+    // Upstream also omits the reason here, but returns status 500.
     if (merged instanceof MergeError) return failure(422, '', merged.message);
     return decode(merged, kind, complain, duplicates, patch);
   };
 }
 
-/** Holds what a patch has made against the kind's type. `strategic` is the patch, if it was one. */
+/** Decodes the patched JSON as the given kind. `strategic` is set for a strategic merge patch. */
 function decode(
   json: Json,
   kind: Kind,

@@ -30,11 +30,13 @@ export function* prepareKind(
   return yield* markUsed(registries.get(usedKindKind)!, kind, deadlineUs);
 }
 
-/** The mark is stored before the object, so that a crash can't leave an object unwatched. */
+/**
+ * The UsedKind marker is stored before the object, so that a crash can't leave an object unwatched.
+ */
 function* markUsed(marks: Registry, kind: Kind, deadlineUs: number): Task<Status | undefined> {
   const name = qualifiedResourceOf(kind);
   const key = marks.key('', name);
-  // The cache isn't proof: it keeps a mark that a restore has removed from etcd.
+  // Confirm with etcd, because the cache can still hold a marker that a restore has removed.
   const revision = marks.cache.get(key) ? yield* marks.storage.revisionOf(key, deadlineUs) : 0;
   if (typeof revision !== 'number') return revision;
   if (revision > 0) return undefined;

@@ -41,7 +41,7 @@ const handlers: Readonly<Record<string, Handle>> = {
 };
 
 /**
- * Serves a request for a resource: finds its kind, and does what the verb says.
+ * Resolves a resource request's kind and dispatches on its verb.
  *
  * Source: apiserver endpoints/installer.go, endpoints/handlers/*.go
  */
@@ -89,7 +89,7 @@ function deletionContext(request: ApiRequest, { dryRun = [] }: DeleteOptions): C
   return { user, deadlineUs, stages, isDryRun: dryRun.length > 0 };
 }
 
-/** An object or a failure, in the form asked for. */
+/** Builds the response for an object or a Status, in the format that the client requested. */
 export function shown(
   request: ApiRequest,
   kind: Kind,

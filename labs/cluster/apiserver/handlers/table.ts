@@ -7,15 +7,16 @@ import {
 } from '../../api/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 
-/** A table's name ends in what of each object its row holds; its metadata where nothing is said. */
+/**
+ * The suffix is the `includeObject` parameter. Without one, rows carry only the object's metadata.
+ */
 type TableView = 'Table' | 'Table/Object' | 'Table/None';
 type View = 'object' | TableView | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
 
 /**
- * What form of an answer a client asked for.
- *
- * Shape:  `Accept: application/json;as=Table;v=v1;g=meta.k8s.io,application/json`
- * Errors: undefined where the server has none of those (406)
+ * Negotiates the response format from an `Accept` header such as
+ * `application/json;as=Table;v=v1;g=meta.k8s.io,application/json`. Returns undefined if no listed
+ * format is supported, which results in a 406.
  */
 export function readView({ head, query }: ApiRequest): View | undefined {
   const accept = head.headers['accept'] ?? '*/*';
@@ -33,13 +34,13 @@ export function readView({ head, query }: ApiRequest): View | undefined {
   return query.get('watch') ? 'object' : undefined;
 }
 
-/** One object, in the form asked for. */
+/** Converts one object to the requested format. */
 export function viewObject(view: View, kind: Kind, object: KubeObject, nowSeconds: number): object {
   if (isTable(view)) return tableOf(view, kind, [object], metaOf(object), nowSeconds, true);
   return view === 'object' ? object : partial(object);
 }
 
-/** The same for a row of a watch: only the first has the columns. */
+/** Like `viewObject`, for a watch event. Only the first Table includes the column definitions. */
 export function viewEvent(
   view: View,
   kind: Kind,
@@ -62,7 +63,7 @@ export function viewList(
   if (view === 'object') {
     const apiVersion = kind.group === '' ? kind.version : `${kind.group}/${kind.version}`;
     if (kind.customListKind) return { kind: kind.customListKind, apiVersion, metadata, items };
-    // Items of a typed list say neither kind nor version of their own.
+    // Items in a built-in list omit `kind` and `apiVersion`.
     const bare = items.map(({ kind: _kind, apiVersion: _version, ...item }) => item);
     return { kind: `${kind.kind}List`, apiVersion, metadata, items: bare };
   }
@@ -79,7 +80,7 @@ function isTable(view: View): view is TableView {
   return view.startsWith('Table');
 }
 
-/** What of an object stands in its row. Source: apiserver handlers/response.go `asTable` */
+/** Builds the `object` field of a table row. Source: apiserver handlers/response.go `asTable` */
 const rowObjects: Readonly<Record<TableView, (object: KubeObject) => object | null>> = {
   Table: partial,
   'Table/Object': (object) => object,

@@ -11,20 +11,20 @@ import {
 } from '../../api/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 
-/** What becomes of fields that a kind does not have. */
+/** How unknown and duplicate fields are handled. */
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict';
 
-/** What a create, an update or a patch carries beside the object. */
+/** The query options of a create, update or patch request. */
 export interface WriteOptions {
   readonly isDryRun: boolean;
   readonly validation: FieldValidation;
-  /** Who writes, as `managedFields` names it. */
+  /** The manager name recorded in `managedFields`. */
   readonly fieldManager: string;
-  /** An apply takes over what others have set. */
+  /** Lets a server-side apply take ownership of conflicting fields. */
   readonly isForced: boolean;
 }
 
-/** Units: bytes. Source: meta/v1/validation `FieldManagerMaxLength` */
+/** In bytes. Source: meta/v1/validation `FieldManagerMaxLength` */
 const MANAGER_MAX = 128;
 
 const kinds: Readonly<Record<string, string>> = {
@@ -34,11 +34,10 @@ const kinds: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reads the options of a write.
+ * Returns a 422 for invalid options, so that a typo in `dryRun` can't cause a real write.
  *
- * Errors:  422: a rehearsal must not become a write by a slip of the pen
- * Source:  apimachinery meta/v1/validation/validation.go; apiserver endpoints/handlers/create.go
- *          `fieldValidation`, `managerOrUserAgent`
+ * Source: apimachinery meta/v1/validation/validation.go; apiserver endpoints/handlers/create.go
+ * `fieldValidation`, `managerOrUserAgent`
  */
 export function readWriteOptions({ head, info, query }: ApiRequest): WriteOptions | Status {
   const dryRun = query.get('dryRun');
@@ -71,7 +70,10 @@ export function readWriteOptions({ head, info, query }: ApiRequest): WriteOption
   };
 }
 
-/** Takes what is wrong with a body's fields as the client wants it taken. */
+/**
+ * Returns a callback that rejects, warns about or ignores unknown and duplicate fields, according
+ * to `validation`.
+ */
 export function complainTo(request: ApiRequest, validation: FieldValidation): Complain {
   return (faults) => {
     if (validation === 'Strict' && faults.length > 0) {
@@ -98,7 +100,7 @@ function checkManager(manager: string): FieldError[] {
   return errors;
 }
 
-/** Shape: `kubectl/v1.36.4 (linux/amd64)` → `kubectl` */
+/** Derives the default field manager: `kubectl/v1.36.4 (linux/amd64)` gives `kubectl`. */
 function nameOfAgent(agent: string): string {
   return agent
     .split('/')[0]!

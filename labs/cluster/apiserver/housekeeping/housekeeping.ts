@@ -20,12 +20,12 @@ import type { CallContext, Registry } from '../registry/registry.ts';
 import { storageKey } from '../storage/storage.ts';
 import { makeUuid } from './identity.ts';
 
-/** The server's own identity, when it works for itself. */
+/** The user that the API server's internal requests run as. */
 const self = { name: 'system:apiserver', groups: ['system:masters'] };
 
 const TIMEOUT_US = 34 * SECOND;
 
-/** What the server's own calls come with. */
+/** Returns the context for an internal request that starts now. */
 export function contextAt(process: Process): CallContext {
   return { user: self, deadlineUs: process.nowUs + TIMEOUT_US, isDryRun: false };
 }
@@ -33,7 +33,7 @@ export function contextAt(process: Process): CallContext {
 const systemNamespaces = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
 /**
- * Makes the namespaces that every cluster has, and makes them again where they are missing.
+ * Creates the system namespaces, and checks every minute that they still exist.
  *
  * Source: pkg/controlplane/controller/systemnamespaces
  */
@@ -49,10 +49,10 @@ export function* keepSystemNamespaces(process: Process, namespaces: Registry): T
 }
 
 /**
- * Makes the priority classes of the cluster's own parts, where they are missing.
+ * Creates the system PriorityClasses if they're missing. This runs before the server starts serving
+ * (see `awaitRoles`), whereas upstream does it a second after.
  *
- * Source:  pkg/registry/scheduling/rest/storage_scheduling.go
- * Differs: before the server takes requests, and not a second later: see `awaitRoles`
+ * Source: pkg/registry/scheduling/rest/storage_scheduling.go
  */
 export function* makePriorityClasses(process: Process, classes: Registry): Task<void> {
   for (const object of systemPriorityClasses) {
@@ -71,10 +71,10 @@ const RENEW_US = 10 * SECOND;
 const NAMESPACE = 'kube-system';
 
 /**
- * Keeps the Lease by which the others know that this server is there.
+ * Renews the Lease that advertises this API server to its peers. Unlike upstream, the hash in its
+ * name isn't a SHA-256.
  *
- * Source:  component-helpers apimachinery/lease/controller.go
- * Differs: the name's hash is not SHA-256
+ * Source: component-helpers apimachinery/lease/controller.go
  */
 export function* keepIdentityLease(process: Process, leases: Registry): Task<void> {
   const { host, kernel } = process;

@@ -12,7 +12,7 @@ export function makeUuid(random: Random): string {
   return `${a}-${middle}-${c.slice(4)}${d}`;
 }
 
-/** What `generateName` becomes. Shape: `web-` → `web-x7k2p` */
+/** Appends a random suffix to a `generateName` prefix: `web-` becomes `web-x7k2p`. */
 export function makeName(random: Random, prefix: string): string {
   let suffix = '';
   while (suffix.length < SUFFIX_LENGTH) {

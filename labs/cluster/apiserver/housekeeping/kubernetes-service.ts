@@ -16,7 +16,7 @@ import type { ServerLeases } from './server-leases.ts';
 
 const NAME = 'kubernetes';
 const NAMESPACE = 'default';
-/** The first address of the range for Services is the API servers' own. */
+/** The `kubernetes` Service always gets the first IP in the Service CIDR. */
 const ADDRESS = '10.96.0.1';
 /** Source: pkg/controlplane/apiserver `DefaultEndpointReconcilerInterval` */
 const RECONCILE_US = 10 * SECOND;
@@ -28,8 +28,9 @@ interface Registries {
 }
 
 /**
- * Keeps the Service by which pods reach the API servers, and the list of those that live. Each
- * server writes the whole list, so the others take out one that has died: within 25 seconds.
+ * Maintains the `kubernetes` Service, which pods use to reach the API servers, and its endpoints.
+ * Every server writes the full endpoint list, so the survivors remove a dead server within 25
+ * seconds.
  *
  * Source: pkg/controlplane/controller/kubernetesservice, pkg/controlplane/reconcilers/lease.go
  */
@@ -59,7 +60,7 @@ export class KubernetesService {
     }
   }
 
-  /** Takes this server off the list. */
+  /** Removes this server from the Service's endpoints. */
   *leave(): Task<void> {
     this.#isLeaving = true;
     const removed = yield* this.#leases.remove(contextAt(this.#process).deadlineUs);
@@ -68,7 +69,7 @@ export class KubernetesService {
 
   *#writeList(): Task<void> {
     const found = yield* this.#leases.list(contextAt(this.#process).deadlineUs);
-    // Who has just written its own key, and sees none, does not believe it.
+    // This server has just renewed its own lease, so an empty list can't be right.
     if (found instanceof RpcError || (found.length === 0 && !this.#isLeaving)) return;
     const { endpoints, slices } = this.#registries;
     yield* this.#write(endpoints, endpointsOf(found, this.#port));
@@ -81,7 +82,7 @@ export class KubernetesService {
     if (known && isSame({ ...known, ...content }, known)) return;
     if (!known) {
       const made = yield* registry.create(wanted, contextAt(this.#process));
-      // Another server may have been faster, and may have known of fewer.
+      // If another server created it first, its list may be incomplete, so go on to update it.
       if (!isStatus(made) || made.reason !== 'AlreadyExists') return;
     }
     const change = (current: KubeObject): KubeObject => ({ ...current, ...content });

@@ -9,9 +9,9 @@ const PREFIX = '/registry/masterleases/';
 const TTL_SECONDS = 15;
 
 /**
- * The API servers that live: each keeps a key in etcd, which is gone soon after the server is.
+ * Tracks the live API servers. Each one renews a leased key in etcd, which expires soon after the
+ * server stops.
  *
- * Errors: as etcd's
  * Source: pkg/controlplane/reconcilers/lease.go `storageLeases`
  */
 export class ServerLeases {
@@ -36,7 +36,7 @@ export class ServerLeases {
     return put instanceof RpcError ? put : undefined;
   }
 
-  /** Shape: the addresses, in the order of their keys */
+  /** Returns the live servers' IP addresses, in key order. */
   *list(deadlineUs: number): Task<readonly string[] | RpcError> {
     const range = { key: PREFIX, range_end: prefixRangeEnd(PREFIX) };
     const reply = yield* this.#client.range(range, { deadlineUs });
@@ -47,7 +47,7 @@ export class ServerLeases {
     });
   }
 
-  /** Shape: true where there was a key to remove */
+  /** Returns true if this server's key existed. */
   *remove(deadlineUs: number): Task<boolean | RpcError> {
     const reply = yield* this.#client.deleteRange({ key: this.#key }, { deadlineUs });
     return reply instanceof RpcError ? reply : Number(reply.deleted) > 0;

@@ -7,23 +7,18 @@ import type { RequestInfo } from './request.ts';
 /** Source: apiserver endpoints/handlers `requestTimeoutUpperBound` */
 const WRITE_TIMEOUT_US = 34 * SECOND;
 
-/** Paths below an object that lead on to a node: what goes through there has no end of its own. */
+/** Streaming subresources, which are exempt from the request timeout. */
 const lasting = ['attach', 'exec', 'log', 'portforward', 'proxy'];
 
-/**
- * True for a request that may last as long as its client wants.
- *
- * Source: controlplane/apiserver/config.go `BasicLongRunningRequestCheck`
- */
+/** Source: controlplane/apiserver/config.go `BasicLongRunningRequestCheck` */
 export function isLongRunning({ subresource, verb }: RequestInfo): boolean {
   return verb === 'watch' || lasting.includes(subresource);
 }
 
 /**
- * How long a request may take: as its client asks, but no longer than the server allows.
+ * Returns the client's `timeout` in microseconds, capped at the server's limit.
  *
- * Units:   microseconds
- * Source:  apiserver endpoints/filters/request_deadline.go
+ * Source: apiserver endpoints/filters/request_deadline.go
  */
 export function timeoutOf(
   info: RequestInfo,
@@ -38,7 +33,7 @@ export function timeoutOf(
   return askedUs > 0 ? Math.min(limitUs, askedUs) : limitUs;
 }
 
-/** Refuses a `timeout` that is no duration. A watch has no end, and nobody looks at its own. */
+/** Rejects a malformed `timeout` parameter, except on long-running requests. */
 export const checkTimeout: Gate = {
   name: 'deadline',
   judge({ info, query }) {

@@ -11,16 +11,14 @@ const WRITES_MAX = 200;
 
 const readVerbs = new Set(['get', 'list', 'watch']);
 
-/** How many requests are under way. */
 export interface InFlight {
   reads: number;
   writes: number;
 }
 
 /**
- * Refuses what is more than the server can do at a time.
- *
- * Differs: two counts, as before Priority and Fairness; no queues, no shares for each level
+ * Responds with 429 when too many requests are in flight. These are the two simple limits that
+ * predate API Priority and Fairness; its queues and per-level shares aren't modelled.
  */
 export function fairness(inFlight: InFlight): Filter {
   return {
@@ -45,7 +43,7 @@ export function fairness(inFlight: InFlight): Filter {
   };
 }
 
-/** Which flow a request belongs to, and at which level of priority. */
+/** Returns a request's FlowSchema and priority level. */
 function classify({ user, info }: ApiRequest): readonly [schema: string, level: string] {
   if (user.groups.includes('system:masters')) return ['exempt', 'exempt'];
   if (/^\/(?:healthz|livez|readyz)/.test(info.path)) return ['probes', 'exempt'];
@@ -62,7 +60,10 @@ function classify({ user, info }: ApiRequest): readonly [schema: string, level: 
   return ['global-default', 'global-default'];
 }
 
-/** The headers that tell a client its flow. The objects they name are the same on all servers. */
+/**
+ * Response headers with the UIDs of the request's FlowSchema and priority level. All API servers
+ * report the same UIDs.
+ */
 export function flowHeaders(request: ApiRequest): Headers {
   const { process } = request.stream.link.connection;
   const [schema, level] = classify(request);

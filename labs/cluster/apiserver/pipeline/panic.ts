@@ -2,8 +2,7 @@ import type { Klog } from '../../logging/klog.ts';
 import type { ApiRequest } from './request.ts';
 
 /**
- * What becomes of a request that ran into an exception: two lines in the log, and an answer that
- * points there.
+ * Logs an exception as a Go panic and returns a 500 that refers to the log.
  *
  * Source: apiserver server/filters/wrap.go `WithPanicRecovery`; apimachinery util/runtime
  */

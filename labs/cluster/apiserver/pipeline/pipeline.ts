@@ -2,20 +2,20 @@ import { isStatus, type Status } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import type { Answer, ApiRequest, Handler } from './request.ts';
 
-/** A station of the pipeline that waits for nothing: lets a request pass, or answers it. */
+/** A synchronous pipeline stage that either passes a request on or responds to it. */
 export interface Gate {
   readonly name: string;
-  /** Errors: the answer for whom does not pass. */
+  /** Returns a response to reject the request, or undefined to let it through. */
   judge(request: ApiRequest): Answer | undefined;
 }
 
-/** A station that sees the answer of the rest, too. */
+/** A pipeline stage that wraps the later stages, so it also sees their response. */
 export interface Filter {
   readonly name: string;
   run(request: ApiRequest, next: Handler): Task<Answer>;
 }
 
-/** Joins stations, the outermost first, before a handler. */
+/** Chains the stages in front of a handler, outermost first. */
 export function compose(stations: readonly (Gate | Filter)[], handler: Handler): Handler {
   return stations.reduceRight<Handler>((next, station) => {
     if ('run' in station) return (request) => station.run(request, next);
@@ -30,7 +30,7 @@ function* answered(answer: Answer): Task<Answer> {
   return answer;
 }
 
-/** Answers with an object, or with a status at its own code. */
+/** Responds with an object. A Status uses its own `code` instead of `status`. */
 export function answerWith(body: object, status = 200): Answer {
   return isStatus(body) ? answerStatus(body) : { status, body };
 }

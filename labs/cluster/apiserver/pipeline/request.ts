@@ -2,20 +2,19 @@ import type { StageLog, Verb } from '../../api/index.ts';
 import type { HttpStream, RequestHead } from '../../net/http/http.ts';
 import type { Task } from '../../kernel/index.ts';
 
-/** Who asks. */
 export interface User {
   readonly name: string;
   readonly groups: readonly string[];
   readonly uid?: string;
-  /** What else is known of him, such as by which certificate he is known. */
+  /** Additional attributes from the authenticator, such as the credential ID. */
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** What is asked for, read off the path. Source: apiserver endpoints/request `RequestInfo` */
+/** The parsed method and URL. Source: apiserver endpoints/request `RequestInfo` */
 export interface RequestInfo {
   readonly isResourceRequest: boolean;
   readonly path: string;
-  /** For a path that is no resource, the HTTP method in lower case. */
+  /** For non-resource paths, the lowercase HTTP method. */
   readonly verb: Verb | string;
   readonly group: string;
   readonly version: string;
@@ -25,30 +24,32 @@ export interface RequestInfo {
   readonly subresource: string;
 }
 
-/** One request on its way through the server. The filters fill in what they find out. */
+/**
+ * A request in the pipeline. Filters update it as it passes through, for example by setting `user`.
+ */
 export interface ApiRequest {
   readonly stream: HttpStream;
   readonly head: RequestHead;
   readonly query: ReadonlyMap<string, string>;
   readonly body: string;
   readonly info: RequestInfo;
-  /** When the server gives up. Units: microseconds of virtual time. */
+  /** When the request times out, in virtual time. */
   readonly deadlineUs: number;
-  /** What the client is told beside the answer. */
+  /** Sent to the client in the `Warning` header. */
   readonly warnings: string[];
   /** Converts what a watch sends, where the client asked for a version that isn't stored. */
   readonly convert?: (object: object) => object;
   /** Set if an observer wants to know what each stage does with the request. */
   readonly stages?: StageLog | undefined;
   user: User;
-  /** Asks whether the user may do something else with the same. Errors: the answer, if not */
+  /** Authorizes the same request with a different verb. Returns the 403 response if it's denied. */
   mayAlso: (verb: Verb) => Answer | undefined;
 }
 
 /**
- * What a handler answers: a value (sent as JSON) or text, or a stream that goes on.
+ * A handler's response: an object (sent as JSON), plain text, or a stream.
  *
- * 'abort' resets the stream, as net/http does with a handler that gave up without a word.
+ * 'abort' resets the stream, as Go's net/http does when a handler aborts without responding.
  */
 export type Answer =
   | { readonly status: number; readonly body: string | object; readonly headers?: Headers }
@@ -68,14 +69,10 @@ const verbs: Readonly<Record<string, Verb>> = {
   DELETE: 'delete',
 };
 
-/** Subresources of a namespace, which look like resources within it. */
+/** Namespace subresources, whose paths would otherwise parse as namespaced resources. */
 const namespaceSubresources = ['status', 'finalize'];
 
-/**
- * Reads what a request is for.
- *
- * Source: apiserver endpoints/request/requestinfo.go `NewRequestInfo`
- */
+/** Source: apiserver endpoints/request/requestinfo.go `NewRequestInfo` */
 export function readRequestInfo(
   method: string,
   path: string,
@@ -112,7 +109,7 @@ function readPlace(
   return { namespace, resource, name, subresource };
 }
 
-/** Without a name a read is a list or a watch, and a delete takes the collection. */
+/** Without a name, `get` becomes `list` or `watch`, and `delete` becomes `deletecollection`. */
 function ofCollection(verb: string, name: string, query: ReadonlyMap<string, string>): string {
   if (name !== '') return verb;
   if (verb === 'delete') return 'deletecollection';
@@ -120,7 +117,7 @@ function ofCollection(verb: string, name: string, query: ReadonlyMap<string, str
   return ['true', '1'].includes(query.get('watch') ?? '') ? 'watch' : 'list';
 }
 
-/** Shape: `parseQuery('/a?b=c%20d&e')` → `['/a', Map { b → 'c d', e → '' }]` */
+/** Splits off and decodes the query: `/a?b=c%20d&e` gives `['/a', Map { b → 'c d', e → '' }]`. */
 export function parsePath(target: string): [path: string, query: ReadonlyMap<string, string>] {
   const at = target.indexOf('?');
   if (at < 0) return [target, new Map()];
@@ -139,7 +136,7 @@ export function decodeQuery(text: string): string {
   return decodeSegment(text.replaceAll('+', ' '));
 }
 
-/** Shape: text that is wrongly escaped stays as it is */
+/** Text with invalid percent-encoding is returned unchanged. */
 function decodeSegment(text: string): string {
   try {
     return decodeURIComponent(text);

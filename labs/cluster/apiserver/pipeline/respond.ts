@@ -7,15 +7,14 @@ import { makeUuid } from '../housekeeping/identity.ts';
 import { formatWarnings } from './warning.ts';
 
 /**
- * Go's server knows the length only of a body that fits in its buffer.
+ * Go's server sets Content-Length only if the body fits in a buffer of this many bytes.
  *
- * Units:  bytes
  * Source: x/net/http2 `handlerChunkWriteSize`
  */
 const BUFFERED_MAX = 4_096;
 
 /**
- * Sends an answer, with the headers that every answer of an API server has.
+ * Sends a complete response with the API server's standard headers.
  *
  * Source: apiserver endpoints/handlers/responsewriters/writers.go
  */
@@ -42,7 +41,7 @@ export function send(request: ApiRequest, answer: Exclude<Answer, 'abort' | { se
   stream.send(`http/${answer.status}`, { response, data, isEnd: true });
 }
 
-/** Starts an answer that goes on. */
+/** Sends the headers of a streaming response. */
 export function sendHead(request: ApiRequest, contentType = 'application/json'): boolean {
   const { stream } = request;
   const headers = {

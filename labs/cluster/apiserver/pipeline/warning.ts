@@ -1,13 +1,12 @@
-/** Units: characters of all warnings together, and of one once they are too many. */
+/** Once all warnings together exceed this many characters, each is truncated to `ONE_MAX`. */
 const ALL_MAX = 4_096;
 const ONE_MAX = 256;
 
 /**
- * The `Warning` header: what a client should know though its request was done.
+ * Formats the `Warning` header, or returns undefined if there are no warnings. Unlike upstream,
+ * multiple warnings share one comma-separated header.
  *
- * Errors:  undefined where there is nothing to say
- * Source:  apiserver endpoints/filters/warning.go; apimachinery util/net `NewWarningHeader`
- * Differs: several stand in one header, with commas between them
+ * Source: apiserver endpoints/filters/warning.go; apimachinery util/net `NewWarningHeader`
  */
 export function formatWarnings(warnings: readonly string[]): string | undefined {
   const texts = [...new Set(warnings)].filter((text) => !/\p{Cc}/u.test(text));

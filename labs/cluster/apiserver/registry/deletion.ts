@@ -15,11 +15,7 @@ import { formatRfc3339, SECOND } from '../../kernel/index.ts';
 import { parseJson } from '../handlers/parse-json.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 
-/**
- * How something is to be deleted.
- *
- * Source: apimachinery meta/v1 `DeleteOptions`
- */
+/** Source: apimachinery meta/v1 `DeleteOptions` */
 export interface DeleteOptions {
   readonly kind?: string;
   readonly gracePeriodSeconds?: number;
@@ -30,10 +26,10 @@ export interface DeleteOptions {
 }
 
 /**
- * Reads the options of a delete: from the body, or from the query where there is no body.
+ * Reads the options from the body, or from the query if the body is empty. Returns a 400 or 422 if
+ * they're invalid.
  *
- * Errors:  400, 422
- * Source:  apiserver endpoints/handlers/delete.go; apimachinery meta/v1/validation
+ * Source: apiserver endpoints/handlers/delete.go; apimachinery meta/v1/validation
  */
 export function readDeleteOptions({ body, query }: ApiRequest): DeleteOptions | Status {
   const json = body === '' ? { value: optionsOfQuery(query) } : parseJson(body);
@@ -58,7 +54,7 @@ function optionsOfQuery(query: ApiRequest['query']): object {
   };
 }
 
-/** What is no number stays as it is, for the decoder to refuse. */
+/** Non-numeric text is passed through so that the decoder rejects it. */
 function toNumber(text: string): number | string {
   return /^-?\d+$/.test(text) ? Number(text) : text;
 }
@@ -80,7 +76,7 @@ function checkOptions(options: DeleteOptions): Status | undefined {
   return invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors);
 }
 
-/** Checks that an object is still the one that the client means. Errors: 409 */
+/** Returns a 409 if the object's UID or `resourceVersion` doesn't match the preconditions. */
 export function checkPreconditions(
   { group, plural }: Kind,
   { metadata }: KubeObject,
@@ -108,7 +104,7 @@ export function preconditionFailed(
   return `Precondition failed: ${precondition}, ${what} in object meta: ${found}`;
 }
 
-/** How long the object may take to end. Units: seconds; a later delete can only shorten it. */
+/** Returns the grace period in seconds. A repeated delete can only shorten it. */
 export function graceOf(
   kind: Kind,
   object: KubeObject,
@@ -122,14 +118,15 @@ export function graceOf(
   return before === undefined ? wanted : Math.min(wanted, before);
 }
 
-/** By which finalizer the garbage collector is told what becomes of the object's dependents. */
+/** The finalizer that tells the garbage collector to apply each propagation policy. */
 const policyFinalizers: Readonly<Record<string, string | undefined>> = {
   Orphan: 'orphan',
   Foreground: 'foregroundDeletion',
 };
 
 /**
- * The object with a note for the garbage collector; itself where the client does not say.
+ * Sets the finalizer for the requested propagation policy. Returns the same object if the client
+ * specified none.
  *
  * Source: registry/generic/registry/store.go `deletionFinalizersForGarbageCollection`
  */
@@ -148,13 +145,13 @@ export function withPropagation(
   return { ...object, metadata: { ...object.metadata, finalizers } };
 }
 
-/** True where something still has to let go of the object. */
 export function isHeld(kind: Kind, object: KubeObject): boolean {
   return kind.finalizersOf(object).length > 0;
 }
 
 /**
- * The object as one that is going; itself where it is that already.
+ * Returns a copy with `deletionTimestamp` set, or the same object if it's already terminating with
+ * this grace period.
  *
  * Source: apiserver registry/rest/delete.go `BeforeDelete`
  */

@@ -1,6 +1,6 @@
 import { copyOf, type KubeObject } from '../../api/index.ts';
 
-/** What no client can change. */
+/** Restores the server-managed metadata, which clients can't change, from the stored object. */
 export function keepSystemFields(draft: KubeObject, { metadata }: KubeObject): void {
   const { uid, creationTimestamp, generation, deletionTimestamp, resourceVersion } = metadata;
   const { deletionGracePeriodSeconds } = metadata;
@@ -13,7 +13,7 @@ export function keepSystemFields(draft: KubeObject, { metadata }: KubeObject): v
   }
 }
 
-/** A copy that may be changed, but for `managedFields`, which are only ever replaced. */
+/** Deep-copies an object, but shares `managedFields`, which are replaced rather than mutated. */
 export function copyForChange(object: KubeObject): KubeObject {
   const { managedFields, ...metadata } = object.metadata;
   const copy = copyOf({ ...object, metadata }) as KubeObject;

@@ -2,28 +2,28 @@ import { isStatus, type Kind, type KubeObject, type Status } from '../../api/ind
 import type { Task } from '../../kernel/index.ts';
 import { storageKey, type Storage } from '../storage/storage.ts';
 
-/** A key that every write of a kind changes, and as it was when it was read. */
+/** A key that every allocating write updates, and its revision when it was read. */
 export interface Guard {
   readonly key: string;
   readonly revision: number;
 }
 
-/** What is given away already, and until when that is true. */
+/** The existing allocations, which are valid as long as the guard key hasn't changed. */
 export interface Ledger {
   readonly others: readonly KubeObject[];
   readonly guard: Guard;
 }
 
 /**
- * Reads all objects of a kind that share something scarce, as Services share addresses and ports.
- * What this server has in memory may be old, and another server may give the same address away at
- * this very moment. So whoever gives something away writes the guard's key in the same transaction,
- * which fails where somebody else did so since.
+ * Reads from etcd all objects of a kind that allocates unique values, such as Services with their
+ * IPs and node ports. The cache could be stale, and another server could be allocating the same
+ * value. So each allocation also writes the guard key in its transaction, which fails if another
+ * write got there first.
  *
- * Errors:  etcd does not answer
- * Source:  pkg/registry/core/rangeallocation, pkg/registry/core/service/portallocator
- * Differs: in Kubernetes a bitmap of ports lies under the key, and each address is an object of its
- *          own (IPAddress); a loop frees what was taken for a Service that never came to be
+ * Upstream stores a bitmap of ports under this key and an IPAddress object for each IP, and a
+ * repair loop frees leaked allocations.
+ *
+ * Source: pkg/registry/core/rangeallocation, pkg/registry/core/service/portallocator
  */
 export function* readLedger(
   storage: Storage,

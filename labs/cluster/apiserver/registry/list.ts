@@ -30,7 +30,8 @@ interface ContinueToken {
 }
 
 /**
- * Lists, with all that `resourceVersion`, `resourceVersionMatch`, `limit` and `continue` mean.
+ * Serves a list from the watch cache or etcd, depending on `resourceVersion`,
+ * `resourceVersionMatch`, `limit` and `continue`.
  *
  * Source: apiserver storage/cacher/delegator.go `GetList`; storage/etcd3/store.go `GetList`
  */
@@ -101,7 +102,7 @@ function* listStored(
   return { items: chosen, metadata: { resourceVersion, continue: next, ...remaining } };
 }
 
-/** Cuts a list from the cache to a page. */
+/** Returns the first page of a cached list, with a continue token if there is more. */
 function page(
   registry: Registry,
   prefix: string,

@@ -35,33 +35,32 @@ import { addressPicker, GeneratedMetadata } from './generated-metadata.ts';
 import { storageKey, TIMED_OUT, type Storage, type Stored } from '../storage/storage.ts';
 import type { WatchCache } from '../watch/cache.ts';
 
-/** The circumstances of a call. */
 export interface CallContext {
   readonly user: User;
   readonly deadlineUs: number;
   readonly isDryRun: boolean;
-  /** Who writes, as `managedFields` names it; the server itself where nothing is said. */
+  /** The field manager for `managedFields`. Defaults to `kube-apiserver`. */
   readonly manager?: string;
-  /** What is written says by itself who manages which field. */
+  /** Set for server-side apply, which has already computed `managedFields`. */
   readonly isApplied?: boolean;
   /** Collects warnings for the client. */
   readonly warnings?: string[];
   readonly stages?: StageLog | undefined;
 }
 
-/** Makes the next version of an object out of the present one, which it must not change. */
+/** Computes the next version of an object. It must not mutate `current`. */
 export type Change = (current: KubeObject) => KubeObject | Status;
 
 const UPDATE_ATTEMPTS_MAX = 20;
 
 /**
- * The registry of one kind: what create, update and delete mean. One serves every kind; what sets
- * them apart is in the Kind.
+ * Implements create, update and delete for one kind. The logic is generic, and kind-specific
+ * behaviour comes from the `Kind`.
  *
- * An update reads, changes, and writes under the condition that nobody wrote in between; where
- * somebody did, it begins again on what is there now.
+ * Updates use optimistic concurrency: read, modify, then write only if the object hasn't changed,
+ * and retry if it has.
  *
- * Source:  apiserver registry/generic/registry/store.go; storage/etcd3 `GuaranteedUpdate`
+ * Source: apiserver registry/generic/registry/store.go; storage/etcd3 `GuaranteedUpdate`
  */
 export class Registry {
   readonly kind: Kind;
@@ -114,7 +113,7 @@ export class Registry {
     const { generateName } = metadata;
     if (!metadata.name && generateName) metadata.name = generated.name(generateName);
     kind.setDefaults(draft);
-    // What the server itself fills in from here on belongs to nobody.
+    // Track ownership now, so that fields the server fills in later have no manager.
     this.#track(undefined, draft, '', context);
     const refusal = yield* this.#admit('create', '', draft, undefined, context);
     if (refusal) return refusal;
@@ -133,7 +132,9 @@ export class Registry {
     return timedOut(TIMED_OUT);
   }
 
-  /** Shape: undefined where somebody else was given something meanwhile */
+  /**
+   * Returns undefined if a concurrent allocation changed the ledger and the caller should retry.
+   */
   *#tryCreate(draft: KubeObject, context: CallContext): Task<KubeObject | Status | undefined> {
     const { kind } = this;
     const { name = '', namespace = '' } = draft.metadata;
@@ -159,7 +160,7 @@ export class Registry {
     return context.isDryRun ? draft : undefined;
   }
 
-  /** What of a kind is given away already. Shape: undefined where nothing is */
+  /** Returns undefined for kinds that allocate nothing. */
   *#readLedger(deadlineUs: number): Task<Ledger | Status | undefined> {
     return this.kind.allocate ? yield* readLedger(this.storage, this.kind, deadlineUs) : undefined;
   }
@@ -193,7 +194,9 @@ export class Registry {
     return result;
   }
 
-  /** Writes what a subresource has made of an object; the rules for updates do not hold there. */
+  /**
+   * Updates an object without admission or update validation, for subresources such as `binding`.
+   */
   rewrite(
     namespace: string,
     name: string,
@@ -216,7 +219,7 @@ export class Registry {
     trackWrite(before, after, { name: manager, subresource, time });
   }
 
-  /** Deletes an object, or marks it to go once its grace and its finalizers have ended. */
+  /** Deletes an object, or marks it as terminating if it has a grace period or finalizers. */
   *delete(
     namespace: string,
     name: string,
@@ -279,7 +282,7 @@ export class Registry {
     return this.#process.kernel.keyed.of(key, this.#process.random);
   }
 
-  /** Reads, changes and writes until nobody came in between. */
+  /** Runs read-modify-write, retrying on conflicts up to `UPDATE_ATTEMPTS_MAX` times. */
   *#guaranteedUpdate(
     namespace: string,
     name: string,
@@ -296,7 +299,7 @@ export class Registry {
       const isFresh = known === undefined;
       known = undefined;
       const next = yield* change(current.object);
-      // What the cache shows may be old: a refusal, or nothing to do, is only believed of etcd.
+      // The cache may be stale, so confirm an error or a no-op by retrying with a read from etcd.
       if (isStatus(next) || (isSame(next, current.object) && !current.isStale)) {
         if (!isFresh) continue;
         if (!isStatus(next)) context.stages?.note('etcd', 'skipped', 'No change to store');

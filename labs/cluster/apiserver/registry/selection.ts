@@ -12,7 +12,7 @@ import {
 } from '../../api/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 
-/** Which objects of a kind a list or a watch is about. */
+/** The namespace and selectors that filter a list or watch. */
 export interface Selection {
   readonly namespace: string;
   readonly labels: LabelSelector;
@@ -20,7 +20,7 @@ export interface Selection {
   readonly kind: Kind;
 }
 
-/** Reads the selectors of a request. Errors: 400 */
+/** Parses a request's selectors. Returns a 400 if one is malformed or uses an unsupported field. */
 export function readSelection({ query, info }: ApiRequest, kind: Kind): Selection | Status {
   const labels = parseLabelSelector(query.get('labelSelector') ?? '');
   if (typeof labels === 'string') return badRequest(labels);
@@ -41,14 +41,14 @@ export function readSelection({ query, info }: ApiRequest, kind: Kind): Selectio
   return { namespace, labels, fields: [...fields, ...byName], kind };
 }
 
-/** Reads a number of the query; 0 where it is not there. Errors: 400 */
+/** Parses an integer query parameter, which defaults to 0. Returns a 400 if it's malformed. */
 export function readNumber({ query }: ApiRequest, name: string): number | Status {
   const text = query.get(name) ?? '0';
   if (/^[+-]?\d{1,15}$/.test(text)) return Number(text);
   return badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
-/** The one node whose pods are selected; undefined where it may be any. */
+/** Returns the node name if the field selector requires a specific `spec.nodeName`. */
 export function nodeIn({ fields }: Selection): string | undefined {
   return fields.find(({ path, isEqual }) => path === 'spec.nodeName' && isEqual)?.value;
 }

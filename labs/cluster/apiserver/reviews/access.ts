@@ -14,19 +14,21 @@ import { nodeOf } from '../authorization/node-authorizer.ts';
 import type { User } from '../pipeline/request.ts';
 import type { Review, ReviewContext } from './index.ts';
 
-/** May I do that? */
+/** SelfSubjectAccessReview: checks the caller's own access, as `kubectl auth can-i` does. */
 export const reviewOwnAccess: Review = function* (draft, { user }, context) {
   const review = draft as AccessReview;
   return answer(review, checkAttributes(review), user, context);
 };
 
-/** May he do that? */
+/** SubjectAccessReview: checks the access of a given user or group. */
 export const reviewAccess: Review = function* (draft, _request, context) {
   const review = draft as AccessReview;
   return reviewOther(review, context);
 };
 
-/** The same for one namespace, which its administrator may ask about. */
+/**
+ * LocalSubjectAccessReview: limited to one namespace, so namespace admins can be allowed to use it.
+ */
 export const reviewLocalAccess: Review = function* (draft, { info }, context) {
   const review = draft as AccessReview;
   const namespace = review.spec?.resourceAttributes?.namespace ?? '';
@@ -84,12 +86,12 @@ function readAttributes({ spec = {} }: AccessReview, user: User): Attributes {
   return makeAttributes(user, { ...asked, verb, fields: selected });
 }
 
-/** What all may I do in a namespace? */
+/** SelfSubjectRulesReview: lists the caller's permissions in a namespace. */
 export const reviewRules: Review = function* (draft, { user }, { authorizer }) {
   const { namespace = '' } = (draft.spec ?? {}) as { namespace?: string };
   if (namespace === '') return badRequest('no namespace on request');
   const { errors, rules } = authorizer.rbac.rulesFor(user, namespace);
-  // A node's rights depend on its pods: they are no list.
+  // A node's permissions depend on its pods, so they can't be listed as rules.
   const isNode = nodeOf(user) !== undefined;
   if (isNode) errors.unshift('node authorizer does not support user rule resolution');
   const isOfPaths = (rule: PolicyRule): boolean => (rule.nonResourceURLs ?? []).length > 0;

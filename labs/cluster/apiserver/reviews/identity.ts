@@ -4,12 +4,12 @@ import { formatAggregate } from '../aggregate.ts';
 import type { User } from '../pipeline/request.ts';
 import type { Review } from './index.ts';
 
-/** Who am I? */
+/** SelfSubjectReview: returns the caller's identity, for `kubectl auth whoami`. */
 export const reviewSelf: Review = function* (draft, { user }) {
   return { ...draft, status: { userInfo: infoOf(user) } };
 };
 
-/** Whose token is this? */
+/** TokenReview: authenticates a token and returns its user. */
 export const reviewToken: Review = function* (draft, _request, { tokens }) {
   const { audiences, token = '' } = (draft as TokenReview).spec ?? {};
   if (token === '') {

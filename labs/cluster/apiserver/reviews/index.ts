@@ -1,12 +1,12 @@
 /**
- * Reviews: questions in the form of objects.
+ * The review APIs, which answer authentication and authorization queries.
  *
- * "May I delete pods?", "Who am I?", "Give me a token": who asks creates an object that has the
- * question in it, and gets it back with the answer in its status. Nothing is stored. `kubectl auth`
- * lives on these, and so do components that leave it to the API server to know who may do what.
+ * The client creates an object with the query in its spec, and gets it back with the answer in its
+ * status. Nothing is stored. `kubectl auth` uses these APIs, as do components that delegate
+ * authentication and authorization to the API server.
  *
- * access.ts answers what somebody may do, identity.ts who somebody is, and token-request.ts gives
- * tokens to service accounts.
+ * access.ts handles access reviews, identity.ts handles TokenReview and SelfSubjectReview, and
+ * token-request.ts issues service account tokens.
  *
  * Source: pkg/registry/authentication, pkg/registry/authorization
  */
@@ -31,12 +31,11 @@ import { reviewAccess, reviewLocalAccess, reviewOwnAccess, reviewRules } from '.
 import { reviewSelf, reviewToken } from './identity.ts';
 import { requestToken } from './token-request.ts';
 
-/** What the answers are made from. */
 export interface ReviewContext extends Surroundings {
   readonly tokens: TokenAuthenticator;
 }
 
-/** Answers a question: gives the object back with its status. Errors: a Status */
+/** Returns the review object with its status filled in, or an error Status. */
 export type Review = (
   draft: KubeObject,
   request: ApiRequest,
@@ -53,7 +52,7 @@ const reviews: Readonly<Record<string, Review>> = {
   TokenReview: reviewToken,
 };
 
-/** Which question a request has. Shape: undefined for what is no question */
+/** Returns the review kind that a request targets, or undefined for other requests. */
 export function findReview({ group, resource, subresource, version }: RequestInfo) {
   if (`${group}/${resource}/${subresource}` === '/serviceaccounts/token') return tokenRequestKind;
   const kind = findResource(group, version, resource);

@@ -21,19 +21,19 @@ import { nodeOf } from '../authorization/node-authorizer.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import type { Review, ReviewContext } from './index.ts';
 
-/** Source: pkg/apis/authentication/validation. Units: seconds */
+/** Source: pkg/apis/authentication/validation */
 const LEAST_SECONDS = 600;
 const MOST_SECONDS = 2 ** 32;
 const USUAL_SECONDS = 3_600;
 
-/** What a token can end with, besides its account. */
+/** The kinds that a token can be bound to. Deleting the bound object invalidates the token. */
 const bindable: Readonly<Record<string, Kind>> = {
   Pod: podKind,
   Secret: secretKind,
 };
 
 /**
- * Gives a token to a service account: `kubectl create token builder`.
+ * Issues a service account token, as in `kubectl create token builder`.
  *
  * Source: pkg/registry/core/serviceaccount/storage/token.go
  */
@@ -74,7 +74,7 @@ function checkDuration(seconds: number): Status | undefined {
 
 type Bound = Pick<Claims['kubernetes.io'], 'pod' | 'secret'>;
 
-/** The object that the token is to end with. */
+/** Resolves and validates `spec.boundObjectRef`. */
 function* findBound(
   { spec = {} }: TokenRequest,
   { deadlineUs, info, user }: ApiRequest,

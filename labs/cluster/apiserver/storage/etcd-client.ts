@@ -8,11 +8,12 @@ import type { ApiServerConfig } from '../flags.ts';
 const KEEPALIVE = { timeUs: 30 * SECOND, timeoutUs: 10 * SECOND };
 
 /**
- * A client of the etcd cluster that `--etcd-servers` names: connected to all of its members, and
- * asking them in turn. A member that says nothing is given up after ten seconds.
+ * Creates a client that connects to every `--etcd-servers` member and uses them round-robin. It
+ * drops a member that doesn't answer a keepalive within ten seconds.
  *
- * Errors: a certificate that can't be read
  * Source: apiserver storage/storagebackend/factory/etcd3.go `newETCD3Client`
+ *
+ * @returns The client, or an error message if the TLS files can't be read.
  */
 export function dialEtcd(
   process: Process,

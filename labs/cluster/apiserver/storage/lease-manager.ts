@@ -2,16 +2,16 @@ import type { EtcdClient, LeaseGrantResponse } from '../../client/etcd/index.ts'
 import { RpcError } from '../../net/grpc/grpc.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
 
-/** Source: etcd3/lease_manager.go `defaultLeaseReuseDurationSeconds`. Units: seconds. */
+/** Source: etcd3/lease_manager.go `defaultLeaseReuseDurationSeconds` */
 const REUSE_SECONDS_MAX = 60;
-/** A lease is used again for this part of its length. Units: percent. */
+/** A lease is reused for this percentage of the TTL, up to `REUSE_SECONDS_MAX`. */
 const REUSE_PERCENT = 5;
 /** Source: etcd3/lease_manager.go `defaultLeaseMaxObjectCount`. */
 const OBJECTS_MAX = 1_000;
 
 /**
- * Gives the leases on which objects are stored that are to go by themselves, such as events. Many
- * objects share one: what is stored within the same minute goes together, a little late.
+ * Grants etcd leases for objects with a TTL, such as Events. Objects written within about a minute
+ * share a lease, so they expire together and slightly late.
  *
  * Source: apiserver storage/etcd3/lease_manager.go
  */
@@ -25,7 +25,7 @@ export class LeaseManager {
     this.#client = client;
   }
 
-  /** A lease that lasts at least so long. Errors: as etcd's. */
+  /** Returns the ID of a lease that lasts at least `ttlSeconds`. */
   *lease(ttlSeconds: number, deadlineUs: number): Task<string | RpcError> {
     const { nowUs } = this.#client.process;
     const extra = Math.min(REUSE_SECONDS_MAX, Math.floor((ttlSeconds * REUSE_PERCENT) / 100));

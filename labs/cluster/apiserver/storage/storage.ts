@@ -22,7 +22,7 @@ import type { Transformer } from './transformer.ts';
 import type { Guard } from '../registry/ledger.ts';
 import { parseStored } from '../handlers/parse-json.ts';
 
-/** An object as etcd holds it: its resourceVersion is the revision of its last change. */
+/** An object read from etcd. Its `resourceVersion` is the key's mod revision. */
 export interface Stored {
   readonly object: KubeObject;
   readonly revision: number;
@@ -36,15 +36,14 @@ export interface StoredList {
   readonly items: readonly Stored[];
   readonly revision: number;
   readonly hasMore: boolean;
-  /** How many there are from here on, beyond those returned. */
+  /** The number of keys left after this page. */
   readonly remaining: number;
 }
 
-/** What a write may come with besides the object. */
 export interface WriteOptions {
-  /** Units: seconds. Left out: for ever. */
+  /** If omitted, the object never expires. */
   readonly ttlSeconds?: number | undefined;
-  /** A second key that nobody may have written meanwhile. */
+  /** A second key that must be unchanged for the write to succeed. */
   readonly guard?: Guard | undefined;
 }
 
@@ -55,20 +54,20 @@ export const TIMED_OUT =
 
 const COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
 
-/** Where a kind's objects lie. Shape: `/registry/pods/default/web`, `/registry/minions/cp-1` */
+/** Returns an etcd key, such as `/registry/pods/default/web` or `/registry/minions/cp-1`. */
 export function storageKey(kind: Kind, namespace: string, name: string): string {
   const root = `/registry/${kind.storageName}/`;
   return (kind.isNamespaced && namespace !== '' ? `${root}${namespace}/` : root) + name;
 }
 
 /**
- * Objects in etcd: one key each, as JSON. A write is a transaction that succeeds only if the key is
- * at the revision that was read; that is all of Kubernetes' concurrency control.
+ * Stores each object under one etcd key. A write is a transaction that succeeds only if the key is
+ * still at the revision that was read, which is how Kubernetes implements optimistic concurrency.
  *
- * Errors:  a Status in the place of the result; undefined where the key is not, or not any more, at
- *          the revision expected
- * Source:  apiserver storage/etcd3/store.go
- * Differs: JSON where Kubernetes writes protobuf, so that `etcdctl get` shows something to read
+ * Methods return a Status on failure, and undefined if the key is missing or isn't at the expected
+ * revision. Values are JSON rather than upstream's protobuf, so that `etcdctl get` is readable.
+ *
+ * Source: apiserver storage/etcd3/store.go
  */
 export class Storage {
   readonly client: EtcdClient;
@@ -99,13 +98,15 @@ export class Storage {
     return stored && plain.isStale ? { ...stored, isStale: true } : stored;
   }
 
-  /** The newest revision there is. */
+  /** Returns etcd's current store revision, not that of `key`. */
   *currentRevision(key: string, deadlineUs: number): Task<number | Status> {
     const reply = yield* this.client.range({ key, limit: 1, keys_only: true }, { deadlineUs });
     return reply instanceof RpcError ? failureOf(reply) : reply.header.revision;
   }
 
-  /** Lists what begins with a prefix, from a key on, as it was at a revision (0: now). */
+  /**
+   * Lists the keys with a prefix, starting at `startKey`, as of `revision` (0 means the latest).
+   */
   *list(
     prefix: string,
     options: { startKey?: string; limit?: number; revision?: number },
@@ -131,13 +132,13 @@ export class Storage {
     };
   }
 
-  /** The revision of a key's last change. Shape: 0 where it is not there */
+  /** Returns a key's mod revision, or 0 if it doesn't exist. */
   *revisionOf(key: string, deadlineUs: number): Task<number | Status> {
     const reply = yield* this.client.range({ key, keys_only: true }, { deadlineUs });
     return reply instanceof RpcError ? failureOf(reply) : (reply.kvs[0]?.mod_revision ?? 0);
   }
 
-  /** With a time to live the object goes by itself, once that is over. Units: seconds. */
+  /** Returns undefined if the key already exists. */
   create(
     key: string,
     object: KubeObject,
@@ -148,9 +149,8 @@ export class Storage {
   }
 
   /**
-   * Creates several objects at once: all of them, or none where one is there already.
-   *
-   * Shape: false for none. At most 128, as etcd's `--max-txn-ops` has it
+   * Creates several objects in one transaction. Returns false, creating none, if any already
+   * exists. etcd's `--max-txn-ops` limits a batch to 128.
    */
   *createAll(objects: ReadonlyMap<string, KubeObject>, deadlineUs: number): Task<boolean | Status> {
     const compare = [...objects.keys()].map(
@@ -173,7 +173,7 @@ export class Storage {
     return this.#put(key, object, revision, deadlineUs, options);
   }
 
-  /** Deletes a key. Shape: the revision of the deletion */
+  /** Deletes the key if it's still at `revision`, and returns the revision of the deletion. */
   *delete(key: string, revision: number, deadlineUs: number): Task<number | Status | undefined> {
     const success = [{ delete_range: { key } }];
     const reply = yield* this.#attempt(key, revision, success, deadlineUs);
@@ -190,7 +190,7 @@ export class Storage {
   ): Task<Stored | Status | undefined> {
     const lease = ttlSeconds && (yield* this.#leases.lease(ttlSeconds, deadlineUs));
     if (lease instanceof RpcError) return failureOf(lease);
-    // The metadata come last: whoever reads etcd with etcdctl sees what the object is about first.
+    // Put metadata last, so that `etcdctl get` shows the object's content first.
     const { metadata: of, ...rest } = object;
     const { resourceVersion: _version, ...metadata } = of;
     const stored = { ...rest, metadata };
@@ -224,10 +224,8 @@ function remainingOf({ more, count, kvs }: RangeResponse): number {
 }
 
 /**
- * Reads what lies under a key.
- *
- * Errors:  undefined for what no API server wrote, such as a value that `etcdctl put` left
- * Differs: lists and watches pass such a key by; upstream's fail until it is deleted
+ * Parses a stored value. Returns undefined if it isn't an API object, for example after an `etcdctl
+ * put`. Our lists and watches skip such a key, whereas upstream's fail until it's deleted.
  */
 function decodeStored(
   { value, mod_revision }: KeyValue,
@@ -246,7 +244,7 @@ function describeGarbage({ value }: KeyValue): string {
   return `couldn't get version/kind; ${why}`;
 }
 
-/** The object as it is shown: with its revision as the resourceVersion. */
+/** Sets the object's `resourceVersion` from its etcd revision. */
 export function withRevision(object: KubeObject, revision: number, bytes: number): Stored {
   const metadata = { ...object.metadata, resourceVersion: String(revision) };
   return { object: { ...object, metadata }, revision, bytes };
@@ -261,12 +259,13 @@ export function unreadableKeyOf({ message = '' }: Status): string | undefined {
   return /unable to transform key "(.*?)"/.exec(message)?.[1];
 }
 
-/** True where etcd has forgotten the revision that was asked for. */
 export function isCompacted(status: Status): boolean {
   return status.message === COMPACTED;
 }
 
-/** What a failed call of etcd's becomes: an error of the server's with the client's own words. */
+/**
+ * Converts an etcd client error to a Status: a 504 for a timeout, otherwise a 500 with its message.
+ */
 function failureOf(error: RpcError): Status {
   if (isEtcdError(error)) return unknownError(error.message);
   return error.code === 'DeadlineExceeded' || error.code === 'Canceled'

@@ -6,7 +6,7 @@ export interface Transformer {
 
 export interface Transformed {
   readonly text: string;
-  /** It would be written differently now, so even an update that changes nothing is stored. */
+  /** The value isn't encrypted with the current key, so even a no-op update rewrites it. */
   readonly isStale: boolean;
 }
 

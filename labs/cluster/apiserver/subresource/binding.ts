@@ -21,7 +21,7 @@ import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
 
 /**
- * Gives a pod its node. It works once: whoever comes second is told so.
+ * Assigns a pod to a node. Binding a pod that already has a node fails with a 409.
  *
  * Source: pkg/registry/core/pod/storage/storage.go `BindingREST`, `setPodNodeAndMetadata`
  */

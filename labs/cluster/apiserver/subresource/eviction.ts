@@ -32,7 +32,6 @@ import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
 const TRIES_MAX = 20;
 const PAUSE_US = 500 * MILLISECOND;
 
-/** What an eviction works with. */
 interface Evicting {
   readonly process: Process;
   readonly pods: Registry;
@@ -42,10 +41,10 @@ interface Evicting {
 }
 
 /**
- * Deletes a pod, unless a budget says that its application can't spare it now.
+ * Deletes a pod unless that would violate its PodDisruptionBudget.
  *
- * The budget counts how many may go. Whoever evicts takes one of them before the pod is deleted:
- * the write fails where somebody else took the last, so two evictions never share one.
+ * An eviction decrements `disruptionsAllowed` before it deletes the pod. That write is conditional,
+ * so two concurrent evictions can't both use the last allowed disruption.
  *
  * Source: pkg/registry/core/pod/storage/eviction.go
  */
@@ -85,7 +84,7 @@ function* evict(evicting: Evicting, namespace: string, name: string): Task<Statu
     if (isStatus(stored)) return stored;
     const pod = stored.object as Pod;
     if (!isNoLoss(pod)) return yield* evictByBudget(evicting, pod);
-    // A pod that is not up yet may be needed by the time that it is deleted.
+    // A pending pod could become ready before the delete, so require that it hasn't changed.
     const mayTurnReady = !isTerminal(pod) && pod.metadata.deletionTimestamp === undefined;
     const refusal = yield* endPod(evicting, pod, mayTurnReady);
     if (refusal?.reason !== 'Conflict' || isPinned || tries === TRIES_MAX) return refusal;
@@ -93,7 +92,7 @@ function* evict(evicting: Evicting, namespace: string, name: string): Task<Statu
   }
 }
 
-/** True for a pod that does no work: it is over, on its way out, or not up yet. */
+/** Terminated, terminating and pending pods can be evicted without checking the budget. */
 function isNoLoss(pod: Pod): boolean {
   const isGoing = pod.metadata.deletionTimestamp !== undefined;
   return isTerminal(pod) || isGoing || pod.status?.phase === 'Pending';
@@ -119,14 +118,16 @@ function* evictByBudget(evicting: Evicting, pod: Pod): Task<Status | undefined> 
   return refusal ?? (yield* endPod(evicting, pod, false));
 }
 
-/** A pod that nobody can use costs the budget nothing, once the others are enough. */
+/** Whether the budget lets an unready pod be evicted without using up a disruption. */
 function mayGoUnready({ spec, status }: PodDisruptionBudget): boolean {
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
   const { currentHealthy = 0, desiredHealthy = 0 } = status ?? {};
   return desiredHealthy > 0 && currentHealthy >= desiredHealthy;
 }
 
-/** Takes one of the pods that may go. Errors: there is none. Source: `checkAndDecrement` */
+/**
+ * Decrements `disruptionsAllowed`, or returns a 429 if none are left. Source: `checkAndDecrement`
+ */
 function* takeFrom(
   { budgets, context, process }: Evicting,
   { metadata }: PodDisruptionBudget,
@@ -152,10 +153,10 @@ function* takeFrom(
 }
 
 /**
- * Says in the pod's status why it ends, and deletes it.
+ * Adds the `DisruptionTarget` condition and deletes the pod. With `isExact`, returns a 409 if the
+ * pod has changed since it was read.
  *
- * Errors:  409 where it has changed since it was looked at, and `isExact`
- * Source:  `addConditionAndDeletePod`
+ * Source: `addConditionAndDeletePod`
  */
 function* endPod(evicting: Evicting, pod: Pod, isExact: boolean): Task<Status | undefined> {
   const { context, pods, process } = evicting;
@@ -203,10 +204,10 @@ const TWO_BUDGETS = failure(
 );
 
 const REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
-/** When to ask again. Units: seconds. */
+/** The Retry-After value, in seconds. */
 const LATER = 10;
 
-/** The controller has not looked at the budget yet, so nobody knows how many pods may go. */
+/** The disruption controller hasn't observed the budget's latest generation yet. */
 function notProcessed({ metadata }: PodDisruptionBudget): Status {
   const message = `The disruption budget ${metadata.name} is still being processed by the server.`;
   const causes = [{ reason: 'DisruptionBudget', message }];

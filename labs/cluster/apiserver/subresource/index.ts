@@ -1,10 +1,11 @@
 /**
- * Subresources with a life of their own: paths below an object that take another kind.
+ * Subresources whose request body is a different kind from their parent.
  *
- * `/status` and `/finalize` are the object itself, of which a write changes one part: the registry
- * and the kind see to those. Here are the others. `scale` shows every kind that has copies in the
- * same way. `binding` gives a pod its node, which only a scheduler should do. `eviction` asks
- * politely for the end of a pod, and a budget may refuse it.
+ * - `scale` exposes the replica count of any scalable kind.
+ * - `binding` assigns a pod to a node, and is meant for schedulers.
+ * - `eviction` deletes a pod unless a PodDisruptionBudget forbids it.
+ *
+ * `/status` and `/finalize` take the object itself, so the registry handles them.
  *
  * Source: pkg/registry/core/pod/storage/, pkg/registry/apps/deployment/storage/
  */
@@ -16,7 +17,7 @@ import { handleBinding } from './binding.ts';
 import { handleEviction } from './eviction.ts';
 import { handleScale } from './scale.ts';
 
-/** Answers a request. `registries` has those of the other kinds. */
+/** `registry` belongs to the parent kind, and `registries` gives access to the other kinds. */
 export type Handle = (
   registry: Registry,
   request: ApiRequest,

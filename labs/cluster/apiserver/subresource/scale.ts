@@ -27,7 +27,7 @@ const inSpec: NonNullable<Kind['scale']> = {
   write: (object, replicas) => ({ ...object, spec: { ...object.spec, replicas } }),
 };
 
-/** Reads or changes how many copies an object wants. */
+/** Reads or updates an object's replica count. */
 export function* handleScale(registry: Registry, request: ApiRequest): Task<Answer> {
   const { info, deadlineUs, stages, user } = request;
   const { name, namespace } = info;

@@ -1,4 +1,4 @@
-/* Loaded on demand, since a cluster boots without them. */
+/* These handlers load on demand, because a cluster doesn't need them to boot. */
 export { serveLog } from './log.ts';
 export { serveProxy } from './proxy.ts';
 export { serveUpgrade } from './upgrade.ts';

@@ -1,19 +1,19 @@
 /**
- * The tunnel: what an API server passes on to nodes, pods and services.
+ * Proxies requests to kubelets, pods and Services.
  *
- * Everybody else comes to the API server. For a few paths it is the other way round: it opens a
- * connection itself, and what then goes over it is none of its business. A user needs no way to the
- * nodes for that, and whoever may look into a pod is decided where all else is.
+ * For a few subresources, the API server opens a connection to a backend and relays the traffic
+ * unchanged. Users therefore need no network access to the nodes, and the API server's usual
+ * authorization decides who can reach a pod.
  *
  *     pods/log ── log.ts ────────────────────────────┬── the kubelet's port 10250
  *     pods/attach, exec, portforward ── upgrade.ts ──┘
- *     nodes/proxy, pods/proxy, services/proxy ── proxy.ts ── whatever answers HTTP there
+ *     nodes/proxy, pods/proxy, services/proxy ── proxy.ts ── the target's HTTP port
  *
- * `pod-location.ts` finds the pod, `kubelet-address.ts` the kubelet of its node, and `pass-on.ts`
- * copies what comes.
+ * `pod-location.ts` finds the pod, `kubelet-address.ts` finds its kubelet, and `pass-on.ts` copies
+ * the streams.
  *
- * What it leaves out: connections that are kept for the next request. A real server keeps an idle
- * one for 90 seconds, and where its packets are dropped meanwhile, the next request hangs on it.
+ * Connection reuse isn't modelled. A real server keeps idle connections for 90 seconds, and the
+ * next request hangs if packets are dropped in the meantime.
  *
  * Source: pkg/registry/core/{pod,node,service}; pkg/kubelet/client; apimachinery util/proxy
  */
@@ -24,13 +24,13 @@ import type { CacheOf } from '../authorization/index.ts';
 import type { Answer, ApiRequest, RequestInfo } from '../pipeline/request.ts';
 import type * as handlers from './handlers.ts';
 
-/** How a server comes to its kubelets. */
+/** The API server's settings for connecting to kubelets. */
 export interface KubeletAccess {
-  /** What it shows of itself. */
+  /** The client certificate presented to kubelets. */
   readonly certificate: Certificate | undefined;
   /** The CAs that verify a kubelet. Without any, its certificate isn't checked. */
   readonly authorities: readonly Certificate[] | undefined;
-  /** Which of a node's addresses it takes, the best first. */
+  /** Node address types in order of preference (`--kubelet-preferred-address-types`). */
   readonly addressTypes: readonly string[];
 }
 
@@ -50,7 +50,7 @@ const HANDLER_NAMES: Readonly<Record<string, keyof typeof handlers>> = {
   'services/proxy': 'serveProxy',
 };
 
-/** What serves a path that leads on. Shape: undefined for one that does not */
+/** Returns the handler for a proxied subresource, or undefined for other requests. */
 export function findTunnel({
   group,
   name,

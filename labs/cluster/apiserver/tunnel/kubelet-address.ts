@@ -8,11 +8,10 @@ import { findNamed } from './pod-location.ts';
 const DEFAULT_PORT = 10_250;
 
 /**
- * Where the kubelet of a node serves, by the word of its Node.
+ * Builds a kubelet's URL, such as `https://10.0.0.31:10250`, from its Node's status. Returns a
+ * Status if the node doesn't exist or has no address of a preferred type.
  *
- * Shape:   `https://10.0.0.31:10250`
- * Errors:  there is no such node, or none of its addresses will do
- * Source:  pkg/kubelet/client/kubelet_client.go `GetConnectionInfo`; pkg/util/node/node.go
+ * Source: pkg/kubelet/client/kubelet_client.go `GetConnectionInfo`; pkg/util/node/node.go
  */
 export function* kubeletAddress(
   request: ApiRequest,
@@ -31,7 +30,7 @@ export function* kubeletAddress(
   return unknownError(`no preferred addresses found; known addresses: [${known}]`);
 }
 
-/** A connection of its own for each request. */
+/** Each request gets its own client and connection. */
 export function kubeletClient(
   { stream }: ApiRequest,
   { authorities, certificate }: TunnelContext,

@@ -18,13 +18,16 @@ import { kubeletAddress, kubeletClient } from './kubelet-address.ts';
 import { passOn } from './pass-on.ts';
 import { chooseContainer, findNamed } from './pod-location.ts';
 
-/** What of a query the kubelet is told. Source: pkg/registry/core/pod/strategy.go `LogLocation` */
+/**
+ * The query parameters forwarded to the kubelet. Source: pkg/registry/core/pod/strategy.go
+ * `LogLocation`
+ */
 const passed = [
   ...['follow', 'limitBytes', 'previous', 'sinceSeconds', 'sinceTime', 'tailLines', 'timestamps'],
 ];
 
 /**
- * Serves what a container has written: asks the kubelet of its node, and passes on what comes.
+ * Streams a container's logs from the kubelet on the pod's node.
  *
  * Source: pkg/registry/core/pod/rest/log.go; apiserver registry/generic/rest/streamer.go
  */
@@ -35,7 +38,7 @@ export function* serveLog(request: ApiRequest, context: TunnelContext): Task<Ans
   if (isStatus(pod)) return answerWith(pod);
   const container = chooseContainer(pod, query.get('container') ?? '');
   if (isStatus(container)) return answerWith(container);
-  // Nobody runs it yet, so that it has written nothing.
+  // An unscheduled pod has no logs yet.
   if (!pod.spec.nodeName) return { status: 200, body: '' };
   const server = yield* kubeletAddress(request, context, pod.spec.nodeName);
   if (isStatus(server)) return answerWith(server);
@@ -64,7 +67,10 @@ export function* serveLog(request: ApiRequest, context: TunnelContext): Task<Ans
   };
 }
 
-/** What a kubelet's refusal is to the user. Source: registry/generic/rest/response_checker.go */
+/**
+ * Converts a kubelet's error response to a Status. Source:
+ * registry/generic/rest/response_checker.go
+ */
 function readRefusal(pod: string, status: number, data: unknown): Status {
   const text = typeof data === 'string' ? data : '';
   if (status === 400) return badRequest(text);

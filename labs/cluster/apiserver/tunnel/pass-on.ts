@@ -1,7 +1,7 @@
 import { isStreamEnd, type HttpStream } from '../../net/http/http.ts';
 import type { Process, Task } from '../../kernel/index.ts';
 
-/** Passes on what comes, until one of the two ends it. */
+/** Copies frames from one stream to the other until either side closes. */
 export function* passOn(from: HttpStream, to: HttpStream): Task<void> {
   for (;;) {
     const frame = yield* from.receive();
@@ -12,7 +12,7 @@ export function* passOn(from: HttpStream, to: HttpStream): Task<void> {
   }
 }
 
-/** The same in both directions, for as long as the server's side goes on. */
+/** Copies in both directions until the server's stream ends. */
 export function* passBothWays(
   process: Process,
   client: HttpStream,

@@ -10,7 +10,7 @@ import { MINUTE, type Task } from '../../kernel/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import type { TunnelContext } from './index.ts';
 
-/** The object that a request is about. Errors: there is none of that name */
+/** Gets the object named in the request, or returns a 404. */
 export function* findNamed<T extends KubeObject>(
   { info, stream }: ApiRequest,
   { find }: TunnelContext,

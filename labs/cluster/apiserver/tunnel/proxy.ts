@@ -24,14 +24,14 @@ import { findNamed } from './pod-location.ts';
 /** Source: Go net/http `DefaultTransport` */
 const DIAL_TIMEOUT_US = 30 * SECOND;
 
-/** What belongs to one connection, or tells who somebody is to the API server. */
+/** Hop-by-hop headers and API server credentials, which must not be forwarded. */
 const kept = /^(authorization|connection|host|impersonate-.*|keep-alive|te|transfer-encoding)$/;
 
 /**
- * Asks a node, a pod or a Service for a page, and passes on what it answers.
+ * Proxies an HTTP request to a node, pod or Service. Unlike upstream, it doesn't rewrite links in
+ * HTML, and it reaches Services only over plain HTTP.
  *
- * Source:  pkg/registry/core/{node,pod,service}; apimachinery util/proxy
- * Differs: links in a page are left as they are; a Service is reached by plain HTTP alone
+ * Source: pkg/registry/core/{node,pod,service}; apimachinery util/proxy
  */
 export function* serveProxy(request: ApiRequest, context: TunnelContext): Task<Answer> {
   const { body, head, info, stream } = request;
@@ -98,7 +98,10 @@ function* askKubelet(
   return { upstream, close: () => client.close() };
 }
 
-/** Shape: `http://10.244.1.2:80`. Errors: there is nobody of that name, or nobody behind it */
+/**
+ * Returns the backend URL, such as `http://10.244.1.2:80`, or a Status if the target doesn't exist
+ * or has no address.
+ */
 function* locate(
   request: ApiRequest,
   context: TunnelContext,

@@ -12,15 +12,15 @@ import { passBothWays } from './pass-on.ts';
 import { chooseContainer, findNamed } from './pod-location.ts';
 
 /**
- * What a kubelet calls the flags of a query.
+ * Maps the API's query parameters to the kubelet's names for them.
  *
  * Source: pkg/registry/core/pod/strategy.go `streamParams`
  */
 const flags = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' } as const;
 
 /**
- * Opens a conversation with a pod's kubelet, and then only passes on what both say: `exec`,
- * `attach`, `portforward`.
+ * Serves `exec`, `attach` and `portforward` by opening an upgraded connection to the pod's kubelet
+ * and relaying it in both directions.
  *
  * Source: pkg/registry/core/pod/rest/subresources.go; apimachinery util/proxy/upgradeaware.go
  */
@@ -71,7 +71,7 @@ export function* serveUpgrade(request: ApiRequest, context: TunnelContext): Task
   };
 }
 
-/** What a kubelet calls them. */
+/** The kubelet's URL path for each subresource. */
 const paths: Readonly<Record<string, string>> = {
   attach: 'attach',
   exec: 'exec',

@@ -39,7 +39,7 @@ import {
 import { WatchHistory } from './history.ts';
 import { Watchers } from './watchers.ts';
 
-/** One change, with what was there before. */
+/** A watch event, with the object's previous state. */
 export interface Change {
   readonly type: Exclude<WatchEvent['type'], 'BOOKMARK' | 'ERROR'>;
   readonly key: string;
@@ -48,25 +48,26 @@ export interface Change {
   readonly revision: number;
 }
 
-/** Source: cacher/watch_cache.go `blockTimeout`. Units: microseconds. */
+/** Source: cacher/watch_cache.go `blockTimeout` */
 const FRESH_TIMEOUT_US = 3 * SECOND;
 /** Source: cacher/progress `progressRequestPeriod`. */
 const PROGRESS_PERIOD_US = 100 * MILLISECOND;
-/** How long a broken watch is tried again before all begins anew. Source: cacher.go, 30 s. */
+/** How long to retry a broken watch before relisting. Source: cacher.go */
 const RETRY_WATCH_US = 30 * SECOND;
 /** Source: client-go reflector's back-off: 800 ms, doubled up to 30 s. */
 const BACKOFF_MIN_US = 800 * MILLISECOND;
 const BACKOFF_MAX_US = 30 * SECOND;
 
 /**
- * All objects of one kind in memory, kept up to date by one watch on etcd, however many clients
- * watch.
+ * An in-memory copy of all objects of one kind. A single etcd watch keeps it up to date, however
+ * many clients are watching.
  *
- * It serves watches, lists that may be a little old (`resourceVersion=0`), and lists that may not,
- * once it knows that it has seen all that etcd had when the list began.
+ * It serves watches and lists that may be stale (`resourceVersion=0`). It also serves consistent
+ * lists, once it has caught up with the revision that etcd had when the list began.
  *
- * Keeps:   `revision` never goes back while the cache is ready; objects in it are never changed
- * Source:  apiserver storage/cacher/cacher.go, watch_cache.go; client-go reflector
+ * `revision` never decreases while the cache is ready, and cached objects are never mutated.
+ *
+ * Source: apiserver storage/cacher/cacher.go, watch_cache.go; client-go reflector
  */
 export class WatchCache {
   readonly kind: Kind;
@@ -85,7 +86,7 @@ export class WatchCache {
   #thread: Thread | undefined;
   #revision = 0;
   #changes = 0;
-  /** The revision of the list that the history begins after. */
+  /** The revision of the last full list. The history starts just after it. */
   #listRevision = 0;
   #isReady = false;
   #isStarted: boolean;
@@ -118,7 +119,7 @@ export class WatchCache {
     this.watchers.endAll();
   }
 
-  /** Fires when the cache has heard from etcd. */
+  /** Fires on each watch response from etcd, and when readiness changes. */
   get changed(): Condition['changed'] {
     return this.#changed.changed;
   }
@@ -131,7 +132,7 @@ export class WatchCache {
     return this.#revision;
   }
 
-  /** How often something here has changed: who keeps what he made of it compares this. */
+  /** A change counter, which callers can compare to invalidate data derived from the cache. */
   get changes(): number {
     return this.#changes;
   }
@@ -149,7 +150,7 @@ export class WatchCache {
     return this.#objects.get(key);
   }
 
-  /** All whose keys begin with a prefix, in the order of their keys. */
+  /** Returns the objects with a key prefix, sorted by key. */
   list(prefix: string): Stored[] {
     return [...this.#objects]
       .filter(([key]) => key.startsWith(prefix))
@@ -157,12 +158,12 @@ export class WatchCache {
       .map(([, stored]) => stored);
   }
 
-  /** All whose keys begin with a prefix, in no order: for whoever looks for one of them. */
+  /** Like `list`, but lazy and unsorted, which is cheaper for searching. */
   *under(prefix: string): Generator<KubeObject> {
     for (const [key, { object }] of this.#objects) if (key.startsWith(prefix)) yield object;
   }
 
-  /** Waits until the first list is in. Errors: false where the deadline came first. */
+  /** Waits for the cache to be ready. Returns false if the deadline passes first. */
   *waitReady(deadlineUs: number): Task<boolean> {
     while (!this.#isReady) {
       const left = deadlineUs - this.#process.nowUs;
@@ -173,9 +174,8 @@ export class WatchCache {
   }
 
   /**
-   * Waits until the cache has seen a revision.
-   *
-   * Errors: a Status after 3 s: such a revision may not even exist yet
+   * Waits until the cache reaches a revision. Returns a Status after 3 seconds, because the
+   * revision may not exist yet.
    */
   *waitFresh(revision: number): Task<Status | undefined> {
     const startUs = this.#process.nowUs;
@@ -194,16 +194,15 @@ export class WatchCache {
     return undefined;
   }
 
-  /** What a client is told that asks too early. Source: cacher.go `GetList` */
+  /** The 429 for requests that arrive before the cache is ready. Source: cacher.go `GetList` */
   notReady(): Status {
     const downSeconds = Math.floor((this.#process.nowUs - this.#notReadySinceUs) / SECOND);
     return tooManyRequests('storage is (re)initializing', Math.max(1, Math.min(downSeconds, 30)));
   }
 
   /**
-   * The changes after a revision, oldest first.
-   *
-   * Errors: 410 where they are not all known any more
+   * Returns the changes after a revision, oldest first, or a 410 if the history doesn't reach back
+   * that far.
    */
   since(revision: number): readonly Change[] | Status {
     const { changes, hasDropped } = this.#history;
@@ -232,7 +231,9 @@ export class WatchCache {
     }
   }
 
-  /** Watches until the watch has been refused for too long, or a value can't be decrypted. */
+  /**
+   * Follows the etcd watch until it has failed for `RETRY_WATCH_US`, or a value can't be decrypted.
+   */
   *#follow(): Task<void> {
     let brokenSinceUs: number | undefined;
     let backoffUs = BACKOFF_MIN_US;
@@ -269,7 +270,7 @@ export class WatchCache {
   }
 
   #warn(err: string): void {
-    // A real API server's log would never name the lab's own kind.
+    // UsedKind exists only in the lab, so keep it out of the log.
     if (this.kind === usedKindKind) return;
     const reflector = `storage/cacher.go:/${this.kind.storageName}`;
     const what = `watch of ${this.kind.kind} ended`;

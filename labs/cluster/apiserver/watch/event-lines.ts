@@ -6,20 +6,19 @@ import {
   type WatchEvent,
 } from '../../api/index.ts';
 
-/** Units: lines. As many changes as may be under way to all who watch. */
+/** The number of lines cached: enough for the changes still being delivered to watchers. */
 const KEPT_MAX = 128;
-/** Longer lines are encoded again each time. Units: characters */
+/** Lines with more characters than this aren't cached. */
 const LINE_MAX = 32_768;
 
 /**
- * The latest lines that watches have sent: what several clients hear of one change is written once.
- *
- * Keeps: an object in the cache is never changed, so its line stays true
+ * Caches recently encoded watch events, so that a change is serialized once for all watchers.
+ * Entries can't go stale, because objects in the watch cache are never mutated.
  */
 export class EventLines {
   readonly #lines = new Map<KubeObject, { readonly type: WatchEvent['type']; line: string }>();
 
-  /** Shape: one line of JSON with its end */
+  /** Returns the event as one newline-terminated line of JSON. */
   of(type: WatchEvent['type'], object: KubeObject): string {
     const known = this.#lines.get(object);
     if (known?.type === type) return known.line;

@@ -1,6 +1,5 @@
 import { MINUTE } from '../../kernel/index.ts';
 
-/** Units: changes */
 const CHANGES_MAX = 1_024;
 const BYTES_MAX = 8 * 1_048_576;
 /** Without an age limit, a kind that rarely changes would keep growing for days. */

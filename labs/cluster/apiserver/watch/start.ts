@@ -10,8 +10,8 @@ import type { Change } from './cache.ts';
 import { WatchStream } from './stream.ts';
 
 /**
- * Begins a watch where its `resourceVersion` says: after that revision; at what there is, for 0 or
- * for none; or, with `sendInitialEvents`, with all that there is and a bookmark where that ends.
+ * Starts a watch after the given `resourceVersion`, or with the current objects if that's 0 or
+ * unset. With `sendInitialEvents`, it sends the current objects and then a bookmark.
  *
  * Source: storage/cacher/cacher.go `Watch`
  */

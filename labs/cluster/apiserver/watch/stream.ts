@@ -19,27 +19,27 @@ import type { Watcher } from './watchers.ts';
 const BOOKMARK_US = MINUTE;
 /** Source: kube-apiserver `--min-request-timeout` 1800; a watch lasts up to twice as long. */
 const WATCH_SECONDS_MIN = 1_800;
-/** How far a client may fall behind before its watch is ended. Units: changes. */
+/** A client's watch is closed if it falls this many changes behind. */
 const UNSENT_MAX = 1_000;
 
 export interface WatchOptions {
   readonly selection: Selection;
   readonly view: NonNullable<ReturnType<typeof readView>>;
-  /** The changes to begin with, or the objects that are there, or why not. */
+  /** Past changes to replay first, or an error such as 410 Gone. */
   readonly start: readonly Change[] | Status;
   readonly initial: readonly KubeObject[];
-  /** Say where the initial objects end. */
+  /** Whether to send a bookmark after the initial objects. */
   readonly endsInitial: boolean;
-  /** Nothing up to this revision is told: the client says that it knows it. */
+  /** The client's `resourceVersion`. Changes up to and including it aren't sent. */
   readonly after: number;
 }
 
 /**
- * One client's watch: a line for each change that concerns it, until its time is up.
+ * One client's watch. It sends a line for each matching change until it times out.
  *
- * An object that begins to match is ADDED and one that ceases to is DELETED, whatever happened to
- * it. A watch may begin after a revision that is yet to come, or that a restore has undone: it is
- * silent, bookmarks and all, until that one has passed.
+ * An object that starts matching the selectors is reported as ADDED, and one that stops matching as
+ * DELETED. A watch may start from a future revision, for example after an etcd restore. It then
+ * sends nothing, not even bookmarks, until the cache reaches that revision.
  *
  * Source: storage/cacher/cache_watcher.go `process`; endpoints/handlers/watch.go
  */

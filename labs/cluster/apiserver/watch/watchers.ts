@@ -1,20 +1,20 @@
 import type { KubeObject } from '../../api/index.ts';
 import type { Change } from './cache.ts';
 
-/** Takes changes as they come; `end` says that nothing more will. */
+/** Receives changes through `take` until `end` is called. */
 export interface Watcher {
-  /** The one node whose pods concern it, where a kubelet asks. */
+  /** Set if the watcher selects only the pods on one node, as a kubelet does. */
   readonly node?: string | undefined;
   take(change: Change): void;
   end(): void;
 }
 
 /**
- * All who watch a kind. Most who watch pods are kubelets, each for its own node: those are found by
- * it, so that a change costs as much with a hundred nodes as with one.
+ * The watchers of one kind, notified in the order they were added. Most pod watchers are kubelets,
+ * so they're indexed by node name, which keeps the cost of a change independent of the number of
+ * nodes.
  *
- * Keeps:   whoever came first is told first
- * Source:  apiserver storage/cacher/cacher.go `indexedTrigger`, `watchersMap`
+ * Source: apiserver storage/cacher/cacher.go `indexedTrigger`, `watchersMap`
  */
 export class Watchers {
   readonly #numbers = new Map<Watcher, number>();
@@ -38,7 +38,7 @@ export class Watchers {
     if (watcher.node !== undefined && place.size === 0) this.#byNode.delete(watcher.node);
   }
 
-  /** Tells whoever a change may concern. */
+  /** Delivers a change to every watcher that it could match. */
   tell(change: Change): void {
     for (const watcher of this.#concernedBy(change)) watcher.take(change);
   }
@@ -64,7 +64,7 @@ export class Watchers {
   }
 }
 
-/** Shape: empty for a pod without one, as a selector has it */
+/** Returns '' for an unscheduled pod, which is what a field selector sees. */
 function nodeOf(object: KubeObject): string {
   const spec: { nodeName?: string } | undefined = object.spec;
   return spec?.nodeName ?? '';

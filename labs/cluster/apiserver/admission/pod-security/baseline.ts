@@ -66,7 +66,7 @@ export const appArmor: Control = (subject) => {
   );
 };
 
-/** The sentence about added capabilities that aren't allowed, or '' if there are none. */
+/** Describes the added capabilities that aren't allowed, or returns '' if there are none. */
 export function describeAddedCapabilities(subject: Subject, allowed: readonly string[]): string {
   const { who, values } = findForbidden(subject, ({ capabilities }) =>
     (capabilities?.add ?? []).filter((name) => !allowed.includes(name)),

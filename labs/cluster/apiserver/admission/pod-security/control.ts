@@ -40,7 +40,7 @@ export function contextOf(owner: { readonly securityContext?: object }): Securit
   return owner.securityContext ?? {};
 }
 
-/** The violation, unless its detail starts with an empty list of offenders. */
+/** Builds a violation, or returns undefined if `who`, the list of offenders, is empty. */
 export function violation(reason: string, who: string, what: string): Violation | undefined {
   return who === '' ? undefined : { reason, detail: `${who} ${what}` };
 }

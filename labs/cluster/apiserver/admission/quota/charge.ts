@@ -98,7 +98,7 @@ function withUsage(
   return changed;
 }
 
-/** A quota on CPU or memory requires every container to state its own. */
+/** A quota on CPU or memory requires every container to specify that resource. */
 function findMissing({ spec }: Pod, names: readonly string[]): string {
   const containers = [...spec.containers, ...(spec.initContainers ?? [])];
   return names
