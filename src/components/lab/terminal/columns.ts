@@ -13,6 +13,7 @@ const BUFFER_COLUMNS = 260;
 const MARGIN_COLUMNS = 8;
 /** For estimating the width of a terminal that hasn't been visible yet, as on a phone. */
 const ESTIMATE = { cellPx: 7.3, marginsPx: 50 };
+const READER_EVENTS = ['wheel', 'pointerdown', 'touchstart', 'keydown'];
 
 export interface TerminalSize {
   /** The size that programs are told. */
@@ -33,9 +34,13 @@ export function keepFitting(
 ): () => void {
   let columnsInView = Math.floor((innerWidth - ESTIMATE.marginsPx) / ESTIMATE.cellPx);
   columnsInView = Math.max(20, Math.min(columnsInView, terminal.cols));
-  // Output that comes while a terminal is shown again and is smaller now can leave its end out of
-  // view: xterm.js still scrolls by the old height, and takes that for the reader's wish.
+  // For a few frames after a resize, xterm.js scrolls by the old height and treats the result as
+  // the reader's choice. So the terminal is held at its end until the reader next touches it.
   let staysAtEnd = false;
+  const release = (): void => void (staysAtEnd = false);
+  const listening = new AbortController();
+  const options = { capture: true, passive: true, signal: listening.signal };
+  for (const type of READER_EVENTS) place.addEventListener(type, release, options);
   const refit = (): void => {
     const room = place.clientWidth > 0 ? fit.proposeDimensions() : undefined;
     columnsInView = room?.cols || columnsInView;
@@ -52,15 +57,17 @@ export function keepFitting(
   refit();
   const stopResizing = onResize([place], refit);
   const mark = (): void => markCut(place);
-  place.addEventListener('scroll', mark, { passive: true });
+  place.addEventListener('scroll', mark, { passive: true, signal: listening.signal });
   let hasMoved = false;
   const listeners = [
     terminal.buffer.onBufferChange(refit),
     terminal.onCursorMove(() => (hasMoved = true)),
     terminal.onRender(() => {
       widen(terminal, columnsInView);
-      if (staysAtEnd) terminal.scrollToBottom();
-      staysAtEnd = false;
+      const { baseY, viewportY } = terminal.buffer.active;
+      if (staysAtEnd && viewportY < baseY) terminal.scrollToBottom();
+      // A screen reader scrolls without any of `READER_EVENTS`.
+      if (terminal.options.screenReaderMode) release();
       if (hasMoved) follow(place, terminal, columnsInView);
       hasMoved = false;
       mark();
@@ -68,7 +75,7 @@ export function keepFitting(
   ];
   return () => {
     stopResizing();
-    place.removeEventListener('scroll', mark);
+    listening.abort();
     for (const listener of listeners) listener.dispose();
   };
 }
