@@ -135,6 +135,10 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await lab.show('Terminal');
   await lab.expectLastLine(/deleted[^#]*~#$/);
 
+  await page.goto('/essentials/');
+  await page.goto(`${CONTROL_PLANE}#step-nodes`);
+  await expect(shown(page).locator('.q-checklist-static li.is-done')).toHaveCount(2);
+
   // Without an anchor, it resumes after the last finished step.
   await page.goto(`${CONTROL_PLANE}?embed=lab`);
   await expect(card).toContainText('Create a pod', { timeout: 60_000 });

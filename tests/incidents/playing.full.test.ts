@@ -46,7 +46,7 @@ test('nothing shows the cause until the reader asks', async () => {
 test('after a relapse, the verdict says to repair the fault again, not to wait', async () => {
   const attempt = await open();
   attempt.apply(['ssh worker-1 systemctl start kubelet']);
-  expect(attempt.check()).toMatch(/^relapsed: The fault came back after rebooting.*Repair it/);
+  expect(attempt.check()).toMatch(/^relapsed: The fault came back after rebooting.*Repair it.*ssh/);
   attempt.apply(['ssh worker-1 systemctl enable kubelet']);
   attempt.check();
   attempt.check();

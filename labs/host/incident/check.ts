@@ -34,6 +34,7 @@ const IN_FLIGHT_US = 6 * SECOND;
 
 const BACK_OFF = 'If you’ve just fixed it, check again: crashed pods can take minutes to restart.';
 const REPAIR_AGAIN = 'Repair it again, in a way that lasts.';
+const SSH_CLOSED = 'You’ll need to `ssh` in again.';
 const RELAPSED = 'An earlier check brought the fault back, so you may need to repair it again.';
 
 export interface CheckSetting {
@@ -102,7 +103,9 @@ export class Check {
       const relapse = yield* this.#restart(restart);
       if (relapse === undefined) continue;
       const action = restart.title[0]!.toLowerCase() + restart.title.slice(1);
-      const message = `The fault came back after ${action}. ${relapse} ${REPAIR_AGAIN}`;
+      const isReboot = restart.run.some((step) => typeof step === 'object' && 'kind' in step);
+      const next = isReboot ? `${REPAIR_AGAIN} ${SSH_CLOSED}` : REPAIR_AGAIN;
+      const message = `The fault came back after ${action}. ${relapse} ${next}`;
       return { state: 'relapsed', message };
     }
     return { state: 'passed', message: 'The cluster works, and the fix survives a restart.' };

@@ -8,6 +8,8 @@ const restart: Restart = reboot('{host}');
 const CONTAINERD_CONFIG = '/etc/containerd/config.toml';
 const CNI_CONFIG = '/etc/cni/net.d/10-containerd-net.conflist';
 const OTHER_WORKER = '$(echo {host} | tr 12 21)';
+const READ_CONDITION =
+  'Find the node, then read its `Ready` condition: `kubectl describe node NODE | grep Ready`.';
 
 const packagedConfig = `disabled_plugins = ["cri"]
 
@@ -52,7 +54,7 @@ export const incident: Incident = {
       ],
       impact: { customers: 'some', api: 'none' },
       hints: [
-        'Find the node, and read its conditions with `kubectl describe node`.',
+        READ_CONDITION,
         'The kubelet has stopped reporting. Connect with `ssh {host}` and ask systemd about it.',
         'The kubelet unit is both stopped and disabled, so a reboot won’t start it.',
       ],
@@ -100,7 +102,7 @@ export const incident: Incident = {
       ],
       impact: { customers: 'none', api: 'none' },
       hints: [
-        'Find the node, and read its `Ready` condition with `kubectl describe node`.',
+        READ_CONDITION,
         'The kubelet can’t use the container runtime. Try `crictl ps` on `{host}`, and compare ' +
           'containerd’s configuration with the other worker’s.',
         `\`${CONTAINERD_CONFIG}\` lists \`cri\` in \`disabled_plugins\`.`,
@@ -164,7 +166,7 @@ export const incident: Incident = {
       ],
       impact: { customers: 'none', api: 'none' },
       hints: [
-        'Find the node, and read its `Ready` condition with `kubectl describe node`.',
+        READ_CONDITION,
         'The runtime has no pod network. Compare `/etc/cni/net.d` on the two workers.',
         'The file on `{host}` now ends in `.dpkg-bak`, so containerd ignores it.',
       ],

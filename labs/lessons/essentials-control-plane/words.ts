@@ -133,7 +133,15 @@ export const words: LessonWords = {
         { text: 'Delete one of the `shop` pods, and watch the diagram.', ...deleteShopPod },
         serviceTask('stop', 'cp-1', 'kube-controller-manager', 'Stop `kube-controller-manager`.'),
         { text: 'Delete a `shop` pod again, and see if it’s replaced.', ...deleteShopPod },
-        serviceTask('start', 'cp-1', 'kube-controller-manager', 'Get the missing pod replaced.'),
+        {
+          ...serviceTask(
+            'start',
+            'cp-1',
+            'kube-controller-manager',
+            'Get the missing pod replaced.',
+          ),
+          waitSeconds: 20,
+        },
       ],
       done: 'deleted pods are replaced only while the controller manager runs.',
     }),

@@ -2,7 +2,7 @@
 const COMMANDS: readonly (readonly [command: string, purpose: string])[] = [
   ['kubectl get nodes', 'Which nodes are ready'],
   ['kubectl get pods -A -o wide', 'Every pod, with its status and node'],
-  ['kubectl describe node NODE', 'Why it isn’t ready: scroll up to Conditions'],
+  ['kubectl describe node NODE | grep Ready', 'Why it isn’t ready'],
   ['ssh NODE', 'Opens a shell there, for the commands below'],
   ['systemctl status kubelet', 'Whether a systemd service (a unit) runs, and starts at boot'],
   ['systemctl start SERVICE', 'Starts it now. Use restart after changing its configuration'],

@@ -96,6 +96,8 @@ function markProgress(): void {
     const isRead = stepOf(page) === undefined && at < reached;
     if (!(isRead || isDone(page)) || mark.hasAttribute('data-done')) continue;
     mark.toggleAttribute('data-done', true);
+    // A phone shows the static list until the lab is opened.
+    for (const task of page.querySelectorAll('.q-checklist-static li')) task.className = 'is-done';
     mark.ariaLabel += ' (done)';
     reveal(page);
   }
