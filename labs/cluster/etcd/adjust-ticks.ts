@@ -6,11 +6,11 @@ const INTERVAL_US = 50_000;
 const ROUNDS = 100;
 
 /**
- * Lets the first election come soon: a member that has just started need not wait for a leader that
- * is not there.
+ * Fast-forwards the election timer at startup, so a new member doesn't wait out a full election
+ * timeout when there is no leader.
  *
- * Shape:  `members` as they are known at the start: none where the log is yet to tell of them
- * Source: etcd server/etcdserver/server.go `adjustTicks`
+ * @param members - The cluster size known at startup; 0 if it has yet to be read from the log.
+ * @see etcd server/etcdserver/server.go `adjustTicks`
  */
 export function* adjustTicks(server: EtcdServer, members: number): Task<void> {
   const { config, log, membership, transport } = server;

@@ -1,6 +1,6 @@
 import { Condition, type Wait } from '../kernel/index.ts';
 
-/** A value that somebody waits for and somebody else will give, once. */
+/** A one-shot value, like a promise that tasks can wait on. Only the first `give` counts. */
 export class Answer<T> {
   readonly #given = new Condition();
   #value: { readonly value: T } | undefined;

@@ -1,9 +1,8 @@
 import type { FlagTable } from '../flags/index.ts';
 
 /**
- * Every flag of etcd v3.5.30, by type.
- *
- * Source: `etcd --help`, and what the program says of a value that fits none
+ * Every flag of etcd v3.5.30, by type. Taken from `etcd --help` and from etcd's error messages for
+ * invalid values.
  */
 export const etcdFlags: FlagTable = {
   bool: `auto-tls client-cert-auth enable-grpc-gateway enable-log-rotation enable-pprof enable-v2

@@ -9,52 +9,50 @@ import {
 import { etcdFlags } from './flag-table.ts';
 import type { TlsFlags } from './tls.ts';
 
-/** How one member was told to run. Times in microseconds. */
+/** A member's configuration, parsed from its flags and environment. */
 export interface EtcdConfig {
   readonly name: string;
   readonly dataDir: string;
   readonly listenPeerUrls: readonly string[];
   readonly listenClientUrls: readonly string[];
-  /** For onlookers alone: /metrics and the health checks, without TLS. */
+  /** Serves only /metrics and the health checks, without TLS. */
   readonly listenMetricsUrls: readonly string[];
-  /** How long calls took is measured, too. */
+  /** `--metrics=extensive`: also record gRPC latency histograms. */
   readonly isExtensive: boolean;
   readonly advertiseClientUrls: readonly string[];
   readonly initialAdvertisePeerUrls: readonly string[];
-  /** `name=url,name=url`, in the order given. */
+  /** From `name=url,name=url`, in the original order. */
   readonly initialCluster: readonly { readonly name: string; readonly url: string }[];
   readonly initialClusterToken: string;
   readonly initialClusterState: string;
-  /** Go on alone with what is on the disk. */
+  /** `--force-new-cluster`. */
   readonly isForcedNew: boolean;
   readonly heartbeatUs: number;
   readonly electionTicks: number;
   readonly snapshotCount: number;
-  /** How many entries before a snapshot are kept for followers. */
+  /** How many log entries to keep before a snapshot, so slow followers can catch up. */
   readonly snapshotCatchUpEntries: number;
   readonly quotaBytes: number;
   readonly maxRequestBytes: number;
-  /** How many operations a transaction may have. */
   readonly maxTxnOps: number;
-  /** Changes of the members that would lose the quorum are refused. */
+  /** `--strict-reconfig-check`: reject membership changes that would lose quorum. */
   readonly isStrict: boolean;
-  /** What the members show to one another, and what they show to clients. */
   readonly peerTls: TlsFlags;
   readonly clientTls: TlsFlags;
-  /** What the log says of flags without effect. */
+  /** A warning to log about flags that aren't modelled. */
   readonly warning: string | undefined;
 }
 
-/** What is wrong with the flags: printed on which descriptor, and the exit code. */
+/** The output and exit code when flag parsing ends the program: an error, help or the version. */
 export interface FlagError {
   readonly stdout?: string;
   readonly stderr?: string;
-  /** Logged as `failed to verify flags` after the line that starts the log. */
+  /** Logged as `failed to verify flags`, after the initial `Running:` line. */
   readonly verify?: string;
   readonly code: number;
 }
 
-/** Flags that have an effect here, and their defaults. Source: etcd server/embed/config.go */
+/** The modelled flags and their defaults, from etcd server/embed/config.go. */
 const defaults: Readonly<Record<string, string>> = {
   name: 'default',
   'data-dir': '',
@@ -86,10 +84,7 @@ const defaults: Readonly<Record<string, string>> = {
   'peer-client-cert-auth': 'false',
 };
 
-/**
- * Flags without effect here, with values by which nobody asks for anything that is missing:
- * defaults, and what kubeadm writes.
- */
+/** Values of unmodelled flags that need no warning: etcd's defaults and the values kubeadm sets. */
 const usual: Readonly<Record<string, string>> = {
   'auto-compaction-mode': 'periodic',
   'auto-compaction-retention': '0',
@@ -105,7 +100,7 @@ const VERSION_TEXT =
   'etcd Version: 3.5.30\nGit SHA: Not provided (use ./build instead of go build)\n' +
   'Go Version: go1.26.4\nGo OS/Arch: linux/amd64\n';
 
-/** Source: etcd server/etcdmain/help.go `usageline` */
+/** @see etcd server/etcdmain/help.go `usageline` */
 const USAGE = `Usage:
 
   etcd [flags]
@@ -132,9 +127,9 @@ command line flags and environment variables will be ignored.
 const HELP = USAGE + formatNames(etcdFlags, 'https://etcd.io/docs/v3.5/op-guide/configuration/');
 
 /**
- * Reads the command line, and `ETCD_…` variables for what it leaves out.
+ * Parses the command line, falling back to `ETCD_…` environment variables.
  *
- * Errors: as etcd's own: 2 for a flag that it does not know, 1 for values that do not fit
+ * Exit codes match etcd's: 2 for a flag that can't be parsed, 1 for values that fail validation.
  */
 export function parseFlags(
   argv: readonly string[],
@@ -206,7 +201,7 @@ function tlsFlags(text: (name: string) => string, prefix: 'peer-' | ''): TlsFlag
   };
 }
 
-/** Source: etcd server/embed/config.go `Validate`; `maxElectionMs` is 50 s. */
+/** @see etcd server/embed/config.go `Validate`; `maxElectionMs` is 50 s. */
 function checkTimes(heartbeatMs: number, electionMs: number): string | undefined {
   if (!(heartbeatMs > 0)) {
     return `--heartbeat-interval must be >0 (set to ${heartbeatMs}ms)`;
@@ -232,7 +227,11 @@ const URL_FLAGS = [
   'initial-advertise-peer-urls',
 ];
 
-/** What etcd finds while it reads the flags. Source: flags `UniqueURLsFlag`; embed/config.go */
+/**
+ * Finds the invalid values that etcd rejects during parsing, before validation.
+ *
+ * @see flags `UniqueURLsFlag`; embed/config.go
+ */
 function findInvalid(
   text: (name: string) => string,
   list: (name: string) => string[],
@@ -262,7 +261,7 @@ function checkUrls(list: (name: string) => string[]): string | undefined {
   return undefined;
 }
 
-/** Takes `name=url,name=url` apart. */
+/** Parses `name=url,name=url`. */
 export function parseCluster(text: string): EtcdConfig['initialCluster'] {
   return text.split(',').map((pair) => {
     const at = pair.indexOf('=');
@@ -270,7 +269,7 @@ export function parseCluster(text: string): EtcdConfig['initialCluster'] {
   });
 }
 
-/** Takes `http://host:port` apart. */
+/** Parses `http://host:port` or `https://host:port`. */
 export function parseUrl(
   url: string,
 ): { readonly host: string; readonly port: number } | undefined {

@@ -1,10 +1,10 @@
 /*
- * etcd, as the rest of the lab meets it: a program at a path, and what an onlooker may see of it.
+ * The public interface of the simulated etcd: the program, and a read-only view of its state.
  *
- * Nobody imports more than this. Clients reach a member on its port (cluster/client/etcd), an
- * administrator through systemd and its flags. The essay on how a member works stands in member.ts,
- * those on its parts in raft/ and mvcc/.
+ * Other folders import only this file. Clients connect to a member's port (cluster/client/etcd),
+ * and administrators control it through systemd and flags.
  *
- * What is left out stands there, too. Modelled on etcd v3.5.30.
+ * See member.ts for how a member works and what isn't modelled, and raft/ and mvcc/ for its two
+ * main components. Modelled on etcd v3.5.30.
  */
 export { etcdPrograms, makeEtcd, type EtcdView } from './member.ts';

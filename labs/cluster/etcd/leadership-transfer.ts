@@ -6,9 +6,9 @@ import type { Id } from './raft/index.ts';
 import type { EtcdServer } from './server.ts';
 
 /**
- * Hands leadership over to another voter and waits until it leads.
+ * Transfers leadership to another voter and waits until that voter is the leader.
  *
- * Source: etcd server/etcdserver/server.go `MoveLeader`
+ * @see etcd server/etcdserver/server.go `MoveLeader`
  */
 export function* moveLeader(
   server: EtcdServer,
@@ -42,7 +42,11 @@ export function* moveLeader(
   return undefined;
 }
 
-/** What a leader does before it goes. Source: etcdserver/server.go `TransferLeadership` */
+/**
+ * Hands off leadership before a graceful shutdown.
+ *
+ * @see etcdserver/server.go `TransferLeadership`
+ */
 export function* transferLeadership(server: EtcdServer): Task<void> {
   const { log, membership, process } = server;
   const { localId, voters } = membership;
@@ -67,7 +71,7 @@ export function* transferLeadership(server: EtcdServer): Task<void> {
   });
 }
 
-/** The voter that has been connected the longest, or the one that the saved lab chose. */
+/** Picks the longest-connected voter, or on replay the one recorded in the saved lab. */
 function chooseSuccessor({
   membership: { voters },
   transport,

@@ -4,14 +4,17 @@ import type { RaftLogger } from './raft/index.ts';
 
 export type LogFields = Readonly<Record<string, ZapValue>>;
 
-/** Where every etcd begins. */
+/** The outermost frames of a stack trace from etcd's main goroutine. */
 export const MAIN_STACK = [
   'etcdmain.Main etcdmain/main.go:40',
   'main.main main.go:31',
   'runtime.main runtime/proc.go:290',
 ];
 
-/** Zap's stack trace: what is not Go's own is etcd's, in its server unless said otherwise. */
+/**
+ * Formats frames as a zap stack trace. Frames outside Go's standard library get etcd's module path,
+ * under `server/` unless they start with `pkg/`.
+ */
 function formatStack(frames: readonly string[]): string {
   const full = (name: string): string => {
     if (/^(main\.main|runtime|net)\b/.test(name)) return name;
@@ -20,20 +23,20 @@ function formatStack(frames: readonly string[]): string {
   return frames.map((frame) => frame.split(' ').map(full).join('\n\t')).join('\n');
 }
 
-/** A request's id as a number, which is too large for one of JavaScript's. */
+/** Logs a hex ID as an unquoted decimal, since it is too large for a JavaScript number. */
 export function rawId(id: string): ZapValue {
   return { raw: String(BigInt(`0x${id}`)) };
 }
 
-/** How many lines may wait for a slow reader of standard error; more are dropped. */
+/** Lines buffered for a slow reader of stderr. Any more are dropped. */
 const PENDING_LINES_MAX = 10_000;
 
-/** etcd's log: zap's JSON lines on standard error, from any thread, without waiting. */
+/** Writes zap JSON lines to stderr. Any task can log without blocking. */
 export class EtcdLog {
   readonly #process: Process;
   readonly #lines = new Channel<string>(PENDING_LINES_MAX);
 
-  /** While what was applied before the restart is applied again: etcd would not do so. */
+  /** Suppresses logging while replaying entries after a restart, which real etcd would skip. */
   isQuiet = false;
 
   constructor(process: Process) {
@@ -41,7 +44,7 @@ export class EtcdLog {
     process.go(this.#write());
   }
 
-  /** Shape: `caller` is etcd's source file and line, as its own log names it */
+  /** @param caller - The source file and line, as shown in real etcd's log. */
   line(level: ZapLevel, caller: string, message: string, fields?: LogFields, name?: string): void {
     if (this.isQuiet) return;
     this.#lines.offer(formatZap(this.#process.wallUs, level, caller, message, fields, name));
@@ -56,9 +59,9 @@ export class EtcdLog {
   }
 
   /**
-   * What is no less than an error says where in etcd it comes from.
+   * Logs with a stack trace, as zap does at error level and above.
    *
-   * Shape: `stack` has a function and a place in its source a line, innermost first
+   * @param stack - One `function file:line` string per frame, innermost first.
    */
   error(
     caller: string,
@@ -70,14 +73,14 @@ export class EtcdLog {
     this.line(level, caller, message, { ...fields, stacktrace: formatStack(stack) });
   }
 
-  /** Raft's own lines. Source: etcd server/etcdserver/zap_raft.go. Debug lines are not shown. */
+  /** The logger for Raft; drops debug lines. See etcd server/etcdserver/zap_raft.go. */
   readonly raft: RaftLogger = (level, message) => {
     if (level === 'debug') return;
     const line = level === 'info' ? 77 : 85;
     this.line(level, `etcdserver/zap_raft.go:${line}`, message, {}, 'raft');
   };
 
-  /** Waits until all lines are out: a program calls it before it exits. */
+  /** Writes out all buffered lines. Call it before exiting. */
   *flush(): Task<void> {
     this.#lines.close();
     for (;;) {
@@ -96,7 +99,6 @@ export class EtcdLog {
   }
 }
 
-/** Says that clients can be served, or can be again. */
 export function logServing(log: EtcdLog): void {
   const fields = { service: '', status: 'SERVING' };
   log.info('v3rpc/health.go:61', 'grpc service status changed', fields);

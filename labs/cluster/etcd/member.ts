@@ -1,30 +1,30 @@
 /**
- * etcd: one member of the cluster that keeps Kubernetes' state.
+ * One member of the etcd cluster that stores Kubernetes' state.
  *
- * A member is three things put together. Raft (raft/) decides with the other members in what order
- * requests happen; the store (mvcc/) is what comes of carrying them out; and the write-ahead log on
- * the machine's disk makes both survive. A write goes
+ * A member has three components. Raft (raft/) agrees on the order of requests with the other
+ * members, the store (mvcc/) holds the result of applying them, and the write-ahead log (WAL) makes
+ * both durable. The path of a write is:
  *
- *     client ─ Put ─▶ kv-server ─▶ server.propose ─▶ raft ─▶ disk of a majority ─▶ apply ─▶ answer
+ *     client ─ Put ─▶ kv-server ─▶ server.propose ─▶ raft ─▶ disk of a majority ─▶ apply ─▶ reply
  *
- * and a linearizable read asks Raft only whether what is here is up to date (read-index.ts).
+ * A linearizable read only uses Raft to confirm that local state is current (read-index.ts).
  *
- * This file is the program: flags, the start in etcd's own order of log lines, readiness told to
- * systemd, and the end: on SIGTERM a leader hands over before it goes. server.ts is the heart, and
- * raft-node.ts carries out what Raft asks for. Around them are rooms with one subject each:
+ * This file is the entry point. It parses flags, starts up with the same log lines as real etcd,
+ * notifies systemd, and on SIGTERM transfers leadership before exiting. server.ts is the core, and
+ * raft-node.ts performs Raft's I/O. The other folders are:
  *
- *     service/     what is answered on the ports: 2379 for clients, 2380 for members
- *     peer/        how the others are reached
- *     membership/  who belongs, and how that changes
- *     apply/       what becomes of an entry that a majority has
- *     auth/        users, roles, and what they may do
- *     storage/     the log, snapshots and backups on the disk
- *     metrics/     what a member tells of how it is doing
+ *     service/     request handlers: port 2379 for clients, 2380 for peers
+ *     peer/        the transport between members
+ *     membership/  the member list and changes to it
+ *     apply/       applying committed entries
+ *     auth/        users, roles and permissions
+ *     storage/     the WAL, snapshots and backups
+ *     metrics/     Prometheus metrics and slow-request warnings
  *
- * What it leaves out: the database as a file of its own. It is in the snapshots that storage/ takes
- * now and then, and what came after them is in the log.
+ * Not modelled: a separate database file. State is rebuilt from the latest periodic snapshot and
+ * the WAL entries after it.
  *
- * Source: etcd v3.5.30: server/etcdmain, server/embed, server/etcdserver
+ * @see etcd v3.5.30: server/etcdmain, server/embed, server/etcdserver
  */
 import {
   never,
@@ -55,7 +55,7 @@ import { isSecure, readTls } from './tls.ts';
 import { Storage, type Recovered } from './storage/storage.ts';
 import type { Bug } from './raft/index.ts';
 
-/** What an onlooker sees of a member. */
+/** A read-only view of a member's state, for diagrams and checks. */
 export interface EtcdView {
   readonly kind: 'etcd';
   readonly name: string;
@@ -67,29 +67,25 @@ export interface EtcdView {
   readonly appliedIndex: number;
   readonly leaderId: string;
   readonly revision: number;
-  /** Whom it takes for a member. */
+  /** The member list according to this member. */
   readonly members: () => readonly Member[];
   readonly has: (key: string) => boolean;
-  /** What lies under a path, in the order of its keys. Shape: `/registry/pods/` */
+  /** The key-values under a prefix such as `/registry/pods/`, sorted by key. */
   readonly under: (path: string) => readonly KeyValue[];
   /** Every value of a key that hasn't been compacted, oldest first. */
   readonly history: (key: string) => readonly string[];
-  /** Some member's database is full: no value is taken until the alarm is switched off. */
+  /** Whether any member has a NOSPACE alarm. Writes are rejected until it is disarmed. */
   readonly hasNoSpace: boolean;
 }
 
 /**
- * How long a member opens its files before it begins to count ticks. The spread is one heartbeat,
- * so that members which were started together do not tick together.
+ * How long opening the files takes before ticks start. The range spans one heartbeat, so members
+ * that start together don't tick in lockstep.
  */
 const START_MIN_US = 20_000;
 const START_MAX_US = 120_000;
 
-/**
- * Makes the program.
- *
- * Shape:   `bugs` is test-only: rules that this member breaks on purpose, see raft/bug.ts
- */
+/** @param bugs - Test-only: Raft rules this member breaks on purpose. See raft/bug.ts. */
 export function makeEtcd(bugs: ReadonlySet<Bug> = new Set()): Program {
   return (process, argv, env) => runProgram(process, argv, env, bugs);
 }
@@ -107,7 +103,7 @@ function* runProgram(
     return config.code;
   }
   const log = new EtcdLog(process);
-  // What is said before the flags are checked all together.
+  // etcd logs this warning after parsing the flags but before validating them together.
   if (!('code' in config) || config.verify?.startsWith('--')) logOnePort(log);
   log.info('etcdmain/etcd.go:73', 'Running: ', { args: argv });
   if ('code' in config) {
@@ -142,10 +138,10 @@ function logOnePort(log: EtcdLog): void {
 }
 
 /**
- * Reads the log back, once it is safe on the disk: what a member that was killed had written and
- * not synced is in its log again, and its next acknowledgement promises that too.
+ * Reads the WAL back and syncs it. Entries written but not synced before a kill reappear in the
+ * log, and the member's next acknowledgement covers them, so they must be durable.
  *
- * Differs: v3.5 leaves the sync to the next write, and a power loss before it can break the promise
+ * etcd v3.5 leaves this sync to the next write, so a power loss can drop acknowledged entries.
  */
 function* recover(
   storage: Storage,
@@ -162,7 +158,7 @@ function* recover(
   return recovered;
 }
 
-/** Errors: why the member could not start; it does not return while the member runs. */
+/** Runs the member until it stops. Returns an error message if it couldn't start. */
 function* runMember(
   process: Process,
   config: EtcdConfig,
@@ -213,13 +209,13 @@ function* runMember(
   return undefined;
 }
 
-/** Errors: what is wrong with the files that clients are to be shown */
+/** Returns an error message if the client-facing TLS files can't be loaded. */
 function checkClientTls(process: Process, config: EtcdConfig): string | undefined {
   const own = config.listenClientUrls.some(isSecure) && readTls(process, config.clientTls);
   return typeof own === 'string' ? own : undefined;
 }
 
-/** Ends a member that is one of the cluster already, and can serve nobody. */
+/** Exits when the member has already joined the cluster but can't serve clients. */
 function* failListener(process: Process, log: EtcdLog, error: string): Task<never> {
   log.error('embed/serve.go:143', 'registerGateway failed', { error }, GATEWAY_STACK);
   log.error('etcdmain/etcd.go:219', 'listener failed', { error }, LISTENER_STACK, 'fatal');
@@ -228,7 +224,7 @@ function* failListener(process: Process, log: EtcdLog, error: string): Task<neve
   return yield* wait(never);
 }
 
-/** Shape: `error` as it came */
+/** Logs a failed start and returns `error` unchanged. */
 function failStart(
   error: string,
   config: EtcdConfig,

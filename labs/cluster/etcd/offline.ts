@@ -1,6 +1,6 @@
 /**
- * What an administrator's program does with a member's files while no member runs on them: etcdutl
- * is made of this. It is the member's own code, because the files are the member's own.
+ * Operations on the files of a stopped member, used by etcdutl. They live here because the file
+ * formats belong to the member.
  */
 export type { Database } from './storage/database.ts';
 export { databaseStatus, type DatabaseStatus } from './storage/database-status.ts';

@@ -1,6 +1,6 @@
 import { utf8 } from '../encoding/utf8.ts';
 
-/** A field of protobuf's wire format, as etcd's records are made of. Zero values are left out. */
+/** Encodes a string field in protobuf's wire format. As in proto3, empty values are omitted. */
 export function textField(field: number, text: string): number[] {
   return bytesField(field, utf8(text));
 }
@@ -18,7 +18,7 @@ export function numberField(field: number, value: number): number[] {
   return value === 0 ? [] : [field << 3, ...varint(BigInt(value))];
 }
 
-/** A number of 64 bits, written in hexadecimal. */
+/** Encodes a 64-bit integer that is given as a hex string. */
 export function idField(field: number, id: string | undefined): number[] {
   return id === undefined ? [] : [field << 3, ...varint(BigInt(`0x${id}`))];
 }
@@ -30,7 +30,7 @@ function varint(value: bigint): number[] {
   return [...bytes, Number(rest)];
 }
 
-/** Eight bytes, the highest first. */
+/** Eight bytes, big-endian. */
 export function uint64(value: number): number[] {
   const high = Math.floor(value / 4_294_967_296);
   return [high, value].flatMap((half) => [24, 16, 8, 0].map((shift) => (half >>> shift) & 0xff));

@@ -12,32 +12,32 @@ import type {
 } from './raft/index.ts';
 import type { Storage } from './storage/storage.ts';
 
-/** What the node asks of the rest of the member. Each is called without waiting. */
+/** Callbacks from the Raft node into the rest of the member. None of them may block. */
 export interface RaftNodeHooks {
   send(messages: readonly Message[]): void;
   apply(entries: readonly Entry[]): void;
-  /** The state that a leader has sent is on the disk, and takes the place of all that was. */
+  /** Called once a leader's snapshot is on disk, to replace the member's state with it. */
   applySnapshot(snapshot: Snapshot): void;
   readStates(states: readonly ReadState[]): void;
-  /** The leader or the role has changed; `isNewLeader` where there is another leader now. */
+  /** Called when the leader or this member's role changes. `isNewLeader` is true on an election. */
   leadershipChanged(isNewLeader: boolean): void;
-  /** The log was synced. Units: microseconds */
+  /** Called after each WAL sync. */
   synced(tookUs: number): void;
   nowUs(): number;
-  /** The disk has failed, and the member can't go on. */
+  /** Called on a disk error, which is fatal. */
   diskFailed(error: string): void;
 }
 
 /**
- * Drives the pure Raft core: hands its messages to the network, its entries to the disk and then to
- * the store, in the order that `Ready` demands.
+ * Drives the Raft core: sends its messages, writes its entries to disk and applies them to the
+ * store, in the order that `Ready` requires.
  *
- * A Ready that the disk need not see is done at once, without a thread: that is all that happens in
- * an idle cluster, ten times a second on each member. One that must be synced waits in the disk's
- * thread. Meanwhile messages go on being counted, but of the clock's ticks only one is kept, as by
- * Go's ticker: on a slow disk a leader's heartbeats come late.
+ * A Ready that needs no sync is handled inline. In an idle cluster that is all of them, ten a
+ * second on each member. A Ready that needs a sync waits for the disk task. Meanwhile incoming
+ * messages are still processed, but only one tick is buffered, as with Go's ticker, so a slow disk
+ * delays the leader's heartbeats.
  *
- * Source: etcd server/etcdserver/raft.go `raftNode.start`
+ * @see etcd server/etcdserver/raft.go `raftNode.start`
  */
 export class RaftNode {
   readonly raft: Raft;
@@ -53,10 +53,10 @@ export class RaftNode {
   role: Role = 'follower';
   term = 0;
   committed = 0;
-  /** When this member itself last became the leader. */
+  /** When this member last became the leader. */
   electedAtUs = 0;
 
-  /** Test-only: `bugs`, see raft/bug.ts. */
+  /** @param bugs - Test-only. See raft/bug.ts. */
   constructor(raft: Raft, storage: Storage, hooks: RaftNodeHooks, bugs?: ReadonlySet<Bug>) {
     this.#answersBeforeSync = bugs?.has('answer-before-fsync') ?? false;
     this.#forgetsVote = bugs?.has('forget-vote') ?? false;
@@ -82,7 +82,7 @@ export class RaftNode {
     this.pump();
   }
 
-  /** Does all that Raft wants done and that needs no wait. */
+  /** Handles pending Readys until none is left or one has to wait for the disk. */
   pump(): void {
     if (this.#isPumping) return;
     this.#isPumping = true;
@@ -94,7 +94,7 @@ export class RaftNode {
     this.#isPumping = false;
   }
 
-  /** The disk's thread. */
+  /** The background task that syncs the WAL and then finishes the waiting Ready. */
   *writeToDisk(): Task<void> {
     for (;;) {
       while (this.#waiting === undefined) yield this.#work;

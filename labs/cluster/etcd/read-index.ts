@@ -5,9 +5,9 @@ import { Answer } from './answer.ts';
 import { rawId, type LogFields } from './log.ts';
 import type { ReadState } from './raft/index.ts';
 
-/** Source: etcd server/etcdserver/v3_server.go `readIndexRetryTime`. Units: microseconds. */
+/** @see etcd server/etcdserver/v3_server.go `readIndexRetryTime` */
 const RETRY_US = 500_000;
-/** Answers that may wait to be looked at. */
+/** The maximum number of unprocessed ReadIndex responses. */
 const READ_STATES_MAX = 4_096;
 
 export interface ReadIndexContext {
@@ -21,11 +21,11 @@ export interface ReadIndexContext {
 }
 
 /**
- * Linearizable reads: a read waits until this member has applied all that was committed when it
- * asked. One question to the leader serves every read that came while the last one was out; so
- * where no leader is, a read that comes late waits for two time-outs.
+ * Linearizable reads: a read waits until this member has applied everything that was committed when
+ * the read arrived. Reads that arrive during one ReadIndex request are batched into the next, so
+ * without a leader a read can wait for up to two timeouts.
  *
- * Source: etcd server/etcdserver/v3_server.go `linearizableReadLoop`, `requestCurrentIndex`
+ * @see etcd server/etcdserver/v3_server.go `linearizableReadLoop`, `requestCurrentIndex`
  */
 export class ReadIndexLoop {
   readonly #context: ReadIndexContext;
@@ -40,7 +40,7 @@ export class ReadIndexLoop {
     this.#context = context;
   }
 
-  /** Waits until a read from the local store is linearizable. Errors: why it can't be. */
+  /** Waits until a local read is linearizable. Fails on a timeout or leader change. */
   *ready(): Task<RpcError | undefined> {
     this.#isWanted = true;
     this.#wanted.notify();

@@ -1,15 +1,16 @@
 import { EPOCH_SECONDS } from '../kernel/index.ts';
 
-/** 2⁴⁰ milliseconds are 35 years; a byte below counts. */
+/** A 40-bit millisecond timestamp wraps after 35 years. The counter is the byte below it. */
 const TIMESTAMP_RANGE = 2 ** 40;
 const COUNTER_RANGE = 2 ** 8;
 
 /**
- * Makes ids that no other member makes, nor this one after a restart: of requests, and of leases.
+ * Generates request and lease IDs that are unique across members and restarts.
  *
- * Shape:   16 hex digits: 4 of the member's id, 10 of the time in milliseconds, 2 that count; the
- *          count runs over into the time
- * Source:  etcd pkg/idutil/id.go `Generator`
+ * An ID is 16 hex digits: 4 from the member ID, 10 for the time in milliseconds, and 2 for a
+ * counter that overflows into the time.
+ *
+ * @see etcd pkg/idutil/id.go `Generator`
  */
 export class RequestIds {
   readonly #prefix: string;

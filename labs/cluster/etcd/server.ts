@@ -40,25 +40,24 @@ import type { Recovered, Storage } from './storage/storage.ts';
 import { maybeSetVersion, monitorVersions } from './membership/version-monitor.ts';
 import { timeoutError } from './timeout-error.ts';
 
-/** Source: etcd server/config/config.go `ReqTimeout`: 5 s for queueing, besides two elections. */
+/** Queueing time, added to two election timeouts. See server/config/config.go `ReqTimeout`. */
 const REQUEST_TIMEOUT_US = 5_000_000;
-/** Source: server/config `PeerDialTimeout`: 1 s besides an election. */
+/** Added to one election timeout. See server/config `PeerDialTimeout`. */
 const PEER_DIAL_TIMEOUT_US = 1_000_000;
-/** Source: etcdserver/server.go `maxGapBetweenApplyAndCommitIndex`. */
+/** @see etcdserver/server.go `maxGapBetweenApplyAndCommitIndex` */
 const APPLY_GAP_MAX = 5_000;
 
-/** For how long a member that was removed goes on, so that it answers who removed it. */
+/** How long a removed member keeps running, so it can respond to the removal request. */
 const REMOVED_DELAY_US = SECOND;
 
-/** The version of etcd that this member says it is. */
 export const ETCD_VERSION = '3.5.30';
 export const CLUSTER_VERSION = '3.5';
 
 /**
- * The heart of a member: what requests are made of. It proposes, waits for the result, applies what
- * the cluster has agreed on, and knows who leads.
+ * The core of a member. It proposes requests to Raft, waits for their results, applies committed
+ * entries and tracks the leader.
  *
- * Source: etcd server/etcdserver/server.go, v3_server.go
+ * @see etcd server/etcdserver/server.go, v3_server.go
  */
 export class EtcdServer {
   readonly process: Process;
@@ -78,10 +77,10 @@ export class EtcdServer {
   readonly reads: ReadIndexLoop;
   readonly requestTimeoutUs: number;
   readonly counters: Counters;
-  /** Wakes at every change of the leader, to one or to none. */
+  /** Notified whenever the leader changes or is lost. */
   readonly leadership = new Condition();
   readonly published = new Answer<void>();
-  /** Why this member can't go on: it was removed. */
+  /** Resolves with an error message when this member is removed from the cluster. */
   readonly failed = new Answer<string>();
   readonly applied = new Condition();
   appliedIndex = 0;
@@ -91,9 +90,9 @@ export class EtcdServer {
   readonly #queue: ApplyQueue;
   readonly #apply: ApplyContext;
   readonly #ids: RequestIds;
-  /** The last entry that the database had before the restart. */
+  /** The last index that was applied to the database before the restart. */
   readonly #consistentIndex: number;
-  /** The entry up to which the newest snapshot goes; 0 where there is none. */
+  /** The index of the latest snapshot, or 0 if there is none. */
   snapshotIndex = 0;
   isStopping = false;
 
@@ -166,7 +165,7 @@ export class EtcdServer {
     this.#apply = this.#makeApply();
   }
 
-  /** Shape: `members`: how many are known before the log is read. */
+  /** @param members - The cluster size known before the log is replayed. */
   start(members: number): void {
     const { process } = this;
     this.lastTickAtUs = process.nowUs;
@@ -202,10 +201,10 @@ export class EtcdServer {
   }
 
   /**
-   * Has the cluster agree on a request, and waits until this member has applied it.
+   * Proposes a request through Raft and waits until this member has applied it.
    *
-   * Errors: those of the request; a time-out. Without a leader the proposal waits for one; it is
-   *         then the context's own error that etcd returns
+   * If there is no leader, the proposal waits for one. As in etcd, timing out at that stage returns
+   * `context deadline exceeded` rather than an etcd timeout error.
    */
   *propose(request: InternalRequest, who?: AuthInfo): Task<Body | RpcError> {
     if (this.node.committed > this.appliedIndex + APPLY_GAP_MAX) {
@@ -218,10 +217,10 @@ export class EtcdServer {
   }
 
   /**
-   * Has the cluster agree on a change of its members.
+   * Proposes a membership change and waits until this member has applied it.
    *
-   * Shape:  all members, as they are then. Errors: why it was refused; a time-out
-   * Source: etcdserver/server.go `configure`
+   * @returns The new member list, or a validation or timeout error.
+   * @see etcdserver/server.go `configure`
    */
   *configure(change: ConfChange): Task<Body | RpcError> {
     const id = this.newId();
@@ -259,7 +258,7 @@ export class EtcdServer {
     return timeoutError(this, startUs);
   }
 
-  /** Waits until there is a leader. Errors: false where none came in time. */
+  /** Waits until there is a leader. Returns false on timeout. */
   *waitLeader(endUs: number): Task<boolean> {
     while (!this.hasLeader) {
       const timeout = after(endUs - this.process.nowUs);
@@ -269,12 +268,12 @@ export class EtcdServer {
     return true;
   }
 
-  /** Waits until the local store may answer a linearizable read. Errors: why it may not. */
+  /** Waits until the local store can serve a linearizable read, or returns an error. */
   linearizable(): Task<RpcError | undefined> {
     return this.reads.ready();
   }
 
-  /** Waits until an entry has been applied here. Errors: false where it was not in time. */
+  /** Waits until `index` has been applied locally. Returns false on timeout. */
   *waitApplied(index: number, timeoutUs: number): Task<boolean> {
     const endUs = this.process.nowUs + timeoutUs;
     while (this.appliedIndex < index) {
@@ -289,7 +288,7 @@ export class EtcdServer {
     return this.#ids.next();
   }
 
-  /** Source: etcdserver/server.go `applyEntries`, `stopWithDelay` */
+  /** @see etcdserver/server.go `applyEntries`, `stopWithDelay` */
   *#leave(): Task<void> {
     yield* sleep(REMOVED_DELAY_US);
     this.failed.give(MEMBER_REMOVED);

@@ -7,21 +7,21 @@ import { hostPort } from './service/ports.ts';
 import { isSecure } from './tls.ts';
 import type { EtcdServer } from './server.ts';
 
-/** How long a member takes to close its database, while its ports are still open. */
+/** How long closing the database takes. The peer ports stay open during this time. */
 const CLEANUP_US = 10_000;
 
 export interface Stop {
-  /** Tells which ports are to be closed first. */
+  /** Registers the client servers, which are drained first on shutdown. */
   serveClients(servers: readonly HttpServer[]): void;
-  /** Waits until the member can't go on. Where it is sent a signal, the process ends by that. */
+  /** Returns once the member fails. A signal ends the process instead, so this never returns. */
   wait(): Task<void>;
 }
 
 /**
- * How a member goes: no new requests, those under way are finished, leadership is handed over, and
- * only then the peers lose it.
+ * Shuts down gracefully on SIGTERM or SIGINT: stops accepting requests, finishes those in flight,
+ * transfers leadership, and only then disconnects from the peers.
  *
- * Source: etcd pkg/osutil/interrupt_unix.go, server/embed/etcd.go `Close`, etcdserver `Stop`
+ * @see etcd pkg/osutil/interrupt_unix.go, server/embed/etcd.go `Close`, etcdserver `Stop`
  */
 export function stopOnSignal(server: EtcdServer, log: EtcdLog, peers: readonly HttpServer[]): Stop {
   const { process } = server;
@@ -53,7 +53,7 @@ export function stopOnSignal(server: EtcdServer, log: EtcdLog, peers: readonly H
   };
 }
 
-/** Source: etcd server/etcdserver/server.go `run` */
+/** @see etcd server/etcdserver/server.go `run` */
 function* stopOnError({ failed, transport }: EtcdServer, log: EtcdLog): Task<void> {
   const error = yield* wait(failed.given);
   log.warn('etcdserver/server.go:1156', 'server error', { error });
@@ -93,12 +93,10 @@ function* close(
   logClosed(config, log);
 }
 
-/** The first of what a member says as it ends. */
 export function logClosing(config: EtcdConfig, log: EtcdLog): void {
   log.info('embed/etcd.go:408', 'closing etcd server', fieldsOf(config));
 }
 
-/** The last of it. */
 export function logClosed(config: EtcdConfig, log: EtcdLog): void {
   log.info('embed/etcd.go:410', 'closed etcd server', fieldsOf(config));
 }

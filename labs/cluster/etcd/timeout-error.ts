@@ -3,10 +3,10 @@ import type { RpcError } from '../net/grpc/grpc.ts';
 import type { EtcdServer } from './server.ts';
 
 /**
- * Why a proposal that was sent at `startUs` has not come back: the leader died under it, the way to
- * the others is lost, or nobody knows.
+ * Picks the error for a proposal sent at `startUs` that timed out: leader failure, lost connection,
+ * or a plain timeout if the cause is unknown.
  *
- * Source: etcd server/etcdserver/server.go `parseProposeCtxErr`
+ * @see etcd server/etcdserver/server.go `parseProposeCtxErr`
  */
 export function timeoutError(server: EtcdServer, startUs: number): RpcError {
   const { node, transport, membership, config } = server;

@@ -5,23 +5,23 @@ import type { Process } from '../kernel/index.ts';
 import { readerOf, resolvePath } from '../machine/index.ts';
 import type { EtcdLog } from './log.ts';
 
-/** What the flags say of TLS, for one kind of port: the clients' or the members'. */
+/** The TLS flags for either the client port or the peer port. */
 export interface TlsFlags extends TlsFiles {
-  /** Who connects must show a certificate; a `caFile` alone asks for one, too. */
+  /** `--client-cert-auth`. Setting `caFile` also makes client certificates mandatory. */
   readonly isClientChecked: boolean;
 }
 
-/** Reads the files anew for each connection, so a renewed certificate needs no restart. */
+/** Rereads the files for each connection, so a renewed certificate needs no restart. */
 export function readTls(process: Process, files: TlsFiles): Credentials | string {
   const { cwd } = process;
   return readCredentials((path) => readerOf(process).files.read(resolvePath(cwd, path)), files);
 }
 
 /**
- * Greets who connects to a URL that begins with `https`.
+ * Creates the server-side TLS handshake for an `https` listener. The log lines match recordings of
+ * real etcd.
  *
- * Source: etcd client/pkg/transport/listener.go `ServerConfig`, listener_tls.go; what is logged is
- *         as recorded
+ * @see etcd client/pkg/transport/listener.go `ServerConfig`, listener_tls.go
  */
 export function greet(
   process: Process,
@@ -46,7 +46,7 @@ export function greet(
   };
 }
 
-/** Source: etcd client/pkg/transport/listener.go `TLSInfo.String` */
+/** @see etcd client/pkg/transport/listener.go `TLSInfo.String` */
 export function formatTls({ certFile, keyFile, caFile, isClientChecked }: TlsFlags): string {
   return (
     `cert = ${certFile}, key = ${keyFile}, client-cert=, client-key=, ` +

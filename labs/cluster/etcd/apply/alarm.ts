@@ -2,10 +2,10 @@ import type { AlarmMember, AlarmRequest, AlarmType } from '../../client/etcd/ind
 import type { EtcdLog } from '../log.ts';
 
 /**
- * The alarms that members have raised. All members agree on them, and while one of them is out of
- * space none stores anything more.
+ * The active alarms, replicated through Raft. While any member has a NOSPACE alarm, all members
+ * reject requests that would add data.
  *
- * Source: etcd server/etcdserver/api/v3alarm/alarms.go; etcdserver/apply.go `Alarm`
+ * @see etcd server/etcdserver/api/v3alarm/alarms.go; etcdserver/apply.go `Alarm`
  */
 export class AlarmStore {
   #alarms: readonly AlarmMember[] = [];
@@ -22,7 +22,7 @@ export class AlarmStore {
     return this.#alarms.some((other) => other.alarm === alarm);
   }
 
-  /** Shape: the alarms that were asked for, or that were changed. */
+  /** Returns the matching alarms for GET, and otherwise the alarm that was raised or cleared. */
   apply({ action, memberID, alarm }: AlarmRequest, log: EtcdLog): readonly AlarmMember[] {
     if (action === 'GET') {
       return this.#alarms.filter((other) => alarm === 'NONE' || other.alarm === alarm);
@@ -44,7 +44,7 @@ export class AlarmStore {
   }
 }
 
-/** As protobuf prints it: in the errors of a status, and by `etcdctl alarm list`. */
+/** Uses protobuf's text format, as in `endpoint status` errors and `etcdctl alarm list`. */
 export function formatAlarm({ memberID, alarm }: AlarmMember): string {
   return `memberID:${BigInt(`0x${memberID}`)} alarm:${alarm} `;
 }

@@ -8,7 +8,7 @@ import { applyDeleteRange, applyPut, applyTxn, type Body, type Store } from '../
 import { costOf, sizesOf, type Quota } from './quota.ts';
 import type { Authenticate, InternalRequest } from './requests.ts';
 
-/** What requests change. */
+/** The state that committed requests are applied to. */
 export interface Applied {
   readonly store: Store;
   readonly alarms: AlarmStore;
@@ -19,12 +19,13 @@ export interface Applied {
 }
 
 /**
- * Carries out one request that was agreed on: if whoever asks for it may, and if there is room.
+ * Applies one committed request, after checking permissions and the NOSPACE alarm.
  *
- * Keeps:   what goes beyond the quota is refused in its answer, but done: other members may have
- *          had room
- * Source:  etcd server/etcdserver/apply.go `applierV3backend.Apply`, `applierV3Capped`,
- *          `quotaApplierV3`; apply_auth.go
+ * A request that exceeds the local quota returns an error but is still applied, because other
+ * members may have had room for it.
+ *
+ * @see etcd server/etcdserver/apply.go `applierV3backend.Apply`, `applierV3Capped`,
+ * `quotaApplierV3`; apply_auth.go
  */
 export function applyRequest(
   applied: Applied,
@@ -49,7 +50,7 @@ function carryOut(applied: Applied, request: InternalRequest, index: number): Bo
     const { revision } = request.compaction;
     const error = store.compact(revision);
     if (error) return etcdError(error);
-    // Real etcd also says which hash the rest has.
+    // Real etcd also logs a hash of the remaining data.
     log.info('mvcc/index.go:214', 'compact tree index', { revision });
     log.info('mvcc/kvstore_compaction.go:72', 'finished scheduled compaction', {
       'compact-revision': revision,
@@ -82,7 +83,7 @@ function applyLeaseGrant(store: Store, { ID, TTL }: LeaseGrantRequest): Body | R
   return typeof lease === 'string' ? etcdError(lease) : { ID, TTL: lease.ttlSeconds };
 }
 
-/** The password was looked at before; the token is known to all members from now on. */
+/** Registers the token on every member. The password was verified before the proposal. */
 function authenticate(
   auth: AuthStore,
   { name, simpleToken }: Authenticate,
@@ -112,7 +113,6 @@ function setClusterVersion(membership: Membership, log: EtcdLog, version: string
   logCapabilities(log, version);
 }
 
-/** Says what a cluster of this version can do. */
 export function logCapabilities(log: EtcdLog, version: string): void {
   const fields = { 'cluster-version': version };
   log.info('api/capability.go:75', 'enabled capabilities for version', fields);

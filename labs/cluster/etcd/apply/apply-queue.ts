@@ -3,11 +3,13 @@ import type { BackendCommits } from '../metrics/backend-commits.ts';
 import type { Entry } from '../raft/index.ts';
 
 /**
- * What is agreed on and not yet applied: nothing, but while a slow disk keeps the database busy.
+ * Entries that are committed but not yet applied. The queue is empty unless a slow disk is holding
+ * up a backend commit.
  *
- * Keeps:   entries are applied in their order. A change of the members does not wait, and nothing
- *          that is before it: Raft must not agree on the next one before this one is known
- * Source:  etcd pkg/schedule/schedule.go; the lock of server/mvcc/backend/batch_tx.go
+ * Entries are applied in order. A configuration change flushes the queue immediately, because Raft
+ * must apply it before it can commit the next one.
+ *
+ * @see etcd pkg/schedule/schedule.go; the lock in server/mvcc/backend/batch_tx.go
  */
 export class ApplyQueue {
   readonly #process: Process;
@@ -15,7 +17,7 @@ export class ApplyQueue {
   readonly #apply: (entries: readonly Entry[], waitedUs: number) => void;
   #entries: Entry[] = [];
 
-  /** Shape: `apply` is told for how long the first entry has waited. */
+  /** @param apply - Receives the entries and how long the first of them waited. */
   constructor(
     process: Process,
     commits: BackendCommits,
@@ -35,7 +37,7 @@ export class ApplyQueue {
     else this.#process.go(this.#wait());
   }
 
-  /** Applies all that waits, at once. */
+  /** Applies all queued entries without waiting for the backend. */
   flush(waitedUs = 0): void {
     const entries = this.#entries;
     this.#entries = [];

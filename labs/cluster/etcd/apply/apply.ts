@@ -1,11 +1,11 @@
 /*
- * What becomes of an entry that a majority has.
+ * Applies committed Raft entries to the state machine.
  *
- * Every member carries out the same entries in the same order, and so has the same keys as the
- * others. applier.ts is where a request meets those who may refuse it: users and roles, the quota,
- * an alarm. A slow disk makes entries wait in apply-queue.ts.
+ * Every member applies the same entries in the same order, so all end up with the same keys.
+ * applier.ts checks each request against permissions, the quota and alarms. When the disk is slow,
+ * entries wait in apply-queue.ts.
  *
- * Source: etcd v3.5.30 server/etcdserver/apply.go, server/etcdserver/server.go `applyAll`
+ * @see etcd v3.5.30 server/etcdserver/apply.go, server/etcdserver/server.go `applyAll`
  */
 import { withCausesOf } from '../../kernel/index.ts';
 import { RpcError } from '../../net/grpc/grpc.ts';
@@ -16,21 +16,21 @@ import type { Entry } from '../raft/index.ts';
 import type { ConfProposal, Proposal } from './requests.ts';
 
 export interface ApplyContext extends Applied, ConfChangeContext {
-  /** Up to here the database had everything before the restart. */
+  /** The last index that was applied to the database before the restart. */
   readonly consistentIndex: number;
-  /** A proposal of ours, or of somebody else's, has its result. */
+  /** Reports the result of a proposal, whichever member proposed it. */
   done(id: string, result: Body | RpcError): void;
-  /** A request was applied, and how long that took. */
+  /** Called after each request is applied, for slow-apply logging. */
   applied(proposal: Proposal, result: Body | RpcError, tookUs: number): void;
-  /** The first entry of a leader's term is in. */
+  /** Called when the empty entry that starts a leader's term is applied. */
   firstInTerm(): void;
 }
 
 /**
- * Turns committed entries into changes of the store, the same on every member.
+ * Applies committed entries to the store. The result is the same on every member.
  *
- * Units:  `waitedUs` is how long the first one had to wait for the database, in microseconds
- * Source: etcd server/etcdserver/server.go `apply`, `applyEntryNormal`; apply.go
+ * @param waitedUs - How long the first entry waited for the backend.
+ * @see etcd server/etcdserver/server.go `apply`, `applyEntryNormal`; apply.go
  */
 export function applyEntries(
   context: ApplyContext,
@@ -62,7 +62,7 @@ function applyEntry(context: ApplyContext, entry: Entry, waitedUs: number): void
   }
 }
 
-/** Its own revision: the answer goes out later, and others may have been applied by then. */
+/** Captures the revision now, since more entries may be applied before the response is sent. */
 function withRevision(store: Store, result: Body | RpcError): Body | RpcError {
   if (result instanceof RpcError) return result;
   return { header: { revision: store.revision }, ...result };

@@ -3,21 +3,20 @@ import { RpcError } from '../../net/grpc/grpc.ts';
 import type { Lease } from '../mvcc/index.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Source: lease/lessor.go `runLoop`. Units: microseconds. */
+/** @see lease/lessor.go `runLoop` */
 const INTERVAL_US = 500_000;
-/** Half of `defaultLeaseRevokeRate`, as one interval is half a second. Units: leases. */
+/** Leases revoked per half-second interval: half of etcd's `defaultLeaseRevokeRate`. */
 const REVOKES_MAX = 500;
-/** Source: etcdserver/server.go `isActive`. Units: ticks. */
+/** @see etcdserver/server.go `isActive` */
 const SILENT_TICKS_MAX = 3;
 
 /**
- * Ends the leases that have run out, while this member leads.
+ * Revokes expired leases while this member is the leader.
  *
- * Real etcd looks twice a second whether or not there is a lease; this looks at the same moments,
- * but only at those where one can have ended.
+ * Real etcd polls twice a second. This uses the same schedule but skips the rounds in which no
+ * lease can have expired. It also proposes all revocations at once instead of 16 at a time.
  *
- * Source:  etcd server/lease/lessor.go `runLoop`; server/etcdserver/server.go `revokeExpiredLeases`
- * Differs: asks for all ends at once, not for 16 at a time
+ * @see etcd server/lease/lessor.go `runLoop`; server/etcdserver/server.go `revokeExpiredLeases`
  */
 export function* expireLeases(server: EtcdServer): Task<void> {
   const { process, store } = server;
@@ -48,7 +47,7 @@ function* revokeAll(server: EtcdServer, expired: readonly Lease[]): Task<void> {
     log.warn('etcdserver/server.go:1179', message, { 'local-member-id': membership.localId });
     return;
   }
-  // Proving it may have taken a while, and leadership anew: then the leases last again.
+  // If this member was re-elected while confirming leadership, the leases have been extended.
   const { leases } = server.store;
   for (const lease of expired) {
     if (leases.remainingUs(lease) <= 0) process.go(revoke(server, lease));
@@ -68,11 +67,10 @@ function* revoke(server: EtcdServer, { id }: Lease): Task<void> {
 }
 
 /**
- * Notes that the member's clock ticks.
+ * Records a Raft tick as evidence that this member hasn't been paused.
  *
- * Differs: after a pause that was too long ticks count for nothing until leadership is proved; in
- *          etcd the next tick makes up for it, and a leader that was frozen may end a lease that
- *          its successor has renewed
+ * After a long pause, ticks are ignored until leadership is confirmed. In real etcd the next tick
+ * is enough, so a leader that was frozen can revoke a lease that its successor has renewed.
  */
 export function noteTick(server: EtcdServer): void {
   if (isTicking(server)) server.lastTickAtUs = server.process.nowUs;
@@ -82,7 +80,7 @@ function isTicking({ process, config, lastTickAtUs }: EtcdServer): boolean {
   return process.nowUs - lastTickAtUs <= SILENT_TICKS_MAX * config.heartbeatUs;
 }
 
-/** False where this member can't be sure that it leads still: it was frozen, or is cut off. */
+/** Returns false if this member can't confirm that it is still the leader after a pause. */
 export function* ensureLeadership(server: EtcdServer): Task<boolean> {
   const { process, log } = server;
   if (isTicking(server)) return true;

@@ -4,22 +4,22 @@ import type { EtcdLog, LogFields } from '../log.ts';
 import type { Store } from '../mvcc/index.ts';
 import type { InternalRequest } from './requests.ts';
 
-/** Source: etcdserver/quota.go `DefaultQuotaBytes`, `leaseOverhead`, `kvOverhead`. Units: bytes. */
+/** In bytes. From etcdserver/quota.go: `DefaultQuotaBytes`, `leaseOverhead`, `kvOverhead`. */
 const DEFAULT_BYTES = 2_147_483_648;
 const LEASE_OVERHEAD = 64;
 const KEY_OVERHEAD = 256;
 
 /**
- * How large a member lets its database become: what would go beyond is refused, and raises an
- * alarm. Deleting is always free.
+ * The backend size limit. A request that would exceed it is rejected and raises the NOSPACE alarm.
+ * Deletes are always allowed.
  *
- * Source: etcd server/etcdserver/quota.go
+ * @see etcd server/etcdserver/quota.go
  */
 export class Quota {
   readonly maxBytes: number;
   readonly #size: () => number;
 
-  /** Shape: `flag` as it is given: 0 for the default, less for no limit. */
+  /** @param flag - `--quota-backend-bytes`: 0 means the default, and negative means no limit. */
   constructor(flag: number, size: () => number, log: EtcdLog) {
     this.maxBytes = flag < 0 ? Infinity : flag || DEFAULT_BYTES;
     this.#size = size;
@@ -41,7 +41,7 @@ export class Quota {
 
 type Sizes = Pick<Store, 'size' | 'sizeInUse'>;
 
-/** How large the database is, for the log, and how much larger than before. */
+/** Log fields for the database size, including the change since `before` if given. */
 export function sizesOf({ size, sizeInUse }: Sizes, before?: Sizes): LogFields {
   return {
     ...(before && { 'current-db-size-bytes-diff': size - before.size }),
@@ -53,7 +53,7 @@ export function sizesOf({ size, sizeInUse }: Sizes, before?: Sizes): LogFields {
   };
 }
 
-/** What a request would store, about. Units: bytes. */
+/** Estimates how many bytes a request would add to the database. */
 export function costOf(request: InternalRequest): number {
   if ('put' in request) return costOfPut(request.put);
   if ('txn' in request) return costOfTxn(request.txn);

@@ -11,9 +11,9 @@ import type { AuthInfo, AuthRequest } from '../auth/index.ts';
 import type { ConfChange } from '../membership/conf-change.ts';
 
 /**
- * What members write into Raft's log, as JSON.
+ * The payload of a Raft log entry, stored as JSON.
  *
- * Source: etcd api/etcdserverpb/raft_internal.proto `InternalRaftRequest`
+ * @see etcd api/etcdserverpb/raft_internal.proto `InternalRaftRequest`
  */
 export type InternalRequest =
   | { readonly put: PutRequest }
@@ -34,20 +34,20 @@ export type InternalRequest =
     }
   | { readonly cluster_version: string };
 
-/** A user has shown the password, and gets a token that begins like this. */
+/** A login whose password has been verified. `simpleToken` is the prefix of the new token. */
 export interface Authenticate {
   readonly name: string;
   readonly simpleToken: string;
 }
 
-/** A request with the id that its proposer waits for, and with who asks for it. */
+/** A request, the ID its proposer waits on, and the authenticated user who sent it. */
 export interface Proposal {
   readonly id: string;
   readonly request: InternalRequest;
   readonly who?: AuthInfo | undefined;
 }
 
-/** A change of the configuration; without an id where nobody has proposed it. */
+/** A configuration change. It has no ID if it was written directly to the log, as at bootstrap. */
 export interface ConfProposal {
   readonly id?: string;
   readonly change: ConfChange;

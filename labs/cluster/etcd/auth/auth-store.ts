@@ -6,7 +6,7 @@ import { SimpleTokens } from './tokens.ts';
 
 export type AuthError = EtcdErrorName;
 
-/** Who asks, and the revision of users and roles at which that was found out. */
+/** The caller's identity and the auth revision at which it was established. */
 export interface AuthInfo {
   readonly username: string;
   readonly revision: number;
@@ -14,7 +14,7 @@ export interface AuthInfo {
 
 export interface User {
   readonly name: string;
-  /** Empty where nobody can come in by password. */
+  /** The password hash, or empty if the user can't log in with a password. */
   readonly password: string;
   readonly noPassword: boolean;
   readonly roles: readonly string[];
@@ -29,7 +29,7 @@ export type AuthRequest = {
   [K in keyof AuthRequests]: Readonly<Record<K, AuthRequests[K]>>;
 }[keyof AuthRequests];
 
-/** What is kept over a restart. */
+/** The part of the auth store that survives a restart. */
 export interface AuthState {
   readonly enabled: boolean;
   readonly revision: number;
@@ -40,10 +40,9 @@ export interface AuthState {
 const ROOT = 'root';
 
 /**
- * Users and roles, the same on every member.
+ * Users and roles, replicated to every member. Each change increments the auth revision.
  *
- * Keeps:  every change of a user or a role makes a new revision
- * Source: etcd server/auth/store.go
+ * @see etcd server/auth/store.go
  */
 export class AuthStore {
   readonly tokens: SimpleTokens;
@@ -66,7 +65,7 @@ export class AuthStore {
     return this.#revision;
   }
 
-  /** For what a member does by itself: undefined where nobody is asked who he is. */
+  /** The identity for a member's internal requests. Undefined while auth is disabled. */
   get root(): AuthInfo | undefined {
     return this.#isEnabled ? { username: ROOT, revision: this.#revision } : undefined;
   }
@@ -85,12 +84,12 @@ export class AuthStore {
     };
   }
 
-  /** Errors: nobody has logged in where somebody must. */
+  /** Returns an error if auth is enabled and the caller is anonymous. */
   checkKnown(who: AuthInfo | undefined): AuthError | undefined {
     return this.#isEnabled && who === undefined ? 'userEmpty' : undefined;
   }
 
-  /** Errors: why an administrator's request is not this one's to make. */
+  /** Returns an error if auth is enabled and the caller doesn't have the root role. */
   checkAdmin(who: AuthInfo | undefined): AuthError | undefined {
     if (!this.#isEnabled) return undefined;
     if (who === undefined || who.username === '') return 'userEmpty';
@@ -99,7 +98,7 @@ export class AuthStore {
     return user.roles.includes(ROOT) ? undefined : 'permissionDenied';
   }
 
-  /** Errors: why a range of keys may not be read, or not be written. */
+  /** Returns an error if the caller may not read or write the key range. */
   checkRange(
     who: AuthInfo | undefined,
     kind: 'READ' | 'WRITE',
@@ -114,13 +113,12 @@ export class AuthStore {
     return isCovered(permissions ?? [], kind, range) ? undefined : 'permissionDenied';
   }
 
-  /** Carries out what was agreed on. */
   apply(request: AuthRequest): Body | AuthError {
     const [name, body] = Object.entries(request)[0] as [keyof AuthRequests, never];
     return this.#handlers[name](body);
   }
 
-  /** Replaces all: the state that another member has sent, or that a snapshot held. */
+  /** Replaces all state with that of a snapshot, either local or sent by the leader. */
   restore({ enabled, revision, users, roles }: AuthState): void {
     this.#isEnabled = enabled;
     this.#revision = revision;

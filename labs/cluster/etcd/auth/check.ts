@@ -4,9 +4,9 @@ import type { InternalRequest } from '../apply/requests.ts';
 import type { AuthError, AuthInfo, AuthStore } from './auth-store.ts';
 
 /**
- * Why a request is not allowed to whoever makes it.
+ * Returns an error if the caller isn't authorized to make the request.
  *
- * Source: etcd server/etcdserver/apply_auth.go
+ * @see etcd server/etcdserver/apply_auth.go
  */
 export function checkRequest(
   auth: AuthStore,
@@ -28,7 +28,7 @@ export function checkRequest(
   return name.startsWith('auth_') ? auth.checkAdmin(who) : undefined;
 }
 
-/** A transaction is allowed if all that it might do is. */
+/** A transaction needs permission for its comparisons and for both of its branches. */
 export function checkTxn(
   auth: AuthStore,
   store: Store,
@@ -60,7 +60,7 @@ function checkOp(
   return error ?? (range.prev_kv ? auth.checkRange(who, 'READ', range) : undefined);
 }
 
-/** Whoever may not delete what is on a lease may not put anything on it. */
+/** Attaching a key to a lease requires write access to every key already on that lease. */
 function checkPut(
   auth: AuthStore,
   store: Store,

@@ -1,19 +1,19 @@
 /**
- * Users, roles, and who may do what: etcd's own access control, which Kubernetes does not use, as
- * there only API servers speak to etcd.
+ * etcd's own role-based access control. Kubernetes doesn't use it, because only API servers talk to
+ * etcd.
  *
- * A user has roles, a role has permissions on ranges of keys, and `root` may do everything. All of
- * it is agreed on through Raft. A client shows its password once and gets a token, which goes with
- * every later call. What a call may do is looked up twice, once before it is proposed, and again
- * when it is applied: the roles may have changed in between, so each change makes a new revision,
- * and a request of an older one is refused.
+ * Users have roles, roles have permissions on key ranges, and `root` can do anything. All of this
+ * is replicated through Raft. A client sends its password once and gets a token for later calls.
+ * Permissions are checked twice: before a request is proposed and again when it is applied. Roles
+ * can change in between, so every change increments the auth revision, and requests from an older
+ * revision are rejected.
  *
- * `auth-store.ts` keeps users and roles, `permission.ts` compares ranges, `tokens.ts` knows whom a
- * token belongs to, `password.ts` hashes, `check.ts` looks at whole requests.
+ * `auth-store.ts` stores users and roles, `permission.ts` compares ranges, `tokens.ts` maps tokens
+ * to users, `password.ts` hashes passwords, and `check.ts` authorizes whole requests.
  *
- * What it leaves out: names taken from client certificates, tokens that are signed (JWT), bcrypt.
+ * Not modelled: usernames from client certificates, JWT tokens, bcrypt.
  *
- * Source: etcd server/auth (v3.5), server/etcdserver/apply_auth.go
+ * @see etcd server/auth (v3.5), server/etcdserver/apply_auth.go
  */
 export {
   AuthStore,

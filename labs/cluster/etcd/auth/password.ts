@@ -1,15 +1,14 @@
 import { sleep, type Process, type Task } from '../../kernel/index.ts';
 import { sha1IdOfText } from '../membership/sha1.ts';
 
-/** How long bcrypt takes with cost 10, as etcd calls it. Measured. Units: microseconds. */
+/** The measured duration of bcrypt at cost 10, which etcd uses. */
 const BCRYPT_US = 60_000;
 const SALT_DIGITS = 16;
 
 /**
- * Hashes a password, slowly, with some salt.
+ * Hashes a salted password. Uses SHA-1 instead of bcrypt, but takes as long as bcrypt would.
  *
- * Shape:   `salt.hash`, both hexadecimal
- * Differs: SHA-1 in the place of bcrypt, and the time that bcrypt takes
+ * @returns `salt.hash`, both in hex.
  */
 export function* hashPassword(process: Process, password: string): Task<string> {
   yield* sleep(BCRYPT_US);
@@ -17,7 +16,7 @@ export function* hashPassword(process: Process, password: string): Task<string> 
   return `${salt}.${sha1IdOfText(salt + password)}`;
 }
 
-/** True for the password that a hash was made of; it takes as long as hashing. */
+/** Verifies a password against its hash. Takes as long as hashing. */
 export function* isPassword(hashed: string, password: string): Task<boolean> {
   yield* sleep(BCRYPT_US);
   const [salt = '', hash] = hashed.split('.');

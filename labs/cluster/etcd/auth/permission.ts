@@ -1,23 +1,23 @@
 import type { Permission } from '../../client/etcd/index.ts';
 
-/** The largest end there is: no key comes behind it. */
+/** The end of a range that has no upper bound. */
 const OPEN = undefined;
 
 interface Interval {
   readonly begin: string;
-  /** Exclusive; undefined: no end. */
+  /** Exclusive. Undefined means unbounded. */
   readonly end: string | undefined;
 }
 
-/** Whether a permission's range makes sense. Source: auth/range_perm_cache.go */
+/** @see auth/range_perm_cache.go */
 export function isValidRange({ key, range_end: end }: Permission): boolean {
   return key !== '' && (end === '' || key < end || end === '\0');
 }
 
 /**
- * True where the permissions, taken together, cover all that a request touches.
+ * Whether the union of the permissions covers the whole requested range.
  *
- * Source: etcd server/auth/range_perm_cache.go `checkKeyInterval`, `checkKeyPoint`
+ * @see etcd server/auth/range_perm_cache.go `checkKeyInterval`, `checkKeyPoint`
  */
 export function isCovered(
   permissions: readonly Permission[],
@@ -39,7 +39,7 @@ export function isCovered(
   return false;
 }
 
-/** A single key reaches to the next key that there could be. */
+/** A single key becomes the interval that ends at the next possible key. */
 function intervalOf({ key, range_end: end }: Omit<Permission, 'permType'>): Interval {
   if (end === '') return { begin: key, end: `${key}\0` };
   return { begin: key, end: end === '\0' ? OPEN : end };

@@ -1,16 +1,17 @@
 import type { Random } from '../../kernel/index.ts';
 
-/** Source: auth/simple_token.go `simpleTokenTTLDefault`. Units: microseconds. */
+/** @see auth/simple_token.go `simpleTokenTTLDefault` */
 const TTL_US = 300_000_000;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const LENGTH = 16;
 
 /**
- * What users show in the place of their password, once they have shown that. Every member knows
- * every token, because it was agreed on; when it has last been used each member knows for itself.
+ * Session tokens issued at login. Tokens are replicated through Raft, but each member tracks their
+ * expiry on its own.
  *
- * Shape:   16 letters, a dot, and the index of the entry that made it
- * Source:  etcd server/auth/simple_token.go
+ * A token is 16 letters, a dot, and the index of the Raft entry that created it.
+ *
+ * @see etcd server/auth/simple_token.go
  */
 export class SimpleTokens {
   readonly #tokens = new Map<string, { readonly username: string; endsAtUs: number }>();
@@ -24,7 +25,7 @@ export class SimpleTokens {
     this.#tokens.set(token, { username, endsAtUs: this.#nowUs() + TTL_US });
   }
 
-  /** Whose token it is, which then lasts longer. Errors: undefined where nobody's. */
+  /** Returns the token's user and renews its TTL, or undefined if it is unknown or expired. */
   userOf(token: string): string | undefined {
     const found = this.#tokens.get(token);
     if (found === undefined) return undefined;
@@ -52,7 +53,7 @@ export function makeTokenPrefix(random: Random): string {
   return prefix;
 }
 
-/** The index of the entry that made a token. Errors: undefined where it is no token. */
+/** Returns the index of the Raft entry that created a token, or undefined if it is malformed. */
 export function tokenIndex(token: string): number | undefined {
   const [, index, ...rest] = token.split('.');
   return index !== undefined && rest.length === 0 && /^\d+$/.test(index)

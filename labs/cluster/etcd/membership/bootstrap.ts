@@ -10,16 +10,16 @@ import { formatMember } from './reconfig-check.ts';
 import { compareUrls, type ResolveName } from './peer-urls.ts';
 import { EMPTY_STATE, type Recovered, type Storage } from '../storage/storage.ts';
 
-/** Source: etcd server/etcdserver/cluster_util.go `GetClusterFromRemotePeers`. In microseconds. */
+/** @see etcd server/etcdserver/cluster_util.go `GetClusterFromRemotePeers` */
 const REMOTE_TIMEOUT_US = 10_000_000;
-/** Source: server/config/config.go `BootstrapTimeoutEffective`. In microseconds. */
+/** @see server/config/config.go `BootstrapTimeoutEffective` */
 const BOOTSTRAP_TIMEOUT_US = 1_000_000;
 
 /**
- * Makes the data directory of a member that has none yet.
+ * Creates the data directory on a member's first start.
  *
- * Errors: why it can't be one of the cluster that the flags describe
- * Source: etcd server/etcdserver/server.go `NewServer`; raft.go `startNode`
+ * @returns The initial state, or an error message if the member can't create or join the cluster.
+ * @see etcd server/etcdserver/server.go `NewServer`; raft.go `startNode`
  */
 export function bootstrap(
   process: Process,
@@ -33,11 +33,13 @@ export function bootstrap(
 }
 
 /**
- * The log of a new cluster begins with the joining of each member, as if that had been agreed on,
- * so that all members begin alike. Whoever is known to a cluster that runs already has lost its
- * data, and must not forget in this way what it has promised.
+ * Starts a new cluster. The log begins with one committed add-member entry per member, so all
+ * members start out identical.
  *
- * Source: etcd raft/bootstrap.go; etcdserver/cluster_util.go `isMemberBootstrapped`
+ * If a running cluster already knows this member, it has lost its data. Bootstrapping is refused,
+ * because the member would forget its votes and acknowledgements.
+ *
+ * @see etcd raft/bootstrap.go; etcdserver/cluster_util.go `isMemberBootstrapped`
  */
 function* foundCluster(
   process: Process,
@@ -74,8 +76,8 @@ function* foundCluster(
 }
 
 /**
- * A member that was added to a cluster that is there begins with nothing: it asks the others who
- * they are, and its leader will send it the log.
+ * Joins an existing cluster with an empty log. The member fetches the member list from its peers,
+ * and the leader then sends it the log.
  */
 function* joinCluster(
   process: Process,
@@ -107,12 +109,11 @@ function* joinCluster(
   return { ...made, consistentIndex: 0 };
 }
 
-/** Where the others are to be asked. */
 function urlsOfOthers(seeds: readonly MemberSeed[], local: MemberSeed): string[] {
   return seeds.filter((seed) => seed !== local).flatMap(({ peerURLs }) => peerURLs);
 }
 
-/** Why the flags and the cluster don't fit together. */
+/** Why the flags don't match the existing cluster. */
 class Mismatch {
   readonly reason: string;
 
@@ -121,7 +122,7 @@ class Mismatch {
   }
 }
 
-/** The id that the cluster has given to the local member. Source: `ValidateClusterAndAssignIDs` */
+/** Finds the ID that the cluster assigned to this member. See `ValidateClusterAndAssignIDs`. */
 function findLocal(
   seeds: readonly MemberSeed[],
   { members }: RemoteCluster,
@@ -147,7 +148,7 @@ function resolverOf(process: Process): ResolveName {
   return (name) => machineOf(process).resolveName(name);
 }
 
-/** Go's words for a cluster. Source: api/membership/cluster.go `String` */
+/** @see api/membership/cluster.go `String` */
 function formatCluster({ clusterId, members }: RemoteCluster): string {
   const list = members.map((member) => `&${formatMember(member)}`).join(' ');
   return `{ClusterID:${clusterId} Members:[${list}] RemovedMemberIDs:[]}`;
@@ -160,7 +161,7 @@ function logStarting(log: EtcdLog, memberId: string, clusterId: string): void {
   });
 }
 
-/** Says what was found on the disk. Source: etcdserver/raft.go `restartNode` */
+/** Logs the state recovered from disk. See etcdserver/raft.go `restartNode`. */
 export function logRestart(recovered: Recovered, isForcedNew: boolean, log: EtcdLog): void {
   const { clusterId, memberId, hardState, snapshot } = recovered;
   if (snapshot) {

@@ -7,9 +7,9 @@ import type { PeerTransport } from '../peer/peer-transport.ts';
 import type { Raft } from '../raft/index.ts';
 
 /**
- * One change of the configuration, as it stands in Raft's log.
+ * A configuration change, as stored in the Raft log.
  *
- * Source: etcd raft/raftpb `ConfChange`, membership `ConfigChangeContext`
+ * @see etcd raft/raftpb `ConfChange`, membership `ConfigChangeContext`
  */
 export type ConfChange =
   | { readonly type: 'ConfChangeAddNode' | 'ConfChangeAddLearnerNode'; readonly member: MemberSeed }
@@ -21,10 +21,10 @@ export type ConfChange =
       readonly peerURLs: readonly string[];
     };
 
-/** Source: api/membership/cluster.go `maxLearners`. Units: members. */
+/** @see api/membership/cluster.go `maxLearners` */
 const LEARNERS_MAX = 1;
 
-/** Why a change is refused: what the log says of it, and what the client is told. */
+/** For each reason to reject a change: the log message and the error returned to the client. */
 const refusals = {
   idRemoved: ['membership: ID removed', 'memberNotFound'],
   idExists: ['membership: ID exists', 'memberExist'],
@@ -34,7 +34,7 @@ const refusals = {
   tooManyLearners: ['membership: too many learner members in cluster', 'tooManyLearners'],
 } as const satisfies Record<string, readonly [string, EtcdErrorName]>;
 
-/** Where etcd is when it refuses a change. */
+/** The stack trace that etcd logs when it rejects a change. */
 const STACK = [
   'etcdserver.(*EtcdServer).applyConfChange etcdserver/server.go:2418',
   'etcdserver.(*EtcdServer).apply etcdserver/server.go:2281',
@@ -51,22 +51,22 @@ export interface ConfChangeContext {
   readonly log: EtcdLog;
   readonly raft: Raft;
   readonly transport: PeerTransport;
-  /** This member is out of the cluster from now on. */
+  /** Called when this member itself is removed from the cluster. */
   removed(): void;
 }
 
-/** Whom a change is about. */
+/** The ID of the member that a change affects. */
 export function nodeOf(change: ConfChange): string {
   if ('member' in change) return change.member.ID;
   return 'promote' in change ? change.promote : change.ID;
 }
 
 /**
- * Puts a committed change of the configuration into force.
+ * Applies a committed configuration change.
  *
- * Shape:  all members as they are then; `isNew` where the database did not have it before a restart
- * Errors: why it is void, the same on every member
- * Source: etcd server/etcdserver/server.go `applyConfChange`
+ * @param isNew - False if the entry was already applied before a restart.
+ * @returns The new member list, or a validation error that is the same on every member.
+ * @see etcd server/etcdserver/server.go `applyConfChange`
  */
 export function applyConfChange(
   context: ConfChangeContext,
@@ -88,7 +88,7 @@ export function applyConfChange(
   return refusal ? etcdError(refusals[refusal][1]) : { members: membership.members };
 }
 
-/** Source: api/membership/cluster.go `ValidateConfigurationChange` */
+/** @see api/membership/cluster.go `ValidateConfigurationChange` */
 function validate(membership: Membership, change: ConfChange): Refusal | undefined {
   const id = nodeOf(change);
   const known = membership.get(id);

@@ -6,11 +6,11 @@ import type { ConfProposal } from '../apply/requests.ts';
 import type { Recovered, Storage } from '../storage/storage.ts';
 
 /**
- * Makes a cluster of one of what a member finds on its disk: what was not committed is dropped, and
- * the log is made to say that all others were removed. For whoever has lost the quorum for good.
+ * Implements `--force-new-cluster`, for recovering from permanent quorum loss. Drops uncommitted
+ * entries and appends entries that remove every other member.
  *
- * Errors: what the disk says
- * Source: etcd server/etcdserver/raft.go `restartAsStandaloneNode`
+ * @returns The new state, or a disk error.
+ * @see etcd server/etcdserver/raft.go `restartAsStandaloneNode`
  */
 export function* forceNewCluster(
   storage: Storage,
@@ -44,7 +44,7 @@ export function* forceNewCluster(
   return { ...recovered, hardState: state, entries: [...kept, ...forced] };
 }
 
-/** Who belongs to the cluster by the end of the log. Source: `getIDs` */
+/** The member IDs as of the end of the log. See etcd's `getIDs`. */
 function idsIn({ snapshot }: Recovered, entries: readonly Entry[]): readonly string[] {
   const ids = new Set(snapshot && peersOf(snapshot.configuration));
   for (const { kind, data } of entries) {
@@ -56,7 +56,10 @@ function idsIn({ snapshot }: Recovered, entries: readonly Entry[]): readonly str
   return [...ids].sort(compareIds);
 }
 
-/** This member first, if it was none: there must be a voter. Source: `createConfigChangeEnts` */
+/**
+ * Removes all other members. If this one isn't a member, it is added first so that there is always
+ * a voter. See etcd's `createConfigChangeEnts`.
+ */
 function changesToAlone(self: string, ids: readonly string[]): ConfChange[] {
   const changes: ConfChange[] = [];
   if (!ids.includes(self)) {

@@ -7,7 +7,7 @@ import { dialPeer, type PeerDialer } from '../peer/peer-dial.ts';
 
 const PATH = '/members';
 
-/** A cluster as one of its members tells of it. */
+/** A cluster as reported by one of its members. */
 export interface RemoteCluster {
   readonly clusterId: string;
   readonly members: readonly Member[];
@@ -17,7 +17,7 @@ export function isMembersRequest({ request }: HttpStream): boolean {
   return request?.path === PATH;
 }
 
-/** Tells on the peers' port who belongs to the cluster. Source: etcd api/etcdhttp/peer.go */
+/** Serves `GET /members` on the peer port. See etcd api/etcdhttp/peer.go. */
 export function* serveMembers(membership: Membership, stream: HttpStream): Task<void> {
   const headers = {
     'X-Etcd-Cluster-Id': membership.clusterId,
@@ -27,12 +27,12 @@ export function* serveMembers(membership: Membership, stream: HttpStream): Task<
 }
 
 /**
- * Asks one peer URL after the other who belongs to their cluster.
+ * Fetches the member list, trying each peer URL in turn.
  *
- * Shape:  `log` is told who did not answer; nobody is where it is left out
- * Units:  `timeoutUs` for each, in microseconds
- * Errors: undefined where nobody has told
- * Source: etcd server/etcdserver/cluster_util.go `getClusterFromRemotePeers`
+ * @param timeoutUs - The timeout for each URL.
+ * @param log - If given, gets a warning for each peer that fails to respond.
+ * @returns Undefined if no peer responded.
+ * @see etcd server/etcdserver/cluster_util.go `getClusterFromRemotePeers`
  */
 export function* askForCluster(
   dialer: PeerDialer,
@@ -66,7 +66,7 @@ function* ask(dialer: PeerDialer, url: string, timeoutUs: number): Task<RemoteCl
   return { clusterId, members: parseMembers(String(reply.data)) };
 }
 
-/** Go's JSON of members: ids are numbers, what is empty is left out. */
+/** Matches Go's JSON encoding: IDs are numbers and empty fields are omitted. */
 export function formatMembers(members: readonly Member[]): string {
   const items = members.map(({ ID, peerURLs, isLearner, name, clientURLs }) => {
     const rest = {

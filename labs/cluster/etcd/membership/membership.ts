@@ -1,11 +1,11 @@
 /*
- * Who belongs to the cluster, and how that changes.
+ * Cluster membership and reconfiguration.
  *
- * A new member learns from its flags with whom it founds a cluster, or asks the others whom it
- * joins (bootstrap.ts). From then on a change of the members is an entry of the log like any write
- * (conf-change.ts), which is refused if it would cost the quorum (reconfig-check.ts).
+ * A new member either takes the initial member list from its flags or fetches it from the cluster
+ * it is joining (bootstrap.ts). After that, a membership change is a log entry like any other write
+ * (conf-change.ts), and is rejected if it would lose quorum (reconfig-check.ts).
  *
- * Source: etcd v3.5.30 server/etcdserver/api/membership, server/etcdserver/bootstrap.go
+ * @see etcd v3.5.30 server/etcdserver/api/membership, server/etcdserver/bootstrap.go
  */
 import { EPOCH_SECONDS, SECOND } from '../../kernel/index.ts';
 import type { Member } from '../../client/etcd/index.ts';
@@ -14,7 +14,7 @@ import { sha1Id, sha1IdOfText } from './sha1.ts';
 import type { EtcdConfig } from '../flags.ts';
 import { compareIds, withPeers, type Configuration } from '../raft/index.ts';
 
-/** A member as the log of changes carries it. */
+/** A member as recorded in a configuration change entry. */
 export interface MemberSeed {
   readonly ID: string;
   readonly peerURLs: readonly string[];
@@ -29,18 +29,18 @@ interface RestoredMembers {
 }
 
 /**
- * Who belongs to the cluster, as the log has said so far.
+ * The member list as of the last applied entry.
  *
- * Ids are hashes: a member's of its peer URLs and the cluster's token, the cluster's of all member
- * ids. So members that were given the same flags agree on them without a word.
+ * A member ID is a hash of its peer URLs and the cluster token, and the cluster ID is a hash of all
+ * member IDs. Members with the same flags therefore compute the same IDs without communicating.
  *
- * Source: etcd server/etcdserver/api/membership: member.go `computeMemberId`, cluster.go `genID`
+ * @see etcd server/etcdserver/api/membership: member.go `computeMemberId`, cluster.go `genID`
  */
 export class Membership {
   readonly clusterId: string;
   readonly localId: string;
   readonly #members = new Map<string, Member>();
-  /** An id that was removed never comes back. */
+  /** A removed ID can never be reused. */
   readonly #removed = new Set<string>();
   /** `3.5` once the leader has set it. */
   version: string | undefined;
@@ -50,7 +50,7 @@ export class Membership {
     this.localId = localId;
   }
 
-  /** In the order of their ids. */
+  /** Sorted by ID. */
   get members(): readonly Member[] {
     return [...this.#members.values()].sort(byId);
   }
@@ -59,7 +59,7 @@ export class Membership {
     return this.members.filter(({ isLearner }) => !isLearner);
   }
 
-  /** What Raft is to count with. */
+  /** The voters and learners, in the form Raft uses. */
   get configuration(): Configuration {
     const ids = (isLearner: boolean): string[] =>
       this.members.filter((member) => member.isLearner === isLearner).map(({ ID }) => ID);
@@ -95,7 +95,7 @@ export class Membership {
     this.#members.set(id, { ...this.#members.get(id)!, peerURLs });
   }
 
-  /** Takes what a snapshot says in the place of all that the log has said. */
+  /** Replaces the member list with a snapshot's. */
   restore({ members, removed, clusterVersion }: RestoredMembers): void {
     this.#members.clear();
     for (const member of members) this.#members.set(member.ID, member);
@@ -109,7 +109,7 @@ export class Membership {
   }
 }
 
-/** The members that the flags name, with the ids that they get in a new cluster. */
+/** The members in `--initial-cluster`, with the IDs they would get in a new cluster. */
 export function configuredMembers(
   config: Pick<EtcdConfig, 'initialCluster' | 'initialClusterToken'>,
 ): readonly MemberSeed[] {
@@ -125,7 +125,7 @@ export function configuredMembers(
   }));
 }
 
-/** The members of a new cluster. Errors: why they can't be one. */
+/** Returns the members of a new cluster, or an error message if the flags are inconsistent. */
 export function initialMembers(
   config: Pick<EtcdConfig, 'name' | 'initialAdvertisePeerUrls'> &
     Parameters<typeof configuredMembers>[0],
@@ -161,7 +161,7 @@ export function clusterIdOf(members: readonly { readonly ID: string }[]): string
   return sha1Id(ids.flatMap((id) => id.match(/../g)!.map((byte) => parseInt(byte, 16))));
 }
 
-/** A member that joins later gets an id of its URLs and the second in which it was added. */
+/** A member added at runtime gets its ID from its peer URLs and the current Unix time. */
 export function newMember(
   peerURLs: readonly string[],
   isLearner: boolean,

@@ -1,12 +1,13 @@
-/** What a host name stands for. Errors: undefined where nobody has that name */
+/** Resolves a hostname to an IP address, or to undefined if it is unknown. */
 export type ResolveName = (name: string) => string | undefined;
 
 /**
- * Compares where two lists of URLs lead, in whatever order: a name is the same as its address.
+ * Compares two URL lists after resolving hostnames, ignoring order.
  *
- * Errors:  how they differ; undefined where they do not
- * Source:  etcd client/pkg/netutil/netutil.go `urlsEqual`
- * Differs: a name that nobody has is compared as it stands, and not asked for again for 30 s
+ * An unresolvable hostname is compared as is, whereas etcd retries the lookup for 30 s.
+ *
+ * @returns A description of the difference, or undefined if the lists match.
+ * @see etcd client/pkg/netutil/netutil.go `urlsEqual`
  */
 export function compareUrls(
   a: readonly string[],

@@ -8,11 +8,11 @@ import { dialPeer } from '../peer/peer-dial.ts';
 import { mayPromoteMember } from './reconfig-check.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Where the leader is asked, by the other members. */
+/** The peer endpoint through which followers forward promotions to the leader. */
 const PREFIX = '/members/promote/';
-/** Where the leader gives no answer, it is asked again after this long. Units: microseconds. */
+/** The delay before retrying when the leader doesn't respond. */
 const RETRY_US = 50_000;
-/** What the asking member may believe of the leader's answer, and its status. */
+/** The leader's errors that a follower treats as final, with their HTTP status codes. */
 const verdicts: readonly (readonly [EtcdErrorName, number])[] = [
   ['memberNotFound', 404],
   ['memberNotLearner', 412],
@@ -20,12 +20,13 @@ const verdicts: readonly (readonly [EtcdErrorName, number])[] = [
 ];
 
 /**
- * Makes a voter of a learner. Only the leader knows whether the learner has caught up, so another
- * member asks it.
+ * Promotes a learner to a voter. Only the leader knows whether the learner has caught up, so other
+ * members forward the request to it.
  *
- * Source:  etcd server/etcdserver/server.go `PromoteMember`; cluster_util.go `promoteMemberHTTP`;
- *          api/etcdhttp/peer.go
- * Differs: a leader that gives no answer is asked 20 times a second, not without a pause
+ * If the leader doesn't respond, this retries 20 times a second; etcd retries without a delay.
+ *
+ * @see etcd server/etcdserver/server.go `PromoteMember`; cluster_util.go `promoteMemberHTTP`;
+ * api/etcdhttp/peer.go
  */
 export function* promoteMember(server: EtcdServer, id: string): Task<Body | RpcError> {
   const { process } = server;
@@ -40,7 +41,7 @@ export function* promoteMember(server: EtcdServer, id: string): Task<Body | RpcE
   return etcdError('timeout');
 }
 
-/** True for what another member asks this one, because it takes it for the leader. */
+/** Whether this is a promotion forwarded by another member. */
 export function isPromoteRequest({ request }: HttpStream): boolean {
   return request?.method === 'POST' && /^\/members\/promote\/\d+$/.test(request.path);
 }
@@ -67,7 +68,7 @@ function* promoteAsLeader(server: EtcdServer, id: string): Task<Body | RpcError>
   return error ?? (yield* server.configure({ type: 'ConfChangeAddNode', promote: id }));
 }
 
-/** Errors: undefined where the leader could not be asked, or has no verdict. */
+/** Returns undefined if the leader is unreachable or its error isn't final. */
 function* askLeader(
   server: EtcdServer,
   id: string,

@@ -3,9 +3,9 @@ import { RpcError } from '../../net/grpc/grpc.ts';
 import type { EtcdServer } from '../server.ts';
 
 /**
- * Tells the cluster this member's name and addresses, until it has agreed.
+ * Proposes this member's name and client URLs, retrying until the entry is committed.
  *
- * Source: etcd server/etcdserver/server.go `publish`
+ * @see etcd server/etcdserver/server.go `publish`
  */
 export function* publish(server: EtcdServer): Task<void> {
   const { config, membership, log } = server;
@@ -24,7 +24,7 @@ export function* publish(server: EtcdServer): Task<void> {
     const failed = 'failed to publish local member to cluster through raft';
     const error = result.message;
     log.warn('etcdserver/server.go:2195', failed, { ...fields, ...timeout, error });
-    // A proposal that is dropped comes back at once, and time must pass before the next.
+    // A dropped proposal fails immediately, so without this sleep the loop would spin.
     yield* sleep(config.heartbeatUs);
   }
   const message = 'published local member to cluster through raft';

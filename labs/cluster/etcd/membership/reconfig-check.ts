@@ -5,21 +5,22 @@ import type { MemberSeed } from './membership.ts';
 import { majority } from '../raft/index.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Source: etcdserver/server.go `HealthInterval`. Units: microseconds. */
+/** @see etcdserver/server.go `HealthInterval` */
 const HEALTH_INTERVAL_US = 5 * SECOND;
-/** Source: etcdserver/server.go `readyPercent`. Units: parts of the leader's log. */
+/**
+ * The fraction of the leader's log that a learner needs. See etcdserver/server.go `readyPercent`.
+ */
 const READY_SHARE = 0.9;
 
 /*
- * What `--strict-reconfig-check` keeps an administrator from: a change of the configuration that
- * would leave too few members for a quorum. The checks are made where the request comes in, before
- * anything is proposed.
+ * `--strict-reconfig-check` rejects membership changes that would leave too few members for a
+ * quorum. The member that receives the request runs these checks before proposing it.
  *
- * Source: etcd server/etcdserver/server.go `mayAddMember`, `mayRemoveMember`, `mayPromoteMember`;
- *         api/membership/cluster.go `IsReadyTo…`; util.go `numConnectedSince`
+ * @see etcd server/etcdserver/server.go `mayAddMember`, `mayRemoveMember`, `mayPromoteMember`;
+ * api/membership/cluster.go `IsReadyTo…`; util.go `numConnectedSince`
  */
 
-/** Errors: too few members have started, or are reached, for one more voter. */
+/** Returns an error if too few members are started or connected to add another voter. */
 export function mayAddMember(server: EtcdServer, member: MemberSeed): RpcError | undefined {
   if (!server.config.isStrict) return undefined;
   const { voters } = server.membership;
@@ -39,7 +40,10 @@ export function mayAddMember(server: EtcdServer, member: MemberSeed): RpcError |
   return refuse(server, 1710, 'add', why, requested, 'unhealthy');
 }
 
-/** Errors: what would be left has no quorum. A learner, or who is down, may always go. */
+/**
+ * Returns an error if the remaining members would have no quorum. Learners can always be removed,
+ * and removing an unreachable member skips the connectivity check.
+ */
 export function mayRemoveMember(server: EtcdServer, id: string): RpcError | undefined {
   const { config, membership, transport } = server;
   if (!config.isStrict || membership.get(id)?.isLearner) return undefined;
@@ -57,7 +61,7 @@ export function mayRemoveMember(server: EtcdServer, id: string): RpcError | unde
   return refuse(server, 1914, 'remove', why, requested, 'unhealthy');
 }
 
-/** Asked on the leader. Errors: the learner has not caught up; too few members have started. */
+/** Runs on the leader. Returns an error if the learner is behind or too few members are started. */
 export function mayPromoteMember(server: EtcdServer, id: string): RpcError | undefined {
   const { node, membership, config } = server;
   const { progress } = node.raft.status();
@@ -121,14 +125,16 @@ function startedOf(members: readonly { readonly name: string }[]): number {
   return members.filter(({ name }) => name !== '').length;
 }
 
-/** How many voters, this member included, have been reached all the time lately. */
+/**
+ * Counts the voters, including this member, that stayed connected for the whole health interval.
+ */
 function connected({ process, membership, transport }: EtcdServer): number {
   const sinceUs = process.nowUs - HEALTH_INTERVAL_US;
   const { voters, localId } = membership;
   return voters.filter(({ ID }) => ID === localId || transport.isActiveSince(ID, sinceUs)).length;
 }
 
-/** Go's `%+v` of a member. */
+/** Formats a member like Go's `%+v`. */
 export function formatMember(member: MemberSeed & { clientURLs?: readonly string[] }): string {
   const { ID, peerURLs, isLearner, name, clientURLs = [] } = member;
   const raft = `{PeerURLs:[${peerURLs.join(' ')}] IsLearner:${isLearner}}`;

@@ -1,10 +1,10 @@
 import { utf8 } from '../../encoding/utf8.ts';
 
 /**
- * SHA-1, of which etcd makes member and cluster ids. Nothing here is a secret.
+ * SHA-1, which etcd uses to derive member and cluster IDs. Not used for real security.
  *
- * Shape:   bytes in, the first 8 of the 20 bytes out, as etcd prints an id
- * Source:  RFC 3174
+ * @returns The first 8 of the 20 bytes in hex, the way etcd prints an ID.
+ * @see RFC 3174
  */
 export function sha1Id(bytes: readonly number[]): string {
   const state = [0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476, 0xc3d2e1f0];

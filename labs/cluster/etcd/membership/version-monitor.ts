@@ -3,14 +3,14 @@ import { RpcError } from '../../net/grpc/grpc.ts';
 import { dialPeer } from '../peer/peer-dial.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Source: etcdserver/server.go `monitorVersionInterval`. Units: microseconds. */
+/** @see etcdserver/server.go `monitorVersionInterval` */
 const INTERVAL_US = 4 * SECOND;
 
 /**
- * A leader asks all others for their versions, and complains of those that it does not reach.
+ * On the leader, polls the other members' versions and logs a warning for each unreachable one. All
+ * members run the same version here, so only inactive peers are polled.
  *
- * Source:  etcd server/etcdserver/server.go `monitorVersions`; cluster_util.go `getVersion`
- * Differs: asks only whom no message reaches, as all are of one version
+ * @see etcd server/etcdserver/server.go `monitorVersions`; cluster_util.go `getVersion`
  */
 export function* monitorVersions(server: EtcdServer): Task<void> {
   const { membership, transport, log, requestTimeoutUs } = server;
@@ -32,7 +32,7 @@ export function* monitorVersions(server: EtcdServer): Task<void> {
   }
 }
 
-/** The leader sets the cluster version if it has none. Source: server.go `monitorVersions` */
+/** On the leader, sets the cluster version if it is unset. See server.go `monitorVersions`. */
 export function* maybeSetVersion(server: EtcdServer, version: string): Task<void> {
   if (server.membership.version !== undefined || !server.isLeader) return;
   const { log } = server;

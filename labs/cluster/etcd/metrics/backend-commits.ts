@@ -1,24 +1,25 @@
 import { HEALTHY_SYNC_US, type Disk } from '../../kernel/index.ts';
 import { diskBoundsUs, Histogram } from './histogram.ts';
 
-/** Source: etcd server/mvcc/backend/backend.go `defaultBatchInterval`. Units: microseconds. */
+/** @see etcd server/mvcc/backend/backend.go `defaultBatchInterval` */
 const BATCH_INTERVAL_US = 100_000;
-/** bbolt syncs the pages, then the one that leads to them. Source: bbolt tx.go `Commit` */
+/** bbolt syncs the data pages, then the meta page. See bbolt tx.go `Commit`. */
 const SYNCS = 2;
 
 /**
- * When the database would be written: all that was applied within 100 ms, at once. Until it is safe
- * nothing more can be applied. So a slow disk makes requests slow that the log has long agreed on.
+ * Models the timing of backend commits. Writes are batched for 100 ms, and nothing can be applied
+ * while a batch is syncing, so a slow disk delays even requests that Raft has already committed.
  *
- * Source:  etcd server/mvcc/backend/backend.go, batch_tx.go
- * Differs: the database is in the snapshots alone, so a commit takes no turn at the disk; and on a
- *          good disk nobody waits for the few milliseconds
+ * The database exists only in snapshots here, so a commit does no actual disk I/O. On a healthy
+ * disk, the wait of a few milliseconds is skipped.
+ *
+ * @see etcd server/mvcc/backend/backend.go, batch_tx.go
  */
 export class BackendCommits {
   readonly durations = new Histogram(diskBoundsUs);
   readonly #disk: Disk;
   #dueUs: number | undefined;
-  /** How long the commit that is due will take. */
+  /** The duration of the pending commit. */
   #willTakeUs = 0;
   #safeAtUs = 0;
 
@@ -26,7 +27,7 @@ export class BackendCommits {
     this.#disk = disk;
   }
 
-  /** Something was applied. */
+  /** Schedules a commit, unless one is already pending. */
   noteWrite(nowUs: number): void {
     this.settle(nowUs);
     if (this.#dueUs !== undefined) return;
@@ -34,13 +35,13 @@ export class BackendCommits {
     this.#willTakeUs = SYNCS * this.#disk.syncUs;
   }
 
-  /** How long who wants to apply something has to wait. Units: microseconds. */
+  /** How long the next apply must wait for the current commit to finish. */
   waitUs(nowUs: number): number {
     this.settle(nowUs);
     return this.#disk.syncUs > HEALTHY_SYNC_US ? Math.max(0, this.#safeAtUs - nowUs) : 0;
   }
 
-  /** Counts the commit that has begun by now. */
+  /** Records the pending commit if its start time has passed. */
   settle(nowUs: number): void {
     if (this.#dueUs === undefined || this.#dueUs > nowUs) return;
     this.#safeAtUs = this.#dueUs + this.#willTakeUs;

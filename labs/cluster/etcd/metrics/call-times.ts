@@ -1,21 +1,21 @@
 import { Histogram } from './histogram.ts';
 
-/** Source: prometheus/client_golang `DefBuckets`. Units: microseconds. */
+/** @see prometheus/client_golang `DefBuckets` */
 const BOUNDS_US = [
   5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 500_000, 1_000_000, 2_500_000, 5_000_000,
   10_000_000,
 ];
 
 /**
- * How long calls of clients take, method by method. Nothing is kept of a method that was not added,
- * and only `--metrics=extensive` adds them.
+ * Latency histograms per gRPC method. Only methods registered with `add` are recorded, and they are
+ * only registered with `--metrics=extensive`.
  *
- * Source: grpc-ecosystem/go-grpc-prometheus server_metrics.go
+ * @see grpc-ecosystem/go-grpc-prometheus server_metrics.go
  */
 export class CallTimes {
   readonly #methods = new Map<string, { readonly labels: string; readonly times: Histogram }>();
 
-  /** Shape: `add('KV/Range', 'unary')` */
+  /** @param name - The service and method, such as `KV/Range`. */
   add(name: string, type: 'unary' | 'server_stream' | 'bidi_stream'): void {
     const [service, method] = name.split('/');
     const where = `grpc_method="${method}",grpc_service="etcdserverpb.${service}"`;
@@ -23,12 +23,12 @@ export class CallTimes {
     this.#methods.set(name, { labels, times: new Histogram(BOUNDS_US) });
   }
 
-  /** Takes note of a call that is over, however it ended. Units: microseconds. */
+  /** Records a finished call, whether it succeeded or failed. */
   observe(name: string, tookUs: number): void {
     this.#methods.get(name)?.times.observe(tookUs);
   }
 
-  /** In the order in which Prometheus writes them. */
+  /** Sorted by label, as in Prometheus output. */
   get series(): (readonly [labels: string, Histogram])[] {
     const series = [...this.#methods.values()].map(({ labels, times }) => [labels, times] as const);
     return series.sort(([a], [b]) => (a < b ? -1 : 1));

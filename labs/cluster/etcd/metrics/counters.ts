@@ -3,9 +3,9 @@ import { BackendCommits } from './backend-commits.ts';
 import { CallTimes } from './call-times.ts';
 
 /**
- * What a member counts and measures of itself for /metrics, from its start on.
+ * The counters and histograms behind /metrics. They reset when the member restarts.
  *
- * Source: etcd server/etcdserver/metrics.go, etcdhttp/health.go, lease/metrics.go
+ * @see etcd server/etcdserver/metrics.go, etcdhttp/health.go, lease/metrics.go
  */
 export class Counters {
   healthSuccesses = 0;

@@ -1,14 +1,14 @@
 import type { Histogram } from './histogram.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** A histogram of `/metrics`; with labels there is one for each. */
+/** A histogram metric, with one series per label set. */
 export interface Distribution {
   readonly name: string;
   readonly help: string;
   readonly series: (server: EtcdServer) => readonly (readonly [labels: string, Histogram])[];
 }
 
-/** What tells a slow disk from a slow network, and what clients have of it. */
+/** The histograms that distinguish a slow disk from a slow network and show client latency. */
 export const distributions: readonly Distribution[] = [
   {
     name: 'etcd_disk_backend_commit_duration_seconds',

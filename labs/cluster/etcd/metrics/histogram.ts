@@ -1,11 +1,7 @@
-/**
- * A histogram of times, as Prometheus' client keeps it.
- *
- * Units: microseconds; in the text, seconds
- */
+/** A Prometheus histogram of durations. Takes microseconds and reports seconds. */
 export class Histogram {
   readonly #boundsUs: readonly number[];
-  /** Behind the bounds, what is beyond all of them. */
+  /** One count per bound, plus a final one for `+Inf`. */
   readonly #counts: number[];
   #sumUs = 0;
 
@@ -24,7 +20,7 @@ export class Histogram {
     this.#sumUs += tookUs;
   }
 
-  /** Shape: what stands behind the name, and the value: `['_bucket{le="0.001"}', 3]` */
+  /** Returns pairs of metric name suffix and value, such as `['_bucket{le="0.001"}', 3]`. */
   samples(labels: string): (readonly [suffix: string, value: number])[] {
     let count = 0;
     const buckets = this.#counts.map((more, at) => {
@@ -37,12 +33,12 @@ export class Histogram {
   }
 }
 
-/** Source: prometheus/client_golang `ExponentialBuckets` */
+/** @see prometheus/client_golang `ExponentialBuckets` */
 export function exponentialBounds(startUs: number, factor: number, count: number): number[] {
   const bounds = [startUs];
   while (bounds.length < count) bounds.push(bounds.at(-1)! * factor);
   return bounds;
 }
 
-/** From 1 ms to 8.192 s: what etcd measures its disk by. Source: server/wal/metrics.go */
+/** etcd's disk latency buckets, from 1 ms to 8.192 s. See server/wal/metrics.go. */
 export const diskBoundsUs = exponentialBounds(1_000, 2, 14);

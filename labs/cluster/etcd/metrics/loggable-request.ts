@@ -11,12 +11,12 @@ import { bytesField, idField, lengthPrefix, numberField } from '../protobuf.ts';
 import type { InternalRequest, Proposal } from '../apply/requests.ts';
 
 /*
- * Requests as etcd's log shows them: values by their size, and of responses nothing but the size.
+ * Formats requests for etcd's log. Values and responses appear only as sizes.
  *
- * Source: etcd api/etcdserverpb/raft_internal_stringer.go
+ * @see etcd api/etcdserverpb/raft_internal_stringer.go
  */
 
-/** Errors: undefined for requests about users, roles, alarms and the cluster's version */
+/** Returns undefined for auth, alarm, publish and cluster version requests. */
 export function formatProposal({ id, request, who }: Proposal): string | undefined {
   const text = formatRequest(request);
   const user = who ? `username:${quote(who.username)} auth_revision:${who.revision} ` : '';
@@ -95,7 +95,7 @@ function longId(id: string): string {
   return id.padStart(16, '0');
 }
 
-/** How long the response is on the wire, as far as it is known when a request is applied. */
+/** The response's protobuf size, counting only the fields that are set at apply time. */
 export function sizeOfResponse(
   { request }: Proposal,
   result: Body,
@@ -115,7 +115,7 @@ export function sizeOfResponse(
   return [...bytesField(1, whole), ...idField(2, ID), ...numberField(3, TTL)].length;
 }
 
-/** A response's size as protobuf, computed without building it. Units: bytes */
+/** A response's protobuf size in bytes, computed without encoding the whole response. */
 export function encodedSize(result: object, revision: number): number {
   const { prev_kv, deleted, prev_kvs, kvs, more, count, succeeded, responses } = result as {
     readonly prev_kv?: KeyValue;

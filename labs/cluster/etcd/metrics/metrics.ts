@@ -1,11 +1,10 @@
 /*
- * What a member tells of how it is doing: figures for Prometheus, and warnings in its log.
+ * A member's observability: Prometheus metrics and warnings in its log.
  *
- * Most figures are read from the member when somebody asks. Those that need a history are counted
- * as things happen (counters.ts), into histograms where it is the slow ones that matter.
- * slowness.ts and request-stats.ts log what took too long.
+ * Most metrics are read from the member's state at scrape time. Counters and latency histograms are
+ * updated as events happen (counters.ts). slowness.ts and request-stats.ts log slow operations.
  *
- * Source: etcd v3.5.30 server/etcdserver/metrics.go, server/etcdserver/util.go, among others
+ * @see etcd v3.5.30 server/etcdserver/metrics.go, server/etcdserver/util.go, among others
  */
 import { distributions, type Distribution } from './distributions.ts';
 import { ETCD_VERSION, type EtcdServer } from '../server.ts';
@@ -15,7 +14,7 @@ interface Metric {
   readonly type: 'gauge' | 'counter';
   readonly help: string;
   readonly value: (server: EtcdServer) => number;
-  /** Shape: `server_id="fa1316e641555fec"`; a metric with a label is 1. */
+  /** For example `server_id="fa1316e641555fec"`. A labelled metric always has the value 1. */
   readonly label?: (server: EtcdServer) => string;
 }
 
@@ -31,7 +30,7 @@ const labelled = (name: string, help: string, label: Metric['label']): Metric =>
   ...(label && { label }),
 });
 
-/** Source: etcdserver/metrics.go, etcdhttp/health.go */
+/** @see etcdserver/metrics.go, etcdhttp/health.go */
 const serverMetrics: readonly Metric[] = [
   labelled(
     'cluster_version',
@@ -128,7 +127,7 @@ const serverMetrics: readonly Metric[] = [
   ),
 ];
 
-/** Source: mvcc/metrics.go, lease/metrics.go */
+/** @see mvcc/metrics.go, lease/metrics.go */
 const storeMetrics: readonly Metric[] = [
   metric(
     'debugging_lease_granted_total',
@@ -192,15 +191,14 @@ const storeMetrics: readonly Metric[] = [
   ),
 ];
 
-/** In the order of their names, as Prometheus' library writes them. */
+/** Sorted by name, as the Prometheus client library does. */
 const metrics = [...serverMetrics, ...storeMetrics, ...distributions].sort((a, b) =>
   a.name < b.name ? -1 : 1,
 );
 
 /**
- * What drills and dashboards look at first, in Prometheus' text format 0.0.4.
- *
- * Differs: nothing of Go's or the process's own, no counters of gRPC's
+ * Renders the most commonly monitored metrics in Prometheus text format 0.0.4. Go runtime metrics,
+ * process metrics and gRPC counters aren't modelled.
  */
 export function formatMetrics(server: EtcdServer): string {
   return metrics
@@ -213,7 +211,7 @@ function formatMetric({ name, type, help, value, label }: Metric, server: EtcdSe
   return `${formatHead(name, help, type)}${name}${labels} ${formatNumber(value(server))}\n`;
 }
 
-/** Nothing at all where there is nothing to tell yet. */
+/** A histogram with no series is omitted entirely, including its HELP and TYPE lines. */
 function formatDistribution({ name, help, series }: Distribution, server: EtcdServer): string {
   const samples = series(server).flatMap(([labels, histogram]) => histogram.samples(labels));
   if (samples.length === 0) return '';
@@ -225,7 +223,7 @@ function formatHead(name: string, help: string, type: string): string {
   return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`;
 }
 
-/** As Go prints a float: from a million on, and below a ten-thousandth, with an exponent. */
+/** Formats a float like Go: with an exponent from 1e6 up and below 1e-4. */
 function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return '+Inf';
   const size = Math.abs(value);

@@ -6,13 +6,13 @@ import type { EtcdLog } from '../log.ts';
 import { formatKeys, formatPut } from './loggable-request.ts';
 import { textField } from '../protobuf.ts';
 
-/** Source: etcd server/embed/config.go `DefaultWarningUnaryRequestDuration`. In microseconds. */
+/** @see etcd server/embed/config.go `DefaultWarningUnaryRequestDuration` */
 const WARN_US = 300_000;
 
 type Content = readonly [count: number, size: number, content: string];
 type Range = RangeRequest | DeleteRangeRequest;
 
-/** What is told of a request, by its method; of all others nothing is. */
+/** The request details to log, by method. Other methods are logged without details. */
 const contents: Readonly<Record<string, (request: never) => Content>> = {
   'KV/Range': (request: Range) => [0, sizeOf(request.key, request.range_end), formatKeys(request)],
   'KV/DeleteRange': (request: Range) => {
@@ -27,12 +27,11 @@ function sizeOf(key: string, second = ''): number {
 }
 
 /**
- * Complains of a call that took too long.
+ * Logs a `request stats` warning for a slow call. Unlike etcd, this logs a slow key-value call only
+ * if it failed.
  *
- * Shape:   `answer` is undefined where the caller has gone away
- * Units:   microseconds
- * Source:  etcd server/etcdserver/api/v3rpc/interceptor.go `newLogUnaryInterceptor`
- * Differs: of keys only what has failed is told
+ * @param answer - Undefined if the client went away.
+ * @see etcd server/etcdserver/api/v3rpc/interceptor.go `newLogUnaryInterceptor`
  */
 export function noteStats(
   { log, process: { nowUs, kernel } }: { readonly log: EtcdLog; readonly process: Process },

@@ -10,25 +10,23 @@ import type { Body } from '../mvcc/index.ts';
 import type { Id, Message } from '../raft/index.ts';
 import type { Proposal } from '../apply/requests.ts';
 
-/** Source: etcd server/wal/wal.go `warnSyncDuration` */
+/** @see etcd server/wal/wal.go `warnSyncDuration` */
 const WARN_SYNC_US = SECOND;
-/** Source: etcd server/embed/config.go `DefaultWarningApplyDuration` */
+/** @see etcd server/embed/config.go `DefaultWarningApplyDuration` */
 const WARN_APPLY_US = 100_000;
 
 /**
- * How fast a member's disk is, and what it complains of where its disk or its network is too slow
- * for it: the lines that tell an administrator so in the journal.
+ * Tracks WAL sync latency and logs the warnings that etcd emits when its disk or network is slow.
  *
- * Source: etcd server/wal/wal.go, server/etcdserver/util.go, raft.go, pkg/contention
+ * @see etcd server/wal/wal.go, server/etcdserver/util.go, raft.go, pkg/contention
  */
 export class Slowness {
-  /** How long the log took to be safe on the disk, each time. */
   readonly walSyncs = new Histogram(diskBoundsUs);
   readonly #log: EtcdLog;
   readonly #counters: Counters;
   readonly #heartbeatUs: number;
   readonly #clock: Pick<Process, 'nowUs' | 'wallUs'>;
-  /** When the last heartbeat went to each follower. */
+  /** When the last heartbeat was sent to each follower. */
   readonly #beats = new Map<Id, number>();
 
   constructor(
@@ -43,7 +41,6 @@ export class Slowness {
     this.#clock = clock;
   }
 
-  /** After the log was synced. */
   noteSync(tookUs: number): void {
     this.walSyncs.observe(tookUs);
     if (tookUs <= WARN_SYNC_US) return;
@@ -53,7 +50,7 @@ export class Slowness {
     });
   }
 
-  /** After a range was answered that began at `startUs`. */
+  /** Call after serving a range request; warns if it was slow. */
   noteRange(request: RangeRequest, answer: RangeResponse | RpcError, startUs: number): void {
     const tookUs = this.#clock.nowUs - startUs;
     if (tookUs <= WARN_APPLY_US) return;
@@ -64,7 +61,7 @@ export class Slowness {
     if (isError && !request.serializable) this.#traceAgreement(request, startUs, tookUs);
   }
 
-  /** Where the time of a read went that nobody agreed to. Source: etcd pkg/traceutil/trace.go */
+  /** Logs the trace of a linearizable read that failed. See etcd pkg/traceutil/trace.go. */
   #traceAgreement({ key, range_end = '' }: RangeRequest, startUs: number, tookUs: number): void {
     const name = `trace[${startUs % 2_147_483_648}]`;
     const duration = formatDuration(tookUs);
@@ -79,7 +76,7 @@ export class Slowness {
     });
   }
 
-  /** After a request was applied, in vain or not, that may have had to wait for the database. */
+  /** Call after applying a request; warns if it failed or waited too long for the backend. */
   noteApply(
     proposal: Proposal,
     result: Body | RpcError,
@@ -114,7 +111,7 @@ export class Slowness {
     });
   }
 
-  /** Before messages are sent: a leader's heartbeats are to come in time. */
+  /** Call before sending messages; warns if the leader's heartbeats are late. */
   noteSending(messages: readonly Message[]): void {
     const limitUs = 2 * this.#heartbeatUs;
     for (const { to, type } of messages) {
@@ -136,13 +133,13 @@ export class Slowness {
     }
   }
 
-  /** The leader has changed: who leads now begins anew. */
+  /** Resets heartbeat timing after a leader change. */
   forget(): void {
     this.#beats.clear();
   }
 }
 
-/** An error as etcd has it inside, before it becomes one for clients. */
+/** Converts a client-facing error back to etcd's internal wording. */
 function innerText({ message }: RpcError): string {
   return message
     .replace('etcdserver: mvcc: database space exceeded', 'etcdserver: no space')
@@ -150,7 +147,7 @@ function innerText({ message }: RpcError): string {
     .replace('etcdserver: mvcc', 'mvcc');
 }
 
-/** As Go's `RangeRequest.String()` has it: a space behind each field. */
+/** Matches Go's `RangeRequest.String()`, which puts a space after every field. */
 function formatRange({ key, limit, range_end, revision, serializable }: RangeRequest): string {
   const fields = [
     `key:${JSON.stringify(key)} `,
@@ -162,7 +159,7 @@ function formatRange({ key, limit, range_end, revision, serializable }: RangeReq
   return fields.join('');
 }
 
-/** Of the header only the revision is there yet. */
+/** At this point etcd has filled in only the header's revision, so only that counts in the size. */
 function formatResponse(response: RangeResponse): string {
   const size = encodedSize(response, response.header.revision);
   return `range_response_count:${response.kvs.length} size:${size}`;

@@ -5,17 +5,18 @@ import { encodeRevision, encodeVersion } from './record.ts';
 import type { Store } from './store.ts';
 
 /**
- * The hash of all that is stored up to a revision: equal on members that agree.
+ * Hashes the store up to a revision. Consistent members produce the same hash.
  *
- * Source:  etcd server/mvcc/hash.go `unsafeHashByRev`, over bbolt's keys and protobuf values
- * Differs: of the compacted revision itself etcd tells the hash that it took before it compacted
+ * For the compacted revision itself, real etcd instead returns the hash it took before compacting.
+ *
+ * @see etcd server/mvcc/hash.go `unsafeHashByRev`, which hashes bbolt keys and protobuf values
  */
 export function hashStore(store: Store, revision: number): number {
   const versions: { readonly key: string; readonly version: Version }[] = [];
   for (const key of store.index.allKeys()) {
     const seen = store.index.versions(key).filter(({ main }) => main <= revision);
     for (const version of seen) {
-      // A compaction may not have come so far yet on another member: what it is to drop is none.
+      // Skip versions that compaction drops, since another member may still be compacting.
       const isOld = version.main <= store.compactRevision;
       const isKept = version === seen.at(-1) && version.kv !== undefined;
       if (!isOld || isKept) versions.push({ key, version });

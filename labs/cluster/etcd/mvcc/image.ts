@@ -1,18 +1,18 @@
 import type { WatchEvent } from '../../client/etcd/index.ts';
 import type { Version } from './key-index.ts';
 
-/** All that a store holds, as a value. */
+/** A store's entire contents as plain data, for snapshots. */
 export interface StoreImage {
   readonly revision: number;
   readonly compactRevision: number;
-  /** In the order of the keys. */
+  /** Sorted by key. */
   readonly keys: readonly (readonly [key: string, versions: readonly Version[]])[];
   readonly leases: readonly (readonly [id: string, ttlSeconds: number])[];
-  /** How large the database is. Units: bytes. */
+  /** The database size in bytes. */
   readonly size: number;
 }
 
-/** The events since the compaction, in their order: each version is what one of them has left. */
+/** Rebuilds the watch events since the last compaction, one per stored version, oldest first. */
 export function historyOf({ keys, compactRevision }: StoreImage): WatchEvent[] {
   const made: { readonly version: Version; readonly event: WatchEvent }[] = [];
   for (const [key, versions] of keys) {

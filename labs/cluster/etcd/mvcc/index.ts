@@ -1,26 +1,26 @@
 /**
- * The revisioned key-value store: what etcd keeps, once Raft has agreed on the order.
+ * etcd's multi-version (MVCC) key-value store, to which committed Raft entries are applied.
  *
- * Every transaction that changes something makes one new *revision* of the whole store, and every
- * version that a key ever had stays readable at the revision that it had it, until compaction. So a
- * reader can page through a listing that does not move under it, and a watcher can ask for all that
- * happened since the revision which it saw last. Kubernetes' resourceVersion is this number.
+ * Every transaction that changes something creates a new *revision* of the whole store, and old
+ * versions of a key stay readable until they are compacted. So a client can page through a
+ * consistent list, and a watcher can ask for everything since the last revision it saw. Kubernetes
+ * uses the revision as its resourceVersion.
  *
  *     revision   2          3          4            5
  *     foo        bar(v1)    bar2(v2)   (deleted)    again(v1)     two generations
  *
- * A key's life from its creation to its deletion is a generation: `create_revision` is where it
- * began, `version` counts the changes in it. Compaction at a revision forgets what only older
- * revisions can see; reading or watching before it is an error from then on.
+ * A generation is a key's life from creation to deletion: `create_revision` marks its start, and
+ * `version` counts its writes. Compacting at a revision drops the versions that only older
+ * revisions can see, and reads or watches at those revisions then fail.
  *
- * The store is pure and synchronous: `store.ts` changes and reads, `key-index.ts` holds the keys
- * in order with their versions, `range.ts` answers a range, `watch.ts` tells watchers, `hash.ts`
- * is what members compare, `txn.ts` runs a transaction over all of it. `lessor.ts` holds the
- * leases: a key that was put with one is deleted when the lease ends.
+ * The store is synchronous and does no I/O. `store.ts` reads and writes, `key-index.ts` holds the
+ * sorted keys and their versions, `range.ts` serves range requests, `watch.ts` notifies watchers,
+ * `hash.ts` computes the hash for comparing members, and `txn.ts` runs transactions. `lessor.ts`
+ * holds the leases: a key attached to a lease is deleted when the lease ends.
  *
- * What it leaves out: bbolt's pages (the size is estimated).
+ * Not modelled: bbolt's pages. The database size is an estimate.
  *
- * Source: etcd server/mvcc (v3.5): kvstore.go, index.go, key_index.go, watchable_store.go
+ * @see etcd server/mvcc (v3.5): kvstore.go, index.go, key_index.go, watchable_store.go
  */
 export { Store, type StoreError } from './store.ts';
 export { Lessor, type Lease, type LeaseError } from './lessor.ts';

@@ -1,20 +1,20 @@
 import type { KeyValue } from '../../client/etcd/index.ts';
 
-/** A key at one revision. A tombstone is a version without a value: there a generation ends. */
+/** A key at one revision. A version without a value is a tombstone, which ends a generation. */
 export interface Version {
   readonly main: number;
-  /** The place within its transaction. */
+  /** The position of this change within its transaction. */
   readonly sub: number;
   readonly kv: KeyValue | undefined;
 }
 
 /**
- * All keys in byte order, each with its versions, oldest first.
+ * All keys in sorted order, each with at least one version, oldest first.
  *
- * Keeps:   a key that is listed has at least one version
- * Source:  etcd server/mvcc/index.go, key_index.go
- * Differs: a sorted array in the place of a B-tree; order is by UTF-16 code units, which differs
- *          from bytes for characters beyond U+FFFF only
+ * This uses a sorted array instead of etcd's B-tree. Keys sort by UTF-16 code unit, which differs
+ * from byte order only for characters above U+FFFF.
+ *
+ * @see etcd server/mvcc/index.go, key_index.go
  */
 export class KeyIndex {
   readonly #keys: string[] = [];
@@ -34,7 +34,7 @@ export class KeyIndex {
     this.#keys.splice(this.#lowerBound(key), 0, key);
   }
 
-  /** The key's version at a revision; undefined where it did not exist then. */
+  /** The key's value at a revision, or undefined if it didn't exist then. */
   at(key: string, revision: number): KeyValue | undefined {
     const versions = this.versions(key);
     for (let place = versions.length - 1; place >= 0; place--) {
@@ -44,7 +44,10 @@ export class KeyIndex {
     return undefined;
   }
 
-  /** The keys of a range, in order. `end` is exclusive; undefined: one key; `'\0'`: no end. */
+  /**
+   * Yields the keys in a range, in order. `end` is exclusive: undefined selects a single key, and
+   * `'\0'` means no upper bound.
+   */
   *keys(key: string, end: string | undefined): Generator<string> {
     if (end === undefined || end === '') {
       if (this.#versions.has(key)) yield key;
@@ -58,9 +61,9 @@ export class KeyIndex {
     }
   }
 
-  /** All below a path at a revision. Shape: `/registry/pods/` */
+  /** The key-values at a revision under a prefix that ends in a slash, like `/registry/pods/`. */
   under(path: string, revision: number): KeyValue[] {
-    // What follows on the slash in the order of letters ends the range.
+    // `0` is the character after `/`, so it ends the prefix range.
     return [...this.keys(path, `${path.slice(0, -1)}0`)].flatMap((key) => {
       return this.at(key, revision) ?? [];
     });
@@ -70,7 +73,7 @@ export class KeyIndex {
     return this.#keys;
   }
 
-  /** Takes keys in their order, with their versions, in the place of all that it has. */
+  /** Replaces the whole index. `keys` must be sorted. */
   restore(keys: readonly (readonly [key: string, versions: readonly Version[]])[]): void {
     this.#keys.length = 0;
     this.#versions.clear();
@@ -81,8 +84,8 @@ export class KeyIndex {
   }
 
   /**
-   * Forgets versions that only revisions before `revision` can see; tells each one dropped. What is
-   * deleted at that very revision is still known as such.
+   * Drops the versions that only revisions before `revision` can see, calling `dropped` for each. A
+   * tombstone at exactly `revision` is kept.
    */
   compact(revision: number, dropped: (version: Version) => void): void {
     const kept: string[] = [];
@@ -90,8 +93,7 @@ export class KeyIndex {
       const versions = this.#versions.get(key)!;
       const later = versions.findIndex((version) => version.main > revision);
       const count = later < 0 ? versions.length : later;
-      // The last one that the revision itself sees stays, unless it has long said that there is
-      // nothing.
+      // Keep the version that is current at `revision`, unless it is an older tombstone.
       const last = versions[count - 1];
       const isKept = last && (last.kv !== undefined || last.main === revision);
       const keep = isKept ? count - 1 : count;

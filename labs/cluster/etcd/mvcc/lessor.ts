@@ -1,56 +1,56 @@
 import { Condition, SECOND } from '../../kernel/index.ts';
 
-/** A promise to keep some keys for a while, which its holder must renew. */
+/** A TTL shared by a set of keys. The client must keep renewing it, or the keys are deleted. */
 export interface Lease {
   /** Hexadecimal, without leading zeros. */
   readonly id: string;
   readonly ttlSeconds: number;
-  /** The keys that go when it goes. */
+  /** The keys to delete when the lease ends. */
   readonly keys: ReadonlySet<string>;
 }
 
 interface Held extends Lease {
   readonly keys: Set<string>;
-  /** Undefined: never, because this member is not the one that counts. */
+  /** Undefined on followers, because only the leader tracks expiry. */
   expiresAtUs: number | undefined;
-  /** When the leader last asked for its end; asked again where nothing came of it. */
+  /** When the leader last proposed revoking it. The proposal is retried after `RETRY_US`. */
   revokeAskedAtUs: number | undefined;
 }
 
 export type LeaseError = 'leaseNotFound' | 'leaseExist' | 'leaseTtlTooLarge';
 
-/** Source: lease/lessor.go `MaxLeaseTTL`. Units: seconds. */
+/** In seconds. See lease/lessor.go `MaxLeaseTTL`. */
 const TTL_MAX = 9_000_000_000;
-/** Source: lease/lessor.go `defaultExpiredleaseRetryInterval`. */
+/** @see lease/lessor.go `defaultExpiredleaseRetryInterval` */
 const RETRY_US = 3 * SECOND;
 
 export interface LessorOptions {
-  /** Shorter leases are made this long. Units: seconds. */
+  /** In seconds. Shorter TTLs are raised to this. */
   readonly ttlMin: number;
   readonly nowUs: () => number;
 }
 
 /**
- * Who holds which lease, and until when.
+ * Tracks leases and when they expire.
  *
- * That a lease is there, how long it is and which keys are on it is part of what all members agree
- * on. When it ends is known to one of them alone: the primary, which is Raft's leader. It counts by
- * its own clock, and renewing touches nothing but that clock; the end itself is agreed on again. So
- * a new leader, which cannot know when a lease was last renewed, gives every one its whole length.
+ * A lease's existence, TTL and keys are replicated through Raft, but its expiry time is tracked
+ * only by the primary lessor, on the Raft leader. Renewals are local to the leader, while
+ * revocations go through Raft. A new leader can't know when a lease was last renewed, so it resets
+ * every lease to its full TTL.
  *
- * Source:  etcd server/lease/lessor.go (v3.5)
- * Differs: no checkpoints of the time that remains, which 3.5 makes only by an experimental flag;
- *          no spreading of ends where a thousand leases would end in one second
+ * Not modelled: checkpoints of the remaining TTL (experimental in 3.5), and spreading out expiries
+ * when a thousand leases would expire in one second.
+ *
+ * @see etcd server/lease/lessor.go (v3.5)
  */
 export class Lessor {
   readonly #ttlMin: number;
   readonly #nowUs: () => number;
   readonly #leases = new Map<string, Held>();
   readonly #changed = new Condition();
-  /** No lease ends before this. */
   #nextEndUs = Infinity;
   #isPrimary = false;
-  /** How many there have been since the start. */
+  /** Totals since startup, for /metrics. */
   granted = 0;
   renewed = 0;
   revoked = 0;
@@ -60,7 +60,7 @@ export class Lessor {
     this.#nowUs = options.nowUs;
   }
 
-  /** Wakes when a lease may end earlier than it seemed, when one is gone, when leadership moves. */
+  /** Notified when the next expiry moves earlier, a lease is removed, or leadership changes. */
   get changed(): Condition {
     return this.#changed;
   }
@@ -69,12 +69,12 @@ export class Lessor {
     return this.#isPrimary;
   }
 
-  /** Before this no lease ends; Infinity where none will. */
+  /** A lower bound on the next expiry time, or Infinity if no lease is due to expire. */
   get nextEndUs(): number {
     return this.#nextEndUs;
   }
 
-  /** In the order in which they end. */
+  /** Sorted by expiry time. */
   get leases(): readonly Lease[] {
     return [...this.#leases.values()].sort(byEnd);
   }
@@ -83,7 +83,7 @@ export class Lessor {
     return this.#leases.get(id);
   }
 
-  /** How long a lease has still; Infinity where another member counts. Units: microseconds. */
+  /** The time until a lease expires. Infinity unless this is the primary lessor. */
   remainingUs(lease: Lease): number {
     const { expiresAtUs } = lease as Held;
     return expiresAtUs === undefined ? Infinity : expiresAtUs - this.#nowUs();
@@ -105,7 +105,7 @@ export class Lessor {
     return lease;
   }
 
-  /** Counts anew. Shape: false where the lease is gone or has run out. */
+  /** Resets the lease's TTL. Returns false if it doesn't exist or has already expired. */
   renew(id: string): boolean {
     const lease = this.#leases.get(id);
     if (lease === undefined || this.remainingUs(lease) <= 0) return false;
@@ -114,14 +114,14 @@ export class Lessor {
     return true;
   }
 
-  /** Takes leases in the place of all that it has; none of them has a key yet. */
+  /** Replaces all leases. The caller must reattach their keys. */
   restore(leases: readonly (readonly [id: string, ttlSeconds: number])[]): void {
     this.#leases.clear();
     for (const [id, ttlSeconds] of leases) this.grant(id, ttlSeconds);
     this.#changed.notify();
   }
 
-  /** Forgets a lease whose keys are gone. */
+  /** The caller must delete the lease's keys first. */
   remove(id: string): void {
     this.#leases.delete(id);
     this.revoked++;
@@ -136,7 +136,7 @@ export class Lessor {
     this.#leases.get(id)?.keys.delete(key);
   }
 
-  /** Begins to count, with the whole length of each and `extendUs` more. */
+  /** Makes this the primary lessor and resets every lease to its full TTL plus `extendUs`. */
   promote(extendUs: number): void {
     this.#isPrimary = true;
     for (const lease of this.#leases.values()) this.#refresh(lease, extendUs);
@@ -150,7 +150,7 @@ export class Lessor {
     this.#changed.notify();
   }
 
-  /** The leases that have run out and whose end is to be asked for now, at most `limit` of them. */
+  /** Returns up to `limit` expired leases to revoke now, and schedules a retry for each. */
   takeExpired(limit: number): readonly Lease[] {
     const nowUs = this.#nowUs();
     const expired: Lease[] = [];

@@ -8,10 +8,9 @@ export interface RangeResult {
 }
 
 /**
- * Answers a range at a revision.
+ * Reads a key range at a revision. `count` is the total number of keys, regardless of the limit.
  *
- * Keeps:  `count` is how many keys there are, whatever the limit
- * Source: etcd server/etcdserver/apply.go `applierV3backend.Range`
+ * @see etcd server/etcdserver/apply.go `applierV3backend.Range`
  */
 export function readRange(index: KeyIndex, request: RangeRequest, revision: number): RangeResult {
   const { key, range_end: end, limit = 0 } = request;
@@ -38,7 +37,7 @@ function isBounded(request: RangeRequest): boolean {
   return Object.keys(request).some((name) => /^m(in|ax)_/.test(name));
 }
 
-/** Source: etcd server/etcdserver/apply.go `pruneKVs` */
+/** @see etcd server/etcdserver/apply.go `pruneKVs` */
 function isPruned(
   { mod_revision: mod, create_revision: create }: KeyValue,
   request: RangeRequest,

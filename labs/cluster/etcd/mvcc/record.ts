@@ -3,20 +3,20 @@ import { idField, lengthPrefix, numberField, textField, uint64 } from '../protob
 import type { Version } from './key-index.ts';
 
 /**
- * A version's key in bbolt: main, `_`, sub, and `t` for a tombstone.
+ * A version's key in bbolt: main revision, `_`, sub revision, and `t` for a tombstone.
  *
- * Source: etcd server/mvcc/revision.go `revToBytes`
+ * @see etcd server/mvcc/revision.go `revToBytes`
  */
 export function encodeRevision({ main, sub, kv }: Version): number[] {
   return [...uint64(main), 0x5f, ...uint64(sub), ...(kv === undefined ? [0x74] : [])];
 }
 
-/** What stands there: of a tombstone the key alone. */
+/** A version's value in bbolt. A tombstone stores only the key. */
 export function encodeVersion(key: string, { kv }: Version): ArrayLike<number> {
   return kv === undefined ? textField(1, key) : encodeKeyValue(kv);
 }
 
-/** Source: api/mvccpb/kv.proto */
+/** @see api/mvccpb/kv.proto */
 export function encodeKeyValue(kv: KeyValue): Uint8Array {
   // Values can be megabytes long, which is too slow for a plain array.
   const value = new TextEncoder().encode(kv.value);

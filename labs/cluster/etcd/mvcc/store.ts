@@ -14,30 +14,30 @@ import { isInRange, selectEvent, Watchers, type Watcher, type WatcherRequest } f
 export type StoreError = 'compacted' | 'futureRev' | 'keyNotFound' | 'leaseNotFound';
 
 /**
- * bbolt keeps two keys at least in a leaf, and writes a changed leaf anew before it frees the old
- * one: so many of the largest values lie on the disk twice.
+ * bbolt keeps at least two keys per leaf and copies a modified leaf before freeing the old one, so
+ * this many large values can be on disk twice.
  */
 const LEAF_VERSIONS = 3;
-/** What bbolt adds to a key and a value: revision, protobuf, page entry. Units: bytes. */
+/** bbolt's overhead per key-value: the revision, protobuf framing and page entry. */
 const OVERHEAD_BYTES = 60;
 const PAGE_BYTES = 4_096;
-/** A new etcd's database: 20 kB of meta, free list and buckets. Measured on etcd 3.5.30. */
+/** The size of a new database (meta pages, freelist and buckets), measured on etcd 3.5.30. */
 const EMPTY_BYTES = 20_480;
 
-/** The store. See index.ts. Revisions start at 1; the first change makes revision 2. */
+/** The MVCC store described in index.ts. It starts at revision 1, so the first write is 2. */
 export class Store {
   readonly index = new KeyIndex();
   readonly leases: Lessor;
   readonly #watchers = new Watchers();
-  /** Every event from the compacted revision on, in order. Bounded by compaction, as in etcd. */
+  /** Every event since the compacted revision, in order. As in etcd, only compaction bounds it. */
   #history: WatchEvent[] = [];
   #revision = 1;
   #compacted = -1;
   #bytes = 0;
   #peakBytes = 0;
-  /** The sizes of the latest versions. */
+  /** The sizes of the most recently written versions. */
   #leaf: readonly number[] = [];
-  /** The events of the transaction that is running. */
+  /** The events of the current transaction. */
   #events: WatchEvent[] = [];
   #isWriting = false;
 
@@ -49,7 +49,7 @@ export class Store {
     return this.#revision;
   }
 
-  /** The latest revision that was compacted; −1 where none was. */
+  /** The last compacted revision, or −1 if there has been no compaction. */
   get compactRevision(): number {
     return this.#compacted;
   }
@@ -62,7 +62,7 @@ export class Store {
     return this.index.allKeys().length;
   }
 
-  /** How large the database file would be. Units: bytes. */
+  /** The estimated size of the database file, in bytes. */
   get size(): number {
     return EMPTY_BYTES + Math.floor(this.#peakBytes / PAGE_BYTES) * PAGE_BYTES;
   }
@@ -72,9 +72,8 @@ export class Store {
   }
 
   /**
-   * Runs one transaction: all its changes get one revision, and watchers hear of it in the end.
-   *
-   * Keeps:  a transaction that changes nothing makes no revision
+   * Runs a transaction. All its changes share one revision, and watchers are notified at the end. A
+   * transaction that changes nothing doesn't create a revision.
    */
   transact<T>(run: () => T): T {
     if (this.#isWriting) return run();
@@ -91,7 +90,7 @@ export class Store {
     return result;
   }
 
-  /** Errors: a revision that is compacted, or that is not there yet. */
+  /** Returns an error for a compacted or future revision. */
   range(request: RangeRequest): RangeResult | StoreError {
     const current = this.#isWriting && this.#events.length > 0 ? this.#writing : this.#revision;
     const { revision = 0 } = request;
@@ -100,14 +99,14 @@ export class Store {
     return readRange(this.index, request, revision > 0 ? revision : current);
   }
 
-  /** Why a put can't be done: the lease is gone, or `ignore_value` of a key that is not there. */
+  /** Fails if the lease doesn't exist, or `ignore_value` or `ignore_lease` names a missing key. */
   checkPut({ key, lease, ignore_value, ignore_lease }: PutRequest): StoreError | undefined {
     if ((ignore_value || ignore_lease) && !this.index.at(key, this.#writing)) return 'keyNotFound';
     if (lease !== undefined && !this.leases.lookup(lease)) return 'leaseNotFound';
     return undefined;
   }
 
-  /** Shape: what was there before. Errors: as `checkPut` */
+  /** Returns the previous key-value, or an error from `checkPut`. */
   put(request: PutRequest): { readonly previous: KeyValue | undefined } | StoreError {
     const error = this.checkPut(request);
     if (error) return error;
@@ -128,7 +127,7 @@ export class Store {
     return { previous };
   }
 
-  /** Shape: the pairs that were deleted. */
+  /** Returns the deleted key-values. */
   deleteRange(request: DeleteRangeRequest): readonly KeyValue[] {
     const found: KeyValue[] = [];
     for (const key of this.index.keys(request.key, request.range_end)) {
@@ -144,7 +143,7 @@ export class Store {
     return found;
   }
 
-  /** Ends a lease: its keys are deleted, as one revision. */
+  /** Revokes a lease and deletes its keys in a single revision. */
   revoke(id: string): StoreError | undefined {
     const lease = this.leases.lookup(id);
     if (lease === undefined) return 'leaseNotFound';
@@ -155,7 +154,7 @@ export class Store {
     return undefined;
   }
 
-  /** Forgets what only revisions before this one can see. */
+  /** Drops the history before `revision`. */
   compact(revision: number): StoreError | undefined {
     if (revision <= this.#compacted) return 'compacted';
     if (revision > this.#revision) return 'futureRev';
@@ -169,9 +168,9 @@ export class Store {
   }
 
   /**
-   * Takes an image in the place of all that is here, and tells watchers what they have missed.
+   * Replaces the store's contents with an image and sends watchers the events they missed.
    *
-   * Source: etcd server/mvcc/kvstore.go `Restore`, watchable_store.go `Restore`
+   * @see etcd server/mvcc/kvstore.go `Restore`, watchable_store.go `Restore`
    */
   restore(image: StoreImage): void {
     const before = this.#revision;
@@ -196,15 +195,14 @@ export class Store {
     }
   }
 
-  /** Gives back to the disk what compaction has freed. */
+  /** Shrinks the database file by the space that compaction freed. */
   defragment(): void {
     this.#peakBytes = this.#bytes;
   }
 
   /**
-   * Starts a watch. From an earlier revision on, what was missed is delivered at once.
-   *
-   * Errors:  a start that has been compacted away
+   * Starts a watch. If `startRevision` is in the past, the events since then are delivered
+   * immediately. Returns an error if that revision has been compacted.
    */
   watch(request: WatcherRequest, startRevision: number): Watcher | StoreError {
     if (startRevision > 0 && startRevision < this.#compacted) return 'compacted';
@@ -219,7 +217,7 @@ export class Store {
     this.#watchers.remove(watcher);
   }
 
-  /** The revision that the transaction which is running will make. */
+  /** The revision that the current transaction will create. */
   get #writing(): number {
     return this.#revision + 1;
   }
@@ -251,7 +249,7 @@ export class Store {
   }
 }
 
-/** What a compaction leaves of an event: at its own revision, nothing is known of before. */
+/** Strips `prev_kv` from events at the compacted revision, since that version no longer exists. */
 function withoutPast(revision: number): (event: WatchEvent) => WatchEvent {
   return (event) => (event.kv.mod_revision > revision ? event : { type: event.type, kv: event.kv });
 }

@@ -8,10 +8,9 @@ import type {
 } from '../../client/etcd/index.ts';
 import type { Store, StoreError } from './store.ts';
 
-/** A response without its header, which the member adds. */
+/** A response without its header, which the server adds later. */
 export type Body = Readonly<Record<string, unknown>>;
 
-/** Answers a range. Errors: as `Store.range`. */
 export function applyRange(store: Store, request: RangeRequest): Body | StoreError {
   const result = store.range(request);
   return typeof result === 'string' ? result : { ...result };
@@ -29,11 +28,12 @@ export function applyDeleteRange(store: Store, request: DeleteRangeRequest): Bod
 }
 
 /**
- * Runs a transaction: the comparisons, then one of the two lists, as one revision.
+ * Evaluates the comparisons, then runs the success or failure branch as one revision.
  *
- * Errors: a range at a revision that is not there, or a put that `checkPut` refuses; then nothing
- *         is changed, because both are checked before
- * Source: etcd server/etcdserver/apply.go `applyTxn`
+ * Reads at an unavailable revision and invalid puts are detected up front, so a transaction that
+ * returns an error changes nothing.
+ *
+ * @see etcd server/etcdserver/apply.go `applyTxn`
  */
 export function applyTxn(store: Store, request: TxnRequest): Body | StoreError {
   const path = choosePath(store, request);
@@ -42,7 +42,7 @@ export function applyTxn(store: Store, request: TxnRequest): Body | StoreError {
   return store.transact(() => runTxn(store, path));
 }
 
-/** The operations that will run, with those of transactions inside. */
+/** The branch that will run, including the chosen branches of nested transactions. */
 interface Path {
   readonly succeeded: boolean;
   readonly operations: readonly { readonly op: RequestOp; readonly inner?: Path }[];
@@ -83,7 +83,7 @@ function runTxn(store: Store, path: Path): Body {
   return { succeeded: path.succeeded, responses };
 }
 
-/** Over a range it must hold for each key; over no key, as for a key that is not there. */
+/** A comparison must hold for every key in its range. An empty range acts like a missing key. */
 function isTrue(store: Store, compare: Compare): boolean {
   const { key, range_end } = compare;
   const result = store.range({ key, ...(range_end !== undefined && { range_end }) });

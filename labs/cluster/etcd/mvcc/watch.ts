@@ -4,23 +4,23 @@ export type WatcherRequest = Pick<
   WatchCreateRequest,
   'key' | 'range_end' | 'prev_kv' | 'filters'
 > & {
-  /** Called with the events of one revision, or of several that were missed; never empty. */
+  /** Called with the events of one revision, or of several when catching up. Never empty. */
   readonly deliver: (events: readonly WatchEvent[], revision: number) => void;
-  /** Called where what it has missed is compacted: it will hear nothing more. */
+  /** Called if the events the watcher needs have been compacted. Nothing more is delivered. */
   readonly lose?: () => void;
 };
 
 export interface Watcher {
   readonly request: WatcherRequest;
-  /** Events before this revision are none of its business. */
+  /** Events before this revision aren't delivered. */
   readonly fromRevision: number;
 }
 
 /**
- * Who wants to be told of changes: by exact key, or by range.
+ * The active watchers, indexed by exact key or by range. Within each group, watchers are notified
+ * in the order they were added.
  *
- * Keeps:  watchers of one change are told in the order in which they came
- * Source: etcd server/mvcc/watcher_group.go
+ * @see etcd server/mvcc/watcher_group.go
  */
 export class Watchers {
   readonly #byKey = new Map<string, Set<Watcher>>();
@@ -55,7 +55,7 @@ export class Watchers {
     if (watchers?.size === 0) this.#byKey.delete(key);
   }
 
-  /** Tells everybody whom the events of one transaction concern. */
+  /** Delivers one transaction's events to the matching watchers. */
   notify(events: readonly WatchEvent[], revision: number): void {
     const told = new Map<Watcher, WatchEvent[]>();
     for (const event of events) {
@@ -76,7 +76,7 @@ export function isInRange(key: string, range: { key: string; range_end?: string 
   return key >= range.key && (end === '\0' || key < end);
 }
 
-/** The event as a watcher wants it: with or without what was there before; undefined: filtered. */
+/** Applies a watcher's options: strips an unwanted `prev_kv`, or returns undefined if filtered. */
 export function selectEvent(
   event: WatchEvent,
   { prev_kv: wantsPrevious, filters }: WatcherRequest,

@@ -5,13 +5,12 @@ import { describeDialError, dialTls } from '../../net/tls/tls.ts';
 import { parseUrl, type EtcdConfig } from '../flags.ts';
 import { isSecure, readTls } from '../tls.ts';
 
-/** Who dials, and how it was told to run. */
 export interface PeerDialer {
   readonly process: Process;
   readonly config: EtcdConfig;
 }
 
-/** Connects to another member's peer URL. Errors: what Go's net package says. */
+/** Connects to a peer URL. On failure, returns the error text that Go's net package would. */
 export function* dialPeer(
   { process, config }: PeerDialer,
   url: string,

@@ -4,20 +4,20 @@ import { dialPeer } from './peer-dial.ts';
 import { traceNameOf, type PeerContext } from './peer.ts';
 import type { Id, Message } from '../raft/index.ts';
 
-/** What the other side says to who does not belong to its cluster any more. */
+/** The error a member gets from its peers after it has been removed. */
 export const MEMBER_REMOVED = 'the member has been permanently removed from the cluster';
 
-/** What it says to who belongs to another cluster. */
+/** The error a member gets from a peer in a different cluster. */
 export const MISMATCH = 'cluster ID mismatch';
 
-/** Go's TCP keep-alive notices that who answers nothing has been switched off. */
+/** How long Go's TCP keep-alive takes to detect that a silent peer is gone. */
 const KEEP_ALIVE_US = 30 * SECOND;
 
 /**
- * Sends one message as a request of its own.
+ * Sends one Raft message in its own HTTP request.
  *
- * Errors: why it has not been taken
- * Source: etcd rafthttp/util.go `createPostRequest`, `checkPostResponse`
+ * @returns An error message if the peer didn't accept it.
+ * @see etcd rafthttp/util.go `createPostRequest`, `checkPostResponse`
  */
 export function* postToPeer(
   context: PeerContext,
@@ -41,7 +41,7 @@ export function* postToPeer(
   return status === 403 ? MEMBER_REMOVED : String(answer.data);
 }
 
-/** Source: rafthttp/util.go `setPeerURLsHeader` */
+/** @see rafthttp/util.go `setPeerURLsHeader` */
 export function peerHeaders(context: PeerContext, to: Id): Record<string, string> {
   return {
     'X-Server-From': context.localId,

@@ -1,11 +1,11 @@
 import type { PeerContext } from './peer.ts';
 import type { Id } from '../raft/index.ts';
 
-/** Whether messages to a member get through. Source: etcd rafthttp/peer_status.go */
+/** Tracks whether a peer is reachable. See etcd rafthttp/peer_status.go. */
 export class PeerStatus {
   readonly #context: PeerContext;
   readonly #id: Id;
-  /** Since when messages have been getting through; undefined while they are not. */
+  /** When the peer became reachable. Undefined while it is unreachable. */
   activeSinceUs: number | undefined;
 
   constructor(context: PeerContext, id: Id) {

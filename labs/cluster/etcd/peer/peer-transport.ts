@@ -11,13 +11,14 @@ import type { Id, Message, MessageOf } from '../raft/index.ts';
 import { ETCD_VERSION } from '../server.ts';
 import { SnapshotSender } from './snapshot-sender.ts';
 
-/** The oldest cluster that a member of this release could join. */
+/** The oldest cluster version that this release can join. */
 const OLDEST_VERSION = '3.0.0';
 
 /**
- * The way to all other members, and to those *remotes* that are not known to be members yet.
+ * Carries Raft messages to and from all peers, and to *remotes*: members that aren't in the local
+ * member list yet.
  *
- * Source: etcd server/etcdserver/api/rafthttp/transport.go, http.go
+ * @see etcd server/etcdserver/api/rafthttp/transport.go, http.go
  */
 export class PeerTransport {
   readonly #context: PeerContext;
@@ -32,7 +33,7 @@ export class PeerTransport {
     this.#snapshots = new SnapshotSender(context);
   }
 
-  /** True while a snapshot is on its way, and for a while after. */
+  /** True while a snapshot is in flight and for 30 s afterwards. */
   get isSendingSnapshot(): boolean {
     return this.#snapshots.isBusy;
   }
@@ -45,7 +46,7 @@ export class PeerTransport {
     this.#log(317, 'added remote peer', { 'remote-peer-id': id, 'remote-peer-urls': urls });
   }
 
-  /** Answers go to whoever has asked, before this member has heard that the other is one. */
+  /** Lets this member reply to a sender that isn't in its member list yet. */
   addRemote(id: Id, urls: readonly string[]): void {
     if (this.#isStopped || this.#peers.has(id) || this.#remotes.has(id)) return;
     const status = new PeerStatus(this.#context, id);
@@ -55,7 +56,7 @@ export class PeerTransport {
     this.#log(286, 'added new remote peer', { 'remote-peer-id': id, 'remote-peer-urls': urls });
   }
 
-  /** Forgets who does not belong any more: a snapshot does not tell when somebody was removed. */
+  /** Drops all peers except `ids`. Needed after a snapshot, which skips the removal entries. */
   keepOnly(ids: readonly Id[]): void {
     for (const id of [...this.#peers.keys()]) if (!ids.includes(id)) this.remove(id);
   }
@@ -82,7 +83,7 @@ export class PeerTransport {
     }
   }
 
-  /** Only members get snapshots. */
+  /** Snapshots go only to known members, never to remotes. */
   #sendSnapshot(message: MessageOf<'MsgSnap'>, peer: Peer | undefined): void {
     const { mergeSnapshot, reportSnapshot } = this.#context;
     if (peer) this.#snapshots.send(mergeSnapshot(message), peer.url);
@@ -93,7 +94,7 @@ export class PeerTransport {
     for (const peer of this.#peers.values()) peer.check(nowUs);
   }
 
-  /** How many other members are reached. */
+  /** The number of reachable peers. */
   get activeCount(): number {
     let count = 0;
     for (const id of this.#peers.keys()) if (this.isActive(id)) count++;
@@ -109,12 +110,12 @@ export class PeerTransport {
     return activeUs !== undefined && activeUs <= sinceUs;
   }
 
-  /** How long the others take to answer, by their ids. */
+  /** Round-trip time histograms by peer ID. */
   get roundTrips(): (readonly [Id, Histogram])[] {
     return [...this.#peers].map(([id, { prober }]) => [id, prober.times]);
   }
 
-  /** Of some members the one that has been reached the longest. Source: `longestConnected` */
+  /** Which of `ids` has been connected the longest. See etcd's `longestConnected`. */
   longestActive(ids: readonly Id[]): Id | undefined {
     let best: { readonly id: Id; readonly sinceUs: number } | undefined;
     for (const id of ids) {
@@ -124,7 +125,7 @@ export class PeerTransport {
     return best?.id;
   }
 
-  /** Answers on the peers' port. */
+  /** Handles Raft and probe requests on the peer port. */
   *serve(stream: HttpStream): Task<void> {
     const { path, method } = stream.request!;
     if (isProbe(stream)) {
@@ -150,7 +151,7 @@ export class PeerTransport {
     this.#remotes.clear();
   }
 
-  /** Source: rafthttp/http.go `pipelineHandler`; etcdserver/server.go `Process` */
+  /** @see rafthttp/http.go `pipelineHandler`; etcdserver/server.go `Process` */
   #servePost(stream: HttpStream): void {
     const { localId, isRemoved, receive } = this.#context;
     this.#addRemoteFrom(stream, stream.request!.headers['X-Server-From'] ?? '');
@@ -169,7 +170,7 @@ export class PeerTransport {
     respond(stream, 204, {}, '');
   }
 
-  /** Source: rafthttp/http.go `streamHandler` */
+  /** @see rafthttp/http.go `streamHandler` */
   *#serveStream(stream: HttpStream, from: Id): Task<void> {
     const { localId, clusterId, log } = this.#context;
     const fields = {
@@ -195,7 +196,7 @@ export class PeerTransport {
     }
   }
 
-  /** Source: rafthttp/http.go `snapshotHandler` */
+  /** @see rafthttp/http.go `snapshotHandler` */
   #logReceived({ from, snapshot }: MessageOf<'MsgSnap'>): void {
     const { log, localId } = this.#context;
     const bytes = snapshot.data!.length;
@@ -221,7 +222,7 @@ export class PeerTransport {
     return stream.request!.headers['X-Etcd-Cluster-Id'] === this.#context.clusterId;
   }
 
-  /** Source: rafthttp/http.go `checkClusterCompatibilityFromHeader` */
+  /** @see rafthttp/http.go `checkClusterCompatibilityFromHeader` */
   #refuseStranger(stream: HttpStream): void {
     const { clusterId, localId, log } = this.#context;
     const { headers } = stream.request!;

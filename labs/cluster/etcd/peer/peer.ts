@@ -1,11 +1,11 @@
 /*
- * How a member reaches the others.
+ * The transport that carries Raft messages between members.
  *
- * peer-transport.ts has a Peer for each other member and sends what Raft wants sent. Most of it
- * goes over streams that stay open. What is large, or comes while there is no stream, is a request
- * of its own (pipeline.ts, snapshot-sender.ts). prober.ts measures how far away the others are.
+ * peer-transport.ts holds one Peer for each other member. Most messages travel over long-lived
+ * streams. Snapshots, and messages sent while no stream is open, each use their own HTTP request
+ * (snapshot-sender.ts, pipeline.ts). prober.ts measures round-trip times.
  *
- * Source: etcd v3.5.30 server/etcdserver/api/rafthttp
+ * @see etcd v3.5.30 server/etcdserver/api/rafthttp
  */
 import { sleep, type Task } from '../../kernel/index.ts';
 import { isStreamEnd, type Frame, type HttpLink, type HttpStream } from '../../net/http/http.ts';
@@ -24,27 +24,26 @@ export interface PeerContext extends PeerDialer {
   readonly dialTimeoutUs: number;
   receive(message: Message): void;
   reportUnreachable(id: Id): void;
-  /** Puts the state into a snapshot, as it is by now. */
+  /** Attaches the current store contents to a snapshot message. */
   mergeSnapshot(message: MessageOf<'MsgSnap'>): MessageOf<'MsgSnap'>;
   reportSnapshot(id: Id, isDelivered: boolean): void;
-  /** True for who has been taken out of the cluster. */
   isRemoved(id: Id): boolean;
-  /** This member can't go on. */
+  /** Stops this member with a fatal error. */
   fail(error: string): void;
 }
 
-/** Source: etcd server/etcdserver/api/rafthttp/peer.go `ConnReadTimeout`. Units: microseconds. */
+/** @see etcd server/etcdserver/api/rafthttp/peer.go `ConnReadTimeout` */
 const READ_TIMEOUT_US = 5_000_000;
 const LINK_HEARTBEAT_US = Math.floor(READ_TIMEOUT_US / 3);
-/** Source: rafthttp/stream.go `streamReader.run`: at most one dial in 100 ms. */
+/** The minimum time between dials. See rafthttp/stream.go `streamReader.run`. */
 const REDIAL_US = 100_000;
 
-/** Real etcd keeps two streams each way; ours is one, and the log speaks of both. */
+/** Real etcd keeps two streams in each direction. We use one, but log as if there were both. */
 const STREAM_TYPES = ['stream MsgApp v2', 'stream Message'] as const;
 
 const traceNames = new Map<string, string>();
 
-/** Shape: `raft/MsgApp`. The names are made once: messages are many. */
+/** Returns a name like `raft/MsgApp`. Cached, because this runs for every message. */
 export function traceNameOf({ type }: Message): string {
   let name = traceNames.get(type);
   if (name === undefined) traceNames.set(type, (name = `raft/${type}`));
@@ -52,12 +51,13 @@ export function traceNameOf({ type }: Message): string {
 }
 
 /**
- * One other member: the stream that we read its messages from, which we dial, and the stream that
- * we write ours to, which it dials. Both live as long as they can and are dialled again when lost.
+ * The connection to one other member: a stream that we dial to read its messages, and a stream that
+ * it dials for us to write ours. Both are long-lived and are redialled when lost.
  *
- * Keeps:   a message is sent at once or never; what is not sent is reported to Raft
- * Source:  etcd server/etcdserver/api/rafthttp: peer.go, stream.go
- * Differs: a silent peer's writer is closed along with its reader
+ * Messages are never queued. Each is sent immediately or dropped, and drops are reported to Raft.
+ * Unlike in etcd, a read timeout also closes the writer.
+ *
+ * @see etcd server/etcdserver/api/rafthttp: peer.go, stream.go
  */
 export class Peer {
   readonly id: Id;
@@ -67,7 +67,7 @@ export class Peer {
   readonly prober: Prober;
   #link: HttpLink | undefined;
   #writer: HttpStream | undefined;
-  /** Of the two streams that real etcd writes to, those that it would take for open. */
+  /** Which of its two writer streams real etcd would consider open. */
   readonly #open = new Set<string>();
   #readerSinceUs: number | undefined;
   #lastHeardUs = 0;
@@ -88,7 +88,7 @@ export class Peer {
     return this.#pipeline.url;
   }
 
-  /** Takes another address: what is open stays open. */
+  /** Changes the URL for future dials. Open streams aren't affected. */
   update(url: string): void {
     this.#pipeline.url = url;
   }
@@ -119,7 +119,7 @@ export class Peer {
     this.#info('rafthttp/peer.go:335', 'stopped remote peer');
   }
 
-  /** Takes the stream that the peer has dialled, in the place of an older one. */
+  /** Starts writing to a stream that the peer dialled, replacing any previous one. */
   attach(writer: HttpStream): void {
     const { process, log, localId } = this.#context;
     this.#writer?.link.close();
@@ -146,7 +146,7 @@ export class Peer {
     this.#pipeline.send(message);
   }
 
-  /** Looks after silence, at every tick of the member's clock. */
+  /** Runs on every tick to send link heartbeats and time out silent streams. */
   check(nowUs: number): void {
     const silentUs = nowUs - this.#lastSentUs;
     if (this.#writer && silentUs >= LINK_HEARTBEAT_US) {
@@ -199,7 +199,7 @@ export class Peer {
     return String(first.data ?? `unhandled http status ${status}`);
   }
 
-  /** The other one belongs to another cluster. Source: rafthttp/stream.go `dial` */
+  /** @see rafthttp/stream.go `dial` */
   #logMismatch(theirs = ''): void {
     const { clusterId, localId, log } = this.#context;
     const what = 'request sent was ignored by remote peer due to cluster ID mismatch';
@@ -212,7 +212,7 @@ export class Peer {
     });
   }
 
-  /** Hands over messages until the stream is lost. */
+  /** Passes incoming messages to Raft until the stream breaks. */
   *#read(stream: HttpStream): Task<void> {
     const { process, receive } = this.#context;
     this.#isReading = true;
@@ -263,7 +263,7 @@ export class Peer {
     this.#writer = undefined;
   }
 
-  /** Says goodbye on the stream, by which the other side knows that this is no crash. */
+  /** Closes the stream gracefully, so the peer can tell a shutdown from a crash. */
   #stopWriter(): void {
     const { log } = this.#context;
     const rest = 'TCP streaming connection with remote peer';

@@ -4,15 +4,15 @@ import type { PeerStatus } from './peer-status.ts';
 import type { PeerContext } from './peer.ts';
 import type { Id, Message } from '../raft/index.ts';
 
-/** Source: rafthttp/pipeline.go `connPerPipeline`. What does not fit is dropped, not queued. */
+/** Messages over this limit are dropped, not queued. See rafthttp/pipeline.go `connPerPipeline`. */
 const POSTS_MAX = 4;
 
 /**
- * The way to a member that no stream leads to: each message is a request of its own. It is all that
- * there is to a *remote*: a member that is not yet known to belong to the cluster, such as those
- * that a newcomer's first messages come from.
+ * Sends each message in its own HTTP request, for when no stream is open. This is the only way to
+ * reach a *remote*: a member that isn't in the local member list yet, such as the peers of a member
+ * that has just joined.
  *
- * Source: etcd rafthttp/pipeline.go, remote.go
+ * @see etcd rafthttp/pipeline.go, remote.go
  */
 export class Pipeline {
   readonly #context: PeerContext;

@@ -7,23 +7,24 @@ import type { PeerContext } from './peer.ts';
 import type { Id } from '../raft/index.ts';
 
 const PATH = '/raft/probing';
-/** Source: rafthttp/probing_status.go `statusMonitoringInterval`, `statusErrorInterval` */
+/** @see rafthttp/probing_status.go `statusMonitoringInterval`, `statusErrorInterval` */
 const HEALTHY_INTERVAL_US = 30 * SECOND;
 const ERROR_INTERVAL_US = 5 * SECOND;
-/** Real etcd has a prober for each, and asks the same member twice. */
+/** Real etcd runs one prober per round tripper, so each peer is reported twice. */
 const ROUND_TRIPPERS = ['ROUND_TRIPPER_SNAPSHOT', 'ROUND_TRIPPER_RAFT_MESSAGE'];
 
 /**
- * Asks another member now and then whether it is there, and measures how long the answer takes.
+ * Periodically checks that a peer is reachable and measures the round-trip time.
  *
- * Source:  etcd server/etcdserver/api/rafthttp/probing_status.go; xiang90/probing
- * Differs: asks when it is time to tell and not every 4 s, so what it tells of is not smoothed;
- *          looks at no clock
+ * This probes only when a report is due, not every 4 s like etcd, so the times aren't smoothed.
+ * Clock drift isn't checked.
+ *
+ * @see etcd server/etcdserver/api/rafthttp/probing_status.go; xiang90/probing
  */
 export class Prober {
   readonly #context: PeerContext;
   readonly #id: Id;
-  /** Round trips. Source: rafthttp/metrics.go: from 0.1 ms to 3.2768 s. */
+  /** Round-trip times, in buckets from 0.1 ms to 3.2768 s. See rafthttp/metrics.go. */
   readonly times = new Histogram(exponentialBounds(100, 2, 16));
   #isStopped = false;
 
@@ -36,7 +37,7 @@ export class Prober {
     this.#isStopped = true;
   }
 
-  /** Shape: `url` tells where the member is by then */
+  /** @param url - Called before each probe, since the peer's URL can change. */
   *run(url: () => string): Task<void> {
     let intervalUs = ERROR_INTERVAL_US;
     for (;;) {
@@ -53,7 +54,7 @@ export class Prober {
     }
   }
 
-  /** Shape: how long it took, in microseconds, or why there is no answer */
+  /** Returns the round-trip time in microseconds, or an error message. */
   *#ask(url: string): Task<number | string> {
     const { process, dialTimeoutUs } = this.#context;
     const link = yield* dialPeer(this.#context, url, dialTimeoutUs);
@@ -80,7 +81,7 @@ export function isProbe({ request }: HttpStream): boolean {
   return request?.path === PATH;
 }
 
-/** Source: xiang90/probing server.go `NewHandler` */
+/** @see xiang90/probing server.go `NewHandler` */
 export function answerProbe(stream: HttpStream, wallUs: number): void {
   const body = JSON.stringify({ OK: true, Now: formatRfc3339(wallUs) });
   respond(stream, 200, { 'Content-Type': 'text/plain; charset=utf-8' }, `${body}\n`);

@@ -4,20 +4,20 @@ import { MEMBER_REMOVED, postToPeer } from './peer-post.ts';
 import type { PeerContext } from './peer.ts';
 import type { MessageOf } from '../raft/index.ts';
 
-/** Source: etcdserver/raft.go `maxInFlightMsgSnap`. Units: snapshots. */
+/** @see etcdserver/raft.go `maxInFlightMsgSnap` */
 const INFLIGHT_MAX = 16;
 /**
- * For so long after one was sent the log is not compacted: whoever got it needs the entries that
- * come after it. Source: etcdserver/server.go `releaseDelayAfterSnapshot`
+ * Log compaction is held off for this long after sending a snapshot, because the recipient needs
+ * the entries that follow it. See etcdserver/server.go `releaseDelayAfterSnapshot`.
  */
 const RELEASE_DELAY_US = 30 * SECOND;
 
 /**
- * Sends snapshots to members that lack what is no longer in the log, each by a request of its own.
+ * Sends snapshots to members that need entries which have been compacted away. Each snapshot uses
+ * its own request, and the outcome is always reported to Raft. Transfer time doesn't depend on
+ * size.
  *
- * Keeps:   Raft is told how each went
- * Source:  etcd server/etcdserver/api/rafthttp/snapshot_sender.go
- * Differs: its size costs no time on the way
+ * @see etcd server/etcdserver/api/rafthttp/snapshot_sender.go
  */
 export class SnapshotSender {
   readonly #context: PeerContext;

@@ -4,15 +4,15 @@ import type { Id } from './id.ts';
 import { appendEntries } from './replicate.ts';
 
 /*
- * The four transitions (paper, figure 4, with the pre-candidate of thesis §9.6):
+ * The four role transitions (paper, figure 4, plus the pre-candidate from thesis §9.6):
  *
  *     follower ⇨ pre-candidate ⇨ candidate ⇨ leader
  *         ⇧───────────┴─────────────┴──────────┘   a higher term, a lost vote, a lost quorum
  *
- * They change the state and print upstream's line; what is sent then is up to the role's file.
+ * These functions only update state and log the same line as etcd. Callers send any messages.
  */
 
-/** Follows `lead`, or nobody yet. A term that is not new keeps its vote. */
+/** `lead` may be NONE. The vote is kept if the term doesn't change. */
 export function becomeFollower(core: Core, term: number, lead: Id): void {
   core.reset(term);
   core.role = 'follower';
@@ -20,7 +20,7 @@ export function becomeFollower(core: Core, term: number, lead: Id): void {
   core.logger?.('info', `${core.id} became follower at term ${core.term}`);
 }
 
-/** Asks around before it campaigns. Neither term nor vote change, so nothing is to be undone. */
+/** Starts a pre-vote. The term and vote don't change, so a failed pre-vote has no side effects. */
 export function becomePreCandidate(core: Core): void {
   core.votes.clear();
   core.role = 'pre-candidate';
@@ -28,7 +28,7 @@ export function becomePreCandidate(core: Core): void {
   core.logger?.('info', `${core.id} became pre-candidate at term ${core.term}`);
 }
 
-/** Begins a new term with a vote for itself. */
+/** Starts a new term and votes for itself. */
 export function becomeCandidate(core: Core): void {
   core.reset(core.term + 1);
   core.role = 'candidate';
@@ -37,8 +37,9 @@ export function becomeCandidate(core: Core): void {
 }
 
 /**
- * Leads, and appends an empty entry: a leader commits by counting only in its own term, so without
- * one it could not commit what its predecessors left until somebody writes (paper, §5.4.2, §8).
+ * Becomes the leader and appends an empty entry. A leader can only directly commit entries from its
+ * own term, so without this one, earlier entries would stay uncommitted until the next write
+ * (paper, §5.4.2, §8).
  */
 export function becomeLeader(core: Core): void {
   core.reset(core.term);
@@ -49,7 +50,7 @@ export function becomeLeader(core: Core): void {
     own.becomeReplicate();
     own.recentActive = true;
   }
-  // What predecessors have proposed may be in the log: it is assumed to be there.
+  // Assume that the log holds a pending configuration change from an earlier leader.
   core.pendingConfIndex = core.raftLog.lastIndex;
   appendEntries(core, [{ kind: 'EntryNormal', data: '' }]);
   core.logger?.('info', `${core.id} became leader at term ${core.term}`);

@@ -1,20 +1,21 @@
 /**
- * Rules that a test may break on purpose, to see that a checker notices. Test-only: nothing but
- * tests/ sets `RaftConfig.bugs`, and each bug is one `if` at the rule it breaks.
+ * Safety rules that tests break on purpose, to prove that the checkers catch it. Only tests/ sets
+ * `RaftConfig.bugs`, and each bug is a single condition next to the rule it breaks.
  *
- * - `commit-old-term`: a leader commits an older term's entry by counting (paper, figure 8).
- * - `vote-twice`: a member forgets that it has voted in this term.
- * - `no-pre-vote-check`: a pre-vote is granted whatever the log says, and no lease is respected.
- * - `commit-minority`: one acknowledgement less than a majority commits.
- * - `answer-before-fsync`: the caller sends a Ready's messages before it has persisted. The core
- *   cannot do this itself; the name stands here so that there is one list.
- * - `unsynced-restart`: a member that was killed takes what it finds in its log for safely on the
- *   disk. This one too is the caller's, as are the next.
- * - `forget-vote`: a member does not write down whom it has voted for.
- * - `snapshot-without-state`: a follower takes a snapshot for applied, and keeps its store.
- * - `lose-leases`: a new leader knows of no lease.
- * - `read-without-quorum`: a leader answers reads without asking whether it still leads.
- * - `apply-before-commit`: a follower takes for committed whatever it is sent.
+ * In the Raft core:
+ * - `commit-old-term`: a leader commits an older term's entry by counting replicas (figure 8).
+ * - `vote-twice`: a member votes more than once in a term.
+ * - `no-pre-vote-check`: pre-votes are granted regardless of the log or the leader's lease.
+ * - `commit-minority`: an entry commits with one acknowledgement less than a majority.
+ * - `read-without-quorum`: a leader serves reads without confirming its leadership.
+ * - `apply-before-commit`: a follower treats every entry it receives as committed.
+ *
+ * In the code that drives the core:
+ * - `answer-before-fsync`: a Ready's messages are sent before it is persisted.
+ * - `unsynced-restart`: after a kill, a member assumes that its whole WAL was synced.
+ * - `forget-vote`: a member doesn't persist its vote.
+ * - `snapshot-without-state`: a follower marks a snapshot applied but keeps its old store.
+ * - `lose-leases`: a new leader drops all leases.
  */
 export type Bug =
   | 'commit-old-term'

@@ -6,14 +6,14 @@ import type { VoteResult } from './quorum.ts';
 import { bcastAppend } from './replicate.ts';
 
 /**
- * What kind of election: the question whether one could be won, the election itself, or one that
- * the leader asked for, which needs no pre-vote and is held in spite of its lease.
+ * A pre-vote, a normal election, or a leadership transfer. A transfer skips the pre-vote and
+ * overrides the current leader's lease.
  *
- * Source: etcd raft/raft.go `CampaignType`
+ * @see etcd raft/raft.go `CampaignType`
  */
 export type CampaignType = 'campaignPreElection' | 'campaignElection' | 'campaignTransfer';
 
-/** Starts an election, unless this member leads already or may not lead. */
+/** Starts an election, unless this member is already the leader or isn't eligible. */
 export function hup(core: Core, type: CampaignType): void {
   const { id, term } = core;
   if (core.role === 'leader') {
@@ -37,7 +37,7 @@ export function hup(core: Core, type: CampaignType): void {
   campaign(core, type);
 }
 
-/** Votes for itself and asks every other voter. A single voter has won by that. */
+/** Votes for itself and requests the other votes. A sole voter wins immediately. */
 export function campaign(core: Core, type: CampaignType): void {
   const isPreVote = type === 'campaignPreElection';
   if (isPreVote) becomePreCandidate(core);
@@ -52,7 +52,7 @@ export function campaign(core: Core, type: CampaignType): void {
   }
 }
 
-/** Goes on after a majority: from pre-candidate to candidate, from candidate to leader. */
+/** After winning a majority, a pre-candidate becomes a candidate and a candidate the leader. */
 export function winVote(core: Core): void {
   if (core.role === 'pre-candidate') {
     if (core.election?.mayStand() !== false) campaign(core, 'campaignElection');
@@ -63,7 +63,7 @@ export function winVote(core: Core): void {
   bcastAppend(core);
 }
 
-/** Records one answer and counts all of them. */
+/** Records one vote and returns the tally. */
 export function poll(
   core: Core,
   from: Id,
@@ -72,7 +72,7 @@ export function poll(
 ): { granted: number; rejected: number; result: VoteResult } {
   const what = isGranted ? type : `${type} rejection`;
   core.logger?.('info', `${core.id} received ${what} from ${from} at term ${core.term}`);
-  // A member's first answer counts; a repeated message changes nothing.
+  // Only a member's first response counts, so duplicates are harmless.
   if (!core.votes.has(from)) core.votes.set(from, isGranted);
   return tallyVotes(core.configuration.voters, core.votes);
 }
@@ -90,7 +90,7 @@ function requestVote(core: Core, to: Id, campaignType: CampaignType): void {
     type,
     from,
     to,
-    // A pre-vote asks about the next term without beginning it.
+    // A pre-vote names the next term without starting it.
     term: isPreVote ? term + 1 : term,
     index,
     logTerm,
@@ -98,7 +98,7 @@ function requestVote(core: Core, to: Id, campaignType: CampaignType): void {
   });
 }
 
-/** A configuration that is committed but not yet in force may have other voters. */
+/** A committed but unapplied configuration change may alter the set of voters. */
 function countUnappliedConfChanges(core: Core): number {
   const { applied, committed } = core.raftLog;
   if (applied === committed) return 0;

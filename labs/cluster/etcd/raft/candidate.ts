@@ -6,9 +6,9 @@ import { NONE } from './id.ts';
 import type { Message, MessageOf } from './message.ts';
 
 /**
- * What a candidate or a pre-candidate does with a message of its own term.
+ * Handles a current-term message as a candidate or pre-candidate.
  *
- * Source: etcd raft/raft.go `stepCandidate`
+ * @see etcd raft/raft.go `stepCandidate`
  */
 export function stepCandidate(core: Core, message: Message): void {
   switch (message.type) {
@@ -38,7 +38,7 @@ export function stepCandidate(core: Core, message: Message): void {
       );
       break;
     default:
-    // Everything else is for a leader or a follower.
+    // Only leaders and followers handle the other message types.
   }
 }
 
@@ -53,7 +53,7 @@ function handleVoteResponse(
     `${core.id} has received ${granted} ${type} votes and ${rejected} vote rejections`,
   );
   if (result === 'VoteWon') winVote(core);
-  // Our own term: that of a granted pre-vote has not begun.
+  // Use our own term, because a pre-vote response may carry a term that hasn't started.
   if (result === 'VoteLost') becomeFollower(core, core.term, NONE);
 }
 

@@ -17,14 +17,14 @@ import { Progress } from './progress.ts';
 import { ReadOnly } from './read-only.ts';
 import type { ReadState } from './ready.ts';
 
-/** Upstream's `StateType`, in the words that its log lines use. */
+/** Upstream's `StateType`, spelled as in its log lines. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 const NO_BUGS: ReadonlySet<Bug> = new Set();
 
 /**
- * The state of one member, on which the rules in the files beside this one work: upstream's
- * `raft` struct. It holds no rule itself. Callers outside this folder see it only through `Raft`.
+ * One member's Raft state, equivalent to upstream's `raft` struct. The protocol logic is in the
+ * sibling files. Code outside this folder uses `Raft` instead.
  */
 export class Core {
   readonly id: Id;
@@ -42,19 +42,19 @@ export class Core {
   term: number;
   vote: Id;
   lead: Id = NONE;
-  /** Whom the leader is handing over to. */
+  /** The target of a leadership transfer in progress. */
   leadTransferee: Id = NONE;
 
   configuration: Configuration;
   /**
-   * A leader takes no change of the configuration while one that it has proposed, at this index
-   * or before, is not applied: two majorities of configurations two steps apart need not meet.
+   * The leader rejects configuration changes until this index is applied. With two changes in
+   * flight, the old and new majorities might not overlap.
    */
   pendingConfIndex = 0;
-  /** Everyone in the configuration, in its order, this member included. */
+  /** All voters and learners, including this member. */
   peers: readonly Id[] = [];
   progress = new Map<Id, Progress>();
-  /** The answers to this member's own (pre-)candidacy. */
+  /** The responses to this member's current vote or pre-vote request. */
   votes = new Map<Id, boolean>();
 
   electionElapsed = 0;
@@ -62,10 +62,10 @@ export class Core {
   randomizedElectionTicks = 0;
 
   readOnly = new ReadOnly();
-  /** Reads that came before the leader had committed anything in its term. */
+  /** Reads that arrived before the leader committed an entry in its term. */
   pendingReads: MessageOf<'MsgReadIndex'>[] = [];
 
-  // What the next Ready takes away.
+  // Output collected for the next Ready.
   messages: Message[] = [];
   readStates: ReadState[] = [];
   snapshot: Snapshot | undefined = undefined;
@@ -90,12 +90,12 @@ export class Core {
     this.resetProgress();
   }
 
-  /** True when this member may campaign: a voter, and not in the middle of a snapshot. */
+  /** Whether this member may campaign: it must be a voter with no snapshot pending. */
   get isPromotable(): boolean {
     return this.configuration.voters.includes(this.id) && this.snapshot === undefined;
   }
 
-  /** True when an entry of this term is committed: only then is `committed` known to be current. */
+  /** Whether an entry from this term is committed. Until then, `committed` may be out of date. */
   get hasCommittedInTerm(): boolean {
     return this.raftLog.term(this.raftLog.committed) === this.term;
   }
@@ -104,7 +104,7 @@ export class Core {
     this.messages.push(message);
   }
 
-  /** Clears what belongs to one term and one role. The vote is kept while the term stays. */
+  /** Clears the per-term and per-role state. The vote is kept if the term doesn't change. */
   reset(term: number): void {
     if (this.term !== term) {
       this.term = term;
@@ -122,14 +122,14 @@ export class Core {
     this.resetProgress();
   }
 
-  /** Forgets what is known of the others' logs, and takes in a changed configuration. */
+  /** Resets replication progress for every member in the current configuration. */
   resetProgress(): void {
     this.peers = peersOf(this.configuration);
     this.progress.clear();
     for (const id of this.peers) this.progress.set(id, this.newProgress(id));
   }
 
-  /** Our own disk is known; of everybody else we assume nothing and start probing at our end. */
+  /** Our own `match` is known from disk. Other members start at 0, probed from our last entry. */
   newProgress(id: Id): Progress {
     const match = id === this.id ? this.raftLog.stable : 0;
     const isLearner = this.configuration.learners.includes(id);

@@ -1,35 +1,33 @@
 /**
- * What an entry is for. An `EntryConfChange` changes the configuration when it is *applied*; the
- * core only counts them, and the caller calls `Raft.applyConfiguration`.
+ * An `EntryConfChange` takes effect when it is *applied*, not when it is appended. The core doesn't
+ * parse it; the caller does, and then calls `Raft.applyConfiguration`.
  */
 export type EntryKind = 'EntryNormal' | 'EntryConfChange';
 
 /**
- * One line of the replicated log. An immutable value, shared by logs and messages without copying.
- * The same index and term mean the same entry on every member (paper, §5.3, Log Matching).
+ * An entry in the replicated log. Immutable, so logs and messages share it without copying. Entries
+ * with the same index and term are identical on every member (paper, §5.3, Log Matching).
  */
 export interface Entry {
   readonly term: number;
   readonly index: number;
   readonly kind: EntryKind;
-  /** Empty for the entry that a new leader appends to its term. */
+  /** Empty for the entry that a new leader appends at the start of its term. */
   readonly data: string;
 }
 
-/** An entry before the leader has given it a place in the log. */
+/** An entry before the leader has assigned it an index and term. */
 export interface ProposedEntry {
   readonly kind: EntryKind;
   readonly data: string;
 }
 
-/** The bytes that an entry is counted as beside its data: about what its protobuf fields take. */
+/** The approximate protobuf size of an entry's fields other than its data. */
 const ENTRY_OVERHEAD_BYTES = 12;
 
 /**
- * The size of an entry in a message.
- *
- * Units:   bytes, with one byte for each UTF-16 unit of the data
- * Differs: upstream counts the exact protobuf encoding; only batching depends on it
+ * Estimates an entry's size in a message, counting one byte per UTF-16 code unit. Upstream uses the
+ * exact protobuf size, but only batching depends on it.
  */
 export function entrySizeBytes(entry: Entry): number {
   return entry.data.length + ENTRY_OVERHEAD_BYTES;

@@ -6,10 +6,10 @@ import type { Message, MessageOf } from './message.ts';
 import { maybeRestore } from './snapshot.ts';
 
 /**
- * What a follower does with a message of its own term. Whatever comes from the leader starts the
- * election timeout anew.
+ * Handles a current-term message as a follower. Appends, heartbeats and snapshots from the leader
+ * reset the election timer.
  *
- * Source: etcd raft/raft.go `stepFollower`
+ * @see etcd raft/raft.go `stepFollower`
  */
 export function stepFollower(core: Core, message: Message): void {
   switch (message.type) {
@@ -43,15 +43,15 @@ export function stepFollower(core: Core, message: Message): void {
       core.readStates.push({ index: message.index, context: message.context });
       break;
     default:
-    // Answers to a leader or a candidate that this member no longer is.
+    // Late responses from when this member was a leader or candidate.
   }
 }
 
 /**
- * Takes a leader's entries if the one before them is ours too; otherwise says where the logs may
- * still agree.
+ * Appends the leader's entries if the preceding entry matches ours. Otherwise rejects them with a
+ * hint at where the logs may match.
  *
- * Source: paper §5.3; etcd raft/raft.go `handleAppendEntries`, raft/log.go `maybeAppend`
+ * @see paper §5.3; etcd raft/raft.go `handleAppendEntries`, raft/log.go `maybeAppend`
  */
 export function handleAppend(core: Core, message: MessageOf<'MsgApp'>): void {
   const { raftLog } = core;
@@ -60,7 +60,7 @@ export function handleAppend(core: Core, message: MessageOf<'MsgApp'>): void {
   } else if (raftLog.term(message.index) === message.logTerm) {
     const lastNew = message.index + message.entries.length;
     maybeAppend(core, message.entries);
-    // Not beyond what this very message vouched for: what follows in our log may be another's.
+    // Don't commit past this message's entries: later ones in our log may be from an old leader.
     const isHasty = core.bugs.has('apply-before-commit');
     raftLog.commitTo(isHasty ? lastNew : Math.min(message.commit, lastNew));
     acceptAppend(core, message, lastNew);
@@ -69,7 +69,7 @@ export function handleAppend(core: Core, message: MessageOf<'MsgApp'>): void {
   }
 }
 
-/** Commits what the leader knows that we hold, and answers with the heartbeat's context. */
+/** Advances the commit index and echoes the heartbeat's context, which confirms pending reads. */
 export function handleHeartbeat(core: Core, message: MessageOf<'MsgHeartbeat'>): void {
   core.raftLog.commitTo(message.commit);
   const { id: from, term } = core;
@@ -77,7 +77,7 @@ export function handleHeartbeat(core: Core, message: MessageOf<'MsgHeartbeat'>):
   core.send({ type: 'MsgHeartbeatResp', from, to, term, context });
 }
 
-/** Replaces the log by a snapshot if that is news, and says how far we are either way. */
+/** Restores the snapshot if it is ahead of our log, and reports our position either way. */
 export function handleSnapshot(core: Core, message: MessageOf<'MsgSnap'>): void {
   const { index, term } = message.snapshot;
   const isRestored = maybeRestore(core, message.snapshot);
@@ -106,7 +106,7 @@ function forwardToLeader(
   core.send({ ...message, to: core.lead });
 }
 
-/** Appends from the first entry that we lack; what we hold already stays untouched. */
+/** Appends from the first missing or conflicting entry, leaving matching entries in place. */
 function maybeAppend(core: Core, entries: readonly Entry[]): void {
   const { raftLog } = core;
   const conflict = raftLog.findConflict(entries);
@@ -137,8 +137,8 @@ function acceptAppend(core: Core, message: Message, index: number): void {
 }
 
 /**
- * The hint skips all of our entries whose term is higher than the leader's at that place: none of
- * them can be in its log. The leader does the same from its side (leader.ts).
+ * The hint skips our entries whose term is higher than the leader's at that index, since they can't
+ * be in its log. The leader applies the same optimization (leader.ts).
  */
 function rejectAppend(core: Core, message: MessageOf<'MsgApp'>): void {
   const { id: from, term, raftLog } = core;

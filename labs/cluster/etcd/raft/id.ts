@@ -1,18 +1,18 @@
 /**
- * A member's id: etcd's 64-bit number as lower-case hex without leading zeros, the way its logs
- * print it (`%x`). A JavaScript number would lose bits.
+ * A member ID: etcd's 64-bit integer in lowercase hex without leading zeros, as in its logs (`%x`).
+ * A JavaScript number would lose precision.
  */
 export type Id = string;
 
-/** Nobody: no leader known, no vote cast. Upstream's `None`, which is the number zero. */
+/** No known leader, or no vote cast. Upstream's `None`, which is zero. */
 export const NONE: Id = '';
 
-/** Formats an id as `%x` would, so that nobody reads `0`. */
+/** Formats an ID like `%x`, so NONE prints as `0`. */
 export function formatId(id: Id): string {
   return id === NONE ? '0' : id;
 }
 
-/** Orders ids as the numbers that they spell: the shorter is the smaller. */
+/** Compares IDs numerically. With no leading zeros, a shorter ID is always smaller. */
 export function compareIds(a: Id, b: Id): number {
   if (a.length !== b.length) return a.length - b.length;
   return a < b ? -1 : a > b ? 1 : 0;

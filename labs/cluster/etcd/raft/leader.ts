@@ -9,9 +9,9 @@ import { bcastAppend, bcastHeartbeat, maybeCommit, maybeSendAppend } from './rep
 import { handleTransferLeader, maybeFinishTransfer } from './transfer.ts';
 
 /**
- * What a leader does with a message of its own term.
+ * Handles a current-term message as the leader.
  *
- * Source: etcd raft/raft.go `stepLeader` (v3.5)
+ * @see etcd raft/raft.go `stepLeader` (v3.5)
  */
 export function stepLeader(core: Core, message: Message): void {
   switch (message.type) {
@@ -37,7 +37,7 @@ export function stepLeader(core: Core, message: Message): void {
   stepFollowersAnswer(core, message, progress);
 }
 
-/** Counts the leader's own disk: called when the caller has advanced. */
+/** Counts the leader's own persisted entries towards quorum. Called from `advance`. */
 export function acknowledgeOwnDisk(core: Core): void {
   const own = core.progress.get(core.id);
   if (own?.maybeUpdate(core.raftLog.stable) && maybeCommit(core)) spreadCommit(core);
@@ -57,7 +57,7 @@ function stepFollowersAnswer(core: Core, message: Message, progress: Progress): 
       handleSnapshotStatus(core, message, progress);
       break;
     case 'MsgUnreachable':
-      // What was streamed is probably lost: find out by a probe what arrived.
+      // In-flight entries were probably lost, so probe to find out what arrived.
       if (progress.state === 'StateReplicate') progress.becomeProbe();
       core.logger?.(
         'debug',
@@ -66,11 +66,11 @@ function stepFollowersAnswer(core: Core, message: Message, progress: Progress): 
       );
       break;
     default:
-    // Late answers to an election, or what only followers take.
+    // Late vote responses, or messages that only followers handle.
   }
 }
 
-/** Steps down unless a majority was heard from since the last check (thesis §6.2). */
+/** Steps down unless a majority has responded since the last check (thesis §6.2). */
 function checkQuorum(core: Core): void {
   const { voters } = core.configuration;
   const active = voters.filter((id) => id === core.id || core.progress.get(id)?.recentActive);
@@ -82,10 +82,10 @@ function checkQuorum(core: Core): void {
 }
 
 /**
- * Goes back to where the logs may agree and sends again.
+ * Backs up to where the logs may match and resends.
  *
- * The follower has `logTerm` at `rejectHint`. Where our own term is higher than that, the entry
- * cannot be in its log, so a whole term is skipped at a time.
+ * The follower's entry at `rejectHint` has term `logTerm`. Our entries with a higher term can't be
+ * in its log, so whole terms are skipped at once.
  */
 function handleRejection(core: Core, message: MessageOf<'MsgAppResp'>, progress: Progress): void {
   const { from, index, rejectHint, logTerm } = message;
@@ -124,7 +124,7 @@ function handleAcknowledgement(
   }
   if (maybeCommit(core)) spreadCommit(core);
   else if (wasPaused) maybeSendAppend(core, from, true);
-  // There may be room for more now. Bounded by the window: every turn fills a slot of it.
+  // Send more if the in-flight window has room. Each iteration fills a slot, so the loop ends.
   while (maybeSendAppend(core, from, false));
   maybeFinishTransfer(core, from, progress);
 }
@@ -141,7 +141,7 @@ function handleHeartbeatResponse(
   confirmReads(core, message);
 }
 
-/** The caller tells how sending a snapshot went; then one probe, at the next heartbeat. */
+/** Handles the outcome of sending a snapshot. Probing resumes after the next heartbeat. */
 function handleSnapshotStatus(
   core: Core,
   message: MessageOf<'MsgSnapStatus'>,

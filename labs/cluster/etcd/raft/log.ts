@@ -2,27 +2,27 @@ import { entrySizeBytes } from './entry.ts';
 import type { Entry } from './entry.ts';
 import type { Configuration } from './configuration.ts';
 
-/** What stands in for the entries up to `index`. */
+/** Replaces all log entries up to and including `index`. */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
   readonly configuration: Configuration;
-  /** The state itself, which the caller puts in and takes out, and the core does not look at. */
+  /** The serialized state machine. Opaque to the Raft core. */
   readonly data?: string;
 }
 
 /**
- * The log of one member, with three marks that only ever follow each other:
+ * One member's Raft log. Its indexes always satisfy:
  *
  *     applied ≤ committed ≤ lastIndex      and      stable ≤ lastIndex
  *
- * `committed` is what a majority holds as far as this member knows, `applied` what the caller has
- * applied, `stable` what the caller has reported to be on its own disk. `committed` may run ahead
- * of `stable`: the others have the entry, our disk is slow.
+ * `committed` is known to be stored on a majority, `applied` has been applied by the caller, and
+ * `stable` is on the local disk. `committed` can be ahead of `stable` if the local disk is slow.
  *
- * Source:  paper §5.3; etcd raft/log.go, raft/log_unstable.go, raft/storage.go `MemoryStorage`
- * Differs: upstream splits the log in an unstable and a stored part. Ours is one array from just
- *          after the last snapshot; `stable` is the border.
+ * Upstream splits the log into unstable and stored parts. Here it is one array that starts after
+ * the last snapshot, with `stable` as the boundary.
+ *
+ * @see paper §5.3; etcd raft/log.go, raft/log_unstable.go, raft/storage.go `MemoryStorage`
  */
 export class Log {
   committed = 0;
@@ -32,7 +32,7 @@ export class Log {
   #compactedTerm: number;
   #entries: Entry[];
 
-  /** Entries must start at `compactedIndex + 1` and have no gap; all of them are on the disk. */
+  /** `entries` must start at `compactedIndex + 1`, have no gaps, and already be on disk. */
   constructor(compactedIndex: number, compactedTerm: number, entries: readonly Entry[]) {
     this.#compactedIndex = compactedIndex;
     this.#compactedTerm = compactedTerm;
@@ -42,7 +42,7 @@ export class Log {
     this.stable = this.lastIndex;
   }
 
-  /** The first index whose entry is still there. */
+  /** The first index that hasn't been compacted. */
   get firstIndex(): number {
     return this.#compactedIndex + 1;
   }
@@ -55,21 +55,18 @@ export class Log {
     return this.#entries.at(-1)?.term ?? this.#compactedTerm;
   }
 
-  /** The term at an index; undefined where the log has been compacted, or has not got to yet. */
+  /** The term at an index, or undefined if the index is compacted or past the end. */
   term(index: number): number | undefined {
     if (index === this.#compactedIndex) return this.#compactedTerm;
     return this.#entries[index - this.firstIndex]?.term;
   }
 
-  /** The term at an index, and 0 where it is unknown: what log lines and comparisons want. */
   termOrZero(index: number): number {
     return this.term(index) ?? 0;
   }
 
   /**
-   * Entries from `from` to `to`, both included, as many as fit and at least one.
-   *
-   * Units: `bytesMax` in bytes
+   * Returns the entries from `from` to `to` inclusive, up to `bytesMax` but always at least one.
    */
   slice(from: number, to: number, bytesMax = Infinity): readonly Entry[] {
     const entries = this.#entries.slice(from - this.firstIndex, to - this.firstIndex + 1);
@@ -82,19 +79,19 @@ export class Log {
   }
 
   /**
-   * Is a log that ends at this place at least as complete as ours? The rule that keeps committed
-   * entries: a majority holds them, and no member of it votes for a candidate without them.
+   * Whether a log ending at this term and index is at least as up to date as ours. This check
+   * protects committed entries: a majority has them and won't vote for a candidate that doesn't.
    *
-   * Source: paper §5.4.1
+   * @see paper §5.4.1
    */
   isUpToDate(term: number, index: number): boolean {
     return term > this.lastTerm || (term === this.lastTerm && index >= this.lastIndex);
   }
 
   /**
-   * Appends entries, first removing whatever stood at their indexes.
+   * Appends entries, first truncating the log at the first one's index.
    *
-   * Keeps: nothing committed is ever removed
+   * @throws If that would remove a committed entry.
    */
   append(entries: readonly Entry[]): void {
     const first = entries[0];
@@ -108,20 +105,20 @@ export class Log {
   }
 
   /**
-   * The first of a leader's entries that we don't hold, in another version or not at all;
-   * undefined when we hold them all. A late, reordered MsgApp must not cut off what came after it.
+   * Returns the first entry that is missing from our log or conflicts with it, if any. Skipping the
+   * matching entries stops a late, reordered MsgApp from truncating newer ones.
    *
-   * Source: etcd raft/log.go `findConflict`
+   * @see etcd raft/log.go `findConflict`
    */
   findConflict(entries: readonly Entry[]): Entry | undefined {
     return entries.find((entry) => this.term(entry.index) !== entry.term);
   }
 
   /**
-   * The highest index, at most `index`, whose term is at most `term`: the best guess at where this
-   * log and one that has `term` at `index` begin to differ. It skips a whole term at a time.
+   * Returns the highest index up to `index` whose term is at most `term`. This is the best guess at
+   * the last entry shared with a log that has `term` at `index`.
    *
-   * Source: etcd raft/log.go `findConflictByTerm`
+   * @see etcd raft/log.go `findConflictByTerm`
    */
   findConflictByTerm(index: number, term: number): number {
     let guess = Math.min(index, this.lastIndex);
@@ -129,7 +126,7 @@ export class Log {
     return guess;
   }
 
-  /** Moves `committed` forward, never back; true when it moved. */
+  /** Advances `committed`, which never decreases. Returns whether it changed. */
   commitTo(index: number): boolean {
     if (index <= this.committed) return false;
     if (index > this.lastIndex) {
@@ -144,18 +141,17 @@ export class Log {
     return true;
   }
 
-  /** Notes that entries up to this one are on the disk, unless they were replaced meanwhile. */
+  /** Marks entries up to this one as persisted, unless they have been overwritten since. */
   stableTo(index: number, term: number): void {
     if (index > this.stable && this.term(index) === term) this.stable = index;
   }
 
-  /** Notes that the caller has applied everything up to an index. */
   appliedTo(index: number): void {
     if (index > this.committed) throw new Error(`applied(${index}) is out of range`);
     this.applied = Math.max(this.applied, index);
   }
 
-  /** Forgets the entries up to an index that a snapshot covers; false where it has before. */
+  /** Discards entries up to `index` after a snapshot. Returns false if already compacted. */
   compact(index: number): boolean {
     if (index > this.applied) throw new Error(`compact(${index}) is out of range`);
     if (index <= this.#compactedIndex) return false;
@@ -165,7 +161,7 @@ export class Log {
     return true;
   }
 
-  /** Replaces everything by a leader's snapshot. */
+  /** Discards the whole log and restarts it at the leader's snapshot. */
   restore(snapshot: Snapshot): void {
     this.#entries = [];
     this.#compactedIndex = snapshot.index;

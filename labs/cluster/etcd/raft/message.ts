@@ -3,18 +3,16 @@ import type { Id } from './id.ts';
 import type { Snapshot } from './log.ts';
 
 /**
- * The messages of Raft, by upstream's names (etcd raft/raftpb `MessageType`). A message is an
- * immutable value, and the union is closed: a `switch` over `type` is checked to be complete.
+ * Raft messages, named as upstream (etcd raft/raftpb `MessageType`).
  *
- * `term` is the sender's term, with these exceptions. A MsgPreVote, and a MsgPreVoteResp that
- * grants it, carry the term that the candidate *would* campaign in. What a member asks of itself or
- * passes on to its leader (MsgHup, MsgBeat, MsgCheckQuorum, MsgProp, MsgReadIndex,
- * MsgTransferLeader, MsgUnreachable, MsgSnapStatus) has term 0: it is good in any term.
+ * `term` is the sender's term, with two exceptions. A MsgPreVote, and a MsgPreVoteResp that grants
+ * it, carry the term that the candidate *would* campaign in. Local and forwarded messages (MsgHup,
+ * MsgBeat, MsgCheckQuorum, MsgProp, MsgReadIndex, MsgTransferLeader, MsgUnreachable, MsgSnapStatus)
+ * carry term 0, which is valid in any term.
  *
- * Differs: upstream has one struct with a field for everything. Here each kind has its own fields:
- *          a vote's `force` is upstream's context "CampaignTransfer", MsgTransferLeader names its
- *          `transferee` instead of pretending to come from it, and a read's context is a field
- *          rather than an entry.
+ * Upstream uses one struct for all types; here each type has its own fields. A vote's `force`
+ * replaces the "CampaignTransfer" context, MsgTransferLeader has a `transferee` instead of reusing
+ * `from`, and a read's context is a field rather than an entry.
  */
 export type Message =
   | Envelope<'MsgHup'>
@@ -22,17 +20,17 @@ export type Message =
   | Envelope<'MsgCheckQuorum'>
   | (Envelope<'MsgProp'> & { readonly entries: readonly ProposedEntry[] })
   | (Envelope<'MsgApp'> & {
-      /** The place just before the entries: the follower must hold this one already. */
+      /** The index just before `entries`. The follower must already have that entry. */
       readonly index: number;
       readonly logTerm: number;
       readonly entries: readonly Entry[];
       readonly commit: number;
     })
   | (Envelope<'MsgAppResp'> & {
-      /** Accepted: the highest index that matches. Rejected: the `index` of the MsgApp. */
+      /** If accepted, the highest matching index. If rejected, the MsgApp's `index`. */
       readonly index: number;
       readonly reject: boolean;
-      /** Rejected: where the logs may still agree, and the follower's term there. */
+      /** If rejected, where the logs may match. `logTerm` is the follower's term there. */
       readonly rejectHint: number;
       readonly logTerm: number;
     })
@@ -40,7 +38,7 @@ export type Message =
   | (Envelope<'MsgVote' | 'MsgPreVote'> & {
       readonly index: number;
       readonly logTerm: number;
-      /** The leader itself asked for this election, so no lease stands in its way. */
+      /** Set for a leadership transfer, which overrides the leader's lease. */
       readonly force: boolean;
     })
   | (Envelope<'MsgVoteResp' | 'MsgPreVoteResp'> & { readonly reject: boolean })
@@ -62,13 +60,12 @@ interface Envelope<Type extends string> {
 
 export type MessageType = Message['type'];
 
-/** The message of one type, or of several. */
 export type MessageOf<Type extends MessageType> = Message & { readonly type: Type };
 
 /**
- * True for messages that answer a leader or a candidate. From a stranger they are not believed.
+ * Whether this is a response to a leader or candidate. Responses from non-members are ignored.
  *
- * Source: etcd raft/util.go `IsResponseMsg`
+ * @see etcd raft/util.go `IsResponseMsg`
  */
 export function isResponse(type: MessageType): boolean {
   return (

@@ -1,19 +1,18 @@
 /**
- * How the leader treats a follower.
+ * How the leader replicates to a follower.
  *
- * - `StateProbe`: it does not know where the logs agree. One MsgApp per heartbeat, until one fits.
- * - `StateReplicate`: it knows. Entries stream without waiting for answers, up to a bound.
- * - `StateSnapshot`: the entries that the follower lacks are compacted. Nothing is sent until it
- *   has the snapshot.
+ * - `StateProbe`: the match point is unknown. Send one MsgApp per heartbeat until one is accepted.
+ * - `StateReplicate`: stream entries without waiting for responses, up to the in-flight limit.
+ * - `StateSnapshot`: the entries it needs are compacted. Pause until it has the snapshot.
  */
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot';
 
 /**
- * What a leader knows of one member's log: `match` is the highest index known to be on that
- * member's disk, `next` the first to send. Followers keep these too, unused, as upstream does.
+ * The leader's view of one member's log. `match` is the highest index known to be on that member's
+ * disk and `next` is the next one to send, so `match < next`. As upstream, followers also keep
+ * these but don't use them.
  *
- * Keeps:  match < next
- * Source: etcd raft/tracker/progress.go and inflights.go (v3.5)
+ * @see etcd raft/tracker/progress.go and inflights.go (v3.5)
  */
 export class Progress {
   match: number;
@@ -21,11 +20,11 @@ export class Progress {
   isLearner: boolean;
   state: ProgressState = 'StateProbe';
   pendingSnapshot = 0;
-  /** Heard from since the last quorum check. */
+  /** Whether the member has responded since the last quorum check. */
   recentActive = false;
-  /** A probe is out; wait for its answer or the next heartbeat's. */
+  /** A probe is in flight. Cleared by its response or by a heartbeat response. */
   probeSent = false;
-  /** The last index of every MsgApp that is out, oldest first; at most `#inflightsMax`. */
+  /** The last index of each unacknowledged MsgApp, oldest first; at most `#inflightsMax`. */
   #inflights: number[] = [];
   readonly #inflightsMax: number;
 
@@ -65,7 +64,7 @@ export class Progress {
     this.pendingSnapshot = index;
   }
 
-  /** Notes that a MsgApp whose last entry is `last` has been sent. */
+  /** Records that a MsgApp ending at index `last` was sent. */
   sentEntries(last: number): void {
     if (this.state === 'StateProbe') {
       this.probeSent = true;
@@ -75,7 +74,7 @@ export class Progress {
     this.#inflights.push(last);
   }
 
-  /** Notes an acknowledgement; false when it tells nothing new. */
+  /** Records an acknowledgement. Returns false if it is stale or a duplicate. */
   maybeUpdate(index: number): boolean {
     const isNew = index > this.match;
     if (isNew) {
@@ -87,9 +86,10 @@ export class Progress {
   }
 
   /**
-   * Steps back after a rejection; false when the rejection is stale.
+   * Lowers `next` after a rejection. Returns false if the rejection is stale.
    *
-   * Shape: `rejected` is the index of the MsgApp, `hint` where the logs may agree
+   * @param rejected - The `index` of the rejected MsgApp.
+   * @param hint - Where the logs may match.
    */
   maybeDecrTo(rejected: number, hint: number): boolean {
     if (this.state === 'StateReplicate') {
@@ -103,14 +103,14 @@ export class Progress {
     return true;
   }
 
-  /** Forgets the messages that an acknowledgement of `index` covers. */
+  /** Frees the in-flight slots of messages acknowledged up to `index`. */
   freeInflights(index: number): void {
     let count = 0;
     while (count < this.#inflights.length && this.#inflights[count]! <= index) count += 1;
     if (count > 0) this.#inflights.splice(0, count);
   }
 
-  /** Lets one more message out: all that were out may be lost. */
+  /** Frees one slot so that replication can resume even if every in-flight message was lost. */
   freeFirstInflight(): void {
     this.#inflights.shift();
   }

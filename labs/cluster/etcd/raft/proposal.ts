@@ -5,8 +5,8 @@ import { NONE } from './id.ts';
 import { appendEntries, bcastAppend } from './replicate.ts';
 
 /**
- * What became of a proposal. None of them says that it is committed: only seeing it among the
- * committed entries does. `dropped` is upstream's ErrProposalDropped, and `reason` what it logs.
+ * The immediate outcome of a proposal. None of these means committed; for that, wait for it in
+ * `committedEntries`. `dropped` is upstream's ErrProposalDropped, and `reason` is its log message.
  */
 export type Proposal =
   | { readonly outcome: 'appended' | 'forwarded' }
@@ -16,9 +16,9 @@ const APPENDED: Proposal = { outcome: 'appended' };
 const FORWARDED: Proposal = { outcome: 'forwarded' };
 
 /**
- * Takes a proposal: a leader appends and replicates it, a follower passes it on.
+ * A leader appends and replicates the proposal, and a follower forwards it to the leader.
  *
- * Source: etcd raft/raft.go, MsgProp in `stepLeader`, `stepFollower` and `stepCandidate`
+ * @see etcd raft/raft.go, MsgProp in `stepLeader`, `stepFollower` and `stepCandidate`
  */
 export function handleProposal(core: Core, entries: readonly ProposedEntry[]): Proposal {
   const { id: from, term, lead, leadTransferee } = core;
@@ -38,9 +38,9 @@ export function handleProposal(core: Core, entries: readonly ProposedEntry[]): P
 }
 
 /**
- * One change of the configuration at a time: another one becomes an empty entry.
+ * Allows one pending configuration change at a time. Any other is replaced by an empty entry.
  *
- * Source: Raft thesis §4.1; etcd raft/raft.go `stepLeader`, MsgProp
+ * @see Raft thesis §4.1; etcd raft/raft.go `stepLeader`, MsgProp
  */
 function checkConfChanges(core: Core, entries: readonly ProposedEntry[]): readonly ProposedEntry[] {
   return entries.map((entry, place) => {

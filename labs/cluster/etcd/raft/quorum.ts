@@ -1,21 +1,18 @@
 import type { Id } from './id.ts';
 
-/**
- * How an election stands. Lost means that a majority can no longer be reached, not merely that
- * somebody said no.
- */
+/** An election is lost only once a majority is out of reach, not on the first rejection. */
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon';
 
-/** The smallest number of voters of which any two groups share one: 2 of 3, 3 of 4, 3 of 5. */
+/** The quorum size: 2 of 3, 3 of 4, 3 of 5. Any two quorums overlap. */
 export function majority(voters: number): number {
   return (voters >> 1) + 1;
 }
 
 /**
- * The highest index that at least `needed` voters hold.
+ * The highest index that at least `needed` voters have stored.
  *
- * Shape:  `matchOf` tells the highest index known to be on a voter's disk
- * Source: etcd raft/quorum/majority.go `CommittedIndex`
+ * @param matchOf - Returns the highest index known to be on a voter's disk.
+ * @see etcd raft/quorum/majority.go `CommittedIndex`
  */
 export function indexHeldBy(
   needed: number,
@@ -28,10 +25,9 @@ export function indexHeldBy(
 }
 
 /**
- * Counts the votes so far.
+ * Counts the votes so far, ignoring any from non-voters.
  *
- * Keeps:  votes of members that are no voters are not counted
- * Source: etcd raft/tracker/tracker.go `TallyVotes`, raft/quorum/majority.go `VoteResult`
+ * @see etcd raft/tracker/tracker.go `TallyVotes`, raft/quorum/majority.go `VoteResult`
  */
 export function tallyVotes(
   voters: readonly Id[],

@@ -1,35 +1,36 @@
 /*
- * Raft: how a few machines keep one log although any of them may stop at any time.
+ * Raft: the consensus algorithm that keeps one log replicated while members fail.
  *
- * etcd's members are copies of one another because all apply the same log, and Raft decides what
- * the next line of it is. One member leads; the others follow it:
+ * etcd members have identical state because they all apply the same log, and Raft decides what its
+ * next entry is. One member is the leader and the others are followers:
  *
  *      propose ─▶ leader ── MsgApp ──▶ followers      each writes the entry to its own disk,
- *                   ▲                     │           and then says so
+ *                   ▲                     │           then acknowledges it
  *                   └──── MsgAppResp ─────┘
- *      on a majority of the disks: the entry is committed, and everyone applies it
+ *      once a majority has it on disk, the entry is committed and every member applies it
  *
- * A follower that hears nothing for an election timeout asks the others whether they would elect it
- * (pre-vote), then begins a new term and asks for their votes. One vote a member and term, and only
- * for a log as complete as one's own: so a term has at most one leader, and that leader has every
- * committed entry. A leader that no longer hears a majority steps down (check quorum).
+ * A follower that gets no message for an election timeout asks whether the others would elect it
+ * (pre-vote), then starts a new term and requests their votes. A member votes once per term, and
+ * only for a log at least as up to date as its own. So each term has at most one leader, and that
+ * leader has every committed entry. A leader that loses contact with a majority steps down (check
+ * quorum).
  *
- * This folder is the rules alone. There is no clock (`tick` is called), no network (`step` is
- * called, messages come out), no disk and no state machine (a `Ready` says what to persist, send
- * and apply). Time and randomness are handed in, so the same calls give the same result.
+ * This folder is pure logic. The caller supplies the clock (`tick`), the network (`step`) and
+ * randomness, and a `Ready` tells it what to persist, send and apply. The same calls always give
+ * the same result.
  *
  *      tick, step, propose, readIndex …  ─▶  Core + rules  ─▶  Ready  ─▶  persist, send, apply
  *                                                 ▲                              │
  *                                                 └────────── advance ───────────┘
  *
- * Where to read on: ready.ts is the contract with the caller, core.ts the state, log.ts the log,
- * become.ts the transitions, campaign.ts and vote.ts elections, follower.ts, candidate.ts and
- * leader.ts what each role does with a message, replicate.ts how entries travel and commit,
- * read-index.ts reads, transfer.ts a hand-over. Imports go down in about the reverse of that order.
+ * Suggested reading order: ready.ts (the caller's contract), core.ts (state), log.ts, become.ts
+ * (role transitions), campaign.ts and vote.ts (elections), follower.ts, candidate.ts and leader.ts
+ * (message handling), replicate.ts (replication and commit), read-index.ts (reads) and transfer.ts
+ * (leadership transfer). Later files mostly import earlier ones.
  *
- * Modelled on etcd's raft v3.5 with the settings etcd gives it: PreVote, CheckQuorum, ReadOnlySafe.
- * Left out: joint configurations, lease-based reads, limits on uncommitted bytes, asynchronous
- * storage writes. Each file names the place upstream that it models.
+ * Modelled on etcd's raft v3.5 with etcd's settings: PreVote, CheckQuorum, ReadOnlySafe. Not
+ * modelled: joint configurations, lease-based reads, limits on uncommitted bytes, asynchronous
+ * storage writes. Each file cites the upstream code it models.
  *
  * Sources: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (the paper);
  * Ongaro, "Consensus: Bridging Theory and Practice" (the thesis); etcd-io/etcd v3.5 `raft/`.
@@ -59,7 +60,7 @@ import { switchToConfiguration } from './reconfigure.ts';
 import { checkTerm } from './term.ts';
 import { handleVote } from './vote.ts';
 
-/** What a member knows about itself, to be looked at and not to be kept. */
+/** A member's current Raft state. Don't hold on to it, because `progress` is a live reference. */
 export interface Status {
   readonly id: Id;
   readonly role: Role;
@@ -74,7 +75,7 @@ export interface Status {
   readonly lastIndex: number;
   readonly lastTerm: number;
   readonly configuration: Configuration;
-  /** What a leader knows of the members' logs; meaningless on the others. */
+  /** Replication progress for each member. Meaningful only on the leader. */
   readonly progress: ReadonlyMap<Id, Readonly<Progress>>;
 }
 
@@ -98,7 +99,7 @@ export class Raft {
     this.#source = new ReadySource(this.#core);
   }
 
-  /** Takes in a message. From a stranger, an answer is ignored. */
+  /** Processes an incoming message. Responses from non-members are ignored. */
   step(message: Message): void {
     const core = this.#core;
     if (isResponse(message.type) && !core.progress.has(message.from)) return;
@@ -106,7 +107,7 @@ export class Raft {
     this.#logLeader();
   }
 
-  /** Counts one tick of the caller's clock: 100 ms in etcd, unless set otherwise. */
+  /** Advances the logical clock by one tick, which is 100 ms in etcd by default. */
   tick(): void {
     const core = this.#core;
     core.electionElapsed += 1;
@@ -124,64 +125,65 @@ export class Raft {
   }
 
   /**
-   * Proposes an entry.
+   * Proposes an entry. It is committed only once it appears in `committedEntries`, and a forwarded
+   * proposal can be lost silently.
    *
-   * Shape: whether it was appended here, forwarded to the leader, or dropped for want of one.
-   *        Only `committedEntries` says that it is committed; a forwarded one may be lost silently
+   * @returns Whether it was appended locally, forwarded to the leader, or dropped.
    */
   propose(data: string, kind: EntryKind = 'EntryNormal'): Proposal {
     return handleProposal(this.#core, [{ kind, data }]);
   }
 
   /**
-   * Asks from which index on a read is linearizable. The answer comes as a `ReadState` with the
-   * same context, or never: the caller asks again after a while, as etcd does every 500 ms.
+   * Requests the index that must be applied before a read is linearizable. The response is a
+   * `ReadState` with the same context. It may never arrive, so callers retry (etcd does every 500
+   * ms).
    *
-   * Shape: `context` is the caller's, unique in the whole group and not empty
+   * @param context - A non-empty request ID, unique across the cluster.
    */
   readIndex(context: string): void {
     const { id } = this.#core;
     this.step({ type: 'MsgReadIndex', from: id, to: id, term: 0, context });
   }
 
-  /** Asks the leader, here or elsewhere, to hand over to another member. */
+  /** Requests a leadership transfer. A follower forwards the request to the leader. */
   transferLeader(transferee: Id): void {
     const { id } = this.#core;
     this.step({ type: 'MsgTransferLeader', from: id, to: id, term: 0, transferee });
   }
 
-  /** Tells that messages to a member do not arrive. */
+  /** Reports that a message to a member couldn't be delivered. */
   reportUnreachable(from: Id): void {
     this.step({ type: 'MsgUnreachable', from, to: this.#core.id, term: 0 });
   }
 
-  /** Tells how sending a MsgSnap went. */
+  /** Reports whether a MsgSnap was delivered. */
   reportSnapshot(from: Id, isDelivered: boolean): void {
     const to = this.#core.id;
     this.step({ type: 'MsgSnapStatus', from, to, term: 0, reject: !isDelivered });
   }
 
-  /** Puts a configuration into force, after its `EntryConfChange` has been applied. */
+  /** Switches to a new configuration. Call it after applying an `EntryConfChange`. */
   applyConfiguration(configuration: Configuration): void {
     switchToConfiguration(this.#core, configuration);
   }
 
-  /** Forgets entries that the caller's snapshot covers; false where it has before. */
+  /** Discards entries covered by the caller's snapshot. Returns false if already compacted. */
   compact(index: number): boolean {
     return this.#core.raftLog.compact(index);
   }
 
-  /** True when `ready` would give something. Costs next to nothing. */
+  /** A cheap check for whether `ready` would return something. */
   hasReady(): boolean {
     return this.#source.isReady;
   }
 
-  /** Gives what there is to persist, send and apply; undefined if nothing, or if one is out. */
+  /** Returns the pending work, or undefined if there is none or the last Ready is unfinished. */
   ready(): Ready | undefined {
     return this.#source.take();
   }
 
-  /** Tells that all that a Ready asked for is done, the disk included. */
+  /** Reports that the Ready has been fully handled, including the disk sync. */
   advance(ready: Ready): void {
     this.#source.advance(ready);
   }
@@ -226,7 +228,7 @@ export class Raft {
     if (core.electionElapsed >= core.electionTicks) {
       core.electionElapsed = 0;
       this.step(this.#checkQuorum);
-      // A hand-over that takes longer than an election timeout is given up.
+      // Abort a leadership transfer that takes longer than an election timeout.
       if (core.role === 'leader') core.leadTransferee = NONE;
     }
     if (core.role === 'leader' && core.heartbeatElapsed >= core.heartbeatTicks) {
@@ -235,7 +237,7 @@ export class Raft {
     }
   }
 
-  /** Source: etcd raft/raft.go `newRaft`; raft/bootstrap.go, which makes a member of nothing. */
+  /** @see etcd raft/raft.go `newRaft`; raft/bootstrap.go for a brand-new member */
   #logStart(founders: readonly Id[] | undefined): void {
     const core = this.#core;
     const { id, logger, configuration } = core;
@@ -258,7 +260,7 @@ export class Raft {
     else logNew(core.term, committed, applied, lastIndex, lastTerm);
   }
 
-  /** Source: etcd raft/node.go `run`, which prints a change of leader by another name. */
+  /** Logs leader changes with the `raft.node` prefix. See etcd raft/node.go `run`. */
   #logLeader(): void {
     const { id, lead, term, logger } = this.#core;
     if (lead === this.#lead) return;

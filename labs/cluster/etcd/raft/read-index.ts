@@ -6,16 +6,16 @@ import { bcastHeartbeat } from './replicate.ts';
 
 /*
  * Linearizable reads without writing to the log (Raft thesis §6.4; etcd's ReadOnlySafe). The leader
- * notes its commit index, makes sure by a round of heartbeats that it still leads, and answers with
- * that index: whoever has applied it may serve the read.
+ * records its commit index, confirms its leadership with a round of heartbeats, and returns that
+ * index. Any member that has applied it can serve the read.
  */
 
 /**
- * Takes a read on the leader. Before the first commit of its term a leader does not know what its
- * predecessors committed, so the read waits for that.
+ * Handles a read request on the leader. A new leader doesn't know the true commit index until it
+ * commits an entry in its own term, so reads wait for that.
  *
- * Differs: upstream answers a single voter at once; ours waits for that commit too, because here a
- *          leader commits only once its own disk has the entry
+ * Upstream skips this wait in a single-voter cluster. We don't, because our leader commits only
+ * after its own disk has the entry.
  */
 export function handleReadIndex(core: Core, request: MessageOf<'MsgReadIndex'>): void {
   if (core.pendingReads.length + core.readOnly.size >= PENDING_READS_MAX) return;
@@ -32,7 +32,7 @@ export function handleReadIndex(core: Core, request: MessageOf<'MsgReadIndex'>):
   }
 }
 
-/** Goes on with the reads that waited for the term's first commit. */
+/** Resumes the reads that were waiting for the term's first commit. */
 export function releasePendingReads(core: Core): void {
   if (core.pendingReads.length === 0 || !core.hasCommittedInTerm) return;
   const requests = core.pendingReads;
@@ -40,7 +40,7 @@ export function releasePendingReads(core: Core): void {
   for (const request of requests) handleReadIndex(core, request);
 }
 
-/** Counts a heartbeat's answer towards the read whose context it carries. */
+/** Counts a heartbeat response towards the read whose context it carries. */
 export function confirmReads(core: Core, response: MessageOf<'MsgHeartbeatResp'>): void {
   if (response.context === '') return;
   const acks = core.readOnly.ack(response.context, response.from);

@@ -6,10 +6,10 @@ import type { HardState, Ready, SoftState } from './ready.ts';
 const NO_ENTRIES: readonly Entry[] = [];
 
 /**
- * Makes a Ready of what has come up in a core, and remembers what was handed out already.
+ * Builds each Ready from the core's changes since the previous one. Only one Ready can be
+ * outstanding at a time.
  *
- * Keeps:  one Ready at a time
- * Source: etcd raft/rawnode.go `HasReady`, `readyWithoutAccept`, `acceptReady`, `Advance`
+ * @see etcd raft/rawnode.go `HasReady`, `readyWithoutAccept`, `acceptReady`, `Advance`
  */
 export class ReadySource {
   readonly #core: Core;
@@ -23,7 +23,7 @@ export class ReadySource {
     this.#hardState = { term: core.term, vote: core.vote, commit: core.raftLog.committed };
   }
 
-  /** True when `take` would give something. Cheap: it allocates nothing. */
+  /** Whether `take` would return a Ready. Doesn't allocate. */
   get isReady(): boolean {
     if (this.#current !== undefined) return false;
     const { raftLog, messages, readStates, snapshot } = this.#core;
@@ -63,7 +63,7 @@ export class ReadySource {
     return ready;
   }
 
-  /** Takes note that the caller has done all that a Ready asked for. */
+  /** Marks the Ready's entries as persisted and its committed entries as applied. */
   advance(ready: Ready): void {
     if (ready !== this.#current) throw new Error('advance without its Ready');
     this.#current = undefined;

@@ -4,43 +4,43 @@ import type { Snapshot } from './log.ts';
 import type { Message } from './message.ts';
 import type { Role } from './core.ts';
 
-/** What a member must find again after a crash, beside its log. */
+/** The state that must survive a crash, in addition to the log. */
 export interface HardState {
   readonly term: number;
   readonly vote: Id;
   readonly commit: number;
 }
 
-/** What everybody would like to know and nobody needs to keep. */
+/** Volatile state that doesn't need to be persisted. */
 export interface SoftState {
   readonly lead: Id;
   readonly role: Role;
 }
 
-/** An answered read: serve it from any state that has applied `index`. */
+/** A confirmed read request. Serve it once `index` has been applied. */
 export interface ReadState {
   readonly index: number;
   readonly context: string;
 }
 
 /**
- * All that has come up since the last Ready, for the caller to do in this order:
+ * The work that has accumulated since the last Ready. The caller must handle it in this order:
  *
- * 1. **Persist** `snapshot`, then `entries` and `hardState`, and with `mustSync` wait for the disk.
- *    Entries replace whatever is stored at their first index and after it.
- * 2. **Send** `messages`, in order. With `persistFirst` none may leave before step 1 is done: a
- *    vote or an acknowledgement is a promise, and one that a crash can undo elects two leaders or
- *    loses a write. A leader's messages promise nothing about its own disk, so it may send while it
- *    writes (Raft thesis §10.2.1).
+ * 1. **Persist** `snapshot`, then `entries` and `hardState`, and sync if `mustSync` is set.
+ *    The entries overwrite everything stored from their first index onwards.
+ * 2. **Send** `messages`, in order. If `persistFirst` is set, wait for step 1: a vote or an
+ *    acknowledgement that a crash can undo may elect two leaders or lose a write. A leader's
+ *    messages say nothing about its own disk, so it can send while writing (thesis §10.2.1).
  * 3. **Apply** `committedEntries`, in order.
- * 4. Call `Raft.advance(ready)`. Only then does a leader count its own disk towards a majority.
+ * 4. Call `Raft.advance(ready)`. Only then does a leader count its own disk towards quorum.
  *
- * There is at most one Ready at a time: `ready()` gives none until `advance`. Messages may be
- * stepped and ticks counted meanwhile; what they cause is in the next.
+ * `ready()` returns nothing more until `advance` is called. Messages and ticks can be processed in
+ * the meantime, and their effects appear in the next Ready.
  *
- * Source:  etcd raft/node.go `Ready`, server/etcdserver/raft.go `start`
- * Differs: v3.5 counts the leader's own disk at once and leaves the care to the server; we count it
- *          on `advance`, as etcd-io/raft does since v3.6.
+ * etcd v3.5 counts the leader's own entries immediately and relies on the server to persist them in
+ * time. We count them on `advance`, as etcd-io/raft has since v3.6.
+ *
+ * @see etcd raft/node.go `Ready`, server/etcdserver/raft.go `start`
  */
 export interface Ready {
   /** Set when the leader or the role has changed. */
@@ -53,7 +53,7 @@ export interface Ready {
   readonly committedEntries: readonly Entry[];
   readonly messages: readonly Message[];
   readonly readStates: readonly ReadState[];
-  /** Entries, term or vote must be on the disk before the next step; a commit index alone not. */
+  /** Set if the entries, snapshot, term or vote changed. A new commit index needs no sync. */
   readonly mustSync: boolean;
   readonly persistFirst: boolean;
 }

@@ -8,12 +8,12 @@ import { releasePendingReads } from './read-index.ts';
 import { bcastAppend, maybeCommit, maybeSendAppend } from './replicate.ts';
 
 /**
- * Puts a configuration into force: the caller has applied an `EntryConfChange`.
+ * Switches to a new configuration after the caller has applied an `EntryConfChange`, keeping the
+ * progress of the remaining members.
  *
- * Keeps:   what is known of members that stay
- * Source:  etcd raft/raft.go `switchToConfig`, raft/confchange `initProgress`
- * Differs: whether the change is allowed at all is not checked here; a removed leader goes on
- *          until its caller stops it, as in v3.5
+ * The change isn't validated here. As in v3.5, a removed leader keeps running until it is stopped.
+ *
+ * @see etcd raft/raft.go `switchToConfig`, raft/confchange `initProgress`
  */
 export function switchToConfiguration(core: Core, configuration: Configuration): void {
   const before = core.progress;
@@ -31,7 +31,7 @@ export function switchToConfiguration(core: Core, configuration: Configuration):
   if (core.role === 'leader' && configuration.voters.includes(core.id)) spreadConfiguration(core);
 }
 
-/** Taken for active, or the next quorum check would count it as lost. */
+/** A new member starts out as active, or the next quorum check would count it as down. */
 function newcomer(core: Core, id: Id): Progress {
   const progress = core.newProgress(id);
   progress.recentActive = true;

@@ -6,11 +6,11 @@ import type { Progress } from './progress.ts';
 import { indexHeldBy, majority } from './quorum.ts';
 
 /*
- * How a leader's log reaches the others, and how it learns that enough of them have it
- * (paper, §5.3 and §5.4; etcd raft/raft.go `maybeSendAppend`, `bcastAppend`, `maybeCommit`).
+ * Log replication and commitment on the leader (paper, §5.3 and §5.4; etcd raft/raft.go
+ * `maybeSendAppend`, `bcastAppend`, `maybeCommit`).
  */
 
-/** Gives proposals their place in the leader's log. They count as held once they are stable. */
+/** Appends proposals to the leader's log. They count towards quorum only once they are on disk. */
 export function appendEntries(core: Core, proposed: readonly ProposedEntry[]): void {
   const { raftLog, term } = core;
   const after = raftLog.lastIndex;
@@ -21,16 +21,16 @@ export function appendEntries(core: Core, proposed: readonly ProposedEntry[]): v
   raftLog.append(entries);
 }
 
-/** Sends every other member what it lacks, or at least the commit index. */
+/** Sends each peer its missing entries, or just the commit index if it has them all. */
 export function bcastAppend(core: Core): void {
   for (const id of core.peers) if (id !== core.id) maybeSendAppend(core, id, true);
 }
 
-/** Sends a heartbeat to every other member, with the context of a read that wants confirming. */
+/** Sends a heartbeat to each peer. `context` identifies a pending read to confirm, if any. */
 export function bcastHeartbeat(core: Core, context: string): void {
   for (const to of core.peers) {
     if (to === core.id) continue;
-    // Not further than what this member is known to hold: it may have another entry there.
+    // Cap the commit index at `match`, since the follower's later entries may differ from ours.
     const commit = Math.min(core.progress.get(to)?.match ?? 0, core.raftLog.committed);
     const { id: from, term } = core;
     core.send({ type: 'MsgHeartbeat', from, to, term, commit, context });
@@ -38,10 +38,10 @@ export function bcastHeartbeat(core: Core, context: string): void {
 }
 
 /**
- * Sends one MsgApp with as many entries as fit, unless the member is paused.
+ * Sends one MsgApp with as many entries as fit, unless replication to the member is paused.
  *
- * Shape:  `sendIfEmpty` sends it even without entries, to carry the commit index
- * Source: etcd raft/raft.go `maybeSendAppend` (v3.5)
+ * @param sendIfEmpty - Send even with no entries, to deliver the commit index.
+ * @see etcd raft/raft.go `maybeSendAppend` (v3.5)
  */
 export function maybeSendAppend(core: Core, to: Id, sendIfEmpty: boolean): boolean {
   const progress = core.progress.get(to);
@@ -63,11 +63,10 @@ export function maybeSendAppend(core: Core, to: Id, sendIfEmpty: boolean): boole
 }
 
 /**
- * Offers a snapshot to a member whose next entry is compacted.
+ * Sends a snapshot to a member whose next entry has been compacted.
  *
- * Differs: the snapshot names the place only. The caller adds the state when it sends the message,
- *          and may name the later place that its state has reached (etcd's
- *          `createMergedSnapshotMessage` does so).
+ * The message has only metadata at this point. The caller attaches the state when sending it and
+ * may advance the index to match, like etcd's `createMergedSnapshotMessage`.
  */
 function maybeSendSnapshot(core: Core, to: Id, progress: Progress): boolean {
   const { id: from, raftLog, term, configuration } = core;
@@ -89,10 +88,11 @@ function maybeSendSnapshot(core: Core, to: Id, progress: Progress): boolean {
 }
 
 /**
- * Commits what a majority of the voters hold on their disks, in the leader's own term.
+ * Commits the highest index that is on a majority of disks, if that entry is from the current term.
+ * Returns whether the commit index advanced.
  *
- * An older term's entry may be on a majority and still be replaced (paper, figure 8), so it is
- * committed only along with a later entry of this term. True when the commit index moved.
+ * An entry from an older term can be overwritten even when a majority has it (paper, figure 8), so
+ * it is committed only together with a later entry from this term.
  */
 export function maybeCommit(core: Core): boolean {
   const { raftLog, configuration } = core;

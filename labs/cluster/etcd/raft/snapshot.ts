@@ -3,10 +3,10 @@ import type { Core } from './core.ts';
 import type { Snapshot } from './log.ts';
 
 /**
- * Replaces the log by a leader's snapshot, unless the log has what the snapshot holds. The caller
- * finds it in the next Ready, and installs the state that came with the message.
+ * Replaces the log with the leader's snapshot, unless the log already covers it. The snapshot
+ * appears in the next Ready for the caller to install.
  *
- * Source: etcd raft/raft.go `restore`
+ * @see etcd raft/raft.go `restore`
  */
 export function maybeRestore(core: Core, snapshot: Snapshot): boolean {
   const { raftLog, id } = core;

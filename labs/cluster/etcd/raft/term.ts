@@ -5,11 +5,11 @@ import type { Message } from './message.ts';
 import { isLeaseHeld, rejectStalePreVote } from './vote.ts';
 
 /*
- * Terms are Raft's clock (paper, §5.1): a newer one is taken over, an older one is not answered.
- * Source: etcd raft/raft.go, the first half of `Step`.
+ * Terms are Raft's logical clock (paper, §5.1): a member adopts any higher term and rejects
+ * messages from lower ones. See the first half of `Step` in etcd raft/raft.go.
  */
 
-/** Compares a message's term with ours; true when the message is to be handled further. */
+/** Compares a message's term with ours. Returns whether to go on processing the message. */
 export function checkTerm(core: Core, message: Message): boolean {
   if (message.term === 0 || message.term === core.term) return true;
   if (message.term > core.term) return handleHigherTerm(core, message);
@@ -20,7 +20,7 @@ export function checkTerm(core: Core, message: Message): boolean {
 function handleHigherTerm(core: Core, message: Message): boolean {
   const { type, from, term } = message;
   if ((type === 'MsgVote' || type === 'MsgPreVote') && isLeaseHeld(core, message)) return false;
-  // A pre-vote's term has not begun, neither in the question nor in a yes.
+  // A pre-vote request or grant carries a term that hasn't started, so don't adopt it.
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true;
   core.logger?.(
     'info',
@@ -33,8 +33,9 @@ function handleHigherTerm(core: Core, message: Message): boolean {
 }
 
 /**
- * A deposed leader is told the newer term, because members that hold a lease would ignore its
- * successor's elections for it; so is a pre-candidate. Everything else is merely late.
+ * Replies to a stale leader or pre-candidate with our newer term. The leader might not learn it any
+ * other way, because members ignore elections while its lease holds. Other stale messages are
+ * dropped.
  */
 function handleLowerTerm(core: Core, message: Message): void {
   const { id: from, term } = core;

@@ -6,11 +6,10 @@ import type { Progress } from './progress.ts';
 import { maybeSendAppend } from './replicate.ts';
 
 /*
- * Handing leadership over (Raft thesis §3.10). The leader stops taking proposals, brings the other
- * up to date, and tells it to campaign at once. It gives up after an election timeout.
+ * Leadership transfer (Raft thesis §3.10). The leader stops accepting proposals, brings the target
+ * up to date, and tells it to campaign immediately. It gives up after an election timeout.
  */
 
-/** Starts to hand over to a voter. */
 export function handleTransferLeader(core: Core, message: MessageOf<'MsgTransferLeader'>): void {
   const { transferee } = message;
   const { id, term } = core;
@@ -39,7 +38,7 @@ export function handleTransferLeader(core: Core, message: MessageOf<'MsgTransfer
   startTransfer(core, transferee, progress);
 }
 
-/** Tells the transferee to campaign once it holds the whole log. */
+/** Tells the transferee to campaign once its log has caught up. */
 export function maybeFinishTransfer(core: Core, from: Id, progress: Progress): void {
   if (from !== core.leadTransferee || progress.match !== core.raftLog.lastIndex) return;
   core.logger?.('info', `${core.id} sent MsgTimeoutNow to ${from} after received MsgAppResp`);

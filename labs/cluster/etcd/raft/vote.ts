@@ -5,15 +5,16 @@ import type { MessageOf } from './message.ts';
 type VoteRequest = MessageOf<'MsgVote' | 'MsgPreVote'>;
 
 /*
- * Giving votes. Every role does it alike (paper, §5.2 and §5.4.1; thesis §4.2.3 and §9.6).
+ * Handling vote requests, which is the same in every role (paper, §5.2 and §5.4.1; thesis §4.2.3
+ * and §9.6).
  */
 
 /**
- * True when this member has heard from a leader within the election timeout, and therefore does not
- * even look at a candidate's term: a member that cannot hear a leader must not unseat it for those
- * who can. An election that the leader asked for itself (`force`) is let through.
+ * Whether this member has heard from a leader within the election timeout. If so, it ignores the
+ * vote request and its term, so that one partitioned member can't depose a healthy leader. A
+ * leadership transfer (`force`) is exempt.
  *
- * Source: Raft thesis §4.2.3; etcd raft/raft.go `Step`, "lease is not expired"
+ * @see Raft thesis §4.2.3; etcd raft/raft.go `Step`, "lease is not expired"
  */
 export function isLeaseHeld(core: Core, request: VoteRequest): boolean {
   if (core.bugs.has('no-pre-vote-check')) return false;
@@ -25,7 +26,7 @@ export function isLeaseHeld(core: Core, request: VoteRequest): boolean {
   return true;
 }
 
-/** Grants or rejects a vote. A pre-vote is not recorded: it promises nothing. */
+/** Grants or rejects a vote. A pre-vote isn't binding, so it isn't recorded. */
 export function handleVote(core: Core, request: VoteRequest): void {
   const { id: from } = core;
   const to = request.from;
@@ -36,7 +37,7 @@ export function handleVote(core: Core, request: VoteRequest): void {
     return;
   }
   core.logger?.('info', formatVerdict(core, 'cast', request));
-  // The term of the request: a pre-candidate would take our own, lower one for stale.
+  // Echo the request's term. A pre-candidate would discard our own lower term as stale.
   core.send({ type, from, to, term: request.term, reject: false });
   if (request.type === 'MsgVote') {
     core.electionElapsed = 0;
@@ -44,14 +45,14 @@ export function handleVote(core: Core, request: VoteRequest): void {
   }
 }
 
-/** Answers a pre-vote from an older term, so that its sender learns the newer one. */
+/** Rejects a pre-vote from an older term, so that the sender learns the current one. */
 export function rejectStalePreVote(core: Core, request: VoteRequest): void {
   core.logger?.('info', formatVerdict(core, 'rejected', request));
   const { id: from, term } = core;
   core.send({ type: 'MsgPreVoteResp', from, to: request.from, term, reject: true });
 }
 
-/** One vote a term; the same candidate may ask twice, since the first answer may be lost. */
+/** One vote per term. The same candidate may ask again, since the first response can be lost. */
 function canVote(core: Core, request: VoteRequest): boolean {
   if (core.bugs.has('vote-twice')) return true;
   if (request.type === 'MsgPreVote' && request.term > core.term) return true;
@@ -63,7 +64,7 @@ function isLogEnough(core: Core, request: VoteRequest): boolean {
   return core.raftLog.isUpToDate(request.logTerm, request.index);
 }
 
-/** Formats what etcd prints about a vote; it says "cast … for" and "rejected … from". */
+/** Formats etcd's log line for a vote: "cast … for", "rejected … from" or "ignored … from". */
 function formatVerdict(
   core: Core,
   verdict: 'cast' | 'rejected' | 'ignored',

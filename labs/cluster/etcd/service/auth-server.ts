@@ -12,15 +12,14 @@ import {
 import { agree } from './kv-server.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** How long a token may be waited for that other members know already. Units: microseconds. */
+/** How long to wait for this member to apply the entry that created a token. */
 const TOKEN_WAIT_US = 5_000_000;
 
 /**
- * Who makes a call, by the token that came with it.
+ * Identifies the caller from the token in the call's metadata.
  *
- * Errors: a token that nobody has, or has any more. Undefined where there is no token, or where
- *         nobody asks for one
- * Source: etcd server/auth/store.go `AuthInfoFromCtx`
+ * @returns Undefined if auth is disabled or there is no token, and an error if it is invalid.
+ * @see etcd server/auth/store.go `AuthInfoFromCtx`
  */
 export function* authInfo(
   server: EtcdServer,
@@ -38,7 +37,7 @@ export function* authInfo(
 
 const NO_PASSWORD = 'auth: authentication failed, password was given for no password user';
 
-/** Checks a password and has all members learn a token. Source: v3_server.go `Authenticate` */
+/** Verifies a password and replicates a new token. See v3_server.go `Authenticate`. */
 export function* authenticate(
   server: EtcdServer,
   { name, password }: AuthenticateRequest,
@@ -64,7 +63,7 @@ export function* authenticate(
   }
 }
 
-/** A password never gets into the log: only its hash does. */
+/** Hashes any password in the request, so that plaintext never reaches the Raft log. */
 function* hashed(server: EtcdServer, request: AuthRequest): Task<AuthRequest> {
   if ('auth_user_add' in request) {
     const { password = '', ...user } = request.auth_user_add;
@@ -90,7 +89,7 @@ function* propose(server: EtcdServer, request: AuthRequest, who?: AuthInfo): Tas
   return yield* agree(server, yield* hashed(server, request), who);
 }
 
-/** The methods of the service `Auth`. Source: etcd v3rpc/auth.go */
+/** @see etcd v3rpc/auth.go */
 export const authService: Readonly<Record<string, Handler>> = {
   'Auth/Authenticate': authenticate,
   'Auth/AuthEnable': proposed('auth_enable'),

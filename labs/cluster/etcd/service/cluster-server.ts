@@ -17,7 +17,7 @@ import { promoteMember } from '../membership/promote.ts';
 import { mayAddMember, mayRemoveMember } from '../membership/reconfig-check.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Who belongs to the cluster. Source: etcd v3rpc/member.go */
+/** @see etcd v3rpc/member.go */
 export function* memberList(
   server: EtcdServer,
   request: MemberListRequest,
@@ -76,7 +76,7 @@ export function* memberPromote(
   return result instanceof RpcError ? result : { header: headerOf(server), ...result };
 }
 
-/** Errors: only administrators may. Source: `checkMembershipOperationPermission` */
+/** Only admins may change membership. See etcd's `checkMembershipOperationPermission`. */
 function mayChange({ auth }: EtcdServer, who: AuthInfo | undefined): RpcError | undefined {
   const denied = auth.checkAdmin(who);
   return denied && etcdError(denied);
@@ -87,7 +87,7 @@ function* configure(server: EtcdServer, change: ConfChange): Task<object | RpcEr
   return result instanceof RpcError ? result : { header: headerOf(server), ...result };
 }
 
-/** The header of an answer about members has no revision. Source: v3rpc/member.go `header` */
+/** Membership responses have no revision in their header. See v3rpc/member.go `header`. */
 function headerOf(server: EtcdServer): ResponseHeader {
   return { ...server.header(), revision: 0 };
 }

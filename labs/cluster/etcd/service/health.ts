@@ -9,14 +9,14 @@ import { CLUSTER_VERSION, ETCD_VERSION, type EtcdServer } from '../server.ts';
 
 const TEXT = { 'Content-Type': 'text/plain; charset=utf-8' };
 const NOSNIFF = { ...TEXT, 'X-Content-Type-Options': 'nosniff' };
-/** Source: etcd server/embed/serve.go `addCORSHeader`. */
+/** @see etcd server/embed/serve.go `addCORSHeader` */
 const CORS = {
   'Access-Control-Allow-Headers': 'accept, content-type, authorization',
   'Access-Control-Allow-Methods': 'POST, GET, OPTIONS, PUT, DELETE',
   'Access-Control-Allow-Origin': '*',
 };
 
-/** Where etcd is when a check has failed. */
+/** Used in the stack trace that etcd logs when a check fails. */
 const HTTP = 'etcdserver/api/etcdhttp';
 const STACK = [
   `${HTTP}.(*CheckRegistry).installRootHttpEndpoint.newHealthHandler.func2 ${HTTP}/health.go:370`,
@@ -28,10 +28,10 @@ const STACK = [
   'net/http.(*conn).serve net/http/server.go:2073',
 ];
 
-/** Errors: the sentence of what is wrong. */
+/** Returns an error message if the check fails. */
 type Check = (server: EtcdServer) => Task<string | undefined>;
 
-/** What a member looks at before it says that it lives, and that it is ready. */
+/** The liveness and readiness checks, by endpoint and name. */
 const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
   '/livez': { serializable_read: (server) => read(server, true) },
   '/readyz': {
@@ -43,9 +43,9 @@ const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
 };
 
 /**
- * Plain HTTP on the clients' port: what load balancers, kubelets and people with curl look at.
+ * Serves the non-gRPC endpoints on the client port: health checks, /version and /metrics.
  *
- * Source: etcd server/etcdserver/api/etcdhttp: health.go, version.go, metrics.go
+ * @see etcd server/etcdserver/api/etcdhttp: health.go, version.go, metrics.go
  */
 export function* serveHealth(server: EtcdServer, stream: HttpStream): Task<void> {
   const { path, method } = stream.request!;
@@ -78,14 +78,14 @@ export function* serveHealth(server: EtcdServer, stream: HttpStream): Task<void>
 
 const JSON_TYPE = { 'Content-Type': 'application/json' };
 
-/** Which etcd this is, for clients and peers. Source: api/etcdhttp/version.go */
+/** Serves /version to clients and peers. See api/etcdhttp/version.go. */
 export function* serveVersion({ membership }: EtcdServer, stream: HttpStream): Task<void> {
   const cluster = membership.version ?? 'not_decided';
   const etcdcluster = cluster === CLUSTER_VERSION ? `${cluster}.0` : cluster;
   answer(stream, 200, JSON_TYPE, JSON.stringify({ etcdserver: ETCD_VERSION, etcdcluster }));
 }
 
-/** The older check: one word, and why not. */
+/** The legacy /health endpoint, which returns `true` or `false` and a reason. */
 function* health(server: EtcdServer, stream: HttpStream, query: readonly string[]): Task<void> {
   const { log } = server;
   const reason = yield* findTrouble(server, query);
@@ -147,7 +147,6 @@ function* runChecks(
   server.log.error('etcdhttp/health.go:370', 'Health check error', fields, STACK);
 }
 
-/** Reads one key. */
 function* read(server: EtcdServer, serializable: boolean): Task<string | undefined> {
   const request = { key: '\0', keys_only: true, limit: 1, serializable };
   const result = yield* range(server, request, server.auth.root);
@@ -168,7 +167,7 @@ function valuesOf(query: readonly string[], name: string): readonly string[] {
   return query.filter((pair) => pair.startsWith(prefix)).map((pair) => pair.slice(prefix.length));
 }
 
-/** As Go's net/http does: it adds the date, the length, and the type where none was said. */
+/** Like Go's net/http, adds Date, Content-Length and a default Content-Type. */
 function answer(stream: HttpStream, status: number, headers: Headers, body: string): void {
   const { wallUs } = stream.link.connection.process;
   const added = { Date: httpDate(wallUs), 'Content-Length': String(body.length) };

@@ -17,7 +17,7 @@ import type { InternalRequest } from '../apply/requests.ts';
 import type { EtcdServer } from '../server.ts';
 import { checkLabLimit } from './lab-limit.ts';
 
-/** Serves a range from this member's store. Also asked by the health checks. */
+/** Serves a range request from the local store. The health checks use it too. */
 export function* range(server: EtcdServer, request: RangeRequest, who?: AuthInfo): Task<unknown> {
   if (request.key === '') return etcdError('emptyKey');
   const startUs = server.process.nowUs;
@@ -35,7 +35,7 @@ function* readRange(server: EtcdServer, request: RangeRequest, who?: AuthInfo): 
   return answer(server, denied ?? applyRange(server.store, request));
 }
 
-/** Range, put, delete, transactions and compaction. Source: etcd v3rpc/key.go */
+/** @see etcd v3rpc/key.go */
 export function* put(server: EtcdServer, request: PutRequest, who?: AuthInfo): Task<unknown> {
   const full = yield* checkQuota(server, { put: request });
   return full ?? checkPut(request) ?? (yield* agree(server, { put: request }, who));
@@ -76,7 +76,7 @@ export function* compact(
   return denied ? etcdError(denied) : yield* agree(server, { compaction }, who);
 }
 
-/** Has the cluster agree on a request, and answers with the result. */
+/** Proposes a request through Raft and turns its result into a response. */
 export function* agree(
   server: EtcdServer,
   request: InternalRequest,
@@ -85,7 +85,7 @@ export function* agree(
   return answer(server, yield* server.propose(request, who));
 }
 
-/** Refuses what would not fit, and raises the alarm. Source: v3rpc/quota.go `quotaAlarmer` */
+/** Rejects a request over the quota and raises NOSPACE. See v3rpc/quota.go `quotaAlarmer`. */
 export function* checkQuota(
   server: EtcdServer,
   request: InternalRequest,
@@ -96,19 +96,19 @@ export function* checkQuota(
   return etcdError('noSpace');
 }
 
-/** Puts the header on, on transactions' inner answers too. */
+/** Adds the response header, including to a transaction's nested responses. */
 function answer(server: EtcdServer, result: Body | RpcError | string): unknown {
   if (result instanceof RpcError) return result;
   if (typeof result === 'string') return etcdError(result as 'compacted');
   return withHeader(result, server.header());
 }
 
-/** A revision that the body names already is its own and stays. */
+/** A revision already set in the body takes precedence over the one in `common`. */
 function withHeader(body: Body, common: ResponseHeader): unknown {
   const { header: own, responses, ...rest } = body;
   const header = { ...common, ...(own as Partial<ResponseHeader> | undefined) };
   if (responses === undefined) return { header, ...rest };
-  // Inside a transaction etcd fills in the revision alone.
+  // Inside a transaction, etcd fills in only the revision.
   const bare = { cluster_id: '0', member_id: '0', revision: header.revision, raft_term: 0 };
   const inner = (responses as readonly Body[]).map((response) => {
     const [kind, of] = Object.entries(response)[0]!;
@@ -144,9 +144,10 @@ function checkTxn(request: TxnRequest, operationsMax: number): RpcError | undefi
 }
 
 /**
- * One transaction may change a key only once. Source: v3rpc/key.go `checkIntervals`
+ * Rejects a transaction that modifies a key twice. Unlike in etcd, a nested transaction is checked
+ * separately from its parent.
  *
- * Differs: looks at one level; a transaction within is looked at by itself
+ * @see v3rpc/key.go `checkIntervals`
  */
 function checkPuts(operations: readonly RequestOp[]): RpcError | undefined {
   const seen = new Set<string>();

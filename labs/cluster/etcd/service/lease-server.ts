@@ -15,15 +15,15 @@ import type { Lease } from '../mvcc/index.ts';
 import { dialPeer } from '../peer/peer-dial.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Source: etcdserver `applyTimeout`. Units: microseconds. */
+/** @see etcdserver `applyTimeout` */
 const APPLY_TIMEOUT_US = 1_000_000;
-/** Source: etcdserver/v3_server.go `LeaseRenew`. */
+/** @see etcdserver/v3_server.go `LeaseRenew` */
 const RETRY_US = 50_000;
 const GONE = etcdError('leaseNotFound').message;
-/** What a member says of itself that does not lead. It has no code of gRPC's. */
+/** Returned by a member that isn't the leader. etcd gives this error no gRPC code. */
 const NOT_PRIMARY = new RpcError('Unknown', 'not a primary lessor');
 
-/** Where a leader is asked by the other members, on the peers' port. */
+/** The peer endpoints through which followers forward lease requests to the leader. */
 const PATHS = { renew: '/leases', timeToLive: '/leases/internal' } as const;
 
 interface Question {
@@ -32,11 +32,11 @@ interface Question {
 }
 
 /**
- * Leases, as clients ask for them. Granting and revoking are agreed on; renewing, and looking how
- * much time is left, are the leader's alone, and another member passes them on to it.
+ * The Lease service. Grants and revocations go through Raft. Only the leader can renew a lease or
+ * report its remaining TTL, so followers forward those requests.
  *
- * Source: etcd v3rpc/lease.go; etcdserver/v3_server.go `LeaseRenew`, `LeaseTimeToLive`;
- *         lease/leasehttp/http.go
+ * @see etcd v3rpc/lease.go; etcdserver/v3_server.go `LeaseRenew`, `LeaseTimeToLive`;
+ * lease/leasehttp/http.go
  */
 export function* leaseGrant(
   server: EtcdServer,
@@ -63,7 +63,7 @@ export function* leaseLeases(server: EtcdServer, _request: object, who?: AuthInf
   return denied ?? { header: server.header(), leases: leases.map(({ id: ID }) => ({ ID })) };
 }
 
-/** Whoever asks about a lease must be allowed its keys. */
+/** Accessing a lease requires permission on all of its keys. */
 function checkKeys(
   { auth }: EtcdServer,
   who: AuthInfo | undefined,
@@ -101,7 +101,7 @@ export function* leaseTimeToLive(
   return { header: server.header(), ID: request.ID, TTL: -1, grantedTTL: 0, keys: [] };
 }
 
-/** Answers one renewal after the other, until the client has said all. */
+/** Serves renewals one at a time until the client closes the stream. */
 export function* leaseKeepAlive(
   server: EtcdServer,
   call: ServerCall,
@@ -110,7 +110,7 @@ export function* leaseKeepAlive(
   if (call.metadata['hasleader'] === 'true' && !server.hasLeader) return etcdError('noLeader');
   for (let request = call.firstRequest; request; request = yield* call.receive()) {
     const { ID } = request as LeaseKeepAliveRequest;
-    // The header first: no revision that is later than the renewal.
+    // Build the header first, so that its revision isn't later than the renewal.
     const header = server.header();
     const denied = checkKeys(server, who, 'WRITE', leasesOf(server, ID));
     if (denied) return denied;
@@ -121,7 +121,7 @@ export function* leaseKeepAlive(
   return new RpcError('OK', '');
 }
 
-/** True for what another member asks this one, because it takes it for the leader. */
+/** Whether this is a lease request forwarded by another member. */
 export function isLeaseRequest({ request }: HttpStream): boolean {
   return Object.values(PATHS).some((path) => path === request?.path);
 }
@@ -135,7 +135,7 @@ export function* serveLeaseRequest(server: EtcdServer, stream: HttpStream): Task
   else respond(stream, answer.message === GONE ? 404 : 400, {}, answer.message);
 }
 
-/** Asks this member where it leads, else the one that does. Errors: gone; nobody could answer. */
+/** Handles the request locally on the leader, and otherwise forwards it until it times out. */
 function* askLeader(server: EtcdServer, question: Question): Task<Answered | RpcError> {
   const { process } = server;
   if (server.isLeader) {
@@ -160,7 +160,7 @@ interface Answered {
   readonly keys: readonly string[];
 }
 
-/** Errors: undefined where the leader could not be asked, or said that it is none. */
+/** Returns undefined if the presumed leader is unreachable or no longer the leader. */
 function* forward(
   server: EtcdServer,
   { what, ID }: Question,
@@ -194,7 +194,7 @@ function* answerAsLeader(server: EtcdServer, question: Question): Task<Answered 
     const lease = leases.lookup(ID);
     if (lease === undefined) return etcdError('leaseNotFound');
     if (what === 'renew' && !leases.renew(ID)) {
-      // It has run out, and its end is being agreed on.
+      // The lease has expired, so wait for its revocation to be applied.
       yield* wait(leases.changed);
       continue;
     }
@@ -204,7 +204,7 @@ function* answerAsLeader(server: EtcdServer, question: Question): Task<Answered 
   }
 }
 
-/** An id is a positive number of 64 bits. */
+/** Clears the top bit, because a lease ID must be a positive int64. */
 function chooseId(server: EtcdServer): string {
   const id = server.newId();
   return ((parseInt(id[0]!, 16) & 7).toString() + id.slice(1)).replace(/^0+/, '');

@@ -19,17 +19,17 @@ import { moveLeader as transferTo } from '../leadership-transfer.ts';
 import { hashStore } from '../mvcc/index.ts';
 import { ETCD_VERSION, type EtcdServer } from '../server.ts';
 
-/** How fast a database is copied. Units: bytes per microsecond, which are megabytes per second. */
+/** The database copy speed in bytes per microsecond, which equals MB/s. */
 const COPY_SPEED = 200;
-/** Source: v3rpc/maintenance.go `snapshotSendBufferSize`. Units: bytes. */
+/** The chunk size in bytes. See v3rpc/maintenance.go `snapshotSendBufferSize`. */
 const PIECE = 32_768;
 
-/** A refusal that etcd hands out as it is: `auth: permission denied`. */
+/** An auth error that etcd returns unconverted, such as `auth: permission denied`. */
 function authError(name: AuthError): RpcError {
   return new RpcError('Unknown', etcdError(name).message.replace('etcdserver:', 'auth:'));
 }
 
-/** What administrators ask of one member. Source: etcd v3rpc/maintenance.go */
+/** @see etcd v3rpc/maintenance.go */
 export function* status(server: EtcdServer, _request: object, who?: AuthInfo): Task<unknown> {
   const { node, store, alarms, auth } = server;
   const denied = auth.checkAdmin(who);
@@ -56,10 +56,10 @@ export function* alarm(server: EtcdServer, request: AlarmRequest, who?: AuthInfo
 }
 
 /**
- * Writes the database anew, without what compaction has freed.
+ * Rewrites the database without the space that compaction freed. Unlike real etcd, the member keeps
+ * serving requests meanwhile.
  *
- * Source:  etcd server/mvcc/backend/backend.go `defrag`
- * Differs: others are served meanwhile
+ * @see etcd server/mvcc/backend/backend.go `defrag`
  */
 export function* defragment(
   { log, store, config, process, auth }: EtcdServer,
@@ -84,8 +84,8 @@ export function* defragment(
 }
 
 /**
- * Sends the whole database, piece by piece, and its checksum in the end. It asks nobody: a member
- * without a leader does it too.
+ * Streams the whole database in chunks, followed by its checksum. This doesn't involve Raft, so it
+ * works without a leader.
  */
 export function* snapshot(server: EtcdServer, call: ServerCall, who?: AuthInfo): Task<RpcError> {
   const { auth, log, process } = server;

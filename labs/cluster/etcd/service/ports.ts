@@ -5,7 +5,7 @@ import { parseUrl, type EtcdConfig } from '../flags.ts';
 import { MAIN_STACK, type EtcdLog } from '../log.ts';
 import { formatTls, greet, hasTls, isSecure, readTls, type TlsFlags } from '../tls.ts';
 
-/** A port that is open, and what comes before the first request there: nothing without TLS. */
+/** A listening port and its TLS handshake, which is undefined for plain HTTP. */
 export interface Port {
   readonly listener: Listener;
   readonly handshake: Handshake | undefined;
@@ -17,7 +17,7 @@ export interface Ports {
   readonly metrics: readonly Port[];
 }
 
-/** Where etcd is when it can't listen for its peers. */
+/** The stack trace that etcd logs when it can't create the peer listener. */
 const STACK = [
   'embed.configurePeerListeners embed/etcd.go:570',
   'embed.StartEtcd embed/etcd.go:144',
@@ -26,7 +26,7 @@ const STACK = [
   ...MAIN_STACK,
 ];
 
-/** Opens the ports that the flags name. Errors: why one can't be had, or has no certificate */
+/** Opens the configured ports. Returns an error message if binding or TLS setup fails. */
 export function openPorts(process: Process, config: EtcdConfig, log: EtcdLog): Ports | string {
   const { listenPeerUrls, listenClientUrls, listenMetricsUrls, peerTls, clientTls } = config;
   log.info('embed/etcd.go:140', 'configuring peer listeners', {
@@ -59,7 +59,7 @@ export function openPorts(process: Process, config: EtcdConfig, log: EtcdLog): P
   return typeof metrics === 'string' ? metrics : { peers, clients, metrics };
 }
 
-/** Names the URLs for which certificates were given in vain. */
+/** Warns about plain HTTP URLs, for which the TLS flags are ignored. */
 function warnOfIdle(
   who: 'peer' | 'client',
   tls: TlsFlags,
@@ -81,7 +81,7 @@ function warnOfIdle(
   }
 }
 
-/** The members' certificate is read before their port is opened, the clients' much later. */
+/** etcd loads the peer certificate before it listens, but the client certificate much later. */
 function checkPeerTls(process: Process, config: EtcdConfig): string | undefined {
   const url = config.listenPeerUrls.find(isSecure);
   if (url === undefined) return undefined;
@@ -93,9 +93,8 @@ function checkPeerTls(process: Process, config: EtcdConfig): string | undefined 
 }
 
 /**
- * Opens one listener per port, on the addresses that the URLs name.
- *
- * Differs: so the first URL of a port says for all its addresses whether TLS is spoken
+ * Opens one listener per port, on all the addresses that the URLs give for it. So unlike in etcd, a
+ * port's first URL decides whether all its addresses use TLS.
  */
 function openAll(
   process: Process,

@@ -72,7 +72,7 @@ export function logStart(config: EtcdConfig, isInitialized: boolean, log: EtcdLo
   });
 }
 
-/** Serves the other members, and clients who take this port for the other. */
+/** Serves the peer port. As in etcd, it also accepts gRPC calls from clients. */
 export function servePeers(server: EtcdServer, ports: Ports, log: EtcdLog): HttpServer[] {
   const { config, membership, transport } = server;
   const service = makeService(server);
@@ -108,7 +108,7 @@ export function servePeers(server: EtcdServer, ports: Ports, log: EtcdLog): Http
   return servers;
 }
 
-/** Serves clients, once this member is part of a cluster that agrees. */
+/** Serves the client port. Called once this member has published itself through Raft. */
 export function serveClients(server: EtcdServer, ports: Ports, log: EtcdLog): HttpServer[] {
   const service = makeService(server);
   log.info('embed/serve.go:125', 'ready to serve client requests');
@@ -126,8 +126,8 @@ export function serveClients(server: EtcdServer, ports: Ports, log: EtcdLog): Ht
 }
 
 /**
- * Serves onlookers from the start: a member without a quorum says so, and is not silent. This port
- * knows HTTP/1.1 alone: a client of gRPC gets no connection here.
+ * Serves the metrics port from startup, so health checks get a response even without quorum. This
+ * port speaks only HTTP/1.1 and refuses gRPC connections.
  */
 export function serveMetrics(server: EtcdServer, ports: Ports): HttpServer[] {
   const handler: HttpHandler = (stream) =>

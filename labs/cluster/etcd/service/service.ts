@@ -1,12 +1,11 @@
 /*
- * What a member answers on its ports.
+ * The APIs that a member serves.
  *
- * ports.ts opens the ports, and serve.ts knows what is answered at which of them: to clients, to
- * other members and to onlookers. Clients speak gRPC: this file lists the methods that there are,
- * and each `…-server.ts` has those of one of etcd's services, KV, Lease, Watch, Auth, Cluster and
- * Maintenance. health.ts answers plain HTTP.
+ * ports.ts opens the client, peer and metrics ports, and serve.ts routes the requests on each.
+ * Clients use gRPC: this file lists the methods, and each `…-server.ts` implements one etcd service
+ * (KV, Lease, Watch, Auth, Cluster or Maintenance). health.ts handles plain HTTP.
  *
- * Source: etcd v3.5.30 server/embed/serve.go, server/etcdserver/api/v3rpc
+ * @see etcd v3.5.30 server/embed/serve.go, server/etcdserver/api/v3rpc
  */
 import type { Task } from '../../kernel/index.ts';
 import { etcdError, type RangeRequest } from '../../client/etcd/index.ts';
@@ -43,7 +42,6 @@ import { serveWatch } from './watch-server.ts';
 type Unary = (server: EtcdServer, request: never, who?: AuthInfo) => Task<unknown>;
 type Streaming = (server: EtcdServer, call: ServerCall, who?: AuthInfo) => Task<RpcError>;
 
-/** The methods with one answer, by the service that they belong to. */
 const unary: Readonly<Record<string, Unary>> = {
   'KV/Range': range,
   'KV/Put': put,
@@ -73,16 +71,16 @@ const streaming: Readonly<Record<string, Streaming>> = {
   'Maintenance/Snapshot': snapshot,
 };
 
-/** What a learner answers: how it is, and reads of what it has. */
+/** The only unary calls that a learner serves are Status and serializable reads. */
 function isForLearners(name: string, request: object): boolean {
   if (name === 'Maintenance/Status') return true;
   return name === 'KV/Range' && (request as RangeRequest).serializable === true;
 }
 
 /**
- * All that a member answers on its clients' port.
+ * Builds the gRPC service, wrapping each handler with the learner check, auth and metrics.
  *
- * Source: etcd server/etcdserver/api/v3rpc/grpc.go, interceptor.go
+ * @see etcd server/etcdserver/api/v3rpc/grpc.go, interceptor.go
  */
 export function makeService(server: EtcdServer): GrpcService {
   const { config, process } = server;

@@ -11,11 +11,14 @@ import type { AuthInfo } from '../auth/index.ts';
 import type { Watcher } from '../mvcc/index.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Source: etcd v3rpc/interceptor.go `maxNoLeaderCnt`: elections that a watch outlives. */
+/**
+ * A watch that requires a leader is closed after this many election timeouts without one. See etcd
+ * v3rpc/interceptor.go `maxNoLeaderCnt`.
+ */
 const NO_LEADER_ELECTIONS = 3;
-/** Source: v3rpc/watch.go `GetProgressReportInterval`, plus up to a tenth. Units: microseconds. */
+/** etcd adds up to 10% jitter to this. See v3rpc/watch.go `GetProgressReportInterval`. */
 const PROGRESS_US = 600_000_000;
-/** Responses that may wait to be sent; a watch that falls further behind is ended. */
+/** The stream is closed if more responses than this are waiting to be sent. */
 const PENDING_MAX = 16_384;
 
 interface Entry {
@@ -26,9 +29,9 @@ interface Entry {
 }
 
 /**
- * Serves one stream of watches: a client may create many on it.
+ * Serves one Watch stream, on which a client can create many watches.
  *
- * Source: etcd server/etcdserver/api/v3rpc/watch.go
+ * @see etcd server/etcdserver/api/v3rpc/watch.go
  */
 export function* serveWatch(server: EtcdServer, call: ServerCall, who?: AuthInfo): Task<RpcError> {
   const needsLeader = call.metadata['hasleader'] === 'true';
@@ -102,7 +105,7 @@ class WatchSession {
     else this.#send({ watch_id: -1, events: [] });
   }
 
-  /** Tells each quiet watch that asked for it how far the store is. */
+  /** Sends the current revision to each idle watch that requested progress notifications. */
   reportProgress(): void {
     for (const entry of this.#entries.values()) {
       if (entry.wantsProgress && !entry.hasSent) this.#send({ watch_id: entry.id, events: [] });

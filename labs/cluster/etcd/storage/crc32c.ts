@@ -1,4 +1,4 @@
-/** The polynomial of CRC-32C (Castagnoli), bits reversed. */
+/** The CRC-32C (Castagnoli) polynomial, bit-reversed. */
 const CASTAGNOLI = 0x82f63b78;
 
 const table = Uint32Array.from({ length: 256 }, (_, byte) => {
@@ -7,7 +7,7 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   return crc >>> 0;
 });
 
-/** A CRC-32C that is fed piece by piece: what etcd hashes with. */
+/** An incremental CRC-32C, the checksum that etcd uses for its hashes. */
 export class Crc32c {
   #state = 0xffffffff;
 

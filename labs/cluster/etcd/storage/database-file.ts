@@ -1,15 +1,14 @@
 import type { Database } from './database.ts';
 import { sha256 } from '../../encoding/sha256.ts';
 
-/** A disk's sector. A file whose length goes 32 beyond one has a checksum at its end. */
+/** A snapshot ends in a checksum if its length is 32 more than a multiple of the sector size. */
 const SECTOR = 512;
 const CHECKSUM = 32;
 const PAGE = 4_096;
 
 /**
- * A database as a file: one line of JSON, and blank up to the size that etcd's file would have.
- *
- * Differs: text in the place of bbolt's pages
+ * Serializes a database as one line of JSON instead of bbolt pages, padded with spaces to the size
+ * that etcd's file would have.
  */
 export function formatDatabase(database: Database): string {
   const text = `${JSON.stringify(database)}\n`;
@@ -17,7 +16,7 @@ export function formatDatabase(database: Database): string {
   return text.padEnd(pages * PAGE);
 }
 
-/** Errors: undefined for a text that is no database. */
+/** Returns undefined if the text isn't a valid database. */
 export function parseDatabase(text: string): Database | undefined {
   const end = text.indexOf('\n');
   if (!text.startsWith('{"') || end < 0) return undefined;
@@ -28,12 +27,12 @@ export function parseDatabase(text: string): Database | undefined {
   }
 }
 
-/** What a snapshot has at its end: 32 characters. Source: v3rpc/maintenance.go `Snapshot` */
+/** The 32-character SHA-256 appended to a snapshot. See v3rpc/maintenance.go `Snapshot`. */
 export function checksumOf(database: string): string {
   return sha256(new TextEncoder().encode(database));
 }
 
-/** A snapshot's database, and its checksum where it has one. Source: etcdutl `hasChecksum` */
+/** Splits a snapshot into its database and optional checksum. See etcdutl `hasChecksum`. */
 export function splitSnapshot(text: string): {
   readonly database: string;
   readonly checksum: string | undefined;

@@ -8,7 +8,7 @@ import { bytesField, idField, numberField, textField, uint64 } from '../protobuf
 
 type Record = readonly [key: readonly number[], value: ArrayLike<number>];
 
-/** What `snapshot status` says of a database. */
+/** The fields that `snapshot status` prints. */
 export interface DatabaseStatus {
   readonly hash: number;
   readonly revision: number;
@@ -17,10 +17,9 @@ export interface DatabaseStatus {
 }
 
 /**
- * Hashes a database as etcd keeps it: bucket by bucket, each with its records in the order of their
- * keys.
+ * Hashes a database in etcd's on-disk order: bucket by bucket, with records sorted by key.
  *
- * Source: etcdutl/snapshot/v3_snapshot.go `Status`
+ * @see etcdutl/snapshot/v3_snapshot.go `Status`
  */
 export function databaseStatus(database: Database): DatabaseStatus {
   const crc = new Crc32c();
@@ -38,7 +37,7 @@ export function databaseStatus(database: Database): DatabaseStatus {
   return { hash: crc.sum, revision, totalKey, totalSize: size };
 }
 
-/** Source: etcd server/mvcc/buckets/bucket.go; the packages that put records there */
+/** @see etcd server/mvcc/buckets/bucket.go, and the packages that write to each bucket */
 function bucketsOf(database: Database): readonly (readonly [string, readonly Record[]])[] {
   const { auth, alarms, members, removed } = database;
   return [
@@ -106,7 +105,7 @@ function metaRecords({ index, term, members, compactRevision }: Database): Recor
   ];
 }
 
-/** No tombstone: a revision by itself. */
+/** A placeholder value, so that `encodeRevision` doesn't add the tombstone marker. */
 const NOTHING = { key: '', create_revision: 0, mod_revision: 0, version: 0, value: '' };
 
 function memberJson({ ID, peerURLs, isLearner, name, clientURLs }: Member): number[] {
@@ -121,7 +120,7 @@ function encodeAlarm({ memberID, alarm }: AlarmMember): number[] {
   return [...idField(1, memberID), ...numberField(2, alarm === 'NOSPACE' ? 1 : 2)];
 }
 
-/** Source: api/authpb/auth.proto */
+/** @see api/authpb/auth.proto */
 function encodeUser({ name, password, roles, noPassword }: AuthState['users'][number]): number[] {
   return [
     ...textField(1, name),
@@ -146,7 +145,7 @@ function decimal(id: string): string {
   return BigInt(`0x${id}`).toString();
 }
 
-/** In the order of the keys, as bytes. */
+/** Sorts records by key, in byte order. */
 function sorted(records: Record[]): Record[] {
   return records.sort(([a], [b]) => {
     const at = a.findIndex((byte, place) => byte !== b[place]);

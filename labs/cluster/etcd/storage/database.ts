@@ -4,14 +4,14 @@ import type { AuthState } from '../auth/index.ts';
 import type { StoreImage } from '../mvcc/index.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** All that a member has made of its log, as a value. */
+/** A member's entire applied state as plain data. */
 export interface Database extends StoreImage {
   readonly members: readonly Member[];
   readonly removed: readonly string[];
   readonly clusterVersion?: string | undefined;
   readonly auth: AuthState;
   readonly alarms: readonly AlarmMember[];
-  /** The entry of the log up to which this goes. */
+  /** The index of the last applied entry. */
   readonly index: number;
   readonly term: number;
 }
@@ -35,7 +35,7 @@ export function databaseOf(server: EtcdServer): Database {
   };
 }
 
-/** Takes a database in the place of all that a member has made of its log. */
+/** Replaces a member's applied state with the contents of a database. */
 export function restoreDatabase(applied: Applied, database: Database): void {
   const { store, membership, auth, alarms } = applied;
   store.restore(database);

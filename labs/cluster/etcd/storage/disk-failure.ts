@@ -2,11 +2,12 @@ import type { Task } from '../../kernel/index.ts';
 import type { EtcdServer } from '../server.ts';
 
 /**
- * The log can't be written, and the member can't go on: what it promises next, it could forget.
+ * Exits after a WAL write error, because the member can't safely acknowledge anything more.
  *
- * Source:  etcd server/etcdserver/raft.go `start`
- * Differs: a real member has room for the next 64 MB of its log set aside, so that a full disk may
- *          hit its database first: `failed to commit tx`
+ * Real etcd preallocates 64 MB of WAL, so a full disk may fail in the database first, with `failed
+ * to commit tx`.
+ *
+ * @see etcd server/etcdserver/raft.go `start`
  */
 export function failDisk(server: EtcdServer, error: string): void {
   const { log, process, storage } = server;

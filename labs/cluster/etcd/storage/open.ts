@@ -5,7 +5,7 @@ import { formatDatabase } from './database-file.ts';
 import { restoreSnapshot } from './snapshot.ts';
 import type { Recovered } from './storage.ts';
 
-/** What of its files a member removes when there are too many. */
+/** The directory and suffix of each kind of file that etcd purges periodically. */
 const purged = [
   ['snap', 'snap.db'],
   ['snap', 'snap'],
@@ -13,9 +13,9 @@ const purged = [
 ] as const;
 
 /**
- * Takes up what was found on the disk, or what the flags have told of the others.
+ * Initializes the server from the recovered or bootstrapped state and connects to its peers.
  *
- * Source: etcd server/etcdserver/server.go `NewServer`, `start`, `purgeFile`
+ * @see etcd server/etcdserver/server.go `NewServer`, `start`, `purgeFile`
  */
 export function openMember(server: EtcdServer, recovered: Recovered): void {
   const { log, membership, transport, config } = server;
@@ -39,7 +39,7 @@ export function openMember(server: EtcdServer, recovered: Recovered): void {
   }
 }
 
-/** Commands read a file block by block, so the text is kept until the database changes. */
+/** Commands read files block by block, so the text is cached until the database changes. */
 function exposeDatabase(server: EtcdServer): void {
   let [version, text] = ['', ''];
   server.storage.exposeDatabase(() => {

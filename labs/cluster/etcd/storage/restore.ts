@@ -7,15 +7,15 @@ import { clusterIdOf, initialMembers, type MemberSeed } from '../membership/memb
 import { compareIds, withPeers } from '../raft/index.ts';
 import { Storage } from './storage.ts';
 
-/** What a restored member is to be, and from what. */
+/** The options of `snapshot restore`. */
 export interface RestoreConfig extends ClusterConfig {
   readonly snapshotPath: string;
   readonly dataDir: string;
   readonly skipHashCheck: boolean;
-  /** How far beyond the snapshot's the revision is to be; what lies before is compacted. */
+  /** `--bump-revision`: added to the revision. All earlier revisions are marked compacted. */
   readonly revisionBump: number;
   readonly initialMmapSize: number;
-  /** The absolute path of a file. */
+  /** Makes a path absolute. */
   readonly resolve: (path: string) => string;
   readonly log: (caller: string, message: string, fields: LogFields) => void;
 }
@@ -27,12 +27,12 @@ type ClusterConfig = Pick<
 type LogFields = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
 /**
- * Makes the data directory of one member of a new cluster out of a snapshot: the same keys, users
- * and leases, and members that know nothing of the old ones. Each member of the new cluster is made
- * so, on its own machine, of the same snapshot.
+ * Creates the data directory for one member of a new cluster from a snapshot. Keys, users and
+ * leases are kept, but the member list is replaced. Every member of the new cluster must be
+ * restored from the same snapshot.
  *
- * Errors: why it can't be; a directory that is begun and not finished is left
- * Source: etcdutl/snapshot/v3_snapshot.go `Restore`
+ * @returns An error message on failure. A partly written directory isn't cleaned up.
+ * @see etcdutl/snapshot/v3_snapshot.go `Restore`
  */
 export function* restoreMember(machine: Machine, config: RestoreConfig): Task<string | undefined> {
   const { files } = machine;
@@ -62,7 +62,7 @@ export function* restoreMember(machine: Machine, config: RestoreConfig): Task<st
   return error;
 }
 
-/** Errors: a snapshot that has been changed, or is none. */
+/** Verifies the checksum and parses the database, or returns an error message. */
 function checkSnapshot(text: string, skipHashCheck: boolean): Database | string {
   const { database, checksum } = splitSnapshot(text);
   if (!skipHashCheck) {
@@ -75,14 +75,14 @@ function checkSnapshot(text: string, skipHashCheck: boolean): Database | string 
   return parseDatabase(database) ?? 'invalid database';
 }
 
-/** Go's `%v` of some bytes. */
+/** Formats bytes like Go's `%v`. */
 function formatBytes(text: string): string {
   return `[${[...text].map((character) => character.charCodeAt(0)).join(' ')}]`;
 }
 
 /**
- * Moves the revision on, so that no client finds it smaller than it was: what the old cluster did
- * after the snapshot is forgotten, and whoever has seen it must begin anew.
+ * Raises the revision so that clients never see it go backwards, and marks it compacted so that
+ * watchers must relist and drop anything they saw after the snapshot was taken.
  */
 function bump(database: Database, { revisionBump, log }: RestoreConfig): Database {
   if (revisionBump === 0) return database;
@@ -100,7 +100,7 @@ function bump(database: Database, { revisionBump, log }: RestoreConfig): Databas
   return { ...database, keys, revision, compactRevision: revision };
 }
 
-/** The log begins with a snapshot, which stands for the joining of each member too. */
+/** Writes a WAL that starts from a snapshot which already includes the new member list. */
 function* writeMember(
   storage: Storage,
   config: RestoreConfig,
@@ -118,7 +118,7 @@ function* writeMember(
       'added-peer-is-learner': isLearner,
     });
   }
-  // One entry for the joining of each: they are in the snapshot.
+  // The snapshot covers one add-member entry per member.
   const place = { index: ordered.length, term: 1 };
   const members = ordered.map((seed) => ({ ...seed, clientURLs: [] }));
   const database: Database = { ...restored, ...place, members, removed: [] };

@@ -9,19 +9,19 @@ import type { MessageOf, Snapshot } from '../raft/index.ts';
 import type { EtcdServer } from '../server.ts';
 
 /*
- * A snapshot is all that a member has made of its log up to one entry. It stands for those entries:
- * on the member's own disk, so that the log does not grow for ever, and for a follower that lacks
- * entries which nobody has any more.
+ * A Raft snapshot is a member's applied state at one index, and replaces the log up to there.
+ * Snapshots keep the log from growing forever, and let a follower catch up when the entries it
+ * needs have been compacted.
  *
- * Source: etcd server/etcdserver/server.go `triggerSnapshot`, `snapshot`, `applySnapshot`;
- *         snapshot_merge.go
+ * @see etcd server/etcdserver/server.go `triggerSnapshot`, `snapshot`, `applySnapshot`;
+ * snapshot_merge.go
  */
 
-/** Differs: etcd only counts entries, but a log of large values would not fit in a browser tab. */
+/** etcd only counts entries, but a log of large values wouldn't fit in a browser tab. */
 const LOG_BYTES_MAX = 48 * 1_048_576;
 const LARGE_LOG_CATCH_UP_ENTRIES = 16;
 
-/** Takes a snapshot where enough entries have been applied since the last one. */
+/** Takes a snapshot if the log has grown by enough entries or bytes since the last one. */
 export function maybeSnapshot(server: EtcdServer): void {
   const { appliedIndex, config, log, membership, storage, process } = server;
   const isLarge = storage.bytesSinceSnapshot > LOG_BYTES_MAX;
@@ -39,7 +39,7 @@ export function maybeSnapshot(server: EtcdServer): void {
   else process.go(compactLog(server, appliedIndex, kept));
 }
 
-/** Entries are kept in memory for followers that are a little behind. */
+/** Compacts the in-memory log, keeping the last `kept` entries for slow followers. */
 function* compactLog(server: EtcdServer, index: number, kept: number): Task<void> {
   const { storage, log, node, transport } = server;
   const error = yield* storage.sync();
@@ -55,7 +55,7 @@ function* compactLog(server: EtcdServer, index: number, kept: number): Task<void
   log.info('etcdserver/server.go:2605', 'compacted Raft logs', fields);
 }
 
-/** Puts the state into a snapshot for a follower, as it is by now. */
+/** Attaches the current state to a snapshot message for a follower. */
 export function mergeSnapshot(
   server: EtcdServer,
   message: MessageOf<'MsgSnap'>,
@@ -67,7 +67,7 @@ export function mergeSnapshot(
   return { ...message, snapshot };
 }
 
-/** Reads back what a snapshot holds, at the start. */
+/** Loads the member's own snapshot at startup. */
 export function restoreSnapshot(server: EtcdServer, snapshot: Snapshot): void {
   restoreState(server, snapshot);
   const { version } = server.membership;
@@ -91,7 +91,7 @@ function addPeers(server: EtcdServer): void {
   for (const { ID, peerURLs } of othersOf(server)) server.transport.add(ID, peerURLs);
 }
 
-/** Source: api/membership/cluster.go `Recover` */
+/** @see api/membership/cluster.go `Recover` */
 function logMembers({ log, membership }: EtcdServer): void {
   const { clusterId, localId, members, version } = membership;
   for (const { ID, peerURLs } of members) {
@@ -105,7 +105,7 @@ function logMembers({ log, membership }: EtcdServer): void {
   log.info('membership/cluster.go:287', 'set cluster version from store', fields);
 }
 
-/** Source: etcdserver/server.go `applySnapshot` */
+/** @see etcdserver/server.go `applySnapshot` */
 export function applySnapshot(server: EtcdServer, snapshot: Snapshot): void {
   const { log, snapshotIndex, appliedIndex } = server;
   const { index } = snapshot;
@@ -124,7 +124,7 @@ export function applySnapshot(server: EtcdServer, snapshot: Snapshot): void {
   server.applied.notify();
 }
 
-/** What a snapshot is the new state of, and the lines of etcd's source that say so. */
+/** Each restored component, with the server.go lines that log "restoring" and "restored". */
 const parts: readonly (readonly [string, number, number])[] = [
   ['v2 store', 1353, 1362],
   ['lease store', 1380, 1384],
@@ -134,7 +134,7 @@ const parts: readonly (readonly [string, number, number])[] = [
   ['cluster configuration', 1432, 1436],
 ];
 
-/** Differs: real etcd drops the streams to all others, and opens them again. */
+/** Installs the leader's snapshot. Unlike real etcd, this keeps existing peer streams open. */
 function takeOver(server: EtcdServer, snapshot: Snapshot): void {
   const { log, store, transport } = server;
   const say = (line: number, message: string, fields?: LogFields): void =>

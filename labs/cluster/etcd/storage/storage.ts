@@ -1,11 +1,11 @@
 /*
- * What a member keeps on its disk, and how it finds itself again.
+ * A member's data directory, and recovery from it after a restart.
  *
- * This file has the write-ahead log. snapshot.ts takes a snapshot now and then, so that the log
- * does not grow for ever. `etcdctl snapshot save` fetches the database as one file
- * (database-file.ts), of which restore.ts makes the folder of a new member.
+ * This file implements the write-ahead log (WAL). snapshot.ts takes periodic snapshots so that the
+ * WAL doesn't grow forever. `etcdctl snapshot save` downloads the database as one file
+ * (database-file.ts), and restore.ts builds a new data directory from that file.
  *
- * Source: etcd v3.5.30 server/storage, etcdutl/snapshot
+ * @see etcd v3.5.30 server/storage, etcdutl/snapshot
  */
 import type { Disk, Task } from '../../kernel/index.ts';
 import type { FileSystem } from '../../machine/files.ts';
@@ -13,33 +13,32 @@ import type { Machine } from '../../machine/machine.ts';
 import type { MemberSeed } from '../membership/membership.ts';
 import type { Entry, HardState, Ready, Snapshot } from '../raft/index.ts';
 
-/** Who this is. */
 interface Metadata {
   readonly memberId: string;
   readonly clusterId: string;
 }
 
-/** The place in the log that a snapshot stands for. */
+/** The last log entry that a snapshot covers. */
 type Place = Pick<Snapshot, 'index' | 'term'>;
 
-/** One line of the write-ahead log. */
+/** One line in the WAL. */
 type WalRecord =
   | { readonly metadata: Metadata }
   | { readonly snapshot: Place }
   | { readonly state: HardState }
   | { readonly entry: Entry };
 
-/** What a member finds on its disk when it starts again. */
+/** The state that a member starts from, either read from disk or newly bootstrapped. */
 export interface Recovered extends Metadata {
   readonly hardState: HardState;
-  /** What stands for all before the entries. */
+  /** Covers everything before `entries`. */
   readonly snapshot?: Snapshot;
   readonly entries: readonly Entry[];
-  /** The last entry that the database had when the member was last there; 0 for a new one. */
+  /** The last index applied before the restart, or 0 for a new member. */
   readonly consistentIndex: number;
-  /** Who founds the cluster, where it is new. */
+  /** The initial members. Set only when bootstrapping a new cluster. */
   readonly founders?: readonly MemberSeed[];
-  /** The others, where this member joins a cluster that is there. */
+  /** The other members. Non-empty only when joining an existing cluster. */
   readonly remotes: readonly MemberSeed[];
 }
 
@@ -47,18 +46,19 @@ export const EMPTY_STATE: HardState = { term: 0, vote: '', commit: 0 };
 const NO_PLACE: Place = { index: 0, term: 0 };
 
 /**
- * What Raft must find again after a crash: the write-ahead log, as lines of JSON, and the snapshot
- * that stands for what is no longer in it.
+ * Raft's durable state: the WAL, stored as JSON lines, and the snapshot that precedes it.
  *
- * A snapshot begins a new file of the log, which has at its head all that was in the old one and is
- * not in the snapshot. So the old files can go, as soon as the new ones are on the disk.
+ * Each snapshot starts a new WAL file, which begins with the entries that the snapshot doesn't
+ * cover. Old files are deleted only once the new ones are synced, so a crash always leaves a WAL
+ * and its matching snapshot. After `sync`, everything appended survives a power loss.
  *
- * Keeps:   after `sync` all that was appended survives a loss of power; whatever is lost, there is
- *          a log with the snapshot that it begins with
- * Source:  etcd server/storage/wal, api/snap; the files' names and places are etcd's
- * Differs: text in place of protobuf with checksums; a log is cut at a snapshot, not at 64 MB; what
- *          is no longer needed goes at once, where etcd keeps five of each; the store is not on the
- *          disk by itself, but in the snapshots
+ * File names and paths match etcd's. The differences are:
+ * - Records are text rather than checksummed protobuf.
+ * - The WAL rotates at each snapshot rather than at 64 MB.
+ * - Old files are deleted immediately, whereas etcd keeps five of each kind.
+ * - The store is persisted only as part of snapshots.
+ *
+ * @see etcd server/storage/wal, api/snap
  */
 export class Storage {
   readonly #disk: Disk;
@@ -68,12 +68,12 @@ export class Storage {
   #metadata: Metadata = { memberId: '', clusterId: '' };
   #hardState = EMPTY_STATE;
   #place = NO_PLACE;
-  /** The entries of the log's newest file. */
+  /** The entries in the current WAL file. */
   #entries: Entry[] = [];
   #bytesSinceSnapshot = 0;
   #sequence = 0;
   #walName = walName(0, 0);
-  /** The snapshot that is not known to be on the disk yet. */
+  /** The path of a snapshot that hasn't been synced yet. */
   #unsynced: string | undefined;
 
   constructor({ disk, files }: Machine, dataDir: string) {
@@ -87,7 +87,7 @@ export class Storage {
     return this.#listLogs().length > 0;
   }
 
-  /** The index up to which a snapshot stands for the log; 0 where there is none. */
+  /** The index of the latest snapshot, or 0 if there is none. */
   get snapshotIndex(): number {
     return this.#place.index;
   }
@@ -96,7 +96,7 @@ export class Storage {
     return this.#bytesSinceSnapshot;
   }
 
-  /** Makes the folders and an empty log. Errors: what the disk says. */
+  /** Creates the directories and an empty WAL. Returns any disk error. */
   create(memberId: string, clusterId: string): string | undefined {
     this.#files.makeDirectory(this.#walFolder, true);
     this.#files.makeDirectory(this.#snapFolder, true);
@@ -105,12 +105,12 @@ export class Storage {
     return this.#files.write(this.walPath, encode({ metadata: this.#metadata }), 0o600);
   }
 
-  /** Gives `snap/db` its content. etcd never reads it back, but operators restore from copies. */
+  /** Provides the content of `snap/db`. Our etcd never reads it, but operators restore from it. */
   exposeDatabase(content: () => string): void {
     this.#disk.generate(`${this.#snapFolder}/db`, content);
   }
 
-  /** Makes the folders, and a log that begins with a snapshot. Errors: what the disk says. */
+  /** Creates the directories and a WAL that starts from a snapshot. Returns any disk error. */
   createWith(metadata: Metadata, snapshot: Snapshot, hardState: HardState): string | undefined {
     const { index, term } = snapshot;
     const records: WalRecord[] = [{ snapshot: { index, term } }, { state: hardState }];
@@ -121,7 +121,7 @@ export class Storage {
     );
   }
 
-  /** Appends what a Ready wants kept. Errors: what the disk says, `ENOSPC` above all. */
+  /** Appends a Ready's entries and hard state. Returns any disk error, typically `ENOSPC`. */
   append({ entries, hardState }: Pick<Ready, 'entries' | 'hardState'>): string | undefined {
     let text = '';
     for (const entry of entries) {
@@ -135,13 +135,13 @@ export class Storage {
     return text === '' ? undefined : this.#files.append(this.walPath, text);
   }
 
-  /** Takes a leader's snapshot in the place of the whole log. Errors: what the disk says. */
+  /** Replaces the whole log with the leader's snapshot. Returns any disk error. */
   installSnapshot(snapshot: Snapshot): string | undefined {
     this.#entries = [];
     return this.saveSnapshot(snapshot);
   }
 
-  /** Writes a snapshot, and begins a new log after it. Errors: what the disk says. */
+  /** Writes a snapshot and starts a new WAL file after it. Returns any disk error. */
   saveSnapshot(snapshot: Snapshot): string | undefined {
     const error = this.#writeSnapshot(snapshot);
     if (error) return error;
@@ -166,7 +166,7 @@ export class Storage {
     return error;
   }
 
-  /** Waits until everything written is safe. Then what it has replaced can go. */
+  /** Syncs all writes, then deletes the WAL and snapshot files that they supersede. */
   *sync(): Task<string | undefined> {
     const [wal, snap] = [this.walPath, this.#unsynced];
     const error =
@@ -178,7 +178,7 @@ export class Storage {
     return undefined;
   }
 
-  /** Reads the log back. Errors: undefined where there is none, or it has no beginning. */
+  /** Reads the newest usable WAL. Returns undefined if none has its metadata and snapshot. */
   recover(): Recovered | undefined {
     for (const name of this.#listLogs().toReversed()) {
       this.#read(`${this.#walFolder}/${name}`);
@@ -196,7 +196,7 @@ export class Storage {
     return undefined;
   }
 
-  /** The log's newest file. */
+  /** The current WAL file. */
   get walPath(): string {
     return `${this.#walFolder}/${this.#walName}`;
   }
@@ -205,12 +205,12 @@ export class Storage {
     return `${this.#snapFolder}/${hex(term)}-${hex(index)}.snap`;
   }
 
-  /** The log's files, oldest first. */
+  /** The WAL file names, oldest first. */
   #listLogs(): string[] {
     return (this.#files.list(this.#walFolder) ?? []).filter((name) => name.endsWith('.wal'));
   }
 
-  /** An entry replaces what stood at its index and all after it. */
+  /** Records an entry, discarding any existing entries from its index onwards. */
   #note(entry: Entry): void {
     const place = Math.max(0, entry.index - this.#place.index - 1);
     this.#entries.length = Math.min(this.#entries.length, place);
@@ -257,7 +257,7 @@ function hex(number: number): string {
   return number.toString(16).padStart(16, '0');
 }
 
-/** What an entry holds is JSON already, and stands in the line as it is. */
+/** An entry's data is already JSON, so it is embedded without being escaped again. */
 function encode(record: WalRecord): string {
   if (!('entry' in record)) return `${JSON.stringify(record)}\n`;
   const { data, ...head } = record.entry;
