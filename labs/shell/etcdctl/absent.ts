@@ -76,7 +76,7 @@ include password)",
   flag('prefix', 'string', '', 'Key-value prefix to mirror'),
 ];
 
-/** Commands that etcdctl has and the lab has not: they can be read about, and say so when run. */
+/** Commands that aren't modelled. They have help text, but print an error when run. */
 export const absentCommands: readonly Command[] = [
   checkCommand(
     'datascale',

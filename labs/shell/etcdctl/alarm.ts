@@ -7,7 +7,7 @@ import { decimal } from './print-fields.ts';
 import { headOf, jsonId, sparse } from './print-json.ts';
 import type { Shown } from './printer.ts';
 
-/** Source: etcdctl/ctlv3/command/alarm_command.go */
+/** @see etcdctl/ctlv3/command/alarm_command.go */
 function* alarmList(context: Context): Task<number | Failure> {
   if (context.args.length > 0) {
     return new Failure('alarm list command accepts no arguments', EXIT.badArgs);
@@ -20,7 +20,7 @@ function* alarmList(context: Context): Task<number | Failure> {
   return yield* show(context, printer, printer.other(showAlarms(response)));
 }
 
-/** Disarms one alarm after the other. Source: clientv3/maintenance.go `AlarmDisarm` */
+/** Lists the alarms and disarms each in turn. See clientv3/maintenance.go `AlarmDisarm`. */
 function* alarmDisarm(context: Context): Task<number | Failure> {
   if (context.args.length > 0) {
     return new Failure('alarm disarm command accepts no arguments', EXIT.badArgs);
@@ -40,7 +40,7 @@ function* alarmDisarm(context: Context): Task<number | Failure> {
     disarmed.push(...answer.alarms);
   }
   const shown = showAlarms({ header: raised.header, alarms: disarmed });
-  // The client puts the answers together, and forgets their header.
+  // The real client drops the header when it merges the responses.
   const json = sparse({ ...shown.json, header: undefined });
   return yield* show(context, printer, printer.other({ ...shown, json }));
 }

@@ -9,7 +9,7 @@ import { callFailure, invokeAndShow, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { headOf, sparse } from './print-json.ts';
 
-/** Source: etcdctl/ctlv3/command/auth_command.go */
+/** @see etcdctl/ctlv3/command/auth_command.go */
 function* enable(context: Context): Task<number | Failure> {
   const wrong = prepare(context, 'enable');
   if (wrong) return wrong;

@@ -5,22 +5,22 @@ import { EXIT, Failure, type Context } from './context.ts';
 import type { Flag } from './flags.ts';
 import type { Printed, Printer, Shown } from './printer.ts';
 
-/** One command of etcdctl, as cobra knows it. */
+/** An etcdctl subcommand, modelled on a cobra command. */
 export interface Command {
-  /** The words that call it: `endpoint health`. */
+  /** The full subcommand name, such as `endpoint health`. */
   readonly name: string;
-  /** What stands after the words: `[options] <key> [range_end]`. */
+  /** The arguments in the usage line, such as `[options] <key> [range_end]`. */
   readonly use: string;
   readonly short: string;
   readonly long?: string;
   readonly flags: readonly Flag[];
-  /** Flags that it has from the command above it. */
+  /** Flags inherited from the parent command. */
   readonly inherited?: readonly Flag[];
-  /** Absent where the lab does not model it. Returns the exit code, or why it failed. */
+  /** Undefined if the command isn't modelled. Returns an exit code or a Failure. */
   readonly run?: (context: Context) => Task<number | Failure>;
 }
 
-/** Prints in the chosen format. Errors: a format that can't show this ends the command. */
+/** Writes a printer's output. Fails if `printed` is undefined, meaning an unsupported format. */
 export function* show(
   context: Context,
   printer: Printer,
@@ -35,14 +35,14 @@ export function* show(
   return 0;
 }
 
-/** One call of a command. */
+/** A unary gRPC call. */
 export interface Call extends CallOptions {
   readonly method: string;
   readonly request: object;
   readonly isRepeatable: boolean;
 }
 
-/** Makes a call and shows its answer. Errors: as the call's, and `show`'s. */
+/** Makes a call and prints its response in the selected format. */
 export function* invokeAndShow<T>(
   context: Context,
   { method, request, isRepeatable, deadlineUs }: Call,
@@ -56,7 +56,7 @@ export function* invokeAndShow<T>(
   return yield* show(context, printer, printer.other(shownOf(answer)));
 }
 
-/** The sentence for a call that failed. */
+/** Converts a gRPC error to etcdctl's error message and exit code. */
 export function callFailure(
   context: Context,
   error: RpcError,

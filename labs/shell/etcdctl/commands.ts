@@ -59,11 +59,7 @@ const physicalFlag = flag(
 );
 const txnFlag = flag('interactive', 'bool', 'false', 'Input transaction in interactive mode', 'i');
 
-/**
- * All commands.
- *
- * Source: etcd etcdctl/ctlv3/command (v3.5)
- */
+/** @see etcd etcdctl/ctlv3/command (v3.5) */
 export const commands: readonly Command[] = [
   ...absentCommands,
   ...alarmCommands,
@@ -191,7 +187,7 @@ index, errors',
   },
 ];
 
-/** The commands that only hold others. */
+/** Parent commands that only group subcommands. */
 export const groups: Readonly<Record<string, Pick<Command, 'use' | 'short' | 'long'>>> = {
   alarm: { use: '<subcommand>', short: 'Alarm related commands' },
   auth: { use: '<enable or disable>', short: 'Enable or disable authentication' },

@@ -10,22 +10,22 @@ import { readTls } from './tls-files.ts';
 
 export { EXIT, Failure };
 
-/** Differs: the frames above these, which differ from command to command, are left out */
+/** Only the innermost frames of the real stack trace, since the rest vary by command. */
 const STACK =
   'go.etcd.io/etcd/pkg/flags.verifyEnv\n\tgo.etcd.io/etcd/pkg/flags/flag.go:85\n' +
   'go.etcd.io/etcd/pkg/flags.SetPflagsFromEnv\n\tgo.etcd.io/etcd/pkg/flags/flag.go:63';
 
 /**
- * What a command works with: its flags, the environment's say in them, a client, a printer.
+ * What a running command needs: flags merged with the environment, a client and a printer.
  *
- * Source: etcd etcdctl/ctlv3/command/global.go
+ * @see etcd etcdctl/ctlv3/command/global.go
  */
 export class Context {
   readonly process: Process;
   readonly env: Environment;
   readonly args: readonly string[];
   readonly flags: ParsedFlags;
-  /** The words that warn on standard error. */
+  /** Text buffered for stderr until the next `flush`. */
   warnings = '';
   readonly #inherited: readonly Flag[];
   #values: Map<string, string>;
@@ -56,16 +56,16 @@ export class Context {
     return this.text('endpoints').split(',').filter(Boolean);
   }
 
-  /** The deadline of a command that starts now. */
+  /** The deadline for a call that starts now, from `--command-timeout`. */
   deadline(): { readonly deadlineUs: number } {
     const timeoutUs = parseDuration(this.text('command-timeout')) ?? 0;
     return { deadlineUs: this.process.nowUs + timeoutUs };
   }
 
   /**
-   * Takes the global flags that the environment sets, and opens what every command needs.
+   * Applies `ETCDCTL_…` variables to the global flags, loads the TLS files and creates the printer.
    *
-   * Errors: a variable that a flag contradicts ends etcdctl; so does a format that it has not
+   * Fails if a flag and its variable are both set, a TLS file is invalid, or the format is unknown.
    */
   prepare(): Printer | Failure {
     for (const { name } of this.#inherited) {
@@ -107,7 +107,7 @@ export class Context {
     });
   }
 
-  /** Asks for the password of a `--user` who stands there alone: before all else. */
+  /** Prompts for a password if `--user` has none. Runs before the command does. */
   *askPassword(): Task<void> {
     const user = this.text('user') || (this.env['ETCDCTL_USER'] ?? '');
     const isKnown = this.text('password') || this.env['ETCDCTL_PASSWORD'] || user.includes(':');
@@ -137,7 +137,7 @@ export class Context {
     this.warnings += formatZap(this.process.wallUs, level, caller, message, fields, logger);
   }
 
-  /** Writes the warnings that have come up. */
+  /** Writes the buffered warnings to stderr. */
   *flush(): Task<void> {
     const text = this.warnings;
     this.warnings = '';

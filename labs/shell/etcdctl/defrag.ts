@@ -7,10 +7,9 @@ import { chooseEndpoints, endpointFlags } from './endpoint.ts';
 import { flag } from './flags.ts';
 
 /**
- * Defragments one member after the other.
+ * Defragments each member in turn. Offline defragmentation (`--data-dir`) isn't modelled.
  *
- * Source:  etcdctl/ctlv3/command/defrag_command.go
- * Differs: not a folder that no member uses (`--data-dir`)
+ * @see etcdctl/ctlv3/command/defrag_command.go
  */
 function* defrag(context: Context): Task<number | Failure> {
   if (context.text('data-dir') !== '') {

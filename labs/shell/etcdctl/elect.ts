@@ -14,10 +14,10 @@ import { keepAliveTimeoutUs } from './lease.ts';
 import type { Printer } from './printer.ts';
 import { firstCreated, interruption, Session, unlessInterrupted, waitDeletes } from './session.ts';
 
-/** Source: clientv3/concurrency/session.go `defaultSessionTTL`. Units: seconds. */
+/** In seconds. See clientv3/concurrency/session.go `defaultSessionTTL`. */
 const TTL = 60;
 
-/** Source: etcdctl/ctlv3/command/elect_command.go */
+/** @see etcdctl/ctlv3/command/elect_command.go */
 function* elect(context: Context): Task<number | Failure> {
   const [name, proposal, ...rest] = context.args;
   const badArgs = (message: string): Failure => new Failure(message, EXIT.badArgs);
@@ -40,7 +40,7 @@ function* elect(context: Context): Task<number | Failure> {
     : yield* campaign(context, printer, session, `${name}/`, proposal, interrupted);
 }
 
-/** Waits for its turn, leads until it is stopped, and resigns. */
+/** Waits to be elected, holds leadership until interrupted, then resigns. */
 function* campaign(
   context: Context,
   printer: Printer,
@@ -80,7 +80,7 @@ function* campaign(
   return resigned instanceof RpcError ? callFailure(context, resigned, undefined) : 0;
 }
 
-/** Prints each leader, and each new word of it, until it is stopped. */
+/** Prints each new leader and each change to its value, until interrupted. */
 function* observe(
   context: Context,
   printer: Printer,

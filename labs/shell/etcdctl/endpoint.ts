@@ -15,10 +15,10 @@ export const hashFlags: readonly Flag[] = [
   flag('rev', 'int64', '0', 'maximum revision to hash (default: all revisions)'),
 ];
 
-/** How late a deadline's timer may be in a real process: no time-out is ever a round number. */
+/** The maximum timer jitter. It keeps the duration of a timeout from being a round number. */
 const TIMER_LATE_US = 900;
 
-/** Asks all endpoints at once, each by a client of its own. Source: ep_command.go */
+/** Checks all endpoints in parallel, each with its own client. See ep_command.go. */
 export function* health(context: Context): Task<number | Failure> {
   const printer = context.prepare();
   if (printer instanceof Failure) return printer;
@@ -43,7 +43,7 @@ function* checkHealth(context: Context, endpoint: string, list: EndpointHealth[]
   if (answer instanceof RpcError) yield* sleep(process.random.int(100, TIMER_LATE_US));
   const took = formatDuration(process.nowUs - startUs);
   let error = '';
-  // Who may not read this key has heard from the cluster all the same.
+  // A permission error still proves that the cluster is responding.
   if (answer instanceof RpcError && answer.code !== 'PermissionDenied') {
     const isExpired = process.nowUs >= options.deadlineUs!;
     error = formatCallError(answer, isExpired);
@@ -58,7 +58,7 @@ function* checkHealth(context: Context, endpoint: string, list: EndpointHealth[]
   list.push({ endpoint, health: error === '', took, error });
 }
 
-/** Asks one endpoint after the other. */
+/** Queries the endpoints one at a time, continuing past failures. */
 export function* status(context: Context): Task<number | Failure> {
   const printer = context.prepare();
   if (printer instanceof Failure) return printer;
@@ -106,7 +106,7 @@ export function* hashKV(context: Context): Task<number | Failure> {
   return shown instanceof Failure || failed === undefined ? shown : new Failure(failed);
 }
 
-/** The endpoints of the flags, or with `--cluster` those that the members say they have. */
+/** Returns `--endpoints`, or with `--cluster` the client URLs from the member list. */
 export function* chooseEndpoints(context: Context): Task<readonly string[] | Failure> {
   if (!context.flag('cluster')) return context.endpoints;
   const client = context.client();

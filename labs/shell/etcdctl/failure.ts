@@ -1,4 +1,4 @@
-/** Exit codes of etcdctl. Source: etcd pkg/cobrautl/error.go */
+/** etcdctl's exit codes. See etcd pkg/cobrautl/error.go. */
 export const EXIT = {
   error: 1,
   badConnection: 2,
@@ -8,7 +8,7 @@ export const EXIT = {
   badArgs: 128,
 } as const;
 
-/** A command that can't go on: what it says and its exit code. */
+/** An error message and exit code that end a command. */
 export class Failure {
   readonly message: string;
   readonly code: number;
@@ -19,7 +19,7 @@ export class Failure {
   }
 }
 
-/** A mistake that etcdctl itself has not thought of: Go ends it. */
+/** A failure for input that makes real etcdctl panic. */
 export class Panic extends Failure {
   constructor(message: string) {
     super(message, 2);

@@ -9,7 +9,7 @@ export {
   type ParsedFlags,
 } from '../../cluster/flags/index.ts';
 
-/** Source: etcd etcdctl/ctlv3/ctl.go (v3.5) */
+/** @see etcd etcdctl/ctlv3/ctl.go (v3.5) */
 export const globalFlags: readonly Flag[] = [
   flag(
     'cacert',

@@ -7,7 +7,7 @@ import { API_VERSION, VERSION } from './version.ts';
 
 const DESCRIPTION = 'A simple command line client for etcd3.';
 
-/** Source: etcd pkg/cobrautl/help.go, over Go's text/tabwriter */
+/** @see etcd pkg/cobrautl/help.go, which uses Go's text/tabwriter */
 export function rootHelp(): string {
   const list = [
     ...commands.map(({ name, short }) => ({ name, short })),
@@ -20,7 +20,7 @@ export function rootHelp(): string {
   );
 }
 
-/** The help of `etcdctl endpoint` and its like. */
+/** The help for a parent command, such as `etcdctl endpoint`. */
 export function groupHelp(name: string): string {
   const { use, short, long } = groups[name]!;
   const own = name === 'endpoint' ? endpointFlags : [];
@@ -76,7 +76,7 @@ function formatCommands(
   return text.replace(/^/gm, '\t').replace(/\t$/, '');
 }
 
-/** Pads the first column with tabs to a common stop. */
+/** Aligns the second column by padding the first with tabs. */
 function tabulate(rows: readonly (readonly [string, string])[]): string {
   const widest = Math.max(...rows.map(([cell]) => cell.length)) + 1;
   const stop = Math.ceil(widest / 8) * 8;

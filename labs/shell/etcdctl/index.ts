@@ -1,18 +1,17 @@
 /**
- * etcdctl: the command line of etcd, as its users know it.
+ * etcdctl, the command-line client for etcd.
  *
- * It finds the command by its words, reads flags and `ETCDCTL_…` variables, asks the cluster
- * through the etcd client (cluster/client/etcd), and prints in one of four formats. Everything
- * that it says, its exit codes and the time that it waits are those of etcdctl 3.5.30.
+ * It resolves the subcommand, reads flags and `ETCDCTL_…` variables, calls the cluster through the
+ * etcd client (cluster/client/etcd), and prints the result in one of four formats. Its output, exit
+ * codes and timeouts match etcdctl 3.5.30.
  *
- * commands.ts is the table of commands; kv.ts, txn.ts, watch.ts, lease.ts and their like are what
- * they do, and bring their own entries for the table; print-*.ts are the formats; help.ts has the
- * help texts; context.ts is what a command works with, session.ts a lease that locks and elections
- * keep alive.
+ * commands.ts is the command table. kv.ts, txn.ts, watch.ts, lease.ts and similar files implement
+ * the commands, and print-*.ts the output formats. help.ts formats the help, context.ts holds a
+ * running command's state, and session.ts keeps a lease alive for locks and elections.
  *
- * What it leaves out: the commands in the table that have no `run` say so; protobuf output.
+ * Not modelled: protobuf output, and the commands without a `run`, which print an error.
  *
- * Source: etcd v3.5.30 etcdctl/ctlv3; golden recordings of the real program
+ * @see etcd v3.5.30 etcdctl/ctlv3; golden recordings of the real program
  */
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
 import { helpFlag, matchName, takeWord, unknownCommand } from '../cobra.ts';
@@ -68,7 +67,7 @@ function* runCommand(process: Process, command: Command, context: Context): Task
   return result.code;
 }
 
-/** Differs: its frames but the last, whose addresses are random, are left out */
+/** Only the outermost frame of the real panic trace, since the others contain random addresses. */
 const STACK = `
 goroutine 1 [running]:
 main.main()
@@ -82,7 +81,7 @@ interface Found {
   readonly warning?: string;
 }
 
-/** Finds the command by its words, which may be cut short where that is clear. Errors: cobra's. */
+/** Resolves the subcommand, accepting any unambiguous prefix, or returns cobra's error message. */
 function findCommand(argv: readonly string[]): Found | string {
   const words = [...argv];
   let name = takeWord(words, globalFlags);
@@ -120,7 +119,7 @@ export const etcdctlPrograms: ReadonlyMap<string, Program> = new Map([
   ['/usr/bin/etcdctl', etcdctl],
 ]);
 
-/** Words that may come next on an etcdctl command line. */
+/** Tab completion for subcommands and flags. */
 function completeEtcdctl(words: readonly string[]): string[] {
   const last = words.at(-1) ?? '';
   const before = words.slice(1, -1).filter((word) => !word.startsWith('-'));

@@ -56,7 +56,7 @@ const delFlags: readonly Flag[] = [
   flag('range', 'bool', 'false', 'delete range of keys'),
 ];
 
-/** How `get`, `put` and `del` are called, on a command line and within a transaction. */
+/** The usage and flags of `get`, `put` and `del`, shared by the commands and by `txn`. */
 export const kvCommands: Readonly<Record<string, Pick<Command, 'use' | 'flags'>>> = {
   get: { use: '[options] <key> [range_end]', flags: getFlags },
   put: { use: '[options] <key> <value> (<value> can also be given from stdin)', flags: putFlags },
@@ -72,7 +72,7 @@ const sortTargets: Readonly<Record<string, SortTarget>> = {
   VERSION: 'VERSION',
 };
 
-/** Source: etcdctl/ctlv3/command/get_command.go `getGetOp` */
+/** @see etcdctl/ctlv3/command/get_command.go `getGetOp` */
 export function buildGet(context: Context): RangeRequest | Failure {
   const { args } = context;
   if (args.length === 0) {
@@ -95,7 +95,7 @@ export function buildGet(context: Context): RangeRequest | Failure {
   if (target === undefined) {
     return new Failure(`bad sort target ${context.text('sort-by')}`, EXIT.badFeature);
   }
-  // Ascending by key is how the store reads anyway. Source: clientv3/op.go `WithSort`
+  // The store already returns keys in ascending order. See clientv3/op.go `WithSort`.
   const sort_order = (
     target === 'KEY' && order === 'ASCEND' ? 'NONE' : order || 'NONE'
   ) as SortOrder;
@@ -111,7 +111,7 @@ export function buildGet(context: Context): RangeRequest | Failure {
   };
 }
 
-/** Source: put_command.go `getPutOp`. The value may come from standard input. */
+/** Reads the value from stdin if it isn't an argument. See put_command.go `getPutOp`. */
 export function* buildPut(context: Context): Task<PutRequest | Failure> {
   const { args } = context;
   const needs = 'put command needs 1 argument and input from stdin or 2 arguments';
@@ -146,7 +146,7 @@ export function* buildPut(context: Context): Task<PutRequest | Failure> {
   };
 }
 
-/** Source: del_command.go `getDelOp` */
+/** @see del_command.go `getDelOp` */
 export function buildDel(context: Context): DeleteRangeRequest | Failure {
   const { args } = context;
   if (args.length === 0 || args.length > 2) {
@@ -176,7 +176,7 @@ function checkKind(context: Context, ...also: [string, string] | []): Failure | 
   return undefined;
 }
 
-/** The key and the end of the range, as the flags say. */
+/** Computes the key range from the arguments, `--prefix` and `--from-key`. */
 function buildSpan(context: Context): { key: string; range_end?: string } | Failure {
   const [key = '', end] = context.args;
   const isPrefix = context.flag('prefix');

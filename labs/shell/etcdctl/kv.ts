@@ -5,7 +5,7 @@ import { EXIT, Failure, type Context } from './context.ts';
 import { buildDel, buildGet, buildPut } from './kv-requests.ts';
 import { quote } from './print-fields.ts';
 
-/** Source: etcdctl/ctlv3/command/get_command.go */
+/** @see etcdctl/ctlv3/command/get_command.go */
 export function* get(context: Context): Task<number | Failure> {
   const request = buildGet(context);
   if (request instanceof Failure) return request;
@@ -27,7 +27,7 @@ export function* get(context: Context): Task<number | Failure> {
   return yield* show(context, printer, printer.get(response));
 }
 
-/** Source: put_command.go */
+/** @see put_command.go */
 export function* put(context: Context): Task<number | Failure> {
   const request = yield* buildPut(context);
   if (request instanceof Failure) return request;
@@ -39,7 +39,7 @@ export function* put(context: Context): Task<number | Failure> {
   return yield* show(context, printer, printer.put(response));
 }
 
-/** Source: del_command.go */
+/** @see del_command.go */
 export function* del(context: Context): Task<number | Failure> {
   const request = buildDel(context);
   if (request instanceof Failure) return request;
@@ -51,7 +51,7 @@ export function* del(context: Context): Task<number | Failure> {
   return yield* show(context, printer, printer.del(response));
 }
 
-/** Source: compaction_command.go */
+/** @see compaction_command.go */
 export function* compaction(context: Context): Task<number | Failure> {
   const [text, ...rest] = context.args;
   if (text === undefined || rest.length > 0) {

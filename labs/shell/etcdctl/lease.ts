@@ -19,7 +19,7 @@ import { decimal, quote } from './print-fields.ts';
 import { headOf, jsonId } from './print-json.ts';
 import type { Shown } from './printer.ts';
 
-/** Source: etcdctl/ctlv3/command/lease_command.go, and so all that follows. */
+/** All the commands in this file follow etcdctl/ctlv3/command/lease_command.go. */
 function* grant(context: Context): Task<number | Failure> {
   const [text, ...rest] = context.args;
   if (text === undefined || rest.length > 0) {
@@ -175,7 +175,7 @@ function* keepAlive(context: Context): Task<number | Failure> {
   return 0;
 }
 
-/** How long a first renewal may take. Source: clientv3/lease.go `NewLease` */
+/** The timeout for the first renewal. See clientv3/lease.go `NewLease`. */
 export function keepAliveTimeoutUs(context: Context): number {
   return (parseDuration(context.text('dial-timeout')) ?? 0) + 1_000_000;
 }
@@ -200,7 +200,7 @@ function badConnection(error: RpcError): Failure {
   return new Failure(formatCallError(error, false), EXIT.badConnection);
 }
 
-/** The lease that the only argument names. */
+/** Parses the first argument as a lease ID. */
 function leaseOf({ args }: Context): string | Failure {
   const [text = ''] = args;
   const message = `bad lease ID arg (${parseIntError(text, 16)}), expecting ID in Hex`;

@@ -10,9 +10,9 @@ import type { Printer } from './printer.ts';
 import { firstCreated, interruption, Session, unlessInterrupted, waitDeletes } from './session.ts';
 
 /**
- * Takes a lock, and holds it until it is stopped or until a command has run.
+ * Acquires a lock and holds it until interrupted, or until the given command exits.
  *
- * Source: etcdctl/ctlv3/command/lock_command.go
+ * @see etcdctl/ctlv3/command/lock_command.go
  */
 function* lock(context: Context): Task<number | Failure> {
   const [name, ...words] = context.args;
@@ -39,10 +39,10 @@ function* lock(context: Context): Task<number | Failure> {
 }
 
 /**
- * Puts a key of its own, and waits until all that were put before are gone.
+ * Creates this session's key, then waits until all older keys under the prefix are deleted.
  *
- * Shape:  the revision at which it has the lock
- * Source: clientv3/concurrency/mutex.go `Lock`
+ * @returns The revision at which the lock was acquired.
+ * @see clientv3/concurrency/mutex.go `Lock`
  */
 function* acquireLock(
   { client, lease }: Session,
@@ -89,7 +89,7 @@ function* hold(
   return unlocked instanceof RpcError ? callFailure(context, unlocked, undefined) : 0;
 }
 
-/** Runs a command with the lock's key in its environment, and ends with the command's status. */
+/** Runs a command with the lock's key in its environment, unlocks, and returns its exit status. */
 function* runLocked(
   context: Context,
   { client }: Session,

@@ -13,7 +13,7 @@ import { flag, type Flag } from './flags.ts';
 import { quote } from './print-fields.ts';
 import { headOf, jsonId, sparse } from './print-json.ts';
 
-/** Source: etcdctl/ctlv3/command/member_command.go */
+/** @see etcdctl/ctlv3/command/member_command.go */
 export function* memberList(context: Context): Task<number | Failure> {
   const options = context.deadline();
   const printer = context.prepare();
@@ -32,7 +32,7 @@ export const updateFlags: readonly Flag[] = [
   flag('peer-urls', 'string', '', 'comma separated peer URLs for the updated member.'),
 ];
 
-/** Adds a member, and prints what the new one is to be told. */
+/** Adds a member and prints the environment variables to start it with. */
 export function* memberAdd(context: Context): Task<number | Failure> {
   const [name, ...rest] = context.args;
   if (name === undefined) return new Failure('member name not provided', EXIT.badArgs);
@@ -89,7 +89,7 @@ export function* memberUpdate(context: Context): Task<number | Failure> {
   );
 }
 
-/** Shape: `what` is `removed from` and the like */
+/** @param what - The phrase for the success message, such as `removed from`. */
 function* change(
   context: Context,
   id: string,
@@ -110,7 +110,7 @@ function told(id: string, what: string, { header }: MemberListResponse): string 
   return `Member ${id.padStart(16)} ${what} cluster ${header.cluster_id.padStart(16)}\n`;
 }
 
-/** The new member's environment; its own name is not known to the cluster yet. */
+/** The new member's environment. The cluster doesn't know its name yet, so it is passed in. */
 function settings(
   name: string,
   peerURLs: readonly string[],
@@ -130,7 +130,7 @@ function jsonMember({ ID, name, peerURLs, clientURLs, isLearner }: Member) {
   return sparse({ ID: jsonId(ID), name, peerURLs, clientURLs, isLearner });
 }
 
-/** The one argument of most commands about a member. Errors: what Go's `strconv` says of it. */
+/** Parses the sole argument as a hex member ID, with the same errors as Go's `strconv`. */
 function takeId({ args }: Context): string | Failure {
   const [text = ''] = args;
   if (args.length !== 1) return new Failure('member ID is not provided', EXIT.badArgs);
@@ -147,7 +147,7 @@ function takePeerUrls(context: Context): readonly string[] | Failure {
   return text === '' ? new Failure('member peer urls not provided', EXIT.badArgs) : text.split(',');
 }
 
-/** Finds the leader among the endpoints and asks it to hand over. Source: move_leader_command.go */
+/** Finds the leader among the endpoints and requests a transfer. See move_leader_command.go. */
 export function* moveLeader(context: Context): Task<number | Failure> {
   const [target, ...rest] = context.args;
   if (target === undefined || rest.length > 0) {

@@ -3,14 +3,13 @@ import { readHidden } from '../hidden-line.ts';
 import { EXIT, Failure } from './failure.ts';
 import { LineReader } from '../line-reader.ts';
 
-/** What `stty`, which is to hide what is typed, says where there is no terminal. */
+/** Real etcdctl runs `stty` to turn off echo, which prints this if stdin isn't a terminal. */
 const NO_TERMINAL = "stty: 'standard input': Inappropriate ioctl for device\n";
 
 /**
- * Asks for passwords, and does not show what is typed. Without a terminal each is a line of the
- * standard input.
+ * Prompts for passwords without echoing them. If stdin isn't a terminal, reads one line for each.
  *
- * Source: github.com/bgentry/speakeasy `Ask`
+ * @see github.com/bgentry/speakeasy `Ask`
  */
 export class PasswordPrompt {
   readonly #process: Process;
@@ -33,7 +32,7 @@ export class PasswordPrompt {
   }
 }
 
-/** Asks twice for a new one. Source: etcdctl/ctlv3/command/user_command.go */
+/** Prompts for a new password and its confirmation. See etcdctl/ctlv3/command/user_command.go. */
 export function* askNewPassword(process: Process, name: string): Task<string | Failure> {
   const prompt = new PasswordPrompt(process);
   const first = yield* prompt.ask(`Password of ${name}: `);

@@ -9,7 +9,7 @@ import type {
   Shown,
 } from './printer.ts';
 
-/** One field a line: `"Revision" : 3`. Source: etcdctl/ctlv3/command/printer_fields.go */
+/** Prints one field per line: `"Revision" : 3`. See etcdctl/ctlv3/command/printer_fields.go. */
 export class FieldsPrinter implements Printer {
   readonly format = 'fields';
   isValueOnly = false;
@@ -116,12 +116,12 @@ function pair(prefix: string, kv: pb.KeyValue): string {
   return fields.map(([name, value]) => `"${prefix}${name}" : ${value}\n`).join('');
 }
 
-/** An id as etcd's numbers are printed: `18019771712233889772`. */
+/** Converts a hex ID to decimal, such as `18019771712233889772`. */
 export function decimal(id: string): string {
   return id === '' ? '0' : BigInt(`0x${id}`).toString();
 }
 
-/** Go's `%q`. */
+/** Quotes a string like Go's `%q`. */
 export function quote(text: string): string {
   const quoted = JSON.stringify(text);
   charge((text.length + quoted.length) * COST.copy);

@@ -11,7 +11,7 @@ import type {
   Shown,
 } from './printer.ts';
 
-/** Text that goes into the JSON as it stands: ids are numbers too large for JavaScript's. */
+/** Text written to the JSON verbatim. Used for IDs, which are too large for a JavaScript number. */
 export class Raw {
   readonly text: string;
   constructor(text: string) {
@@ -20,10 +20,10 @@ export class Raw {
 }
 
 /**
- * One line of JSON, as Go writes the structs of etcd's protocol: zero values are left out, bytes
- * are base64, ids are decimal.
+ * Prints one line of JSON the way Go encodes etcd's protobuf structs: zero values are omitted,
+ * bytes are base64 and IDs are decimal.
  *
- * Source: etcdctl/ctlv3/command/printer_json.go
+ * @see etcdctl/ctlv3/command/printer_json.go
  */
 export class JsonPrinter implements Printer {
   readonly format = 'json';
@@ -123,7 +123,7 @@ export class JsonPrinter implements Printer {
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** A response's header. */
+/** Converts a response header to its JSON form. */
 export function headOf(header: pb.ResponseHeader): Json {
   const id = (text: string): unknown => (text === '0' ? 0 : new Raw(decimal(text)));
   return sparse({
@@ -176,12 +176,12 @@ function txn({ succeeded, responses }: pb.TxnResponse, header: Json): Json {
   return sparse({ header, succeeded, responses: list });
 }
 
-/** An id, which is too large for a number of JavaScript's. */
+/** Converts a hex ID to an unquoted decimal without losing precision. */
 export function jsonId(id: string): Raw {
   return new Raw(decimal(id));
 }
 
-/** Go's `omitempty`. */
+/** Drops zero and empty values, like Go's `omitempty`. */
 export function sparse(fields: Json): Json {
   const kept = Object.entries(fields).filter(([, value]) => {
     if (value === 0 || value === '' || value === false || value === undefined) return false;
@@ -201,6 +201,6 @@ function encode(value: unknown): string {
     const fields = Object.entries(value).map(([key, of]) => `${JSON.stringify(key)}:${encode(of)}`);
     return `{${fields.join(',')}}`;
   }
-  // Go writes these three as escapes, so that the text may stand in HTML.
+  // Go escapes these three characters so that the JSON is safe to embed in HTML.
   return JSON.stringify(value).replace(/[<>&]/g, (c) => `\\u00${c.charCodeAt(0).toString(16)}`);
 }

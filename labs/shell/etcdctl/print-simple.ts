@@ -11,7 +11,7 @@ import type {
 } from './printer.ts';
 import { hashRows, memberRows, statusRows, type Rows } from './rows.ts';
 
-/** Lines for people and for scripts. Source: etcdctl/ctlv3/command/printer_simple.go */
+/** The default plain-text format. See etcdctl/ctlv3/command/printer_simple.go. */
 export class SimplePrinter implements Printer {
   readonly format = 'simple';
   readonly #isHex: boolean;

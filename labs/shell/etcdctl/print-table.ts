@@ -2,7 +2,9 @@ import type { MemberListResponse } from '../../cluster/client/etcd/index.ts';
 import type { EndpointHash, EndpointHealth, EndpointStatus, Printed, Printer } from './printer.ts';
 import { hashRows, healthRows, memberRows, statusRows, type Rows } from './rows.ts';
 
-/** Tables with drawn lines; for lists only. Source: printer_table.go, olekukonko/tablewriter */
+/**
+ * ASCII tables, for member and endpoint lists only. See printer_table.go, olekukonko/tablewriter.
+ */
 export class TablePrinter implements Printer {
   readonly format = 'table';
   isValueOnly = false;
@@ -35,7 +37,7 @@ function unsupported(): undefined {
   return undefined;
 }
 
-/** The header centred, the rows at the right. */
+/** Draws a table with centred headers and right-aligned cells. */
 export function drawTable({ header, rows: untrimmed }: Rows): Printed {
   const rows = untrimmed.map((row) => row.map((cell) => cell.trim()));
   const widths = header.map((name, column) =>

@@ -21,36 +21,36 @@ export interface EndpointHash {
   readonly hash: pb.HashKVResponse;
 }
 
-/** What goes to standard output, and to standard error where some of it goes there. */
+/** Text for stdout and, optionally, stderr. */
 export interface Printed {
   readonly out: string;
   readonly err?: string;
 }
 
-/** A response of one of the rarer commands, as each format shows it. */
+/** A response that has no dedicated Printer method, prepared for each output format. */
 export interface Shown {
   readonly simple: string;
-  /** Left out where that format can't show it. */
+  /** Undefined if the `fields` format doesn't support this response. */
   readonly fields?: Fields;
-  /** As Go names the fields: see `headOf` for a response's header. */
+  /** Keyed by Go's field names. Use `headOf` for the response header. */
   readonly json: Readonly<Record<string, unknown>>;
 }
 
-/** A header, and what follows it: `"Name" : value`. */
+/** A response header followed by `"Name" : value` lines. */
 export interface Fields {
   readonly header: pb.ResponseHeader;
   readonly rest: readonly (readonly [name: string, value: string | number])[];
 }
 
 /**
- * One output format. A format that can't show something says so: `table not supported as output
- * format`.
+ * One output format. A method returns undefined if the format doesn't support that response, which
+ * becomes an error like `table not supported as output format`.
  *
- * Source: etcd etcdctl/ctlv3/command/printer.go
+ * @see etcd etcdctl/ctlv3/command/printer.go
  */
 export interface Printer {
   readonly format: 'simple' | 'fields' | 'json' | 'table';
-  /** `--print-value-only`, which only the simple format has. */
+  /** `--print-value-only`. Only the simple format supports it. */
   isValueOnly: boolean;
   get(response: pb.RangeResponse): Printed | undefined;
   put(response: pb.PutResponse): Printed | undefined;
@@ -64,7 +64,7 @@ export interface Printer {
   other(shown: Shown): Printed | undefined;
 }
 
-/** Errors: undefined for a format that etcdctl has not, or that is not modelled (protobuf). */
+/** Returns undefined for an unknown format, and for protobuf, which isn't modelled. */
 export function makePrinter(format: string, isHex: boolean): Printer | undefined {
   switch (format) {
     case 'simple':

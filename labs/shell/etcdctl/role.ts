@@ -17,7 +17,7 @@ import type { Shown } from './printer.ts';
 
 const TYPES: readonly PermissionType[] = ['READ', 'WRITE', 'READWRITE'];
 
-/** Source: etcdctl/ctlv3/command/role_command.go, and so all that follows. */
+/** All the commands in this file follow etcdctl/ctlv3/command/role_command.go. */
 function* add(context: Context): Task<number | Failure> {
   const [name] = context.args;
   if (name === undefined || context.args.length > 1) {
@@ -45,7 +45,7 @@ function* get(context: Context): Task<number | Failure> {
   );
 }
 
-/** A role with what it may read and write. */
+/** Formats a role with its read and write permissions. */
 export function showRole(role: string, { header, perm }: AuthRoleGetResponse): Shown {
   const listed = (kind: PermissionType): string =>
     perm

@@ -2,7 +2,7 @@ import type { MemberListResponse } from '../../cluster/client/etcd/index.ts';
 import { formatBytes } from '../../cluster/encoding/bytes.ts';
 import type { EndpointHash, EndpointHealth, EndpointStatus } from './printer.ts';
 
-/** The rows that the simple format joins with commas and the table draws. */
+/** Tabular data, shared by the simple (comma-separated) and table formats. */
 export interface Rows {
   readonly header: readonly string[];
   readonly rows: readonly (readonly string[])[];

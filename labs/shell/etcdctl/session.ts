@@ -17,14 +17,14 @@ import {
 } from '../../cluster/client/etcd/index.ts';
 import { RpcError } from '../../cluster/net/grpc/grpc.ts';
 
-/** What a command ends with that was told to stop while it waited. Source: Go's context */
+/** The error for an interrupted wait. Matches Go's `context.Canceled`. */
 const CANCELED = new RpcError('Canceled', 'context canceled');
 
 /**
- * A lease that is kept alive as long as its program runs: who holds a lock, or leads, must show
- * that it lives.
+ * A lease that is renewed for as long as the process runs. Locks and elections attach their keys to
+ * it, so they are released if the holder dies.
  *
- * Source: clientv3/concurrency/session.go
+ * @see clientv3/concurrency/session.go
  */
 export class Session {
   readonly client: EtcdClient;
@@ -38,7 +38,7 @@ export class Session {
     client.process.go(this.#keepAlive(renewals));
   }
 
-  /** Errors: why no lease could be had. */
+  /** Grants a lease and starts renewing it. */
   static *open(
     client: EtcdClient,
     ttlSeconds: number,
@@ -50,7 +50,7 @@ export class Session {
     return new Session(client, granted.ID, new KeepAlive(client, granted.ID, timeoutUs));
   }
 
-  /** Wakes when the lease is gone, or can't be kept. */
+  /** Fires when the lease has expired or can no longer be renewed. */
   get ended(): Wait<void> {
     return {
       arm: (wake, timers) => {
@@ -68,7 +68,7 @@ export class Session {
   }
 }
 
-/** Wakes when the program is asked to stop. It no longer ends by the signal itself. */
+/** Returns a wait that fires on SIGINT or SIGTERM. Those signals no longer kill the process. */
 export function interruption(process: Process): Wait<void> {
   const asked = new Condition();
   let isAsked = false;
@@ -87,7 +87,7 @@ export function interruption(process: Process): Wait<void> {
   };
 }
 
-/** Does a task, unless it is interrupted before. Errors: as the task's; `context canceled`. */
+/** Runs a task, but cancels it and returns `context canceled` if interrupted first. */
 export function* unlessInterrupted<T>(
   process: Process,
   interrupted: Wait<void>,
@@ -104,7 +104,7 @@ export function* unlessInterrupted<T>(
   return result;
 }
 
-/** The key of a prefix that was there first. Source: clientv3/op.go `WithFirstCreate` */
+/** A request for the oldest key under a prefix. See clientv3/op.go `WithFirstCreate`. */
 export function firstCreated(prefix: string): RangeRequest {
   return {
     key: prefix,
@@ -116,10 +116,10 @@ export function firstCreated(prefix: string): RangeRequest {
 }
 
 /**
- * Waits until the keys of a prefix that were created before a revision are gone, by watching the
- * latest of them: so each that waits watches the one before it, and nobody is woken in vain.
+ * Waits until all keys under the prefix created up to `maxCreateRevision` are deleted. Each waiter
+ * watches only its immediate predecessor, which avoids a thundering herd.
  *
- * Source: clientv3/concurrency/key.go `waitDeletes`
+ * @see clientv3/concurrency/key.go `waitDeletes`
  */
 export function* waitDeletes(
   client: EtcdClient,

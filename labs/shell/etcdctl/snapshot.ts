@@ -8,14 +8,14 @@ import { restoreFlags } from '../etcdutl/flags.ts';
 import type { Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 
-/** A file whose length goes so far beyond a sector has a checksum. Source: `hasChecksum` */
+/** A snapshot with a checksum is 32 bytes longer than a multiple of this. See `hasChecksum`. */
 const SECTOR = 512;
 const CHECKSUM = 32;
 
 /**
- * Fetches one member's whole database into a file.
+ * Downloads one member's database to a file.
  *
- * Source: etcdctl/ctlv3/command/snapshot_command.go; clientv3/snapshot/v3_snapshot.go
+ * @see etcdctl/ctlv3/command/snapshot_command.go; clientv3/snapshot/v3_snapshot.go
  */
 function* save(context: Context): Task<number | Failure> {
   const [path, ...rest] = context.args;
@@ -37,7 +37,7 @@ function* save(context: Context): Task<number | Failure> {
   return 0;
 }
 
-/** Errors: why there is no snapshot. */
+/** Downloads to a `.part` file, then renames it. Returns an error message on failure. */
 function* download(context: Context, path: string, endpoint: string): Task<string | undefined> {
   const { process } = context;
   const { files } = surroundingsOf(process);
@@ -106,7 +106,7 @@ function* receive(
   return text;
 }
 
-/** Has etcdutl do it, as the deprecated forms are nothing else. */
+/** The deprecated `snapshot restore` and `snapshot status` just delegate to etcdutl. */
 function* runEtcdutl(context: Context, word: 'restore' | 'status'): Task<number> {
   const { process, env, args, flags } = context;
   yield* process.warn(`Deprecated: Use \`etcdutl snapshot ${word}\` instead.\n\n`);

@@ -4,11 +4,11 @@ import type { Context } from './context.ts';
 import { EXIT, Failure } from './failure.ts';
 
 /**
- * What `--cacert`, `--cert` and `--key` name. Without them, and without a flag that asks for TLS,
- * etcdctl speaks plain text.
+ * Loads the files named by `--cacert`, `--cert` and `--key`.
  *
- * Errors: a file that is not there, a certificate without its key, or one that is none
- * Source: etcd etcdctl/ctlv3/command/global.go `newClientCfg`
+ * @returns Undefined if no flag asks for TLS, or a Failure for a missing or invalid file or a
+ * certificate without its key.
+ * @see etcd etcdctl/ctlv3/command/global.go `newClientCfg`
  */
 export function readTls(context: Context): Credentials | undefined | Failure {
   const { process } = context;

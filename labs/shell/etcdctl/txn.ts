@@ -11,7 +11,9 @@ import { LineReader } from '../line-reader.ts';
 import { quote } from './print-fields.ts';
 import { argify, unquote } from './words.ts';
 
-/** Source: etcdctl/ctlv3/command/txn_command.go. It has no deadline. */
+/**
+ * Reads a transaction from stdin and runs it with no deadline. See ctlv3/command/txn_command.go.
+ */
 export function* txn(context: Context): Task<number | Failure> {
   if (context.args.length > 0) {
     return new Failure('txn command does not accept argument', EXIT.badArgs);
@@ -81,16 +83,16 @@ function parseCompare(line: string): Compare | Failure {
   const target = targets[name];
   if (!target) return fail(`malformed comparison: ${line} (unknown target ${name})`);
   const result = results[sign];
-  // Source: clientv3/compare.go `Compare`, which panics
+  // Real etcdctl panics here. See clientv3/compare.go `Compare`.
   if (!result) return new Panic('Unknown result op');
-  // So it does where a lease is to be compared: etcdctl hands over a text where it needs a number.
+  // It also panics on lease comparisons, because it passes a string where a number is needed.
   if (target === 'LEASE') return new Panic('bad value');
   const isNumber = target !== 'VALUE';
   if (isNumber && !/^[+-]?\d+$/.test(value)) return fail(`invalid txn compare request: ${line}`);
   return { key, target, result, operand: isNumber ? Number(value) : value };
 }
 
-/** One request of a list: a `get`, `put` or `del` with its own flags. */
+/** Parses one line of the success or failure list: a `get`, `put` or `del` with its flags. */
 function* parseOp(outer: Context, line: string): Task<RequestOp | Failure> {
   const words = argify(line);
   if (words.length < 2) {

@@ -13,7 +13,7 @@ import { askNewPassword } from './password.ts';
 import { headOf, sparse } from './print-json.ts';
 import { showRole } from './role.ts';
 
-/** Source: etcdctl/ctlv3/command/user_command.go, and so all that follows. */
+/** All the commands in this file follow etcdctl/ctlv3/command/user_command.go. */
 function* add(context: Context): Task<number | Failure> {
   const [given] = context.args;
   if (given === undefined || context.args.length > 1) {
@@ -30,7 +30,7 @@ interface NewUser {
   readonly noPassword?: boolean;
 }
 
-/** The password stands behind a colon or in a flag, or is asked for. */
+/** Takes the password from `name:password`, a flag or a prompt. */
 function* newUser(context: Context, given: string): Task<NewUser | Failure> {
   if (context.flag('no-password')) return { name: given, noPassword: true };
   const fromFlag = context.text('new-user-password');

@@ -23,16 +23,16 @@ export const watchFlags: readonly Flag[] = [
   flag('rev', 'int64', '0', 'Revision to start watching'),
 ];
 
-/** What to watch, and what to run for each event. */
+/** A watch request and the command to run for each event. */
 interface Order {
   readonly request: WatchCreateRequest;
   readonly words: readonly string[];
 }
 
 /**
- * Prints events until the server ends the watch, or watches whatever it is told on standard input.
+ * Prints events until the server cancels the watch. With `-i`, reads watch requests from stdin.
  *
- * Source:  etcdctl/ctlv3/command/watch_command.go
+ * @see etcdctl/ctlv3/command/watch_command.go
  */
 export function* watch(context: Context): Task<number | Failure> {
   const [key = '', end = ''] = fromEnvironment(context);
@@ -52,7 +52,7 @@ export function* watch(context: Context): Task<number | Failure> {
   return failed ?? new Failure('watch is canceled by the server', EXIT.interrupted);
 }
 
-/** Takes `watch …` and `progress`, a line each, and watches all that was asked for at once. */
+/** Reads `watch …` and `progress` lines from stdin, running all the watches concurrently. */
 function* watchInteractively(context: Context): Task<Failure> {
   const printer = context.prepare();
   if (printer instanceof Failure) return printer;
@@ -84,7 +84,7 @@ function* watchInteractively(context: Context): Task<Failure> {
   }
 }
 
-/** Errors: the format can't show events; undefined where the watch has ended. */
+/** Returns undefined when the watch ends, or a Failure if the format can't print events. */
 function* printEvents(
   context: Context,
   printer: Printer,
@@ -109,7 +109,7 @@ function* printEvents(
   }
 }
 
-/** Runs the command for one event; where it fails, etcdctl ends with it. */
+/** Runs the command for one event. If it fails, etcdctl exits too. */
 function* runFor(
   { process, env }: Context,
   { header }: WatchResponse,
@@ -142,7 +142,7 @@ function fromEnvironment({ env }: Context): readonly string[] {
   ) as string[];
 }
 
-/** Shape: `raw` is what follows the word `watch`, with the dashes. */
+/** @param raw - The unparsed arguments after `watch`, including any `--` separator. */
 function buildOrder(context: Context, raw: readonly string[]): Order | Failure {
   const fail = (why = ''): Failure =>
     new Failure(`bad number of arguments${why === '' ? '' : ` (${why})`}`, EXIT.badArgs);

@@ -1,4 +1,4 @@
-/** Words with quotes. Source: etcdctl/ctlv3/command/util.go `argify` */
+/** Splits a line into arguments, honouring quotes. See etcdctl/ctlv3/command/util.go `argify`. */
 export function argify(line: string): string[] {
   const words = line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?/g) ?? [];
   return words.map((word) => {
@@ -7,7 +7,7 @@ export function argify(line: string): string[] {
   });
 }
 
-/** A text that stands in Go's quotes. */
+/** Parses a double-quoted Go string literal. */
 export function unquote(text: string): string {
   const plain: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
   return text

@@ -5,15 +5,15 @@ import { restore } from './restore.ts';
 import { status } from './status.ts';
 
 export interface Command {
-  /** The words that call it: `snapshot restore`. */
+  /** The full subcommand name, such as `snapshot restore`. */
   readonly name: string;
-  /** What stands after the words: `<filename>`. */
+  /** The arguments in the usage line, such as `<filename>`. */
   readonly use?: string;
   readonly short: string;
   readonly flags: readonly Flag[];
-  /** Flags that it can't do without. */
+  /** The names of the mandatory flags. */
   readonly required?: readonly string[];
-  /** Absent where the lab does not model it. Returns the exit code. */
+  /** Undefined if the command isn't modelled. Returns the exit code. */
   readonly run?: (process: Process, flags: ParsedFlags) => Task<number>;
 }
 
@@ -24,7 +24,7 @@ function* version(process: Process): Task<number> {
   return 0;
 }
 
-/** All commands. Source: etcdutl/ctl.go, etcdutl/etcdutl/*_command.go */
+/** @see etcdutl/ctl.go, etcdutl/etcdutl/*_command.go */
 export const commands: readonly Command[] = [
   {
     name: 'backup',
@@ -76,7 +76,7 @@ export const commands: readonly Command[] = [
   { name: 'version', short: 'Prints the version of etcdutl', flags: [], run: version },
 ];
 
-/** What commands that only hold others say of themselves. */
+/** Descriptions of the parent commands, which only group subcommands. */
 export const groups: Readonly<Record<string, string>> = {
   check: 'commands for checking properties',
   completion: 'Generate the autocompletion script for the specified shell',

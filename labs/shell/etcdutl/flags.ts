@@ -1,9 +1,9 @@
 import { flag, type Flag } from '../../cluster/flags/index.ts';
 
 /**
- * Of `snapshot restore`, here and in etcdctl, which differ in two of them.
+ * The flags of `snapshot restore`, shared with etcdctl. The parameters are the two differences.
  *
- * Source: etcdutl/etcdutl/snapshot_command.go
+ * @see etcdutl/etcdutl/snapshot_command.go
  */
 export const restoreFlags = (dataDirUsage: string, mapSize: string): readonly Flag[] => [
   flag('bump-revision', 'uint64', '0', 'How much to increase the latest revision after restore'),

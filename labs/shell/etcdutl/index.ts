@@ -1,17 +1,16 @@
 /**
- * etcdutl: what an administrator does with the files of a member that does not run.
+ * etcdutl, the tool for working on etcd's files offline.
  *
- * It speaks to nobody: it reads a snapshot that `etcdctl snapshot save` has fetched, and says what
- * is in it, or makes a member of a new cluster of it. So it is the one program that is built on the
- * member's own code (cluster/etcd/offline.ts).
+ * It makes no network connections. It reads a snapshot from `etcdctl snapshot save` and either
+ * reports its status or restores it as a member of a new cluster. That makes it the only program
+ * built on the member's own code (cluster/etcd/offline.ts).
  *
- * commands.ts is the table of commands; status.ts looks at a snapshot, restore.ts makes a member,
- * flags.ts has the flags, which etcdctl's deprecated forms of these commands take too.
+ * commands.ts is the command table, status.ts inspects a snapshot, and restore.ts restores one.
+ * flags.ts has the flags, which etcdctl's deprecated versions of these commands also accept.
  *
- * What it leaves out: the commands in the table that have no `run`, a log in a folder of its own,
- * protobuf.
+ * Not modelled: the commands without a `run`, a separate WAL directory, protobuf output.
  *
- * Source: etcd v3.5.30 etcdutl
+ * @see etcd v3.5.30 etcdutl
  */
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
 import { formatUsage, helpFlag, matchName, takeWord, unknownCommand } from '../cobra.ts';
@@ -70,14 +69,14 @@ function* help(process: Process, topic: readonly string[]): Task<number> {
 }
 
 interface Found {
-  /** Undefined where the words only name a group, or nothing. */
+  /** Undefined if the arguments name only a parent command, or no command. */
   readonly command: Command | undefined;
   readonly usage: string;
-  /** What follows the command's own words. */
+  /** The arguments left after removing the subcommand name. */
   readonly words: readonly string[];
 }
 
-/** Finds the command by its words. Errors: undefined where the first one names none. */
+/** Resolves the subcommand. Returns undefined if the first word isn't a known command. */
 function find(argv: readonly string[]): Found | undefined {
   const words = [...argv];
   let path = '';
@@ -94,7 +93,7 @@ function find(argv: readonly string[]): Found | undefined {
   }
 }
 
-/** The commands below a path, each with what it is for. Shape: `''` → `snapshot`, `version`, … */
+/** Maps each subcommand of `path` to its description. `''` gives the top-level commands. */
 function childrenOf(path: string): ReadonlyMap<string, string> {
   if (path !== '') {
     const inner = commands.filter(({ name }) => name.startsWith(`${path} `));

@@ -6,9 +6,9 @@ import type { ParsedFlags } from '../../cluster/flags/index.ts';
 const EXIT = { error: 1, badArgs: 128 } as const;
 
 /**
- * Makes the data directory of one member of a new cluster out of a snapshot.
+ * Restores a snapshot into the data directory for one member of a new cluster.
  *
- * Source: etcdutl/etcdutl/snapshot_command.go
+ * @see etcdutl/etcdutl/snapshot_command.go
  */
 export function* restore(process: Process, { args, values, changed }: ParsedFlags): Task<number> {
   const text = (name: string): string => values.get(name) ?? '';
@@ -48,7 +48,7 @@ export function* restore(process: Process, { args, values, changed }: ParsedFlag
   return EXIT.error;
 }
 
-/** A line of zap's, for people: tabs between its parts, and fields as JSON with spaces. */
+/** Formats a line like zap's console encoder: tab-separated, with the fields as spaced JSON. */
 function formatConsole(
   atUs: number,
   caller: string,

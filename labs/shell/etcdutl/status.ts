@@ -10,10 +10,10 @@ import {
 import { drawTable } from '../etcdctl/print-table.ts';
 import type { ParsedFlags } from '../../cluster/flags/index.ts';
 
-/** Source: etcd pkg/cobrautl/error.go */
+/** @see etcd pkg/cobrautl/error.go */
 const EXIT = { error: 1, badFeature: 4, badArgs: 128 } as const;
 
-/** Says what is in a snapshot. Source: etcdutl/etcdutl/snapshot_command.go, printer*.go */
+/** Prints a snapshot's summary. See etcdutl/etcdutl/snapshot_command.go, printer*.go. */
 export function* status(process: Process, { args, values }: ParsedFlags): Task<number> {
   const fail = function* (message: string, code: number): Task<number> {
     yield* process.warn(`Error: ${message}\n`);
