@@ -11,18 +11,19 @@ import { RestClient, RestError, type RestOptions } from '../client/rest/rest.ts'
 import { HOUR, type Task, type Wait } from '../kernel/index.ts';
 
 const NAMESPACE = 'kube-system';
-/** A token is asked for anew when so much of its hour is over. */
+/** Tokens last an hour and are renewed after 80% of it. */
 const RENEW_US = 0.8 * HOUR;
 
 /**
- * A control loop's way to the API server: by a service account of its own in kube-system, which is
- * made where it is missing. So a loop can do no more than its role allows, and the server's log
- * tells which one did what.
+ * An API client that authenticates as one controller's service account in kube-system, creating the
+ * account if needed. This limits each controller to its own RBAC role, and lets the API server's
+ * log tell controllers apart.
  *
- * Shape:  `shared` is a client that shows no certificate: all accounts use its connection; `own` is
- *         the program's, by which accounts are made and tokens asked for
+ * All accounts use the connection of `shared`, which has no client certificate. `own` has the
+ * controller manager's credentials, and is used to create accounts and request tokens.
+ *
  * Source: controller-manager pkg/clientbuilder/client_builder_dynamic.go; client-go
- *         transport/token_source.go
+ * transport/token_source.go
  */
 export class AccountClient extends RestClient {
   readonly #shared: RestClient;
@@ -38,7 +39,7 @@ export class AccountClient extends RestClient {
     this.#name = name;
   }
 
-  /** A token that is refused is asked for anew next time: its account may have been deleted. */
+  /** After a 401, the next request gets a new token, because the account may have been deleted. */
   override *request(...call: Parameters<RestClient['request']>): Task<HttpResponse | RestError> {
     const response = yield* super.request(...call);
     if (!(response instanceof RestError) && response.status === 401) this.#renewAtUs = 0;
@@ -69,7 +70,7 @@ export class AccountClient extends RestClient {
     this.#shared.close();
   }
 
-  /** Asks for a token. Errors: why there is none */
+  /** Requests a new token, and returns the error, if any. */
   *#renew(): Task<string | undefined> {
     const accounts = new ResourceClient<ServiceAccount>(this.#own, serviceAccountKind, NAMESPACE);
     const found = yield* accounts.get(this.#name);

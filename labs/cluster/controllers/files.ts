@@ -33,10 +33,9 @@ export function readFiles(
 }
 
 /**
- * The certificate that pods are to know the API server by.
+ * The CA bundle that pods use to verify the API server: `--root-ca-file`, or else the kubeconfig's.
  *
- * Errors:  why the file that a flag names has none
- * Source:  cmd/kube-controller-manager/app/certificates.go `getKubeAPIServerCAFileContents`
+ * Source: cmd/kube-controller-manager/app/certificates.go `getKubeAPIServerCAFileContents`
  */
 function readRootCa(
   process: Process,

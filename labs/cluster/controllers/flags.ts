@@ -19,28 +19,27 @@ import {
 import { parseRange } from '../kernel/index.ts';
 import { controllerManagerFlags } from './flag-table.ts';
 
-/** How a controller manager was told to run. */
 export interface ManagerOptions
   extends Omit<ControllerSettings, 'rootCa' | 'serviceAccountKeyId'>, ElectionOptions {
   readonly kubeconfig: string;
   readonly delegation: DelegationOptions;
   readonly bindAddress: string;
   readonly securePort: number;
-  /** The file with the authority that pods are told of; '' for the one in the kubeconfig. */
+  /** The CA bundle to publish to pods. If empty, the kubeconfig's CA is used. */
   readonly rootCaFile: string;
-  /** Shape: `*`, `-namespace-controller`, `node-lifecycle-controller` */
+  /** For example `*`, `-namespace-controller` or `node-lifecycle-controller`. */
   readonly controllers: readonly string[];
-  /** Each loop has a service account of its own, and only that one's rights. */
+  /** `--use-service-account-credentials`: each controller uses its own service account. */
   readonly hasAccounts: boolean;
   /** Each controller's request rate limit. */
   readonly qps: number;
   readonly burst: number;
-  /** What the log says of flags without effect. */
+  /** The warning to log about flags that have no effect in the lab. */
   readonly warning: string | undefined;
 }
 
 /**
- * A flag that gets an effect moves from `usual` to `modelled`.
+ * When you implement a flag, move it from `usual` to `modelled`.
  *
  * Source: pkg/controller/nodelifecycle/config/v1alpha1/defaults.go, among others
  */
@@ -76,7 +75,7 @@ const daemon: Daemon = {
   },
 };
 
-/** Reads the command line. Source: cmd/kube-controller-manager/app/options */
+/** Source: cmd/kube-controller-manager/app/options */
 export function parseFlags(argv: readonly string[], version?: string): ManagerOptions | NoStart {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
@@ -107,13 +106,13 @@ export function parseFlags(argv: readonly string[], version?: string): ManagerOp
   };
 }
 
-/** What a node gets of the cluster's range where no flag says so. Units: bits of the prefix */
+/** The default for `--node-cidr-mask-size`. */
 const NODE_PREFIX_LENGTH = 24;
 
 /**
- * Shape:   undefined where nodes are given none
- * Errors:  why a range cannot be divided so
- * Source:  cmd/kube-controller-manager/app/core.go `startNodeIpamController`
+ * Source: cmd/kube-controller-manager/app/core.go `startNodeIpamController`
+ *
+ * @returns undefined if pod CIDRs aren't allocated, or an error message if the flags are invalid
  */
 function readNodeRanges(flags: DaemonFlags): ControllerSettings['nodeRanges'] | string {
   if (!flags.is('allocate-node-cidrs')) return undefined;

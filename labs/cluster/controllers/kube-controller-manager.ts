@@ -51,15 +51,15 @@ const NAME = 'kube-controller-manager';
 const userAgent = (process: Process): string =>
   `${NAME}/${runningVersion(process)} (linux/amd64) kubernetes`;
 
-/** What an onlooker sees of a controller manager. */
+/** The state exposed to observers through `process.view`. */
 export interface ControllerManagerView {
   readonly kind: 'kube-controller-manager';
   readonly isLeader: boolean;
-  /** Who leads, as far as this one knows: an identity. */
+  /** The identity of the last leader that this instance observed. */
   readonly leader: string;
 }
 
-/** Where this one stands. */
+/** This instance's leader election state. */
 interface Role {
   isLeader: boolean;
   candidate: Candidate | undefined;
@@ -93,14 +93,14 @@ const controllers: readonly Controller[] = [
   resourceQuotaController,
 ];
 
-/** How long the program takes before it asks for anything: keys are made meanwhile. */
+/** The startup time before the first request, which the real binary spends generating keys. */
 const BOOT_MIN_US = 400 * MILLISECOND;
 const BOOT_MAX_US = 900 * MILLISECOND;
 
-/** The program `/usr/local/bin/kube-controller-manager`. SIGTERM ends it as it stands. */
+/** `/usr/local/bin/kube-controller-manager`. On SIGTERM it exits without cleaning up. */
 export const kubeControllerManager = makeKubeControllerManager();
 
-/** Makes the program; `bugs` are for tests alone. */
+/** @param bugs leader election bugs to inject, for tests only */
 export function makeKubeControllerManager(bugs?: ReadonlySet<ElectionBug>): Program {
   return function* (process, argv) {
     const options = parseFlags(argv, runningVersion(process));
@@ -124,7 +124,7 @@ export function makeKubeControllerManager(bugs?: ReadonlySet<ElectionBug>): Prog
   };
 }
 
-/** Runs until the lease is lost. Errors: why it can't run. */
+/** Runs until the Lease is lost. Returns an error message if it can't start. */
 function* run(
   process: Process,
   options: ManagerOptions,
@@ -177,11 +177,7 @@ function* run(
   return undefined;
 }
 
-/**
- * Go's end of a program that has met what it takes for impossible.
- *
- * Differs: without the stack below its first line
- */
+/** Exits like a Go panic, but prints only the header of the stack trace. */
 function* die(process: Process, log: Klog, why: string): Task<never> {
   yield* log.flush();
   yield* process.warn(`panic: ${why}\n\ngoroutine 1 [running]:\n`);

@@ -1,9 +1,9 @@
 /**
- * The aggregation controller: ClusterRoles that gather the rules of others.
+ * The ClusterRole aggregation controller builds ClusterRoles from the rules of other roles.
  *
- * `admin`, `edit` and `view` have no rules of their own. They say by which labels they choose other
- * roles, and this loop copies those roles' rules into them. So whoever adds a kind to a cluster
- * needs one more role with the right label, and all who may edit may edit that kind, too.
+ * `admin`, `edit` and `view` have no rules of their own. They select other ClusterRoles by label,
+ * and this controller copies those roles' rules into them. To let every editor use a new kind, you
+ * only need one more ClusterRole with the right label.
  *
  * Source: pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go
  */
@@ -38,7 +38,7 @@ export const clusterRoleAggregationController = defineController({
     log.error('clusterroleaggregation_controller.go:187', 'Unhandled Error', message),
 });
 
-/** The rules of all other roles that bear the labels, each once, in the order of their names. */
+/** The deduplicated rules of every other role that the selectors match, in order of role name. */
 export function gather(
   { aggregationRule, metadata }: ClusterRole,
   roles: readonly ClusterRole[],

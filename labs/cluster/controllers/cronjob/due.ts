@@ -1,22 +1,23 @@
 import { parseTimestamp, type CronJob, type CronSchedule } from '../../api/index.ts';
 
-/** More missed times than these are worth a warning. */
+/** Missing more start times than this triggers a TooManyMissedTimes warning. */
 const MISSED_MAX = 100;
 
-/** Units: seconds since 1970 */
+/** Times are in Unix seconds. */
 export interface Due {
-  /** The last time that has come and was not served; undefined where there is none. */
+  /** The latest scheduled time that has passed without a Job being started, if any. */
   readonly at: number | undefined;
-  /** The first time that is still to come. */
+  /** The next scheduled time in the future. */
   readonly nextAt: number;
   readonly hasMissedMany: boolean;
 }
 
 /**
- * What a schedule asks for now. Of several times that were missed only the last one counts.
+ * Finds the scheduled time that is due now. If several were missed, only the latest counts.
  *
- * Errors: undefined for a schedule that never comes, such as the 31st of February
  * Source: pkg/controller/cronjob/utils.go `mostRecentScheduleTime`, `nextScheduleTimeDuration`
+ *
+ * @returns undefined for a schedule that never fires, such as February 31
  */
 export function findDue(
   { metadata, spec, status }: CronJob,
@@ -32,7 +33,7 @@ export function findDue(
   }
   const second = schedule.next(first) ?? Infinity;
   const missed = Math.floor((now - first) / (second - first)) + 1;
-  // Where many were missed it looks at the last ones alone.
+  // Skip ahead to the last few missed times instead of iterating over all of them.
   const from = missed > 2 ? first + (missed - 2) * (second - first) - 1 : first - 1;
   let at: number | undefined;
   let nextAt = schedule.next(from);

@@ -1,14 +1,14 @@
 /**
- * The CronJob controller: work that is to be done again and again.
+ * The CronJob controller creates Jobs on a schedule.
  *
- * At each time of a schedule this loop makes a job. The job is called by that time, so none is made
- * twice. While nobody runs this loop no job is made; who comes back makes up for the last time that
- * was missed, and not for those before it. Of the jobs that have ended it keeps a few.
+ * Each Job is named after its scheduled time, so it can't be created twice. After downtime, the
+ * controller starts a Job only for the most recent missed time. Finished Jobs are kept up to the
+ * history limits.
  *
- *     due.ts     which time of the schedule has come
- *     jobs.ts    makes the job of a time, and deletes those that are too many
+ *     due.ts     finds the scheduled time that is due
+ *     jobs.ts    creates and deletes Jobs
  *
- * What it leaves out: time zones; a schedule is read in UTC
+ * Not simulated: time zones. Schedules are always in UTC.
  *
  * Source: pkg/controller/cronjob/cronjob_controllerv2.go
  */
@@ -38,7 +38,7 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 import { findDue } from './due.ts';
 import { deleteJob, startJob, type CronWork } from './jobs.ts';
 
-/** So much later than the schedule says, for clocks differ. Source: `nextScheduleDelta` */
+/** Added to each requeue delay to allow for clock skew. Source: `nextScheduleDelta` */
 const LATE_US = 100 * MILLISECOND;
 
 export const cronJobController = defineController({
@@ -66,7 +66,7 @@ function* reconcile(cached: CronJob, base: ReconcileContext): Task<ReconcileResu
   return { requeueAfterUs };
 }
 
-/** A job that was just made may be seen before the list that it was written into. */
+/** Refetches the CronJob if a new Job reached the cache before the `status.active` update did. */
 function* refresh(context: ReconcileContext, seen: CronJob, jobs: readonly Job[]): Task<CronJob> {
   const isMissing = jobs.some((job) => !isJobFinished(job) && !isListed(seen.status, job));
   if (!isMissing) return seen;
@@ -75,7 +75,7 @@ function* refresh(context: ReconcileContext, seen: CronJob, jobs: readonly Job[]
   return demand(yield* cronJobs.get(name));
 }
 
-/** Makes the job whose time has come. Shape: how long until the next time; or never */
+/** Starts the Job that is due, if any, and returns the delay until the next scheduled time. */
 function* startDue(work: CronWork): Task<number | undefined> {
   const { cronJob, context } = work;
   const { metadata, spec } = cronJob;
@@ -104,7 +104,7 @@ function isListed(status: CronJobStatus | undefined, { metadata }: Job): boolean
   return status?.active?.some(({ uid }) => uid === metadata.uid) ?? false;
 }
 
-/** The jobs that ended longest ago make room. Source: `cleanupFinishedJobs` */
+/** Deletes the oldest finished Jobs above the history limits. Source: `cleanupFinishedJobs` */
 function* removeOld(work: CronWork, jobs: readonly Job[]): Task<void> {
   const { failedJobsHistoryLimit, successfulJobsHistoryLimit } = work.cronJob.spec;
   for (const [type, limit = Infinity] of [
@@ -128,7 +128,7 @@ function endOf({ status }: Job): string | undefined {
     ?.type;
 }
 
-/** Brings the list of running jobs to what is there. Source: `syncCronJob` */
+/** Removes finished and missing Jobs from `status.active`. Source: `syncCronJob` */
 function* settle({ cronJob, context, status }: CronWork, jobs: readonly Job[]): Task<void> {
   const forget = (uid = ''): void => {
     status.active = (status.active ?? []).filter((one) => one.uid !== uid);

@@ -20,7 +20,7 @@ import { EPOCH_SECONDS, formatRfc3339, SECOND, type Task } from '../../kernel/in
 import { httpDate } from '../../net/http/date.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 
-/** One look at a CronJob. `status` is what it ought to be, and is changed on the way. */
+/** One reconcile of a CronJob. `status` is the new status, which each step updates in place. */
 export interface CronWork {
   readonly context: ReconcileContext;
   readonly cronJob: CronJob;
@@ -28,10 +28,12 @@ export interface CronWork {
 }
 
 /**
- * Makes the job of a time, unless it is too late for it, or the job before it is in its way.
+ * Creates the Job for a scheduled time, unless the starting deadline has passed or the concurrency
+ * policy forbids it.
  *
- * Units:  seconds since 1970
  * Source: cronjob_controllerv2.go `syncCronJob`
+ *
+ * @param at the scheduled time, in Unix seconds
  */
 export function* startJob(work: CronWork, at: number): Task<void> {
   const { cronJob, context, status } = work;
@@ -65,12 +67,12 @@ export function* startJob(work: CronWork, at: number): Task<void> {
 
 const usOf = (seconds: number): number => (seconds - EPOCH_SECONDS) * SECOND;
 
-/** The same for the same time, so that no two can be made. Units: minutes since 1970 */
+/** The suffix is the scheduled time in Unix minutes, so the same run can't be created twice. */
 function nameOf({ metadata }: CronJob, at: number): string {
   return `${metadata.name}-${Math.floor(at / 60)}`;
 }
 
-/** Shape: undefined where somebody else has made a job of that name */
+/** Returns undefined if a Job with that name exists and doesn't belong to this CronJob. */
 function* createJob({ cronJob, context }: CronWork, at: number): Task<Job | undefined> {
   const { metadata, spec } = cronJob.spec.jobTemplate;
   const { namespace } = cronJob.metadata;
@@ -102,7 +104,7 @@ function* createJob({ cronJob, context }: CronWork, at: number): Task<Job | unde
   return made;
 }
 
-/** Deletes a job with its pods, and takes it off the list. */
+/** Deletes a Job and its pods, and removes it from `status.active`. */
 export function* deleteJob(
   { cronJob, context, status }: CronWork,
   { name = '', uid }: Pick<ObjectMeta, 'name' | 'uid'>,

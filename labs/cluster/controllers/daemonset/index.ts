@@ -139,7 +139,7 @@ function nowSeconds({ process }: ControllerContext): number {
   return EPOCH_SECONDS + process.wallUs / SECOND;
 }
 
-/** A generation counts as seen once something was done about it. */
+/** `observedGeneration` advances only once the controller has acted on that generation. */
 function* writeStatus(
   context: ReconcileContext,
   set: DaemonSet,
@@ -162,7 +162,7 @@ function* writeStatus(
     numberAvailable: available.length,
     numberUnavailable: onNode.size - available.length,
   };
-  // Those that are ready for too short a time are counted later.
+  // Requeue to count the pods that haven't been ready for `minReadySeconds` yet.
   if (available.length < ready.length) {
     context.requeueAfter(minReadySeconds * SECOND);
   }

@@ -3,11 +3,12 @@ import { isActive, isAvailable } from '../../client/pod-control/index.ts';
 import { revisionOf } from './template.ts';
 
 /**
- * Which pods of an older template end now: those that are of no use at once, and of the others as
- * many as may be missing. On each node the next pod is made once the old one is gone.
+ * Picks the outdated pods to delete now: every unavailable one, plus as many available ones as
+ * `maxUnavailable` allows. Each node gets its new pod once the old one is gone.
  *
- * Shape:  `onNode` has the pods of each node that is to have one
  * Source: update.go `rollingUpdate`
+ *
+ * @param onNode the pods of each node that should run one
  */
 export function outdatedPods(
   set: DaemonSet,
@@ -31,7 +32,7 @@ export function outdatedPods(
   return [...useless, ...candidates.slice(0, room)];
 }
 
-/** At least one, or nothing would ever change. Source: update.go `updatedDesiredNodeCounts` */
+/** At least 1, or the rollout could never progress. Source: update.go `updatedDesiredNodeCounts` */
 function mayBeMissing({ spec }: DaemonSet, nodes: number): number {
   const { maxUnavailable = 1 } = spec.updateStrategy?.rollingUpdate ?? {};
   if (typeof maxUnavailable === 'number') return Math.max(1, maxUnavailable);

@@ -9,7 +9,7 @@ import {
 } from '../../api/index.ts';
 import { REVISION_LABEL } from '../../client/pod-control/index.ts';
 
-/** What such a pod does not mind. Source: daemonset_util.go `AddOrUpdateDaemonPodTolerations` */
+/** Added to every DaemonSet pod. Source: daemonset_util.go `AddOrUpdateDaemonPodTolerations` */
 const forgiven: readonly Toleration[] = [
   ...['not-ready', 'unreachable'].map((state) => [state, 'NoExecute'] as const),
   ...['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable'].map(
@@ -17,7 +17,7 @@ const forgiven: readonly Toleration[] = [
   ),
 ].map(([state, effect]) => ({ key: `node.kubernetes.io/${state}`, operator: 'Exists', effect }));
 
-/** The template of the pods, without the word on which node each belongs. */
+/** The pod template with the revision label and default tolerations, not yet pinned to a node. */
 export function podTemplateOf({ spec }: DaemonSet, revision: string): PodTemplate {
   const { metadata = {}, spec: pod } = spec.template;
   const network: Toleration = {
@@ -49,7 +49,7 @@ export function placementOn({ spec }: PodTemplate, node: Node): 'run' | 'keep' |
   return effects.includes('NoSchedule') ? 'keep' : 'run';
 }
 
-/** The template for one node: the scheduler still writes the name, and can't choose another. */
+/** Pins the template to one node with node affinity. The scheduler still does the binding. */
 export function boundTo(name: string, template: PodTemplate): PodTemplate {
   const field = { key: 'metadata.name', operator: 'In' as const, values: [name] };
   const nodeSelectorTerms = [{ matchFields: [field] }];
@@ -59,7 +59,7 @@ export function boundTo(name: string, template: PodTemplate): PodTemplate {
   return { ...template, spec: { ...template.spec, affinity } };
 }
 
-/** The node that a pod is on, or is meant for. */
+/** The node that a pod is bound to or, if it isn't scheduled yet, pinned to. */
 export function nodeOf({ spec }: Pod): string {
   const terms =
     spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;

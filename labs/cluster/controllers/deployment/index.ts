@@ -1,12 +1,11 @@
 /**
- * The Deployment controller: one version of a program after another.
+ * The Deployment controller rolls out new versions of a pod template.
  *
- * A Deployment makes no pods. For each version of its template it has a ReplicaSet, which does, and
- * this loop says how many pods each of them is to have. While a new version comes in, it lets the
- * new set grow and the old ones shrink in steps (`rollout.ts`), so that never more than
- * `maxUnavailable` pods are missing and never more than `maxSurge` are too many. Where only the
- * number of copies has changed, it shares the change out (`scaling.ts`). The old sets stay behind
- * empty: they are the history that `kubectl rollout undo` goes back to (`revision.ts`).
+ * It doesn't create pods. It keeps one ReplicaSet for each version of the template, and sets their
+ * replica counts. During a rollout it scales the new ReplicaSet up and the old ones down in steps
+ * (`rollout.ts`), staying within `maxUnavailable` and `maxSurge`. If only `replicas` changes, it
+ * scales the ReplicaSets proportionally (`scaling.ts`). Old ReplicaSets are kept at zero replicas
+ * as the history for `kubectl rollout undo` (`revision.ts`).
  *
  * Source: pkg/controller/deployment/
  */

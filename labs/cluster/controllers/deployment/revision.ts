@@ -2,8 +2,8 @@ import type { Deployment, ReplicaSet } from '../../api/index.ts';
 import { marginsOf } from './numbers.ts';
 
 /*
- * What a Deployment and its sets note in annotations: which version a set is, and how many pods the
- * Deployment wanted when the set was last written.
+ * The annotations that record a ReplicaSet's revision, and the Deployment's replica count at the
+ * time the ReplicaSet was last updated.
  *
  * Source: pkg/controller/deployment/util/deployment_util.go `SetNewReplicaSetAnnotations`
  */
@@ -13,7 +13,7 @@ const HISTORY = `${PREFIX}revision-history`;
 const DESIRED = `${PREFIX}desired-replicas`;
 const MAX = `${PREFIX}max-replicas`;
 
-/** What a set does not take over from its Deployment. */
+/** Annotations that a ReplicaSet doesn't inherit from its Deployment. */
 const own = new Set([
   ...[REVISION, HISTORY, DESIRED, MAX],
   ...['kubectl.kubernetes.io/last-applied-configuration', 'deprecated.deployment.rollback.to'],
@@ -25,7 +25,7 @@ export function revisionOf({ metadata }: ReplicaSet | Deployment): number {
   return Number(metadata.annotations?.[REVISION] ?? 0);
 }
 
-/** How many copies were wanted when a set was last written; undefined where nobody noted it. */
+/** The Deployment's `replicas` when this ReplicaSet was last updated, if that was recorded. */
 export function notedSize({ metadata }: ReplicaSet): number | undefined {
   const noted = metadata.annotations?.[DESIRED];
   return noted === undefined ? undefined : Number(noted);
@@ -41,7 +41,10 @@ export function withSizes(annotations: Annotations = {}, deployment: Deployment)
   return { ...annotations, [DESIRED]: String(replicas), [MAX]: String(max) };
 }
 
-/** The notes of the newest set. A version that comes back gets a new number, and keeps the old. */
+/**
+ * The annotations for the newest ReplicaSet. After a rollback it gets a new revision number, and
+ * its previous one is added to `revision-history`.
+ */
 export function withRevision(
   annotations: Annotations = {},
   deployment: Deployment,

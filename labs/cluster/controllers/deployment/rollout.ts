@@ -39,9 +39,9 @@ import {
 } from './status.ts';
 
 /**
- * One look at a Deployment, and one step towards what it says.
+ * One reconcile of a Deployment.
  *
- * A step changes sizes at one place at most; what comes of it is news that leads to the next look.
+ * Each reconcile takes at most one scaling step. The resulting watch events trigger the next one.
  *
  * Source: deployment_controller.go `syncDeployment`, sync.go, rolling.go, recreate.go, progress.go
  */
@@ -74,7 +74,7 @@ export class Rollout {
     return formatRfc3339(this.#context.process.wallUs);
   }
 
-  /** Shape: in how many microseconds to look again, where no news would come */
+  /** Returns a requeue delay in microseconds, if the progress deadline needs checking later. */
   *step(): Task<number | undefined> {
     const { metadata, spec } = this.#deployment;
     if (metadata.deletionTimestamp !== undefined) return yield* this.#writeCounts();
@@ -111,7 +111,9 @@ export class Rollout {
     yield* this.#resize(newest, this.#deployment.spec.replicas ?? 0);
   }
 
-  /** Grows the new set if there is room, and else shrinks the old ones. Source: rolling.go */
+  /**
+   * Scales the new ReplicaSet up if possible, and otherwise the old ones down. Source: rolling.go
+   */
   *#replaceInSteps(): Task<void> {
     const newest = yield* this.#findOrCreateNewest();
     const { replicas = 0 } = this.#deployment.spec;
@@ -127,7 +129,7 @@ export class Rollout {
     }
   }
 
-  /** Gives a set another size, and tells of it. Shape: true where it had another one */
+  /** Scales a ReplicaSet and records an event. Returns whether its size changed. */
   *#resize(set: ReplicaSet, replicas: number): Task<boolean> {
     const before = set.spec.replicas ?? 0;
     const annotations = withSizes(set.metadata.annotations, this.#deployment);
@@ -162,7 +164,9 @@ export class Rollout {
     return created;
   }
 
-  /** A set that is the newest again gets the next number. Source: sync.go `getNewReplicaSet` */
+  /**
+   * A ReplicaSet reused by a rollback gets the next revision. Source: sync.go `getNewReplicaSet`
+   */
   *#numberNewest(newest: ReplicaSet): Task<ReplicaSet> {
     const revision = Math.max(0, ...this.#old.map(revisionOf)) + 1;
     const { annotations: before = {} } = newest.metadata;
@@ -181,7 +185,7 @@ export class Rollout {
     return current;
   }
 
-  /** Writes the version's number, and that there is one, before anything else is said of it. */
+  /** Writes the Deployment's revision annotation and the rollout's first Progressing condition. */
   *#noteProgress(reason: string, message: string, newest: ReplicaSet): Task<void> {
     const { metadata, spec, status = {} } = this.#deployment;
     const revision = String(revisionOf(newest));
@@ -241,10 +245,10 @@ export class Rollout {
     return done;
   }
 
-  /** Another set has the name: the next try hashes something else. */
+  /** Increments `collisionCount` if the name is taken, so that the retry gets a different hash. */
   *#countCollision(name: string, wanted: ReplicaSet): Task<void> {
     const there = demand(yield* this.#sets.get(name));
-    // It is ours, and the copy was old: there is nothing to count.
+    // Not a collision: this is our own ReplicaSet, and the cache was stale.
     if (isSameTemplate(there.spec.template, wanted.spec.template)) return;
     const { status = {} } = this.#deployment;
     const collisionCount = (status.collisionCount ?? 0) + 1;
@@ -252,7 +256,7 @@ export class Rollout {
     demand(yield* this.#deployments.updateStatus(next));
   }
 
-  /** Keeps as many empty sets as the history is to have. */
+  /** Deletes the oldest empty ReplicaSets above `revisionHistoryLimit`. */
   *#forgetOldest(): Task<void> {
     const { revisionHistoryLimit = 10 } = this.#deployment.spec;
     const kept = this.#old.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
@@ -265,7 +269,7 @@ export class Rollout {
     }
   }
 
-  /** A rollout that was paused must not be taken for one that is stuck. */
+  /** Records a pause or resume, so that paused time doesn't count against the progress deadline. */
   *#notePause(): Task<void> {
     const { spec, status = {} } = this.#deployment;
     const before = conditionOf(status, 'Progressing');
@@ -307,7 +311,7 @@ export class Rollout {
       if (isComplete(deployment, status)) say('True', AVAILABLE, 'has successfully progressed.');
       else if (hasProgressed(before, status)) {
         say('True', 'ReplicaSetUpdated', 'is progressing.');
-        // Progress counts from the last time that anything moved.
+        // The progress deadline is measured from `lastUpdateTime`, so any progress resets it.
         status.conditions = status.conditions!.map((condition) => {
           return condition.type === 'Progressing'
             ? { ...condition, lastUpdateTime: this.#now }
@@ -327,7 +331,7 @@ export class Rollout {
     return (patience + 1) * SECOND;
   }
 
-  /** Why pods can't be made stands at the set; people look at the Deployment. */
+  /** Copies a ReplicaSet's ReplicaFailure condition to the Deployment, where users will see it. */
   #takeOverFailure(status: DeploymentStatus): void {
     const type = 'ReplicaFailure';
     const sets = [...(this.#newest ? [this.#newest] : []), ...this.#old];

@@ -2,12 +2,12 @@ import type { Deployment, ReplicaSet } from '../../api/index.ts';
 import { availableOf, isInUse, marginsOf, wantedOf } from './numbers.ts';
 import { notedMax } from './revision.ts';
 
-/** How many pods a set is to have. */
+/** A ReplicaSet and its target replica count. */
 export type Size = readonly [set: ReplicaSet, replicas: number];
 
 /**
- * Shares a new number of copies out among the sets, when it changes while versions do: each gets as
- * much of the change as it has of the pods.
+ * Proportional scaling: if `replicas` changes during a rollout, the change is divided among the
+ * ReplicaSets in proportion to their sizes.
  *
  * Source: pkg/controller/deployment/sync.go `scale`; util `GetReplicaSetProportion`
  */
@@ -28,7 +28,7 @@ export function shareOut(
   const ordered = inUse.toSorted((a, b) => {
     const size = (b.spec.replicas ?? 0) - (a.spec.replicas ?? 0);
     if (size !== 0) return size;
-    // Of two as large, growth goes to the newer one, and loss to the older one.
+    // On a tie, scale the newer ReplicaSet up first, or the older one down first.
     const [left = '', right = ''] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp];
     return (left < right ? 1 : -1) * (change > 0 ? 1 : -1);
   });

@@ -8,8 +8,6 @@ import {
 import { availableOf, marginsOf, wantedOf } from './numbers.ts';
 
 /*
- * What a Deployment's status says.
- *
  * Source: pkg/controller/deployment/sync.go `calculateStatus`, progress.go, util/deployment_util.go
  */
 
@@ -18,7 +16,7 @@ export const TIMED_OUT = 'ProgressDeadlineExceeded';
 
 type Said = Pick<WorkloadCondition, 'type' | 'status' | 'reason' | 'message'>;
 
-/** The counts, and whether enough pods can be used. */
+/** Computes the replica counts and the Available condition. */
 export function countStatus(
   deployment: Deployment,
   sets: readonly ReplicaSet[],
@@ -54,7 +52,7 @@ export function countStatus(
   };
 }
 
-/** Sets a condition; one that says nothing new keeps its times. */
+/** Sets a condition. If its status and reason are unchanged, the existing one is kept as is. */
 export function withCondition(
   conditions: readonly WorkloadCondition[],
   said: Said,
@@ -75,7 +73,7 @@ export function conditionOf(
   return conditions?.find((condition) => condition.type === type);
 }
 
-/** True where all pods are of the newest version and can be used. */
+/** Whether every replica is up to date and available. */
 export function isComplete({ metadata, spec }: Deployment, status: DeploymentStatus): boolean {
   const { replicas = 0 } = spec;
   return (
@@ -86,7 +84,6 @@ export function isComplete({ metadata, spec }: Deployment, status: DeploymentSta
   );
 }
 
-/** True where anything has moved on since the status before. */
 export function hasProgressed(before: DeploymentStatus, status: DeploymentStatus): boolean {
   const old = ({ replicas = 0, updatedReplicas = 0 }: DeploymentStatus): number => {
     return replicas - updatedReplicas;
@@ -99,7 +96,7 @@ export function hasProgressed(before: DeploymentStatus, status: DeploymentStatus
   );
 }
 
-/** How long a rollout may still stand still. Units: seconds; undefined where nobody counts. */
+/** Seconds left until the progress deadline, or undefined if no deadline applies. */
 export function patienceOf({ spec }: Deployment, status: DeploymentStatus, nowSeconds: number) {
   const condition = conditionOf(status, 'Progressing');
   if (spec.progressDeadlineSeconds === undefined || !condition) return undefined;

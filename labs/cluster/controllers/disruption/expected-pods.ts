@@ -16,23 +16,23 @@ import { controllerOf } from '../../client/controller/index.ts';
 import type { Informer } from '../../client/informer/informer.ts';
 import type { SharedInformers } from '../../client/informer/shared-informers.ts';
 
-/** How many pods there ought to be, and how many of them have to work. */
+/** A budget's expected number of pods, and how many of them must be healthy. */
 export interface Expected {
   readonly count: number;
   readonly needed: number;
-  /** There are pods that nobody would make again. */
+  /** Whether any of the pods has no controller to replace it. */
   readonly hasUnmanaged: boolean;
 }
 
-/** How many copies an owner wants. */
+/** A pod controller's desired replica count. */
 interface Scale {
   readonly uid: string;
   readonly replicas: number;
 }
 
 /**
- * How many pods a budget counts on. A share of them is a share of what their owners want, and not
- * of what happens to run.
+ * Computes a PodDisruptionBudget's expected pod count. Percentages are relative to the owners'
+ * desired replicas, not to the pods that currently exist.
  *
  * Source: disruption.go `getExpectedPodCount`, `getExpectedScale`
  */
@@ -47,7 +47,7 @@ export class ExpectedPods {
     this.#replicaSets = informers.of(replicaSetKind);
   }
 
-  /** Errors: why nobody can tell */
+  /** Returns an error message if an owner's replica count can't be determined. */
   of({ spec = {} }: PodDisruptionBudget, pods: readonly Pod[]): Expected | string {
     const { maxUnavailable, minAvailable } = spec;
     if (maxUnavailable === undefined && typeof minAvailable !== 'string') {
@@ -69,7 +69,7 @@ export class ExpectedPods {
     return { count, needed, hasUnmanaged };
   }
 
-  /** Shape: undefined for a pod without an owner */
+  /** Returns undefined for a pod without a controller, or a string on error. */
   #scaleOf(pod: Pod): Scale | string | undefined {
     const owner = controllerOf(pod);
     if (owner === undefined) return undefined;
@@ -92,12 +92,12 @@ export function onDemandOwnerKind(pod: Pod): Kind | undefined {
   return kinds.find(({ kind }) => kind === controllerOf(pod)?.kind);
 }
 
-/** Rounded up. Shape: `shareOf('50%', 3)` → 2 */
+/** Resolves a count or a percentage, rounding up: `shareOf('50%', 3)` is 2. */
 function shareOf(share: number | string, all: number): number {
   return typeof share === 'number' ? share : Math.ceil((Number.parseInt(share, 10) * all) / 100);
 }
 
-/** Nobody says how many copies such an owner wants. */
+/** The error for an owner whose kind is unknown or has no scale subresource. */
 function describeMisfit({ apiVersion, kind }: OwnerReference): string {
   const known = kindOf({ apiVersion, kind, metadata: {} });
   if (!known) return `no matches for kind "${kind}" in version "${apiVersion}"`;

@@ -38,7 +38,7 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 import { ExpectedPods, onDemandOwnerKind, type Expected } from './expected-pods.ts';
 import { startStaleConditionCleanup } from './stale-conditions.ts';
 
-/** A pod that was to go and is still there after so long counts again. Source: `DeletionTimeout` */
+/** An evicted pod that isn't deleted within this time counts again. Source: `DeletionTimeout` */
 const GOING_SECONDS = 120;
 
 export const disruptionController = defineController({
@@ -87,7 +87,7 @@ function* reconcile(budget: PodDisruptionBudget, context: ReconcileContext): Tas
   yield* write(context, budget, budgetStatus(budget, pods, expected, going));
 }
 
-/** Those of the pods that may go which are still there, and may yet go. */
+/** The `disruptedPods` entries to keep: evictions that haven't taken effect or timed out yet. */
 function goingOf(
   context: ReconcileContext,
   budget: PodDisruptionBudget,
@@ -142,7 +142,7 @@ export function budgetStatus(
   return {
     ...(generation !== undefined && { observedGeneration: generation }),
     ...(Object.keys(going).length > 0 && { disruptedPods: { ...going } }),
-    // A budget that found no pod yet gives none away: the first may come before the next count.
+    // Allow none while no pods are expected: the first may appear before the next reconcile.
     disruptionsAllowed: count > 0 ? Math.max(0, healthy - needed) : 0,
     currentHealthy: healthy,
     desiredHealthy: needed,
@@ -151,7 +151,7 @@ export function budgetStatus(
   };
 }
 
-/** Go prints the selector as the struct that it is. */
+/** The message includes the selector in Go's struct formatting, as upstream's does. */
 function describeUnmanaged({ spec }: PodDisruptionBudget): string {
   const { matchExpressions = [], matchLabels = {} } = spec?.selector ?? {};
   const labels = Object.entries(matchLabels).sort(([a], [b]) => (a < b ? -1 : 1));

@@ -28,7 +28,7 @@ export function startStaleConditionCleanup(context: ControllerContext): Task<voi
   });
 }
 
-/** Until the condition is stale. Undefined if there is none to reset, or the kubelet set it. */
+/** Seconds until the condition is stale. Undefined if there is none, or the kubelet set it. */
 function secondsLeft(context: ControllerContext, pod: Pod): number | undefined {
   const condition = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
   if (condition?.status !== 'True' || condition.reason === 'TerminationByKubelet') return undefined;

@@ -1,14 +1,14 @@
 /**
- * The Endpoints controller: where a Service leads, as it was told before there were EndpointSlices.
+ * The Endpoints controller maintains the legacy predecessor of EndpointSlices.
  *
- * For each Service with a selector there is one object of the same name, with the addresses of all
- * its pods. With thousands of pods it grows large, and each change sends the whole of it to every
- * node. So kube-proxy has read EndpointSlices instead since release 1.19, and since 1.33 the API
- * server warns everybody who asks for Endpoints. This loop still keeps them, for old programs.
+ * Each Service with a selector gets one Endpoints object of the same name, listing the IPs of all
+ * its pods. With thousands of pods the object gets large, and every change sends all of it to every
+ * node. That's why kube-proxy has used EndpointSlices since v1.19, and the API server has warned
+ * about Endpoints since v1.33. They're still maintained for older clients.
  *
- * `subsets.ts` makes the addresses of pods into what the object says.
+ * `subsets.ts` groups the pod IPs into subsets.
  *
- * What it leaves out: the limit of a thousand addresses, and the note of what was changed when.
+ * Not simulated: the limit of 1,000 addresses, and the last-change-trigger-time annotation.
  *
  * Source: pkg/controller/endpoint/endpoints_controller.go
  */
@@ -82,7 +82,7 @@ function* reconcile(service: Service, context: ReconcileContext): Task<void> {
   const object: Endpoints = { apiVersion: 'v1', kind: 'Endpoints', metadata, subsets };
   const written = yield* known ? objects.update(object) : objects.create(object);
   const code = isStatus(written) ? written.code : undefined;
-  // A namespace that ends takes nothing new. And what was read may have been old.
+  // A 409 means that the cache was stale, so retry. A 403 means that the namespace is terminating.
   if (code === 409) context.requeueAfter(5 * MILLISECOND);
   else if (code !== 403) demand(written);
 }

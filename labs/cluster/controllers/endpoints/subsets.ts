@@ -10,7 +10,7 @@ import { isActive, isReady } from '../../client/pod-control/index.ts';
 import { targetPortOf } from '../../client/controller/service-selector.ts';
 
 /**
- * The addresses of a Service's pods: those with the same ports together.
+ * Groups a Service's pod IPs by their set of ports.
  *
  * Source: endpoints_controller.go `syncService`; pkg/api/v1/endpoints `RepackSubsets`
  */
@@ -42,7 +42,7 @@ function addressOf(
   };
 }
 
-/** A port with a name is looked up at the pod. Shape: none where the pod has no such port */
+/** Resolves the target port. The result is empty if the pod has no port with that name. */
 function portOf(pod: Pod, servicePort: ServicePort): EndpointPort[] {
   const { name, protocol = 'TCP' } = servicePort;
   const number = targetPortOf(pod, servicePort);

@@ -116,7 +116,6 @@ function labelsOf({ metadata, spec }: Service): Record<string, string> {
   };
 }
 
-/** Shape: `default/web` */
 function serviceKeyOf({ metadata: { labels = {}, namespace = '' } }: EndpointSlice): string {
   return `${namespace}/${labels[SERVICE_LABEL] ?? ''}`;
 }

@@ -11,13 +11,12 @@ import type { ControllerContext } from '../../client/controller/index.ts';
 import { Informer } from '../../client/informer/informer.ts';
 
 /**
- * Keeps one informer for each custom resource.
- *
- * Differs: upstream polls discovery every 30 seconds; this watches the definitions
+ * Keeps one informer for each custom resource. It watches CRDs, whereas upstream polls discovery
+ * every 30 seconds.
  */
 export class CustomKinds {
   readonly #informers = new Map<string, { key: string; informer: Informer<KubeObject> }>();
-  /** By group and kind. A deleted definition stays, so that its objects' dependents still go. */
+  /** By group and kind. Deleted CRDs are kept, so that their objects' dependents get collected. */
   readonly #kinds = new Map<string, Kind>();
 
   watch(

@@ -1,13 +1,12 @@
 import type { Kind, KubeObject, OwnerReference } from '../../api/index.ts';
 import { CustomKinds } from './custom-kinds.ts';
 
-/** An object, and what it is. */
 export interface Item {
   readonly kind: Kind;
   readonly object: KubeObject;
 }
 
-/** Who owns whom, by uid. Source: pkg/controller/garbagecollector/graph_builder.go */
+/** Owner references, indexed by UID. Source: pkg/controller/garbagecollector/graph_builder.go */
 export class OwnerGraph {
   readonly customKinds = new CustomKinds();
   readonly #items = new Map<string, Item>();
@@ -51,7 +50,7 @@ export function ownersOf({ object }: Item): readonly OwnerReference[] {
   return object.metadata.ownerReferences ?? [];
 }
 
-/** How an object that is going treats what it owns: it waits for its end, or lets go of it. */
+/** Whether the object is being deleted and, if `finalizer` is given, has that finalizer. */
 export function isGoing({ object }: Item, finalizer?: 'foregroundDeletion' | 'orphan'): boolean {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
   return deletionTimestamp !== undefined && (!finalizer || finalizers.includes(finalizer));

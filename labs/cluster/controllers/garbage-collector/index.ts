@@ -1,14 +1,13 @@
 /**
- * The garbage collector: what is left without an owner goes.
+ * The garbage collector deletes objects whose owners are gone.
  *
- * An object may name others as its owners: a pod its ReplicaSet, a mirror pod its Node. When the
- * last of them is gone, nobody wants the object any more, and this loop deletes it. Whoever deletes
- * an owner may ask for another order: *foreground* keeps the owner until those that block it are
- * gone, *orphan* leaves them behind without it. The API server notes that policy as a finalizer of
- * the owner; this loop fulfils it and takes the finalizer away.
+ * An object lists its owners in `ownerReferences`: a pod its ReplicaSet, a mirror pod its Node. By
+ * default it is deleted in the background once its last owner is gone. A client that deletes an
+ * owner can choose another propagation policy: *foreground* keeps the owner until its blocking
+ * dependents are gone, and *orphan* keeps the dependents. The API server records the policy as a
+ * finalizer on the owner. This controller carries it out and then removes the finalizer.
  *
- * What it leaves out: owners and dependents among events, roles and their bindings; circles of
- * owners that wait for each other.
+ * Not simulated: ownership among Events and RBAC objects, and ownership cycles.
  *
  * Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go
  */
@@ -35,7 +34,7 @@ import { failureText, isFailure, ResourceClient, type Result } from '../../clien
 import type { Task } from '../../kernel/index.ts';
 import { isGoing, OwnerGraph, ownersOf, type Item } from './graph.ts';
 
-/** Roles are many, and nobody owns them in a lab. */
+/** RBAC objects are skipped because there are many, and they have no owners in a lab. */
 const isWatched = ({ group, kind, verbs }: Kind): boolean =>
   verbs.includes('watch') && kind !== 'Event' && group !== 'rbac.authorization.k8s.io';
 
@@ -63,7 +62,7 @@ export const garbageCollectorController: Controller = {
       const onDelete = ({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void => {
         graph.delete(uid);
         for (const { object } of graph.dependentsOf(uid)) queue.add(object.metadata.uid!);
-        // Who waits for this one to go may go now.
+        // An owner in foreground deletion may have been waiting for this dependent.
         for (const owner of ownerReferences) if (graph.get(owner.uid)) queue.add(owner.uid);
       };
       informer.onEvent({ onAdd, onUpdate, onDelete });
@@ -82,12 +81,15 @@ export const garbageCollectorController: Controller = {
   },
 };
 
-/** What of an object concerns this loop: most changes leave it alone. */
+/** The fields that affect garbage collection. Other changes don't enqueue the object. */
 function tiesOf({ metadata }: KubeObject): readonly unknown[] {
   return [metadata.ownerReferences, metadata.deletionTimestamp, metadata.finalizers];
 }
 
-/** Does what an object calls for. Errors: why it failed */
+/**
+ * Processes one object: handles its deletion finalizers, removes dangling owner references, or
+ * deletes it if no owner is left. Returns the error, if any.
+ */
 function* collect(
   { client }: ControllerContext,
   graph: OwnerGraph,
@@ -132,10 +134,8 @@ function blocks(dependent: Item, owner: string): boolean {
 }
 
 /**
- * Counts the owners that stay, and names the others: those that are gone, and those that wait for
- * this object to go.
- *
- * Errors: in the place of the count, why nobody could tell
+ * Counts the object's live owners in `solid`. `others` has the UIDs of owners that are gone or in
+ * foreground deletion. If a lookup fails, `solid` is the error message.
  */
 function* classify(
   client: ResourceClient<KubeObject>['client'],
@@ -154,7 +154,7 @@ function* classify(
   return { solid, others };
 }
 
-/** Asks the server whether an owner is there that the graph does not know. */
+/** Asks the API server whether an owner that's missing from the graph exists. */
 function* exists(
   client: ResourceClient<KubeObject>['client'],
   graph: OwnerGraph,
@@ -171,7 +171,7 @@ function* exists(
   return isStatus(found) && found.code === 404 ? false : failureText(found);
 }
 
-/** Takes owners away from an object, which stays. */
+/** Removes the given UIDs from an object's `ownerReferences`. */
 function* release(
   client: ResourceClient<KubeObject>['client'],
   { kind, object }: Item,
@@ -199,7 +199,7 @@ function* takeFinalizer(
   return faultOf(yield* objects.patch(name, patch, 'merge'));
 }
 
-/** What is gone needs no second try. */
+/** A 404 counts as success, because the object is already gone. */
 function faultOf(result: Result<unknown>): string | undefined {
   if (!isFailure(result) || (isStatus(result) && result.code === 404)) return undefined;
   return failureText(result);

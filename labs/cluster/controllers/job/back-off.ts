@@ -5,14 +5,14 @@ import { EPOCH_SECONDS, SECOND } from '../../kernel/index.ts';
 const PAUSE_MIN = 10;
 const PAUSE_MAX = 600;
 
-/** How often pods of a job have failed in a row, and when the last one did. Units: seconds */
+/** A Job's consecutive pod failures, and the time of the last one in Unix seconds. */
 export interface Failures {
   readonly count: number;
   readonly lastAt: number;
 }
 
 /**
- * The failures in a row after some more pods have ended: a success begins the count anew.
+ * Updates the consecutive failure count with newly finished pods. A success resets it.
  *
  * Source: pkg/controller/job/backoff_utils.go `newBackoffRecord`
  */
@@ -28,7 +28,7 @@ export function countFailures(
   return { count: (known?.count ?? 0) + ends.length, lastAt: Math.max(...ends) };
 }
 
-/** When a pod ended, as well as can be told. Units: seconds. Source: `getFinishedTime` */
+/** The best estimate of when a pod finished, in Unix seconds. Source: `getFinishedTime` */
 function endOf({ metadata, status }: Pod): number {
   const ends = (status?.containerStatuses ?? []).map(({ state }) => {
     return parseTimestamp(state?.terminated?.finishedAt ?? undefined);
@@ -44,7 +44,7 @@ function endOf({ metadata, status }: Pod): number {
   return parseTimestamp(metadata.creationTimestamp) ?? 0;
 }
 
-/** How long no new pod is made: 10 s after one failure, then 20 s, 40 s … Units: microseconds */
+/** The remaining back-off before the next pod. It starts at 10 s and doubles with each failure. */
 export function pauseUs(failures: Failures | undefined, wallUs: number): number {
   if (failures === undefined) return 0;
   let seconds = PAUSE_MIN;

@@ -13,8 +13,8 @@ export function conditionOf(
 }
 
 /**
- * The list with a condition in it, or the list itself where that says nothing new. That something
- * is not so is only said where it was.
+ * Sets a condition, returning the same array if nothing changed. A False condition only replaces an
+ * existing one, and is never added.
  *
  * Source: job_controller.go `ensureJobConditionStatus`
  */
@@ -29,8 +29,8 @@ export function withCondition(list: JobCondition[], wanted: JobCondition): JobCo
 }
 
 /**
- * Why a job is to end, before one looks at what its pods have done: what was found earlier holds,
- * then come its limits.
+ * The condition that ends the Job, if any: one recorded earlier, or a FailureTarget for exceeding
+ * `backoffLimit` or `activeDeadlineSeconds`.
  *
  * Source: job_controller.go `syncJob`
  */
@@ -55,7 +55,7 @@ export function whyOver(
   return fail('DeadlineExceeded', 'Job was active longer than specified deadline');
 }
 
-/** How long a job may still take; undefined where nobody limits it. */
+/** The time left until `activeDeadlineSeconds`, or undefined if no deadline is running. */
 export function deadlineUs({ spec, status }: Job, wallUs: number): number | undefined {
   const { activeDeadlineSeconds: seconds, suspend } = spec;
   const start = parseTimestamp(status?.startTime);
@@ -64,7 +64,7 @@ export function deadlineUs({ spec, status }: Job, wallUs: number): number | unde
 }
 
 /**
- * A pod that is started again where it is does not fail, so its restarts count.
+ * With `restartPolicy: OnFailure` the pod itself doesn't fail, so container restarts count instead.
  *
  * Source: `pastBackoffLimitOnFailure`
  */
@@ -83,7 +83,7 @@ function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   return backoffLimit === 0 ? restarts > 0 : restarts >= backoffLimit;
 }
 
-/** The last word on a job, once the first one on its end is written and its pods are counted. */
+/** Turns SuccessCriteriaMet or FailureTarget into the terminal Complete or Failed condition. */
 export function lastCondition(first: JobCondition, wallUs: number): JobCondition {
   const type = first.type === 'SuccessCriteriaMet' ? 'Complete' : 'Failed';
   return conditionOf(type, first.reason ?? '', first.message ?? '', wallUs);

@@ -1,21 +1,21 @@
 /**
- * The Job controller: work that is to be done once.
+ * The Job controller runs pods to completion.
  *
- * A Job says how many pods have to succeed, and how many may run at a time. This loop makes a pod
- * for each part that is not done, and counts how they end. After a failure it waits, each time for
- * twice as long, and after too many it gives up. It ends no pod that has done its part: what the
- * pod wrote can still be read.
+ * A Job specifies how many pods must succeed and how many may run in parallel. The controller
+ * creates pods for the remaining work and counts their results. It backs off exponentially after
+ * failures, and fails the Job after too many. Finished pods are kept so that their logs can be
+ * read.
  *
- *     sync-job.ts     one look at a job, and the next step
- *     tally.ts        what is counted of a job's pods
- *     conditions.ts   why a job is over
- *     manage-pods.ts  makes the pods that are missing, ends those that are too many
- *     track.ts        counts each pod once, whenever this program may die
- *     indexes.ts      jobs whose pods are numbered
- *     orphan-pods.ts  removes the finalizer from pods whose job is finished or gone
- *     back-off.ts     how long to wait after a failure
+ *     sync-job.ts     reconciles one Job
+ *     tally.ts        counts a Job's pods by state
+ *     conditions.ts   decides whether a Job has finished
+ *     manage-pods.ts  creates missing pods and deletes surplus ones
+ *     track.ts        counts each finished pod exactly once, even across crashes
+ *     indexes.ts      Indexed Jobs
+ *     orphan-pods.ts  removes the finalizer from pods whose Job is finished or gone
+ *     back-off.ts     the delay after a failure
  *
- * What it leaves out: `podFailurePolicy`, `successPolicy`, `backoffLimitPerIndex`
+ * Not simulated: `podFailurePolicy`, `successPolicy`, `backoffLimitPerIndex`.
  *
  * Source: pkg/controller/job/job_controller.go
  */
@@ -75,7 +75,7 @@ function forget({ key, state }: KeyContext<JobState>): void {
   state.lifted.retain(key, []);
 }
 
-/** Some jobs are another controller's. Source: `managedByExternalController` */
+/** `managedBy` can delegate a Job to another controller. Source: `managedByExternalController` */
 function isOurs({ spec }: Job): boolean {
   return (spec.managedBy ?? 'kubernetes.io/job-controller') === 'kubernetes.io/job-controller';
 }

@@ -3,7 +3,7 @@ import type { PodTemplate } from '../../api/index.ts';
 import { victimsOf } from '../../client/pod-control/index.ts';
 
 /*
- * Jobs whose pods are numbered: each number has to succeed once.
+ * Indexed Jobs, which need one successful pod for each completion index.
  *
  * Source: pkg/controller/job/indexed_job_utils.go
  */
@@ -14,14 +14,14 @@ export function isIndexed({ spec }: Job): boolean {
   return spec.completionMode === 'Indexed';
 }
 
-/** Which part of the job a pod does; undefined where it has no number, or one beyond the last. */
+/** The pod's completion index, or undefined if it's missing or out of range. */
 export function indexOf({ metadata }: Pod, { spec }: Job): number | undefined {
   const text = metadata.annotations?.[COMPLETION_INDEX] ?? '';
   const index = /^\d+$/.test(text) ? Number(text) : Infinity;
   return index < (spec.completions ?? 0) ? index : undefined;
 }
 
-/** Shape: `0-2,5` is 0, 1, 2 and 5; those beyond the last are left out */
+/** Parses `0-2,5` as 0, 1, 2 and 5. Indexes that are out of range are dropped. */
 export function parseIndexes(text: string, completions: number): number[] {
   return text.split(',').flatMap((part) => {
     const [first = NaN, last = first] = part.split('-').map((one) => Number.parseInt(one, 10));
@@ -30,7 +30,7 @@ export function parseIndexes(text: string, completions: number): number[] {
   });
 }
 
-/** Shape: `0-2,5`; two in a row are `0,1` */
+/** Formats indexes like `0-2,5`. A run of only two is written `0,1`. */
 export function formatIndexes(indexes: readonly number[]): string {
   const runs: [first: number, last: number][] = [];
   for (const index of indexes.toSorted((a, b) => a - b)) {
@@ -45,7 +45,7 @@ export function formatIndexes(indexes: readonly number[]): string {
   return runs.map(format).join(',');
 }
 
-/** The lowest numbers that nobody has done or is doing. */
+/** The lowest `count` indexes that are neither completed nor running. */
 export function pendingIndexes(
   { spec }: Job,
   taken: ReadonlySet<number | undefined>,
@@ -58,7 +58,7 @@ export function pendingIndexes(
   return found;
 }
 
-/** Of several pods with one number all but the best, and those that have none. */
+/** The pods to delete: duplicates of an index (the best one is kept), and any without an index. */
 export function needlessPods(job: Job, pods: readonly Pod[], nowSeconds: number): Pod[] {
   const groups = new Map<number | undefined, Pod[]>();
   for (const pod of pods) {
@@ -71,7 +71,7 @@ export function needlessPods(job: Job, pods: readonly Pod[], nowSeconds: number)
   });
 }
 
-/** The template of the pod with a number: it is told by a variable, a label and its host's name. */
+/** Adds the completion index to a template as an annotation, label, variable and hostname. */
 export function numberTemplate({ metadata }: Job, template: PodTemplate, index: number) {
   const { annotations, labels } = template.metadata ?? {};
   const mark = { [COMPLETION_INDEX]: String(index) };

@@ -19,7 +19,7 @@ export interface JobState {
 export interface JobWork extends JobState {
   readonly key: string;
   readonly context: ReconcileContext;
-  /** Looks at the job again, after so long. */
+  /** Requeues the Job after a delay. */
   wake(delayUs: number): void;
 }
 
@@ -27,7 +27,7 @@ export function isTracked({ metadata }: Pod): boolean {
   return metadata.finalizers?.includes(JOB_TRACKING_FINALIZER) ?? false;
 }
 
-/** Lets a pod go that has been counted. Errors: what the server said; it may be gone already */
+/** Removes a pod's tracking finalizer and returns the error, if any. A 404 counts as success. */
 export function* untrack(client: RestClient, { metadata }: Pod): Task<string | undefined> {
   const { name = '', namespace, uid } = metadata;
   const patch = { metadata: { uid, ...withoutFinalizer(JOB_TRACKING_FINALIZER) } };

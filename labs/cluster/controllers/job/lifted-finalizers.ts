@@ -1,8 +1,8 @@
 import type { Pod } from '../../api/index.ts';
 
 /**
- * Pods whose finalizer has been taken off, while the copy still shows them with it: they are not to
- * be counted twice.
+ * Pods whose tracking finalizer has been removed but still shows in the cache. Remembering them
+ * prevents counting them twice.
  *
  * Source: pkg/controller/job/tracking_utils.go `uidTrackingExpectations`
  */
@@ -17,7 +17,7 @@ export class LiftedFinalizers {
     return this.#lifted.get(key)?.has(uid) ?? false;
   }
 
-  /** Also for one that stayed on: nobody will ever see it gone. */
+  /** Clears the expectation. Also called if the removal failed, since it will never be observed. */
   saw(key: string, uid: string): void {
     const uids = this.#lifted.get(key);
     uids?.delete(uid);

@@ -16,7 +16,7 @@ import type { Tally } from './tally.ts';
 /** Source: job_controller.go `MaxPodCreateDeletePerSync` */
 const BURST = 500;
 
-/** What was done about a job's pods, and what went wrong first. */
+/** How many pods were created, which were deleted, and the first error. */
 export interface Managed {
   readonly made: number;
   readonly ended: readonly Pod[];
@@ -26,8 +26,8 @@ export interface Managed {
 const nothing: Managed = { made: 0, ended: [], fault: undefined };
 
 /**
- * Makes the pods that are missing, or ends those that are too many. After a failure it makes none
- * for `pauseUs`.
+ * Creates missing pods or deletes surplus ones. While `pauseUs` of failure back-off remains, it
+ * requeues instead of creating pods.
  *
  * Source: job_controller.go `manageJob`
  */
@@ -47,12 +47,12 @@ export function* managePods(work: JobWork, job: Job, tally: Tally, pauseUs: numb
   return nothing;
 }
 
-/** Pods whose end is waited for before others take their places. */
+/** Terminating pods that must finish before they're replaced. */
 function awaited({ spec }: Job, { terminating }: Tally): readonly Pod[] {
   return spec.podReplacementPolicy === 'Failed' ? terminating : [];
 }
 
-/** Never more than still have to succeed; where one success is enough, none after that. */
+/** Capped at the remaining completions. Without `completions`, no pod starts after a success. */
 function wantedPods({ spec }: Job, { active, succeeded }: Tally): number {
   const { completions, parallelism = 1, suspend } = spec;
   if (suspend) return 0;
@@ -77,7 +77,7 @@ function* makePods(work: JobWork, job: Job, tally: Tally, count: number): Task<M
   return { ...created, ended: [] };
 }
 
-/** These are not to count as failed, so each loses its finalizer first. */
+/** Removes each pod's finalizer before deleting it, so that it isn't counted as failed. */
 function* endPods({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
   const faults = yield* deletePods(context, pods, function* (_context, pod) {
     const fault = isTracked(pod) ? yield* untrack(context.client, pod) : undefined;
@@ -87,7 +87,7 @@ function* endPods({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
   return { made: 0, ended, fault: faults.find((fault) => fault !== undefined) };
 }
 
-/** Ends what still runs of a job that is over. Its finalizers go once it is counted. */
+/** Deletes a finishing Job's active pods. They keep their finalizers until they're counted. */
 export function* endAll({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
   const tasks = pods.map((pod) => deletePod(context, pod));
   const faults = yield* startTogether(context.process, tasks);

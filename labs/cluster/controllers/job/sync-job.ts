@@ -10,17 +10,16 @@ import { tally, type Tally } from './tally.ts';
 import { trackPods } from './track.ts';
 
 interface Look {
-  /** As it is stored. */
   readonly job: Job;
   readonly pods: readonly Pod[];
-  /** False while pods that were just made or ended are not seen yet. */
+  /** False until the cache shows the pods that were just created or deleted. */
   readonly isCountTrusted: boolean;
 }
 
 const nothing: Managed = { made: 0, ended: [], fault: undefined };
 
 /**
- * Looks at a job and its pods, and takes the next step: pods are made, or ended, or counted.
+ * Reconciles a Job: creates or deletes pods, counts the finished ones and updates the status.
  *
  * Source: job_controller.go `syncJob`
  */
@@ -36,7 +35,7 @@ export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Ta
   let isManaged = false;
   if (over) {
     done = yield* endAll(work, seen.active);
-    // Some may be left, or not be seen yet: the job is not over before them.
+    // The Job can't finish while pods may remain, whether undeleted or not yet in the cache.
     if (done.fault !== undefined || !isCountTrusted) over = undefined;
   } else {
     isManaged = isCountTrusted && job.metadata.deletionTimestamp === undefined;
@@ -54,7 +53,7 @@ export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Ta
   if (done.fault !== undefined) throw new ReconcileError(done.fault);
 }
 
-/** A job's time begins when it is first looked at, unless it is suspended. */
+/** Sets `startTime` on the first reconcile, unless the Job is suspended. */
 function started(job: Job, wallUs: number): Job {
   const { spec, status = {} } = job;
   if (status.startTime !== undefined || spec.suspend) return { ...job, status };
@@ -69,7 +68,7 @@ function countsAfter({ active, ready, terminating }: Tally, { ended, made }: Man
   };
 }
 
-/** Enough have succeeded, and nobody is at it any more. */
+/** Returns SuccessCriteriaMet once enough pods have succeeded and none is active. */
 function whyComplete(
   { spec }: Job,
   seen: Tally,
@@ -83,8 +82,8 @@ function whyComplete(
 }
 
 /**
- * What changes in the status of a job that was suspended, or goes on. Its time begins anew then: a
- * deadline does not run while it rests.
+ * The status changes for a Job that was just suspended or resumed. `startTime` is reset, so
+ * `activeDeadlineSeconds` doesn't run during a suspension.
  */
 function suspension({ context }: JobWork, { spec, status }: Job, wallUs: number): object {
   const before = status?.conditions ?? [];

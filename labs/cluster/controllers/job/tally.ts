@@ -3,18 +3,17 @@ import { isActive, isReady, isTerminal } from '../../client/pod-control/index.ts
 import { indexOf, isIndexed, parseIndexes } from './indexes.ts';
 import { isTracked, type JobWork } from './job-work.ts';
 
-/** What is counted of a job's pods. */
+/** A Job's pods, by state. */
 export interface Tally {
   readonly active: readonly Pod[];
   readonly ready: number;
-  /** Those that are asked to end, and have not ended yet. */
   readonly terminating: readonly Pod[];
-  /** Those that have ended, and of which the job's status does not know yet. */
+  /** Finished pods that the Job's status doesn't include yet. */
   readonly newSucceeded: readonly Pod[];
   readonly newFailed: readonly Pod[];
   readonly succeeded: number;
   readonly failed: number;
-  /** Of an Indexed job: the numbers that are done. */
+  /** The completed indexes of an Indexed Job. */
   readonly doneIndexes: ReadonlySet<number>;
 }
 
@@ -50,8 +49,8 @@ export function tally(work: JobWork, job: Job, pods: readonly Pod[]): Tally {
 }
 
 /**
- * A pod that is asked to end counts as one that failed, for it may be on a node that never tells;
- * unless the job wants to be sure that it has ended.
+ * A terminating pod counts as failed, because its node may never report the result. With
+ * `podReplacementPolicy: Failed`, only the Failed phase counts.
  *
  * Source: job_controller.go `isPodFailed`
  */

@@ -16,31 +16,33 @@ import { formatIndexes, indexOf, isIndexed, parseIndexes } from './indexes.ts';
 import { isTracked, untrack, type JobWork } from './job-work.ts';
 import { hasFailed } from './tally.ts';
 
-/** Pods that a status may list while they are being counted. Source: `MaxUncountedPods` */
+/** The most UIDs that `uncountedTerminatedPods` may hold. Source: `MaxUncountedPods` */
 const UNCOUNTED_MAX = 500;
 
-/** What was found out about a job, and is to be written down. */
+/** The results of a reconcile that have yet to be written to the Job's status. */
 export interface Findings {
-  /** As it is stored. */
+  /** The Job as stored, without this reconcile's changes. */
   readonly job: Job;
   readonly pods: readonly Pod[];
-  /** As it ought to be, but for the pods that have ended. */
+  /** The new status, not yet including newly finished pods. */
   readonly status: JobStatus;
-  /** Why the job ends, if it does. */
+  /** SuccessCriteriaMet or FailureTarget, if the Job is finishing. */
   readonly over: JobCondition | undefined;
-  /** Called when the pods that ended are written down. */
+  /** Called once the finished pods are recorded in the status. */
   readonly onNoted: () => void;
 }
 
 /**
- * Counts the pods that have ended, and writes down how the job stands.
+ * Counts finished pods and writes the Job's status.
  *
- * A pod is counted in three steps, so that it counts once wherever this program dies between them:
- * its uid is written into the job's status; its finalizer is taken off; then the uid becomes part
- * of a number. A job is only called finished when all its pods are counted and have ended.
+ * To count each pod exactly once even if the controller crashes, it takes three steps: add the
+ * pod's UID to `uncountedTerminatedPods`, remove its finalizer, then replace the UID with an
+ * increment of the counter. A Job is marked finished only when all its pods have terminated and
+ * been counted.
  *
- * Shape:  the job as it is stored then
  * Source: job_controller.go `trackJobStatusAndRemoveFinalizers`
+ *
+ * @returns the updated Job
  */
 export function* trackPods(work: JobWork, findings: Findings): Task<Job> {
   const { onNoted, over, pods } = findings;
@@ -69,7 +71,7 @@ export function* trackPods(work: JobWork, findings: Findings): Task<Job> {
   return job;
 }
 
-/** Writes a status where it says something new. */
+/** Skips the write if the status is unchanged. */
 function* write(client: RestClient, job: Job, next: JobStatus): Task<Job> {
   const status = withoutZeros(next);
   if (isSame(status, job.status)) return job;
@@ -77,7 +79,7 @@ function* write(client: RestClient, job: Job, next: JobStatus): Task<Job> {
   return demand(yield* jobs.updateStatus({ ...job, status }));
 }
 
-/** Go leaves out numbers that are zero, but for those that are pointers. */
+/** Mimics Go's `omitempty`, which drops zero counts unless the field is a pointer. */
 function withoutZeros({ active, failed, succeeded, ...rest }: JobStatus): JobStatus {
   const { uncountedTerminatedPods: pods = {} } = rest;
   return {
@@ -92,7 +94,7 @@ function withoutZeros({ active, failed, succeeded, ...rest }: JobStatus): JobSta
   };
 }
 
-/** True where no pod is left that could still change the numbers. */
+/** Whether no pods are terminating or waiting to be counted. */
 function isSettled({ terminating = 0, uncountedTerminatedPods: pods = {} }: JobStatus): boolean {
   return terminating + (pods.failed?.length ?? 0) + (pods.succeeded?.length ?? 0) === 0;
 }
@@ -111,7 +113,7 @@ function mayLeave({ job, over }: Findings, pod: Pod): boolean {
   return isJobEnding || pod.status?.phase === 'Succeeded' || hasFailed(pod, job);
 }
 
-/** Turns uids into numbers, where the pod's finalizer is gone. */
+/** Moves pods whose finalizer is gone from `uncountedTerminatedPods` to the counters. */
 function countLifted(status: JobStatus, held: ReadonlySet<string>): JobStatus {
   const { failed = [], succeeded = [] } = status.uncountedTerminatedPods ?? {};
   const left = {
@@ -130,7 +132,7 @@ function countLifted(status: JobStatus, held: ReadonlySet<string>): JobStatus {
   };
 }
 
-/** Writes down how pods ended: by number, or by uid where they have none. */
+/** Records finished pods by UID. An Indexed Job records its successes by index instead. */
 function noteEnds({ job, over }: Findings, status: JobStatus, leaving: readonly Pod[]): JobStatus {
   const { failed = [], succeeded = [] } = status.uncountedTerminatedPods ?? {};
   const isLost = over !== undefined && over.type !== 'SuccessCriteriaMet';

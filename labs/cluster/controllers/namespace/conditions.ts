@@ -2,7 +2,7 @@ import type { NamespaceCondition } from '../../api/index.ts';
 import { formatRfc3339 } from '../../kernel/index.ts';
 import type { Content } from './content.ts';
 
-/** What each condition says while nothing is wrong. */
+/** Each condition's reason and message when its status is False. */
 const calm: Readonly<Record<string, Pick<NamespaceCondition, 'reason' | 'message'>>> = {
   NamespaceDeletionDiscoveryFailure: {
     reason: 'ResourcesDiscovered',
@@ -26,7 +26,7 @@ const calm: Readonly<Record<string, Pick<NamespaceCondition, 'reason' | 'message
   },
 };
 
-/** The conditions of a namespace that is going. Source: deletion/status_condition_utils.go */
+/** The conditions of a terminating namespace. Source: deletion/status_condition_utils.go */
 export function conditionsOf(
   content: Content,
   before: readonly NamespaceCondition[] = [],

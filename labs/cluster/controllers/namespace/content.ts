@@ -20,25 +20,26 @@ import {
 import { RestError, type RestClient } from '../../client/rest/rest.ts';
 import type { Task } from '../../kernel/index.ts';
 
-/** What is left in a namespace after all has been told to go. */
+/** What remains in a namespace after a deletion pass. */
 export interface Content {
-  /** Until it may be gone. Units: seconds; 0 where nothing is left */
+  /** The estimated time until everything is gone, or 0 if nothing remains. */
   seconds: number;
-  /** How many objects there are of each kind, by `pods.`, `leases.coordination.k8s.io`. */
+  /** Object counts by resource, with keys such as `pods.` and `leases.coordination.k8s.io`. */
   readonly objects: Map<string, number>;
   /** How many objects wait for each finalizer. */
   readonly finalizers: Map<string, number>;
   readonly errors: string[];
 }
 
-/** How long what has a finalizer may take. Source: `finalizerEstimateSeconds` */
+/** The estimated time for finalizers to finish. Source: `finalizerEstimateSeconds` */
 const FINALIZER_SECONDS = 15;
 
 /**
- * Deletes all that lives in a namespace: pods, and once they are gone the rest.
+ * Deletes everything in a namespace: pods first, and the rest once they're gone.
  *
- * Shape:   `age` is how long the namespace has been going, in seconds
- * Source:  deletion/namespaced_resources_deleter.go `deleteAllContent`
+ * Source: deletion/namespaced_resources_deleter.go `deleteAllContent`
+ *
+ * @param age how long the namespace has been terminating, in seconds
  */
 export function* deleteContent(client: RestClient, namespace: string, age: number): Task<Content> {
   const content: Content = { seconds: 0, objects: new Map(), finalizers: new Map(), errors: [] };
@@ -62,7 +63,7 @@ export function* deleteContent(client: RestClient, namespace: string, age: numbe
   return content;
 }
 
-/** Deletes all of one kind, and notes what is left. */
+/** Deletes every object of one kind, and records what remains in `content`. */
 function* deleteAll(
   client: RestClient,
   kind: Kind,

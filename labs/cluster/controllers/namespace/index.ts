@@ -1,15 +1,15 @@
 /**
- * The namespace controller: the end of namespaces.
+ * The namespace controller empties deleted namespaces.
  *
- * To delete a namespace is to mark it: it is Terminating, and a finalizer named `kubernetes` in its
- * spec holds it. This loop deletes all that lives in it, pods first, waits until it is gone, and
- * takes the finalizer away; then the API server lets the namespace go. Meanwhile the namespace's
- * status says what remains. Where no controller manager runs, a namespace stays Terminating.
+ * Deleting a namespace only marks it Terminating, because the `kubernetes` finalizer in its spec
+ * blocks removal. This controller deletes everything in it, pods first, waits until it's all gone,
+ * and removes the finalizer so that the API server can delete the namespace. Meanwhile, the status
+ * conditions show what remains. Without a controller manager, a namespace stays Terminating.
  *
- * What it leaves out: discovery (it knows the kinds that there are).
+ * Not simulated: discovery. The controller has a built-in list of kinds.
  *
- * Source:  pkg/controller/namespace/namespace_controller.go,
- *          deletion/namespaced_resources_deleter.go
+ * Source: pkg/controller/namespace/namespace_controller.go,
+ * deletion/namespaced_resources_deleter.go
  */
 import {
   isSame,
@@ -38,12 +38,12 @@ import { deleteContent } from './content.ts';
 
 const FINALIZER = 'kubernetes';
 /**
- * API servers that lag behind may still let something in.
+ * The delay before deletion starts, because a lagging API server may still admit new objects.
  *
  * Source: `namespaceDeletionGracePeriod`
  */
 const GRACE_US = 5 * SECOND;
-/** Whatever goes wrong, a minute later it is tried again. Source: `nsControllerRateLimiter` */
+/** Source: `nsControllerRateLimiter` */
 const RETRY_MAX_US = MINUTE;
 
 export const namespaceController = defineController({
@@ -66,10 +66,9 @@ export const namespaceController = defineController({
 });
 
 /**
- * Takes a namespace as far as it goes now.
+ * Deletes a namespace's content, and removes the finalizer once it's empty.
  *
- * Units:   seconds until a next try would be worth it; 0 where it is gone
- * Errors:  why it failed
+ * @returns the estimated seconds remaining (0 when done), or an error message
  */
 function* finalize({ client, process }: ControllerContext, name: string): Task<number | string> {
   const namespaces = new ResourceClient(client, namespaceKind);

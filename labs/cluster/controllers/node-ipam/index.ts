@@ -1,15 +1,15 @@
 /**
- * The node IPAM controller: addresses for the pods of each node.
+ * The node IPAM controller assigns each node a pod CIDR.
  *
- * The cluster has one range for all its pods (`--cluster-cidr`). Each node gets a part of it, in
- * the order in which the nodes come, and keeps it: the part stands in the Node's `spec.podCIDR`.
- * Until it does, the node's pods can have no network, and the node is not ready.
+ * It divides `--cluster-cidr` into equal subnets, and writes one to each new Node's `spec.podCIDR`
+ * in order of registration. The node keeps it for good. Until a node has one, its pod network can't
+ * be set up and it isn't Ready.
  *
- * `range-set.ts` knows which parts are free.
+ * `range-set.ts` tracks which subnets are free.
  *
- * What it leaves out: a second range for IPv6, and ranges that a cloud gives out.
+ * Not simulated: dual-stack IPv6 ranges, and allocation by a cloud provider.
  *
- * Source:  pkg/controller/nodeipam/ipam/range_allocator.go
+ * Source: pkg/controller/nodeipam/ipam/range_allocator.go
  */
 import { nodeKind, type Node } from '../../api/index.ts';
 import {
@@ -47,7 +47,7 @@ export const nodeIpamController = defineController<Node, RangeAllocator>({
 class RangeAllocator {
   readonly #context: ControllerContext;
   readonly #ranges: RangeSet;
-  /** What each node was given or had: its Node may not say so yet. */
+  /** The CIDR of each node, including allocations that the Node object doesn't show yet. */
   readonly #given = new Map<string, string>();
 
   constructor(context: ControllerContext) {
@@ -58,7 +58,7 @@ class RangeAllocator {
     for (const node of context.informers.of(nodeKind).lister.list()) this.occupy(node);
   }
 
-  /** Takes note of the range that a node has. */
+  /** Marks the node's existing pod CIDR as in use. */
   occupy({ metadata: { name = '' }, spec }: Node): void {
     const range = spec?.podCIDR;
     if (!range) return;
@@ -77,7 +77,7 @@ class RangeAllocator {
     if (range !== undefined) this.#ranges.release(range);
   }
 
-  /** Gives a node a range if it has none. Errors: as `demand` */
+  /** Assigns the node a pod CIDR if it has none. Throws on failure, so that it's retried. */
   *reconcile(node: Node): Task<void> {
     const { client, log } = this.#context;
     const { name = '' } = node.metadata;

@@ -8,10 +8,10 @@ import {
 } from '../../kernel/index.ts';
 
 /**
- * The equal parts of a range, of which each is somebody's or free.
+ * Allocates equal-sized subnets of a CIDR range. Allocation is round-robin, so a released subnet
+ * isn't reused right away.
  *
- * Keeps:   no part is given out twice; one that is free again waits for its next turn
- * Source:  pkg/controller/nodeipam/ipam/cidrset/cidr_set.go
+ * Source: pkg/controller/nodeipam/ipam/cidrset/cidr_set.go
  */
 export class RangeSet {
   readonly #whole: AddressRange;
@@ -19,13 +19,13 @@ export class RangeSet {
   readonly #used = new Set<string>();
   #next = 0;
 
-  /** `prefixLength` is that of each part. */
+  /** @param prefixLength the prefix length of each subnet */
   constructor(whole: AddressRange, prefixLength: number) {
     this.#whole = whole;
     this.#prefixLength = prefixLength;
   }
 
-  /** Takes the next free part. Shape: `10.244.1.0/24`. Errors: undefined where none is free. */
+  /** Returns the next free subnet, such as `10.244.1.0/24`, or undefined if none is left. */
   allocate(): string | undefined {
     const size = sizeOfRange({ ...this.#whole, prefixLength: this.#prefixLength });
     const count = sizeOfRange(this.#whole) / size;
@@ -40,7 +40,7 @@ export class RangeSet {
     return undefined;
   }
 
-  /** Marks a part as taken. Errors: false for one that is not of this range. */
+  /** Marks a subnet as in use. Returns false if it isn't one of this range's subnets. */
   occupy(part: string): boolean {
     if (!this.#contains(part)) return false;
     this.#used.add(part);

@@ -5,7 +5,7 @@ import { isTaint, NOT_READY, swapTaints, UNREACHABLE, type TaintName } from './t
 
 const UNSCHEDULABLE = 'node.kubernetes.io/unschedulable';
 
-/** Which taint stands for which condition. Source: `nodeConditionToTaintKeyStatusMap` */
+/** Taint keys by condition type and status. Source: `nodeConditionToTaintKeyStatusMap` */
 const taintOf: Readonly<Record<string, { readonly [status: string]: string }>> = {
   Ready: { False: NOT_READY, Unknown: UNREACHABLE },
   MemoryPressure: { True: 'node.kubernetes.io/memory-pressure' },
@@ -16,7 +16,7 @@ const taintOf: Readonly<Record<string, { readonly [status: string]: string }>> =
 
 const ours = new Set([UNSCHEDULABLE, ...Object.values(taintOf).flatMap(Object.values<string>)]);
 
-/** The taints NoSchedule that a node's conditions ask for. */
+/** The NoSchedule taints that a node should have, given its conditions and `spec.unschedulable`. */
 export function conditionTaints({ spec, status }: Node): TaintName[] {
   const keys = (status?.conditions ?? []).map(({ type, status: is }) => taintOf[type]?.[is]);
   if (spec?.unschedulable) keys.push(UNSCHEDULABLE);
@@ -26,7 +26,8 @@ export function conditionTaints({ spec, status }: Node): TaintName[] {
 }
 
 /**
- * Keeps the taints NoSchedule of each node like its conditions: no new pods where it is not well.
+ * Keeps each node's NoSchedule taints in sync with its conditions, so that unhealthy nodes get no
+ * new pods.
  *
  * Source: `doNoScheduleTaintingPass`
  */

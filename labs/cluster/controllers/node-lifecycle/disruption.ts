@@ -1,18 +1,20 @@
 import type { Node, NodeCondition } from '../../api/index.ts';
 import { NORMAL_RATE, REDUCED_RATE, type Rate } from './tainting-queue.ts';
 
-/** How a zone is. Source: node_lifecycle_controller.go `ZoneState` */
+/** Source: node_lifecycle_controller.go `ZoneState` */
 export type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption';
 
 /** Source: `--unhealthy-zone-threshold` 0.55, `--large-cluster-size-threshold` 50 */
 const UNHEALTHY_PERCENT = 55;
 const LARGE_ZONE_NODES = 50;
-/** This many silent nodes are never a disruption of the zone. */
+/** A partial disruption requires more than this many nodes that aren't Ready. */
 const FEW_NODES = 2;
 
 const EXCLUDED = 'node.kubernetes.io/exclude-disruption';
 
-/** Shape: '' for nodes without a zone. Source: component-helpers node/topology `GetZoneKey` */
+/**
+ * Empty for a node without topology labels. Source: component-helpers node/topology `GetZoneKey`
+ */
 export function zoneOf({ metadata: { labels = {} } }: Node): string {
   const region = labels['topology.kubernetes.io/region'] ?? '';
   const zone = labels['topology.kubernetes.io/zone'] ?? '';
@@ -37,14 +39,14 @@ export function rateFor(state: ZoneState, size: number): Rate {
   return size > LARGE_ZONE_NODES ? REDUCED_RATE : 'never';
 }
 
-/** What a look at all zones says is to be done. */
+/** How to react to a change in the zones' states. */
 export type DisruptionStep =
   | { readonly kind: 'none' }
-  /** Every node is silent: stop. */
+  /** No node is Ready: enter full disruption mode and stop evicting. */
   | { readonly kind: 'enter' }
-  /** Some nodes speak again: begin anew. */
+  /** Some nodes are Ready again: leave full disruption mode. */
   | { readonly kind: 'exit' }
-  /** These zones are now otherwise than before. */
+  /** These zones changed state, so their eviction rates need updating. */
   | { readonly kind: 'adjust'; readonly zones: readonly string[] };
 
 /** Source: `handleDisruption` */

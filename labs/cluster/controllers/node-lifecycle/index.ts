@@ -1,28 +1,28 @@
 /**
- * The node lifecycle controller: nodes that fall silent.
+ * The node lifecycle controller detects nodes that stop sending heartbeats.
  *
- * A kubelet says that its machine lives by renewing a Lease every 10 s, and how it is in the Node's
- * status. This loop looks every 5 s whether either has changed, by its own clock and not by the
- * times that are written there. After 50 s without a change it writes `Unknown` into the conditions
- * in the kubelet's place: the node is NotReady.
+ * A kubelet renews its Lease every 10 s and reports its health in the Node's status. Every 5 s this
+ * controller checks whether either has changed, timing that with its own clock rather than the
+ * objects' timestamps. After 50 s without a change it sets the node's conditions to `Unknown`, and
+ * the node shows as NotReady.
  *
- *     Lease, Node ──▶ NodeHealth ──▶ conditions Unknown ──▶ taint NoSchedule     at once
- *                                        │                  pods' Ready: False   at once
- *                                        └─▶ zone's queue ─▶ taint NoExecute     one in 10 s
+ *     Lease, Node ──▶ NodeHealth ──▶ conditions Unknown ──▶ NoSchedule taint     immediately
+ *                                        │                  pods' Ready: False   immediately
+ *                                        └─▶ zone's queue ─▶ NoExecute taint     one node per 10 s
  *
- * The taint NoExecute is what makes pods leave (see taint-eviction), so it is handed out slowly,
- * more slowly in a zone of which much is silent, and not at all where every node is: then it is
- * more likely the controller that has been cut off. When a node speaks again, all is taken back.
+ * The NoExecute taint evicts pods (see taint-eviction), so it's rate limited, and more strictly in
+ * a mostly unhealthy zone. If no node is Ready it isn't applied at all, because the controller
+ * itself is then more likely to be partitioned. The taints are removed when a node recovers.
  *
- * `monitor.ts` is the loop, `node-health.ts` what is remembered of each node, `disruption.ts` how
- * a zone is, `zones.ts` and `tainting-queue.ts` who gets NoExecute and when, `condition-taints.ts`
- * NoSchedule, `taints.ts` and `pods.ts` the writing.
+ * `monitor.ts` is the main loop, `node-health.ts` tracks heartbeats, and `disruption.ts` computes
+ * zone states. `zones.ts` and `tainting-queue.ts` apply NoExecute taints, and `condition-taints.ts`
+ * NoSchedule taints. `taints.ts` and `pods.ts` make the API writes.
  *
- * What it leaves out: the labels `beta.kubernetes.io/…`, pods that are bound to a node which is
- * silent already, metrics, a limit of eight nodes at a time.
+ * Not simulated: the `beta.kubernetes.io/…` labels, pods bound to a node that is already
+ * unreachable, metrics, and the limit of eight concurrent node updates.
  *
- * Source:  pkg/controller/nodelifecycle/node_lifecycle_controller.go;
- *          pkg/controller/util/node/controller_utils.go
+ * Source: pkg/controller/nodelifecycle/node_lifecycle_controller.go;
+ * pkg/controller/util/node/controller_utils.go
  */
 import { leaseKind, nodeKind, podKind } from '../../api/index.ts';
 import type { Controller } from '../../client/controller/index.ts';

@@ -15,21 +15,20 @@ const PAUSE_US = 20 * MILLISECOND;
 const FILE = 'node_lifecycle_controller.go';
 const logger = 'node-lifecycle-controller';
 
-/** What a look is at: copies of the server's collections. */
 export interface Listers {
   readonly nodes: Lister<Node>;
   readonly leases: Lister<Lease>;
   readonly pods: (node: string) => readonly Pod[];
 }
 
-/** Looks at all nodes, again and again. Source: `monitorNodeHealth` */
+/** Checks every node's health once per monitor period. Source: `monitorNodeHealth` */
 export class NodeMonitor {
   readonly #context: ControllerContext;
   readonly #listers: Listers;
   readonly #known = new Map<string, Node>();
   readonly #health = new Map<string, NodeHealth>();
   readonly #zones: Zones;
-  /** Nodes whose pods could not all be marked. */
+  /** Nodes for which marking the pods not ready failed, and must be retried. */
   readonly #unmarked = new Set<string>();
 
   constructor(context: ControllerContext, listers: Listers) {
@@ -51,7 +50,7 @@ export class NodeMonitor {
     for (const [name, health] of this.#health) this.#health.set(name, { ...health, seenUs: nowUs });
   }
 
-  /** Takes note of nodes that are new, and of those that have gone. */
+  /** Registers new nodes and forgets deleted ones. */
   *#meet(nodes: readonly Node[]): Task<void> {
     const gone = new Map(this.#known);
     for (const node of nodes) {
@@ -73,7 +72,7 @@ export class NodeMonitor {
     }
   }
 
-  /** Looks at one node, writes what has to be written, and says how it was. */
+  /** Updates one node's conditions, taints and pods, and passes the updated node to `onSeen`. */
   *#lookAt(node: Node, onSeen: (node: Node) => void): Task<void> {
     const name = node.metadata.name ?? '';
     const observed = readyCondition(node)?.status ?? 'Unknown';
@@ -95,7 +94,10 @@ export class NodeMonitor {
     this.#unmarked.delete(name);
   }
 
-  /** The node as it is now, by what is seen of it. Errors: undefined where nobody can be told. */
+  /**
+   * Sets the node's conditions to Unknown if its grace period has expired. Returns the resulting
+   * node, or undefined if the update failed.
+   */
   *#updateHealth(node: Node): Task<Node | undefined> {
     const { client, log, process, settings } = this.#context;
     const name = node.metadata.name ?? '';
@@ -137,7 +139,7 @@ export class NodeMonitor {
     this.#context.log.error(`${FILE}:715`, what, err, { logger, node: name });
   }
 
-  /** Shape: `about` follows the words `Node <name> ` */
+  /** The event's message is `Node <name> <about>`. */
   #recordEvent({ metadata }: Node, reason: string, about: string): void {
     const { name = '', uid = '' } = metadata;
     const node = { kind: 'Node', apiVersion: 'v1', name, uid };
@@ -145,7 +147,9 @@ export class NodeMonitor {
   }
 }
 
-/** Adds a node to its zone, unless it is not to count. */
+/**
+ * Adds the node's Ready condition to its zone's list, unless it's excluded from disruption checks.
+ */
 function addTo(conditions: Map<string, (NodeCondition | undefined)[]>, node: Node): void {
   if (isExcluded(node)) return;
   const zone = zoneOf(node);

@@ -7,13 +7,13 @@ import {
 } from '../../api/index.ts';
 import { EPOCH_SECONDS, formatRfc3339, SECOND, type Process } from '../../kernel/index.ts';
 
-/** What is remembered of a node between two looks. */
+/** What the controller remembers about a node between checks. */
 export interface NodeHealth {
-  /** The condition Ready as it was seen last. */
+  /** The last observed Ready condition. */
   readonly ready: NodeCondition | undefined;
-  /** When the Lease says that it was renewed, as seen last. */
+  /** The last observed `renewTime` of the node's Lease. */
   readonly renewTime: string | undefined;
-  /** When a sign of life was last seen, by our own clock. Units: microseconds. */
+  /** When a heartbeat was last observed, by the controller's own clock. */
   readonly seenUs: number;
 }
 
@@ -22,10 +22,10 @@ export function readyCondition({ status }: Node): NodeCondition | undefined {
 }
 
 /**
- * What is to be remembered after a look. That something has changed is a sign of life; when it is
- * said to have happened is not looked at, since clocks differ.
+ * Updates a node's health record. Any new Lease renewal or status report counts as a heartbeat now.
+ * The node's timestamps aren't compared with our clock, because the clocks may be skewed.
  *
- * Source: `tryUpdateNodeHealth`, its first half
+ * Source: the first half of `tryUpdateNodeHealth`
  */
 export function observe(
   before: NodeHealth | undefined,
@@ -52,10 +52,9 @@ function createdUs({ metadata }: Node): number {
   return (seconds - EPOCH_SECONDS) * SECOND;
 }
 
-/** What a kubelet reports, and what nobody knows once it is silent. */
+/** The kubelet's conditions, which become Unknown when its heartbeats stop. */
 const reported = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
-/** The node as one of which nothing is known any more. */
 export function withUnknownConditions(node: Node, wallUs: number): Node {
   const silent = copyOf(node);
   silent.status ??= {};

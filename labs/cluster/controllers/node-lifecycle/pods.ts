@@ -6,10 +6,11 @@ import { formatRfc3339, type Task } from '../../kernel/index.ts';
 const logger = 'node-lifecycle-controller';
 
 /**
- * Says of pods that they are not ready, since their node is not: nobody should be led to them.
+ * Marks the pods of an unhealthy node as not ready, so that Services stop sending them traffic.
  *
- * Shape:   false where one of them could not be told
- * Source:  util/node/controller_utils.go `MarkPodsNotReady`
+ * Source: util/node/controller_utils.go `MarkPodsNotReady`
+ *
+ * @returns false if any update failed
  */
 export function* markPodsNotReady(
   { client, events, log, process }: ControllerContext,
@@ -33,7 +34,7 @@ export function* markPodsNotReady(
   return isDone;
 }
 
-/** Shape: undefined where the pod does not say that it is ready */
+/** Returns undefined if the pod has no Ready condition, or it's already False. */
 function withoutReady(pod: Pod, wallUs: number): Pod | undefined {
   const marked = copyOf(pod);
   const ready = marked.status?.conditions?.find(({ type }) => type === 'Ready');

@@ -8,19 +8,20 @@ import {
   type Task,
 } from '../../kernel/index.ts';
 
-/** How often one may be taken. Units: microseconds from one to the next; 'never'. */
+/** The interval between two nodes being tainted, in microseconds. */
 export type Rate = number | 'never';
 
-/** Source: `--node-eviction-rate` 0.1, `--secondary-node-eviction-rate` 0.01 in a second */
+/** `--node-eviction-rate` is 0.1 and `--secondary-node-eviction-rate` 0.01 nodes per second. */
 export const NORMAL_RATE: Rate = 10 * SECOND;
 export const REDUCED_RATE: Rate = 100 * SECOND;
 
 /**
- * The nodes of a zone that wait for their taint NoExecute, and how fast they get it.
+ * A rate-limited queue of one zone's nodes that are waiting for a NoExecute taint. It uses a token
+ * bucket of size 1, and holds each node at most once.
  *
- * Keeps:   each node is in it once; one that failed comes again at its turn
- * Source:  pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go, a bucket of one token
- * Differs: sleeps while there is nothing to do, where the real one looks ten times a second
+ * It sleeps while idle, whereas the real one polls ten times a second.
+ *
+ * Source: pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go
  */
 export class TaintingQueue {
   readonly #process: Process;
@@ -34,7 +35,7 @@ export class TaintingQueue {
     this.#nextUs = process.nowUs;
   }
 
-  /** Shape: true where the name was not there yet */
+  /** Returns false if the node was already queued. */
   add(name: string): boolean {
     if (this.#names.has(name)) return false;
     this.#names.add(name);
@@ -46,7 +47,7 @@ export class TaintingQueue {
     return this.#names.delete(name);
   }
 
-  /** A new rate begins where the old one stood: with a token only where there was one. */
+  /** The new rate starts with a token only if the old one had a token available. */
   setRate(rate: Rate): void {
     if (rate === this.#rate) return;
     const hadToken = this.#rate !== 'never' && this.#nextUs <= this.#process.nowUs;
@@ -55,7 +56,7 @@ export class TaintingQueue {
     this.#changed.notify();
   }
 
-  /** Hands out names for ever; a name that `work` did not manage stays. */
+  /** Processes nodes forever. If `work` returns false, the node goes to the back of the queue. */
   *run(work: (name: string) => Task<boolean>): Task<void> {
     for (;;) {
       const [name] = this.#names;

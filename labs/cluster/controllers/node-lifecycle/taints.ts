@@ -10,7 +10,7 @@ export const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const TRIES_MAX = 5;
 const PAUSE_US = 100 * MILLISECOND;
 
-/** A taint apart from its value and its time. */
+/** The fields that identify a taint. */
 export type TaintName = Pick<Taint, 'key' | 'effect'>;
 
 export function isTaint(one: TaintName, other: TaintName): boolean {
@@ -22,11 +22,12 @@ export function hasTaint({ spec }: Node, name: TaintName): boolean {
 }
 
 /**
- * Gives a node some taints and takes others away, whoever else changes it at the same time.
+ * Adds and removes taints on a node, retrying on conflicts. Unlike upstream, it does both in one
+ * patch.
  *
- * Shape:   false where that failed
- * Source:  util/node/controller_utils.go `SwapNodeControllerTaint`
- * Differs: one patch for both
+ * Source: util/node/controller_utils.go `SwapNodeControllerTaint`
+ *
+ * @returns whether it succeeded
  */
 export function* swapTaints(
   { client, log, process }: ControllerContext,

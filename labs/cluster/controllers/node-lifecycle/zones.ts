@@ -25,7 +25,7 @@ interface Zone {
   readonly queue: TaintingQueue;
 }
 
-/** Who gets the taint NoExecute, and when: each zone has its queue and its rate. */
+/** Applies NoExecute taints, with a separate rate-limited queue for each zone. */
 export class Zones {
   readonly #context: ControllerContext;
   readonly #nodes: Lister<Node>;
@@ -36,7 +36,7 @@ export class Zones {
     this.#nodes = nodes;
   }
 
-  /** The zone, which begins where it is new. */
+  /** Returns the zone, creating it and starting its queue on first use. */
   open(zone: string): Zone {
     const known = this.#zones.get(zone);
     if (known) return known;
@@ -53,8 +53,8 @@ export class Zones {
   }
 
   /**
-   * Sees to one node. What counts is how it was before this look, so a node that has just fallen
-   * silent waits for the next one.
+   * Updates or queues a node's NoExecute taint. `observed` is its Ready status before this check,
+   * so a node that has only just become Unknown is queued on the next one.
    *
    * Source: `processTaintBaseEviction`
    */
@@ -76,7 +76,7 @@ export class Zones {
     yield* swapTaints(this.#context, node.metadata.name ?? '', [], present);
   }
 
-  /** At its turn, a node gets its taint; unless it speaks again. */
+  /** Taints a dequeued node, unless it has recovered in the meantime. */
   *#taint(name: string): Task<boolean> {
     const node = this.#nodes.get(name);
     const status = node && readyCondition(node)?.status;
@@ -85,7 +85,7 @@ export class Zones {
     return yield* swapTaints(this.#context, name, [add], [remove]);
   }
 
-  /** Gives each zone the rate that its state asks for, and says what kind of change that was. */
+  /** Sets each zone's eviction rate from its state, and returns the kind of transition. */
   *handleDisruption(
     nodes: readonly Node[],
     conditions: ReadonlyMap<string, readonly (NodeCondition | undefined)[]>,
@@ -124,7 +124,7 @@ export class Zones {
   }
 }
 
-/** Shape: the taint of a node that is not ready in this way, and the one that it replaces */
+/** Returns the taint to add and the taint to remove for a Ready status. */
 function taintsFor(status: 'False' | 'Unknown'): [TaintName, TaintName] {
   return status === 'Unknown' ? [unreachable, notReady] : [notReady, unreachable];
 }

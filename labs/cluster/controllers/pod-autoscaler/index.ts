@@ -1,13 +1,12 @@
 /**
- * The HorizontalPodAutoscaler controller: more pods while there is much to do.
+ * The HorizontalPodAutoscaler controller scales a workload to match its load.
  *
- * Every 15 seconds it asks how busy the pods of a Deployment are, and sets the number of copies so
- * that each has about as much to do as it was told. How busy they are it learns from the API
- * `metrics.k8s.io`, which no part of Kubernetes itself serves: somebody has to install a metrics
- * server. A new cluster has none, and neither has this one. So the loop says that it can't know,
- * and keeps the number within its bounds and no more.
+ * Every 15 seconds, the real controller reads pod metrics and sets the replica count to meet the
+ * target utilization. The metrics come from the `metrics.k8s.io` API, which requires an add-on such
+ * as metrics-server. Like a new cluster, the lab has none. So this controller reports that it can't
+ * get metrics, and only enforces `minReplicas` and `maxReplicas`.
  *
- * What it leaves out: everything that would follow from a measurement.
+ * Not simulated: scaling on metrics.
  *
  * Source: pkg/controller/podautoscaler/horizontal.go
  */
@@ -98,7 +97,7 @@ function* giveUp(
   yield* write(context, autoscaler, {}, [{ ...verdict, message }]);
 }
 
-/** Asks how busy the pods are. */
+/** Requests pod metrics, which always fails in the lab, and reports the failure. */
 function* measure(
   context: ReconcileContext,
   autoscaler: HorizontalPodAutoscaler,
@@ -180,7 +179,7 @@ const succeeded = (size: number): Verdict => ({
   message: `the HPA controller was able to update the target scale to ${size}`,
 });
 
-/** Where the number of copies is read and written. Shape: undefined for what has no copies */
+/** The path of the target's scale subresource, or undefined if its kind has none. */
 function scalePathOf({ metadata, spec }: HorizontalPodAutoscaler): string | undefined {
   const { apiVersion, kind: name, name: target } = spec.scaleTargetRef;
   const kind = kinds.find((one) => one.kind === name && groupVersionOf(one) === apiVersion);

@@ -16,7 +16,7 @@ import { formatRfc3339, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 
 /**
- * Writes down what was counted, where it is news. A second try is made on what is there now.
+ * Writes the status if it changed. If that fails, refetches the ReplicaSet and retries once.
  *
  * Source: replica_set_utils.go `calculateStatus`, `updateReplicaSetStatus`
  */
@@ -48,7 +48,7 @@ export function* updateStatus(
   demand(yield* sets.updateStatus({ ...fresh, status }));
 }
 
-/** In one pass: a set may have a thousand pods, and is looked at for each of them. */
+/** Counts in a single pass, because a set may have 1,000 pods and each one triggers a reconcile. */
 function countPods({ spec }: ReplicaSet, pods: readonly Pod[], nowSeconds: number) {
   const { minReadySeconds = 0, template } = spec;
   const selector = asSelector({ matchLabels: template.metadata?.labels ?? {} });
@@ -62,7 +62,7 @@ function countPods({ spec }: ReplicaSet, pods: readonly Pod[], nowSeconds: numbe
   return { fullyLabeledReplicas, readyReplicas, availableReplicas };
 }
 
-/** Go leaves out counts that are zero, but for those that are pointers. */
+/** Mimics Go's `omitempty`. The fields in `kept` are serialized even when they're zero. */
 function withoutZeros(status: ReplicaSetStatus): ReplicaSetStatus {
   const kept = ['replicas', 'terminatingReplicas'];
   const fields = Object.entries(status).filter(

@@ -1,10 +1,9 @@
 /**
- * The root CA publisher: each namespace has a ConfigMap `kube-root-ca.crt` with the certificate of
- * the cluster's authority.
+ * The root CA publisher puts the cluster's CA certificate in every namespace, as the ConfigMap
+ * `kube-root-ca.crt`.
  *
- * A program in a pod that asks the API server wants to know whom it talks to. This is the file by
- * which it can tell: it is mounted into every pod, beside the token of its service account. Who
- * deletes or changes the ConfigMap gets it back.
+ * It's mounted into each pod next to the service account token, so that applications can verify the
+ * API server. If the ConfigMap is changed or deleted, the controller restores it.
  *
  * Source: pkg/controller/certificates/rootcacertpublisher/publisher.go
  */
@@ -34,7 +33,7 @@ export const rootCaPublisherController = defineController({
     const metadata = { ...(known?.metadata ?? { name: NAME, namespace }), annotations };
     const map: ConfigMap = { ...known, apiVersion: 'v1', kind: 'ConfigMap', metadata, data };
     const written = yield* known ? writer.update(map) : writer.create(map);
-    // It was made a moment ago, and the watch has yet to tell.
+    // It was just created, and isn't in the cache yet.
     if (isStatus(written) && written.reason === 'AlreadyExists') return;
     demand(written);
   },

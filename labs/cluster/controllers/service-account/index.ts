@@ -1,8 +1,8 @@
 /**
- * The service account controller: every namespace has an account named `default`.
+ * The service account controller ensures that every namespace has a `default` ServiceAccount.
  *
- * A pod that names no service account runs as that one. It may do no more than everybody who is
- * known at all, until somebody binds a role to it. When it is deleted, it is made anew.
+ * Pods that don't name a service account use this one. Until a role is bound to it, it has only the
+ * permissions of any authenticated user. If it's deleted, the controller recreates it.
  *
  * Source: pkg/controller/serviceaccount/serviceaccounts_controller.go
  */

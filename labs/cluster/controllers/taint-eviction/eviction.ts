@@ -9,7 +9,7 @@ import { formatRfc3339, MILLISECOND, sleep, type Task } from '../../kernel/index
 const TRIES_MAX = 5;
 const PAUSE_US = 10 * MILLISECOND;
 
-/** Shape: `key` is `default/web` */
+/** @param key the pod's `namespace/name` */
 export function recordEviction(events: EventRecorder, key: string, what: string): void {
   const [namespace = '', name = ''] = key.split('/');
   const about = { kind: 'Pod', apiVersion: 'v1', namespace, name };
@@ -17,7 +17,7 @@ export function recordEviction(events: EventRecorder, key: string, what: string)
 }
 
 /**
- * Deletes a pod, and says in its status first why.
+ * Sets the pod's DisruptionTarget condition, then deletes it.
  *
  * Source: taint_eviction.go `deletePodHandler`, `addConditionAndDeletePod`
  */

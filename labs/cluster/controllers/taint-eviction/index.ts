@@ -1,17 +1,16 @@
 /**
- * The taint eviction controller: pods that may not stay on a node with a NoExecute taint.
+ * The taint eviction controller deletes pods from nodes with a NoExecute taint.
  *
- * A taint with the effect NoExecute asks every pod of the node whether it tolerates it. One that
- * does not is deleted at once; one that does for `tolerationSeconds`, which for a silent node is
- * five minutes by default, is deleted when those have passed, unless the taint has gone before. A
- * static pod tolerates everything.
+ * A pod that doesn't tolerate the taint is deleted immediately. A pod with `tolerationSeconds`
+ * (five minutes by default for an unreachable node) is deleted when that time is up, unless the
+ * taint is removed first. Static pods tolerate every NoExecute taint.
  *
- * The times are kept in memory alone: a new leader begins to count anew, as in Kubernetes.
+ * As in Kubernetes, the timers are kept only in memory, so a new leader restarts them.
  *
- * `tolerations.ts` has the rules, `eviction.ts` the deletion itself.
+ * `tolerations.ts` has the rules, and `eviction.ts` deletes the pod. One worker is enough here,
+ * because only the deletions block and each runs in its own thread.
  *
- * Source:  pkg/controller/tainteviction/taint_eviction.go
- * Differs: one worker, since nothing here waits but the deletions, each in a thread of its own
+ * Source: pkg/controller/tainteviction/taint_eviction.go
  */
 import { isSame, nodeKind, podKind, type Node, type Pod, type Taint } from '../../api/index.ts';
 import {
@@ -31,7 +30,6 @@ import { secondsTolerated } from './tolerations.ts';
 
 const NAME = 'taint-eviction-controller';
 
-/** A deletion that waits for its time. */
 interface Scheduled {
   readonly thread: Thread;
   readonly uid: string | undefined;

@@ -1,10 +1,9 @@
 import { tolerates, type Taint, type Toleration } from '../../api/index.ts';
 
 /**
- * How long a pod may stay under some taints.
+ * How long a pod tolerates the taints: 0 if it must be evicted now, or undefined for no limit.
  *
- * Units:   seconds; 0 where it may not, undefined where it may for ever
- * Source:  taint_eviction.go `processPodOnNode`, `getMinTolerationTime`
+ * Source: taint_eviction.go `processPodOnNode`, `getMinTolerationTime`
  */
 export function secondsTolerated(
   taints: readonly Taint[],

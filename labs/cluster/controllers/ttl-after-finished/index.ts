@@ -1,8 +1,8 @@
 /**
- * The TTL-after-finished controller: finished jobs that nobody needs any more.
+ * The TTL-after-finished controller cleans up finished Jobs.
  *
- * A job stays when it is done, and so do its pods, for somebody may want to read what they wrote.
- * One with `ttlSecondsAfterFinished` is deleted so long after its end, and its pods before it.
+ * A finished Job and its pods are normally kept so that their logs can be read. If the Job sets
+ * `ttlSecondsAfterFinished`, it's deleted that long after it finishes, pods first.
  *
  * Source: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go
  */
@@ -25,7 +25,7 @@ export const ttlAfterFinishedController = defineController({
   },
 });
 
-/** Undefined where a job is to stay, or has not ended. Units: microseconds */
+/** Undefined if the Job has no TTL, hasn't finished, or is already being deleted. */
 function expiresAtUs(job: Job): number | undefined {
   const { metadata, spec, status } = job;
   const { ttlSecondsAfterFinished: ttl } = spec;
@@ -36,7 +36,7 @@ function expiresAtUs(job: Job): number | undefined {
   return ((parseTimestamp(end?.lastTransitionTime) ?? 0) + ttl - EPOCH_SECONDS) * SECOND;
 }
 
-/** The copy may be old: somebody may have given the job more time. */
+/** Refetches the Job first, because its TTL may have been extended since it was cached. */
 function* deleteExpired({ client, process }: ControllerContext, { metadata }: Job): Task<void> {
   const { name = '', namespace } = metadata;
   const jobs = new ResourceClient(client, jobKind, namespace);
