@@ -7,13 +7,13 @@ export const EXCEEDED = {
   message: 'Pod was active on the node longer than the specified deadline',
 };
 
-/** When an earlier kubelet began the pod, if one did. */
+/** The pod's `startTime` in wall-clock microseconds, if an earlier kubelet process set it. */
 export function startedUsOf({ status }: Pod): number | undefined {
   const seconds = parseTimestamp(status?.startTime);
   return seconds && (seconds - parseTimestamp(formatRfc3339(0))!) * SECOND;
 }
 
-/** Shape: Infinity for a pod that has none, or has come to its end by itself */
+/** Infinity if the pod has no `activeDeadlineSeconds`, or finished for another reason. */
 export function deadlineUsOf({ spec, status }: Pod, startedUs: number): number {
   const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
   if (isOver && status.reason !== EXCEEDED.reason) return Infinity;

@@ -15,19 +15,17 @@ import { isStatic } from './static-pods.ts';
 /** The value of the `system-cluster-critical` PriorityClass. */
 const CRITICAL_PRIORITY = 2_000_000_000;
 
-/** Why a pod may not run here. */
 export interface Rejection {
-  /** Shape: `OutOfcpu`, `NodeAffinity` */
+  /** For example `OutOfcpu` or `NodeAffinity`. */
   readonly reason: string;
   readonly message: string;
 }
 
 /**
- * Looks whether a pod fits that was bound to this node. A scheduler has seen to that already; who
- * names the node in the pod passes it by.
+ * Checks that a pod fits this node. The scheduler has normally checked already, but a pod created
+ * with `nodeName` bypasses it. Unlike upstream, a critical pod that doesn't fit preempts nothing.
  *
- * Source:  pkg/kubelet/lifecycle/predicate.go `Admit`
- * Differs: a critical pod that doesn't fit preempts nothing
+ * Source: pkg/kubelet/lifecycle/predicate.go `Admit`
  */
 export function whyNotAdmitted(
   pod: Pod,
@@ -88,7 +86,7 @@ function failed(reason: string, why: string): Rejection {
   return { reason, message: `Predicate ${reason} failed: ${why}` };
 }
 
-/** Units: thousandths of a processor; bytes; pieces */
+/** Amounts are in millicores for CPU, and otherwise in bytes or a plain count. */
 function outOf(name: string, requested: number, used: number, capacity: number): Rejection {
   const amounts = `requested: ${requested}, used: ${used}, capacity: ${capacity}`;
   const message = `Node didn't have enough resource: ${name}, ${amounts}`;

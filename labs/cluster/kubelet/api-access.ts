@@ -48,7 +48,10 @@ export function rotationDeadline({ keyId, notBefore, notAfter }: Certificate): n
   return notBefore + Math.floor(((notAfter - notBefore) * percent) / 100);
 }
 
-/** Errors: why the kubelet can't start. Source: server.go `buildKubeletClientConfig` */
+/**
+ * Returns an error message if the kubelet can't start. Source: `buildKubeletClientConfig` in
+ * server.go
+ */
 export function* openApiAccess(context: CredentialContext): Task<ApiAccess | string> {
   const { process, settings, log, kubeconfig, userAgent } = context;
   const machine = machineOf(process);

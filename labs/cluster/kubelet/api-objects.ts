@@ -11,9 +11,8 @@ import { WatchedObjects, type DataObject } from './volumes/watched-objects.ts';
 const ALONE = 'this kubelet has no API server configured';
 
 /**
- * What pods of this machine name of the API: ConfigMaps, Secrets, claims and tokens.
- *
- * Errors: why there is none, as the kubelet says it in an event
+ * Fetches the API objects that this node's pods refer to: ConfigMaps, Secrets, claims and tokens.
+ * On failure, methods return the message for the kubelet's event.
  */
 export class ApiObjects {
   readonly #objects: WatchedObjects | undefined;
@@ -22,7 +21,7 @@ export class ApiObjects {
   /** Mounted claims and NFS volumes, by pod UID and volume name. */
   readonly #places = new Map<string, Map<string, Place>>();
 
-  /** Shape: without a client, the kubelet runs alone */
+  /** `client` is undefined in standalone mode. */
   constructor(process: Process, client: RestClient | undefined, log: Klog) {
     this.#client = client;
     this.#objects = client && new WatchedObjects(process, client, log);
@@ -33,7 +32,7 @@ export class ApiObjects {
     return this.#objects ? yield* this.#objects.get(kind, namespace, name) : ALONE;
   }
 
-  /** A token that speaks for a pod's service account. */
+  /** Gets a token for the pod's service account. */
   *token(pod: Pod, source: TokenSource): Task<{ readonly token: string } | string> {
     return this.#tokens ? yield* this.#tokens.get(pod, source) : ALONE;
   }
@@ -53,7 +52,7 @@ export class ApiObjects {
     return this.#places.get(uid)?.get(name);
   }
 
-  /** A pod is gone: its tokens and mounts are of no use. */
+  /** Drops a removed pod's tokens and mounts. */
   forget(podUid: string): void {
     this.#places.delete(podUid);
     this.#tokens?.forget(podUid);

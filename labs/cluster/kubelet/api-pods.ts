@@ -7,29 +7,29 @@ import { withOthersConditions } from './pod-conditions.ts';
 import { podKey } from './probes/index.ts';
 import { HASH, isStatic, MIRROR } from './static-pods.ts';
 
-/** After a failure: so long. Source: status_manager.go `syncPeriod` */
+/** Source: status_manager.go `syncPeriod` */
 const RETRY_US = 10 * SECOND;
 
-/** A mirror names the Node as its owner, which a kubelet that has just begun does not know yet. */
+/** A shorter retry until the Node is known, since a mirror pod needs it as its owner. */
 const NODE_US = SECOND;
 
-/** How long another one's word may stand. Source: status_manager.go `syncPeriod` */
+/** The delay before an overwritten status is restored. Source: status_manager.go `syncPeriod` */
 const COMPARE_US = 10 * SECOND;
 
 interface Entry {
   readonly pod: Pod;
   readonly status: PodStatus;
   readonly isOver: boolean;
-  /** The server's status of the pod in which this was last found. */
+  /** The last API status that matched this entry, cached to skip the comparison. */
   foundIn?: PodStatus;
 }
 
 /**
- * Tells the API how the pods of this machine are. For a static pod it keeps a *mirror pod* there:
- * a copy that can be looked at, and that comes back when it is deleted.
+ * Reports pod statuses to the API server. For each static pod it also maintains a *mirror pod*, a
+ * read-only copy that is recreated if deleted.
  *
- * Whatever a server's absence leaves untold is told once it is back. Where somebody else has
- * written a status, as a controller does that takes the node for dead, it is told again.
+ * Failed updates are retried until the API server is back. A status is also re-sent if another
+ * client overwrites it, as the node lifecycle controller does when it thinks the node is down.
  *
  * Source: pkg/kubelet/status/status_manager.go, pod/mirror_client.go
  */
@@ -38,15 +38,15 @@ export class ApiPods {
   readonly #client: RestClient;
   readonly #node: () => Node | undefined;
   readonly #changed = new Condition();
-  /** What the server has not heard yet, by uid. */
+  /** Statuses waiting to be sent, by pod UID. */
   readonly #untold = new Map<string, Entry>();
-  /** The latest of each static pod, by key: what its mirror is made of. */
+  /** The latest entry of each static pod, by `namespace/name`, for recreating its mirror pod. */
   readonly #statics = new Map<string, Entry>();
-  /** The latest of each pod that is not over, by uid. */
+  /** The latest entry of each pod that hasn't been torn down, by UID. */
   readonly #latest = new Map<string, Entry>();
-  /** The server's pods of this node, as they were last heard of. */
+  /** This node's pods, as last seen in the API. */
   #present: readonly Pod[] = [];
-  /** When to look whether the server still says what it was told. */
+  /** When to check for overwritten statuses. */
   #compareAtUs: number | undefined;
 
   constructor(context: KubeletContext, client: RestClient, node: () => Node | undefined) {
@@ -55,7 +55,7 @@ export class ApiPods {
     this.#node = node;
   }
 
-  /** Takes a pod's new status. */
+  /** Queues a status update. `isOver` marks the last one, after which the pod is deleted. */
   set(pod: Pod, status: PodStatus, isOver: boolean): void {
     const entry = { pod, status, isOver };
     if (isStatic(pod) && !isOver) this.#statics.set(podKey(pod), entry);
@@ -66,7 +66,7 @@ export class ApiPods {
     this.#changed.notify();
   }
 
-  /** The pods of this node as the server has them: mirrors that go or have gone are made anew. */
+  /** Given this node's pods in the API, detects deleted mirror pods and overwritten statuses. */
   reconcile(pods: readonly Pod[]): void {
     if (this.#statics.size > 0) {
       const staying = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
@@ -102,19 +102,21 @@ export class ApiPods {
     }
   }
 
-  /** Has told again what somebody else has written over. */
+  /** Requeues the statuses that another client overwrote. */
   #compare(): void {
     this.#compareAtUs = undefined;
     for (const entry of this.#altered()) this.#untold.set(entry.pod.metadata.uid!, entry);
   }
 
-  /** Whose status is not what was told. Source: status_manager.go `needsReconcile` */
+  /**
+   * Entries whose status in the API differs from ours. Source: status_manager.go `needsReconcile`
+   */
   #altered(): Entry[] {
     const altered: Entry[] = [];
     for (const { metadata, status } of this.#present) {
       const uid = metadata.annotations?.[MIRROR] ?? metadata.uid ?? '';
       const entry = this.#latest.get(uid);
-      // Most are as they were at the last look.
+      // Skip pods that haven't changed since the last comparison.
       if (entry === undefined || (status && entry.foundIn === status)) continue;
       if (this.#untold.has(uid)) continue;
       if (!isTold(status, entry)) altered.push(entry);
@@ -123,7 +125,7 @@ export class ApiPods {
     return altered;
   }
 
-  /** Shape: false where it has to be told again later */
+  /** Sends one entry to the API server. Returns false if it must be retried. */
   *#tell({ pod, status, isOver }: Entry): Task<boolean> {
     const { name = '', namespace = '', uid = '' } = pod.metadata;
     const pods = new ResourceClient(this.#client, podKind, namespace, RETRY_US);
@@ -132,7 +134,7 @@ export class ApiPods {
     });
     const isOurs = there && (there.metadata.annotations?.[MIRROR] ?? there.metadata.uid) === uid;
     if (isOver && isOurs) {
-      // Watchers see how a deleted pod ended before it goes. Source: `canBeDeleted`
+      // Write the final status before deleting, so that watchers see it. Source: `canBeDeleted`
       const final = withOthersConditions(status, there.status);
       const isKnown = isStatic(pod) || isSame(there.status, final);
       return (
@@ -170,7 +172,7 @@ export class ApiPods {
       metadata: { ...meta, annotations, ownerReferences: [owner] },
       spec: pod.spec,
     });
-    // The one that is there may not have been heard of yet.
+    // The mirror pod may exist without being in our cache yet.
     const isThere = isStatus(created) && created.reason === 'AlreadyExists';
     if (isFailure(created) && !isThere) {
       this.#complain('Failed creating a mirror pod', pod, created.message ?? '');
@@ -191,7 +193,7 @@ export class ApiPods {
   }
 }
 
-/** True where the server says of a pod what it was told; what others wrote there may stay. */
+/** Whether the status in the API matches ours, ignoring conditions that other clients own. */
 function isTold(there: PodStatus | undefined, { status }: Entry): boolean {
   return isSame(there, withOthersConditions(status, there));
 }

@@ -4,11 +4,10 @@ const FIRST_US = 10 * SECOND;
 const LONGEST_US = 5 * MINUTE;
 
 /**
- * How long to wait before something that failed is tried again: 10 s, 20 s … 5 min, by key. After
- * twice the longest wait without a failure it begins anew.
+ * Exponential back-off per key: 10 s, 20 s and so on up to 5 minutes. It resets after 10 minutes
+ * without a failure. Times are in microseconds.
  *
- * Units:   microseconds
- * Source:  client-go util/flowcontrol/backoff.go
+ * Source: client-go util/flowcontrol/backoff.go
  */
 export class BackOff {
   readonly #entries = new Map<string, { waitUs: number; updatedUs: number }>();
@@ -17,19 +16,19 @@ export class BackOff {
     return this.#entries.get(key)?.waitUs ?? 0;
   }
 
-  /** When the wait was last set. */
+  /** When the delay was last updated. */
   sinceUs(key: string): number {
     return this.#entries.get(key)?.updatedUs ?? 0;
   }
 
-  /** True where `sinceUs` is less than the present wait ago. */
+  /** Whether the current delay, counted from `sinceUs`, is still running. */
   isWaiting(key: string, sinceUs: number, nowUs: number): boolean {
     const entry = this.#entries.get(key);
     if (entry === undefined || hasExpired(entry.updatedUs, sinceUs)) return false;
     return nowUs - sinceUs < entry.waitUs;
   }
 
-  /** Doubles the wait, or begins anew where the last failure is long ago. */
+  /** Records a failure: doubles the delay, or resets it if the entry has expired. */
   next(key: string, failedUs: number, nowUs: number): void {
     const entry = this.#entries.get(key);
     const isNew = entry === undefined || hasExpired(entry.updatedUs, failedUs);

@@ -13,12 +13,13 @@ function tooLong(what: string): string {
 }
 
 /**
- * A container's variables: Service variables, overridden by `envFrom` and then by `env`. A literal
- * `value` can refer to an earlier variable as `$(NAME)`; a `valueFrom` value is never expanded.
+ * Builds a container's environment: Service variables, overridden by `envFrom` and then by `env`. A
+ * literal `value` can refer to an earlier variable as `$(NAME)`; a `valueFrom` value is never
+ * expanded. `fileKeyRef` isn't simulated.
  *
- * Errors:  why it cannot be made, in the kubelet's words
- * Source:  pkg/kubelet/kubelet_pods.go `makeEnvironmentVariables`
- * Differs: no `fileKeyRef`
+ * Source: pkg/kubelet/kubelet_pods.go `makeEnvironmentVariables`
+ *
+ * @returns the variables, or the kubelet's error message
  */
 export function* environmentOf(
   objects: ApiObjects,
@@ -52,7 +53,7 @@ export function* environmentOf(
   return variables;
 }
 
-/** Shape: undefined for a variable that may be missing, and is */
+/** Returns undefined if an optional reference is missing. */
 function* valueOf(
   objects: ApiObjects,
   pod: Pod,
@@ -82,7 +83,9 @@ function* valueOf(
   return { error: `couldn't find key ${key} in ${title} ${namespace}/${name}` };
 }
 
-/** Expands a container's command or arguments. Errors: a message if the result is too long */
+/**
+ * Expands a container's command or arguments. Returns an error message if the result is too long.
+ */
 export function expandWords(words: readonly string[], variables: Environment): string[] | string {
   const result: string[] = [];
   let room = EXPANDED_MAX;
@@ -96,9 +99,11 @@ export function expandWords(words: readonly string[], variables: Environment): s
 }
 
 /**
- * Shape:  `$(NAME)` becomes the variable's value, if there is one; `$$(NAME)` stays `$(NAME)`
- * Errors: undefined if the result is longer than `room`
+ * Replaces `$(NAME)` with the variable's value, if it's defined. `$$(NAME)` escapes to `$(NAME)`.
+ *
  * Source: third_party/forked/golang/expansion
+ *
+ * @returns undefined if the result is longer than `room`
  */
 function expand(text: string, variables: Environment, room: number): string | undefined {
   let inserted = 0;

@@ -7,8 +7,8 @@ const UNKNOWN_END = {
 };
 
 /**
- * The last status of a stopped pod: a container whose turn had come, but that never ran, counts as
- * failed. Those that still waited for an init container keep waiting.
+ * The final status of a stopped pod. A container that was due to start but never ran is marked as
+ * failed. Containers that were still waiting for an init container stay waiting.
  *
  * Source: pkg/kubelet/status/status_manager.go `TerminatePod`
  */

@@ -1,30 +1,29 @@
 /*
- * The kubelet: the agent on every machine of a cluster.
+ * The kubelet is the agent that runs pods on each node.
  *
- * It makes the pods of its machine be what they should be. Pods come from two places: from the API,
- * where a scheduler has bound them to this node, and from files in a folder, which need no API at
- * all. A control plane starts from such files: etcd, the API server and the controllers are *static
- * pods*.
+ * It gets pods from two sources: the API server, once the scheduler has bound them to this node,
+ * and manifest files on disk, which need no API server. That's how a control plane starts: etcd,
+ * the API server and the controllers are *static pods*.
  *
  *     /etc/kubernetes/manifests ── StaticPods ──┐                   ┌── Prober
  *     API server ── watchPods ──────────────────┴── PodWorkers ── PodWorker ── syncPod ── runtime
  *                     ▲  ▲  ▲                            ▲            │
  *                     │  │  └── ApiPods: status, mirrors ┼────────────┘
- *                     │  └── NodeStatusReporter          └── Pleg: what started, what died
+ *                     │  └── NodeStatusReporter          └── Pleg: container starts and exits
  *                     └── NodeLease
  *
- * Nothing on the left half waits for the API: with every API server dead, static pods go on, are
- * probed, and are started again with growing pauses. What could not be told is told later.
+ * Static pods never depend on the API. With every API server down they keep running, and are still
+ * probed and restarted with back-off. Status updates are sent once the API is back.
  *
- * `runtime/` is containerd, `probes/` asks how containers are, `volumes/` gives them files, and
- * `server/` lets others look into the node. `kubelet.ts` is the program that ties the parts
- * together. `config/` loads its configuration, and `eviction/` protects a node under pressure.
- * `certificates/` obtains and renews its client certificate.
+ * `kubelet.ts` is the entry point. `runtime/` is containerd, `probes/` checks container health,
+ * `volumes/` sets up volumes, and `server/` is the kubelet API. `config/` loads the configuration,
+ * `eviction/` protects a node under pressure, and `certificates/` obtains and renews the client
+ * certificate.
  *
- * What it leaves out: volumes that need storage, resource managers, image garbage collection,
- * and serving certificates signed by the cluster's CA.
+ * Not simulated: resource managers, image garbage collection, and serving certificates signed by
+ * the cluster's CA.
  *
- * Source: Kubernetes v1.36 pkg/kubelet; cmd/kubelet/app/server.go for the start
+ * Source: Kubernetes v1.36 pkg/kubelet; cmd/kubelet/app/server.go for startup
  */
 export { kubelet, type KubeletView } from './kubelet.ts';
 export {

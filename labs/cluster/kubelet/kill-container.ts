@@ -13,7 +13,7 @@ interface KillOptions {
   readonly message?: string;
   /** Overrides the pod's `terminationGracePeriodSeconds`. */
   readonly graceSeconds?: number | undefined;
-  /** Kills that must finish before this container is signalled, as long as its grace lasts. */
+  /** Kills to wait for before signalling this container, up to the end of its grace period. */
   readonly waitFor?: readonly Thread[];
 }
 

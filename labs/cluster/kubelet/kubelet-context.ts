@@ -9,12 +9,12 @@ import type { ContainerRuntime } from './runtime/index.ts';
 import type { ServiceVariables } from './service-variables.ts';
 import type { Settings } from './settings.ts';
 
-/** What all parts of one kubelet share. */
+/** State shared by all of a kubelet's components. */
 export interface KubeletContext {
   readonly process: Process;
   readonly settings: Settings;
   readonly log: Klog;
-  /** Absent where the kubelet runs alone, without an API server. */
+  /** Undefined in standalone mode, without an API server. */
   readonly events: EventRecorder | undefined;
   readonly objects: ApiObjects;
   readonly services: ServiceVariables;
@@ -25,7 +25,7 @@ export interface KubeletContext {
 
 const NO_CRI = 'rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService';
 
-/** Reaches the container runtime. Errors: gRPC's sentence. */
+/** Connects to the container runtime's socket, or returns the gRPC error message. */
 export function connectRuntime({ process, settings }: KubeletContext): ContainerRuntime | string {
   const { socketPath } = settings;
   const found = machineOf(process).sockets.connect<ContainerRuntime>(socketPath);

@@ -35,7 +35,7 @@ import { ServiceVariables } from './service-variables.ts';
 import { readSettings, type Settings } from './settings.ts';
 import { StaticPods } from './static-pods.ts';
 
-/** What a picture may show of a machine's pods. */
+/** The kubelet state that the diagram shows. */
 export interface KubeletView {
   readonly kind: 'kubelet';
   readonly hasLostNetwork: boolean;
@@ -50,7 +50,7 @@ export interface KubeletView {
   }[];
 }
 
-/** What it does before its main loop begins, such as looking at cgroups, takes it a while. */
+/** The simulated startup time before the main loop, for work such as inspecting cgroups. */
 const LEAST_START_US = 300 * MILLISECOND;
 const MOST_START_US = 700 * MILLISECOND;
 
@@ -71,7 +71,7 @@ export const kubelet: Program = function* (process, argv) {
   return 1;
 };
 
-/** Runs until it is asked to end. Errors: why it cannot. */
+/** Runs until SIGTERM. Returns an error message if the kubelet can't start. */
 function* run(process: Process, settings: Settings, log: Klog): Task<string | undefined> {
   const machine = machineOf(process);
   const version = runningVersion(process);
@@ -112,7 +112,7 @@ function* run(process: Process, settings: Settings, log: Klog): Task<string | un
   return undefined;
 }
 
-/** Errors: why it cannot serve */
+/** Starts the kubelet's loops. Returns an error message if its server can't start. */
 function start(context: KubeletContext, access: ApiAccess | undefined): string | undefined {
   const { events, log, process, settings } = context;
   const machine = machineOf(process);

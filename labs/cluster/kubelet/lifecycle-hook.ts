@@ -4,13 +4,13 @@ import type { KubeletContext } from './kubelet-context.ts';
 import { referenceTo, runProbe } from './probes/index.ts';
 import type { Container, ContainerRuntime } from './runtime/index.ts';
 
-/** A hook's own request or command may take as long as it likes. */
+/** Hooks have no timeout of their own, so this is effectively unlimited. */
 const PATIENCE_SECONDS = 24 * 3_600;
 
 /**
- * Does what a container wants done after its start or before its end.
+ * Runs a postStart or preStop hook, and returns the error, if any. An HTTP hook succeeds on any
+ * response, whatever the status code.
  *
- * Errors: why that failed; an HTTP server has only to answer, whatever it says
  * Source: pkg/kubelet/lifecycle/handlers.go `Run`
  */
 export function* runHook(
@@ -47,16 +47,17 @@ export function* runHook(
   return `HTTP lifecycle hook (${httpGet.path ?? ''}) ${whose} failed - error: ${why}`;
 }
 
-/** As Go prints a list of words. */
+/** Formats a list the way Go prints a slice. */
 function goList(words: readonly string[]): string {
   return `[${words.join(' ')}]`;
 }
 
 /**
- * Does what a container wants done before it is asked to end, in the time that it has for both.
+ * Runs a container's preStop hook for at most the grace period.
  *
- * Shape:  whole seconds that it took
  * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go `executePreStopHook`
+ *
+ * @returns how many whole seconds of the grace period it used
  */
 export function* runPreStop(
   context: KubeletContext,

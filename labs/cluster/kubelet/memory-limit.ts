@@ -1,13 +1,13 @@
 import { thousandthsOf, type Container as ContainerSpec, type Pod } from '../api/index.ts';
 import { lastingContainers } from './probes/index.ts';
 
-/** Units: bytes. Shape: Infinity where there is none, which a limit of 0 means too */
+/** The limit in bytes, or Infinity if it's unset or 0. */
 export function memoryLimitOf({ resources }: ContainerSpec): number {
   return Math.ceil(thousandthsOf(resources?.limits?.['memory'] ?? 0) / 1_000) || Infinity;
 }
 
 /**
- * A pod as a whole has a limit where each of its containers has one.
+ * The pod's overall limit, which is finite only if every container has a limit.
  *
  * Source: pkg/kubelet/cm/helpers_linux.go `ResourceConfigForPod`
  */

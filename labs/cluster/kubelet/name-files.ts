@@ -26,12 +26,11 @@ fe00::2\tip6-allrouters
 `;
 
 /**
- * The files by which a pod's programs find others: `/etc/hosts`, with the pod's own name, and
- * `/etc/resolv.conf`, which names the cluster's name server or the machine's, by the pod's
- * `dnsPolicy`.
+ * Mounts a pod's `/etc/hosts`, which has its own hostname, and `/etc/resolv.conf`, which points to
+ * the cluster's or the node's DNS server according to `dnsPolicy`. On a real node, the runtime
+ * writes `resolv.conf` in its own directory.
  *
- * Source:  pkg/kubelet/kubelet_pods.go `makeHostsMount`; network/dns/dns.go `GetPodDNS`
- * Differs: the runtime writes the second file in life, to a folder of its own
+ * Source: pkg/kubelet/kubelet_pods.go `makeHostsMount`; network/dns/dns.go `GetPodDNS`
  */
 export function nameMounts(
   { files }: Machine,

@@ -14,8 +14,8 @@ const TRIES_MAX = 5;
 const RENEW_FRACTION = 4;
 
 /**
- * The node's heartbeat: a Lease in kube-node-lease, renewed every 10 s. An object of a few bytes
- * costs the store far less than the whole Node would.
+ * The node's heartbeat: a Lease in kube-node-lease, renewed every 10 s. Updating this small object
+ * is much cheaper for etcd than updating the whole Node.
  *
  * Source: component-helpers apimachinery/lease/controller.go
  */
@@ -47,7 +47,7 @@ export class NodeLease {
     }
   }
 
-  /** Renews what is known. Shape: false where that failed every time */
+  /** Renews the cached Lease. Returns false if every attempt failed. */
   *#renew(): Task<boolean> {
     for (let tries = 0; tries < TRIES_MAX; tries++) {
       const updated = yield* this.#leases.update(this.#make(this.#latest));
@@ -66,7 +66,7 @@ export class NodeLease {
     return false;
   }
 
-  /** Reads the lease, or makes it, for as long as that takes. Shape: true where it is new */
+  /** Gets or creates the Lease, retrying forever. Returns whether it was created. */
   *#ensure(): Task<boolean> {
     let pauseUs = FIRST_PAUSE_US;
     for (;;) {

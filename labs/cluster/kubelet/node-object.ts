@@ -7,8 +7,9 @@ import type { KubeletContext } from './kubelet-context.ts';
 /**
  * The Node as the kubelet registers it.
  *
- * Shape:   `fault` is why the node is not ready; undefined where it is
- * Source:  pkg/kubelet/kubelet_node_status.go `initialNode`; nodestatus/setters.go
+ * Source: pkg/kubelet/kubelet_node_status.go `initialNode`; nodestatus/setters.go
+ *
+ * @param fault why the node isn't ready, or undefined if it is
  */
 export function makeNode(context: KubeletContext, fault: string | undefined): Node {
   const { nodeName, labels, providerId, taints } = context.settings;
@@ -106,7 +107,7 @@ function asUuid(hex: string): string {
   return [0, 8, 12, 16, 20].map((at, i) => hex.slice(at, [8, 12, 16, 20, 32][i])).join('-');
 }
 
-/** True where two statuses differ in more than the time of the last heartbeat. */
+/** Whether two statuses differ, ignoring heartbeat times. */
 export function hasNodeChanged(a: Node['status'], b: Node['status']): boolean {
   const still = (status: Node['status']) => ({
     ...status,

@@ -7,7 +7,7 @@ export type ResourceList = Readonly<Record<string, string>>;
 
 const CPUS = 2;
 
-/** Units: millicores for `cpu`, otherwise bytes */
+/** In millicores for `cpu`, and otherwise in bytes. */
 export const hardware: Readonly<Record<string, number>> = {
   cpu: CPUS * 1_000,
   'ephemeral-storage': 20_145_724 * 1_024,

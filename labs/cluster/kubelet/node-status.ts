@@ -9,21 +9,22 @@ const FIRST_STEP_US = 100 * MILLISECOND;
 const LONGEST_STEP_US = 7 * SECOND;
 /** Source: kubelet.go `nodeStatusUpdateRetry` */
 const TRIES_MAX = 5;
-/** Until it knows the range of its pods: how often it asks, and how long. */
+/** Until the node has a pod CIDR, the kubelet polls at this interval, for a limited time. */
 const RANGE_STEP_US = SECOND;
 const RANGE_PATIENCE_US = 2 * MINUTE;
-/** What is told of a node at each try to register it. Source: nodestatus/setters.go */
+/** The events recorded on each registration attempt. Source: nodestatus/setters.go */
 const FIRST_REASONS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'];
 
 /**
- * Registers the Node, then reports every 10 s how it is: at once where something has changed, and
- * at least every 5 minutes. That the machine lives is said by its Lease, see node-lease.ts.
+ * Registers the Node, then recomputes its status every 10 s. The status is sent when it changes,
+ * and at least every 5 minutes. Heartbeats use a Lease instead (node-lease.ts).
  *
- * Source:  pkg/kubelet/kubelet_node_status.go
- * Differs: it asks for its Node where a real one watches it
+ * This polls the Node, whereas a real kubelet watches it.
+ *
+ * Source: pkg/kubelet/kubelet_node_status.go
  */
 export class NodeStatusReporter {
-  /** The Node as the server has it. */
+  /** The Node as last seen in the API. */
   node: Node | undefined;
   readonly #context: KubeletContext;
   readonly #nodes: ResourceClient<Node>;
@@ -40,7 +41,7 @@ export class NodeStatusReporter {
     this.#nodes = new ResourceClient(client, nodeKind, undefined, context.settings.statusUpdateUs);
   }
 
-  /** Asks for the Node as it is now. Errors: as it was known, where there is no answer */
+  /** Refetches the Node. Returns the cached one if the request fails. */
   *refresh(): Task<Node | undefined> {
     const found = yield* this.#nodes.get(this.#context.settings.nodeName);
     if (!isFailure(found)) this.node = found;
@@ -48,8 +49,8 @@ export class NodeStatusReporter {
   }
 
   /**
-   * Differs: a real kubelet reports pressure with its next periodic update. Until the taint lands,
-   * it rejects replacement pods as fast as they're scheduled, which here would be hundreds.
+   * A real kubelet reports pressure with its next periodic update. Until the taint lands, it
+   * rejects replacement pods as fast as they're scheduled, which in the lab would be hundreds.
    */
   updateNow(): void {
     if (this.node !== undefined) this.#context.process.go(this.#update());
@@ -94,7 +95,7 @@ export class NodeStatusReporter {
     }
   }
 
-  /** Shape: false where no try got through */
+  /** Returns false if every attempt failed. */
   *#update(): Task<boolean> {
     for (let tries = 0; tries < TRIES_MAX; tries++) {
       const fault = yield* this.#tryUpdate(tries);
@@ -141,7 +142,7 @@ export class NodeStatusReporter {
     return undefined;
   }
 
-  /** Tells the runtime from which range pods get their addresses. Source: kubelet_network.go */
+  /** Passes the node's pod CIDR to the container runtime. Source: kubelet_network.go */
   *#takePodRange(range: string): Task<void> {
     const { log } = this.#context;
     const runtime = connectRuntime(this.#context);
@@ -156,7 +157,7 @@ export class NodeStatusReporter {
     this.#podRange = range;
   }
 
-  /** What the server has may be somebody else's word: of a node that fell silent. */
+  /** Records an event if Ready changes, including from an Unknown that the controller wrote. */
   #tellChange({ status }: Node, isReady: boolean): void {
     const before = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
     if (before === undefined || before === (isReady ? 'True' : 'False')) return;

@@ -8,12 +8,11 @@ import type { ContainerRuntime } from './runtime/index.ts';
 const RELIST_US = SECOND;
 
 /**
- * The pod lifecycle event generator: it compares the runtime's containers with what they were a
- * second ago, and wakes the workers of the pods in which something has started or died. So a dead
- * container is noticed up to a second late.
+ * The pod lifecycle event generator. It relists the runtime's containers once a second, and wakes
+ * the worker of each pod in which one has started or exited. An exit can therefore be noticed up to
+ * a second late. Unlike upstream, it skips relisting while nothing changes.
  *
- * Source:  pkg/kubelet/pleg/generic.go
- * Differs: where nothing has changed, nothing is compared
+ * Source: pkg/kubelet/pleg/generic.go
  */
 export class Pleg {
   readonly #context: KubeletContext;

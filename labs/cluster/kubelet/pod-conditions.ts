@@ -4,7 +4,6 @@ import type { PodFacts } from './pod-status.ts';
 import { isSidecar, lastingContainers } from './probes/index.ts';
 import { isReady } from './runtime/container.ts';
 
-/** What is known of the pod's containers when its conditions are made. */
 interface ContainerFacts {
   readonly initStatuses: readonly ContainerStatus[];
   readonly containerStatuses: readonly ContainerStatus[];
@@ -13,7 +12,7 @@ interface ContainerFacts {
 }
 
 /**
- * The conditions that a kubelet writes; others stay.
+ * The conditions that the kubelet owns. It preserves all others.
  *
  * Source: pkg/kubelet/types `PodConditionByKubelet`
  */
@@ -75,7 +74,9 @@ function initializedReason({ spec }: Pod, known: ContainerFacts): Why {
   return { reason: 'ContainersNotInitialized', message };
 }
 
-/** A gate is a condition that somebody else has to write before the pod counts as ready. */
+/**
+ * Checks readiness gates: conditions that another client must set to True for the pod to be Ready.
+ */
 function whyNotThrough(pod: Pod): Why | undefined {
   const words = gateConditions(pod).flatMap(({ type, status }) => {
     if (status === undefined) {
@@ -88,7 +89,7 @@ function whyNotThrough(pod: Pod): Why | undefined {
   return { reason: 'ReadinessGatesNotReady', message: words.join(', ') };
 }
 
-/** Each of a pod's gates, with what the API says of its condition. */
+/** Each readiness gate with the current status of its condition. */
 export function gateConditions({ spec, status }: Pod) {
   return (spec.readinessGates ?? []).map(({ conditionType: type }) => ({
     type,
@@ -97,7 +98,7 @@ export function gateConditions({ spec, status }: Pod) {
 }
 
 /**
- * A status with the conditions that others have written.
+ * Merges in the conditions that other clients have written to the status in the API.
  *
  * Source: status_manager.go `mergePodStatus`
  */
@@ -108,7 +109,7 @@ export function withOthersConditions(status: PodStatus, there: PodStatus | undef
   return { ...status, conditions: [...others, ...(status.conditions ?? [])] };
 }
 
-/** Keeps the time of the last change where nothing has changed. */
+/** Adds timestamps, keeping the previous `lastTransitionTime` if the status is unchanged. */
 function dated(
   condition: PodCondition,
   { wallUs, pod }: PodFacts,

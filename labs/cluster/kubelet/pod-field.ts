@@ -1,11 +1,11 @@
 import type { Pod } from '../api/index.ts';
 
 /**
- * What a container is told of its own pod.
+ * Resolves a downward API field path, such as `metadata.name` or `metadata.labels['app']`.
  *
- * Shape:   `metadata.name`, `metadata.labels['app']`, `metadata.labels`
- * Errors:  undefined for a field that may not be asked for
- * Source:  pkg/fieldpath/fieldpath.go; kubelet_pods.go `podFieldSelectorRuntimeValue`
+ * Source: pkg/fieldpath/fieldpath.go; kubelet_pods.go `podFieldSelectorRuntimeValue`
+ *
+ * @returns undefined for an unsupported path
  */
 export function readPodField({ metadata, spec, status }: Pod, path: string): string | undefined {
   const subscript = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path);
@@ -35,7 +35,6 @@ export function readPodField({ metadata, spec, status }: Pod, path: string): str
   }
 }
 
-/** Shape: a line `key="value"` for each */
 function formatMap(map: Readonly<Record<string, string>> = {}): string {
   return Object.entries(map)
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`)

@@ -18,13 +18,13 @@ import { podIpOf, type Container, type Sandbox } from './runtime/container.ts';
 import { digestNameOf, wholeName } from './runtime/image-name.ts';
 import { isStatic } from './static-pods.ts';
 
-/** Why a container waits: what `kubectl get pods` shows under STATUS. */
+/** Why a container is waiting. `kubectl get pods` shows the reason under STATUS. */
 export interface WaitingReason {
   readonly reason: string;
   readonly message: string;
 }
 
-/** All that a pod's status is made of. */
+/** The inputs to `makePodStatus`. */
 export interface PodFacts {
   readonly pod: Pod;
   readonly hostIp: string;
@@ -39,15 +39,11 @@ export interface PodFacts {
   readonly isReady: (spec: ContainerSpec, container: Container) => boolean;
   /** True once the kubelet has stopped all its containers for good. */
   readonly isTerminated: boolean;
-  /** True once it has been ended at its deadline. */
+  /** True once the pod has been stopped by `activeDeadlineSeconds` or an eviction. */
   readonly isExpired: boolean;
 }
 
-/**
- * Makes the status that the API shows.
- *
- * Source: pkg/kubelet/kubelet_pods.go `generateAPIPodStatus`, `getPhase`; status/generate.go
- */
+/** Source: pkg/kubelet/kubelet_pods.go `generateAPIPodStatus`, `getPhase`; status/generate.go */
 export function makePodStatus(facts: PodFacts, previous: PodStatus | undefined): PodStatus {
   const { pod, hostIp } = facts;
   const { containers, ephemeralContainers = [], initContainers = [] } = pod.spec;
@@ -96,7 +92,7 @@ function nextPhase(
   return isStopped && !isTerminalPhase(phase) ? 'Failed' : phase;
 }
 
-/** A pod that is over keeps the address that it had. Source: pleg/generic.go `getPodIPs` */
+/** A finished pod keeps its last IP address. Source: pleg/generic.go `getPodIPs` */
 function podIpNow(
   { hostIp, pod, sandbox }: PodFacts,
   previous: PodStatus | undefined,
@@ -105,13 +101,15 @@ function podIpNow(
   return sandbox ? podIpOf(sandbox, hostIp) : previous?.podIP;
 }
 
-/** An init container that has done its work is ready, and a sidecar as any other. */
+/**
+ * An init container is ready once it has succeeded. A sidecar follows the usual readiness rules.
+ */
 function initStatusOf(spec: ContainerSpec, facts: PodFacts, before: PodStatus): ContainerStatus {
   const status = containerStatusOf(spec, facts, before.initContainerStatuses);
   return isSidecar(spec) ? status : { ...status, ready: status.state?.terminated?.exitCode === 0 };
 }
 
-/** Nobody asks an ephemeral container whether it has started, or is ready. */
+/** An ephemeral container has no probes, so it omits `started` and is never ready. */
 function addedStatusOf(spec: ContainerSpec, facts: PodFacts, before: PodStatus): ContainerStatus {
   const earlier = before.ephemeralContainerStatuses;
   const { started: _started, ...status } = containerStatusOf(spec, facts, earlier);
@@ -183,7 +181,6 @@ function stateOf(container: Container, { calendar }: PodFacts): ContainerState {
   return { terminated: { exitCode, reason, ...said, startedAt, finishedAt, containerID } };
 }
 
-/** True where two statuses say the same. */
 export function isSameStatus(a: PodStatus | undefined, b: PodStatus): boolean {
   return isSame(a, b);
 }

@@ -7,8 +7,8 @@ import type { PodWorkers } from './pod-workers.ts';
 import { isMirror } from './static-pods.ts';
 
 /**
- * Watches the pods that the API has for this node: what is bound to it is run, and a mirror that
- * somebody deleted is made again.
+ * Watches the pods bound to this node. Regular pods go to the pod workers, and `apiPods` gets the
+ * full list so that it can recreate deleted mirror pods.
  *
  * Source: pkg/kubelet/config/apiserver.go
  */

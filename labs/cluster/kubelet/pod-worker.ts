@@ -13,20 +13,21 @@ import type { ContainerRuntime } from './runtime/index.ts';
 import { syncPod, type SyncFault } from './sync-pod.ts';
 import { podFolder } from './volumes/volumes.ts';
 
-/** After a fault: so long, and up to half as long again. Source: kubelet.go `backOffPeriod` */
+/** The retry delay after an error, before up to 50% jitter. Source: kubelet.go `backOffPeriod` */
 const FAULT_PAUSE_US = 10 * SECOND;
-/** How long a dead pod's containers are kept. Source: garbage collection, once a minute */
+/** How long a removed pod's containers are kept. Upstream's container GC runs once a minute. */
 const REMOVED_AFTER_US = MINUTE;
 
-/** Told of each new status of a pod. */
+/** Receives each new pod status. `isOver` marks the last one, once the pod is torn down. */
 export type StatusSink = (pod: Pod, status: PodStatus, isOver: boolean) => void;
 
 /**
- * One pod on this machine: a thread that brings it to what its spec says, again and again, until it
- * is asked to end it. With `graceSeconds` it only ends it.
+ * The thread that manages one pod. It syncs the pod repeatedly until asked to terminate it. If
+ * constructed with `graceSeconds`, it goes straight to termination.
  *
- * Keeps:   of two pods with one name, the later one starts when the earlier one has ended
- * Source:  pkg/kubelet/pod_workers.go
+ * A pod that reuses an earlier pod's name doesn't start until that `predecessor` has terminated.
+ *
+ * Source: pkg/kubelet/pod_workers.go
  */
 export class PodWorker {
   #pod: Pod;
@@ -67,27 +68,26 @@ export class PodWorker {
     this.#thread = context.process.go(this.#run(predecessor));
   }
 
-  /** True once the pod has been ended for good. */
+  /** True once termination is complete. */
   get isDone(): boolean {
     return this.#thread.isDone;
   }
 
-  /** The pod's status as it was last told. */
+  /** The last published status. */
   get status(): PodStatus | undefined {
     return this.#status;
   }
 
-  /** True from when it was asked to end the pod. */
+  /** True once termination has been requested. */
   get isEnding(): boolean {
     return this.#graceSeconds !== undefined;
   }
 
-  /** The pod as it was last heard of. */
   get pod(): Pod {
     return this.#pod;
   }
 
-  /** Until the pod's deadline. */
+  /** The time left until the pod's `activeDeadlineSeconds`. */
   get #leftUs(): number {
     return deadlineUsOf(this.pod, this.#startedUs) - this.#context.process.wallUs;
   }
@@ -97,7 +97,7 @@ export class PodWorker {
   }
 
   /**
-   * Takes what the API says of the pod now. Shape: true where that calls for something
+   * Stores a new version of the pod. Returns whether its spec, labels or annotations changed.
    *
    * Source: pkg/kubelet/config/config.go `checkAndUpdatePod`
    */
@@ -112,7 +112,7 @@ export class PodWorker {
     return isChanged;
   }
 
-  /** Something happened to the pod's containers: look again now. */
+  /** Triggers an immediate sync. */
   wake(): void {
     this.#isWoken = true;
     this.#wake.notify();
@@ -152,7 +152,7 @@ export class PodWorker {
     yield* this.#end();
   }
 
-  /** Shape: how long to wait before the next time, in microseconds */
+  /** Syncs the pod, and returns the delay until the next sync in microseconds. */
   *#sync(): Task<number> {
     const { process, settings } = this.#context;
     const runtime = connectRuntime(this.#context);
@@ -216,7 +216,7 @@ export class PodWorker {
     }
   }
 
-  /** Ends a pod that is past its deadline. Unlike a deleted one it stays, with its logs. */
+  /** Stops a pod that was evicted or passed its deadline. The Pod object and its logs are kept. */
   *#expire(runtime: ContainerRuntime): Task<void> {
     const { message, reason } = EXCEEDED;
     if (!this.#eviction && this.pod.status?.reason !== reason) {
@@ -246,7 +246,7 @@ export class PodWorker {
     this.#prober.stop();
   }
 
-  /** Errors: why the pod cannot end yet. Source: kubelet.go `SyncTerminatingPod` */
+  /** Returns the first error, if any. Source: kubelet.go `SyncTerminatingPod` */
   *#stopSandboxes(runtime: ContainerRuntime): Task<string | undefined> {
     for (const sandbox of runtime.store.sandboxesOf(this.#uid)) {
       const why = yield* runtime.stopSandbox(sandbox);
@@ -260,7 +260,9 @@ export class PodWorker {
     return undefined;
   }
 
-  /** Removes what is left of the pod, but nothing that was started under its id since. */
+  /**
+   * Removes the pod's containers and files after a delay, sparing any new ones with the same UID.
+   */
   *#remove({ store }: ContainerRuntime): Task<void> {
     const containers = store.containersOf(this.#uid);
     const sandboxes = store.sandboxesOf(this.#uid);

@@ -8,10 +8,11 @@ import { PodWorker, type StatusSink } from './pod-worker.ts';
 import { podKey, referenceTo } from './probes/index.ts';
 import type { ContainerRuntime } from './runtime/index.ts';
 
-/** Where a pod comes from: a file of this machine, or the API. */
 export type PodSource = 'file' | 'api';
 
-/** This node as the API has it: as it was last seen, once that is known, and as it is now. */
+/**
+ * Access to this kubelet's Node: the cached object, if there is one yet, and a way to refetch it.
+ */
 export interface OwnNode {
   readonly node: Node | undefined;
   refresh(): Task<Node | undefined>;
@@ -19,18 +20,18 @@ export interface OwnNode {
 
 /** Source: kubelet.go `housekeepingPeriod` */
 const CLEANUP_US = 2 * SECOND;
-/** What is left to a pod that nobody wants. Units: seconds */
+/** The grace period for orphaned pods, in seconds. */
 const ORPHAN_GRACE = 1;
 
 /**
- * The pods of this machine, from all sources.
+ * Manages a worker for each pod on this node, from all sources.
  *
- * What an earlier kubelet left running and no source names any more is ended, but only once every
- * source has been heard: without an API server nobody can say what is wanted.
+ * Orphaned pods, which an earlier kubelet left running but no source lists any more, are stopped
+ * only after every source has synced. Until the API server responds, the kubelet can't tell which
+ * pods are orphans. Unlike upstream, this cleanup runs once, since no orphans can appear later.
  *
- * Source:  pkg/kubelet/kubelet.go `syncLoopIteration`, HandlePodAdditions and the like;
- *          kubelet_pods.go `HandlePodCleanups`
- * Differs: looks for such pods once, since none can appear later
+ * Source: pkg/kubelet/kubelet.go `syncLoopIteration`, `HandlePodAdditions` and related handlers;
+ * kubelet_pods.go `HandlePodCleanups`
  */
 export class PodWorkers {
   readonly #context: KubeletContext;
@@ -38,11 +39,11 @@ export class PodWorkers {
   readonly #workers = new Map<string, PodWorker>();
   readonly #unheard: Set<PodSource>;
   readonly #ownNode: OwnNode | undefined;
-  /** Pods that were turned away, by uid. */
+  /** The UIDs of pods that failed admission. */
   readonly #rejected = new Set<string>();
-  /** Pods, by uid, that wait for news of their node before they are turned away. */
+  /** Pods, by UID, whose admission will be rechecked once the Node has been refetched. */
   readonly #held = new Map<string, Pod>();
-  /** Those whose pods no source names any more: while they end, they are in nobody's way. */
+  /** Workers whose pods were removed from their source. Admission no longer counts them. */
   readonly #removed = new WeakSet<PodWorker>();
   #isSettled = false;
 
@@ -58,7 +59,7 @@ export class PodWorkers {
     this.#unheard = new Set(sources);
   }
 
-  /** Takes what one source wants now: starts what is new, ends what is gone. */
+  /** Applies one source's full pod list: starts new pods and terminates removed ones. */
   update(source: PodSource, pods: readonly Pod[]): void {
     const wanted = new Map(pods.map((pod) => [pod.metadata.uid!, pod]));
     if (source === 'api') {
@@ -69,7 +70,7 @@ export class PodWorkers {
     const removed = this.all.filter((one) => isOurs(one) && !wanted.has(one.pod.metadata.uid!));
     for (const worker of removed) this.#removed.add(worker);
     const gone = removed.filter((worker) => !worker.isEnding);
-    // A pod that is back before its end is over, or after it, begins anew.
+    // A pod that reappears during or after termination gets a new worker.
     const fresh = pods.filter(({ metadata: { uid, deletionTimestamp } }) => {
       const worker = this.#workers.get(uid!);
       return worker === undefined || (worker.isEnding && deletionTimestamp === undefined);
@@ -95,10 +96,10 @@ export class PodWorkers {
   }
 
   /**
-   * The same for one pod of the API's that has come or changed, while each of the others is at work
-   * and stays: nothing is to be done for them then.
+   * A fast path for one added or changed API pod. It applies only while every other pod has a
+   * worker and isn't terminating.
    *
-   * Errors: false where all have to be looked at
+   * @returns false if the caller must fall back to `update`
    */
   updateOne(pod: Pod): boolean {
     if (!this.#isSettled || pod.metadata.deletionTimestamp !== undefined) return false;
@@ -116,7 +117,6 @@ export class PodWorkers {
     return worker?.isEnding === false && metadata.deletionTimestamp === undefined;
   }
 
-  /** Looks at a pod again, because something happened to its containers. */
   wake(uid: string): void {
     this.#workers.get(uid)?.wake();
   }
@@ -130,13 +130,14 @@ export class PodWorkers {
   }
 
   /**
-   * Turns a pod away that does not fit here. It has failed for good then.
+   * Runs admission, and returns true if the pod must not start now. A rejected pod fails
+   * permanently.
    *
-   * A label may have been added a moment ago, and the pod for its sake. So the node is asked for
-   * anew before a pod is turned away for that.
+   * The cached Node may lack a label that was just added for this pod, so the Node is refetched
+   * before rejecting a pod for affinity or taints. Unlike upstream, only pods that have never run
+   * are checked.
    *
-   * Source:  kubelet.go `HandlePodAdditions`, `rejectPod`; lifecycle/predicate.go
-   * Differs: only those are looked at that have never run
+   * Source: kubelet.go `HandlePodAdditions`, `rejectPod`; lifecycle/predicate.go
    */
   #maybeReject(source: PodSource, pod: Pod, isNodeFresh = false): boolean {
     const { deletionTimestamp, uid = '' } = pod.metadata;
@@ -182,7 +183,7 @@ export class PodWorkers {
   }
 
   #add(pod: Pod): void {
-    // The worker of a pod that a finalizer holds stays, or the pod would be taken for a new one.
+    // Keep finished workers while a finalizer holds their pod, or the pod would look new.
     for (const [uid, worker] of this.#workers) {
       if (worker.isDone && this.#removed.has(worker)) this.#workers.delete(uid);
     }
@@ -191,7 +192,7 @@ export class PodWorkers {
     this.#workers.set(pod.metadata.uid!, worker);
   }
 
-  /** Ends what is here and has no worker. */
+  /** Terminates orphaned pods, which exist in the runtime but have no worker. */
   *#cleanUp(): Task<void> {
     const { log, process } = this.#context;
     let runtime = connectRuntime(this.#context);
@@ -222,7 +223,7 @@ export class PodWorkers {
   }
 }
 
-/** What the runtime alone knows of a pod. Source: container/runtime.go `ToAPIPod` */
+/** Rebuilds a minimal Pod from the runtime's records. Source: container/runtime.go `ToAPIPod` */
 function podOf(store: ContainerRuntime['store'], uid: string): Pod {
   const { name, namespace } = store.sandboxesOf(uid)[0]!;
   const containers = store.containersOf(uid).map(({ image, name: own }) => ({ name: own, image }));
@@ -238,7 +239,6 @@ function sourceOf({ metadata: { annotations } }: Pod): PodSource {
   return annotations?.['kubernetes.io/config.source'] === 'file' ? 'file' : 'api';
 }
 
-/** True where nothing of a pod runs any more or ever will. */
 function isOver({ status }: PodWorker): boolean {
   return isTerminalPhase(status?.phase);
 }

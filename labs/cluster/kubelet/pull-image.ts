@@ -9,10 +9,10 @@ import { isStatic } from './static-pods.ts';
 import type { PodSync, SyncFault } from './sync-pod.ts';
 
 /**
- * Sees to it that a container's image is on the machine, as far as its pull policy allows.
+ * Ensures that a container's image is on the node, following its pull policy. Unlike upstream,
+ * pulls aren't serialized and need no pull secret.
  *
- * Source:  pkg/kubelet/images/image_manager.go `EnsureImageExists`
- * Differs: pulls do not wait for one another, and need no secret
+ * Source: pkg/kubelet/images/image_manager.go `EnsureImageExists`
  */
 export function* pullImage(
   { context, pod, runtime, reasons }: PodSync,

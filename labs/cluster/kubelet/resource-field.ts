@@ -3,7 +3,7 @@ import { nodeResourcesOf } from './node-resources.ts';
 
 export interface ResourceFieldSelector {
   readonly containerName?: string;
-  /** Shape: `limits.memory` */
+  /** For example `limits.memory`. */
   readonly resource?: string;
   readonly divisor?: string;
 }
@@ -13,12 +13,13 @@ const { allocatable } = nodeResourcesOf({});
 const RESOURCE = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.+)$/;
 
 /**
- * What a container is told of a request or a limit: so many divisors, rounded up. Without a limit
- * it is told all that the node has for pods.
+ * Resolves a downward API `resourceFieldRef`: the request or limit divided by `divisor`, rounded
+ * up. An unset limit defaults to the node's allocatable amount, which here ignores the kubelet's
+ * configured reservations.
  *
- * Shape:   `own` is the container that is meant where none is named
- * Source:  pkg/api/v1/resource/helpers.go `ExtractContainerResourceValue`
- * Differs: the node's amount ignores the kubelet's reservations
+ * Source: pkg/api/v1/resource/helpers.go `ExtractContainerResourceValue`
+ *
+ * @param own the container to use if the selector names none
  */
 export function readResourceField(
   { spec }: Pod,

@@ -2,11 +2,11 @@ import type { Container, PodSpec } from '../api/index.ts';
 import { isSidecar } from './probes/index.ts';
 
 /**
- * Whether a container that exited with this code is started again. The first matching rule of the
- * container decides, then its own policy, then the pod's.
+ * Whether a container that exited with this code is restarted. The container's first matching rule
+ * decides, then its own policy, then the pod's. Unlike upstream, `RestartAllContainers` restarts
+ * only the container that exited.
  *
- * Source:  pkg/api/v1/pod/util.go `ContainerShouldRestart`
- * Differs: `RestartAllContainers` restarts only the container that exited
+ * Source: pkg/api/v1/pod/util.go `ContainerShouldRestart`
  */
 export function shouldRestart(pod: PodSpec, container: Container, exitCode: number): boolean {
   if (exitCode === 0 && runsToCompletion(pod, container)) return false;

@@ -9,13 +9,13 @@ const PATIENCE_US = 30 * SECOND;
 /** Source: kubelet.go `genericPlegRelistThreshold` */
 const PLEG_THRESHOLD_US = 3 * MINUTE;
 
-/** Shape: without a runtime there is nothing to say of its network */
+/** Undefined if the network is ready, or if the runtime is unreachable and can't report on it. */
 export function networkFaultOf(runtime: ContainerRuntime | string): string | undefined {
   const fault = typeof runtime === 'string' ? undefined : runtime.networkFault;
   return fault && `container runtime network not ready: ${fault}`;
 }
 
-/** Asks the runtime every 5 s whether it is there: a node without one is not ready. */
+/** Checks the container runtime every 5 s. The node isn't Ready while the runtime is down. */
 export class RuntimeHealth {
   readonly #context: KubeletContext;
   #answeredUs: number | undefined;
@@ -43,7 +43,7 @@ export class RuntimeHealth {
     }
   }
 
-  /** A network that was never there is no fault of its log yet: the node is being set up. */
+  /** Logs only if the network worked before. On a new node it just hasn't been set up yet. */
   #tellNetwork(networkReady: string | undefined): void {
     if (networkReady === undefined) this.#hadNetwork = true;
     else if (this.#hadNetwork) {
@@ -52,7 +52,7 @@ export class RuntimeHealth {
     }
   }
 
-  /** True where pods had a network here and get none now. */
+  /** Whether the pod network was ready earlier and isn't now. */
   get hasLostNetwork(): boolean {
     return this.#hadNetwork && networkFaultOf(connectRuntime(this.#context)) !== undefined;
   }

@@ -11,20 +11,21 @@ import {
 } from '../kernel/index.ts';
 import type { Klog } from '../logging/klog.ts';
 
-/** A kubelet that has just begun has the Services in a moment. */
+/** How long a container start waits for the Service informer to sync. */
 const PATIENCE_US = SECOND;
 
 /**
- * Variables by which a container finds the Services of its namespace, and always the API server:
- * `KUBERNETES_SERVICE_HOST`.
+ * Environment variables for the Services in a pod's namespace, and always for the API server
+ * (`KUBERNETES_SERVICE_HOST`).
  *
- * They are made when a container starts, and a Service that comes later is not among them. That is
- * why people prefer names.
+ * They're computed when a container starts, so they miss Services created later. That's why most
+ * applications use DNS instead.
  *
- * Source:  pkg/kubelet/envvars/envvars.go `FromServices`; kubelet_pods.go `getServiceEnvVarMap`
- * Differs: static pods, kube-proxy and kube-system's host-network pods without a service account
- *          get none. That spares most kubelets a watch, whose requests would also shift the
- *          generated names in format 1 records.
+ * Unlike upstream, static pods, kube-proxy and kube-system's host-network pods without a service
+ * account get none. That spares most kubelets a watch, whose requests would also shift the
+ * generated names in format 1 records.
+ *
+ * Source: pkg/kubelet/envvars/envvars.go `FromServices`; kubelet_pods.go `getServiceEnvVarMap`
  */
 export class ServiceVariables {
   readonly #process: Process;
@@ -38,7 +39,7 @@ export class ServiceVariables {
     this.#log = log;
   }
 
-  /** Errors: the kubelet's words while it has not heard of the Services */
+  /** Returns an error message if the Service informer hasn't synced yet. */
   *of({ metadata, spec }: Pod): Task<Environment | string> {
     const hasOwnAccount = !['default', 'kube-proxy'].includes(spec.serviceAccountName ?? 'default');
     const isHostAddOn = spec.hostNetwork && metadata.namespace === 'kube-system' && !hasOwnAccount;

@@ -17,7 +17,7 @@ import { mountsOf } from './volumes/volumes.ts';
 export type Note = (type: 'Normal' | 'Warning', reason: string, message: string) => void;
 
 /**
- * Fetches a container's image, makes the container and starts it.
+ * Pulls the image, then creates and starts the container.
  *
  * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go `startContainer`
  */
@@ -87,14 +87,14 @@ export function* startContainer(
 }
 
 /**
- * Every image of the lab runs as root, unless a pod says otherwise.
+ * Enforces `runAsNonRoot`. Every image in the lab runs as root unless `runAsUser` is set.
  *
  * Source: pkg/kubelet/kuberuntime/security_context.go `verifyRunAsNonRoot`
  */
 function whyNotAsRoot(pod: Pod, spec: ContainerSpec, isPlaceholder: boolean): string | undefined {
   const context = { ...pod.spec.securityContext, ...spec.securityContext };
   const { runAsNonRoot, runAsUser } = context as { runAsNonRoot?: boolean; runAsUser?: number };
-  // The real image may well name a user of its own.
+  // The real image might specify a non-root user.
   if (isPlaceholder && runAsUser === undefined) return undefined;
   if (!runAsNonRoot || (runAsUser ?? 0) !== 0) return undefined;
   const what =
@@ -104,7 +104,7 @@ function whyNotAsRoot(pod: Pod, spec: ContainerSpec, isPlaceholder: boolean): st
   return `${what} (pod: "${formatPod(pod)}", container: ${spec.name})`;
 }
 
-/** The container whose processes one is to see. Source: kuberuntime_container.go `getTargetID` */
+/** The container whose PID namespace to join. Source: kuberuntime_container.go `getTargetID` */
 function targetOf(
   { pod, runtime }: PodSync,
   { targetContainerName: wanted }: EphemeralContainer,
@@ -115,7 +115,7 @@ function targetOf(
   return found ?? `unable to find target container ${wanted}`;
 }
 
-/** Does what is wanted after a start. Where that fails the container is ended again. */
+/** Runs the postStart hook, and kills the container if it fails. */
 function* greet(
   { context, pod, reasons, runtime }: PodSync,
   spec: ContainerSpec,
@@ -134,7 +134,7 @@ function* greet(
   return { error: startFault(spec.name, 'PostStartHookError', why) };
 }
 
-/** The pod with the addresses that it has by now, which the API may not have heard of. */
+/** Adds the current pod and host IPs, which the status in the API may not have yet. */
 function withAddresses({ context, pod }: PodSync, sandbox: Sandbox): Pod {
   const { nodeIp } = context.settings;
   const podIp = podIpOf(sandbox, nodeIp);
@@ -142,7 +142,7 @@ function withAddresses({ context, pod }: PodSync, sandbox: Sandbox): Pod {
   return { ...pod, status: { ...pod.status, ...host, podIP: podIp, podIPs: [{ ip: podIp }] } };
 }
 
-/** What a container is told apart by: a change of it takes a new one. */
+/** The container is recreated when this hash changes. */
 export function hashOf(spec: ContainerSpec): string {
   return hash32(JSON.stringify([spec.name, spec.image])).toString(16);
 }

@@ -12,10 +12,10 @@ export const HASH = 'kubernetes.io/config.hash';
 export const MIRROR = 'kubernetes.io/config.mirror';
 
 /**
- * The folder of manifests: each file in it is a pod that this machine runs whatever the API says.
+ * Watches the static pod manifests, each of which defines a pod that runs regardless of the API.
  *
- * A change of a file is seen at once; the whole folder is read again every 20 s besides. A file
- * that cannot be read any more loses its pod at the next whole reading, not before.
+ * File changes are noticed immediately, and the whole directory is also rescanned every 20 s. If a
+ * manifest becomes invalid, its pod keeps running until the next rescan.
  *
  * Source: pkg/kubelet/config/file.go, file_linux.go, common.go
  */
@@ -38,7 +38,6 @@ export class StaticPods {
     this.#onChange = onChange;
   }
 
-  /** Watches the folder for ever. */
   *watch(folder: string): Task<void> {
     const { files } = this.#machine;
     this.#log.info('file.go:69', 'Watching path', { path: folder });
@@ -174,12 +173,11 @@ function apiReferenceOf(spec: PodSpec): string | undefined {
   return uses('persistentVolumeClaim') ? 'persistentvolumeclaims' : undefined;
 }
 
-/** True for a pod that came from a file of this machine. */
 export function isStatic({ metadata: { annotations } }: Pod): boolean {
   return annotations?.[SOURCE] === 'file';
 }
 
-/** True for the API's copy of a static pod, of this machine or of another. */
+/** A mirror pod is the API object that represents a static pod. */
 export function isMirror({ metadata: { annotations } }: Pod): boolean {
   return annotations?.[MIRROR] !== undefined;
 }

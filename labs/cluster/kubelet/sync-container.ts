@@ -9,7 +9,8 @@ import { hashOf, startContainer, startFault } from './start-container.ts';
 import type { PodSync, SyncFault } from './sync-pod.ts';
 
 /**
- * Starts a container that should run and does not, and ends one that may not go on as it is.
+ * Starts a container that should be running, and kills or restarts one that has changed or failed a
+ * probe.
  *
  * Source: pkg/kubelet/kuberuntime/kuberuntime_manager.go `computePodActions`, `doBackOff`
  */
@@ -24,7 +25,7 @@ export function* syncContainer(
   if (last?.state === 'running') {
     const why = whyNotOn(prober, spec, last);
     if (why === undefined) return undefined;
-    // A changed container is started anew whatever the policy says.
+    // A container whose spec changed is restarted regardless of the restart policy.
     const isAgain = why.isChanged || restartPolicyOf(sync.pod.spec, spec) !== 'Never';
     const isSidecar = sync.pod.spec.initContainers?.some(({ name }) => name === spec.name);
     const message =
@@ -47,7 +48,7 @@ export function* syncContainer(
   return yield* startContainer(sync, sandbox, spec, (last?.attempt ?? -1) + 1);
 }
 
-/** Why a container that runs may not go on. */
+/** Why a running container must be killed, if it must. */
 function whyNotOn(
   prober: PodSync['prober'],
   spec: ContainerSpec,
@@ -61,12 +62,11 @@ function whyNotOn(
   return { text: `failed ${failed} probe`, ...(graceSeconds !== undefined && { graceSeconds }) };
 }
 
-/** The last run of a container. */
 export function latest(sync: PodSync, spec: ContainerSpec): Container | undefined {
   return runsOf(sync, spec)[0];
 }
 
-/** Those that nobody has removed, the latest first. */
+/** The container's instances that the runtime still has, newest first. */
 function runsOf({ runtime, pod }: PodSync, { name }: ContainerSpec): readonly Container[] {
   return runtime.store.containersOf(pod.metadata.uid!).filter((one) => one.name === name);
 }
@@ -77,7 +77,7 @@ export function shouldRun(
   spec: ContainerSpec,
   last: Container | undefined,
 ): boolean {
-  // One that was created and never started is left by a kubelet that ended in between.
+  // A container stays `created` if the kubelet exited before it could start it.
   if (last === undefined || last.state === 'created') return true;
   if (last.state === 'running') return false;
   return shouldRestart(pod.spec, spec, last.exitCode);
@@ -118,7 +118,7 @@ function checkBackOff(sync: PodSync, spec: ContainerSpec, ended: Container): Syn
   };
 }
 
-/** Shape: `etcd-cp-1_kube-system(9d2f…)` */
+/** The form used in kubelet messages, such as `etcd-cp-1_kube-system(9d2f…)`. */
 export function formatPod({ metadata: { name, namespace, uid } }: Pod): string {
   return `${name}_${namespace}(${uid})`;
 }

@@ -18,29 +18,29 @@ import { isFilled, isPersistent, setUpVolumes } from './volumes/volumes.ts';
 const MOUNT_PAUSE_MIN_US = 500 * MILLISECOND;
 const MOUNT_PAUSE_MAX_US = 122 * SECOND;
 
-/** One pod to be brought to what its spec says. */
+/** The inputs to one sync of a pod. */
 export interface PodSync {
   readonly context: KubeletContext;
   readonly runtime: ContainerRuntime;
   readonly pod: Pod;
   readonly prober: Prober;
-  /** When the kubelet first heard of the pod. */
+  /** The pod's start time, on the wall clock. */
   readonly sinceUs: number;
-  /** As just reported. */
+  /** The status computed just before this sync. */
   readonly status: PodStatus;
-  /** Why containers wait: changed here. */
+  /** Waiting reasons by container name. The sync updates them in place. */
   readonly reasons: Map<string, WaitingReason>;
 }
 
-/** Something that did not work, in the log's words; and when to try again, if that is known. */
+/** An error message for the log, and optionally when to retry. */
 export interface SyncFault {
   readonly error: string;
   readonly retryAtUs?: number;
 }
 
 /**
- * Makes a sandbox where there is none, and in it brings one container after another to what its
- * spec says: the init containers each to its end, then the others all at once.
+ * Creates the pod's sandbox if needed, runs its init containers in order, and then syncs its
+ * regular containers.
  *
  * Source: pkg/kubelet/kuberuntime/kuberuntime_manager.go `computePodActions`, `SyncPod`
  */
@@ -74,7 +74,7 @@ export function* syncPod(sync: PodSync): Task<SyncFault[]> {
   return faults;
 }
 
-/** Starts each ephemeral container that never ran. Nobody waits for them, nor starts them again. */
+/** Starts new ephemeral containers. They never block other containers, and aren't restarted. */
 function* addContainers(sync: PodSync, sandbox: Sandbox): Task<SyncFault[]> {
   const faults: SyncFault[] = [];
   for (const spec of sync.pod.spec.ephemeralContainers ?? []) {
@@ -86,9 +86,8 @@ function* addContainers(sync: PodSync, sandbox: Sandbox): Task<SyncFault[]> {
 }
 
 /**
- * Starts the init containers in order, and keeps the sidecars among them running. One that the pod
- * has already moved past holds nothing up, even while it crashes. Returns true when the main
- * containers may run.
+ * Starts the init containers in order, and keeps the sidecars running. Once a later container has
+ * started, a crashing sidecar no longer blocks it. Returns true when the main containers may run.
  *
  * Source: kuberuntime_container.go `computeInitContainerActions`
  */
@@ -134,7 +133,7 @@ function* stopPod({ context, pod, runtime }: PodSync): Task<void> {
   yield* runtime.stopSandbox(sandbox);
 }
 
-/** Tries again after 0.5 s, and each time after twice as long. */
+/** Retries with exponential back-off, starting at 0.5 s. */
 function failMount({ context, pod, sinceUs }: PodSync, why: string): SyncFault {
   const { events, process } = context;
   events?.record(referenceTo(pod), 'Warning', 'FailedMount', why);
@@ -143,7 +142,7 @@ function failMount({ context, pod, sinceUs }: PodSync, why: string): SyncFault {
   return { error: why, retryAtUs: process.nowUs + pauseUs };
 }
 
-/** Tries again soon. Source: kubelet.go `SyncPod`, pod_workers.go `completeWork` */
+/** Source: kubelet.go `SyncPod`, pod_workers.go `completeWork` */
 function failNetwork({ context, pod }: PodSync, why: string): SyncFault {
   const { events, process } = context;
   const error = `network is not ready: ${why}`;
@@ -166,7 +165,7 @@ function failSandbox({ context, pod }: PodSync, why: string): SyncFault {
   return { error: `${what}: ${JSON.stringify(message)}` };
 }
 
-/** Errors: the runtime's, where it cannot be made. */
+/** Replaces any old sandboxes with a new one. Returns an error message on failure. */
 function* makeSandbox({ runtime, pod, context }: PodSync): Task<Sandbox | string> {
   const { name = '', namespace = '', uid = '' } = pod.metadata;
   const old = runtime.store.sandboxesOf(uid);

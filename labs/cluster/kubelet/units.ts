@@ -1,4 +1,4 @@
-/** The unit as containerd's package has it. */
+/** The systemd unit from containerd's package. */
 export const containerdUnit = `[Unit]
 Description=containerd container runtime
 Documentation=https://containerd.io

@@ -41,7 +41,7 @@ const legacyDefaults: readonly [string, Json][] = [
   ['authorization.mode', 'AlwaysAllow'],
 ];
 
-/** Flags with no field in the file that either have an effect or ask for nothing here. */
+/** Flags that have no config file field, and either take effect or need no simulation. */
 const ownFlags = [
   ...['bootstrap-kubeconfig', 'config', 'config-dir', 'hostname-override', 'kubeconfig'],
   ...['cert-dir', 'node-ip', 'node-labels'],

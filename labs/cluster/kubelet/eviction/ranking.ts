@@ -2,7 +2,7 @@ import { requestsOf, thousandthsOf, type Pod } from '../../api/index.ts';
 import { formatBytes } from '../node-resources.ts';
 import { bytesOf, type Observations, type Resource, type Threshold } from './thresholds.ts';
 
-/** A pod's use of the starved resource. Units: bytes */
+/** A pod's use of the starved resource, in bytes. */
 export interface PodUsage {
   readonly pod: Pod;
   /** Undefined for a pod with nothing running. */

@@ -15,7 +15,7 @@ import type { Observations, Resource, Threshold } from './thresholds.ts';
 const HARD_GRACE_SECONDS = 1;
 const CLEANUP_TIMEOUT_SECONDS = 30;
 
-/** What a running container uses before it does anything. Units: bytes */
+/** The baseline usage of an idle container, in bytes. */
 const IDLE_USAGE: Readonly<Record<Resource, number>> = {
   memory: 2_748 * 1_024,
   'ephemeral-storage': 36 * 1_024,

@@ -8,14 +8,14 @@ export type PressureCondition = 'MemoryPressure' | 'DiskPressure';
 export interface Threshold {
   readonly signal: string;
   readonly resource: Resource;
-  /** Shape: `100Mi`, `10%` */
+  /** A quantity or a percentage, such as `100Mi` or `10%`. */
   readonly value: string;
   readonly minimumReclaim: string;
   /** 0 for a hard threshold. */
   readonly graceUs: number;
 }
 
-/** Units: bytes */
+/** Amounts are in bytes. */
 export type Observations = Readonly<
   Record<Resource, { readonly available: number; readonly capacity: number }>
 >;

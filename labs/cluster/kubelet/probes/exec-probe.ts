@@ -4,10 +4,10 @@ import { connectRuntime, type KubeletContext } from '../kubelet-context.ts';
 import type { Container } from '../runtime/index.ts';
 import type { ProbeError, ProbeOutcome } from './probe.ts';
 
-/** Units: characters. Source: pkg/probe/exec/exec.go `maxReadLength` */
+/** In characters. Source: pkg/probe/exec/exec.go `maxReadLength` */
 const OUTPUT_MAX = 10_240;
 
-/** A command that ends with 0 in the container. Source: pkg/probe/exec/exec.go */
+/** Succeeds if the command exits with 0. Source: pkg/probe/exec/exec.go */
 export function* probeExec(
   context: KubeletContext,
   container: Container,

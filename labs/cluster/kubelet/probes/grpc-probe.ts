@@ -14,7 +14,7 @@ interface GrpcAction {
   readonly service?: string;
 }
 
-/** Asks a server by gRPC's own protocol for health. Source: pkg/probe/grpc/grpc.go */
+/** Uses the gRPC health checking protocol. Source: pkg/probe/grpc/grpc.go */
 export function* probeGrpc(
   process: Process,
   host: string,

@@ -13,9 +13,10 @@ const LATE_DIAL =
   '(Client.Timeout exceeded while awaiting headers)';
 
 /**
- * Asks once over a connection of its own. Any certificate will do.
+ * Sends one GET on a new connection, without verifying TLS certificates. Any status from 200 to 399
+ * is a success.
  *
- * Source: pkg/probe/http/http.go `DoHTTPProbe`: 200 to 399 is a success
+ * Source: pkg/probe/http/http.go `DoHTTPProbe`
  */
 export function* probeHttp(
   process: Process,

@@ -1,14 +1,14 @@
 /*
- * Probes: how the kubelet finds out whether a container is well.
+ * Probes are the kubelet's container health checks.
  *
- * A spec may name three questions. Has it started? Nothing else is asked before. Is it alive? If
- * not, it is started again. Is it ready? If not, nobody is sent to it. Each is asked in one of four
- * ways: by a command in the container, an HTTP request, a connection, or gRPC's call for health.
+ * A startup probe holds off the other two until it succeeds. A failed liveness probe restarts the
+ * container, and a failed readiness probe stops traffic to the pod. Each can run a command, send an
+ * HTTP request, open a TCP connection or make a gRPC health check.
  *
- *     prober.ts ── when to ask, and how many answers in a row count
- *       probe.ts ── asks once ── exec-probe, http-probe, tcp-probe, grpc-probe
+ *     prober.ts ── schedules probes and applies their thresholds
+ *       probe.ts ── runs one probe ── exec-probe, http-probe, tcp-probe, grpc-probe
  *
- * What it leaves out: headers of HTTP probes, and redirects.
+ * Not simulated: custom headers and redirects in HTTP probes.
  *
  * Source: Kubernetes v1.36 pkg/kubelet/prober, pkg/probe
  */

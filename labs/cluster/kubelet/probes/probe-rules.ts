@@ -20,7 +20,7 @@ export function extendStreak(
   return { containerId, isSuccess, length: continues ? last.length + 1 : 1 };
 }
 
-/** True once a result has come often enough in a row to count. */
+/** Whether the streak meets the probe's `successThreshold` or `failureThreshold`. */
 export function reachesThreshold(probe: Probe, { isSuccess, length }: Streak): boolean {
   return length >= (isSuccess ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3));
 }

@@ -7,22 +7,18 @@ import { probeGrpc } from './grpc-probe.ts';
 import { probeHttp } from './http-probe.ts';
 import { probeTcp } from './tcp-probe.ts';
 
-/** What a probe found; `output` says why it failed. */
+/** On failure, `output` has the reason. */
 export interface ProbeOutcome {
   readonly isSuccess: boolean;
   readonly output: string;
 }
 
-/** A probe that could not even be tried: it tells nothing about the container. */
+/** The probe couldn't run. This counts as neither a success nor a failure. */
 export interface ProbeError {
   readonly error: string;
 }
 
-/**
- * Asks a container once, in the way that its spec names.
- *
- * Source: pkg/kubelet/prober/prober.go `runProbe`
- */
+/** Source: pkg/kubelet/prober/prober.go `runProbe` */
 export function* runProbe(
   context: KubeletContext,
   spec: ContainerSpec,
@@ -41,7 +37,7 @@ export function* runProbe(
   return yield* probeTcp(process, tcpSocket?.host || podIp, port, timeoutUs);
 }
 
-/** A port may have a name. Errors: there is none of that name */
+/** Resolves a port name or number. Returns an error message if it's unknown or out of range. */
 export function portOf(port: number | string, { ports = [] }: ContainerSpec): number | string {
   const named = ports.find(({ name }) => name === port)?.containerPort ?? Number(port);
   if (Number.isNaN(named)) return `strconv.Atoi: parsing "${port}": invalid syntax`;

@@ -24,17 +24,17 @@ const RESTART_GRACE_US = 10 * SECOND;
 
 const kinds: readonly ProbeKind[] = ['startup', 'liveness', 'readiness'];
 
-/** What one probe has found out about the container that runs now. */
+/** A probe's current result, and the container instance that it applies to. */
 interface Finding {
   containerId: string;
   isSuccess: boolean;
 }
 
 /**
- * The probes of one pod: a thread for each probe of each container, as long as the pod is wanted.
+ * Runs one pod's probes, with a thread for each probe of each container.
  *
- * Nothing is probed before its initial delay, and until a startup probe has succeeded only that one
- * runs. A result counts once it came as often in a row as its threshold says.
+ * No probe runs before its initial delay, and a startup probe must succeed before the others run. A
+ * result takes effect once it has repeated enough times in a row to meet its threshold.
  *
  * Source: pkg/kubelet/prober/worker.go
  */
@@ -44,12 +44,12 @@ export class Prober {
   readonly #current: (name: string) => Container | undefined;
   readonly #onChange: (kind: ProbeKind, container: ContainerSpec, isSuccess: boolean) => void;
   readonly #findings = new Map<string, Finding>();
-  /** Containers, by name, whose readiness probe is not to wait for its period. */
+  /** The names of containers whose readiness probe should run immediately. */
   readonly #triggered = new Set<string>();
   readonly #trigger = new Condition();
   readonly #threads: { readonly kind: ProbeKind; readonly thread: Thread }[] = [];
 
-  /** Shape: `current` gives the container that runs under a name. */
+  /** @param current returns the running container with the given name */
   constructor(
     context: KubeletContext,
     pod: Pod,
@@ -83,7 +83,7 @@ export class Prober {
   }
 
   /**
-   * Has those asked at once that run and are not ready. Their periods begin anew.
+   * Immediately probes containers that have started but aren't ready, and restarts their periods.
    *
    * Source: prober_manager.go `UpdatePodStatus`, worker.go `manualTriggerCh`
    */
@@ -96,7 +96,7 @@ export class Prober {
     if (this.#triggered.size > 0) this.#trigger.notify();
   }
 
-  /** True where the container has passed its startup probe, or has none. */
+  /** Whether the container has passed its startup probe, or has none. */
   hasStarted(spec: ContainerSpec, container: Container): boolean {
     if (!spec.startupProbe) return true;
     return this.#finding('startup', spec, container) ?? this.#hadStarted(container);
@@ -127,7 +127,7 @@ export class Prober {
     return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
   }
 
-  /** The probe for whose sake the container is to be started again. */
+  /** The failed probe, if any, that requires a restart of the container. */
   failed(spec: ContainerSpec, container: Container): 'startup' | 'liveness' | undefined {
     if (this.#finding('startup', spec, container) === false) return 'startup';
     return this.#finding('liveness', spec, container) === false ? 'liveness' : undefined;
@@ -163,7 +163,7 @@ export class Prober {
     }
   }
 
-  /** Shape: false where none has come in time */
+  /** Returns false if `untilUs` arrives without a trigger. */
   *#waitForTrigger({ name }: ContainerSpec, untilUs: number): Task<boolean> {
     while (!this.#triggered.delete(name)) {
       const due = after(untilUs - this.#context.process.nowUs);
@@ -173,7 +173,7 @@ export class Prober {
     return true;
   }
 
-  /** Shape: undefined where the probe itself went wrong, which tells nothing */
+  /** Runs the probe once. Returns undefined if it errored, so that the result is ignored. */
   *#ask(
     kind: ProbeKind,
     spec: ContainerSpec,
@@ -225,22 +225,21 @@ export class Prober {
   }
 }
 
-/** The containers that are to go on running: a pod's own, and the sidecars among those before. */
+/** A pod's long-running containers: its sidecars and regular containers. */
 export function lastingContainers({ spec }: Pod): readonly ContainerSpec[] {
   return [...(spec.initContainers ?? []).filter(isSidecar), ...spec.containers];
 }
 
-/** True for an init container that stays. Source: api/v1/pod `IsRestartableInitContainer` */
+/** Expects an init container. Source: api/v1/pod `IsRestartableInitContainer` */
 export function isSidecar({ restartPolicy }: ContainerSpec): boolean {
   return restartPolicy === 'Always';
 }
 
-/** Shape: `kube-system/etcd-cp-1` */
 export function podKey({ metadata: { namespace = '', name = '' } }: Pod): string {
   return `${namespace}/${name}`;
 }
 
-/** What an event about one of a pod's containers, or about the pod, names as its object. */
+/** The `involvedObject` for an event about a pod or one of its containers. */
 export function referenceTo({ metadata: { namespace, name, uid }, spec }: Pod, container?: string) {
   const list = (['initContainers', 'ephemeralContainers'] as const).find((field) =>
     spec[field]?.some((one) => one.name === container),

@@ -3,7 +3,7 @@ import type { Process, Task } from '../../kernel/index.ts';
 import { machineOf } from '../../machine/index.ts';
 import type { ProbeOutcome } from './probe.ts';
 
-/** A port that can be connected to is well. Source: pkg/probe/tcp/tcp.go `DoTCPProbe` */
+/** Succeeds if the port accepts a connection. Source: pkg/probe/tcp/tcp.go `DoTCPProbe` */
 export function* probeTcp(
   process: Process,
   host: string,

@@ -19,9 +19,9 @@ const VALUE = /^("(\\.|[^"\\])*"|'[^']*'|true|false|[+-]?\d[\w.:+-]*|\[.*\]|\{.*
 
 /**
  * Reads containerd's arguments and `config.toml`. Loaded on demand, once either has been changed.
+ * The position and wording of TOML syntax errors are approximate.
  *
- * Source:  containerd 1.7 cmd/containerd/command/main.go; services/server/config/config.go
- * Differs: the position and wording of a TOML syntax error are approximate
+ * Source: containerd 1.7 cmd/containerd/command/main.go; services/server/config/config.go
  */
 export function loadRuntimeConfig(
   files: Pick<Files, 'read'>,
@@ -73,7 +73,7 @@ function fail(why: string): Exit {
   return { code: 1, text: `containerd: ${why}\n` };
 }
 
-/** Maps each dotted key to its value, still in TOML. Errors: go-toml's `(line, column): why` */
+/** Maps each dotted key to its raw TOML value, or returns an error in go-toml's format. */
 function parseToml(text: string): Map<string, string> | string {
   const values = new Map<string, string>();
   const tables = new Set<string>();

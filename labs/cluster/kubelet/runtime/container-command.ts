@@ -8,17 +8,16 @@ import {
 import type { ContainerSpec } from './container.ts';
 
 /**
- * What an image holds. The cluster's own are one program each, which has the name of the image and
- * finds its machine's files where nothing is mounted.
+ * An image's contents. A cluster component's image is just a `Program`, named after the image, that
+ * sees the host's files outside its mounts.
  */
 export type ImageContent = Image | Program;
 
-/** Which program an image holds, by the image's whole name. */
+/** Images by fully qualified name. */
 export type ImageTable = ReadonlyMap<string, ImageContent>;
 
 /**
- * The words that a container starts with: a pod's `command` stands in place of the image's
- * entrypoint, and its `args` in place of the image's own.
+ * A container's argv. `command` overrides the image's entrypoint, and `args` its default arguments.
  *
  * Source: containerd internal/cri/opts/spec_opts.go `WithProcessArgs`
  */
@@ -32,13 +31,13 @@ export function commandOf(
   return [...own.entrypoint, ...(args.length > 0 ? args : own.command)];
 }
 
-/** What the cluster's own images bring beside their program: none has a shell. */
+/** Extra binaries in the cluster components' images. None of them has a shell. */
 const companions: Readonly<Record<string, readonly string[]>> = {
   etcd: ['etcdctl', 'etcdutl'],
   'kube-proxy': ['iptables', 'iptables-save'],
 };
 
-/** Finds the program of a command in a container. */
+/** Resolves a command to an executable in the container. */
 export function findInContainer(
   root: ContainerRoot,
   image: string,
@@ -55,7 +54,7 @@ export function findInContainer(
   return root.findProgram(command, cwd, searchPath);
 }
 
-/** `registry.k8s.io/etcd:3.5.30-0` holds `etcd`. */
+/** For example, `etcd` for `registry.k8s.io/etcd:3.5.30-0`. */
 function imageName(image: string): string {
   return baseName(image.replace(/@.*/, '')).replace(/:.*/, '');
 }
@@ -64,21 +63,21 @@ const NOT_CREATED =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: ' +
   'runc create failed: unable to start container process';
 
-/** What runc itself takes to start a process. Differs: an estimate. Units: bytes */
+/** An estimate of the bytes that runc needs to start a process. */
 const LEAST_MEMORY = 1_048_576;
 
-/** runc's words for a limit within which nothing can start. Units: bytes */
+/** Returns runc's error if the limit, in bytes, is too low to start a container. */
 export function checkMemoryLimit(limit = Infinity): string | undefined {
   if (limit >= LEAST_MEMORY) return undefined;
   return `${NOT_CREATED}: container init was OOM-killed (memory limit too low?): unknown`;
 }
 
-/** runc's words for a container that cannot start. */
+/** runc's error when a container's command isn't found. */
 export function notExecutable(command: string): string {
   return `${NOT_CREATED}: error during container init: ${notFound(command)}`;
 }
 
-/** runc's words for a command that cannot run in a container that does. */
+/** runc's error when an exec's command isn't found. */
 export function notExecuted(command: string, id: string): string {
   return (
     `rpc error: code = Unknown desc = failed to exec in container: failed to start exec "${id}": ` +

@@ -2,10 +2,10 @@ import { makePipe, NullStream, wait, type Stream, type Task } from '../../kernel
 import { Tty, type Machine } from '../../machine/index.ts';
 import { CriLogStream } from './cri-log-stream.ts';
 
-/** A terminal that nobody has attached to yet. */
+/** The terminal size until a client attaches. */
 const FIRST_SIZE = { columns: 80, rows: 24 };
 
-/** Takes what a container writes, as it comes. */
+/** Receives a container's output as it's written. */
 export type Follower = (text: string, name: 'stdout' | 'stderr') => void;
 
 export interface ContainerIoOptions {
@@ -16,15 +16,15 @@ export interface ContainerIoOptions {
 }
 
 /**
- * What a container's first process reads and writes. All that it writes stands in the log; those
- * who attach to the container follow it, and write to `input` or type at `terminal`.
+ * The standard streams of a container's main process. All output goes to the log. Attached clients
+ * follow it, and send input through `input` or `terminal`.
  *
  * Source: a pod's `stdin` and `tty`; containerd internal/cri/io
  */
 export class ContainerIo {
   /** Descriptors 0, 1 and 2 of the process. */
   readonly streams: readonly Stream[];
-  /** Leads to the process's standard input. Absent where the pod wants none, or a terminal */
+  /** Writes to the process's stdin. Undefined without `stdin: true`, or with a terminal. */
   readonly input: Stream | undefined;
   readonly terminal: Tty | undefined;
   readonly #logs: readonly [stdout: CriLogStream, stderr: CriLogStream];
@@ -50,13 +50,13 @@ export class ContainerIo {
     this.streams = [pipe?.reader ?? new NullStream(), ...this.#logs];
   }
 
-  /** Calls `follower` with all that is written from now on. Shape: what ends that */
+  /** Subscribes to future output. Returns a function that unsubscribes. */
   follow(follower: Follower): () => void {
     this.#followers.add(follower);
     return () => this.#followers.delete(follower);
   }
 
-  /** Takes what the terminal shows to the log, for as long as the container runs. */
+  /** Copies terminal output to the log until the terminal hangs up. */
   *pump(): Task<void> {
     const { terminal } = this;
     if (terminal === undefined) return;
@@ -67,7 +67,6 @@ export class ContainerIo {
     }
   }
 
-  /** Nobody writes any more. */
   close(): void {
     this.terminal?.hangUp();
   }

@@ -41,19 +41,17 @@ import type { ContainerStore } from './container-store.ts';
 import type { ImageStore } from './image-store.ts';
 import { Output } from './output.ts';
 
-/** Where containerd serves. Source: containerd's default configuration */
+/** containerd's default socket. */
 export const SOCKET_PATH = '/run/containerd/containerd.sock';
 
-/** How fast an image comes from a registry and is unpacked. */
+/** The simulated speed of downloading and unpacking an image. */
 const BYTES_PER_SECOND = 20_000_000;
 
 const SHIM = '/usr/bin/containerd-shim-runc-v2';
 
 /**
- * What containerd serves to the kubelet and to crictl: the calls of CRI.
- *
- * Units:  grace in seconds
- * Errors: gRPC's sentence, as containerd sends it
+ * The CRI API that containerd serves to the kubelet and crictl. Grace periods are in seconds, and
+ * errors are returned as containerd's gRPC message strings.
  */
 export class ContainerRuntime {
   readonly version = '1.7.24';
@@ -74,7 +72,7 @@ export class ContainerRuntime {
     return this.store.changed;
   }
 
-  /** Why no pod can have a network: what containerd's status says of it. */
+  /** The NetworkReady message of containerd's status, if the pod network isn't ready. */
   get networkFault(): string | undefined {
     const { fault } = this.store.network;
     if (fault === undefined) return undefined;
@@ -82,12 +80,12 @@ export class ContainerRuntime {
     return `NetworkReady=false ${why}`;
   }
 
-  /** Takes the range of the node's pods. Source: CRI `UpdateRuntimeConfig` */
+  /** Sets the node's pod CIDR. Source: CRI `UpdateRuntimeConfig` */
   *updateRuntimeConfig(podCidr: string): Task<void> {
     if (this.hasCniTemplate) this.store.network.configure(podCidr);
   }
 
-  /** Fetches an image. Units: `size` in bytes. Errors: there is none of that name. */
+  /** Returns the image's size in bytes, or an error if it isn't found. */
   *pullImage(image: string): Task<{ readonly size: number } | string> {
     yield* this.#work(400, 900);
     const pulled = yield* this.images.pull(image);
@@ -95,7 +93,7 @@ export class ContainerRuntime {
     return pulled;
   }
 
-  /** Makes a pod's room. Errors: gRPC's sentence where it gets no network, or too little memory. */
+  /** Creates a pod sandbox. Fails if network setup fails or the memory limit is too low. */
   *runSandbox(spec: SandboxSpec): Task<Sandbox | string> {
     // The order in which sandboxes finish decides which pod gets which IP address.
     const { kernel, random } = this.#process;
@@ -155,7 +153,7 @@ export class ContainerRuntime {
     return container;
   }
 
-  /** Starts the process of a container. Errors: why it cannot run. */
+  /** Starts the container's main process, and returns the error, if any. */
   *startContainer(container: Container): Task<string | undefined> {
     yield* this.#work(60, 120);
     const { logPath, sandbox, mounts, hasInput = false, hasTerminal = false, target } = container;
@@ -173,7 +171,7 @@ export class ContainerRuntime {
     const command = content ? commandOf(container, content) : container.command;
     const { streams } = container.io;
     const tooLow = checkMemoryLimit(memoryLimit);
-    // Whoever has it started is not the cause of what it does from then on.
+    // Clear the trace cause, so that the process's later activity isn't attributed to the caller.
     const process = tooLow
       ? undefined
       : withCause(undefined, () => this.#spawn(container, command, streams));
@@ -182,7 +180,7 @@ export class ContainerRuntime {
       this.store.finish(container, 128, 'StartError', why);
       return why;
     }
-    // The cluster's own programs are written in Go, whose runtime ends them all the same.
+    // Cluster components are exempt: Go's runtime exits on a signal even when running as PID 1.
     process.isContainerInit = image !== undefined && container.root.pids.numberOf(process) === 1;
     container.process = process;
     container.startedAtUs = process.nowUs;
@@ -194,9 +192,9 @@ export class ContainerRuntime {
   }
 
   /**
-   * Starts a command beside what runs in a container. It ends with the container.
+   * Starts another process in a running container. It's killed when the container exits.
    *
-   * Errors: runc's words where it cannot run
+   * @returns the process, or runc's error message
    */
   exec(
     container: Container,
@@ -209,9 +207,9 @@ export class ContainerRuntime {
   }
 
   /**
-   * Runs a command in a container to its end.
+   * Runs a command in a container and waits for it to exit.
    *
-   * Errors:  why it cannot run; undefined where it took too long and was ended
+   * @returns the result, an error message if it can't start, or undefined if it timed out
    */
   *execSync(
     container: Container,
@@ -227,7 +225,7 @@ export class ContainerRuntime {
     return undefined;
   }
 
-  /** Errors: undefined where the container has no such program */
+  /** Returns undefined if the executable isn't found in the container. */
   #spawn(
     { env, image, placeholder, root, sandbox, workingDir }: Container,
     argv: readonly string[],
@@ -253,7 +251,7 @@ export class ContainerRuntime {
     });
   }
 
-  /** Asks a container to end, waits, and ends it. */
+  /** Sends the stop signal, then SIGKILL after the grace period. */
   *stopContainer({ image, process }: Container, grace: number): Task<void> {
     if (!process || process.state === 'exited') return;
     const content = this.images.get(image);
@@ -264,9 +262,9 @@ export class ContainerRuntime {
   }
 
   /**
-   * Ends a sandbox, and what still runs in it.
+   * Stops a sandbox and kills its remaining containers.
    *
-   * Errors: gRPC's sentence where its network stays, because no plugin is there to take it away
+   * @returns an error if its network can't be torn down because the CNI plugin isn't configured
    */
   *stopSandbox(sandbox: Sandbox): Task<string | undefined> {
     for (const container of this.store.containersOf(sandbox.podUid)) {
@@ -282,18 +280,21 @@ export class ContainerRuntime {
     return `rpc error: code = Unknown desc = ${what}: ${fault}`;
   }
 
-  /** Containers take their time. Units: milliseconds */
+  /** Simulates a random delay between two bounds, given in milliseconds. */
   *#work(least: number, most: number, random = this.#process.random): Task<void> {
     yield* sleep(random.int(least * MILLISECOND, most * MILLISECOND));
   }
 }
 
-/** A pod with a network of its own is a host of its own name. Units: 63 characters at most */
+/** The node's name with `hostNetwork`, and otherwise the pod's name cut to 63 characters. */
 function hostNameOf({ hasHostNetwork, name }: Sandbox, machine: Machine): string {
   return hasHostNetwork ? machine.name : name.slice(0, 63).replace(/[-.]+$/, '');
 }
 
-/** The others in a container do not outlive its first process, nor do those who see it as 1. */
+/**
+ * When the main process exits, kills the container's other processes. If it was PID 1, that
+ * includes everything in its PID namespace.
+ */
 function* watchExit(store: ContainerStore, container: Container, process: Process): Task<void> {
   const root = container.root!;
   const { pids } = root;
@@ -312,7 +313,7 @@ function* watchPause(store: ContainerStore, pause: Process): Task<void> {
   store.notify();
 }
 
-/** The process that keeps a pod's room open. Source: kubernetes build/pause/linux/pause.c */
+/** Keeps the pod's namespaces alive. Source: kubernetes build/pause/linux/pause.c */
 function* pauseMain(): Task<number> {
   return yield* wait(never);
 }

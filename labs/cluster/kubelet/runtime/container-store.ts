@@ -3,13 +3,13 @@ import type { Machine } from '../../machine/index.ts';
 import { isReady, logLinkOf, type Container, type Sandbox } from './container.ts';
 import { PodNetwork } from './pod-network.ts';
 
-/** What containerd says of a container whose end nobody saw. */
+/** The exit code that containerd reports if it didn't observe the exit. */
 const UNSEEN_EXIT_CODE = 255;
 
 /**
- * All sandboxes and containers of one machine, dead ones too until the kubelet removes them.
+ * A node's sandboxes and containers, including exited ones until the kubelet removes them.
  *
- * containerd keeps this on its disk, so it outlives containerd and the machine's power.
+ * containerd keeps this on disk, so it survives restarts and power loss.
  */
 export class ContainerStore {
   readonly machine: Machine;
@@ -17,7 +17,7 @@ export class ContainerStore {
   readonly sandboxes = new Map<string, Sandbox>();
   readonly containers = new Map<string, Container>();
   readonly #changed = new Condition();
-  /** What each pod has, by its uid, in the order in which it came. */
+  /** Indexes by pod UID, in creation order. */
   readonly #containersOf = new Map<string, Set<Container>>();
   readonly #sandboxesOf = new Map<string, Set<Sandbox>>();
 
@@ -26,7 +26,7 @@ export class ContainerStore {
     this.network = new PodNetwork(machine);
   }
 
-  /** Wakes when a container or a sandbox was added, has ended or was removed. */
+  /** Fires when a container or sandbox is added, exits or is removed. */
   get changed() {
     return this.#changed.changed;
   }
@@ -35,7 +35,6 @@ export class ContainerStore {
     this.#changed.notify();
   }
 
-  /** Shape: 64 hexadecimal digits. */
   newId(key: string): string {
     const { bootCount, kernel, name } = this.machine;
     const count = this.containers.size + this.sandboxes.size;
@@ -55,7 +54,7 @@ export class ContainerStore {
     this.#changed.notify();
   }
 
-  /** Says that a container's process has ended, or that it never began. */
+  /** Marks a container as exited, including one that failed to start. */
   finish(container: Container, exitCode: number, reason: string, message = ''): void {
     if (container.state === 'exited') return;
     container.state = 'exited';
@@ -80,7 +79,7 @@ export class ContainerStore {
     this.#changed.notify();
   }
 
-  /** Looks after what happened while no shim was there to see it: a loss of power. */
+  /** Marks containers as exited if they died unobserved, as in a power loss. */
   recover(): void {
     for (const container of this.containers.values()) {
       const isGone = !container.process || container.process.state === 'exited';
@@ -89,17 +88,16 @@ export class ContainerStore {
     }
   }
 
-  /** The sandboxes of a pod, the newest first. */
+  /** Newest first. */
   sandboxesOf(podUid: string): Sandbox[] {
     return newestFirst(this.#sandboxesOf.get(podUid));
   }
 
-  /** The containers of a pod, the newest first. */
+  /** Newest first. */
   containersOf(podUid: string): Container[] {
     return newestFirst(this.#containersOf.get(podUid));
   }
 
-  /** The sandbox in which a pod's containers can be started. */
   readySandboxOf(podUid: string): Sandbox | undefined {
     return this.sandboxesOf(podUid).find(isReady);
   }

@@ -3,33 +3,33 @@ import type { ContainerRoot, Image, Pids } from '../../machine/index.ts';
 import type { ContainerIo } from './container-io.ts';
 import type { PortMapping } from './pod-network.ts';
 
-/** What a pod is to the runtime: who it is, and where its logs go. */
+/** The CRI's view of a pod, like `PodSandboxConfig`. */
 export interface SandboxSpec {
   readonly podUid: string;
   readonly name: string;
   readonly namespace: string;
   readonly labels?: Readonly<Record<string, string>> | undefined;
   readonly attempt: number;
-  /** Shape: `/var/log/pods/kube-system_etcd-cp-1_<uid>` */
+  /** For example `/var/log/pods/kube-system_etcd-cp-1_<uid>`. */
   readonly logFolder: string;
-  /** True where its containers use the machine's network. */
   readonly hasHostNetwork: boolean;
   readonly portMappings: readonly PortMapping[];
-  /** Of the whole pod. Units: bytes */
+  /** The limit for the whole pod, in bytes. */
   readonly memoryLimit?: number;
-  /** Whose processes its containers see: the machine's, or one another's. Left out: their own */
+  /**
+   * The PID namespace that containers share: the host's or the pod's. By default each has its own.
+   */
   readonly sees?: 'machine' | 'pod' | undefined;
 }
 
-/** A pod's room: as long as it is ready, containers can be started in it. */
+/** The environment that a pod's containers share. They can start only while it's ready. */
 export interface Sandbox extends SandboxSpec {
   readonly id: string;
   readonly createdAtUs: number;
   readonly shim: Process;
   readonly pause: Process;
-  /** The network that its containers use. */
   readonly netns: NetworkNamespace;
-  /** The processes that its containers see, where not each its own. */
+  /** The shared PID namespace, or undefined if each container has its own. */
   readonly pids: Pids | undefined;
 }
 
@@ -38,41 +38,41 @@ export interface ContainerSpec {
   readonly image: string;
   /** What runs instead of that image: see ../placeholder. */
   readonly placeholder?: Image | undefined;
-  /** In place of the image's, where they name anything. */
+  /** If not empty, these override the image's entrypoint and arguments. */
   readonly command: readonly string[];
   readonly args: readonly string[];
-  /** Absent for the image's own. */
+  /** Defaults to the image's working directory. */
   readonly workingDir?: string;
-  /** True where something can be written to its standard input. */
+  /** The container's `stdin` setting. */
   readonly hasInput?: boolean;
   readonly hasTerminal?: boolean;
-  /** Units: bytes */
+  /** In bytes. */
   readonly memoryLimit?: number | undefined;
   readonly env: Environment;
   readonly mounts: readonly Mount[];
-  /** The container whose processes it sees, too. */
+  /** The container whose PID namespace this one joins. */
   readonly target?: Container | undefined;
-  /** How often the kubelet had started this container before. */
+  /** How many times the kubelet has started this container before. */
   readonly attempt: number;
-  /** Changes when the pod's spec of the container does. */
+  /** A hash of the container's spec, for detecting changes. */
   readonly hash: string;
 }
 
-/** One run of a container. A new start makes a new one. */
+/** One run of a container. Each restart creates a new instance. */
 export interface Container extends ContainerSpec {
   readonly id: string;
   readonly sandbox: Sandbox;
   readonly logPath: string;
   readonly createdAtUs: number;
   state: 'created' | 'running' | 'exited';
-  /** Its first process, what that sees, and its streams: once it has started. */
+  /** The main process. Like `root` and `io`, it's set when the container starts. */
   process: Process | undefined;
   root: ContainerRoot | undefined;
   io: ContainerIo | undefined;
   startedAtUs: number;
   finishedAtUs: number;
   exitCode: number;
-  /** Shape: `Completed`, `Error`, `StartError`, `Unknown` */
+  /** For example `Completed`, `Error`, `StartError` or `Unknown`. */
   reason: string;
   message: string;
 }
@@ -82,12 +82,11 @@ export function logLinkOf({ id, name, sandbox }: Container): string {
   return `/var/log/containers/${sandbox.name}_${sandbox.namespace}_${name}-${id}.log`;
 }
 
-/** True while containers can run in it: its `pause` process lives. */
+/** A sandbox is ready while its `pause` process is alive. */
 export function isReady({ pause }: Sandbox): boolean {
   return pause.state !== 'exited';
 }
 
-/** The address at which the containers of a pod are reached. */
 export function podIpOf({ hasHostNetwork, netns }: Sandbox, nodeIp: string): string {
   return hasHostNetwork ? nodeIp : netns.addresses[0]!;
 }

@@ -26,7 +26,7 @@ export interface ContainerdView {
   readonly containers: ReadonlyMap<string, Container>;
 }
 
-/** What outlives containerd on a machine's disk. */
+/** State on the node's disk, which survives containerd restarts. */
 interface Stores {
   readonly containers: ContainerStore;
   readonly images: ImageStore;
@@ -96,8 +96,8 @@ function* readConfig(
 }
 
 /**
- * Reads the network plugin's configuration, and again when a file of its folder changes. A file
- * that is moved there from elsewhere is not noticed: only the next change is, or a restart.
+ * Loads the CNI configuration, and reloads it when a file in its directory changes. A file moved
+ * into the directory isn't noticed until the next change or restart.
  *
  * Source: internal/cri/server/cni_conf_syncer.go
  */

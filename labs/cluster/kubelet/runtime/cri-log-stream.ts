@@ -10,17 +10,18 @@ import {
 import { parentPath, type Machine } from '../../machine/index.ts';
 import type { Follower } from './container-io.ts';
 
-/** The kubelet's `containerLogMaxSize`. Units: characters. */
+/** The kubelet's `containerLogMaxSize`, in characters. */
 export const LOG_MAX = 10 * 1_024 * 1_024;
 
-/** containerd's `max_container_log_line_size`. Units: characters. */
+/** containerd's `max_container_log_line_size`, in characters. */
 const LINE_MAX = 16_384;
 
 /**
- * Where a container's outputs lead: a file of lines with their time.
+ * Writes a container's output to a file in CRI log format:
  *
- * Shape:   `2026-11-02T08:00:01.034567000Z stderr F ready to serve client requests`
- * Differs: at its limit a file is moved to `<name>.1` in the place of the one before
+ *     2026-11-02T08:00:01.034567000Z stderr F ready to serve client requests
+ *
+ * Rotation is simplified: a full log is renamed to `<name>.1`, replacing the previous one.
  */
 export class CriLogStream extends Stream {
   readonly #machine: Machine;

@@ -10,12 +10,11 @@ import type { FileSystem } from '../../machine/index.ts';
 const LAST = 'last_reserved_ip.0';
 
 /**
- * Gives out the addresses of a range, one after another. An address that comes back waits until
- * all others have had their turn. Each is a file, named like it, with the id of the sandbox that
- * has it.
+ * The host-local IPAM plugin. It allocates pod IPs round-robin, so a released address is reused
+ * last. Each allocation is a file named after the IP and containing the sandbox ID, so allocations
+ * survive a reboot.
  *
- * Keeps:   no address is given to two sandboxes, and none of it is forgotten in a reboot
- * Source:  containernetworking/plugins plugins/ipam/host-local: allocator.go, disk/backend.go
+ * Source: containernetworking/plugins plugins/ipam/host-local: allocator.go, disk/backend.go
  */
 export class HostLocal {
   readonly #files: FileSystem;
@@ -39,7 +38,7 @@ export class HostLocal {
     const files = this.#files;
     files.makeDirectory(this.#folder, true);
     const last = files.read(this.#path(LAST)) ?? '';
-    // Neither the first nor the last address of a network may be anybody's.
+    // Exclude the network and broadcast addresses.
     const count = sizeOfRange(range) - 2;
     const before = last !== '' && isInRange(last, range) ? offsetIn(range, last) : 0;
     const isFree = (address: string): boolean => {

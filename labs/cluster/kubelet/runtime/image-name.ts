@@ -1,7 +1,9 @@
 import { hash32 } from '../../kernel/index.ts';
 
 /**
- * Shape:  `nginx` is `docker.io/library/nginx:latest`; a digest is stronger than a tag
+ * Normalizes an image name: `nginx` becomes `docker.io/library/nginx:latest`. A digest takes
+ * precedence over a tag.
+ *
  * Source: distribution/reference `ParseNormalizedNamed`, `TagNameOnly`
  */
 export function wholeName(image: string): string {
@@ -12,12 +14,12 @@ export function wholeName(image: string): string {
   return path.slice(path.lastIndexOf('/')).includes(':') ? path : `${path}:latest`;
 }
 
-/** Shape: `docker.io/library/nginx` */
+/** Strips the tag or digest, leaving for example `docker.io/library/nginx`. */
 export function repositoryOf(whole: string): string {
   return whole.replace(/@.*$|:[^:/]*$/, '');
 }
 
-/** What an image is known by wherever it lies. Shape: `docker.io/library/nginx@sha256:…` */
+/** A stable, made-up digest reference, such as `docker.io/library/nginx@sha256:…`. */
 export function digestNameOf(whole: string): string {
   if (whole.includes('@')) return whole;
   const part = (at: number): string => hash32(`${at}/${whole}`).toString(16).padStart(8, '0');
@@ -25,7 +27,7 @@ export function digestNameOf(whole: string): string {
 }
 
 /**
- * Errors: what is wrong with an image's name
+ * Returns an error message if the image name is invalid.
  *
  * Source: kubelet/util/parsers `ParseImageName`; distribution/reference errors
  */

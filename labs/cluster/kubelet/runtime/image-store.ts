@@ -3,25 +3,22 @@ import type { ImageContent, ImageTable } from './container-command.ts';
 import { digestNameOf, repositoryOf, wholeName } from './image-name.ts';
 
 interface Catalogue {
-  /** Of each image one or more, with their tags. */
+  /** At least one tagged name for each image. */
   readonly names: readonly string[];
-  /** By the whole name. */
+  /** Looks up a fully qualified name. */
   find(whole: string): ImageContent | undefined;
 }
 
-/** What can be fetched from elsewhere. */
+/** The images that can be pulled. */
 export interface Registry extends Catalogue {
-  /** The images whose code is loaded only when `find` doesn't have the one that is wanted. */
+  /** Lazily loads more images. Called only when `find` misses. */
   loadExtra?(): Task<Catalogue>;
-  /** What is said of a repository that there is not. */
+  /** The explanation added to the pull error for an unknown repository. */
   readonly missing: string;
 }
 
 /**
- * The images of one machine: those that it was delivered with, and those that were pulled since.
- *
- * Errors:  `pull` says why there is none of that name, in containerd's words
- * Differs: they take no room, and none is ever removed
+ * A node's preinstalled and pulled images. In the lab they use no disk space and are never removed.
  */
 export class ImageStore {
   readonly #delivered: ImageTable;
@@ -34,12 +31,12 @@ export class ImageStore {
     this.#registry = registry;
   }
 
-  /** The whole names of all that are here. */
+  /** The fully qualified names of all local images. */
   get names(): readonly string[] {
     return [...new Set([...this.#delivered.keys(), ...this.#pulled.keys()])].sort();
   }
 
-  /** What an image holds that is here. Shape: `nginx`, `registry.k8s.io/etcd:3.5.30-0` */
+  /** Looks up a local image by short name, full name or digest. */
   get(image: string): ImageContent | undefined {
     const whole = wholeName(image);
     const found = this.#pulled.get(whole) ?? this.#delivered.get(whole);
@@ -59,7 +56,7 @@ export class ImageStore {
     return this.#extra?.find(nameAmong(this.#extra.names));
   }
 
-  /** Units: bytes of the image; 0 where it was there already */
+  /** Returns sizes in bytes (`fetched` is 0 if already local), or containerd's error message. */
   *pull(image: string): Task<{ readonly size: number; readonly fetched: number } | string> {
     const whole = wholeName(image);
     const here = this.get(image);
@@ -76,7 +73,7 @@ export class ImageStore {
   }
 }
 
-/** A name that the lab lacks may well be a real one. */
+/** Explains that the lab lacks an image, since it may well exist in a real registry. */
 function whyMissing(
   { missing, names }: Registry,
   extra: Catalogue | undefined,

@@ -1,30 +1,28 @@
 /*
- * The container runtime: containerd, as far as a kubelet can tell.
+ * The container runtime: the parts of containerd that the kubelet can observe.
  *
- * In Kubernetes the kubelet starts no container itself. It asks a runtime over the Container
- * Runtime Interface (CRI), on a Unix socket of its own machine. A pod is a *sandbox* (with
- * containerd: a `pause` process under a shim) and containers in it, each of which is a process of
- * the machine. The shim watches them and writes their output to files, so containerd itself can be
- * restarted without any container noticing.
+ * The kubelet doesn't start containers itself. It calls a runtime through the Container Runtime
+ * Interface (CRI) on a local Unix socket. A pod is a *sandbox* (in containerd, a `pause` process
+ * under a shim) plus its containers, which are processes on the node. The shim monitors them and
+ * writes their output to files, so containerd can restart without affecting them.
  *
- * Here likewise: `containerd.ts` is the program; it serves a `ContainerRuntime` at SOCKET_PATH.
- * `image-store.ts` has its images, `container-store.ts` is what it keeps on its disk,
- * `container.ts` the records, `cri-log-stream.ts` the log files under /var/log/pods.
- * `pod-network.ts` gives a sandbox its network, and `host-local.ts` an address in it.
+ * `containerd.ts` is the entry point, and serves a `ContainerRuntime` at SOCKET_PATH.
+ * `image-store.ts` holds images, `container-store.ts` the on-disk state, and `container.ts` its
+ * types. `cri-log-stream.ts` writes the logs under /var/log/pods. `pod-network.ts` sets up each
+ * sandbox's network, and `host-local.ts` allocates its IP.
  *
- * Whoever serves `logs`, `exec` and `attach` reads a container so:
+ * `logs`, `exec` and `attach` are built on:
  *
- *     container.logPath         a file of the machine; `cri-log-stream.ts` says what a line is
- *     container.io              its streams: `follow` what it writes, write to `input`, or type at
- *                               `terminal`
- *     container.root.files      what it sees: its image's files, and volumes among them
- *     runtime.exec(container, argv, streams)    another process in it
+ *     container.logPath         the log file on the node, in the format of `cri-log-stream.ts`
+ *     container.io              the streams: `follow` for output, `input` or `terminal` for input
+ *     container.root.files      the container's filesystem: its image plus its volumes
+ *     runtime.exec(container, argv, streams)    starts another process in the container
  *
- * The cluster's own images bring no files: they find their machine's where nothing is mounted.
+ * The cluster components' images contain no files. Outside their mounts, they see the host's.
  *
- * What it leaves out: layers, cgroups.
+ * Not simulated: image layers and cgroups.
  *
- * Source: containerd 1.7 internal/cri; CRI api.proto; runc's error texts
+ * Source: containerd 1.7 internal/cri; CRI api.proto; runc's error messages
  */
 export type { ImageContent, ImageTable } from './container-command.ts';
 export { makeContainerd, type ContainerdView } from './containerd.ts';

@@ -1,9 +1,9 @@
 import { Stream, type StreamError, type Task } from '../../kernel/index.ts';
 
-/** Source: pkg/probe/exec `maxReadLength`. Units: characters */
+/** In characters. Source: pkg/probe/exec `maxReadLength` */
 const KEPT_MAX = 10_240;
 
-/** Keeps what a command in a container says. */
+/** Captures the output of `execSync`, up to `KEPT_MAX`. */
 export class Output extends Stream {
   text = '';
   override *write(text: string): Task<StreamError | undefined> {

@@ -9,7 +9,6 @@ import {
 import type { Machine } from '../../machine/index.ts';
 import { HostLocal } from './host-local.ts';
 
-/** Where containerd looks for the configuration of a network plugin. */
 export const CNI_FOLDER = '/etc/cni/net.d';
 /** Source: containerd internal/cri/server/update_runtime_config.go `cniConfigFileName` */
 const CONFIGURATION = `${CNI_FOLDER}/10-containerd-net.conflist`;
@@ -17,31 +16,29 @@ const NAME = 'containerd-net';
 const CONFIGURATIONS = /\.(conf|conflist|json)$/;
 const NOT_INITIALIZED = 'cni plugin not initialized';
 
-/** A port of the machine that leads to one of a pod's. */
 export interface PortMapping {
   readonly hostPort: number;
   readonly containerPort: number;
-  /** Of the machine's addresses the one that it holds for; all where left out. */
+  /** The node IP to listen on. Defaults to all of them. */
   readonly hostIp?: string;
 }
 
 /**
- * The networks of a machine's pods, as the plugins make them that containerd calls: a bridge, which
- * has the first address of the node's range and leads to every pod, an address for each of these,
- * and ports of the machine that lead into them.
+ * A node's pod network, as the CNI plugins set it up: a bridge with the first IP of the node's pod
+ * CIDR, an IP for each pod, and host port mappings.
  *
- * The range stands in a file. containerd writes it when the kubelet has heard from the API which
- * range its node has, and so no pod has a network before. It knows the file as it was when it last
- * looked: see `load`.
+ * containerd writes the CNI configuration file once the kubelet passes it the pod CIDR, so no pod
+ * gets a network before that. Changes to the file take effect on the next `load`.
  *
- * Source:  containerd docs/cri/config.md "CNI Config Template"; containernetworking/plugins bridge,
- *          host-local, portmap
- * Differs: the plugins are no programs; of a configuration only the range has an effect
+ * The plugins aren't separate binaries here, and only the configuration's subnet has an effect.
+ *
+ * Source: containerd docs/cri/config.md "CNI Config Template"; containernetworking/plugins bridge,
+ * host-local, portmap
  */
 export class PodNetwork {
   readonly #machine: Machine;
   readonly #addresses: HostLocal;
-  /** What leads ports of the machine into a sandbox, by its id. */
+  /** Host port DNAT rules, by sandbox ID. */
   readonly #rules = new Map<string, Translation>();
   #range: AddressRange | undefined;
 
@@ -50,13 +47,13 @@ export class PodNetwork {
     this.#addresses = new HostLocal(machine.files, `/var/lib/cni/networks/${NAME}`);
   }
 
-  /** Why no pod can have a network; undefined where it can. */
+  /** Why the pod network isn't ready, or undefined if it is. */
   get fault(): string | undefined {
     return this.#range === undefined ? NOT_INITIALIZED : undefined;
   }
 
   /**
-   * Reads the folder's first configuration. Errors: why there is no network now
+   * Loads the first configuration file in the CNI directory, and returns the error, if any.
    *
    * Source: containerd/go-cni opts.go `loadFromConfDir`
    */
@@ -74,7 +71,7 @@ export class PodNetwork {
     return `cni config load failed: ${why}: failed to load cni config`;
   }
 
-  /** Takes the range of the node, unless there is one already. */
+  /** Writes a CNI configuration for the pod CIDR, unless a usable one exists. */
   configure(podCidr: string): void {
     if (this.#range !== undefined || this.load() === undefined) return;
     const ipam = { type: 'host-local', subnet: podCidr, routes: [{ dst: '0.0.0.0/0' }] };
@@ -86,7 +83,7 @@ export class PodNetwork {
     this.load();
   }
 
-  /** Makes the network of a sandbox for `pod` (`namespace/name`). Errors: the plugin's words. */
+  /** Sets up a sandbox's network for `pod` (`namespace/name`), or returns the plugin's error. */
   add(id: string, pod: string, mappings: readonly PortMapping[]): NetworkNamespace | string {
     const range = this.#range;
     if (range === undefined) return NOT_INITIALIZED;
@@ -108,7 +105,7 @@ export class PodNetwork {
     return netns;
   }
 
-  /** Takes the network of a sandbox away, and its address back. Errors: as `add` */
+  /** Tears down a sandbox's network and releases its IP. Returns the plugin's error, if any. */
   remove(id: string, netns: NetworkNamespace): string | undefined {
     if (this.#range === undefined) return NOT_INITIALIZED;
     const rule = this.#rules.get(id);
@@ -119,7 +116,7 @@ export class PodNetwork {
     return undefined;
   }
 
-  /** What the plugin `portmap` writes: it holds for every address of the machine. */
+  /** The `portmap` plugin's DNAT rule. Without `hostIp`, it matches every IP of the node. */
   #lead(mappings: readonly PortMapping[], pod: NetworkNamespace): Translation {
     const { netns, podRange } = this.#machine;
     const isOurs = ({ address }: Destination, from: NetworkNamespace): boolean =>

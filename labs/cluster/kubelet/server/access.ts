@@ -8,7 +8,7 @@ import { MINUTE, SECOND, type Task } from '../../kernel/index.ts';
 import { machineOf } from '../../machine/index.ts';
 import type { KubeletContext } from '../kubelet-context.ts';
 
-/** What somebody is told who gets nothing here. */
+/** The HTTP response to a rejected request. */
 interface Refusal {
   readonly status: number;
   readonly text: string;
@@ -23,7 +23,7 @@ interface User {
 const TOKEN_TTL_US = 2 * MINUTE;
 const ALLOWED_TTL_US = 5 * MINUTE;
 const REFUSED_TTL_US = 30 * SECOND;
-/** How many answers are remembered of each kind. */
+/** The size limit of the cache of TokenReview and SubjectAccessReview results. */
 const ANSWERS_MAX = 1_000;
 /** Source: cmd/kubelet/app/auth.go, the webhooks' clients */
 const REVIEW_TIMEOUT_US = 10 * SECOND;
@@ -38,7 +38,7 @@ const verbs: Readonly<Record<string, string>> = {
   PUT: 'update',
 };
 
-/** Which right a path takes, where it is not the right to everything, `nodes/proxy`. */
+/** The `nodes` subresources that grant access to each path. Other paths require `nodes/proxy`. */
 const subresources: readonly (readonly [path: RegExp, names: readonly string[]])[] = [
   [/^\/(?:pods|runningpods)(?:\/|$)/, ['pods', 'proxy']],
   [/^\/healthz(?:\/|$)/, ['healthz', 'proxy']],
@@ -49,10 +49,11 @@ const subresources: readonly (readonly [path: RegExp, names: readonly string[]])
 ];
 
 /**
- * Who asks a kubelet, and whether he may. A certificate of the cluster's authority says who he is.
- * What he may do only the API server knows: the kubelet asks it, and remembers the answer.
+ * Authenticates and authorizes requests to the kubelet API. Clients are identified by a certificate
+ * from the cluster's CA or a bearer token. Authorization is delegated to the API server, and its
+ * decisions are cached.
  *
- * Source:  pkg/kubelet/server/auth.go, server.go `InstallAuthFilter`; cmd/kubelet/app/auth.go
+ * Source: pkg/kubelet/server/auth.go, server.go `InstallAuthFilter`; cmd/kubelet/app/auth.go
  */
 export class Access {
   readonly #context: KubeletContext;
@@ -64,7 +65,7 @@ export class Access {
     this.#client = client;
   }
 
-  /** Errors: what to answer to whom is not let in */
+  /** Returns the error response, or undefined if the request is allowed. */
   *judge(stream: HttpStream): Task<Refusal | undefined> {
     const user = yield* this.#identify(stream);
     if (user === undefined) return { status: 401, text: 'Unauthorized' };
@@ -131,7 +132,7 @@ export class Access {
     return isAllowed;
   }
 
-  /** Puts a question to the API server. */
+  /** Sends a TokenReview or SubjectAccessReview to the API server. */
   *#review<T extends KubeObject>(
     group: string,
     kind: string,

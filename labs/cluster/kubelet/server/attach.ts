@@ -4,18 +4,18 @@ import type { Container } from '../runtime/index.ts';
 import { findRunning } from './exec.ts';
 import type { NodeRequest } from './index.ts';
 
-/** How much may wait to be sent to a slow client. Units: pieces of text */
+/** The most output chunks buffered for a slow client. */
 const PIECES_MAX = 10_000;
 
-/** What a container has written since somebody looks on. */
+/** A chunk of container output. */
 interface Said {
   readonly channel: 'stdout' | 'stderr';
   readonly text: string;
 }
 
 /**
- * Lets somebody look on, and type, while a container's first process runs:
- * `/attach/{namespace}/{pod}/{container}`.
+ * Serves `/attach/{namespace}/{pod}/{container}`, which connects a client to the streams of the
+ * container's main process.
  *
  * Source: pkg/kubelet/server/server.go `getAttach`; containerd's container_attach.go
  */
@@ -72,7 +72,7 @@ function* takeInput(channels: ChannelStream, { io }: Container, hasInput: boolea
   }
 }
 
-/** Whoever was to type has gone, and nobody else will. */
+/** With `stdinOnce`, stdin is closed for good when the attached client disconnects. */
 function endInput({ io }: Container): void {
   io?.terminal?.hangUp();
   io?.input?.release();

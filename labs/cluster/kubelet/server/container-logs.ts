@@ -6,7 +6,7 @@ import { answerText, type NodeRequest } from './index.ts';
 import { readLog, type LogOptions } from './log-file.ts';
 
 /**
- * Serves what a container has written: `/containerLogs/{namespace}/{pod}/{container}`.
+ * Serves `/containerLogs/{namespace}/{pod}/{container}`.
  *
  * Source: pkg/kubelet/server/server.go `getContainerLogs`; kubelet_pods.go
  */
@@ -57,13 +57,13 @@ function readOptions(query: QueryValues, wallUs: number): LogOptions {
   };
 }
 
-/** What is said of one that has not begun. Source: `validateContainerLogStatus` */
+/** Error text for a container that hasn't started. Source: `validateContainerLogStatus` */
 const waitingWords: Readonly<Record<string, string>> = {
   ErrImagePull: "image can't be pulled",
   ImagePullBackOff: 'trying and failing to pull image',
 };
 
-/** The run of a container whose output is meant. Errors: there has been none */
+/** Returns the ID of the container instance whose log to serve, or why there is none. */
 function idOf(
   status: PodStatus | undefined,
   pod: string,

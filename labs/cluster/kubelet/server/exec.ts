@@ -16,14 +16,13 @@ import { connectRuntime } from '../kubelet-context.ts';
 import type { Container, ContainerRuntime } from '../runtime/index.ts';
 import { answerText, type NodeRequest } from './index.ts';
 
-/** Until the runtime has a process in the container's room. */
+/** The simulated time for the runtime to start a process in the container. */
 const LEAST_START_US = 25 * MILLISECOND;
 const MOST_START_US = 60 * MILLISECOND;
 
-/** Until the client has said its own. */
+/** The terminal size until the client sends its own. */
 const FIRST_SIZE = { columns: 80, rows: 24 };
 
-/** A command that is to run in a container, and who gets to see it. */
 interface Session {
   readonly process: Process;
   readonly runtime: ContainerRuntime;
@@ -34,11 +33,11 @@ interface Session {
 }
 
 /**
- * Runs a command in a container: `/exec/{namespace}/{pod}/{container}?command=ls&command=-l`.
+ * Serves `/exec/{namespace}/{pod}/{container}?command=ls&command=-l`. The lab's kubelet handles the
+ * streams itself, whereas a real one proxies them to the runtime's streaming server.
  *
- * Source:  pkg/kubelet/server/server.go `getExec`; cri-streaming remotecommand; containerd
- *          internal/cri/server/container_execsync.go `execInContainer`
- * Differs: the kubelet does itself what it leaves to the runtime's own server
+ * Source: pkg/kubelet/server/server.go `getExec`; cri-streaming remotecommand; containerd
+ * internal/cri/server/container_execsync.go `execInContainer`
  */
 export function* serveExec(request: NodeRequest): Task<void> {
   const { context, query, stream } = request;
@@ -57,7 +56,7 @@ export function* serveExec(request: NodeRequest): Task<void> {
   channels.close();
 }
 
-/** The container that a path names. Errors: undefined where it was told why there is none */
+/** Finds the running container in the request path, or sends an error and returns undefined. */
 export function findRunning({ context, find, query, stream, words }: NodeRequest) {
   const [namespace = '', podName = '', name = ''] = words;
   const refuse = (status: number, why: string): undefined => {
@@ -86,7 +85,7 @@ function endOf(process: Process): Status | object {
   return failure(500, 'NonZeroExitCode', message, { causes });
 }
 
-/** Shape: `why` is containerd's, without gRPC's words before it */
+/** Wraps containerd's error in a Status, without its gRPC prefix. */
 function notStarted(why: string): Status {
   const said = why.replace(/^rpc error: code = \w+ desc = /, '');
   const message = `Internal error occurred: error executing command in container: ${said}`;
@@ -114,7 +113,7 @@ function* runOnTerminal(session: Session): Task<object> {
   }
 }
 
-/** What comes from the client goes into the terminal; when he goes, it is hung up. */
+/** Forwards client input and resizes to the terminal, and hangs it up on disconnect. */
 function* feedTerminal(channels: ChannelStream, tty: Tty): Task<void> {
   for (;;) {
     const message = yield* channels.receive();

@@ -1,22 +1,21 @@
 /*
- * The kubelet's server: the way into a node, at port 10250.
+ * The kubelet API, served on port 10250.
  *
- * All that a kubelet reports it sends to the API server by itself. What somebody wants to see of a
- * container is not among it: its output and its terminal stay on the node until they are asked for.
- * `kubectl logs`, `exec` and `port-forward` ask the API server, and that one comes here.
+ * The kubelet pushes status to the API server, but container output and terminals stay on the node
+ * until requested. `kubectl logs`, `exec` and `port-forward` call the API server, which proxies the
+ * request here.
  *
  *     kubectl ── API server ═══ 10250 ═══ kubelet ── containerd ── container
  *
- * So these need a connection in the other direction than all the rest: a node may be Ready, and
- * nobody can look into it.
+ * This connection runs in the opposite direction from all the others, so these commands can fail on
+ * a node that is Ready.
  *
- * `access.ts` finds out who asks and whether he may, by asking the API server back.
- * `container-logs.ts` serves what a container has written, which `log-file.ts` reads, `exec.ts`
- * runs a command in a container, `attach.ts` lets somebody look on while its own runs, and
- * `port-forward.ts` carries connections to a pod's ports.
+ * `access.ts` authenticates and authorizes requests through the API server. `container-logs.ts`
+ * serves the logs that `log-file.ts` reads. `exec.ts`, `attach.ts` and `port-forward.ts` implement
+ * the commands of the same names.
  *
- * What it leaves out: metrics and statistics, checkpoints, the machine's own logs, the certificate
- * that the cluster's authority may sign for it.
+ * Not simulated: metrics and stats, checkpoints, node logs, and a serving certificate signed by the
+ * cluster's CA.
  *
  * Source: Kubernetes v1.36 pkg/kubelet/server
  */
@@ -33,14 +32,13 @@ import type { PodWorkers } from '../pod-workers.ts';
 import { Access } from './access.ts';
 import type * as streams from './streams.ts';
 
-/** A request that may be answered. */
+/** An authorized request. */
 export interface NodeRequest {
   readonly context: KubeletContext;
   readonly stream: HttpStream;
   readonly query: QueryValues;
-  /** The path's parts behind the first. */
+  /** The path segments after the first. */
   readonly words: readonly string[];
-  /** The pods of this node, by namespace and name. */
   find(namespace: string, name: string): PodWorker | undefined;
 }
 
@@ -51,7 +49,7 @@ const STREAMS: readonly (keyof typeof streams)[] = [
   'portForward',
 ];
 
-/** Serves until the kubelet ends. Errors: the port is another's */
+/** Starts the server. Returns an error message if the port is in use. */
 export function serveNode(
   context: KubeletContext,
   client: RestClient,
@@ -92,7 +90,7 @@ export function answerText(stream: HttpStream, status: number, text: string): vo
   respond(stream, status, { 'content-type': 'text/plain; charset=utf-8' }, text);
 }
 
-/** What this node runs, by its own word. */
+/** Serves `/pods`: the kubelet's own view of the pods on this node. */
 function answerPods(stream: HttpStream, workers: readonly PodWorker[]): void {
   const items = workers
     .filter(({ isDone }) => !isDone)

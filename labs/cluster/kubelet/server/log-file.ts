@@ -2,25 +2,23 @@ import { select, type Task } from '../../kernel/index.ts';
 import { parentPath } from '../../machine/index.ts';
 import type { Container, ContainerRuntime } from '../runtime/index.ts';
 
-/** Which of a container's lines somebody wants. */
 export interface LogOptions {
-  /** Goes on until the container has ended. */
+  /** Streams new lines until the container exits. */
   readonly isFollowing: boolean;
   readonly hasTimestamps: boolean;
-  /** How many of the last lines; all where left out. */
+  /** Undefined for all lines. */
   readonly tailLines: number | undefined;
-  /** None that is older. Shape: `2026-11-02T08:00:01.034567000Z` */
+  /** Skips lines before this timestamp, such as `2026-11-02T08:00:01.034567000Z`. */
   readonly since: string | undefined;
-  /** Units: bytes */
   readonly limitBytes: number | undefined;
 }
 
 /**
- * Reads what a container has written, from its file, and hands it on piece by piece.
+ * Reads a container's log file and passes it on in chunks. Rotated files aren't read.
  *
- * Shape:   `give` says whether somebody still listens
- * Source:  cri-client pkg/logs/logs.go `ReadLogs`
- * Differs: of a file that was moved away at its full size nothing is read
+ * Source: cri-client pkg/logs/logs.go `ReadLogs`
+ *
+ * @param give receives each chunk, and returns false once the client has disconnected
  */
 export function* readLog(
   { store }: ContainerRuntime,
@@ -49,14 +47,14 @@ export function* readLog(
   }
 }
 
-/** Shape: a line of the file is `<time> stdout F <text>`; with P in the place of F it goes on */
+/** Decodes a CRI log line, `<time> stdout F <text>`. `P` instead of `F` marks a partial line. */
 function format(line: string, { hasTimestamps, since }: LogOptions): string {
   const [, time = '', tag, text = ''] = /^(\S+) \S+ (\S) (.*\n)$/s.exec(line) ?? [];
   if (time === '' || (since !== undefined && time < since)) return '';
   return `${hasTimestamps ? `${time} ` : ''}${tag === 'P' ? text.slice(0, -1) : text}`;
 }
 
-/** Differs: counts characters, which for ASCII are bytes */
+/** Counts characters rather than bytes, which is the same for ASCII. */
 function cut(text: string, limit: number): string {
   return text.length > limit ? text.slice(0, limit) : text;
 }

@@ -6,16 +6,15 @@ import { connectRuntime } from '../kubelet-context.ts';
 import type { Sandbox } from '../runtime/index.ts';
 import { answerText, type NodeRequest } from './index.ts';
 
-/** How much may wait for a connection that is being made. Units: pieces */
+/** The most messages buffered while a connection is being established. */
 const PIECES_MAX = 10_000;
 
 /**
- * Carries connections to ports of a pod: `/portForward/{namespace}/{pod}`. They are made inside the
- * pod, to its own `localhost`.
+ * Serves `/portForward/{namespace}/{pod}` by connecting to `localhost` inside the pod's network
+ * namespace. This uses a separate process, whereas containerd enters the namespace with a thread.
  *
- * Source:  pkg/kubelet/server/server.go `getPortForward`; containerd internal/cri/server
- *          sandbox_portforward_linux.go
- * Differs: a process of its own, where containerd has a thread that enters the pod's network
+ * Source: pkg/kubelet/server/server.go `getPortForward`; containerd internal/cri/server
+ * sandbox_portforward_linux.go
  */
 export function* servePortForward(request: NodeRequest): Task<void> {
   const { context, find, stream, words } = request;
@@ -42,13 +41,13 @@ export function* servePortForward(request: NodeRequest): Task<void> {
   }
 }
 
-/** Why nothing can be reached in a pod any more; undefined while it runs. */
+/** Returns an error message if the sandbox has been stopped or removed. */
 function whyGone({ id, pause }: Sandbox, all: ReadonlyMap<string, Sandbox>): string | undefined {
   if (!all.has(id)) return `failed to find sandbox "${id}" in store: not found`;
   return pause.state === 'exited' ? `network namespace for sandbox "${id}" is closed` : undefined;
 }
 
-/** Takes pieces, and makes a connection for each that is the first of its own. */
+/** Demultiplexes the stream, and opens a connection for each new connection number. */
 function* carry(
   process: Process,
   stream: HttpStream,
@@ -60,7 +59,7 @@ function* carry(
     const frame = yield* stream.receive();
     if (isStreamEnd(frame) || frame.isEnd) return 0;
     const piece = frame.data as ForwardedPiece | undefined;
-    // The first frame has the request, and nothing else.
+    // The first frame has only the HTTP request, and no data.
     if (piece === undefined) continue;
     const known = open.get(piece.connection);
     if (known) {

@@ -6,7 +6,7 @@ import { readResourceField, type ResourceFieldSelector } from '../resource-field
 import type { TokenSource } from './tokens.ts';
 import type { DataObject } from './watched-objects.ts';
 
-/** The files of a volume, by their path in it. */
+/** A volume's file contents, by relative path. */
 export type Payload = Readonly<Record<string, string>>;
 
 interface KeyToPath {
@@ -14,7 +14,7 @@ interface KeyToPath {
   readonly path: string;
 }
 
-/** A ConfigMap or a Secret as a volume names it. */
+/** A volume's reference to a ConfigMap or Secret. */
 interface DataSource {
   readonly name?: string;
   readonly secretName?: string;
@@ -28,7 +28,7 @@ interface FieldFile {
   readonly resourceFieldRef?: ResourceFieldSelector;
 }
 
-/** What a volume is filled with, besides a folder of the machine. */
+/** The volume sources whose files come from the API. */
 export interface Source {
   readonly configMap?: DataSource;
   readonly secret?: DataSource;
@@ -38,11 +38,11 @@ export interface Source {
 }
 
 /**
- * Fetches what goes into a volume.
+ * Fetches a volume's files. ClusterTrustBundle projections aren't simulated.
  *
- * Errors:  why it cannot be had, as the event says it
- * Source:  pkg/volume/configmap, secret, downwardapi, projected
- * Differs: no trust bundles
+ * Source: pkg/volume/configmap, secret, downwardapi, projected
+ *
+ * @returns the files, or the error message for the event
  */
 export function* payloadOf(objects: ApiObjects, pod: Pod, source: Source): Task<Payload | string> {
   if (source.configMap) return yield* filesOf(objects, pod, 'configmap', source.configMap);
@@ -84,7 +84,7 @@ function* filesOf(
   return payload;
 }
 
-/** The values of a ConfigMap or a Secret as a program reads them. */
+/** A ConfigMap's or Secret's values, with base64 decoded. */
 export function valuesOf(kind: 'configmap' | 'secret', object: DataObject): Payload {
   const decode = (encoded: Payload = {}): Payload =>
     Object.fromEntries(

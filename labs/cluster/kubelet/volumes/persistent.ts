@@ -1,9 +1,10 @@
 /*
- * Claims and NFS volumes. The kubelet loads this file for the first pod that has one.
+ * PersistentVolumeClaims and NFS volumes. This file is loaded for the first pod that has one.
  *
- * Source:  pkg/kubelet/volumemanager/populator; pkg/volume/hostpath, local, nfs
- * Differs: a container's mount leads straight to the data, not through the pod's directory. No NFS
- *          daemon runs: a host serves what its /etc/exports lists, to every client
+ * Unlike upstream, a container mounts the data directly rather than through the pod's directory.
+ * There is no NFS daemon: a host serves whatever its /etc/exports lists, to every client.
+ *
+ * Source: pkg/kubelet/volumemanager/populator; pkg/volume/hostpath, local, nfs
  */
 import {
   nodeKind,

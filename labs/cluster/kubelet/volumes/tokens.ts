@@ -4,7 +4,7 @@ import { decodeResponse } from '../../client/rest/resource.ts';
 import { RestError, type RestClient } from '../../client/rest/rest.ts';
 import { SECOND, type Process, type Task } from '../../kernel/index.ts';
 
-/** What a pod wants of a token. */
+/** A projected volume's `serviceAccountToken` source. */
 export interface TokenSource {
   readonly path: string;
   readonly audience?: string;
@@ -21,14 +21,14 @@ interface Held {
 const TIMEOUT_US = 10 * SECOND;
 /** Source: pkg/apis/core/v1/defaults.go `SetDefaults_ServiceAccountTokenProjection` */
 const USUAL_SECONDS = 3_600;
-/** No token is used for longer than a day. */
+/** Tokens are refreshed at least once a day. */
 const AGE_MAX_SECONDS = 86_400;
-/** So much earlier than they must, at most, tokens are renewed: not all at one moment. */
+/** Refreshes happen up to this much early, so that they don't all coincide. */
 const JITTER_SECONDS = 10;
 
 /**
- * The tokens by which pods of this machine prove who they are. Each is asked for once, and again
- * when four fifths of its time are over.
+ * Caches the service account tokens of this node's pods, and refreshes each after 80% of its
+ * lifetime.
  *
  * Source: pkg/kubelet/token/token_manager.go
  */
@@ -44,7 +44,7 @@ export class Tokens {
     this.#log = log;
   }
 
-  /** A token that speaks for a pod's service account. Errors: why there is none */
+  /** If a refresh fails, returns the cached token until it expires, and then an error message. */
   *get(pod: Pod, source: TokenSource): Task<{ readonly token: string } | string> {
     const key = keyOf(pod, source);
     const held = this.#held.get(key);
@@ -62,7 +62,6 @@ export class Tokens {
     return made;
   }
 
-  /** Forgets what it has for a pod that is gone. */
   forget(podUid: string): void {
     for (const [key, held] of this.#held) if (held.podUid === podUid) this.#held.delete(key);
   }
@@ -97,7 +96,7 @@ function accountOf({ spec }: Pod): string {
   return spec.serviceAccountName ?? 'default';
 }
 
-/** What tells one token request from another, as Go prints it. */
+/** The cache key. It appears in log messages, so it matches upstream's Go formatting. */
 function keyOf(pod: Pod, { audience, expirationSeconds = USUAL_SECONDS }: TokenSource): string {
   const { name, namespace, uid } = pod.metadata;
   const audiences = audience === undefined ? '(nil)' : `{"${audience}"}`;

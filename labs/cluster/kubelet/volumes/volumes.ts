@@ -1,17 +1,17 @@
 /*
- * Volumes: what of a container's files is not its image's.
+ * Volumes give a container files from outside its image.
  *
- * A pod names volumes, and each of its containers says where it wants to see which. The kubelet
- * makes them ready before any container starts: a folder of the machine, an empty one that goes
- * with the pod, or one with files from the API, which follow what the API says.
+ * A pod declares volumes, and each container chooses where to mount them. The kubelet sets them up
+ * before any container starts. A volume can be a host directory, an empty directory that's deleted
+ * with the pod, or a directory of files that's kept in sync with API objects.
  *
- *     volumes.ts ── folders of the machine, and where containers find them
- *       payload.ts ── what ConfigMaps, Secrets and the pod itself put into files
- *         watched-objects.ts ── those ConfigMaps and Secrets, as the API has them now
- *         tokens.ts ── by which pods prove who they are
+ *     volumes.ts ── sets up directories on the node, and computes container mounts
+ *       payload.ts ── file contents from ConfigMaps, Secrets and the downward API
+ *         watched-objects.ts ── watches those ConfigMaps and Secrets
+ *         tokens.ts ── service account tokens
  *       persistent.ts ── claims and NFS
  *
- * What it leaves out: CSI and block volumes, sizes, owners and modes of files.
+ * Not simulated: CSI and block volumes, size limits, and file owners and modes.
  *
  * Source: Kubernetes v1.36 pkg/volume
  */
@@ -25,14 +25,13 @@ import { payloadOf, type Source } from './payload.ts';
 export type Place = Omit<Mount, 'at'>;
 
 /**
- * Makes a pod's volumes ready on its machine: a `hostPath` is what it names, an `emptyDir` a folder
- * that goes with the pod, and the others are folders with files from the API. Called again, it
- * brings those files to what the API says by then.
+ * Sets up a pod's volumes on the node. Calling it again refreshes the files that come from the API.
+ * Unlike upstream, that update isn't atomic.
  *
- * Errors:  the event's words for the first volume that cannot be had
- * Source:  pkg/volume/hostpath/host_path.go `checkTypeInternal`; containerd makes a missing folder
- *          where the type is left out
- * Differs: files are written one by one
+ * Source: pkg/volume/hostpath/host_path.go `checkTypeInternal`; for a `hostPath` without a type,
+ * containerd creates the missing directory
+ *
+ * @returns the event message for the first volume that fails
  */
 export function* setUpVolumes(
   machine: Machine,
@@ -114,7 +113,7 @@ const devices: Readonly<Record<string, string>> = {
   BlockDevice: 'a block device',
 };
 
-/** Under which folder of the pod a volume lies, by its kind. */
+/** The plugin directory for each volume type, under the pod's `volumes` directory. */
 const folders: Readonly<Record<string, string>> = {
   emptyDir: 'empty-dir',
   configMap: 'configmap',
@@ -123,7 +122,7 @@ const folders: Readonly<Record<string, string>> = {
   downwardAPI: 'downward-api',
 };
 
-/** Errors: undefined for a kind that there is not */
+/** The volume's path on the node, or undefined for an unsupported type. */
 function pathOf(pod: Pod, volume: Volume): string | undefined {
   const { name, hostPath } = volume;
   if (hostPath) return hostPath.path.replace(/(?<=.)\/+$/, '');
@@ -132,13 +131,12 @@ function pathOf(pod: Pod, volume: Volume): string | undefined {
   return folder && `${podFolder(pod)}/volumes/kubernetes.io~${folder}/${name}`;
 }
 
-/** Where the kubelet keeps what belongs to one pod. */
 export function podFolder({ metadata }: Pod): string {
   return `/var/lib/kubelet/pods/${metadata.uid}`;
 }
 
 /**
- * What a container finds where. Errors: why it cannot be made, in the kubelet's words
+ * Returns a container's mounts, or the kubelet's error message.
  *
  * Source: pkg/kubelet/kubelet_pods.go `makeMounts`
  */

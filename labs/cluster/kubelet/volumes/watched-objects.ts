@@ -12,7 +12,7 @@ import {
   type Task,
 } from '../../kernel/index.ts';
 
-/** A ConfigMap, or a Secret, whose values are base64. */
+/** A ConfigMap or a Secret. A Secret's values are base64-encoded. */
 export interface DataObject extends KubeObject {
   readonly data?: Readonly<Record<string, string>>;
   readonly binaryData?: Readonly<Record<string, string>>;
@@ -23,9 +23,9 @@ const kinds: Readonly<Record<'configmap' | 'secret', Kind<DataObject>>> = {
   secret: secretKind as unknown as Kind<DataObject>,
 };
 
-/** How long a pod waits for a new watch to begin. */
+/** How long a pod waits for a new informer to sync. */
 const SYNC_MAX_US = SECOND;
-/** Five times the pause between two looks at a pod's volumes. */
+/** A watch is stopped after going unused for five pod sync periods. */
 const IDLE_MAX_US = 5 * MINUTE;
 const IDLE_LOOK_US = MINUTE;
 
@@ -35,11 +35,12 @@ interface Watched {
 }
 
 /**
- * The ConfigMaps and Secrets that pods of this machine name. Each is watched by itself, as a
- * kubelet may see no others; so a thousand pods that use the same one cost a single request.
+ * Caches the ConfigMaps and Secrets that this node's pods use. Each has its own watch, because a
+ * kubelet isn't authorized to read any others. Pods that use the same object share its watch.
  *
- * Source:  pkg/kubelet/util/manager/watch_based_manager.go
- * Differs: counts no pods: a watch ends when nobody has asked for the object for a while
+ * Unlike upstream, there's no reference counting. A watch stops after an idle period.
+ *
+ * Source: pkg/kubelet/util/manager/watch_based_manager.go
  */
 export class WatchedObjects {
   readonly #process: Process;
@@ -54,7 +55,7 @@ export class WatchedObjects {
     process.go(this.#endIdle());
   }
 
-  /** Errors: why there is none, as the kubelet says it in an event */
+  /** Returns the object, or the error message for the kubelet's event. */
   *get(kind: keyof typeof kinds, namespace: string, name: string): Task<DataObject | string> {
     const informer = this.#informerOf(kind, namespace, name);
     if (!informer.hasSynced) {
