@@ -1,9 +1,10 @@
 import { asSelector, isBudgetOf, type Pod, type PodDisruptionBudget } from '../api/index.ts';
 
 /**
- * Those of the pods that a budget can't spare, where the pods end in their order.
+ * The pods that would violate a PodDisruptionBudget if all were deleted in the given order. A
+ * budget with an empty selector matches no pods here.
  *
- * Source: defaultpreemption `filterPodsWithPDBViolation`, for which an empty selector matches none
+ * Source: defaultpreemption `filterPodsWithPDBViolation`
  */
 export function findUnsparable(
   pods: readonly Pod[],

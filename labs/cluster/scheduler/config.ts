@@ -43,7 +43,7 @@ const schema: ConfigSchema = {
 
 const profileFields = ['schedulerName', 'percentageOfNodesToScore', 'plugins', 'pluginConfig'];
 
-/** Errors: the message the scheduler exits with */
+/** On failure, returns the message that the scheduler exits with. */
 export function readConfig({ files }: FileReader, path: string): SchedulerConfig | string {
   const text = files.read(path);
   if (text === undefined) return `open ${path}: no such file or directory`;

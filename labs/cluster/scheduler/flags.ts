@@ -14,13 +14,12 @@ import { readConfig } from './config.ts';
 import { schedulerFlags } from './flag-table.ts';
 import { SCHEDULER_NAME } from './scheduler.ts';
 
-/** How a scheduler was told to run. */
 export interface SchedulerOptions extends ElectionOptions {
   readonly kubeconfig: string;
   readonly delegation: DelegationOptions;
   readonly bindAddress: string;
   readonly securePort: number;
-  /** After so long a pod that fits nowhere is looked at again, whatever has happened. */
+  /** An unschedulable pod is retried after this long, even without a relevant event. */
   readonly forgottenUs: number;
   /** The values of `spec.schedulerName` it's responsible for. */
   readonly schedulerNames: readonly string[];
@@ -28,7 +27,7 @@ export interface SchedulerOptions extends ElectionOptions {
   readonly warnings: readonly string[];
 }
 
-/** A flag that gets an effect moves from `usual` to `modelled`. */
+/** When you implement a flag, move it from `usual` to `modelled`. */
 const daemon: Daemon = {
   program: 'kube-scheduler',
   table: schedulerFlags,
@@ -44,7 +43,7 @@ const daemon: Daemon = {
   usual: {},
 };
 
-/** Reads the command line. Source: cmd/kube-scheduler/app/options */
+/** Source: cmd/kube-scheduler/app/options */
 export function parseFlags(
   argv: readonly string[],
   reader: FileReader,

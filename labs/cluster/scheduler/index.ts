@@ -1,21 +1,20 @@
 /*
- * The scheduler: a node for each pod.
+ * kube-scheduler assigns pods to nodes.
  *
- * A new pod has no node, and so no kubelet looks after it. The scheduler watches for such pods. It
- * takes one after another, strikes out the nodes where it can't run, scores those that are left,
- * and writes the best one's name on the pod. That is all it does: the kubelet of that node sees its
- * name and starts the containers. A pod that has a node is never moved.
+ * It watches for pods without a node and takes them one at a time. It filters out the nodes where
+ * the pod can't run, scores the rest, and binds the pod to the best one. That node's kubelet then
+ * starts the containers. A bound pod is never moved.
  *
- *     kube-scheduler.ts   flags, health, the election
- *     scheduler.ts        one pod after another, and what news wakes those that fitted nowhere
+ *     kube-scheduler.ts   flags, health checks and leader election
+ *     scheduler.ts        the scheduling loop and its event handlers
  *     framework.ts        runs the filters and scores for one pod
- *     plugins/            what is looked at: taints, labels, resources, ports, neighbours
- *     queue.ts            pods that wait
+ *     plugins/            taints, affinity, resources, ports and topology spread
+ *     queue.ts            pending pods
  *     requeue.ts          which events give an unschedulable pod another attempt
  *     nominations.ts      room reserved for pods that have preempted others
  *     reporter.ts         events, pod conditions and the deletion of victims
- *     snapshot.ts         the cluster as it will be when all that was decided has happened
- *     preemption.ts       where less important pods would have to make room
+ *     snapshot.ts         the cache of nodes and pods, including assumed pods
+ *     preemption.ts       chooses lower-priority pods to delete
  *
  * Not simulated: devices, extenders, gang scheduling and plugin settings in `--config`.
  *

@@ -24,19 +24,19 @@ const NAME = 'kube-scheduler';
 const userAgent = (process: Process): string =>
   `${NAME}/${runningVersion(process)} (linux/amd64) kubernetes/scheduler`;
 
-/** What an onlooker sees of a scheduler. */
+/** The state exposed to observers through `process.view`. */
 export interface SchedulerView {
   readonly kind: 'kube-scheduler';
   readonly isLeader: boolean;
-  /** Who leads, as far as this one knows: an identity. */
+  /** The identity of the last leader that this instance observed. */
   readonly leader: string;
 }
 
-/** How long the program takes before it asks for anything: keys are made meanwhile. */
+/** The startup time before the first request, which the real binary spends generating keys. */
 const BOOT_MIN_US = 300 * MILLISECOND;
 const BOOT_MAX_US = 700 * MILLISECOND;
 
-/** The program `/usr/local/bin/kube-scheduler`. On SIGTERM it gives its Lease back. */
+/** `/usr/local/bin/kube-scheduler`. It releases its Lease on SIGTERM. */
 export const kubeScheduler: Program = function* (process, argv) {
   const options = parseFlags(argv, readerOf(process), runningVersion(process));
   if ('problem' in options) {
@@ -59,7 +59,7 @@ export const kubeScheduler: Program = function* (process, argv) {
   return code;
 };
 
-/** Runs until it is told to end, or has lost its Lease. Shape: the exit code */
+/** Runs until it's signalled or loses its Lease, and returns the exit code. */
 function* run(process: Process, options: SchedulerOptions, log: Klog): Task<number> {
   const role: { isLeader: boolean; candidate?: Candidate } = { isLeader: false };
   process.view = (): SchedulerView => {
@@ -95,7 +95,7 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
   log.plain('I', 'secure_serving.go:211', `Serving securely on ${bindAddress}:${securePort}`);
   const client = new RestClient(process, config);
   const events = new EventRecorder(process, client, { component: options.schedulerNames[0]! });
-  // Those that wait keep their picture of the cluster up to date: they could start at once.
+  // Standby instances keep their informers in sync too, so that they can take over immediately.
   const scheduler = new Scheduler(process, client, log, events, options.schedulerNames);
   if (!options.isElected) {
     process.go(scheduler.run(options.forgottenUs));

@@ -1,9 +1,10 @@
 import type { Refusal } from './plugin.ts';
 
 /**
- * Why a pod fits nowhere, by how many nodes say so.
+ * Summarizes why a pod is unschedulable, for example:
  *
- * Shape:  `0/3 nodes are available: 1 node(s) were unschedulable, 2 Insufficient cpu.`
+ *     0/3 nodes are available: 1 node(s) were unschedulable, 2 Insufficient cpu.
+ *
  * Source: pkg/scheduler/framework/types.go `FitError`
  */
 export function describeMisfit(nodes: number, refusals: ReadonlyMap<string, Refusal>): string {

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../api/index.ts';
 import { requestsOf, thousandthsOf, weightOf } from './resources.ts';
 
-/** A node with the pods that stand on it or are about to, and what they ask for together. */
+/** A node with its bound and assumed pods, and their total requests. */
 export class NodeInfo {
   readonly name: string;
   readonly node: Node;
@@ -10,7 +10,7 @@ export class NodeInfo {
   readonly #requested = new Map<string, number>();
   readonly #allocatable = new Map<string, number>();
   #weights = { cpu: 0, memory: 0 };
-  /** Pods of a kind that were counted, until one of them comes, changes or goes. */
+  /** Cached results of `count`, cleared whenever the node's pods change. */
   readonly #counted = new Map<string, number>();
 
   constructor(node: Node, pods: Iterable<Pod> = []) {
@@ -39,7 +39,7 @@ export class NodeInfo {
     return this.node.metadata.labels ?? {};
   }
 
-  /** Units: thousandths */
+  /** In thousandths of the resource's unit. */
   allocatable(resource: string): number {
     return this.#allocatable.get(resource) ?? 0;
   }
@@ -48,12 +48,12 @@ export class NodeInfo {
     return this.#requested.get(resource) ?? 0;
   }
 
-  /** The same with something for each pod that asks for nothing. */
+  /** Total requests for scoring, with a default for each container that sets none. */
   weight(resource: 'cpu' | 'memory'): number {
     return this.#weights[resource];
   }
 
-  /** How many pods are of a kind. Shape: `kind` is a text that no other kind has */
+  /** Counts the matching pods. `kind` is a cache key that must uniquely identify the predicate. */
   count(kind: string, isOfKind: (pod: Pod) => boolean): number {
     const known = this.#counted.get(kind);
     if (known !== undefined) return known;

@@ -30,7 +30,7 @@ export interface Volumes {
   preFilter(pod: Pod): string | undefined;
   checkExclusive(cycle: Cycle): Refusal | undefined;
   filter(pod: Pod, node: NodeInfo): Refusal | undefined;
-  /** Holds the volumes at once. The task then gets the claims bound, or returns why it couldn't. */
+  /** Reserves the volumes immediately. The returned task binds the claims, or returns an error. */
   reserve(pod: Pod, node: NodeInfo, isGone: () => boolean): Task<string | undefined>;
 }
 

@@ -12,26 +12,25 @@ import {
 /** Source: pkg/scheduler/backend/queue `DefaultPodInitialBackoffDuration`, `…MaxBackoffDuration` */
 const BACKOFF_MIN_US = SECOND;
 const BACKOFF_MAX_US = 10 * SECOND;
-/** Pods that may wait. More than all pods of a large lab. */
+/** The queue's size limit, well above the pod count of any lab. */
 const PODS_MAX = 100_000;
 
-/** A pod that waits for a node. */
 export interface QueuedPod {
   readonly pod: Pod;
   readonly sinceUs: number;
-  /** How often it was tried. */
   readonly attempts: number;
-  /** The plugins that refused it last; empty where a call failed. */
+  /** The plugins that rejected its last attempt. Empty after an API error. */
   readonly refusedBy: ReadonlySet<string>;
 }
 
 /**
- * Pods that wait for a node: those whose turn it is, and those that fitted nowhere. One of those is
- * left alone until there is news that might help it.
+ * Pending pods, which are either active or unschedulable. An unschedulable pod isn't retried until
+ * a cluster event might make it fit.
  *
- * Source:  pkg/scheduler/backend/queue/scheduling_queue.go
- * Differs: a pod that news has woken is tried as soon as no other waits, and so are those whose
- *          back-off has not ended: that is what v1.36 comes to where few pods wait
+ * There's no separate back-off queue: a requeued pod is tried as soon as its turn comes. In v1.36
+ * the result is the same when few pods are pending.
+ *
+ * Source: pkg/scheduler/backend/queue/scheduling_queue.go
  */
 export class SchedulingQueue {
   readonly #process: Process;
@@ -45,12 +44,11 @@ export class SchedulingQueue {
     this.#process = process;
   }
 
-  /** How many wait, in all. */
   get length(): number {
     return this.#active.size + this.#unschedulable.size;
   }
 
-  /** Takes in a pod, or its newest version. Errors: false where the queue is full */
+  /** Adds or updates a pod. Returns false if the queue is full. */
   set(pod: Pod, isChanged: boolean): boolean {
     const { uid = '' } = pod.metadata;
     const waiting = this.#active.get(uid);
@@ -82,7 +80,7 @@ export class SchedulingQueue {
     this.#changed.notify();
   }
 
-  /** Waits for a pod: the most important first, and of those the one that came first. */
+  /** Waits for the next pod: highest priority first, then longest waiting. */
   *next(): Task<QueuedPod> {
     for (;;) {
       let best: QueuedPod | undefined;
@@ -98,13 +96,13 @@ export class SchedulingQueue {
     }
   }
 
-  /** Puts back a pod that fits nowhere, until there is news. */
+  /** Parks an unschedulable pod until `wake` requeues it. */
   refuse(queued: QueuedPod, refusedBy: ReadonlySet<string>): void {
     const { nowUs: sinceUs } = this.#process;
     this.#unschedulable.set(queued.pod.metadata.uid ?? '', { ...queued, sinceUs, refusedBy });
   }
 
-  /** Puts back a pod for which a call failed: later, and later with each time. */
+  /** Requeues a pod after an API error, with exponential back-off. */
   retry(queued: QueuedPod): void {
     let delayUs = BACKOFF_MIN_US;
     for (let tries = 1; tries < queued.attempts && delayUs < BACKOFF_MAX_US; tries++) delayUs *= 2;
@@ -117,7 +115,7 @@ export class SchedulingQueue {
     });
   }
 
-  /** Gives another turn to those that fitted nowhere and might now. */
+  /** Moves the matching unschedulable pods back to the active queue. */
   wake(isHelped: (queued: QueuedPod) => boolean): void {
     for (const [uid, queued] of this.#unschedulable) {
       if (!isHelped(queued)) continue;

@@ -3,7 +3,7 @@ import { requestsOf, thousandthsOf, type Pod, type Resources } from '../api/inde
 export { requestsOf, thousandthsOf, type Resources };
 
 /**
- * What counts for a pod that asks for nothing, when machines are compared. Units: thousandths
+ * The requests that scoring assumes for a container that sets none, in thousandths of a unit.
  *
  * Source: pkg/scheduler/util/pod_resources.go `DefaultMilliCPURequest`, `DefaultMemoryRequest`
  */

@@ -38,18 +38,17 @@ import { Snapshot } from './snapshot.ts';
 import type * as volumeBinding from './volumes/index.ts';
 
 export const SCHEDULER_NAME = 'default-scheduler';
-/** What one decision takes. */
+/** The simulated duration of one scheduling cycle. */
 const CYCLE_US = MILLISECOND;
-/** How often pods are looked for that were forgotten. */
+/** How often to check for pods that have been unschedulable for too long. */
 const FLUSH_US = 30 * SECOND;
-/** Source: plugins/dynamicresources `PostFilter`, which speaks first */
+/** The message of plugins/dynamicresources `PostFilter`, which runs before preemption. */
 const NO_CLAIMS = 'no new claims to deallocate';
-/** What that plugin says instead if another plugin's `PreFilter` has rejected the pod. */
+/** That plugin's message if another plugin's `PreFilter` has rejected the pod. */
 const NO_STATE = 'not found';
 
 /**
- * Finds a node for each pod that has none: one pod at a time, on a picture of the cluster that
- * already holds what was decided before.
+ * Schedules pods one at a time, against a snapshot that already includes earlier decisions.
  *
  * Source: pkg/scheduler/scheduler.go, schedule_one.go, eventhandlers.go
  */
@@ -88,7 +87,6 @@ export class Scheduler {
     this.#budgets = new Informer(process, client, podDisruptionBudgetKind, { log });
   }
 
-  /** Schedules for as long as the process lives. */
   *run(forgottenUs: number): Task<never> {
     yield* allSynced(this.#nodes, this.#pods, this.#replicaSets, this.#budgets);
     this.#nodes.onEvent({
@@ -145,7 +143,7 @@ export class Scheduler {
     if (!this.#names.includes(pod.spec.schedulerName ?? SCHEDULER_NAME)) return;
     if (pod.metadata.deletionTimestamp !== undefined) return this.#dequeue(pod);
     if (pod.spec.schedulingGates?.length) return;
-    // A new leader learns of earlier nominations from the status. After that, memory is newer.
+    // A new leader restores nominations from pod status. From then on, its own state is newer.
     if (!old) this.#nominate(pod, pod.status?.nominatedNodeName ?? '');
     this.#queue.set(pod, isRelabelled || !isSame(old?.spec, pod.spec));
   }
@@ -248,8 +246,8 @@ export class Scheduler {
   }
 
   /**
-   * True for a pod that is on its way to a node, or gone: one that is changed while its node is
-   * written down comes back to the queue.
+   * Whether to skip a pod because it's deleted or already assumed. An assumed pod gets requeued if
+   * it's updated while its binding is in flight.
    *
    * Source: schedule_one.go `skipPodSchedule`
    */
@@ -258,13 +256,13 @@ export class Scheduler {
     return known?.metadata.deletionTimestamp !== undefined || !known || this.#snapshot.has(pod);
   }
 
-  /** The pod as it is now; undefined where it is gone, though another may have its name. */
+  /** The pod's latest cached version, or undefined if it was deleted or replaced by a namesake. */
   #latest({ metadata: { name = '', namespace, uid } }: Pod): Pod | undefined {
     const known = this.#pods.lister.get(name, namespace);
     return known?.metadata.uid === uid ? known : undefined;
   }
 
-  /** Tells the API server. Source: plugins/defaultbinder */
+  /** Source: plugins/defaultbinder */
   *#bind(queued: QueuedPod, assumed: Pod, preBind?: Task<string | undefined>): Task<void> {
     const why = preBind && (yield* preBind);
     if (why !== undefined) return yield* this.#handleBindError(queued, assumed, why);
@@ -292,7 +290,7 @@ export class Scheduler {
     });
     const known = this.#latest(assumed);
     if (known?.spec.nodeName) {
-      // It has its node: only the answer was lost, or somebody else was faster.
+      // The pod is bound after all: the response was lost, or another client bound it first.
       this.#snapshot.setPod(known);
       return;
     }
@@ -308,7 +306,7 @@ export class Scheduler {
     const outranked = (this.#nominations.byNode.get(node) ?? []).filter((other) => {
       return priorityOf(other) < priorityOf(pod);
     });
-    // They lose their place. Their next attempt finds another node or clears their status.
+    // Clear lower-priority nominations. Those pods' next attempts update their status.
     for (const other of outranked) this.#nominations.set(other, '');
     this.#queue.wake((other) =>
       outranked.some(({ metadata }) => metadata.uid === other.pod.metadata.uid),
@@ -326,9 +324,8 @@ export class Scheduler {
 }
 
 /**
- * The labels that a StatefulSet's pod shares with the other replicas.
- *
- * Differs: kube-scheduler watches StatefulSets and uses the selector
+ * The labels that a StatefulSet's pod shares with the other replicas. The real scheduler watches
+ * StatefulSets and uses their selector instead.
  */
 function sharedLabels({ metadata: { labels = {} } }: Pod): Record<string, string> {
   const isOwn = /^controller-revision-hash$|kubernetes\.io\/pod-(name|index)$/;

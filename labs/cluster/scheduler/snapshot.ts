@@ -2,14 +2,14 @@ import type { Node, Pod } from '../api/index.ts';
 import { NodeInfo } from './node-info.ts';
 
 /**
- * The nodes and their pods, as the scheduler counts on them: a pod stands on its node from the
- * moment that the scheduler has decided so, and not only when the news of it has come back.
+ * The scheduler's cache of nodes and their pods. A pod is *assumed* to be on a node as soon as the
+ * scheduler picks it, before the API server confirms the binding.
  *
  * Source: pkg/scheduler/backend/cache
  */
 export class Snapshot {
   readonly #nodes = new Map<string, NodeInfo>();
-  /** Pods by node, for nodes that are not known yet, too. */
+  /** Pods by node name and UID, including pods on nodes that aren't cached yet. */
   readonly #pods = new Map<string, Map<string, Pod>>();
 
   get nodes(): NodeInfo[] {
@@ -31,12 +31,12 @@ export class Snapshot {
     this.#nodes.delete(name);
   }
 
-  /** True for a pod that stands on a node, decided or known. */
+  /** Whether the pod is bound or assumed. */
   has({ metadata: { uid = '' } }: Pod): boolean {
     return [...this.#pods.values()].some((pods) => pods.has(uid));
   }
 
-  /** Puts a pod on its node, decided or known. */
+  /** Adds or updates a bound or assumed pod. */
   setPod(pod: Pod): void {
     const { nodeName = '' } = pod.spec;
     const pods = this.#pods.get(nodeName) ?? new Map<string, Pod>();

@@ -1,9 +1,8 @@
 /*
- * What the scheduler looks at, each thing a plugin of its own: it refuses nodes, scores those that
- * are left, and says which news might change its mind. The order is that in which they are asked;
- * the first that refuses a node is the one that is heard of.
+ * The scheduler's plugins. Each can filter nodes, score them, and list the events that could change
+ * its result. Filters run in this order, and a node's first rejection is the one reported.
  *
- * Left out: images that are there already, and claims for devices.
+ * Not simulated: ImageLocality, and ResourceClaims for devices.
  *
  * Source: pkg/scheduler/apis/config/v1/default_plugins.go
  */

@@ -1,7 +1,7 @@
 import { isNodeWanted, matchesTerm } from '../../api/index.ts';
 import { normalize, refuseForGood, type Plugin } from '../plugin.ts';
 
-/** Labels that a pod wants its node to have. Source: plugins/nodeaffinity */
+/** Applies `nodeSelector` and node affinity. Source: plugins/nodeaffinity */
 export const nodeAffinity: Plugin = {
   name: 'NodeAffinity',
   weight: 2,

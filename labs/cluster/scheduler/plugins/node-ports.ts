@@ -1,7 +1,7 @@
 import { hostPortsOf, isHostPortTaken } from '../../api/index.ts';
 import { refuse, type Plugin } from '../plugin.ts';
 
-/** Two pods can't have the same port of a machine. Source: plugins/nodeports */
+/** Two pods on a node can't use the same host port. Source: plugins/nodeports */
 export const nodePorts: Plugin = {
   name: 'NodePorts',
   weight: 0,

@@ -18,10 +18,10 @@ interface WeightedTerm {
 const HARD_AFFINITY_WEIGHT = 1;
 
 /**
- * Places a pod near or away from other pods, by its own terms and by theirs.
+ * Places a pod near or away from other pods, using both its own terms and theirs.
+ * `namespaceSelector` is ignored.
  *
- * Source:  plugins/interpodaffinity
- * Differs: `namespaceSelector` is ignored
+ * Source: plugins/interpodaffinity
  */
 export const podAffinity: Plugin = {
   name: 'InterPodAffinity',
@@ -34,7 +34,7 @@ export const podAffinity: Plugin = {
     const matchesAll = (other: Pod): boolean =>
       wanted.every(({ podAffinityTerm }) => selects(pod, podAffinityTerm, other));
     const near = wanted.map((term) => findDomains(cycle, term, matchesAll));
-    // The first pod of a group that wants to be together has nobody to join yet.
+    // The first pod of a group with affinity to itself has no matching pod yet, and is allowed.
     const isFirst = near.every((domains) => domains.length === 0) && matchesAll(pod);
     const avoided = required(pod, 'podAntiAffinity').flatMap((term) => findDomains(cycle, term));
     const repelling = findReverseDomains(cycle, (other) => required(other, 'podAntiAffinity'));
@@ -89,7 +89,7 @@ function isIn({ labels }: NodeInfo, domains: readonly Domain[]): boolean {
   return domains.some(({ key, value }) => labels[key] === value);
 }
 
-/** Where the pods are that one of the incoming pod's terms selects. */
+/** The topology domains of the pods that the incoming pod's term selects. */
 function findDomains(
   { nodes, pod }: Cycle,
   { podAffinityTerm: term, weight }: WeightedTerm,
@@ -103,7 +103,7 @@ function findDomains(
   });
 }
 
-/** Where the pods are whose own terms select the incoming pod. */
+/** The topology domains of the pods whose own terms select the incoming pod. */
 function findReverseDomains(
   { nodes, pod }: Cycle,
   termsOf: (existing: Pod) => readonly WeightedTerm[],

@@ -5,7 +5,8 @@ import { requestsOf, weightOf, type Resources } from '../resources.ts';
 const compared = ['cpu', 'memory'] as const;
 
 /**
- * What a pod asks for has to be there. What pods use doesn't count, but what they have asked for.
+ * Requires enough unrequested capacity for the pod, and prefers the least allocated node. Only
+ * requests count, not actual usage.
  *
  * Source: plugins/noderesources/fit.go, least_allocated.go
  */
@@ -40,7 +41,7 @@ export const nodeResourcesFit: Plugin = {
   },
 };
 
-/** Processor and memory should run out together. Source: noderesources/balanced_allocation.go */
+/** Prefers even CPU and memory allocation. Source: noderesources/balanced_allocation.go */
 export const balancedAllocation: Plugin = {
   name: 'NodeResourcesBalancedAllocation',
   weight: 1,

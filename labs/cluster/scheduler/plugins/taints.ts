@@ -5,7 +5,7 @@ import { normalize, refuseForGood, SCORE_MAX, type Plugin } from '../plugin.ts';
 const isTolerated = (taint: Taint, tolerations: readonly Toleration[]): boolean =>
   tolerations.some((toleration) => tolerates(toleration, taint));
 
-/** True where no taint keeps the pod away. */
+/** Whether the pod tolerates all of the node's NoSchedule and NoExecute taints. */
 export function toleratesNode({ spec: { tolerations = [] } }: Pod, { node }: NodeInfo): boolean {
   return (node.spec?.taints ?? []).every(
     (taint) => taint.effect === 'PreferNoSchedule' || isTolerated(taint, tolerations),

@@ -14,7 +14,7 @@ const HOSTNAME = 'kubernetes.io/hostname';
 const TEXT = "node(s) didn't match pod topology spread constraints";
 
 /**
- * What holds for pods that say nothing themselves.
+ * The constraints for pods that define none.
  *
  * Source: podtopologyspread/plugin.go `systemDefaultConstraints`
  */
