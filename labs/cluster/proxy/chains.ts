@@ -1,12 +1,12 @@
 import { hash32, type AddressRange } from '../kernel/index.ts';
 import type { Backend, ServiceRule } from './rules.ts';
 
-/** A rule of iptables: its chain, and what it says. */
+/** One iptables rule. */
 type Line = readonly [chain: string, text: string];
 
 const BY_SOURCE = '--mask 255.255.255.255 --rsource';
 const TO_NODE = '-m addrtype --dst-type LOCAL';
-/** The kernel keeps a probability as so many parts. */
+/** The kernel stores a probability as a fraction of this number. */
 const PARTS = 0x8000_0000;
 
 const comment = (text: string): string => `-m comment --comment "${text}"`;
@@ -15,10 +15,10 @@ const endpointChain = (name: string, backend: Backend): string =>
   chainOf('SEP', `${name} ${formatBackend(backend)}`);
 
 /**
- * The chains and rules as `iptables-save -t nat` prints them.
+ * The chains and rules as `iptables-save -t nat` prints them, without the masquerade and accounting
+ * rules.
  *
- * Source:  kube-proxy 1.34.3, recorded: tests/proxy/recorded/
- * Differs: without the rules that masquerade or count
+ * Source: output recorded from kube-proxy 1.34.3, in tests/proxy/recorded/
  */
 export function formatNat(rules: readonly ServiceRule[], pods: AddressRange | undefined): string[] {
   const served = rules.filter(({ backends }) => backends.length > 0);
@@ -37,7 +37,7 @@ export function formatNat(rules: readonly ServiceRule[], pods: AddressRange | un
   ];
 }
 
-/** What has nowhere to lead is refused or dropped, in the table `filter`. */
+/** The `filter` table, which rejects or drops traffic to Services without usable endpoints. */
 export function formatFilter(rules: readonly ServiceRule[]): string[] {
   const lines = rules.filter(({ localBackends }) => localBackends.length === 0).flatMap(refusalsOf);
   return [...formatChains(lines), ...formatLines(lines)];
@@ -117,7 +117,7 @@ function externalLinesOf(rule: ServiceRule, pods: AddressRange | undefined): Lin
   return lines;
 }
 
-/** Of three the first is taken once in three times, the second once in the two that are left … */
+/** Each rule's probability is 1 over the backends left (1/3, 1/2, 1), so all are equally likely. */
 function choiceOf(
   { affinitySeconds, name }: ServiceRule,
   chain: string,
@@ -149,10 +149,7 @@ function endpointLineOf({ affinitySeconds, name, protocol }: ServiceRule, backen
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/**
- * Shape:   `KUBE-SVC-LOLE4ISW44XBNF3G`
- * Differs: the letters are of another hash than SHA-256
- */
+/** A chain name such as `KUBE-SVC-LOLE4ISW44XBNF3G`. Upstream uses SHA-256, so its names differ. */
 function chainOf(kind: 'SVC' | 'SVL' | 'EXT' | 'SEP', name: string): string {
   let text = '';
   for (let at = 0; text.length < 16; at++) {

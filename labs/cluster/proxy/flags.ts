@@ -17,7 +17,7 @@ import { proxyFlags } from './flag-table.ts';
 
 export interface ProxyOptions {
   readonly kubeconfig: string;
-  /** The name of its node; '' for the hostname. */
+  /** The node name. If empty, the hostname is used. */
   readonly node: string;
   /** The pod CIDR, which tells pod traffic from external traffic. */
   readonly clusterRange: AddressRange | undefined;
@@ -65,8 +65,8 @@ const schema: ConfigSchema = {
 };
 
 /**
- * Reads the command line and the configuration file. With a file, only `--hostname-override` still
- * counts.
+ * Reads the command line and the configuration file. With `--config`, all flags except
+ * `--hostname-override` are ignored.
  *
  * Source: cmd/kube-proxy/app/options.go; pkg/proxy/apis/config/validation
  */

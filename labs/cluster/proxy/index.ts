@@ -1,18 +1,18 @@
 /*
- * kube-proxy: one address for many pods.
+ * kube-proxy implements Service IPs.
  *
- * A Service has an address that no machine has. kube-proxy runs on every node, watches Services and
- * EndpointSlices, and writes rules into the node's kernel: whoever opens a connection to that
- * address is led to one of the pods. It carries no traffic itself. So a connection needs no
- * kube-proxy, and rules that nobody writes any more go on as they are.
+ * A Service's cluster IP is virtual: no node has it. kube-proxy runs on every node, watches
+ * Services and EndpointSlices, and programs kernel rules that redirect each connection for that IP
+ * to one of the pods. It carries no traffic itself, so if it stops, the existing rules keep working
+ * but go stale.
  *
- *     kube-proxy.ts   watches, and writes no more than once a second
- *     rules.ts        what Services and slices come to
- *     iptables.ts     the rules as the kernel follows them
- *     chains.ts       the same as `iptables-save` shows them
+ *     kube-proxy.ts   watches the API, and syncs the rules at a limited rate
+ *     rules.ts        derives rules from Services and EndpointSlices
+ *     iptables.ts     applies the rules to connections, as the kernel does
+ *     chains.ts       formats the rules as `iptables-save` does
  *     flags.ts        the command line and the configuration file
  *
- * What it leaves out: nftables and ipvs, masquerading, health checks of its own and metrics.
+ * Not simulated: nftables and IPVS modes, masquerading, kube-proxy's health checks, and metrics.
  *
  * Source: Kubernetes v1.36 pkg/proxy, cmd/kube-proxy
  */

@@ -3,24 +3,24 @@ import { isInRange, type AddressRange, type Random, type Translation } from '../
 import { formatFilter, formatNat } from './chains.ts';
 import type { Backend, ServiceRule } from './rules.ts';
 
-/** Where a rule leads that has no pod: nobody listens there, and the client is refused. */
+/** A Service without endpoints is redirected to this closed port, so the connection is refused. */
 const REFUSED_PORT = 0;
 
-/** Where a client was led last, and when. */
+/** Session affinity: the backend that a client last used, and when. */
 export interface Sticky {
   readonly backend: Backend;
   readonly atUs: number;
 }
 
-/** What the rules need to know of their node. */
+/** The node's state that the rules depend on. */
 export interface Place {
-  /** The addresses of all pods. */
+  /** The cluster's pod CIDR. */
   readonly clusterRange: AddressRange | undefined;
   /** False if NodePorts are closed on 127.0.0.1. */
   readonly hasLocalhostNodePorts?: boolean;
   readonly addresses: readonly string[];
   readonly random: Random;
-  /** By rule and client: it outlives the rules, which change whenever a pod comes or goes. */
+  /** By rule and client IP. It outlives the rules, which are replaced whenever endpoints change. */
   readonly sticky: Map<string, Sticky>;
   nowUs(): number;
 }
@@ -30,11 +30,10 @@ export interface ProxyTranslation extends Translation {
 }
 
 /**
- * The rules as the machine's kernel has them. They go on without kube-proxy: who stops it keeps the
- * rules as they are, right or wrong.
+ * Builds the kernel's NAT translation, which picks a random backend for each connection. It stays
+ * in effect, unchanged, if kube-proxy stops.
  *
- * Shape:   which backend a connection gets is random, once for each connection
- * Source:  pkg/proxy/iptables/proxier.go `syncProxyRules`
+ * Source: pkg/proxy/iptables/proxier.go `syncProxyRules`
  */
 export function translationOf(rules: readonly ServiceRule[], place: Place): ProxyTranslation {
   const byAddress = new Map<string, ServiceRule>();

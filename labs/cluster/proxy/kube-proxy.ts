@@ -14,7 +14,7 @@ const NAME = 'kube-proxy';
 const userAgent = (process: Process): string =>
   `${NAME}/${runningVersion(process)} (linux/amd64) kubernetes`;
 
-/** The program `/usr/local/bin/kube-proxy`. What it has written stays when it ends. */
+/** `/usr/local/bin/kube-proxy`. Its rules stay in the kernel after it exits. */
 export const kubeProxy: Program = function* (process, argv) {
   const log = new Klog(process);
   const options = parseFlags(argv, readerOf(process), runningVersion(process));
@@ -46,7 +46,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
   const slices = new Informer(process, client, endpointSliceKind, { log });
   yield* allSynced(services, slices);
   const changed = new Condition();
-  /** How many changes the rules do not hold yet. */
+  /** The number of changes since the last sync. */
   let unwritten = 1;
   const note = (): void => {
     unwritten += 1;
@@ -76,7 +76,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
   }
 }
 
-/** Puts the rules into the machine's kernel, in the place of those that are there. */
+/** Replaces kube-proxy's rules in the node's kernel. */
 function write(
   process: Process,
   place: Pick<Place, 'clusterRange' | 'hasLocalhostNodePorts' | 'sticky'>,

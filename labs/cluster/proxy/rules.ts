@@ -9,15 +9,14 @@ import {
 /** Marks a Service that another proxy implements. */
 const PROXY_NAME_LABEL = 'service.kubernetes.io/service-proxy-name';
 
-/** A place to which a Service leads. */
 export interface Backend {
   readonly address: string;
   readonly port: number;
 }
 
-/** One port of a Service, and where it leads. */
+/** One port of a Service, with its backends. */
 export interface ServiceRule {
-  /** Shape: `default/web`, with `:http` for a port with a name */
+  /** For example `default/web`, or `default/web:http` for a named port. */
   readonly name: string;
   readonly address: string;
   readonly port: number;
@@ -25,18 +24,18 @@ export interface ServiceRule {
   readonly protocol: string;
   readonly externalIPs: readonly string[];
   readonly backends: readonly Backend[];
-  /** Those on the node itself. */
+  /** The backends on this node. */
   readonly localBackends: readonly Backend[];
-  /** How long a client is led to the same place. Units: seconds; undefined: it is not */
+  /** The ClientIP session affinity timeout, or undefined without affinity. */
   readonly affinitySeconds: number | undefined;
-  /** The cluster IP leads to pods of the node itself only. */
+  /** `internalTrafficPolicy: Local`: the cluster IP routes only to this node's pods. */
   readonly isInternalLocal: boolean;
-  /** So do the node port and the external IPs, for whoever comes from outside. */
+  /** `externalTrafficPolicy: Local`: external traffic routes only to this node's pods. */
   readonly isExternalLocal: boolean;
 }
 
 /**
- * What the Services and their slices come to on one node.
+ * Computes one node's rules from the Services and EndpointSlices.
  *
  * Source: pkg/proxy/servicechangetracker.go, endpointslicecache.go, topology.go
  */
