@@ -13,11 +13,13 @@ interface Entry {
 }
 
 /**
- * Caches answers and denials, and rewrites their TTL to the time they have left in the cache.
+ * Caches positive and negative answers, and rewrites their TTL to the time they have left in the
+ * cache. Example: `cache 30 { disable success cluster.local }`.
  *
- * Shape:   `cache 30 { disable success cluster.local }`
- * Source:  coredns plugin/cache
- * Differs: failures aren't cached; the capacity is fixed, and a full cache drops its oldest entry
+ * Unlike upstream, failures aren't cached, the capacity is fixed, and a full cache drops its oldest
+ * entry.
+ *
+ * Source: coredns plugin/cache
  */
 export function cachePlugin({ process, zones: own }: PluginContext, directive: Directive): Plugin {
   const { args, options } = directive;

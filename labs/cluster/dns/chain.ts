@@ -13,14 +13,14 @@ import { findUnsimulated, validateBlock } from './validation.ts';
 export interface Server {
   readonly block: ServerBlock;
   readonly handler: Handler;
-  /** What its plugins run once the server is listening. */
+  /** Tasks that the plugins run once the server is listening. */
   readonly startup: readonly Task<void>[];
 }
 
 export interface CorefileSource {
   readonly path: string;
   readonly defaultPort: number;
-  /** Connects to the API server on first use. Errors: why it can't */
+  /** Connects to the API server on first use. Returns an error message if that fails. */
   watchCluster(): Task<ClusterNames | string>;
 }
 
@@ -36,7 +36,7 @@ const setups: Readonly<Record<string, Setup>> = {
   loop: loopPlugin,
 };
 
-/** Errors: the message CoreDNS exits with */
+/** On failure, returns the message that CoreDNS exits with. */
 export function* buildServers(
   process: Process,
   text: string,

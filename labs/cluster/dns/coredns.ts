@@ -129,7 +129,7 @@ function* reloadOnChange(process: Process, instance: Instance): Task<void> {
   }
 }
 
-/** Differs: a shorter hash than SHA-512, repeated */
+/** Instead of a real SHA-512, this prints a shorter hash repeated to the same length. */
 function* printChecksum(process: Process, instance: Instance): Task<void> {
   if (!findDirective(instance, 'reload')) return;
   const sums = Array.from({ length: 16 }, (_, at) => hash32(`${at}${instance.text}`) >>> 0);

@@ -2,7 +2,7 @@
 export interface Setting {
   readonly name: string;
   readonly args: readonly string[];
-  /** Shape: `/etc/coredns/Corefile:7` */
+  /** The file and line, such as `/etc/coredns/Corefile:7`. */
   readonly where: string;
 }
 
@@ -34,7 +34,8 @@ export function parseError({ where }: Pick<Setting, 'where'>, message: string): 
 }
 
 /**
- * Errors: CoreDNS's own message
+ * Returns the server blocks, or CoreDNS's error message.
+ *
  * Source: coredns/caddy caddyfile/parse.go; coredns core/dnsserver/register.go
  */
 export function parseCorefile(text: string, path: string, port = 53): ServerBlock[] | string {
@@ -107,13 +108,13 @@ function tokenize(text: string): Token[] {
   });
 }
 
-/** Shape: `.:53`, `example.org`, `dns://example.org:1053` */
+/** Parses a server address such as `.:53`, `example.org` or `dns://example.org:1053`. */
 function readServer(text: string, defaultPort: number): { zone: string; port: number } {
   const [, name = '', port] = /^(?:dns:\/\/)?(.*?)(?::(\d+))?,?$/.exec(text) ?? [];
   return { zone: wholeName(name), port: Number(port ?? defaultPort) };
 }
 
-/** Shape: `cluster.local` is `cluster.local.` */
+/** Makes a name fully qualified: `cluster.local` becomes `cluster.local.` */
 export function wholeName(name: string): string {
   const lower = name.toLowerCase();
   return lower.endsWith('.') ? lower : `${lower}.`;

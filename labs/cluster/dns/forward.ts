@@ -21,12 +21,12 @@ const SERVERS_MAX = 15;
 const LAB_CONCURRENT_MAX = 2_000;
 
 /**
- * Passes queries to upstream servers, listed on its line or in a resolv.conf file.
+ * Forwards queries to upstream servers, listed inline or in a file, as in `forward .
+ * /etc/resolv.conf`. Upstream health checks aren't simulated.
  *
- * Shape:   `forward . /etc/resolv.conf`
- * Errors:  CoreDNS's message for an invalid upstream
- * Source:  coredns plugin/forward
- * Differs: no health checks
+ * Source: coredns plugin/forward
+ *
+ * @returns the plugin, or CoreDNS's error message for an invalid upstream
  */
 export function forwardPlugin({ process }: PluginContext, directive: Directive): Plugin | string {
   const [zone = '.', ...targets] = directive.args;

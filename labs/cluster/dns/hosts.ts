@@ -13,11 +13,10 @@ import {
 const DEFAULT_TTL = 3_600;
 
 /**
- * Answers from entries in the Corefile and a hosts file. Without `fallthrough`, every other name in
- * its zones fails.
+ * Answers from entries in the Corefile and a hosts file, which the lab reads only once. Without
+ * `fallthrough`, every other name in the plugin's zones fails.
  *
- * Source:  coredns plugin/hosts
- * Differs: the file is read once
+ * Source: coredns plugin/hosts
  */
 export function hostsPlugin({ process, zones: own }: PluginContext, directive: Directive): Plugin {
   const [path = '/etc/hosts', ...named] = directive.args;

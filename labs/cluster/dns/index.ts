@@ -1,15 +1,14 @@
 /*
- * CoreDNS: a name for each Service.
+ * CoreDNS gives each Service a DNS name.
  *
- * To Kubernetes it is an application like any other. A Deployment runs two copies of it, the
- * Service `kube-dns` leads to them, and the kubelet writes the address of that Service into the
- * `/etc/resolv.conf` of each pod. CoreDNS watches the API server for Services and their
- * EndpointSlices, and answers from what it has heard. Questions about all other names it passes on.
+ * To Kubernetes it's an ordinary workload: a Deployment with two replicas behind the `kube-dns`
+ * Service. The kubelet writes that Service's IP to each pod's `/etc/resolv.conf`. CoreDNS watches
+ * Services and EndpointSlices, answers cluster queries from its cache, and forwards all others.
  *
- * A file, the Corefile, says what it does, line by line: each line is a plugin, and a question goes
- * from one to the next until one of them answers. `corefile.ts` parses the file, `validation.ts`
- * checks its options, `chain.ts` sets up the plugins and `listeners.ts` feeds them queries.
- * `coredns.ts` is the program, and `watched-cluster.ts` its copy of Services and EndpointSlices.
+ * Its configuration, the Corefile, lists plugins. A query passes along the plugin chain until one
+ * of them answers. `corefile.ts` parses the file, `validation.ts` checks its options, `chain.ts`
+ * sets up the plugins and `listeners.ts` feeds them queries. `coredns.ts` is the entry point, and
+ * `watched-cluster.ts` caches Services and EndpointSlices.
  *
  * Not simulated: TCP, metrics, and the plugins and options that `validation.ts` warns about.
  *

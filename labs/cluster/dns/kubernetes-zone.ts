@@ -11,17 +11,17 @@ import {
   type Plugin,
 } from './plugin.ts';
 
-/** What the plugin knows of the cluster. */
+/** The cached API objects that the kubernetes plugin answers from. */
 export interface ClusterNames {
   readonly services: Lister<Service>;
   readonly slices: Lister<EndpointSlice>;
   readonly namespaces: Lister<Namespace>;
   readonly hasSynced: boolean;
-  /** When something changed last. Units: seconds of the calendar */
+  /** The SOA serial: the time of the last change, in Unix seconds. */
   readonly serial: number;
 }
 
-/** An address with the port and the name that lead to it. */
+/** The data for an A or SRV record. */
 interface Target {
   readonly name: string;
   readonly address: string;
@@ -37,7 +37,7 @@ interface View {
   readonly hasEndpoints: boolean;
   readonly usesPodNames: boolean;
   readonly hidesEmptyServices: boolean;
-  /** Undefined: all of them. */
+  /** The exposed namespaces, or undefined for all. */
   readonly namespaces: readonly string[] | undefined;
 }
 
@@ -50,12 +50,13 @@ interface Host {
 const DEFAULT_TTL = 5;
 
 /**
- * Answers for the names of Services and pods.
+ * Answers DNS queries for Services and pods.
  *
- * Source:  coredns plugin/kubernetes: kubernetes.go `findServices`, parse.go, reverse.go; the rules
- *          for names are kubernetes/dns docs/specification.md
- * Differs: no zone transfers; `pods verified` is `pods insecure`; an ExternalName that leads to
- *          another ExternalName is followed no further
+ * Unlike upstream, there are no zone transfers, `pods verified` acts like `pods insecure`, and a
+ * chain of ExternalName Services is followed only one step.
+ *
+ * Source: coredns plugin/kubernetes: kubernetes.go `findServices`, parse.go, reverse.go; the naming
+ * rules are in kubernetes/dns docs/specification.md
  */
 export function kubernetesPlugin(
   names: ClusterNames,
@@ -110,7 +111,7 @@ function authorityOf(zone: string, serial: number, ttl: number): DnsRecord {
   return { name: zone, type: 'SOA', ttl, data };
 }
 
-/** Shape: nothing where the name is there without such a record; undefined where it is not there */
+/** Returns undefined for NXDOMAIN, and `[]` if the name exists but has no record of that type. */
 function recordsOf(view: View, { name, type }: DnsQuestion, zone: string): DnsRecord[] | undefined {
   const { names, ttl } = view;
   const labels = name.slice(0, -zone.length).split('.').filter(Boolean).toReversed();
@@ -150,7 +151,7 @@ function isExposed({ namespaces }: View, namespace = ''): boolean {
   return namespaces?.includes(namespace) ?? true;
 }
 
-/** Shape: `rest` has the labels before the Service's name: a hostname, or `_tcp` and `_http` */
+/** @param rest the labels in front of the Service name: a hostname, or `_tcp` and `_http` */
 function targetsOf(view: View, service: Service, name: string, rest: readonly string[]): Target[] {
   const { clusterIP = '', ports = [] } = service.spec;
   const host = rest.length === 1 ? rest[0] : undefined;

@@ -13,7 +13,7 @@ import { respond, serveHttp } from '../net/http/http.ts';
 import type { Server } from './chain.ts';
 import { isInZone, REFUSED } from './plugin.ts';
 
-/** How long a query takes before any plugin waits. */
+/** The simulated processing time of a query, excluding any waiting in plugins. */
 const LEAST_WORK_US = 60;
 const MOST_WORK_US = 240;
 const TEXT = { 'content-type': 'text/plain; charset=utf-8' };
@@ -35,7 +35,7 @@ export class Listeners {
     this.#hasSynced = hasSynced;
   }
 
-  /** Switches to a new configuration, keeping the ports it still uses. Errors: a port is taken */
+  /** Applies a new configuration, keeping ports that it still uses. Fails if a port is taken. */
   apply(servers: readonly Server[]): string | undefined {
     const wanted = new Map<string, readonly [plugin: string, port: number]>();
     for (const { block } of servers) {

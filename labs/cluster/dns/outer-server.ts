@@ -9,7 +9,7 @@ import { DatagramSocket, wait, type Program } from '../kernel/index.ts';
 
 const TTL = 300;
 
-/** Addresses that are kept free for examples. Source: RFC 5737 */
+/** These IP addresses are reserved for documentation by RFC 5737. */
 const names: Readonly<Record<string, string>> = {
   'example.com.': '192.0.2.10',
   'www.example.com.': '192.0.2.10',
@@ -24,10 +24,8 @@ const root: DnsRecord = {
 };
 
 /**
- * The name server of the network in which the machines stand. Every provider has one; whom it asks
- * in turn is not to be seen from here.
- *
- * Differs: the internet has three names
+ * The upstream DNS server on the nodes' network, like the one a hosting provider runs. It stands in
+ * for the whole internet, and resolves only the three names above.
  */
 export const outerNameServer: Program = function* (process) {
   const socket = DatagramSocket.open(process, DNS_PORT);

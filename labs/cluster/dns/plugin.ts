@@ -8,23 +8,21 @@ import {
 } from '../kernel/index.ts';
 import { optionArgs, wholeName, type Directive } from './corefile.ts';
 
-/** A question, and who asks. */
 export interface DnsRequest {
   readonly id: number;
   readonly question: DnsQuestion;
   readonly from: Destination;
-  /** When it came in. */
+  /** When the query arrived. */
   readonly startUs: number;
   readonly random: Random;
 }
 
-/** An answer without what its question says already. Errors: `fault`, for the log */
+/** A response without the fields copied from the query. `fault` is logged by the errors plugin. */
 export type Answer = Omit<DnsResponse, 'id' | 'question'> & { readonly fault?: string };
 
-/** Answers a question, or asks the next in the chain. */
 export type Handler = (request: DnsRequest) => Task<Answer>;
 
-/** What a line of the Corefile adds to the chain. */
+/** Middleware: wraps the next handler in the chain. */
 export type Plugin = (next: Handler) => Handler;
 
 /** The server block a plugin is set up in. */
@@ -39,12 +37,12 @@ export interface PluginContext {
 export const REFUSED: Answer = { code: 'REFUSED', isAuthoritative: false, answers: [] };
 export const SERVFAIL: Answer = { code: 'SERVFAIL', isAuthoritative: false, answers: [] };
 
-/** True where a name lies in a zone. Shape: both whole, with their last dot */
+/** Both arguments must be fully qualified, with a trailing dot. */
 export function isInZone(name: string, zone: string): boolean {
   return zone === '.' || name === zone || name.endsWith(`.${zone}`);
 }
 
-/** Takes zones as a Corefile spells them. */
+/** The zones may omit the trailing dot, as they can in a Corefile. */
 export function isInAnyZone(name: string, zones: readonly string[]): boolean {
   return zones.some((zone) => isInZone(name, wholeName(zone)));
 }
@@ -59,7 +57,7 @@ export function isIPv4(text: string): boolean {
   return parseRange(`${text}/32`) !== undefined;
 }
 
-/** Shape: `10.0.96.10.in-addr.arpa.` is 10.96.0.10 */
+/** Converts `10.0.96.10.in-addr.arpa.` to `10.96.0.10`. */
 export function addressOfReverse(name: string): string {
   return name.replace('.in-addr.arpa.', '').split('.').toReversed().join('.');
 }

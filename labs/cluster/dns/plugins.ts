@@ -3,7 +3,7 @@ import { SECOND } from '../kernel/index.ts';
 import { optionArgs, type Directive } from './corefile.ts';
 import { isInAnyZone, type Answer, type Plugin, type PluginContext } from './plugin.ts';
 
-/** Answers in another order each time. Source: coredns plugin/loadbalance `round_robin` */
+/** Shuffles the records of each answer. Source: coredns plugin/loadbalance `round_robin` */
 export function loadbalancePlugin(): Plugin {
   return (next) =>
     function* (request) {
@@ -20,10 +20,11 @@ export function loadbalancePlugin(): Plugin {
 }
 
 /**
- * Writes a line for each question.
+ * Logs each query, for example:
  *
- * Shape:  `[INFO] 10.244.1.5:41372 - 7 "A IN web. udp 21 false 512" NXDOMAIN qr,rd,ra 96 0.0002s`
- * Source: coredns plugin/log, its `CommonLogFormat`
+ *     [INFO] 10.244.1.5:41372 - 7 "A IN web. udp 21 false 512" NXDOMAIN qr,rd,ra 96 0.0002s
+ *
+ * Source: coredns plugin/log `CommonLogFormat`
  */
 export function logPlugin({ process }: PluginContext, directive: Directive): Plugin {
   const zones = directive.args.filter((arg) => !arg.includes('{'));
@@ -51,7 +52,7 @@ function classOf({ answers, code }: Answer): 'success' | 'denial' | 'error' {
   return answers.length > 0 ? 'success' : 'denial';
 }
 
-/** Says what went wrong. Source: coredns plugin/errors */
+/** Logs errors from later plugins. Source: coredns plugin/errors */
 export function errorsPlugin({ process }: PluginContext): Plugin {
   return (next) =>
     function* (request) {
@@ -64,7 +65,7 @@ export function errorsPlugin({ process }: PluginContext): Plugin {
     };
 }
 
-/** Each label has a byte for its length, and the name one for its end. Units: bytes */
+/** The wire size in bytes: each label has a length byte, and a zero byte ends the name. */
 function sizeOfName(name: string): number {
   return name === '.' ? 1 : name.length + 1;
 }

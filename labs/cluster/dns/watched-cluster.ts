@@ -12,14 +12,13 @@ import {
 } from '../kernel/index.ts';
 import type { ClusterNames } from './kubernetes-zone.ts';
 
-/** Source: coredns plugin/kubernetes: kubernetes.go `defaultStartupTimeout`, its check's pause */
+/** The sync timeout and poll interval. Source: coredns plugin/kubernetes `defaultStartupTimeout` */
 const PATIENCE_US = 5 * SECOND;
 const PAUSE_US = 500 * MILLISECOND;
 
 /**
- * Copies what names are made of from the API, and waits a while until the copy is whole.
- *
- * Errors:  why the API can't be asked at all
+ * Starts informers for Services, EndpointSlices and Namespaces, and waits up to 5 s for them to
+ * sync. Returns an error message if there's no in-cluster configuration.
  */
 export function* watchCluster(process: Process, userAgent: string): Task<ClusterNames | string> {
   const config = inClusterConfig(process, userAgent);
