@@ -1,10 +1,10 @@
-/** Addresses of which the first `prefixLength` bits are these. */
+/** An IPv4 CIDR block. */
 export interface AddressRange {
   readonly address: string;
   readonly prefixLength: number;
 }
 
-/** Shape: `10.244.1.0/24`. Errors: undefined for what is none. */
+/** Parses CIDR notation such as `10.244.1.0/24`. Returns undefined if it is invalid. */
 export function parseRange(text: string): AddressRange | undefined {
   const [, address = '', length = ''] = /^(\d+(?:\.\d+){3})\/(\d+)$/.exec(text) ?? [];
   const isRange = address !== '' && Number(length) <= 32;
@@ -16,7 +16,6 @@ export function formatRange({ address, prefixLength }: AddressRange): string {
   return `${address}/${prefixLength}`;
 }
 
-/** True for an address of which the first bits are those of the range. */
 export function isInRange(
   address: string,
   { address: start, prefixLength }: AddressRange,
@@ -25,18 +24,18 @@ export function isInRange(
   return (numberOf(address) ^ numberOf(start)) >>> (32 - prefixLength) === 0;
 }
 
-/** How many addresses a range has. */
+/** The number of addresses in the range. */
 export function sizeOfRange({ prefixLength }: AddressRange): number {
   return prefixLength === 0 ? 4_294_967_296 : (1 << (32 - prefixLength)) >>> 0;
 }
 
-/** The address so many places behind the range's first. */
+/** The IP address at `offset` from the start of the range. */
 export function addressAt({ address }: AddressRange, offset: number): string {
   const number = numberOf(address) + offset;
   return [24, 16, 8, 0].map((bits) => (number >>> bits) & 255).join('.');
 }
 
-/** How many places an address stands behind the range's first. */
+/** The inverse of `addressAt`. */
 export function offsetIn({ address: start }: AddressRange, address: string): number {
   return numberOf(address) - numberOf(start);
 }

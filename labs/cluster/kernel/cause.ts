@@ -1,25 +1,24 @@
 /*
- * Why something happens: which input of the reader has set it off.
+ * Causality tracking: which user input triggered the code that is running now.
  *
- * No component needs code for it. The kernel notes with each event and each wake what they are
- * caused by, and says so again when they run; so a packet has the cause of its sender, and whoever
- * it wakes goes on with it. A thread may have a cause of its own: those of a program that somebody
- * has typed, and of a request until its answer begins. What waits in a queue keeps its cause with
- * `keepCause`, and whoever takes it out takes it on with `takeCause`.
+ * Components need no code for this. The kernel stores the current cause with each event and wake-up
+ * and restores it when they run, so a packet carries its sender's cause to the thread it wakes. A
+ * thread can also have a fixed cause: threads of a typed command do, and so does a request's thread
+ * until its response begins. Queues carry a cause along with `keepCause` and `takeCause`.
  *
- * It ends a while after the command itself. Not followed are daemons that a command has merely
- * started, and whoever looks for himself what has changed.
+ * A cause expires a while after its command ends. It doesn't extend to daemons that the command
+ * only started, or to code that polls for changes.
  *
- * Nothing in a lab may act on it: it is for onlookers, and leaves no trace.
+ * Causes are for observers only. They must never affect the simulation or its trace.
  */
 import { SECOND } from './time.ts';
 
-/** For how long what others do in answer still counts, once the command has ended. */
+/** How long after a command ends its effects are still attributed to it. */
 const FOLLOWED_US = 30 * SECOND;
 
-/** One input, or several where their consequences travel together. */
+/** One user input, or several whose effects were batched together. */
 export class Cause {
-  /** The numbers of the inputs. */
+  /** The sequence numbers of the inputs. */
   readonly inputs: readonly number[];
   readonly #parts: readonly Cause[];
   #running = 0;
@@ -32,7 +31,9 @@ export class Cause {
     wasAny = true;
   }
 
-  /** A program that was typed has started, or ended; 0 where it goes on to be typed. */
+  /**
+   * Extends the expiry. Pass 1 when a typed program starts, -1 when it exits, 0 on further input.
+   */
   count(change: 1 | 0 | -1, nowUs: number): void {
     this.#running += change;
     this.#endsAtUs = nowUs + FOLLOWED_US;
@@ -44,20 +45,20 @@ export class Cause {
   }
 }
 
-/** Nothing is looked up before the first input: a cluster that nobody touches pays nothing. */
+/** Lets an untouched cluster skip all cause lookups until the first input. */
 let wasAny = false;
-/** Why the present step happens. */
+/** The cause of the current step. */
 let current: Cause | undefined;
-/** The cause that the running thread has of its own: it goes before all others. */
+/** The running thread's own cause, which takes precedence over any other. */
 let own: Cause | undefined;
 const kept = new WeakMap<object, Cause>();
 
-/** Why what happens now happens; undefined where nobody has asked for it. */
+/** Returns the current cause, or undefined if no user input triggered this step. */
 export function causeNow(): Cause | undefined {
   return current;
 }
 
-/** For the kernel: what runs next has this cause. */
+/** Called by the kernel to set the cause of the code it runs next. */
 export function enterCause(cause: Cause | undefined, ofThread: Cause | undefined): void {
   own = ofThread;
   current = ofThread ?? cause;
@@ -69,7 +70,7 @@ export function saveCause(): () => void {
   return () => void ([current, own] = saved);
 }
 
-/** Does something as caused by this alone; by nothing where it is left out. */
+/** Runs a function with exactly this cause, or with none if it is undefined. */
 export function withCause<T>(cause: Cause | undefined, run: () => T): T {
   const before = [current, own] as const;
   current = cause;
@@ -81,23 +82,23 @@ export function withCause<T>(cause: Cause | undefined, run: () => T): T {
   }
 }
 
-/** Notes with a thing that has to wait why it is there. */
+/** Attaches the current cause to an item that is being queued. */
 export function keepCause(thing: object): void {
   if (current !== undefined) kept.set(thing, current);
 }
 
-/** Goes on with the cause of a thing that has waited. */
+/** Adopts the cause attached to a dequeued item, unless the thread has its own. */
 export function takeCause(thing: object): void {
   if (wasAny) current = own ?? kept.get(thing);
 }
 
-/** Does something that several things have led to. */
+/** Runs a function with the combined causes of several queued items. */
 export function withCausesOf(things: readonly object[], run: () => void): void {
   if (!wasAny || things.length === 0) run();
   else withCause(causeOf(things), run);
 }
 
-/** What has led to some things that have waited; undefined where no input has. */
+/** Combines the causes attached to queued items. Returns undefined if none has one. */
 export function causeOf(things: readonly object[]): Cause | undefined {
   const parts = new Set<Cause>();
   for (const thing of things) {

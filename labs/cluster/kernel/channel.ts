@@ -3,9 +3,8 @@ import { Condition } from './condition.ts';
 import type { Task, Wait } from './wait.ts';
 
 /**
- * A bounded first-in-first-out queue between threads, of one process or of several.
- *
- * Keeps:   at most `capacity` items; after `close` what is queued can still be taken
+ * A bounded FIFO queue between threads, which may belong to different processes. Queued items can
+ * still be taken after `close`.
  */
 export class Channel<T> {
   readonly capacity: number;
@@ -38,7 +37,7 @@ export class Channel<T> {
     };
   }
 
-  /** Adds an item without waiting. Errors: false where the channel is full or closed. */
+  /** Adds an item without waiting. Returns false if the channel is full or closed. */
   offer(item: T): boolean {
     if (this.#isClosed || this.#items.length >= this.capacity) return false;
     this.#items.push(item);
@@ -47,7 +46,7 @@ export class Channel<T> {
     return true;
   }
 
-  /** Adds an item, waiting for room. Errors: false where the channel is closed. */
+  /** Adds an item, waiting for room. Returns false if the channel is closed. */
   *put(item: T): Task<boolean> {
     while (!this.#isClosed && this.#items.length >= this.capacity) {
       yield this.#changed;
@@ -55,7 +54,7 @@ export class Channel<T> {
     return this.offer(item);
   }
 
-  /** Takes the oldest item without waiting; undefined where there is none. */
+  /** Takes the oldest item without waiting. Returns undefined if the channel is empty. */
   poll(): T | undefined {
     const item = this.#items.shift();
     if (item !== undefined) this.#changed.notify();
@@ -63,7 +62,7 @@ export class Channel<T> {
     return item;
   }
 
-  /** Takes the oldest item, waiting for one. Errors: undefined once closed and empty. */
+  /** Waits for an item and takes it. Returns undefined once the channel is closed and empty. */
   *take(): Task<T | undefined> {
     while (this.#items.length === 0 && !this.#isClosed) yield this.#changed;
     return this.poll();

@@ -1,22 +1,21 @@
 import type { Disarm, Wait } from './wait.ts';
 
-/** One who waits: a link of the chain of its condition. */
+/** A node in a condition's doubly linked list of waiters. */
 interface Waiter {
   readonly wake: (value: void) => void;
   before: Waiter | undefined;
   after: Waiter | undefined;
-  /** How many notices there had been when it came; undefined once it has left. */
+  /** The notification count when this waiter was added. Undefined once it has been removed. */
   since: number | undefined;
 }
 
 /**
- * Something that may change, and those who wait for the change. A waiter looks again after it
- * wakes: being woken says that something happened, not what.
+ * A condition variable. A wake-up doesn't say what changed, so waiters must check again:
  *
- * Shape:   `while (queue.length === 0) yield condition.changed`
+ *   while (queue.length === 0) yield condition.changed;
  */
 export class Condition implements Wait<void> {
-  /** A chain, because most waits are given up or woken alone. */
+  /** A linked list, because most waiters are cancelled or woken individually. */
   #first: Waiter | undefined;
   #last: Waiter | undefined;
   #notices = 0;
@@ -33,7 +32,7 @@ export class Condition implements Wait<void> {
     return () => this.#leave(waiter);
   }
 
-  /** Wakes all who wait now, in the order in which they came. */
+  /** Wakes the current waiters in FIFO order. Any that are added meanwhile keep waiting. */
   notify(): void {
     const before = this.#notices++;
     for (;;) {

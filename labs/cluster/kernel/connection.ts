@@ -9,37 +9,32 @@ import { MILLISECOND, SECOND } from './time.ts';
 import type { Disarm, Task, Wait } from './wait.ts';
 
 /**
- * What travels on a connection: one message, whole. `kind` names it in the trace and in the
- * picture.
- *
- * Keeps:   nobody changes a body after it was sent: both ends share it
+ * A complete message on a connection. `kind` labels it in the trace and the diagram. Both ends
+ * share `body`, so it must not be mutated after sending.
  */
 export interface Message {
   readonly kind: string;
   readonly body: unknown;
 }
 
-/**
- * Why nothing more comes: the peer closed it, or its kernel does not know the connection any more.
- */
+/** Why a connection ended. 'EOF' means the peer closed it, and 'closed' means this end did. */
 export type ConnectionEnd = 'EOF' | 'ECONNRESET' | 'ETIMEDOUT' | 'closed';
 
-/** Where the other end is. */
 export interface RemoteEnd {
   readonly netns: NetworkNamespace;
   readonly address: string;
   readonly port: number;
 }
 
-/** How a connection's first packet came to its server. */
+/** How a connection's SYN reached the server. */
 export interface Route {
-  /** The server's own address: not what was asked for where addresses were translated. */
+  /** The server's real IP address, which differs from the dialled one after DNAT. */
   readonly address: string;
-  /** The machine that leads the connection on to another, and in whose name it does so. */
+  /** The node that forwards the connection to another node, masquerading it as its own. */
   readonly via?: NetworkNamespace;
 }
 
-/** What takes messages; `ended` may be called more than once. */
+/** Callbacks for incoming messages. `ended` may be called more than once. */
 export interface Handler {
   readonly take: (message: Message) => void;
   readonly ended: (why: ConnectionEnd) => void;
@@ -51,41 +46,38 @@ const LONGEST_RETRY_US = 120 * SECOND;
 const GIVES_UP_US = 924 * SECOND;
 
 /**
- * One end of a connection, as TCP gives it: messages arrive in order and once, or not at all.
+ * One end of a TCP connection. Messages arrive in order and at most once.
  *
- * What is lost on the way is sent again after 0.2, 0.4, 0.8 … s, so a short cut of a cable shows
- * as a delay, and a long one as silence. Where what was sent next arrives, the peer tells of the
- * gap, and what was lost is sent again at once. A process that dies closes its ends, and the peer
- * reads 'EOF'. A host that loses power says nothing; once it is back it answers an old connection
- * with a reset.
+ * Lost messages are retransmitted after 0.2 s, 0.4 s, 0.8 s and so on, so a short partition looks
+ * like a delay and a long one like a hang. If a later message gets through, the peer reports the
+ * gap and the lost one is resent immediately. When a process exits, its peers read 'EOF'. A host
+ * that loses power sends nothing, and after rebooting it answers old connections with a reset.
  *
- * A connection to an address that moves stays with the host that it was made with. When the address
- * has moved, what the client sends reaches the new holder, which knows nothing of it and answers
- * with a reset; where nobody holds the address there is silence. The old holder can't send from an
- * address that it no longer has.
+ * A connection to a virtual IP stays tied to the host that accepted it. After the IP moves, the
+ * client's packets reach the new holder, which answers with a reset, or are dropped if no host
+ * holds it. The old holder can no longer send from that IP.
  *
- * Differs: no windows, so a sender is never slowed; acknowledgements are not sent as packets
+ * Not modelled: TCP windows (a sender is never slowed down) and ACK packets.
  */
 export class Connection {
-  /** Who holds this end: when it dies, the end closes. */
+  /** The owning process. This end closes when it exits. */
   process: Process;
   readonly netns: NetworkNamespace;
-  /** The address that this end is reached at, and speaks from. */
   readonly localAddress: string;
   readonly localPort: number;
   readonly remote: RemoteEnd;
-  /** One of the two ends was reached at an address that may move to another host. */
+  /** True if the server's address is a virtual IP, which can move to another host. */
   readonly #canMove: boolean;
   readonly #inbox: Message[] = [];
   readonly #changed = new Condition();
   #handler: Handler | undefined;
   #isParked = false;
   #peer: Connection | undefined;
-  /** What is sent says this of its way. */
+  /** The ports and forwarding node that outgoing packets carry. */
   #passage: Passage = {};
   #end: ConnectionEnd | undefined;
   #isClosed = false;
-  /** How long data may stay unacknowledged, as TCP_USER_TIMEOUT sets it. Units: microseconds. */
+  /** How long data may stay unacknowledged, like TCP_USER_TIMEOUT. */
   userTimeoutUs = GIVES_UP_US;
   #lastArrivalUs = 0;
   #unsent: (() => void)[] = [];
@@ -105,9 +97,8 @@ export class Connection {
   }
 
   /**
-   * For the network: makes both ends once the handshake is done.
-   *
-   * Shape:   `wanted` is what the client asked for
+   * Creates both ends after a handshake and returns the client's. `wanted` is the destination that
+   * the client dialled, before any NAT.
    */
   static open(process: Process, listener: Listener, wanted: Destination, route: Route): Connection {
     const { netns } = process;
@@ -130,18 +121,18 @@ export class Connection {
     return near;
   }
 
-  /** For onlookers: the other end, as it really is. */
+  /** The actual other end, regardless of NAT. For observers only. */
   get peer(): Connection | undefined {
     return this.#peer;
   }
 
-  /** Both ends, as programs print them. Shape: `10.0.0.21:40112` each */
+  /** Both ends as `address:port`, such as `10.0.0.21:40112`. */
   get ends(): { readonly local: string; readonly remote: string } {
     const { localAddress, localPort, remote } = this;
     return { local: `${localAddress}:${localPort}`, remote: `${remote.address}:${remote.port}` };
   }
 
-  /** Why nothing more will come; undefined while the connection lives or has unread messages. */
+  /** Why the connection ended. Undefined while it is open or has unread messages. */
   get ended(): ConnectionEnd | undefined {
     return this.#inbox.length > 0 ? undefined : this.#end;
   }
@@ -169,7 +160,7 @@ export class Connection {
     return this.#inbox.shift();
   }
 
-  /** Waits for the next message. Errors: why there is none. */
+  /** Waits for the next message, or returns the reason that the connection ended. */
   *receive(): Task<Message | ConnectionEnd> {
     for (;;) {
       const message = this.#inbox.shift();
@@ -180,15 +171,15 @@ export class Connection {
   }
 
   /**
-   * Has messages taken as they arrive, in the place of `receive`: for connections that are never
-   * idle. A process that is stopped takes them when it goes on.
+   * Delivers messages to a callback instead of `receive`, which suits busy connections. A stopped
+   * process gets them when it resumes.
    */
   handle(handler: Handler): void {
     this.#handler = handler;
     this.#hasNews();
   }
 
-  /** Sends without waiting. Errors: false where this end is closed or was reset. */
+  /** Sends without waiting. Returns false if this end is closed, was reset or timed out. */
   send(message: Message): boolean {
     if (this.#isClosed || this.#end === 'ECONNRESET' || this.#end === 'ETIMEDOUT') return false;
     const { network } = this.#kernel;
@@ -199,9 +190,7 @@ export class Connection {
     return true;
   }
 
-  /**
-   * Passes this end to another process of the host, as a server does that forks for each client.
-   */
+  /** Transfers this end to another process on the host, as a forking server does. */
   handTo(process: Process): void {
     this.process.letGo(this);
     this.process = process;
@@ -231,7 +220,7 @@ export class Connection {
     if (this.#unsent.length === 0) this.netns.connections.delete(this);
   }
 
-  /** For the host: the power is gone, and with it all that this end knew. */
+  /** Discards this end without notifying the peer, when the host loses power. */
   vanish(): void {
     this.#isClosed = true;
     this.#stopRetry();
@@ -269,7 +258,7 @@ export class Connection {
     if (this.#end !== undefined) ended(this.#end);
   };
 
-  /** Data came for an end that is gone: its host answers with a reset. */
+  /** Sends a reset in response to data that arrived after this end closed. */
   #answerReset(): void {
     const peer = this.#peer;
     if (peer === undefined) return;
@@ -291,7 +280,7 @@ export class Connection {
     this.#hasNews();
   }
 
-  /** Sends in order; what is lost waits, with all behind it, for the next try. */
+  /** Sends in order. A lost message, and everything after it, is queued for retransmission. */
   #transmit(arrive: () => void): number | undefined {
     if (this.#unsent.length > 0) {
       this.#unsent.push(arrive);
@@ -308,7 +297,7 @@ export class Connection {
     return arrivesAtUs;
   }
 
-  /** Whether the peer gets what is sent behind a gap, so that it can tell of the gap. */
+  /** Whether a message sent after a lost one reaches the peer, which then reports the gap. */
   #getsThrough(): boolean {
     const { netns } = this;
     const { network } = this.#kernel;
@@ -317,7 +306,7 @@ export class Connection {
     return network.transmit(netns, to, () => undefined, 0, this.#passage) !== undefined;
   }
 
-  /** Sends again when the peer has told of the gap: Linux's RACK, without its patience. */
+  /** Fast retransmit after one round trip, like Linux's RACK without its reordering window. */
   #retrySoon(): void {
     const { netns, remote } = this;
     const { network } = this.#kernel;
@@ -338,13 +327,13 @@ export class Connection {
     return atUs;
   }
 
-  /** What happens where this connection's data arrives at a host that does not know it. */
+  /** Returns the callback for data reaching a host that doesn't know this connection: a reset. */
   #refusedBy(other: NetworkNamespace): () => void {
     const reset = (): void => this.#reset('ECONNRESET');
     return () => void this.#kernel.network.transmit(other, this.netns, reset);
   }
 
-  /** Who gets what is sent now: another than the peer once the peer's address has moved. */
+  /** The namespace that packets reach now. It isn't the peer's if the virtual IP has moved. */
   #reach(): NetworkNamespace | undefined {
     const { netns, remote } = this;
     if (!this.#canMove) return remote.netns;

@@ -31,7 +31,7 @@ const LIGHT_US = 500;
 /** Work is settled in batches of this size, to keep timers rare. */
 const BATCH_WORK = 1_000;
 
-/** Costs that many programs share. Units: work */
+/** Costs shared by many programs, in work units. */
 export const COST = {
   /** Per character handled in bulk: copied, joined or searched. */
   copy: 1 / 64,
@@ -180,7 +180,7 @@ export function unmetered(run: () => void): void {
   }
 }
 
-/** Counts work in code that cannot pause. Errors: a LimitError if that goes on for too long */
+/** Counts work in code that cannot pause. Throws a LimitError if one operation does too much. */
 export function charge(work: number): void {
   const account = payer?.account;
   // Sizes come from the reader, and a NaN would disable the account.
@@ -195,7 +195,7 @@ export function charge(work: number): void {
 
 const NO_PAUSE: readonly never[] = [];
 
-/** Counts work and pauses if the command has done a lot. Shape: `yield* pace(1)` */
+/** Counts work and pauses if the command has done a lot. Call it as `yield* pace(1)`. */
 export function pace(work: number): Iterable<Wait<unknown>, void, unknown> {
   const account = payer?.account;
   if (account === undefined) return NO_PAUSE;

@@ -5,29 +5,30 @@ import type { Destination } from './packet-filter.ts';
 import type { Process } from './process.ts';
 import type { Wait } from './wait.ts';
 
-/** Datagrams that may wait to be read; Linux drops what comes beyond its buffer. */
+/** The receive buffer size. As on Linux, further datagrams are dropped. */
 const DATAGRAMS_MAX = 256;
 
-/** What came in, and from where; no message where the other host says that nobody listens. */
+/** A received datagram. An undefined `message` stands for ICMP port unreachable. */
 export interface Datagram {
   readonly from: Destination;
   readonly message: Message | undefined;
 }
 
 /**
- * A UDP socket: single messages, of which nobody learns whether they arrive. DNS uses it.
+ * A UDP socket, used for DNS. Delivery isn't acknowledged.
  *
- * A rule may lead a datagram elsewhere than it was sent to. The answer then seems to come from
- * where it was asked, as long as the socket is open.
+ * DNAT rules may redirect a datagram. While the socket is open, replies then appear to come from
+ * the original destination.
  *
- * Differs: no port of a machine leads into a pod; an address that nobody has is silent
+ * Not modelled: forwarding from a node's port to a pod, and errors for an unassigned IP address,
+ * where datagrams are silently dropped.
  */
 export class DatagramSocket {
   readonly netns: NetworkNamespace;
   readonly port: number;
   readonly process: Process;
   readonly #inbox = new Channel<Datagram>(DATAGRAMS_MAX);
-  /** Where each destination led, by `address:port` of where it was led to. */
+  /** Maps each translated `address:port` back to the original destination. */
   readonly #asked = new Map<string, Destination>();
 
   private constructor(process: Process, port: number) {
@@ -36,7 +37,7 @@ export class DatagramSocket {
     this.port = port;
   }
 
-  /** Opens a port on all addresses that the process has; any free one where none is named. */
+  /** Binds a port on all addresses. The default is an ephemeral port. */
   static open(process: Process, port = process.netns.takePort()): DatagramSocket | 'EADDRINUSE' {
     const { datagramSockets } = process.netns;
     if (datagramSockets.has(port)) return 'EADDRINUSE';

@@ -14,14 +14,14 @@ export const HEALTHY_SYNC_US = 2 * MILLISECOND;
 /** The sequential write speed of a general-purpose cloud volume. */
 const BYTES_PER_US = 125;
 
-/** Tiny appends take many times their size, so a command's are merged after this many. */
+/** Tiny chunks waste memory, so a command's appends are merged once there are this many. */
 const CHUNKS_MAX = 65_536;
 
 interface DiskFile {
   /** Appended pieces. A rewrite starts a new array, so that `durable` can keep the old one. */
   chunks: string[];
   length: number;
-  /** What would be there after a power loss: the first `count` pieces of an array. */
+  /** The content that survives a power loss: the first `count` elements of `chunks`. */
   durable: { readonly chunks: string[]; readonly count: number } | undefined;
   dirtySinceUs: number | undefined;
   /** Supplies the content on demand, until the file is written to. */
@@ -29,13 +29,12 @@ interface DiskFile {
 }
 
 /**
- * A disk: files by absolute path, as text. It survives a restart of its host; what was not synced
- * does not survive a loss of power.
+ * A disk that stores text files by absolute path. Sizes are in UTF-16 code units, which equal bytes
+ * for ASCII.
  *
- * Units:   sizes in UTF-16 code units, which for ASCII are bytes; times in microseconds
- * Keeps:   after a power loss each file holds what its last finished `sync` saw, or what it held
- *          30 s ago, whichever is newer
- * Differs: creating, renaming and removing a file are durable at once
+ * Files survive a reboot. After a power loss, each file reverts to its last completed `sync` or its
+ * content 30 s earlier, whichever is newer. Unlike on a real disk, creating, renaming and removing
+ * a file are durable immediately.
  */
 export class Disk {
   /** How long one fsync takes. */
@@ -77,7 +76,7 @@ export class Disk {
     return file?.generate?.().length ?? file?.length ?? 0;
   }
 
-  /** Errors: undefined where there is no such file. */
+  /** Returns undefined if the file doesn't exist. */
   read(path: string): string | undefined {
     const file = this.#files.get(path);
     if (file === undefined) return undefined;
@@ -91,7 +90,7 @@ export class Disk {
     return file.chunks.length === 1 ? file.chunks[0] : file.chunks.join('');
   }
 
-  /** A file's text from `offset` on: cheap for what was appended lately. */
+  /** Reads from `offset` to the end, without joining earlier chunks. Cheap for tailing a file. */
   readFrom(path: string, offset: number): string {
     const { chunks = [], length = 0, generate } = this.#files.get(path) ?? {};
     if (generate) return generate().slice(offset);
@@ -110,7 +109,7 @@ export class Disk {
     if (file) file.generate = content;
   }
 
-  /** Replaces the whole content; makes the file where there is none. */
+  /** Replaces the file's content, creating the file if needed. */
   write(path: string, content: string): DiskError | undefined {
     const file = this.#open(path);
     if (this.#used - file.length + content.length > this.capacity) return 'ENOSPC';
@@ -123,7 +122,7 @@ export class Disk {
     return undefined;
   }
 
-  /** Adds to the end; makes the file where there is none. */
+  /** Appends to the file, creating it if needed. */
   append(path: string, content: string): DiskError | undefined {
     if (this.#used + content.length > this.capacity) return 'ENOSPC';
     const file = this.#open(path);
@@ -137,9 +136,8 @@ export class Disk {
   }
 
   /**
-   * Reserves room for a file, as fallocate(2) does: a new one, or one that there is.
-   *
-   * Differs: what is reserved and was never written reads as nothing
+   * Reserves space for a new or existing file, like fallocate(2). Unlike on Linux, unwritten space
+   * reads as empty rather than as zeros.
    */
   allocate(path: string, length: number): DiskError | undefined {
     const file = this.#open(path);
@@ -169,8 +167,8 @@ export class Disk {
   }
 
   /**
-   * Makes durable what the file holds now. Syncs of one disk queue up behind one another, so a
-   * bulk write of `bulkBytes` delays all that follow it.
+   * Makes the file's current content durable, like fsync. Syncs on a disk are serialized, so a
+   * large `bulkBytes` delays all later ones.
    */
   *sync(path: string, bulkBytes = 0): Task<DiskError | undefined> {
     const file = this.#files.get(path);
@@ -186,9 +184,7 @@ export class Disk {
     return undefined;
   }
 
-  /**
-   * Makes durable all that the disk holds, at once: a clean shutdown, or a disk that was prepared.
-   */
+  /** Instantly makes every file durable, for a clean shutdown or a prebuilt disk. */
   syncAll(): void {
     for (const file of this.#files.values()) makeDurable(file);
   }
@@ -199,7 +195,7 @@ export class Disk {
     if (file !== undefined) makeDurable(file);
   }
 
-  /** Takes away what was not durable. */
+  /** Discards all data that isn't durable yet. */
   losePower(): void {
     this.#busyUntilUs = 0;
     for (const [path, file] of this.#files) {

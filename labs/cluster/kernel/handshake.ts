@@ -9,7 +9,7 @@ import type { Disarm, Wait } from './wait.ts';
 
 export type DialError = 'ECONNREFUSED' | 'ETIMEDOUT' | 'EHOSTUNREACH';
 
-/** Nobody has the address: Linux asks for it three times (`mcast_solicit`), a second apart. */
+/** Linux sends three ARP requests (`mcast_solicit`), a second apart, before giving up. */
 export const ARP_GIVES_UP_US = 3 * SECOND;
 
 export function isLoopback(address: string): boolean {
@@ -17,9 +17,8 @@ export function isLoopback(address: string): boolean {
 }
 
 /**
- * The three-way handshake: SYN, sent again after 1, 2, 4 … s until somebody answers.
- *
- * Shape:   `to` is where a connection leads that was asked for as `wanted`
+ * The TCP handshake. The SYN is retransmitted after 1 s, 2 s, 4 s and so on until it is answered.
+ * `wanted` is the dialled destination, and `to` is the destination after local DNAT.
  */
 export function handshake(
   network: Network,
@@ -61,13 +60,13 @@ interface Outcome {
   readonly failed: (why: DialError) => void;
 }
 
-/** The first packet of a connection, on its way to whom it reaches. */
+/** Routes a connection's SYN to its destination. */
 class Syn {
   readonly #network: Network;
   readonly #from: NetworkNamespace;
   readonly #to: Destination;
   readonly #outcome: Outcome;
-  /** Where each host led it: a packet that is sent again is led to the same place. */
+  /** Each host's DNAT result, kept so that retransmissions go to the same backend. */
   readonly #led = new Map<NetworkNamespace, Destination>();
 
   constructor(network: Network, from: NetworkNamespace, to: Destination, outcome: Outcome) {
@@ -87,7 +86,7 @@ class Syn {
     }
   }
 
-  /** A host may lead elsewhere what comes to an address of its own: to a pod of any host. */
+  /** The receiving host may DNAT traffic for its own address to a pod on any node. */
   #arrive(target: NetworkNamespace): void {
     const to = this.#to;
     const isFromOutside = target.host !== this.#from.host;
@@ -127,7 +126,7 @@ class Syn {
     this.#network.transmit(target, this.#from, arrive, 0, passage);
   }
 
-  /** An address of a pod that is not there: its host asks for it, and then says so. */
+  /** Handles an unassigned pod IP: the node's ARP lookup times out and it reports EHOSTUNREACH. */
   #miss(at: NetworkNamespace, address: string): void {
     const network = this.#network;
     const router = network.routerTo(address)?.netns;

@@ -1,22 +1,19 @@
 import type { Cause } from './cause.ts';
 
-/**
- * Something that will happen at a virtual time. A cancelled event keeps its place and does nothing.
- */
+/** A callback scheduled for a virtual time. Cancelling clears `run` but leaves the event queued. */
 export interface Event {
   readonly atUs: number;
   readonly sequence: number;
   run: (() => void) | undefined;
-  /** Why it will happen: see cause.ts. */
+  /** The user input that triggered it: see cause.ts. */
   readonly cause: Cause | undefined;
 }
 
-/** True where `a` happens first. */
 export function isBefore(a: Event, b: Event): boolean {
   return a.atUs < b.atUs || (a.atUs === b.atUs && a.sequence < b.sequence);
 }
 
-/** A binary heap of events. Keeps: the first is before all others */
+/** A binary min-heap of events, ordered by time and then by sequence number. */
 export class Heap {
   readonly #events: Event[] = [];
 
@@ -50,7 +47,7 @@ export class Heap {
     if (last !== undefined && this.#events.length > 0) this.#sink(last);
   }
 
-  /** Puts an event in the place of the first, and then where it belongs. */
+  /** Replaces the root with `event` and sifts it down. */
   #sink(event: Event): void {
     const events = this.#events;
     let at = 0;

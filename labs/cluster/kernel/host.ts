@@ -17,42 +17,41 @@ export interface SpawnOptions {
   /** Descriptors 0, 1, 2 and any more. */
   readonly streams: readonly Stream[];
   readonly parent?: Process;
-  /** The process group; a new one, led by this process, where left out. */
+  /** The process group. By default, the process leads a new one. */
   readonly group?: number;
-  /** The parent's, where left out. */
+  /** Inherited from the parent by default. */
   readonly isolation?: Isolation;
 }
 
-/** Addresses that lead to a host because its pods have them. */
+/** A host's pod CIDR, which is routed to that host. */
 export interface PodRange extends AddressRange {
-  /** The host's own among them. */
+  /** The host's own address in the range. */
   readonly gateway: string;
 }
 
 /**
- * A computer, as the kernel sees it: a disk, a table of processes, power, and a place on the
- * network. What makes it a machine with files, units and a journal is built on top, in `machine/`.
+ * The kernel's view of a computer: a disk, a process table, a power state and a network namespace.
+ * `machine/` adds the file system, systemd units and the journal on top.
  *
- * Keeps:   a host without power has no process, no listener and no connection
+ * A powered-off host has no processes, listeners or connections.
  */
 export class Host {
   readonly name: string;
   readonly kernel: Kernel;
-  /** The network as its own programs see it. */
+  /** The host network namespace. */
   readonly netns: NetworkNamespace;
-  /** The networks of the pods on it. */
+  /** The network namespaces of its pods. */
   readonly namespaces = new Set<NetworkNamespace>();
   readonly disk: Disk;
   readonly processes = new Map<number, Process>();
-  /** Set where the host has had pods with addresses of their own: see `Network.setPodRange`. */
+  /** Set once the host has a pod CIDR: see `Network.setPodRange`. */
   podRange: PodRange | undefined;
-  /** What its network card does to all that it sends; undefined: nothing. */
+  /** The `tc netem` settings applied to all outgoing packets, if any. */
   netem: Netem | undefined;
   isOn = false;
-  /** When it last lost its power. */
+  /** When the host last lost power. */
   lostPowerUs: number | undefined;
   bootCount = 0;
-  /** The number that the next process gets. */
   protected nextPid = 1;
 
   constructor(kernel: Kernel, name: string, addresses: readonly string[]) {
@@ -63,19 +62,18 @@ export class Host {
     this.netns = new NetworkNamespace(this, addresses);
   }
 
-  /** Those that are the host's own, as it was delivered. The first is the one that others know. */
+  /** The host's permanent IP addresses. The first is the primary one. */
   get addresses(): readonly string[] {
     return this.netns.addresses;
   }
 
-  /** Makes a network for a pod of this host. */
+  /** Creates a network namespace for a pod. */
   addNamespace(address: string): NetworkNamespace {
     const namespace = new NetworkNamespace(this, [address]);
     this.namespaces.add(namespace);
     return namespace;
   }
 
-  /** Starts a program as a process of this host. */
   spawn(options: SpawnOptions): Process {
     const account = options.parent?.account;
     if (account && this.processes.size >= PROCESSES_MAX) {
@@ -110,14 +108,13 @@ export class Host {
     this.#trace('exit', process);
   }
 
-  /** Sends a signal to every process of a group. */
   signalGroup(group: number, signal: Parameters<Process['signal']>[0]): void {
     for (const process of [...this.processes.values()]) {
       if (process.group === group) process.signal(signal);
     }
   }
 
-  /** Gives the host power. What then starts is the machine's own business: see `machine/`. */
+  /** Powers the host on. The boot sequence is implemented in `machine/`. */
   powerOn(): void {
     if (this.isOn) return;
     this.isOn = true;
@@ -126,7 +123,7 @@ export class Host {
     this.kernel.trace.add({ atUs: this.kernel.nowUs, kind: 'power', from: this.name, what: 'on' });
   }
 
-  /** Cuts the power: no process gets to say anything, and what the disk had not synced is lost. */
+  /** Cuts the power. Processes die without cleanup, and unsynced data is lost. */
   powerOff(): void {
     if (!this.isOn) return;
     this.isOn = false;

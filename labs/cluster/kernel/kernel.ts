@@ -1,23 +1,22 @@
 /**
- * The kernel: virtual time, and all that happens in it.
+ * The simulation kernel: virtual time and the scheduler for all simulated processes.
  *
- * In Kubernetes there is no such part. It stands where Linux and the clock on the wall stand: it
- * runs the processes of every simulated machine, one at a time, and nothing else in the lab makes
- * anything happen. There is one event queue, ordered by (time, sequence), in whole microseconds. A
- * process is a generator: it yields what it waits for and is resumed with the answer; killing it
- * ends it wherever it waits. Threads that can run now run in the order in which they were woken,
- * before the clock moves.
+ * This isn't a Kubernetes component. It stands in for Linux and the clock, and drives everything
+ * that happens in a lab. There is one event queue, ordered by (time, sequence), in whole
+ * microseconds. A process is a generator that yields what it is waiting for and is resumed with the
+ * result. It can be killed at any such point. Runnable threads run one at a time, in the order they
+ * were woken, before the clock advances.
  *
- * The same seed and the same inputs give the same trace, byte for byte, in every engine. So
- * nothing in here, or above here, may ask the real clock, draw real randomness, or wait for a
+ * The same seed and inputs produce a byte-identical trace in every JavaScript engine. So neither
+ * the kernel nor any code built on it may read the real clock, use real randomness or await a
  * promise.
  *
- * An exception in a program ends its process, as a panic ends one of Go's, and nothing else.
- * Process 1 loses the thread alone: a machine without it would be no machine.
+ * An uncaught exception kills only its own process, like a Go panic. In PID 1 it kills only the
+ * thread, because the machine can't run without init.
  *
- * Ordinary work costs no virtual time; cpu.ts slows down commands that do a lot of it.
+ * Ordinary work takes no virtual time. cpu.ts slows down commands that do a lot of it.
  *
- * What it leaves out: memory, users, and threads that interrupt one another.
+ * Not modelled: memory, users and preemption.
  */
 import { Calendar } from './calendar.ts';
 import { causeNow, enterCause, saveCause, type Cause } from './cause.ts';
@@ -35,22 +34,21 @@ import type { Thread } from './thread.ts';
 import { Trace } from './trace.ts';
 import type { Disarm, Timers } from './wait.ts';
 
-/** A bug of the lab: an exception that a program did not expect. */
+/** An uncaught exception in a program, which means a bug in the simulator. */
 export interface Panic {
   readonly atUs: number;
   readonly process: string;
   readonly error: unknown;
 }
 
-/** Units: panics. */
 const PANICS_KEPT = 100;
 
-/** How often a long run reports progress. Units: kernel steps. */
+/** The number of kernel steps between progress reports in a long run. */
 const STEPS_BETWEEN = 2_000;
-/** Heavy steps use up more of `maxSteps`, so the host gets control back soon. Units: work */
+/** This much CPU work counts as one step towards `maxSteps`, so heavy runs return sooner. */
 const WORK_PER_STEP = 50;
 
-/** A thread that can go on, and why. */
+/** A thread that is ready to resume, with its wake-up value and cause. */
 interface Runnable {
   readonly thread: Thread;
   readonly value: unknown;
@@ -74,7 +72,7 @@ export class Kernel implements Timers {
   readonly cpu: Cpu;
   readonly network: Network;
   readonly hosts: Host[] = [];
-  /** The first that there were. Tests assert that there are none. */
+  /** The first `PANICS_KEPT` panics. Tests assert that this is empty. */
   readonly panics: Panic[] = [];
   readonly #queue = new EventQueue();
   #runnable: Runnable[] = [];
@@ -95,12 +93,12 @@ export class Kernel implements Timers {
     return this.#nowUs;
   }
 
-  /** The wall clock, for dates and ages. Units: microseconds since `EPOCH_SECONDS` */
+  /** The wall clock, for dates and ages, in microseconds since `EPOCH_SECONDS`. */
   get wallUs(): number {
     return this.#nowUs + this.calendar.skippedUs;
   }
 
-  /** How many steps have run: what a cluster costs. */
+  /** The number of steps run so far, a measure of simulation cost. */
   get steps(): number {
     return this.#steps;
   }
@@ -113,30 +111,29 @@ export class Kernel implements Timers {
     };
   }
 
-  /** Makes a thread runnable. It runs in turn, at the present time. */
+  /** Queues a thread to run at the current virtual time. */
   resume(thread: Thread, value: unknown, cause = causeNow()): void {
     this.#runnable.push({ thread, value, cause });
   }
 
   /**
-   * Calls back once nothing more is due at the present time, before the clock moves. Whoever gives
-   * an input then finds the cluster as a replay does, which knows only the time of each.
+   * Calls back once nothing more is due at the current time, before the clock advances. An input
+   * given at that point sees the same state as in a replay, which records only its time.
    */
   whenSettled(run: () => void): void {
     this.#atRest.push(run);
   }
 
-  /** When the next step is due; undefined where nothing will ever happen by itself. */
+  /** When the next step is due, or undefined if nothing is scheduled. */
   get nextAtUs(): number | undefined {
     return this.#runnable.length > 0 ? this.#nowUs : this.#queue.peek()?.atUs;
   }
 
   /**
-   * Runs until the clock stands at `untilUs`, or until `maxSteps` steps have run, or it stalls.
+   * Runs until virtual time reaches `untilUs`, `maxSteps` steps have run, or the kernel stalls.
    *
-   * Errors:  throws if the kernel is already stalled
-   * Shape:   true where it got there; false where steps are left to do before that time
-   * Units:   microseconds of virtual time
+   * @returns True if it reached `untilUs`.
+   * @throws If the kernel is already stalled.
    */
   run(untilUs: number, maxSteps = Number.MAX_SAFE_INTEGER): boolean {
     if (this.#stall) throw notLoaded(this.#stall.module);
@@ -153,7 +150,7 @@ export class Kernel implements Timers {
     return false;
   }
 
-  /** Runs what is left to do at the present time, and no further. Errors: as `run`. */
+  /** Like `run`, but only runs what is due now, without advancing the clock. */
   settle(maxSteps = Number.MAX_SAFE_INTEGER): boolean {
     return this.run(this.#nowUs, maxSteps);
   }
@@ -207,7 +204,7 @@ export class Kernel implements Timers {
     this.#steps++;
     this.#nowUs = event.atUs;
     enterCause(this.#lasting(event.cause), undefined);
-    // What a timer or a packet sets off belongs to no process.
+    // Timer and packet callbacks don't belong to any process.
     this.guard(undefined, event.run!);
     return true;
   }
@@ -240,7 +237,7 @@ export class Kernel implements Timers {
     }
   }
 
-  /** A cause, as long as it counts. */
+  /** Returns the cause unless it has expired. */
   #lasting(cause: Cause | undefined): Cause | undefined {
     return cause?.isOver(this.#nowUs) ? undefined : cause;
   }
@@ -259,7 +256,7 @@ export class Kernel implements Timers {
     }
   }
 
-  /** Runs what others must not suffer from: an exception is noted, and ends there. */
+  /** Runs a callback, recording any exception as a panic instead of propagating it. */
   guard(owner: Process | undefined, run: () => void): void {
     try {
       unmetered(run);
@@ -268,7 +265,7 @@ export class Kernel implements Timers {
     }
   }
 
-  /** For what a program does outside its threads: an exception ends its process all the same. */
+  /** Runs a callback for a process outside its threads. An exception still crashes the process. */
   runAs(process: Process, run: () => void): void {
     try {
       unmetered(run);
@@ -277,14 +274,14 @@ export class Kernel implements Timers {
     }
   }
 
-  /** For who catches an exception itself, so that it does not pass unseen. */
+  /** Records an exception that the caller caught, both in `panics` and in the trace. */
   notePanic(owner: Process | undefined, error: unknown): void {
     const from = owner?.title ?? 'kernel';
     this.keepPanic(from, error);
     this.trace.add({ atUs: this.#nowUs, kind: 'panic', from, what: String(error) });
   }
 
-  /** The same for onlookers, who leave no trace. */
+  /** Like `notePanic`, but for observers, which must not change the trace. */
   keepPanic(process: string, error: unknown): void {
     if (this.panics.length < PANICS_KEPT) {
       this.panics.push({ atUs: this.#nowUs, process, error });

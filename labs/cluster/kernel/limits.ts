@@ -2,7 +2,7 @@
 
 export const MIB = 1_048_576;
 
-/** The longest string a program may build. Units: characters */
+/** The longest string a program may build, in characters. */
 export const STRING_MAX = 16 * MIB;
 
 /** The most words, lines, fields or elements in one list. */
@@ -11,7 +11,7 @@ export const ITEMS_MAX = 1_048_576;
 /** Per host. The 110 pods of a full node need three each. */
 export const PROCESSES_MAX = 1_000;
 
-/** Low enough that no browser's call stack overflows first. Units: levels */
+/** The nesting limit, low enough that no browser's call stack overflows first. */
 export const DEPTH_MAX = 200;
 
 /** Ends a command with a message for the reader. Unlike other exceptions, it is not a bug. */

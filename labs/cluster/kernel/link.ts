@@ -1,24 +1,22 @@
 import { MICROSECOND } from './time.ts';
 
-/** One direction of a cable: what happens to a packet from one host to another. */
+/** The properties of the network path from one host to another, in one direction. */
 export interface Link {
-  /** One way. */
+  /** One-way latency. */
   readonly latencyUs: number;
-  /** Added at random, from 0 to this. */
+  /** The maximum random delay added to the latency. */
   readonly jitterUs: number;
-  /** From 0 to 1. */
+  /** The probability of dropping a packet, from 0 to 1. */
   readonly loss: number;
   readonly isCut: boolean;
 }
 
-/**
- * What a network card can be told to do to what leaves it, as Linux's queueing discipline `netem`.
- */
+/** Delay and loss applied to outgoing packets, like Linux's `netem` queueing discipline. */
 export interface Netem {
   readonly delayUs: number;
-  /** At random, the delay is so much shorter or longer. */
+  /** The delay varies randomly by up to this much in either direction. */
   readonly jitterUs: number;
-  /** From 0 to 1. */
+  /** The probability of dropping a packet, from 0 to 1. */
   readonly loss: number;
 }
 
@@ -30,8 +28,7 @@ export const LAN: Link = {
   isCut: false,
 };
 
-/** Between a host and its pods, and among these. */
+/** The link between a host and its pods, and between pods on the same host. */
 export const BRIDGE: Link = { latencyUs: 30, jitterUs: 10, loss: 0, isCut: false };
 
-/** A host that talks to itself. */
 export const LOOPBACK: Link = { latencyUs: 15, jitterUs: 5, loss: 0, isCut: false };

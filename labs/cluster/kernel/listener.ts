@@ -4,10 +4,10 @@ import type { NetworkNamespace } from './network-namespace.ts';
 import type { Process } from './process.ts';
 import type { Task, Wait } from './wait.ts';
 
-/** Linux's default backlog (`somaxconn` of many servers). Units: connections not yet accepted. */
+/** The maximum number of connections waiting to be accepted, a common `somaxconn` value. */
 const BACKLOG = 128;
 
-/** A port that a process listens on. It is closed with its process. */
+/** A listening TCP socket. It closes when its process exits. */
 export class Listener {
   readonly netns: NetworkNamespace;
   readonly port: number;
@@ -46,12 +46,12 @@ export class Listener {
     return this.#backlog.readable;
   }
 
-  /** Waits for the next connection. Errors: undefined once the listener is closed. */
+  /** Waits for the next connection. Returns undefined once the listener is closed. */
   accept(): Task<Connection | undefined> {
     return this.#backlog.take();
   }
 
-  /** For the network: a peer's handshake is done. False where the backlog is full. */
+  /** Queues a connection that has completed its handshake. Returns false if the backlog is full. */
   offer(connection: Connection): boolean {
     return this.#backlog.offer(connection);
   }

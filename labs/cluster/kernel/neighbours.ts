@@ -3,21 +3,22 @@ import type { NetworkNamespace } from './network-namespace.ts';
 import type { Random } from './random.ts';
 
 /**
- * Who answers at an address that moves between hosts.
+ * ARP resolution for virtual IPs, which can move between hosts.
  *
- * Every host remembers who last answered for such an address, as Linux's table of neighbours does.
- * An announcement, a gratuitous ARP, changes what a host remembers; one that remembers nothing asks
- * everybody, and keeps who answers first. So two hosts that both hold an address, which is what a
- * cut between two keepalived leads to, each serve those who heard them last.
+ * Like Linux's neighbour table, each host caches which host last answered for an address. A
+ * gratuitous ARP updates existing entries. A host without an entry broadcasts a request and caches
+ * the first reply. So if two hosts hold the same IP, as in a keepalived split brain, each serves
+ * the clients that heard from it last.
  *
- * Source:  RFC 826; Linux net/ipv4/arp.c `arp_process`: an announcement makes no new entry
- * Differs: an entry is asked for anew as soon as its host is dark, cut off or has given the address
- *          up, where Linux trusts it for half a minute and then probes for some seconds
+ * Here an entry is refreshed as soon as its host is off, partitioned or has released the IP. Linux
+ * would trust it for half a minute and then probe for a few seconds.
+ *
+ * Source: RFC 826; Linux net/ipv4/arp.c `arp_process` (a gratuitous ARP creates no new entry)
  */
 export class Neighbours {
   readonly #network: Network;
   readonly #random: Random;
-  /** Who holds each address now, in the order in which they took it. */
+  /** The current holders of each address, oldest first. */
   readonly #holders = new Map<string, NetworkNamespace[]>();
 
   constructor(network: Network, random: Random) {
@@ -37,7 +38,7 @@ export class Neighbours {
     if (at >= 0) holders.splice(at, 1);
   }
 
-  /** Tells every host that hears it who answers at an address from now on. */
+  /** Sends a gratuitous ARP, which updates the cache of every host that receives it. */
   announce(address: string, from: NetworkNamespace): void {
     for (const { netns: to } of this.#network.kernel.hosts) {
       if (to === from) continue;
@@ -47,7 +48,7 @@ export class Neighbours {
     }
   }
 
-  /** Whom a host reaches at an address. Errors: undefined where nobody answers. */
+  /** Resolves an address as seen by `from`. Returns undefined if no holder is reachable. */
   find(address: string, from: NetworkNamespace): NetworkNamespace | undefined {
     const holders = this.#holders.get(address);
     if (holders === undefined || holders.includes(from)) return holders && from;
@@ -59,12 +60,12 @@ export class Neighbours {
     return found;
   }
 
-  /** True where an address has ever been held: it is one of this network. */
+  /** True if any host has ever held the address. */
   knows(address: string): boolean {
     return this.#holders.has(address);
   }
 
-  /** Who answers first: the nearest, with ties broken at random. */
+  /** Models an ARP request: the lowest-latency holder replies first, with ties broken at random. */
   #ask(holders: readonly NetworkNamespace[], from: NetworkNamespace): NetworkNamespace | undefined {
     const all = holders.filter((host) => this.#hear(host, from));
     const nearest = Math.min(...all.map((host) => this.#network.path(host, from).latencyUs));

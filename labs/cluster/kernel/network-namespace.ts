@@ -6,28 +6,25 @@ import { PacketFilter } from './packet-filter.ts';
 import type { RawSocket } from './raw-socket.ts';
 
 /**
- * What a program sees of the network: addresses, ports, connections and a packet filter. Linux
- * calls it a network namespace. A host has one. A pod that doesn't use its machine's gets one of
- * its own, whose packets the machine passes on.
+ * A Linux network namespace: IP addresses, sockets and a packet filter. Each host has one, and so
+ * does each pod without `hostNetwork`, whose packets its host forwards.
  *
- * Keeps:   one that is closed, or whose host has no power, has no listener and no connection
+ * A namespace has no listeners or connections once it is closed or its host is powered off.
  */
 export class NetworkNamespace {
-  /** The host that it is on, and whose cables it uses. */
   readonly host: Host;
-  /** Those that are its own. The first is the one that it speaks from. */
+  /** Permanent IP addresses. The first is the default source address. */
   readonly addresses: readonly string[];
-  /** Those that it holds for now and that may move to another host, with their prefix lengths. */
+  /** The virtual IPs currently held, with their prefix lengths. */
   readonly movableAddresses = new Map<string, number>();
-  /** Whom it takes to answer at an address that moves. */
+  /** The ARP cache for virtual IPs. */
   readonly neighbours = new Map<string, NetworkNamespace>();
-  /** By port. */
+  /** TCP listeners, by port. */
   readonly listeners = new Map<number, Listener>();
   readonly rawSockets = new Set<RawSocket>();
-  /** By port. */
+  /** UDP sockets, by port. */
   readonly datagramSockets = new Map<number, DatagramSocket>();
   readonly filter = new PacketFilter();
-  /** Ends of connections that the host's kernel knows. */
   readonly connections = new Set<Connection>();
   #isClosed = false;
   #nextPort = 32_768;
@@ -38,40 +35,40 @@ export class NetworkNamespace {
     host.kernel.network.attach(this);
   }
 
-  /** True while packets can leave it and arrive. */
   get isUp(): boolean {
     return this.host.isOn && !this.#isClosed;
   }
 
-  /** True for an address that is its own, or that it holds for now. */
+  /** True for a permanent address or a currently held virtual IP. */
   holds(address: string): boolean {
     return this.addresses.includes(address) || this.movableAddresses.has(address);
   }
 
-  /** Takes an address that may be another host's at the same time: nobody is told. */
+  /** Adds a virtual IP without announcing it. Another host may hold it at the same time. */
   takeAddress(address: string, prefixLength = 32): void {
     if (this.movableAddresses.has(address)) return;
     this.movableAddresses.set(address, prefixLength);
     this.host.kernel.network.moveAddress(address, this, true);
   }
 
-  /** Gives an address up. Errors: false where it does not hold it. */
+  /** Releases a virtual IP. Returns false if it wasn't held. */
   giveUpAddress(address: string): boolean {
     if (!this.movableAddresses.delete(address)) return false;
     this.host.kernel.network.moveAddress(address, this, false);
     return true;
   }
 
-  /** Tells everybody that it answers at an address from now on: a gratuitous ARP. */
+  /** Sends a gratuitous ARP for the address. */
   announce(address: string): void {
     this.host.kernel.network.announce(address, this);
   }
 
   /**
-   * The address from which it speaks to another. To its own pods a host has one that is theirs too,
-   * and whoever reaches itself by a translated address seems to come from there.
+   * Picks the source IP for packets to `to`. Traffic from a host to its own pods, and a pod's
+   * hairpin traffic to itself, comes from the pod CIDR's gateway.
    *
-   * Shape:   it asked for `wanted`, and was led to `reached`
+   * @param wanted The address that was dialled.
+   * @param reached The address after DNAT.
    */
   sourceFor(to: NetworkNamespace, wanted: string, reached: string): string {
     const { netns, podRange } = this.host;
@@ -81,14 +78,14 @@ export class NetworkNamespace {
     return (isOwnPod && isFromHere && podRange?.gateway) || this.addresses[0]!;
   }
 
-  /** Takes a port for outgoing connections, as Linux's ephemeral range is used. */
+  /** Returns the next port in Linux's ephemeral range. */
   takePort(): number {
     const port = this.#nextPort;
     this.#nextPort = port === 60_999 ? 32_768 : port + 1;
     return port;
   }
 
-  /** Forgets all that only memory knew: the power has gone. */
+  /** Clears all in-memory network state. */
   losePower(): void {
     for (const connection of [...this.connections]) connection.vanish();
     this.listeners.clear();
@@ -98,7 +95,7 @@ export class NetworkNamespace {
     this.filter.clear();
   }
 
-  /** Takes it away for good, and with it whatever still goes on in it. */
+  /** Destroys the namespace and drops its sockets and connections. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;

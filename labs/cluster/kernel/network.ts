@@ -12,31 +12,30 @@ import { SECOND } from './time.ts';
 import type { Tap } from './tap.ts';
 import { after, select, sleep, type Task } from './wait.ts';
 
-/**
- * Linux gives up on a connection that nobody answers after about two minutes (`tcp_syn_retries`).
- */
+/** Linux gives up on an unanswered SYN after about two minutes (`tcp_syn_retries`). */
 const SYN_GIVES_UP_US = 127 * SECOND;
 
 /**
- * The network: every host can reach every other by address and port, until a link is cut. It
- * reaches the pods of others, too: their packets go over their hosts' cables.
+ * A flat network in which every host and pod can reach every other, unless a link is cut. Pod
+ * traffic uses the links between the pods' hosts.
  *
- * A dead process refuses at once, because its host's kernel answers for it. A host without power,
- * or behind a cut cable, answers nothing, and the caller waits until its own patience ends. That
- * is the difference which most failure drills turn on.
+ * Connecting to a dead process is refused immediately, because its host's kernel replies. A host
+ * that is powered off or partitioned sends no reply, so the caller waits for its timeout. Most
+ * failure exercises depend on that difference.
  *
- * Keeps:   a packet that was sent arrives later than it was sent, and never twice
- * Differs: no routes, no bandwidth, no name service; names are the machines' own `/etc/hosts`
+ * Packets always take some time to arrive and are never duplicated.
+ *
+ * Not modelled here: routing tables, bandwidth and name resolution (hosts use `/etc/hosts`).
  */
 export class Network {
   readonly kernel: Kernel;
   readonly #owners = new Map<string, NetworkNamespace>();
-  /** Cables that were laid otherwise than `defaultLink`, and those that were changed since. */
+  /** `#laid` has baseline links that differ from `defaultLink`. `#links` has later changes. */
   readonly #laid = new Map<string, Link>();
   readonly #links = new Map<string, Link>();
   readonly #random;
   readonly #neighbours: Neighbours;
-  /** What two hosts have between them where nothing else was set. */
+  /** The link between any two hosts that have no specific one. */
   defaultLink: Link = LAN;
   /** Read-only observers of all traffic. */
   readonly taps: Tap[] = [];
@@ -57,41 +56,41 @@ export class Network {
     }
   }
 
-  /** Who answers at an address, as `from` sees it; undefined where there is nobody. */
+  /** Returns the namespace that `from` reaches at an IP address, if any. */
   find(address: string, from: NetworkNamespace): NetworkNamespace | undefined {
     if (isLoopback(address)) return from;
     return this.#owners.get(address) ?? this.#neighbours.find(address, from);
   }
 
-  /** Leads the addresses of a host's pods to it, in the place of those that it had before. */
+  /** Assigns a pod CIDR to a host, replacing any previous one. */
   setPodRange(host: Host, range: PodRange): void {
     if (host.podRange) this.#owners.delete(host.podRange.gateway);
     host.podRange = range;
     this.#owners.set(range.gateway, host.netns);
   }
 
-  /** The host to whose pods an address belongs, whether one of them has it or not. */
+  /** The host whose pod CIDR contains the address, even if no pod has it. */
   routerTo(address: string): Host | undefined {
     return this.kernel.hosts.find(({ podRange }) => podRange && isInRange(address, podRange));
   }
 
-  /** For who takes an address, or gives it up. */
+  /** Records that a namespace has taken or released a virtual IP. */
   moveAddress(address: string, netns: NetworkNamespace, isTaken: boolean): void {
     if (isTaken) this.#neighbours.add(address, netns);
     else this.#neighbours.remove(address, netns);
   }
 
-  /** Tells everybody who answers at an address from now on: a gratuitous ARP. */
+  /** Sends a gratuitous ARP for the address. */
   announce(address: string, netns: NetworkNamespace): void {
     this.#neighbours.announce(address, netns);
   }
 
-  /** What two hosts have between them now: the cable's part, and that of the hosts at its ends. */
+  /** The effective link between two hosts, including netem and packet filters. */
   link(from: Host, to: Host): Link {
     return this.path(from.netns, to.netns);
   }
 
-  /** What happens to a packet now. Some are passed on by a host in between, `via`. */
+  /** The effective link for a packet between two namespaces, optionally forwarded by `via`. */
   path(from: NetworkNamespace, to: NetworkNamespace, { ports, via }: Passage = {}): Link {
     if (from === to && via === undefined) return LOOPBACK;
     const way = via
@@ -100,19 +99,19 @@ export class Network {
     return from.filter.isOpen && to.filter.isOpen ? way : throughFilters(way, from, to, ports);
   }
 
-  /** Packets of pods go over their hosts' cable, and those for another pod of the host do not. */
+  /** Traffic within a host uses its bridge. All other traffic uses the link between the hosts. */
   #way(from: Host, to: Host): Link {
     if (from === to) return BRIDGE;
     const cable = this.#cable(from, to);
     return from.netem === undefined ? cable : throughCard(cable, from.netem);
   }
 
-  /** Lays one direction of a cable: what it is when all is well. */
+  /** Sets the baseline (healthy) link in one direction. */
   lay(from: Host, to: Host, link: Link): void {
     this.#laid.set(keyOf(from, to), link);
   }
 
-  /** Changes one direction of a cable. */
+  /** Overrides a link's properties in one direction until `mendLink` is called. */
   setLink(from: Host, to: Host, change: Partial<Link>): void {
     this.#links.set(keyOf(from, to), { ...this.#cable(from, to), ...change });
     const what = Object.entries(change)
@@ -121,13 +120,13 @@ export class Network {
     this.#noteLink(from, to, what);
   }
 
-  /** Makes one direction of a cable what it was when it was laid. */
+  /** Restores one direction of a link to its baseline. */
   mendLink(from: Host, to: Host): void {
     this.#links.delete(keyOf(from, to));
     this.#noteLink(from, to, 'mended');
   }
 
-  /** Directions that are not as they were laid, by the cable or by a host at one of its ends. */
+  /** Lists links that differ from their baseline, whether by override, netem or packet filter. */
   changedLinks(): { readonly from: Host; readonly to: Host; readonly link: Link }[] {
     const { hosts } = this.kernel;
     if (
@@ -144,7 +143,7 @@ export class Network {
     );
   }
 
-  /** What one direction of a cable is when all is well. */
+  /** The baseline (healthy) link in one direction. */
   laidLink(from: Host, to: Host): Link {
     return this.#laid.get(keyOf(from, to)) ?? this.defaultLink;
   }
@@ -160,10 +159,10 @@ export class Network {
   }
 
   /**
-   * Sends one packet. `arrive` runs when it is there; where it is lost, nothing ever runs.
+   * Sends one packet and calls `arrive` on delivery. Delivery is always after `notBeforeUs`, which
+   * keeps a stream in order.
    *
-   * Shape:   when it arrives, in microseconds of virtual time; undefined where it is lost
-   * Keeps:   it arrives after `notBeforeUs`, so that a stream stays in order
+   * @returns The virtual arrival time, or undefined if the packet was dropped.
    */
   transmit(
     from: NetworkNamespace,
@@ -185,7 +184,7 @@ export class Network {
     return atUs;
   }
 
-  /** Takes a message into the trace, with when it arrives; undefined where it was lost. */
+  /** Adds a message to the trace. An undefined `arrivesAtUs` means it was dropped. */
   noteSent(
     { host: { name: from } }: NetworkNamespace,
     { host: { name: to } }: NetworkNamespace,
@@ -198,11 +197,10 @@ export class Network {
   }
 
   /**
-   * Opens a connection to `address:port`.
+   * Opens a TCP connection to `address:port`.
    *
-   * Units:   `timeoutUs` in microseconds; Linux's own two minutes where left out
-   * Errors:  ECONNREFUSED where the host is up and nobody listens; ETIMEDOUT where nobody answers;
-   *          EHOSTUNREACH, after three seconds, where nobody ever had the address
+   * @returns The connection, or ECONNREFUSED if the host is up but nothing listens, ETIMEDOUT if
+   * there is no reply, or EHOSTUNREACH after three seconds if the address is unassigned.
    */
   *dial(
     process: Process,
@@ -248,7 +246,7 @@ function keyOf({ name: from }: Host, { name: to }: Host): string {
   return `${from}>${to}`;
 }
 
-/** What the sender's network card does. */
+/** Applies the sender's netem settings to a link. */
 function throughCard(cable: Link, netem: Netem): Link {
   const { delayUs, jitterUs, loss } = netem;
   const leastUs = Math.max(0, delayUs - jitterUs);
@@ -260,7 +258,7 @@ function throughCard(cable: Link, netem: Netem): Link {
   };
 }
 
-/** Two cables, one after the other. */
+/** Combines two consecutive hops into one link. */
 function joinLinks(one: Link, two: Link): Link {
   return {
     latencyUs: one.latencyUs + two.latencyUs,
@@ -270,7 +268,7 @@ function joinLinks(one: Link, two: Link): Link {
   };
 }
 
-/** What the filters of both ends let through. */
+/** Marks the link as cut if either end's packet filter drops the packet. */
 function throughFilters(
   cable: Link,
   from: NetworkNamespace,

@@ -4,24 +4,24 @@ import type { NetworkNamespace } from './network-namespace.ts';
 export type Chain = 'INPUT' | 'OUTPUT';
 export type Verdict = 'ACCEPT' | 'DROP';
 
-/** The ports of a packet of TCP, as far as they are known. */
+/** A TCP packet's ports, where known. */
 export interface Ports {
   readonly source?: number;
   readonly destination?: number;
 }
 
-/** What a packet says of its way besides where it comes from and who gets it. */
+/** A packet's routing details, other than its source and destination. */
 export interface Passage {
-  /** The machine that passes it on, where neither end is on it. */
+  /** The node that forwards the packet, if that is neither the sender's nor the receiver's. */
   readonly via?: NetworkNamespace | undefined;
   readonly ports?: Ports;
 }
 
-/** What is done with packets from some addresses to some; from and to all, where left out. */
+/** An iptables rule. An omitted `source` or `destination` matches any address. */
 export interface FilterRule {
   readonly source?: AddressRange;
   readonly destination?: AddressRange;
-  /** Holds for TCP alone, and where it names ports for these alone. */
+  /** If set, the rule matches only TCP, and only on the given ports, if any. */
   readonly tcp?: Ports;
   /** `-m conntrack --ctstate` or `-m state --state`. */
   readonly connection?: {
@@ -32,48 +32,45 @@ export interface FilterRule {
   readonly verdict: Verdict;
 }
 
-/** Where a connection leads, as its first packet says. */
 export interface Destination {
   readonly address: string;
   readonly port: number;
-  /** TCP where left out. */
+  /** Defaults to TCP. */
   readonly protocol?: 'TCP' | 'UDP';
-  /** A rule has thrown the packet away, and nobody will answer. */
+  /** Set if a rule dropped the packet, so there will be no reply. */
   readonly isDropped?: true;
 }
 
 /**
- * A rule of address translation. It is asked once for each new connection, and what it says holds
- * for as long as the connection does.
- *
- * Shape:   the new destination; undefined where the connection keeps its own
+ * A DNAT rule. It runs once per new connection, and its result applies for the connection's
+ * lifetime. Returns the new destination, or undefined if the rule doesn't match.
  */
 export interface Translation {
   (to: Destination, from: NetworkNamespace): Destination | undefined;
-  /** Which program has written it: it stays when that ends. */
+  /** The program that installed the rule. The rule stays in place after it exits. */
   readonly owner?: string;
-  /** What `iptables-save` shows of it, line by line. */
+  /** The rule's lines in `iptables-save` output. */
   list?(table: 'nat' | 'filter'): readonly string[];
 }
 
 /**
- * A host's packet filter: for what comes in and for what goes out a list of rules, of which the
- * first that fits decides, and a policy for the rest.
+ * A host's packet filter. In the INPUT and OUTPUT chains, the first matching rule wins, and the
+ * chain's policy applies otherwise.
  *
- * Differs: it looks at addresses and at ports of TCP, and tracks only TCP connections, so any other
- *          packet is NEW; what a host says to itself is never filtered
+ * Rules match on addresses and TCP ports. Only TCP connections are tracked, so all other packets
+ * are NEW. Loopback traffic is never filtered.
  */
 export class PacketFilter {
   readonly rules: Readonly<Record<Chain, FilterRule[]>> = { INPUT: [], OUTPUT: [] };
   readonly policies: Record<Chain, Verdict> = { INPUT: 'ACCEPT', OUTPUT: 'ACCEPT' };
 
   /**
-   * Rules for the destinations of new connections, of which the first that fits decides: those of
-   * the host's own programs, of its pods, and of others who come to one of its addresses.
+   * DNAT rules, where the first match wins. They apply to new connections from the host, from its
+   * pods, and from outside to one of its addresses.
    */
   readonly translations = new Set<Translation>();
 
-  /** Where a connection leads after translation. */
+  /** Returns the destination after DNAT. */
   translate(to: Destination, from: NetworkNamespace): Destination {
     for (const translation of this.translations) {
       const other = translation(to, from);
@@ -82,16 +79,16 @@ export class PacketFilter {
     return to;
   }
 
-  /** True where everything passes. */
+  /** True if the filter has no rules and accepts everything. */
   get isOpen(): boolean {
     const { policies, rules } = this;
     const areEmpty = rules.INPUT.length === 0 && rules.OUTPUT.length === 0;
     return areEmpty && policies.INPUT === 'ACCEPT' && policies.OUTPUT === 'ACCEPT';
   }
 
-  /** What becomes of a packet between two hosts. Shape: `ports` is left out for what is no TCP */
+  /** Returns a chain's verdict for a packet. Omit `ports` if it isn't TCP. */
   judge(chain: Chain, from: NetworkNamespace, to: NetworkNamespace, ports?: Ports): Verdict {
-    // Only a connection's first packet is judged without its source port.
+    // Only a SYN is evaluated without a source port.
     const state = ports?.source === undefined ? 'NEW' : 'ESTABLISHED';
     const rule = this.rules[chain].find(
       ({ source, destination, tcp, connection }) =>
@@ -103,7 +100,7 @@ export class PacketFilter {
     return rule?.verdict ?? this.policies[chain];
   }
 
-  /** Takes back the rules that are about one other host. */
+  /** Removes the rules that name one of `other`'s addresses specifically (/32). */
   forget(other: NetworkNamespace): void {
     const isAbout = (range: AddressRange | undefined): boolean =>
       range?.prefixLength === 32 && other.holds(range.address);
@@ -115,7 +112,7 @@ export class PacketFilter {
     }
   }
 
-  /** Lets everything pass again, and to where it wants. */
+  /** Removes all filter and DNAT rules, and resets the policies to ACCEPT. */
   clear(): void {
     this.translations.clear();
     for (const chain of ['INPUT', 'OUTPUT'] as const) {

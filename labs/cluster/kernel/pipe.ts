@@ -3,15 +3,12 @@ import { Condition } from './condition.ts';
 import { Stream, type StreamError } from './stream.ts';
 import { wait, type Task } from './wait.ts';
 
-/** Linux's default. Units: here UTF-16 code units, which for ASCII are bytes. */
+/** Linux's default pipe size, counted here in UTF-16 code units (bytes, for ASCII). */
 export const PIPE_CAPACITY = 65_536;
 
 /**
- * A pipe: what is written at one end is read at the other, in order, with back-pressure.
- *
- * Shape:   `const { reader, writer } = makePipe()`; give the ends to processes as descriptors
- * Keeps:   at most `PIPE_CAPACITY` unread; readers get '' once all writers are gone, and writers
- *          get 'EPIPE' once all readers are
+ * Creates a pipe. Writers block once `PIPE_CAPACITY` is unread. Reads return '' after the last
+ * writer closes, and writes return 'EPIPE' after the last reader closes.
  */
 export function makePipe(): { reader: Stream; writer: Stream } {
   const pipe = new Pipe();

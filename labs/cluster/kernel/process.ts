@@ -13,9 +13,9 @@ import type { Stream, StreamError } from './stream.ts';
 import { Thread } from './thread.ts';
 import { never, type Task, type Wait } from './wait.ts';
 
-/** What a process lets go of when it ends: sockets, listeners. */
+/** Something that is released when its process exits, such as a socket. */
 export interface Resource {
-  /** Called once, when the process ends; `isPowerLoss` where the whole host went dark. */
+  /** Called once, on exit. `isPowerLoss` is true if the whole host lost power. */
   release(isPowerLoss: boolean): void;
 }
 
@@ -30,22 +30,22 @@ export interface ProcessOptions {
   /** Descriptors 0, 1, 2 and any more. The process holds each until it ends. */
   readonly streams: readonly Stream[];
   readonly isolation: Isolation | undefined;
-  /** True where a shell starts it that somebody types at. */
+  /** True if an interactive shell started the process. */
   readonly isTyped: boolean;
 }
 
-/** What a container's process has to itself. All else it shares with its machine. */
+/** A container's namespaces. Its processes share everything else with the host. */
 export interface Isolation {
-  /** The network that it sees: its pod's, or its machine's. */
+  /** The pod's network namespace, or the host's. */
   readonly netns: NetworkNamespace;
-  /** Folders and files of the machine that it finds at other paths. */
+  /** Host files and directories that are mounted into the container. */
   readonly mounts: readonly Mount[];
 }
 
 export interface Mount {
-  /** Where the process finds it. */
+  /** The path inside the container. */
   readonly at: string;
-  /** Where it stands on the machine's disk. */
+  /** The source path on the host. */
   readonly from: string;
   /** Set for NFS: `from` is then a path on this host. */
   readonly server?: Host;
@@ -53,52 +53,48 @@ export interface Mount {
 }
 
 /**
- * A running program: its pid, its threads, its descriptors and what a signal does to it.
- *
- * Keeps:   once it has exited, none of its threads runs again and all it held is released
+ * A running program, with its PID, threads, file descriptors and signal handlers. After it exits,
+ * none of its threads run again and all its resources are released.
  */
 export class Process {
   readonly pid: number;
-  /** 1 once the parent has gone. */
+  /** Becomes 1 when the parent exits. */
   parentPid: number;
-  /** Why the last write that failed did. */
+  /** The error from the most recent failed write. */
   writeError: StreamError | undefined;
   readonly host: Host;
   readonly argv: readonly string[];
   readonly env: Environment;
   readonly startedAtUs: number;
-  /** Its own random stream: forked from the lab's seed by host, boot, pid and name. */
+  /** A per-process generator, derived from the lab's seed, host, boot count, PID and name. */
   readonly random: Random;
   group: number;
   cwd: string;
   /** Set for the processes of a container. */
   readonly isolation: Isolation | undefined;
-  /** True for what acts for whoever types at a terminal: its shell, and all that this starts. */
+  /** True for an interactive shell and everything it starts. */
   isTyped: boolean;
-  /** The input that has started it: the cause of all that it does. */
+  /** The user input that started this process. All its actions are attributed to that input. */
   readonly cause: Cause | undefined;
   /** Pays for the work of a command and its children. Cluster components have none. */
   account: CpuAccount | undefined;
-  /** What `ps` shows beside the command. */
   state: 'running' | 'stopped' | 'exited' = 'running';
   exit: Exit | undefined;
-  /** True for process 1 of a machine: a signal reaches it only where it has a handler. */
+  /** True for a host's PID 1, which ignores signals that it has no handler for. */
   isInit = false;
   /**
-   * True for the first process of a container: of signals that it does not handle only SIGKILL and
-   * SIGSTOP reach it. Source: pid_namespaces(7)
+   * True for a container's PID 1, which ignores unhandled signals except SIGKILL and SIGSTOP.
+   *
+   * Source: pid_namespaces(7)
    */
   isContainerInit = false;
-  /**
-   * What an onlooker may see of the program: a plain value, made when asked. For pictures and
-   * checks.
-   */
+  /** Returns a plain snapshot of the program's state, for diagrams and lab checks. */
   view: (() => unknown) | undefined;
   readonly streams: Stream[];
   readonly #threads = new Set<Thread>();
   readonly #resources = new Set<Resource>();
   readonly #handlers = new Map<Signal, (() => void) | 'ignore'>();
-  /** What waits for SIGCONT. */
+  /** Callbacks deferred until SIGCONT. */
   readonly #parked: (() => void)[] = [];
   readonly #pending = new Set<Signal>();
   readonly #ended = new Condition();
@@ -131,12 +127,11 @@ export class Process {
     return this.isolation ? this.kernel.cpu.containers : this.kernel.cpu.hosts;
   }
 
-  /** Where its sockets are. */
   get netns(): NetworkNamespace {
     return this.isolation?.netns ?? this.host.netns;
   }
 
-  /** Shape: `cp-1/kube-apiserver[512]` */
+  /** A label such as `cp-1/kube-apiserver[512]`. */
   get title(): string {
     return `${this.host.name}/${this.argv[0] ?? ''}[${this.pid}]`;
   }
@@ -151,7 +146,7 @@ export class Process {
     return this.host.kernel.wallUs;
   }
 
-  /** Wakes with how the process ended; at once where it has. */
+  /** Wakes with the exit status, immediately if the process has already exited. */
   get exited(): Wait<Exit> {
     return {
       arm: (wake, timers) => {
@@ -164,7 +159,7 @@ export class Process {
     };
   }
 
-  /** Wakes when a signal stops the process; at once where it is stopped. */
+  /** Wakes when a signal stops the process, immediately if it is already stopped. */
   get stopped(): Wait<void> {
     return {
       arm: (wake, timers) => {
@@ -175,7 +170,7 @@ export class Process {
     };
   }
 
-  /** Starts another thread of this process. It ends with the process, or by its `cancel`. */
+  /** Starts a thread, like Go's `go` statement. It is cancelled when the process exits. */
   go(task: Task<unknown>): Thread {
     const thread = new Thread(this, task, () => this.#threads.delete(thread));
     this.#threads.add(thread);
@@ -188,7 +183,7 @@ export class Process {
     this.account ??= new CpuAccount(this.cpuPool);
   }
 
-  /** Ties something to the life of the process. */
+  /** Registers a resource to be released when the process exits. */
   hold(resource: Resource): void {
     this.#resources.add(resource);
   }
@@ -197,23 +192,23 @@ export class Process {
     this.#resources.delete(resource);
   }
 
-  /** Reads from descriptor 0. Errors: '' at the end of the file. */
+  /** Reads from stdin. Returns '' at end of file. */
   *read(): Task<string> {
     const stream = this.streams[0];
     return stream === undefined ? '' : yield* stream.read();
   }
 
-  /** Writes to descriptor 1. A reader that has gone ends the process with SIGPIPE. */
+  /** Writes to stdout. Raises SIGPIPE if the reading end is closed. */
   *print(text: string): Task<void> {
     yield* this.writeTo(1, text);
   }
 
-  /** Writes to descriptor 2. */
+  /** Writes to stderr. */
   *warn(text: string): Task<void> {
     yield* this.writeTo(2, text);
   }
 
-  /** Writes to any descriptor. Shape: true where all was written. */
+  /** Writes to a file descriptor. Returns true if all the text was written. */
   *writeTo(descriptor: number, text: string): Task<boolean> {
     if (text === '') return true;
     if (this.account !== undefined) {
@@ -240,17 +235,15 @@ export class Process {
     return true;
   }
 
-  /**
-   * Says what a signal does: calls `handler`, is ignored, or (undefined) has its default effect.
-   */
+  /** Installs a signal handler. 'ignore' ignores the signal, and undefined restores the default. */
   onSignal(signal: Signal, handler: (() => void) | 'ignore' | undefined): void {
     if (handler === undefined) this.#handlers.delete(signal);
     else this.#handlers.set(signal, handler);
   }
 
   /**
-   * Sends a signal: SIGKILL and SIGSTOP always work; the rest run the handler where there is one.
-   * A stopped process hears of those after SIGCONT.
+   * Delivers a signal. SIGKILL and SIGSTOP can't be caught. Other signals run their handler, if
+   * any, and stay pending until SIGCONT if the process is stopped.
    */
   signal(signal: Signal): void {
     if (this.state === 'exited') return;
@@ -274,7 +267,7 @@ export class Process {
     }
   }
 
-  /** Ends the process now: threads, descriptors, sockets. */
+  /** Terminates the process immediately: cancels its threads and closes its streams and sockets. */
   end(exit: Exit, isPowerLoss = false): void {
     if (this.state === 'exited') return;
     this.state = 'exited';
@@ -292,9 +285,9 @@ export class Process {
   }
 
   /**
-   * Ends the process after an exception that it did not expect, as Go's runtime does: with a word
-   * on standard error and exit code 2. Process 1 goes on. An error with the cause `upstream` is one
-   * that the real program has too.
+   * Handles an uncaught exception like the Go runtime: prints a panic to stderr and exits with code
+   * 2. A host's PID 1 keeps running. An error whose `cause` is 'upstream' models a panic in the
+   * real program, so it isn't reported as a lab bug.
    */
   crash(error: unknown): void {
     if (error instanceof Error && error.cause === 'upstream') {
@@ -315,14 +308,14 @@ export class Process {
 
   #endWith(what: string, code: number): void {
     if (this.isInit || this.state === 'exited') return;
-    // Nobody waits for a process that is dead: what finds no room at once is lost.
+    // A dying process can't block, so any text that doesn't fit immediately is lost.
     const writing = this.streams[2]?.write(what);
     writing?.next();
     writing?.return(undefined);
     this.end({ code });
   }
 
-  /** What an onlooker may see of the program now. Errors: undefined where looking fails */
+  /** Calls `view`. If that throws, records the panic and returns undefined. */
   look(): unknown {
     try {
       return this.view?.();
@@ -332,7 +325,7 @@ export class Process {
     }
   }
 
-  /** For the kernel: keeps what may run now until SIGCONT, as a stopped process needs. */
+  /** Defers a callback until this stopped process gets SIGCONT. */
   park(run: () => void): void {
     this.#parked.push(run);
   }

@@ -4,10 +4,9 @@ import type { Task } from './wait.ts';
 export type Environment = Record<string, string>;
 
 /**
- * A program is a value: a generator that runs as a process and returns its exit code.
+ * A generator function that runs as a process and returns its exit code. As in C, `argv[0]` is the
+ * name it was invoked by.
  *
- * Machines look programs up by path, containers by image; nobody who starts a program imports it.
- *
- * Shape:   `argv[0]` is the name it was called by, as in C
+ * Hosts look programs up by path and containers by image, so callers never import them directly.
  */
 export type Program = (process: Process, argv: readonly string[], env: Environment) => Task<number>;

@@ -1,21 +1,15 @@
 import { causeNow } from './cause.ts';
 import { Heap, isBefore, type Event } from './heap.ts';
 
-/**
- * Most events are packets: what comes sooner than this is kept apart from the patient timers.
- *
- * Units:   microseconds
- */
+/** Events due sooner than this, which are mostly packets, go into their own heap. */
 const SOON_US = 5_000;
 
 /**
- * The event queue, ordered by (time, sequence). Two events of the same time happen in the order in
- * which they were added, in every engine.
+ * The event queue, ordered by time and then by a unique sequence number, so simultaneous events run
+ * in insertion order in every engine.
  *
- * A cluster has a thousand timers that wait for seconds, and most are cancelled before. A packet
- * passes them by: it goes into a heap of few.
- *
- * Keeps:   `sequence` never repeats, so the order is total
+ * A cluster has about a thousand long timers, most of which get cancelled. Keeping imminent events
+ * in a separate, small heap makes packets cheap to queue.
  */
 export class EventQueue {
   readonly #soon = new Heap();
@@ -27,7 +21,6 @@ export class EventQueue {
     return this.#soon.size + this.#later.size;
   }
 
-  /** Units: `atUs` in microseconds of virtual time. */
   add(atUs: number, run: () => void): Event {
     const event: Event = { atUs, sequence: this.#sequence++, run, cause: causeNow() };
     const heap = atUs - this.#takenAtUs < SOON_US ? this.#soon : this.#later;
@@ -35,12 +28,12 @@ export class EventQueue {
     return event;
   }
 
-  /** The earliest event that is still to happen. */
+  /** The earliest event that hasn't been cancelled. */
   peek(): Event | undefined {
     return this.#next().first;
   }
 
-  /** Takes the earliest event; undefined where it is due after `atUs`. */
+  /** Removes and returns the earliest event, unless it is due after `atUs`. */
   takeUntil(atUs: number): Event | undefined {
     const heap = this.#next();
     const { first } = heap;

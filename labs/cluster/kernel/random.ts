@@ -1,8 +1,8 @@
 /**
- * Seeded randomness. One seed makes the whole lab; every process gets a fork of its own, named
- * after it, so that a process which draws once more does not change what another one draws.
+ * A seeded random number generator. One seed determines the whole lab. Each process gets its own
+ * named fork, so an extra draw in one process doesn't affect any other.
  *
- * Source:  sfc32 (Chris Doty-Humphrey, PractRand), seeded by a 32-bit string hash
+ * Source: sfc32 (Chris Doty-Humphrey, PractRand), seeded by a 32-bit string hash
  */
 export class Random {
   #a: number;
@@ -19,14 +19,11 @@ export class Random {
     for (let round = 0; round < 12; round++) this.uint32();
   }
 
-  /**
-   * A generator that depends on this one's seed and on `name` alone, not on what was drawn so far.
-   */
+  /** Derives a generator from this one's seed and `name`, regardless of earlier draws. */
   fork(name: string): Random {
     return new Random(`${this.#seed}/${name}`);
   }
 
-  /** A whole number from 0 to 2³² − 1. */
   uint32(): number {
     const sum = (((this.#a + this.#b) | 0) + this.#counter) | 0;
     this.#counter = (this.#counter + 1) | 0;
@@ -36,24 +33,24 @@ export class Random {
     return sum >>> 0;
   }
 
-  /** A whole number in [lo, hiExclusive). The range is at most 2³² wide. */
+  /** An integer in [lo, hiExclusive). The range can be at most 2³² wide. */
   int(lo: number, hiExclusive: number): number {
     return lo + Math.floor((this.uint32() / 4_294_967_296) * (hiExclusive - lo));
   }
 
-  /** True once in `1 / probability` draws. */
+  /** Returns true with the given probability. */
   chance(probability: number): boolean {
     return probability > 0 && this.uint32() < probability * 4_294_967_296;
   }
 
-  /** One of the items. Errors: throws on an empty list, which is a bug of the caller. */
+  /** Returns a random item. Throws if the list is empty. */
   pick<T>(items: readonly T[]): T {
     const item = items[this.int(0, items.length)];
     if (item === undefined) throw new Error('pick: the list is empty');
     return item;
   }
 
-  /** Shape: `digits` lower-case hexadecimal digits. */
+  /** Returns a string of random lower-case hex digits. */
   hex(digits: number): string {
     let text = '';
     while (text.length < digits) {
@@ -65,7 +62,7 @@ export class Random {
   }
 }
 
-/** Every byte in hexadecimal. */
+/** A lookup table from byte value to two hex digits. */
 const bytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 /** FNV-1a with a final mix; the same in every engine. */

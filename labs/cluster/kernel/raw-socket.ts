@@ -4,21 +4,19 @@ import type { NetworkNamespace } from './network-namespace.ts';
 import type { Process } from './process.ts';
 import type { Wait } from './wait.ts';
 
-/** Packets that may wait to be read; Linux drops what comes beyond its buffer. */
+/** The receive buffer size. As on Linux, further packets are dropped. */
 const PACKETS_MAX = 256;
 
-/** A packet that came by no connection. */
 export interface Packet {
-  /** The address that it was sent from, which the sender chose. */
+  /** The source IP address, which the sender sets. */
   readonly from: string;
   readonly message: Message;
 }
 
 /**
- * A socket for a protocol of its own beside TCP, such as VRRP: packets without a connection. Nobody
- * learns whether one arrived. To the multicast group it goes to all hosts that listen.
+ * A raw IP socket, for a connectionless protocol such as VRRP. Delivery isn't acknowledged.
  *
- * Differs: there is one group for each protocol, and whoever has a socket open is in it
+ * Multicast is simplified: each protocol has one group, and every open socket is a member.
  */
 export class RawSocket {
   readonly netns: NetworkNamespace;
@@ -49,13 +47,12 @@ export class RawSocket {
     return this.#packets.poll();
   }
 
-  /** Sends to one address. */
   sendTo(address: string, packet: Packet): void {
     const to = this.netns.host.kernel.network.find(address, this.netns);
     if (to !== undefined) this.#send(to, packet);
   }
 
-  /** Sends to the protocol's group. */
+  /** Sends to every other host that has a socket open for this protocol. */
   multicast(packet: Packet): void {
     for (const { netns: to } of this.netns.host.kernel.hosts) {
       if (to !== this.netns && listenersOf(to, this.protocol).length > 0) this.#send(to, packet);

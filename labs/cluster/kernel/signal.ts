@@ -1,4 +1,4 @@
-/** The signals that programs here know, with Linux's numbers (signal(7), x86-64). */
+/** The supported signals, with their Linux numbers (signal(7), x86-64). */
 export const signalNumbers = {
   SIGHUP: 1,
   SIGINT: 2,
@@ -17,9 +17,8 @@ export const signalNumbers = {
 export type Signal = keyof typeof signalNumbers;
 
 /**
- * Reads a signal as `kill` takes it: `9`, `KILL`, `SIGKILL`, in any case.
- *
- * Errors:  undefined where no such signal is known
+ * Parses a signal as `kill` does: `9`, `KILL` or `SIGKILL`, case-insensitively. Returns undefined
+ * for an unknown signal.
  */
 export function parseSignal(text: string): Signal | undefined {
   const upper = text.toUpperCase();
@@ -29,13 +28,13 @@ export function parseSignal(text: string): Signal | undefined {
   return undefined;
 }
 
-/** How a process ended: with an exit code of its own, or by a signal. */
+/** How a process ended. `signal` is set if a signal killed it. */
 export interface Exit {
   readonly code: number;
   readonly signal?: Signal;
 }
 
-/** The code a shell shows in `$?`: 128 and the signal's number where a signal ended the process. */
+/** The value of `$?` in a shell: the exit code, or 128 plus the number of the fatal signal. */
 export function exitStatus(exit: Exit): number {
   return exit.signal === undefined ? exit.code : 128 + signalNumbers[exit.signal];
 }

@@ -1,22 +1,22 @@
 import type { Task, Wait } from './wait.ts';
 
-/** A terminal's size, as a stream that is one reports it. */
 export interface WindowSize {
   readonly columns: number;
   readonly rows: number;
 }
 
 /**
- * What a file descriptor stands for: a pipe's end, a file, a terminal, `/dev/null`. Text, not
- * bytes: programs that count bytes count the text's UTF-8.
+ * The object behind a file descriptor: a pipe end, a file, a terminal or `/dev/null`. Streams carry
+ * text, so programs that count bytes count its UTF-8 encoding.
  *
- * Keeps:   an open stream has as many holders as descriptors name it; at the last `release` it
- *          closes
+ * A stream is reference-counted by its descriptors, and closes on the last `release`.
  */
 export abstract class Stream {
   #holders = 0;
 
-  /** Set where the stream is a terminal: programs such as `ls` and `grep` look at it. */
+  /**
+   * Defined if the stream is a terminal. Programs such as `ls` and `grep` use it like isatty(3).
+   */
   get terminal(): Terminal | undefined {
     return undefined;
   }
@@ -31,40 +31,37 @@ export abstract class Stream {
     if (this.#holders === 0) this.closed();
   }
 
-  /** Reads some text, waiting for it. Errors: '' at the end of the file. */
+  /** Waits for text and returns it. Returns '' at end of file. */
   *read(): Task<string> {
     return '';
   }
 
-  /** Writes all of the text, waiting for room. Errors: an errno; 'EPIPE' where nobody reads. */
+  /** Writes all the text, blocking as needed. Returns an errno on failure, such as 'EPIPE'. */
   *write(_text: string): Task<StreamError | undefined> {
     return 'EBADF';
   }
 
-  /** Called when the last holder lets go. */
+  /** Called when the last reference is released. */
   protected closed(): void {}
 }
 
 export type StreamError = 'EPIPE' | 'EBADF' | 'ENOSPC' | 'EIO';
 
-/**
- * The terminal half that programs may ask for: raw keys for an editor, its size, whose keys it
- * sends.
- */
+/** The terminal controls available to programs: mode, window size and foreground process group. */
 export interface Terminal {
   readonly size: WindowSize;
   readonly resized: Wait<void>;
   /**
-   * 'raw' hands every key over unechoed; 'cooked' echoes, edits a line, and turns ^C into SIGINT.
+   * 'raw' passes keys through without echo. 'cooked' echoes, edits lines and turns ^C into SIGINT.
    */
   mode: 'raw' | 'cooked';
-  /** The process group that ^C reaches. */
+  /** The process group that receives SIGINT on ^C. */
   foregroundGroup: number;
-  /** Takes back keys that were read and not used: they count as typed now. */
+  /** Pushes back keys that were read but not used, as if they had just been typed. */
   retype(keys: string): void;
 }
 
-/** `/dev/null`: empty to read, endless to write. */
+/** `/dev/null`: reads return end of file, and writes are discarded. */
 export class NullStream extends Stream {
   override *write(_text: string): Task<StreamError | undefined> {
     return undefined;

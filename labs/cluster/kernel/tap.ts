@@ -4,29 +4,25 @@ import type { NetworkNamespace } from './network-namespace.ts';
 import type { Destination } from './packet-filter.ts';
 import type { Process } from './process.ts';
 
-/** A datagram on its way. */
 export interface SentDatagram {
   readonly process: Process;
   readonly to: NetworkNamespace | undefined;
-  /** Where it was sent to, and where rules have led it. */
+  /** `wanted` is the original destination, and `reached` is the destination after DNAT. */
   readonly wanted: Destination;
   readonly reached: Destination;
   readonly message: Message;
   readonly arrivesAtUs: number | undefined;
 }
 
-/**
- * What an onlooker is told of all that passes on the network, at the moment when it happens. It
- * only looks on: whatever it does, the cluster goes on as it would without it.
- */
+/** Observes network traffic as it happens. A tap must not affect the simulation. */
 export interface Tap {
-  /** A process wants a connection. Shape: `reached` is where rules lead it */
+  /** Called when a process starts to connect. `reached` is the destination after DNAT. */
   dialling(process: Process, wanted: Destination, reached: Destination): void;
-  /** It has one, or knows why not. */
+  /** Called when the connection attempt succeeds or fails. */
   dialled(process: Process, wanted: Destination, result: Connection | DialError): void;
-  /** A message has left one end for the other. It was lost where `arrivesAtUs` is missing. */
+  /** Called for each message sent. `arrivesAtUs` is undefined if it was dropped. */
   sent(from: Connection, to: Connection, message: Message, arrivesAtUs: number | undefined): void;
-  /** One end of a connection knows that it is over. */
+  /** Called when one end of a connection sees it close. */
   ended(connection: Connection, why: ConnectionEnd): void;
   datagram(sent: SentDatagram): void;
 }

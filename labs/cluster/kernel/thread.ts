@@ -5,13 +5,12 @@ import type { Process } from './process.ts';
 import type { Disarm, Task, Wait } from './wait.ts';
 
 /**
- * One generator of a process, and what it waits for now. Only the kernel resumes it.
- *
- * Keeps:   a wake that comes after the thread was resumed or cancelled does nothing
+ * One generator in a process. Only the kernel resumes it. A wake-up that arrives after the thread
+ * was resumed or cancelled is ignored.
  */
 export class Thread {
   readonly process: Process;
-  /** Why it does what it does, whoever wakes it; undefined where that depends on who does. */
+  /** The thread's fixed cause. If undefined, it inherits the cause of whatever wakes it. */
   cause: Cause | undefined;
   readonly #task: Task<unknown>;
   readonly #onEnd: () => void;
@@ -28,7 +27,7 @@ export class Thread {
     this.#onEnd = onEnd;
   }
 
-  /** Wakes when the thread has ended, in whatever way; at once where it has. */
+  /** Wakes when the thread finishes, throws or is cancelled, immediately if it already has. */
   get done(): Wait<void> {
     return {
       arm: (wake, timers) => {
@@ -40,10 +39,10 @@ export class Thread {
   }
 
   /**
-   * Gives the generator what it waited for, and arms what it waits for next.
+   * Resumes the generator with `value`, and arms the next wait that it yields.
    *
-   * Shape:   returns the request if it stopped for a module; the thread still counts as running
-   * Errors:  throws what the generator throws, which has ended then
+   * @returns The request, if the thread stalled on a module. It then still counts as running.
+   * @throws Whatever the generator throws, which also ends the thread.
    */
   advance(value: unknown): ModuleRequest | undefined {
     if (this.isDone && !this.#isRunning) return undefined;
@@ -69,14 +68,16 @@ export class Thread {
     }
   }
 
-  /** One for all waits: a wait wakes once, and not after it was disarmed. */
+  /**
+   * One callback can serve all waits, because each wakes at most once and never after disarming.
+   */
   readonly #wake = (woken: unknown): void => {
     if (!this.#isWaiting || this.isDone) return;
     this.#isWaiting = false;
     this.process.kernel.resume(this, woken);
   };
 
-  /** Ends the thread where it waits; its `finally` blocks run. Never throws. */
+  /** Cancels the thread at its current wait, running its `finally` blocks. Never throws. */
   cancel(): void {
     if (this.isDone) return;
     this.#disarm?.();

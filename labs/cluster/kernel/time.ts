@@ -1,4 +1,4 @@
-/** Virtual time is counted in whole microseconds since the lab was switched on. */
+/** Virtual time is counted in whole microseconds since the lab started. */
 export const MICROSECOND = 1;
 export const MILLISECOND = 1_000;
 export const SECOND = 1_000_000;
@@ -7,14 +7,12 @@ export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 
 /**
- * The wall-clock moment at which every lab is switched on: 2026-11-02 08:00:00 UTC, a Monday.
- * Programs that print a date add `wallUs` to it: see calendar.ts.
- *
- * Units: seconds since 1970.
+ * The date at which every lab starts, in Unix seconds: Monday 2026-11-02 08:00:00 UTC. `wallUs` is
+ * relative to it: see calendar.ts.
  */
 export const EPOCH_SECONDS = 1_793_606_400;
 
-/** One moment on the calendar, in UTC. */
+/** A UTC date and time, split into fields. */
 export interface CalendarTime {
   readonly year: number;
   /** 1 to 12. */
@@ -29,10 +27,9 @@ export interface CalendarTime {
 }
 
 /**
- * Turns a reading of the wall clock into a date, without the engine's own clock or calendar.
+ * Converts microseconds since `EPOCH_SECONDS` to a date, without using the engine's `Date`.
  *
- * Units:   microseconds since `EPOCH_SECONDS`
- * Source:  the "civil from days" algorithm for the proleptic Gregorian calendar
+ * Source: the "civil from days" algorithm for the proleptic Gregorian calendar
  */
 export function calendarTime(wallUs: number): CalendarTime {
   const seconds = EPOCH_SECONDS + Math.floor(wallUs / SECOND);
@@ -65,9 +62,8 @@ export function calendarTime(wallUs: number): CalendarTime {
 }
 
 /**
- * The date as RFC 3339 prints it, in UTC, with `digits` digits of fraction.
- *
- * Shape:   `2026-11-02T08:00:12Z`, or `2026-11-02T08:00:12.034567Z` with 6 digits
+ * Formats an RFC 3339 timestamp in UTC with `digits` fractional digits: `2026-11-02T08:00:12Z`, or
+ * `2026-11-02T08:00:12.034567Z` with 6.
  */
 export function formatRfc3339(wallUs: number, digits = 0): string {
   const at = calendarTime(wallUs);

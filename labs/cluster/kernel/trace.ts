@@ -1,8 +1,8 @@
 import { hash32 } from './random.ts';
 
 /**
- * One thing that happened. `what` is in the notation of the lab: a message's kind, a program's
- * name, a fault's name.
+ * One entry in the trace. `what` is a short label, such as a message kind, a program name or a
+ * fault name.
  */
 export interface TraceEvent {
   readonly atUs: number;
@@ -12,9 +12,9 @@ export interface TraceEvent {
   readonly from: string;
   readonly to?: string;
   readonly what: string;
-  /** For 'send': when it arrives. */
+  /** The arrival time, for 'send' events. */
   readonly arrivesAtUs?: number;
-  /** For 'command': what `$?` was after the line. */
+  /** The exit status (`$?`), for 'command' events. */
   readonly code?: number;
 }
 
@@ -22,9 +22,8 @@ export interface TraceEvent {
 export const TRACE_CAPACITY = 4_096;
 
 /**
- * The bounded record of all that happened, and a running hash over everything that ever did.
- *
- * Keeps:   two runs with the same hash had the same events in the same order
+ * A ring buffer of recent events, plus a running hash of all events. Two runs with the same hash
+ * had the same events in the same order.
  */
 export class Trace {
   readonly #ring: TraceEvent[] = [];
@@ -33,7 +32,7 @@ export class Trace {
   #high = 0x811c9dc5;
   #low = 0x1b873593;
 
-  /** How many events there ever were. */
+  /** The total number of events, including those no longer in the buffer. */
   get count(): number {
     return this.#count;
   }
@@ -52,7 +51,7 @@ export class Trace {
     for (const observe of this.#observers) observe(event);
   }
 
-  /** Takes a whole number into both halves of the hash. */
+  /** Mixes an integer into both halves of the hash. */
   #mix(value: number): void {
     let low = Math.imul(this.#low ^ value, 0x85ebca6b);
     low ^= (low >>> 15) ^ Math.floor(value / 4_294_967_296);
@@ -61,12 +60,12 @@ export class Trace {
     this.#high = high ^ (high >>> 13);
   }
 
-  /** Calls `observe` with each event from now on, at the moment it happens. It only looks on. */
+  /** Calls `observe` synchronously for each new event. It must not affect the simulation. */
   observe(observe: (event: TraceEvent) => void): void {
     this.#observers.push(observe);
   }
 
-  /** Events from number `since` on, oldest first; what the ring no longer holds is missing. */
+  /** Returns the events from index `since` on that are still in the buffer, oldest first. */
   since(since: number): TraceEvent[] {
     const events: TraceEvent[] = [];
     for (let at = Math.max(since, this.#count - TRACE_CAPACITY); at < this.#count; at++) {
@@ -75,14 +74,14 @@ export class Trace {
     return events;
   }
 
-  /** Shape: 16 hexadecimal digits. */
+  /** The running hash, as 16 hex digits. */
   get hash(): string {
     const digits = (half: number): string => (half >>> 0).toString(16).padStart(8, '0');
     return digits(this.#high) + digits(this.#low);
   }
 }
 
-/** The same few names and kinds come again and again. Units: texts. */
+/** The size of the string hash cache. The same few names and kinds recur constantly. */
 const HASHES_KEPT = 4_096;
 const hashes = new Map<string, number>();
 

@@ -1,32 +1,31 @@
 /**
- * What a thread of a process may wait for, and how waits are combined.
+ * Blocking primitives for simulated threads.
  *
- * A program is a generator. Where it cannot go on it yields a `Wait`; the kernel arms it, and
- * resumes the generator with the value once the wait wakes. A wait that lost a race, or whose
- * process was killed, is disarmed. Nothing else ever suspends a program, so a program reads from
- * top to bottom.
+ * A program is a generator. To block, it yields a `Wait`. The kernel arms the wait, and resumes the
+ * generator with its value when it wakes. A wait is disarmed if it loses a `select` or its process
+ * is killed. Nothing else suspends a program, so it reads as ordinary sequential code.
  */
 
 import { enterCause } from './cause.ts';
 
-/** What a wait may use of the kernel: the clock. */
+/** The part of the kernel that a wait can use: the clock and timers. */
 export interface Timers {
   readonly nowUs: number;
-  /** Calls `run` after `delayUs`; returns how to give that up. */
+  /** Calls `run` after `delayUs`. Returns a function that cancels the timer. */
   after(delayUs: number, run: () => void): Disarm;
 }
 
 export type Disarm = () => void;
 
-/** Keeps: `wake` is called at most once for each `arm`, and never after the disarm. */
+/** Implementations must call `wake` at most once per `arm`, and never after being disarmed. */
 export interface Wait<T> {
   arm(wake: (value: T) => void, timers: Timers): Disarm;
 }
 
-/** A piece of a program: yields what it waits for, returns its result. */
+/** A blocking operation: a generator that yields waits and returns a result. */
 export type Task<T> = Generator<Wait<unknown>, T, unknown>;
 
-/** Waits for one thing. Shape: `const line = yield* wait(channel.readable)`. */
+/** Blocks on one wait and returns its value with the right type. */
 export function* wait<T>(what: Wait<T>): Task<T> {
   return (yield what) as T;
 }
@@ -51,22 +50,22 @@ class After implements Wait<void> {
 /** A wait that never wakes. */
 export const never: Wait<never> = { arm: () => () => undefined };
 
-/** Does nothing for `delayUs` of virtual time. Units: microseconds. */
 export function* sleep(delayUs: number): Task<void> {
   yield after(delayUs);
 }
 
-/** The one of several waits that woke first. */
+/** The result of `select`: the name and value of the wait that woke first. */
 export type Selected<W extends Record<string, Wait<unknown>>> = {
   [K in keyof W]: { readonly which: K; readonly value: W[K] extends Wait<infer T> ? T : never };
 }[keyof W];
 
 /**
- * Waits for the first of several; the others are disarmed.
+ * Waits for the first of several waits and disarms the rest. If several are already ready, the
+ * first one listed wins.
  *
- * Shape:   `const first = yield* select({ reply: inbox.readable, timeout: after(5 * SECOND) })`,
- *          then `first.which` names the winner
- * Keeps:   where two could wake at once, the one named first wins
+ * @example
+ *   const first = yield* select({ reply: inbox.readable, timeout: after(5 * SECOND) });
+ *   if (first.which === 'timeout') return;
  */
 export function* select<W extends Record<string, Wait<unknown>>>(waits: W): Task<Selected<W>> {
   return (yield firstOf(waits)) as Selected<W>;
@@ -85,7 +84,7 @@ function firstOf<W extends Record<string, Wait<unknown>>>(waits: W): Wait<Select
         const give = waits[which]!.arm((value) => {
           if (done) return;
           disarm();
-          // Who has waited for news and got none acts by the clock, and not for who came before.
+          // A timeout isn't caused by any input, so clear the inherited cause.
           if (waits[which] instanceof After) enterCause(undefined, undefined);
           wake({ which, value } as Selected<W>);
         }, timers);
