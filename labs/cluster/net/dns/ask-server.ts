@@ -15,21 +15,19 @@ import {
   type DnsResponse,
 } from './dns-message.ts';
 
-/** Why a server gave no answer. */
 export type AskError = 'ECONNREFUSED' | 'ETIMEDOUT';
 
 export interface AskOptions {
   readonly port?: number;
-  /** Units: seconds */
+  /** In seconds. */
   readonly timeout: number;
   /** The source of query IDs; the process's own by default. */
   readonly random?: Random;
 }
 
 /**
- * Asks one server, once, several questions at the same time.
- *
- * Shape: the answers in the order of the questions
+ * Sends several queries to one server in parallel, without retries. Returns the responses in the
+ * order of the questions.
  */
 export function* askServer(
   process: Process,

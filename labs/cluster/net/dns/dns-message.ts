@@ -1,19 +1,19 @@
-/** Kinds of records that are asked for and answered here. */
+/** The supported record types. */
 export type RecordType = 'A' | 'AAAA' | 'CNAME' | 'HINFO' | 'PTR' | 'SOA' | 'SRV';
 
-/** How a question ended. Source: RFC 1035 4.1.1, in BIND's words */
+/** Source: RFC 1035 §4.1.1, with BIND's names */
 export type ResponseCode = 'NOERROR' | 'NXDOMAIN' | 'REFUSED' | 'SERVFAIL';
 
 export interface DnsQuestion {
-  /** Shape: whole, with the dot at its end: `web.default.svc.cluster.local.` */
+  /** Fully qualified, with the trailing dot: `web.default.svc.cluster.local.` */
   readonly name: string;
   readonly type: RecordType;
 }
 
 export interface DnsRecord extends DnsQuestion {
-  /** How long it may be kept. Units: seconds */
+  /** In seconds. */
   readonly ttl: number;
-  /** Shape: an address, or what stands behind the type in a zone's file */
+  /** The record data as written in a zone file, such as an IP address. */
   readonly data: string;
 }
 
@@ -24,15 +24,15 @@ export interface DnsQuery {
 
 export interface DnsResponse extends DnsQuery {
   readonly code: ResponseCode;
-  /** True where the server is responsible for the name, and has it from nobody else. */
+  /** The AA flag: the server answered from its own zone. */
   readonly isAuthoritative: boolean;
   readonly answers: readonly DnsRecord[];
-  /** Who is responsible, where there is no answer. */
+  /** The authority section, for responses with no answers. */
   readonly authority?: readonly DnsRecord[];
 }
 
 export const DNS_PORT = 53;
 
-/** How messages are named in the trace and in the picture. */
+/** Message labels in the trace and the diagram. */
 export const DNS_QUERY = 'dns query';
 export const DNS_RESPONSE = 'dns response';

@@ -1,14 +1,13 @@
 /*
- * How a program finds the address behind a name.
+ * The DNS resolver, modelled on glibc's.
  *
- * A program asks its C library. That looks into `/etc/hosts`, and then asks a name server, which
- * `/etc/resolv.conf` names. In a pod the kubelet has written that file, and it names the cluster's
- * own server, CoreDNS, by the address of its Service.
+ * A lookup checks `/etc/hosts` first, then queries the name servers in `/etc/resolv.conf`. In a
+ * pod, the kubelet writes that file and points it at the CoreDNS Service IP.
  *
- * `look-up-host.ts` is the C library, `resolver-file.ts` its file, `ask-server.ts` one question to
- * one server, `dns-message.ts` what travels.
+ * look-up-host.ts implements the lookup, resolver-file.ts parses resolv.conf, ask-server.ts queries
+ * one server, and dns-message.ts has the message types.
  *
- * What it leaves out: TCP, truncated answers, caches, IPv6.
+ * Not modelled: TCP, truncated responses, caching and IPv6.
  */
 export { askServer, type AskError } from './ask-server.ts';
 export {

@@ -4,15 +4,14 @@ import { askServer } from './ask-server.ts';
 import type { DnsQuestion, DnsResponse } from './dns-message.ts';
 import { candidatesFor, readResolverConfig, type ResolverConfig } from './resolver-file.ts';
 
-/** No such name, or nobody who could say so. Source: getaddrinfo(3) */
+/** The name doesn't exist, or the lookup failed temporarily. Source: getaddrinfo(3) */
 export type LookUpError = 'EAI_NONAME' | 'EAI_AGAIN';
 
 /**
- * The addresses of a host, as the C library finds them: those in `/etc/hosts`, or else what a name
- * server says of the name, or of the name with one of the endings in `/etc/resolv.conf`.
+ * Resolves a hostname as glibc does: first in `/etc/hosts`, then in DNS with the search domains
+ * from `/etc/resolv.conf`. It queries both A and AAAA records but returns only IPv4 addresses.
  *
- * Source:  glibc: nss `files dns`; resolv/res_query.c, which stops at the first server's silence
- * Differs: IPv4 addresses alone are used, though both kinds are asked for
+ * Source: glibc nss `files dns`; resolv/res_query.c, which ends the search if no server responds
  */
 export function* lookUpHost(
   process: Process,
@@ -46,7 +45,7 @@ function readHosts(process: Process, name: string): string[] {
   });
 }
 
-/** Asks one server after another, and all again. Errors: undefined where none answers */
+/** Tries each server in turn, for `attempts` rounds. Returns undefined if none responds. */
 function* askAll(
   process: Process,
   name: string,

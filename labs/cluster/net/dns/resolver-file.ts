@@ -6,24 +6,22 @@ const SERVERS_MAX = 3;
 const NDOTS_MAX = 15;
 const DEFAULTS = { ndots: 1, timeout: 5, attempts: 2 };
 
-/** What `/etc/resolv.conf` says. */
+/** The parsed `/etc/resolv.conf`. */
 export interface ResolverConfig {
   readonly servers: readonly string[];
-  /** Endings to try a short name with. */
+  /** Search domains, which are appended to relative names. */
   readonly search: readonly string[];
-  /** A name with fewer dots is short. */
+  /** A name with fewer dots than this is tried with the search domains first. */
   readonly ndots: number;
-  /** How long a server has for its answer. Units: seconds */
+  /** The timeout per server, in seconds. */
   readonly timeout: number;
-  /** How often all servers are asked. */
+  /** How many times the server list is tried. */
   readonly attempts: number;
 }
 
 /**
- * Reads the file as the process finds it.
- *
- * Source:  resolv.conf(5). Without a `nameserver` it is the machine itself
- * Differs: `rotate`, `sortlist` and the other options have no effect
+ * Reads resolv.conf(5) from the process's file system. Without a `nameserver` line, the server is
+ * localhost. `rotate`, `sortlist` and other options are ignored.
  */
 export function readResolverConfig(
   process: Process,
@@ -60,7 +58,7 @@ export function parseResolverConfig(text: string): ResolverConfig {
 }
 
 /**
- * The whole names that a name may mean, in the order in which they are tried.
+ * Returns the fully qualified names to query for a name, in order.
  *
  * Source: glibc resolv/res_query.c `__res_context_search`
  */

@@ -4,11 +4,10 @@ import { isCode, RpcError } from './status.ts';
 import { statusTexts } from '../http/status.ts';
 import { traceNames } from './trace-names.ts';
 
-/** What grpc-go says of a server that does not say hello as HTTP/2 wants it. */
+/** grpc-go's error when a server doesn't send the HTTP/2 connection preface. */
 export const NO_PREFACE = 'error reading server preface';
 /**
- * What it says of one that speaks something else: of the first words of an HTTP/1.1 answer, and of
- * the silence of a server that waits for TLS.
+ * grpc-go's errors when the server replies in HTTP/1.1, or expects TLS and closes the connection.
  */
 export const otherProtocol = {
   'HTTP/1.1':
@@ -17,7 +16,7 @@ export const otherProtocol = {
   TLS: `${NO_PREFACE}: EOF`,
 } as const;
 
-/** The client's half of a call with many replies. */
+/** The client side of a streaming call. */
 export class ClientStream {
   readonly #stream: HttpStream;
   readonly #method: string;
@@ -36,7 +35,9 @@ export class ClientStream {
     return this.#stream.send(traceNames(this.#method).call, { data: message });
   }
 
-  /** Waits for the next reply. Errors: the status; `OK` where the server has said all. */
+  /**
+   * Waits for the next message. At the end of the stream it returns the status, which may be `OK`.
+   */
   *receive(): Task<{ readonly message: unknown } | RpcError> {
     if (this.#trailers) return statusOf(this.#trailers);
     const frame = yield* this.#stream.receive();
@@ -53,7 +54,7 @@ export class ClientStream {
   }
 }
 
-/** Makes a unary call on a stream of its own. Errors: the status of the call. */
+/** Waits for a unary call's reply. Returns an RpcError if the call fails or times out. */
 export function* finishUnary(stream: HttpStream, deadlineUs: number | undefined): Task<unknown> {
   const { nowUs } = stream.link.connection.process;
   const timeout = deadlineUs === undefined ? never : after(deadlineUs - nowUs);
@@ -74,9 +75,9 @@ function statusOf(trailers: Readonly<Record<string, string>>): RpcError {
 }
 
 /**
- * What grpc-go says of an answer that is no gRPC, such as a web server's.
+ * Returns grpc-go's error for a non-gRPC response, such as a web server's.
  *
- * Source:  grpc-go internal/transport/http_util.go `HTTPStatusConvTab`
+ * Source: grpc-go internal/transport/http_util.go `HTTPStatusConvTab`
  */
 function refusalOf({ response }: Frame): RpcError | undefined {
   if (response === undefined || response.status === 200) return undefined;
@@ -88,7 +89,7 @@ function refusalOf({ response }: Frame): RpcError | undefined {
   return new RpcError(code, `unexpected HTTP status code received from server: ${got}; ${why}`);
 }
 
-/** What grpc-go says of a call whose connection or stream ended under it. */
+/** Returns grpc-go's error for a call whose stream or connection closed prematurely. */
 function streamError({ end }: StreamEnd, { link }: HttpStream): RpcError {
   switch (end) {
     case 'reset':

@@ -26,15 +26,15 @@ export interface Picked {
 }
 
 export interface ChannelOptions extends LinkOptions {
-  /** Where the calls go: `host:port` each. */
+  /** Server addresses, each as `host:port`. */
   readonly targets: readonly string[];
-  /** What TLS needs to know; plain text where it is left out. */
+  /** TLS credentials. Without them, connections are plaintext. */
   readonly tls?: Credentials | undefined;
   /** Called after each failed attempt to connect. */
   readonly onConnectError?: ((target: string, error: string) => void) | undefined;
 }
 
-/** Source: grpc-go backoff.DefaultConfig. Units: microseconds; factors in tenths. */
+/** Source: grpc-go backoff.DefaultConfig */
 const BACKOFF_BASE_US = 1_000_000;
 const BACKOFF_FACTOR_TENTHS = 16;
 const BACKOFF_MAX_US = 120_000_000;
@@ -45,15 +45,17 @@ const HANDSHAKE_FAILED = 'transport: authentication handshake failed';
 const DIALING = 'transport: Error while dialing: dial tcp';
 
 /**
- * A client's standing connections to several servers that can serve it alike.
+ * A gRPC client channel: persistent connections to several equivalent servers.
  *
- * Every target is connected to at once and kept connected: one that fails is tried again after 1 s,
- * 1.6 s, 2.6 s … up to two minutes. Calls go round-robin over the connections that are ready, and
- * where there is none, wait for one until their deadline.
+ * It connects to all targets up front, and reconnects with back-off: 1 s, 1.6 s, 2.6 s and so on,
+ * up to two minutes. Calls are balanced round-robin over the ready connections. If there are none,
+ * a call waits until its deadline.
  *
- * Source:  grpc-go's "round_robin" with WaitForReady, as clientv3 sets it
- * Differs: only a server that fell silent has to say hello before it counts as ready again; that
- *          one speaks something else shows at the first call, which then waits as if never sent
+ * Unlike grpc-go, it only waits for the server preface when reconnecting after a keepalive timeout.
+ * A protocol mismatch is therefore detected on the first call, which is then retried as if it
+ * hadn't been sent.
+ *
+ * Source: grpc-go's "round_robin" with WaitForReady, as clientv3 configures it
  */
 export class Channel {
   readonly #process: Process;
@@ -70,7 +72,7 @@ export class Channel {
     for (const target of options.targets) process.go(this.#keepConnected(target));
   }
 
-  /** Calls a method with one reply. Errors: an RpcError in the reply's place. */
+  /** Makes a unary call. Returns the reply or an RpcError. */
   *unary(
     method: string,
     request: unknown,
@@ -88,7 +90,7 @@ export class Channel {
     }
   }
 
-  /** Calls a method with many replies. Errors: an RpcError where no connection could be had. */
+  /** Starts a streaming call. Returns an RpcError if no connection becomes ready. */
   *stream(
     method: string,
     request: unknown,
@@ -99,7 +101,7 @@ export class Channel {
     return new ClientStream(openCall(link, method, request, options.headers, false), method);
   }
 
-  /** Waits for the first connection. Errors: false where none came in time. */
+  /** Waits for a ready connection. Returns false if the deadline passes first. */
   *waitReady(deadlineUs: number): Task<boolean> {
     return !((yield* this.#pick(deadlineUs)) instanceof RpcError);
   }
@@ -155,7 +157,7 @@ export class Channel {
     }
   }
 
-  /** Errors: why there is no connection, in the words of grpc-go. */
+  /** Returns the connection, or grpc-go's error message. */
   *#connect(target: string, isSuspect: boolean): Task<HttpLink | string> {
     const at = splitTarget(target);
     if (typeof at === 'string') return `${DIALING}: ${at}`;
@@ -178,7 +180,7 @@ export class Channel {
         return describeTlsError(secured);
       }
     }
-    // grpc-go internal/transport/http2_client.go: with keepalive on, TCP is to give up as early.
+    // With keepalive on, grpc-go sets TCP_USER_TIMEOUT too (internal/transport/http2_client.go).
     const { keepalive } = this.#options;
     if (keepalive) connection.userTimeoutUs = keepalive.timeoutUs;
     const link = new HttpLink(connection, this.#options);
@@ -197,7 +199,7 @@ export class Channel {
     this.#changed.notify();
   }
 
-  /** Source: grpc-go internal/backoff `Exponential.Backoff`: the first has no jitter. */
+  /** The first retry has no jitter. Source: grpc-go internal/backoff `Exponential.Backoff` */
   #backoff(failures: number): number {
     if (failures === 0) return BACKOFF_BASE_US;
     let waitUs = BACKOFF_BASE_US;
@@ -210,7 +212,7 @@ export class Channel {
   }
 }
 
-/** Errors: undefined for a server that speaks HTTP/2 as we do */
+/** Returns the error message if the connection ended because of a protocol mismatch. */
 function refusalOf({ end }: HttpLink): string | undefined {
   const what = end?.end;
   return what === 'HTTP/1.1' || what === 'TLS' ? otherProtocol[what] : undefined;
@@ -231,7 +233,7 @@ function openCall(
   return link.open(traceNames(method).call, { request, data, isEnd });
 }
 
-/** Errors: what is wrong with it. Source: Go's net `SplitHostPort` */
+/** Splits `host:port` like Go's `net.SplitHostPort`, or returns its error message. */
 function splitTarget(target: string): { readonly host: string; readonly port: string } | string {
   if (target === '') return 'missing address';
   const [host = '', port, ...rest] = target.split(':');
@@ -239,13 +241,13 @@ function splitTarget(target: string): { readonly host: string; readonly port: st
   return rest.length > 0 ? `address ${target}: too many colons in address` : { host, port };
 }
 
-/** A server that does not take us says so when the first answer is read, after the handshake. */
+/** A rejected client certificate is reported on the first read, after the handshake. */
 function describeTlsError({ cause, error }: TlsError): string {
   const when = cause === 'alert' ? 'error reading server preface' : HANDSHAKE_FAILED;
   return `${when}: ${error}`;
 }
 
-/** What Go's net package says of a dial that failed. */
+/** Formats a dial error as Go's net package does. */
 function dialErrorText(address: string, port: string, error: DialError): string {
   const where = `${DIALING} ${address}:${port}: `;
   if (error === 'ECONNREFUSED') return `${where}connect: connection refused`;

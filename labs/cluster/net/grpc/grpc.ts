@@ -1,19 +1,17 @@
 /**
- * gRPC: calls of named methods over HTTP/2 streams.
+ * gRPC over HTTP/2 streams, the protocol between etcd and its clients.
  *
- * etcd speaks nothing else with its clients. A call is a stream: a head that names the method, the
- * request, the reply, and trailers with a status. A unary call has one request and one reply; a
- * watch has many of both. What a caller sees when something fails is a status code and a sentence,
- * and the sentences of grpc-go are what operators know from their logs, so they are kept word for
- * word.
+ * Each call is one stream: headers that name the method, the request, the reply, and trailers with
+ * a status. A unary call has one request and one reply, and a watch has many of each. A failure is
+ * a status code and a message. Operators know grpc-go's messages from their logs, so ours match
+ * them word for word.
  *
- * `status.ts` has codes and errors, `channel.ts` the client's side: several addresses,
- * the connections to them, the picking of one for each call, `call.ts` one call of a
- * client's, and `server.ts` the side that answers.
+ * status.ts has the codes and errors, channel.ts the client's connections and load balancing,
+ * call.ts the client side of one call, and server.ts the server side.
  *
- * What it leaves out: encodings (a message is an immutable value), compression, client streams.
+ * Not modelled: serialization (messages are immutable values), compression and client streaming.
  *
- * Source:  grpc-go v1.79, which etcd 3.5.30 is built with
+ * Source: grpc-go v1.79, which etcd 3.5.30 is built with
  */
 export { ClientStream } from './call.ts';
 export { Channel, type ChannelOptions, type Picked } from './channel.ts';

@@ -8,7 +8,7 @@ import type { Headers } from '../http/http.ts';
 export class ServerCall {
   readonly method: string;
   readonly metadata: Headers;
-  /** What the caller sent with the call's head. */
+  /** The request message that opened a streaming call. */
   firstRequest: unknown;
   readonly #stream: HttpStream;
 
@@ -18,7 +18,7 @@ export class ServerCall {
     this.metadata = stream.request!.headers;
   }
 
-  /** Where the caller is: `10.0.0.5:32768`. */
+  /** The client's address, such as `10.0.0.5:32768`. */
   get remote(): string {
     return this.#stream.link.connection.ends.remote;
   }
@@ -32,19 +32,19 @@ export class ServerCall {
     return this.#stream.poll()?.data;
   }
 
-  /** Waits for a request. Errors: undefined where the caller has said all or has gone. */
+  /** Waits for a request. Returns undefined if the client has finished sending or disconnected. */
   *receive(): Task<unknown> {
     const frame = yield* this.#stream.receive();
     return isStreamEnd(frame) ? undefined : frame.data;
   }
 
-  /** Sends one of several replies. Errors: false where the caller has gone. */
+  /** Sends one message of a streaming reply. Returns false if the client has disconnected. */
   send(message: unknown): boolean {
     const isFirst = { response: { status: 200, headers: {} } };
     return this.#stream.send(traceNames(this.method).reply, { ...isFirst, data: message });
   }
 
-  /** Ends the call: with the reply of a unary one, or with a status. */
+  /** Ends the call with a unary reply, or with the status of an RpcError. */
   finish(result: unknown): void {
     const response = { status: 200, headers: {} };
     const isError = result instanceof RpcError;
@@ -55,10 +55,10 @@ export class ServerCall {
   }
 }
 
-/** What a server does for a method: returns the reply, or an RpcError. */
+/** Returns the reply, or an RpcError. */
 export type UnaryHandler = (request: never, call: ServerCall) => Task<unknown>;
 
-/** A method with many replies sends them on the call, and returns the status in the end. */
+/** Sends its replies through `call`, and returns the final status. */
 export type StreamHandler = (call: ServerCall) => Task<RpcError>;
 
 export interface GrpcService {
@@ -71,7 +71,7 @@ export function isGrpc(stream: HttpStream): boolean {
   return stream.request?.headers['content-type'] === 'application/grpc';
 }
 
-/** Serves one call. */
+/** Dispatches one call to its handler, or fails it with `Unimplemented`. */
 export function* serveGrpc(service: GrpcService, stream: HttpStream): Task<void> {
   const call = new ServerCall(stream);
   const unary = service.unary.get(call.method);

@@ -25,7 +25,7 @@ export function isCode(text: string): text is Code {
   return (codes as readonly string[]).includes(text);
 }
 
-/** How a call failed. It is returned where the reply would be, and never thrown. */
+/** A gRPC status. It is returned in place of the reply, never thrown. */
 export class RpcError {
   readonly code: Code;
   readonly message: string;
@@ -35,7 +35,7 @@ export class RpcError {
     this.message = message;
   }
 
-  /** As Go prints it. */
+  /** Matches grpc-go's error format. */
   toString(): string {
     return `rpc error: code = ${this.code} desc = ${this.message}`;
   }

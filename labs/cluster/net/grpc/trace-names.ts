@@ -1,10 +1,10 @@
-/** How a method's messages are called in the trace. */
+/** The trace labels for a method's requests and replies. */
 interface TraceNames {
   readonly call: string;
   readonly reply: string;
 }
 
-/** The names are made once for each method: messages are many. */
+/** Cached because the names are needed for every message. */
 const namesByMethod = new Map<string, TraceNames>();
 
 /** `etcdserverpb.KV/Range` is traced as `grpc/KV.Range`. */

@@ -2,33 +2,31 @@ import { Channel, Condition, wait, type Task } from '../../kernel/index.ts';
 import { isStreamEnd, type HttpStream } from './http.ts';
 
 /**
- * What is told apart on the stream of a command that runs elsewhere.
+ * The channels multiplexed on an `exec` or `attach` stream. `error` carries the exit result as a
+ * Status, and `resize` carries `{"Width":80,"Height":24}`.
  *
- * Shape:  `error` has how it ended, as a Status; `resize` has `{"Width":80,"Height":24}`
- * Source: apimachinery util/remotecommand: `v5.channel.k8s.io`, whose messages begin with a number
+ * Source: apimachinery util/remotecommand, the `v5.channel.k8s.io` protocol
  */
 export type ChannelName = 'stdin' | 'stdout' | 'stderr' | 'error' | 'resize';
 
-/** A piece of one conversation; `isEnd` where nothing more will come on its channel. */
+/** A chunk of data on one channel. `isEnd` closes that channel. */
 export interface ChannelMessage {
   readonly channel: ChannelName;
   readonly text: string;
   readonly isEnd?: boolean;
 }
 
-/** A word of the receiver: so much of what came has been dealt with. */
+/** A flow-control acknowledgement: the number of characters consumed. */
 interface Credit {
   readonly credit: number;
 }
 
-/** How much may be under way in one direction before it was read. Units: characters */
+/** The flow-control window in each direction, in characters. */
 const WINDOW = 1_048_576;
 
 /**
- * A terminal's worth of conversations on one stream of HTTP: `exec` and `attach`.
- *
- * Keeps:   a sender waits while the receiver has too much to read
- * Differs: one window for all channels
+ * Multiplexes the channels of `exec` and `attach` over one HTTP stream. Writers block when the
+ * flow-control window is full. As a simplification, all channels share one window.
  */
 export class ChannelStream {
   readonly #stream: HttpStream;
@@ -41,12 +39,12 @@ export class ChannelStream {
     this.#stream = stream;
   }
 
-  /** Sends without waiting. Errors: false where nobody gets it any more */
+  /** Sends without flow control. Returns false if the stream is closed. */
   send(message: ChannelMessage): boolean {
     return this.#stream.send(`http/${message.channel}`, { data: message });
   }
 
-  /** Sends text, waiting for room. Errors: false where nobody gets it any more */
+  /** Sends text, blocking while the window is full. Returns false if the stream is closed. */
   *write(channel: ChannelName, text: string): Task<boolean> {
     let rest = text;
     while (rest !== '') {
@@ -59,7 +57,7 @@ export class ChannelStream {
     return true;
   }
 
-  /** The next message. Errors: undefined where the other end has closed or was lost */
+  /** Waits for the next message. Returns undefined once the stream is closed or lost. */
   *receive(): Task<ChannelMessage | undefined> {
     for (;;) {
       const frame = yield* this.#stream.receive();
@@ -75,7 +73,7 @@ export class ChannelStream {
     }
   }
 
-  /** Says that text which came has been dealt with. */
+  /** Acknowledges received text, which reopens the sender's window. */
   consumed({ length }: string): void {
     this.#untold += length;
     if (this.#untold < WINDOW / 2) return;
@@ -89,7 +87,7 @@ export class ChannelStream {
   }
 }
 
-/** Text that came and has still to be written: whoever receives never waits for a slow reader. */
+/** Buffers received text for a writer thread, so a slow consumer never blocks the receive loop. */
 export class Outlet {
   readonly #from: ChannelStream;
   readonly #texts = new Channel<string>(WINDOW);
@@ -102,12 +100,12 @@ export class Outlet {
     this.#texts.offer(text);
   }
 
-  /** Nothing more will be given; what was given is still written. */
+  /** Stops accepting text. Anything already buffered is still written. */
   close(): void {
     this.#texts.close();
   }
 
-  /** A thread's work: writes what is given, until the end. */
+  /** Writes and acknowledges buffered text until closed. Run it in its own thread. */
   *run(write: (text: string) => Task<unknown>): Task<void> {
     for (;;) {
       const text = yield* this.#texts.take();

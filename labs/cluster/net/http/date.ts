@@ -6,10 +6,10 @@ const months = [
   ...['Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'],
 ];
 
-/** The last second that was asked for: answers are many in one. */
+/** Caches the last result, since many responses are sent within the same second. */
 const last = { second: -1, text: '' };
 
-/** A moment as HTTP's headers have it. Shape: `Mon, 23 Nov 2026 08:44:24 GMT` */
+/** Formats an HTTP date: `Mon, 23 Nov 2026 08:44:24 GMT`. */
 export function httpDate(atUs: number): string {
   const second = Math.floor(atUs / SECOND);
   if (second !== last.second) Object.assign(last, { second, text: format(atUs) });

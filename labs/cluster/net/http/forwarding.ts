@@ -2,21 +2,21 @@ import type { Connection, Message, Task } from '../../kernel/index.ts';
 import type { HttpStream } from './http.ts';
 
 /**
- * A piece of one of the connections that `kubectl port-forward` carries, all on one stream. The
- * first one of each says no more than which port is wanted.
+ * A frame of `kubectl port-forward`, which multiplexes all its connections over one stream. A
+ * connection's first frame only names the port.
  *
- * Source: kubelet's `portforward.k8s.io`, which has two streams for each connection
+ * Source: the kubelet's `portforward.k8s.io` protocol, which uses two streams per connection
  */
 export interface ForwardedPiece {
   readonly connection: number;
   readonly port: number;
   readonly message?: Message;
   readonly isEnd?: boolean;
-  /** Why there is no connection. */
+  /** Set if the connection couldn't be opened. */
   readonly error?: string;
 }
 
-/** Sends what comes out of a connection as pieces, until its end. */
+/** Relays a connection's messages onto the stream until either one closes. */
 export function* forward(
   connection: Connection,
   stream: HttpStream,

@@ -17,7 +17,7 @@ export function* getHttp(
 ): Task<HttpResponse | string> {
   const [, host, port = '80', path] = /^http:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url) ?? [];
   if (host === undefined) return `unsupported URL "${url}"`;
-  // Each stage leaves the error that applies if the time runs out in it.
+  // Each stage sets the error to return if the timeout hits during that stage.
   let result: HttpResponse | string = `dial tcp: lookup ${host}: i/o timeout`;
   function* exchange(name: string): Task<HttpResponse | string> {
     const found = yield* lookUpHost(process, name);

@@ -8,13 +8,13 @@ import { serveHttps } from '../tls/server.ts';
 const paths = ['healthz', 'livez', 'readyz'];
 
 /**
- * Serves the health checks over TLS, with a certificate that the program has made for itself.
+ * Serves `/healthz`, `/livez` and `/readyz` over TLS with a self-signed certificate. Every client
+ * is treated as anonymous, so all other paths are forbidden.
  *
- * `checks` names what is looked at: the election, and each loop that runs.
+ * Source: apiserver server/healthz; controller-manager app/serve.go
  *
- * Errors:  why the port cannot be had
- * Source:  apiserver server/healthz; controller-manager app/serve.go
- * Differs: nobody but anonymous users is known, so that every other path is forbidden
+ * @param checks Returns the names of the checks: leader election and each running controller.
+ * @returns An error message if the port can't be opened.
  */
 export function serveHealth(
   process: Process,

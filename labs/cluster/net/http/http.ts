@@ -1,20 +1,20 @@
 /**
- * HTTP between programs of the lab: requests and answers over the kernel's connections.
+ * Simulated HTTP/2 over the kernel's connections.
  *
- * In Kubernetes nearly everybody talks HTTP/2: kubectl and the kubelets to the API server, the API
- * server to etcd (gRPC lies on top, see grpc.ts). What matters of HTTP/2 is kept here. One
- * connection carries many requests at once, each a *stream* of its own; either side may go on
- * sending pieces of a body (that is what a watch is); either side may give up one stream and leave
- * the others alone; and a connection that has gone silent is found out by pings.
+ * Nearly all Kubernetes traffic is HTTP/2: from kubectl and the kubelets to the API server, and
+ * from the API server to etcd (see grpc.ts). We model the features that matter there. One
+ * connection multiplexes many requests, each on its own stream. Either side can stream a body, as a
+ * watch does, or cancel one stream without affecting the others. Pings detect dead connections.
  *
  *     program ── HttpStream ──┐                            ┌── HttpStream ── handler
  *     program ── HttpStream ──┴── HttpLink ═══ wire ═══ HttpLink ──┴── HttpStream ── handler
  *
- * A frame is one kernel message, so the trace and the picture show whole requests: `http/GET
- * /health` and `http/200`. A piece of a body is any immutable value; plain HTTP uses text.
+ * Each frame is one kernel message, so the trace and the diagram show whole requests and responses,
+ * such as `http/GET /health` and `http/200`. A body chunk can be any immutable value; plain HTTP
+ * uses text.
  *
- * What it leaves out: header compression, flow-control windows (a reader that falls too far behind
- * loses its stream instead), priorities, HTTP/1 framing, TLS.
+ * Not modelled: header compression, flow-control windows (a reader that falls too far behind has
+ * its stream reset), priorities and HTTP/1 framing. TLS is in net/tls.
  */
 import type { DialError, Process, Task } from '../../kernel/index.ts';
 import { HttpLink, type LinkOptions } from './link.ts';
@@ -28,7 +28,7 @@ export type Headers = Readonly<Record<string, string>>;
 
 export interface RequestHead {
   readonly method: string;
-  /** With the query: `/health?serializable=true`. */
+  /** Includes the query string: `/health?serializable=true`. */
   readonly path: string;
   readonly headers: Headers;
 }
@@ -38,12 +38,12 @@ export interface ResponseHead {
   readonly headers: Headers;
 }
 
-/** A whole answer of plain HTTP. */
+/** A complete, non-streaming response. */
 export interface HttpResponse extends ResponseHead {
   readonly body: string;
 }
 
-/** Opens a connection that carries requests. Errors: why it could not be opened. */
+/** Opens a plaintext HTTP connection, or returns the dial error. */
 export function* dialHttp(
   process: Process,
   address: string,
@@ -56,9 +56,8 @@ export function* dialHttp(
 }
 
 /**
- * Sends one request and waits for the whole answer.
- *
- * Errors:  undefined where the connection or the stream ended before the answer did
+ * Sends a request and waits for the complete response. Returns undefined if the stream or
+ * connection closes first.
  */
 export function* requestHttp(
   link: HttpLink,
@@ -81,7 +80,7 @@ export function* requestHttp(
   }
 }
 
-/** Answers a request with a whole body. */
+/** Sends a complete response and ends the stream. */
 export function respond(
   stream: HttpStream,
   status: number,

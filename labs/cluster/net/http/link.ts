@@ -15,40 +15,39 @@ import { HttpStream, type Frame, type StreamEnd } from './stream.ts';
 export interface LinkOptions {
   /** Called for each stream that the other side opens; absent on a client. */
   readonly onOpen?: (stream: HttpStream) => void;
-  /** Called once, when the connection is over. */
+  /** Called once, when the connection closes. */
   readonly onEnd?: (link: HttpLink) => void;
-  /** The certificate that the other end showed. */
+  /** The certificate that the peer presented. */
   readonly peer?: Certificate | undefined;
-  /** True where the port is sorted by protocol, and what is none of them is closed: Go's cmux. */
+  /** True if the port is shared by protocol with Go's cmux, which drops unknown protocols. */
   readonly isSorted?: boolean;
-  /** Ping after this long without a word while requests are open, and give up after `timeoutUs`. */
+  /** Pings after `timeUs` of silence while streams are open, and closes after `timeoutUs` more. */
   readonly keepalive?: { readonly timeUs: number; readonly timeoutUs: number };
 }
 
-/** What goes over the wire: a frame of one stream, or a word about the connection itself. */
+/** A message on the wire: a stream's frame or reset, or a connection-level control frame. */
 type Parcel =
   | { readonly stream: number; readonly frame: Frame }
   | { readonly stream: number; readonly isReset: true }
   | { readonly ping: 'ping' | 'ack' }
   | { readonly isGoAway: true }
-  /** What this port speaks, to a client that speaks something else. */
+  /** Tells a client that used the wrong protocol which one this port expects. */
   | { readonly speaks: 'HTTP/1.1' | 'TLS' };
 
-/** A server that takes TLS alone closes the connection of a client that speaks plainly. */
+/** Sent by a TLS-only server before it closes a plaintext client's connection. */
 export const SPEAKS_TLS: Message = { kind: 'tls/alert', body: { speaks: 'TLS' } satisfies Parcel };
 
-/** How many requests one connection may carry at a time. */
+/** The maximum number of concurrent streams per connection. */
 const STREAMS_MAX = 100_000;
 
 /**
- * One connection with all the streams on it.
+ * An HTTP/2 connection and its streams. When it closes, all its streams end with the same reason.
  *
- * Keeps:   when the connection ends, every stream on it ends with the same reason
- * Source:  RFC 9113 §5, §6.7; grpc-go's keepalive for the pings
+ * Source: RFC 9113 §5, §6.7; grpc-go's keepalive for the pings
  */
 export class HttpLink {
   readonly connection: Connection;
-  /** The certificate that the other end showed. */
+  /** The certificate that the peer presented. */
   readonly peer: Certificate | undefined;
   readonly #onOpen: ((stream: HttpStream) => void) | undefined;
   readonly #onEnd: ((link: HttpLink) => void) | undefined;
@@ -74,7 +73,7 @@ export class HttpLink {
     }
     connection.handle({
       take: ({ body, kind }) => {
-        // A server that reads plain HTTP can make nothing of a greeting in TLS.
+        // A plaintext server rejects a TLS ClientHello.
         if (!this.#onOpen || kind !== 'tls/ClientHello') this.#receive(body);
         else if (options.isSorted) this.close();
         else this.refuse();
@@ -83,12 +82,12 @@ export class HttpLink {
     });
   }
 
-  /** Why the connection is over; undefined while it lives. */
+  /** Why the connection closed. Undefined while it is open. */
   get end(): StreamEnd | undefined {
     return this.#end;
   }
 
-  /** Wakes when the connection is over, or takes no new streams: the server is going. */
+  /** Wakes when the connection closes or the server sends GOAWAY. */
   get unusable(): Wait<void> {
     return {
       arm: (wake, timers) => {
@@ -107,8 +106,8 @@ export class HttpLink {
   }
 
   /**
-   * Says hello, and waits for the answer: a connection may stand where no process is awake to use
-   * it. Shape: true where the other end answered in time. Source: RFC 9113 §3.4
+   * Sends the connection preface and returns whether the peer replied in time. This detects a
+   * frozen server, whose kernel still accepts connections. Source: RFC 9113 §3.4
    */
   *greet(timeoutUs: number): Task<boolean> {
     this.#send('http/SETTINGS', { ping: 'ping' });
@@ -116,14 +115,16 @@ export class HttpLink {
     return first.which === 'heard' && this.#end === undefined;
   }
 
-  /** Says goodbye: what is under way may finish, and then the connection closes. */
+  /** Sends GOAWAY. The connection closes once the open streams finish. */
   drain(): void {
     this.#isDraining = true;
     this.#send('http/GOAWAY', { isGoAway: true });
     this.#maybeCloseDrained();
   }
 
-  /** Opens a stream with its first frame. On a connection that is over, the stream is over too. */
+  /**
+   * Opens a stream and sends its first frame. If the connection is closed, the stream is aborted.
+   */
   open(kind: string, frame: Frame): HttpStream {
     const stream = new HttpStream(this, this.#nextStream, undefined);
     this.#nextStream += 2;
@@ -141,7 +142,7 @@ export class HttpLink {
     this.#finish({ end: 'closed' });
   }
 
-  /** Answers a client that speaks HTTP/2 or TLS as a server does that can only read HTTP/1.1. */
+  /** Rejects an HTTP/2 or TLS client with a 400, as an HTTP/1.1-only server would. */
   refuse(): void {
     this.#send('http/400', { speaks: 'HTTP/1.1' });
     this.close();
@@ -167,7 +168,7 @@ export class HttpLink {
   #receive(body: unknown): void {
     this.#lastHeardUs = this.connection.process.nowUs;
     this.#heard.notify();
-    // Another protocol at this port: nothing that is said here makes sense.
+    // The peer uses some other protocol, so hang up.
     if (!isParcel(body)) this.#finish({ end: 'closed' });
     else if (this.#end === undefined) this.#take(body);
   }
@@ -188,7 +189,7 @@ export class HttpLink {
     } else if (parcel.ping === 'ping') this.#send('http/PING ack', { ping: 'ack' });
   }
 
-  /** The server closes; the client only then reads the end, so no answer is lost. */
+  /** Only the server closes a drained connection, so the client gets all responses before EOF. */
   #maybeCloseDrained(): void {
     if (this.#onOpen && this.#streams.size === 0) this.#finish({ end: 'closed' });
   }
@@ -209,7 +210,7 @@ export class HttpLink {
         yield* sleep(timeUs - quietUs);
         continue;
       }
-      // Nobody asks anything now. The next request is also the next chance to find out.
+      // Don't ping while there are no streams. Wait for the next request instead.
       if (this.#streams.size === 0) yield* wait(this.#opened.changed);
       const heardUs = this.#lastHeardUs;
       this.#send('http/PING', { ping: 'ping' });

@@ -1,10 +1,9 @@
-/** The values of a query by their names; a name may stand there more than once. */
+/** Query parameters by name. A name can have several values. */
 export type QueryValues = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Takes the address of a request apart.
- *
- * Shape:   `/exec/a/b?command=ls&command=-l` gives `['/exec/a/b', Map { command → ['ls', '-l'] }]`
+ * Splits a request target into path and query. For example, `/exec/a/b?command=ls&command=-l` gives
+ * `['/exec/a/b', Map { command → ['ls', '-l'] }]`.
  */
 export function parseTarget(target: string): readonly [path: string, query: QueryValues] {
   const [path = '', text = ''] = target.split(/\?(.*)/s);
@@ -16,7 +15,7 @@ export function parseTarget(target: string): readonly [path: string, query: Quer
   return [path, query];
 }
 
-/** Text that is wrongly escaped stays as it is. */
+/** Text with invalid percent-encoding is returned unchanged. */
 function decode(text: string): string {
   try {
     return decodeURIComponent(text.replaceAll('+', ' '));

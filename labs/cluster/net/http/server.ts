@@ -12,23 +12,23 @@ import type { Certificate } from '../../api/index.ts';
 import { HttpLink, type LinkOptions } from './link.ts';
 import type { HttpStream } from './stream.ts';
 
-/** Answers one request. It is ended where it waits when the caller gives up. */
+/** Handles one request. Its thread is cancelled if the client aborts the request. */
 export type HttpHandler = (stream: HttpStream) => Task<void>;
 
-/** A server: the connections that it has, and how to take leave of them. */
+/** A handle for shutting a server down. */
 export interface HttpServer {
-  /** Closes the port and tells everybody goodbye. */
+  /** Closes the listener and all connections immediately. */
   close(): void;
-  /** Takes no more requests, and waits for those under way; then closes. */
+  /** Stops accepting requests, waits until `endUs` at most for those in flight, then closes. */
   drain(endUs: number): Task<void>;
 }
 
-/** What must pass between two ends before the first request. Errors: undefined where it failed. */
+/** Runs on each new connection before the first request. Returns undefined to reject it. */
 export type Handshake = (
   connection: Connection,
 ) => Task<{ readonly peer: Certificate | undefined } | undefined>;
 
-/** Serves a port: a thread for each request, until the listener is closed. */
+/** Serves HTTP until the listener is closed, with one thread per request. */
 export function serveHttp(
   process: Process,
   listener: Listener,
@@ -93,13 +93,13 @@ function* acceptAll(
   }
 }
 
-/** Runs a handler until it is done or nobody waits for its answer any more. */
+/** Runs a handler in its own thread, and cancels it if the stream is aborted. */
 function answer(process: Process, stream: HttpStream, handler: HttpHandler): void {
   const thread = process.go(handler(stream));
   const cause = causeNow();
   if (cause !== undefined) {
     thread.cause ??= cause;
-    // What comes after the answer's head is news, which others have caused.
+    // Data after the response headers, such as watch events, isn't caused by this request.
     stream.onAnswer = () => {
       thread.cause = process.cause;
     };

@@ -1,4 +1,4 @@
-/** The words beside an answer's status. Source: Go's net/http `StatusText` */
+/** HTTP reason phrases. Source: Go's net/http `StatusText` */
 export const statusTexts: Readonly<Record<number, string>> = {
   101: 'Switching Protocols',
   200: 'OK',

@@ -2,17 +2,17 @@ import { Condition, type Task, type Wait } from '../../kernel/index.ts';
 import type { RequestHead, ResponseHead } from './http.ts';
 import type { HttpLink } from './link.ts';
 
-/** One piece of a stream. The first one from each side has a head; the last one says so. */
+/** One frame of a stream. Each side's first frame has its headers, and its last sets `isEnd`. */
 export interface Frame {
   readonly request?: RequestHead;
   readonly response?: ResponseHead;
-  /** A piece of the body. */
+  /** A chunk of the body. */
   readonly data?: unknown;
   readonly trailers?: Readonly<Record<string, string>>;
   readonly isEnd?: boolean;
 }
 
-/** Why a stream is over before its last frame: the peer gave it up, or the connection has ended. */
+/** Why a stream ended prematurely: it was reset, or its connection closed. */
 export interface StreamEnd {
   readonly end:
     | 'reset'
@@ -21,7 +21,7 @@ export interface StreamEnd {
     | 'ETIMEDOUT'
     | 'closed'
     | 'keepalive'
-    /** What the server speaks, where that is not what it heard. */
+    /** A protocol mismatch. The value is the protocol that the server expects. */
     | 'HTTP/1.1'
     | 'TLS';
 }
@@ -30,24 +30,23 @@ export function isStreamEnd(value: Frame | StreamEnd): value is StreamEnd {
   return 'end' in value;
 }
 
-/** How far a reader may fall behind before its stream is reset. Units: frames. */
+/** A stream is reset if its reader falls this many frames behind. */
 const UNREAD_FRAMES_MAX = 16_384;
 
 /**
- * One request with its answer, or a conversation: pieces go both ways until both sides have ended.
- *
- * Keeps:   frames arrive in order; after an end nothing more is sent or received
+ * An HTTP/2 stream: a request and its response, or a bidirectional exchange. Frames arrive in
+ * order, and nothing is sent or received after the stream has ended.
  */
 export class HttpStream {
   readonly id: number;
   readonly link: HttpLink;
-  /** Set on the server's side. */
+  /** Only set on the server side. */
   readonly request: RequestHead | undefined;
-  /** Takes frames as they arrive, in the place of `receive`: for streams that are never idle. */
+  /** Receives frames as they arrive, instead of `receive`. This suits busy streams. */
   onFrame: ((frame: Frame) => void) | undefined;
-  /** Called once, when a server begins to answer. */
+  /** Called once, when the server sends its first frame. */
   onAnswer: (() => void) | undefined;
-  /** Called once where the stream ends before its last frame. */
+  /** Called once if the stream ends prematurely. */
   onAbort: (() => void) | undefined;
   readonly #inbox: Frame[] = [];
   readonly #changed = new Condition();
@@ -62,7 +61,7 @@ export class HttpStream {
     this.request = request;
   }
 
-  /** Wakes when a frame can be taken, or when none will come. */
+  /** Wakes when a frame is available or the stream is aborted. */
   get readable(): Wait<void> {
     return {
       arm: (wake, timers) => {
@@ -75,7 +74,7 @@ export class HttpStream {
     };
   }
 
-  /** Wakes when the stream was given up by the peer or has lost its connection. */
+  /** Wakes when the stream is reset or loses its connection. */
   get aborted(): Wait<void> {
     return {
       arm: (wake, timers) => {
@@ -90,7 +89,7 @@ export class HttpStream {
     return this.#end !== undefined || (this.#hasSentEnd && this.#hasReceivedEnd);
   }
 
-  /** Sends one frame. Errors: false where the stream or its connection is over. */
+  /** Sends one frame. Returns false if the stream or its connection is closed. */
   send(kind: string, frame: Frame): boolean {
     if (this.#end !== undefined || this.#hasSentEnd) return false;
     this.#hasSentEnd = frame.isEnd === true;
@@ -105,7 +104,7 @@ export class HttpStream {
     return this.#inbox.shift();
   }
 
-  /** Waits for the next frame. Errors: why there is none. */
+  /** Waits for the next frame, or returns the reason that the stream ended. */
   *receive(): Task<Frame | StreamEnd> {
     for (;;) {
       const frame = this.#inbox.shift();
@@ -115,14 +114,14 @@ export class HttpStream {
     }
   }
 
-  /** Gives the stream up: the peer's side is told, what was under way is dropped. */
+  /** Sends RST_STREAM to the peer. Frames still in flight are dropped. */
   cancel(): void {
     if (this.isOver) return;
     this.link.sendReset(this.id);
     this.abort({ end: 'reset' });
   }
 
-  /** For the link: a frame has arrived. */
+  /** Called by `HttpLink` when a frame arrives. */
   deliver(frame: Frame): void {
     if (this.#end !== undefined) return;
     if (this.onFrame && !frame.isEnd) {
@@ -139,7 +138,7 @@ export class HttpStream {
     this.#changed.notify();
   }
 
-  /** For the link: nothing more will come. */
+  /** Ends the stream locally, without notifying the peer. */
   abort(why: StreamEnd): void {
     if (this.#end !== undefined) return;
     this.#end = why;

@@ -1,13 +1,13 @@
 import { decodeCertificates, decodeKey, type Certificate } from '../../api/index.ts';
 
-/** Where a program finds what it shows of itself, and whom it believes. Shape: '' for none */
+/** Paths to a program's certificate, private key and trusted CAs. Each is '' if unset. */
 export interface TlsFiles {
   readonly certFile: string;
   readonly keyFile: string;
   readonly caFile: string;
 }
 
-/** What one side of a TLS connection knows before it begins. */
+/** One side's TLS configuration: the CAs it trusts and its own certificate. */
 export interface Credentials {
   readonly authorities: readonly Certificate[];
   readonly certificate?: Certificate | undefined;
@@ -20,10 +20,11 @@ const SWITCHED =
   'PEM inputs may have been switched';
 
 /**
- * Reads the files as etcd and its clients do.
+ * Loads TLS files as etcd and its clients do.
  *
- * Errors: a file that is not there, a certificate without its key, or one that is none
  * Source: etcd client/pkg/transport/listener.go `TLSInfo.ClientConfig`; Go `tls.X509KeyPair`
+ *
+ * @returns An error message if a file is missing or malformed, or the key doesn't match.
  */
 export function readCredentials(
   read: (path: string) => string | undefined,
@@ -41,7 +42,9 @@ export function readCredentials(
   return { authorities, certificate: pair };
 }
 
-/** A certificate whose key is at hand. Errors: why there is none */
+/**
+ * Loads a certificate and checks that the key matches it. Returns Go's error message on failure.
+ */
 function readPair(
   read: (path: string) => string | undefined,
   certFile: string,

@@ -44,7 +44,7 @@ function decodePart(part: string): unknown {
   return decodeJson(decodeBase64(part.replaceAll('-', '+').replaceAll('_', '/')) ?? '');
 }
 
-/** Units: letters, as many as a signature with 2,048 bits has bytes. */
+/** One character per byte of a 2,048-bit signature. */
 const SIGNATURE_LENGTH = 256;
 
 function signatureOf(text: string, key: string): string {
@@ -56,7 +56,7 @@ function signatureOf(text: string, key: string): string {
   return signature;
 }
 
-/** Base64 for addresses: without `+`, `/` and `=`. */
+/** Encodes as base64url, without padding. */
 function toUrl(text: string): string {
   return encodeBase64(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }

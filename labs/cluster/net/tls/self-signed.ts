@@ -5,8 +5,8 @@ import { wallSeconds } from './tls.ts';
 const YEAR_SECONDS = 365 * 86_400;
 
 /**
- * A certificate that a program makes for itself, where it was given none. Nobody knows its maker,
- * so who connects has to take it as it is.
+ * Generates the serving certificate for a program that wasn't given one. No CA bundle contains its
+ * issuer, so clients have to skip verification.
  *
  * Source: client-go util/cert `GenerateSelfSignedCertKey`
  */

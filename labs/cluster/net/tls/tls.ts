@@ -21,13 +21,13 @@ import {
 } from '../../kernel/index.ts';
 import type { Credentials } from './files.ts';
 
-/** What a client knows before it connects; `certificate` is its own, shown to the server. */
+/** A client's TLS options. `certificate` is the client certificate. */
 export interface TlsOptions extends Credentials {
-  /** The name that the server's certificate has to speak for. */
+  /** The hostname that the server's certificate must be valid for. */
   readonly serverName: string;
-  /** Patience for the connection. Units: microseconds. */
+  /** The TCP connect timeout. */
   readonly timeoutUs?: number;
-  /** Patience for the server's hello. Source: net/http `TLSHandshakeTimeout` */
+  /** How long to wait for the ServerHello. Source: net/http `TLSHandshakeTimeout` */
   readonly handshakeTimeoutUs?: number;
 }
 
@@ -36,7 +36,7 @@ export interface TlsConnection {
   readonly peer: Certificate;
 }
 
-/** Why there is no connection: what went wrong, and how Go says it. */
+/** A failed connection or handshake. `error` is Go's message. */
 export interface TlsError {
   readonly cause:
     | DialError
@@ -44,7 +44,7 @@ export interface TlsError {
     | 'handshake timeout'
     | 'certificate'
     | 'not TLS'
-    /** The server does not take who we are. */
+    /** The server rejected the client certificate. */
     | 'alert';
   readonly error: string;
 }
@@ -56,41 +56,38 @@ interface ClientHello {
 
 interface ServerHello {
   readonly certificate: Certificate;
-  /** What the server says to a client that it does not take. */
+  /** The TLS alert, if the server rejects the client. */
   readonly alert?: string;
 }
 
-/** A connection that came to nothing on the server's side. */
+/** A failed handshake, as seen by the server. */
 export interface TlsRefusal {
   readonly refused: string;
-  /** What came in place of a greeting. */
+  /** The message that arrived instead of a ClientHello. */
   readonly instead?: Message;
 }
 
-/** Source: client-go transport/cache.go. Units: microseconds. */
+/** Source: client-go transport/cache.go */
 const DIAL_TIMEOUT_US = 30 * SECOND;
 export const HANDSHAKE_TIMEOUT_US = 10 * SECOND;
 
-/** What Go says of a server that answers a greeting in TLS with something else. */
+/** Go's error when the peer's first message isn't TLS. */
 export const NO_TLS = 'tls: first record does not look like a TLS handshake';
 
 export const INCOMPATIBLE_USAGE = 'x509: certificate specifies an incompatible key usage';
 
-/** The time on the wall, as certificates count it. Units: seconds since 1970. */
+/** The wall clock in Unix seconds, as used for certificate validity. */
 export function wallSeconds(process: Process): number {
   return EPOCH_SECONDS + Math.floor(process.wallUs / SECOND);
 }
 
 /**
- * Opens a connection and shakes hands: both sides show who they are, in one message each.
- * Afterwards the connection is like any other, and nobody in between can tell what it carries.
+ * Connects and performs the TLS handshake, in which each side sends its certificate in a single
+ * message. After that, the connection behaves like any other. There is no encryption and no proof
+ * of key possession.
  *
- * A server that is frozen accepts the connection, because its kernel does, and then says nothing.
- *
- * Errors:  why not, with Go's sentence
- * Keeps:   no connection is left open where there is none to return, or where the caller's thread
- *          was cancelled meanwhile
- * Differs: no encryption and no proof of a key: a certificate is believed to be its owner's
+ * A frozen server causes a handshake timeout, because its kernel still accepts the connection. The
+ * connection is closed if the handshake fails or the calling thread is cancelled.
  */
 export function* dialTls(
   process: Process,
@@ -113,7 +110,7 @@ export function* dialTls(
   }
 }
 
-/** Takes the client's part on a connection that stands. Errors: it is left open */
+/** Performs the client side of the handshake. The caller must close the connection on failure. */
 export function* shakeHands(
   connection: Connection,
   {
@@ -155,7 +152,7 @@ function checkPeer(
   return faultOf(peer, authorities, process);
 }
 
-/** What is wrong with a certificate at this moment, as Go says it. */
+/** Verifies a certificate at the current time. Returns Go's error message if it is invalid. */
 export function faultOf(
   certificate: Certificate,
   authorities: readonly Certificate[],
@@ -168,7 +165,11 @@ export function faultOf(
   return describeFault(fault, formatRfc3339(process.wallUs), formatRfc3339(limitUs));
 }
 
-/** What Kubernetes logs of a client certificate. Source: apiserver authentication/request/x509 */
+/**
+ * The log message for a rejected client certificate.
+ *
+ * Source: apiserver authentication/request/x509
+ */
 export function describeRejection({ serial, authorityKeyId }: Certificate, fault: string): string {
   const number = /^[\da-f]+$/i.test(serial) ? BigInt(`0x${serial}`) : serial;
   const authority = authorityKeyId.toUpperCase().replace(/(..)(?=.)/g, '$1:');
@@ -176,11 +177,11 @@ export function describeRejection({ serial, authorityKeyId }: Certificate, fault
 }
 
 /**
- * Takes the server's part.
+ * Performs the server side of the handshake. Unlike in real TLS, a client is told of its rejection
+ * in the ServerHello rather than after it.
  *
- * Shape:   `clients` are those who sign for clients, where each must show a certificate
- * Errors:  why not, as the server's log has it
- * Differs: the client hears in the server's greeting that it is not taken, and not after it
+ * @param clients If given, the CAs for a client certificate, which is then required.
+ * @returns The client's certificate, or a refusal with the error for the server's log.
  */
 export function* acceptTls(
   connection: Connection,
@@ -227,7 +228,7 @@ function* receiveWithin(
   return first.which === 'timeout' ? 'timeout' : connection.poll();
 }
 
-/** What Go's net package says of a dial that failed. */
+/** Formats a dial error as Go's net package does. */
 export function describeDialError(address: string, port: number, error: DialError): string {
   const where = `dial tcp ${address}:${port}: `;
   if (error === 'ECONNREFUSED') return `${where}connect: connection refused`;
