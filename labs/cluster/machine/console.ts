@@ -3,15 +3,14 @@ import { LOGIN_ARGV, LOGIN_SHELL, loginEnvironment } from './login.ts';
 import type { Machine } from './machine.ts';
 import { ScreenTty } from './screen-tty.ts';
 
-/** Between the end of one login shell and the next. */
+/** The delay before a new login shell replaces one that exited. */
 const RESPAWN_US = 100 * MILLISECOND;
 
 /**
- * The screen and keyboard of a machine: a getty that logs root in by itself, as on a serial
- * console.
+ * A machine's console: a getty that logs in as root automatically, like a serial console.
  *
- * While there is power a login shell runs on it, and when that exits another comes. When the power
- * goes the screen says so; the terminal is the same one after the next boot.
+ * While the machine is on, the login shell is restarted whenever it exits. On power-off the console
+ * prints a message. The same terminal is reused after the next boot.
  */
 export class Console {
   readonly tty: ScreenTty;
@@ -52,7 +51,7 @@ export class Console {
     this.tty.announce(`\n${line}\n`);
   }
 
-  /** A thread of process 1: runs one login shell after the other. */
+  /** Runs as a thread of PID 1, and respawns the login shell. */
   *#keepShell(): Task<void> {
     const { systemd } = this.#machine;
     for (;;) {

@@ -10,7 +10,7 @@ import { parentPath, resolvePath } from './path.ts';
 import { PidNamespace } from './pid-namespace.ts';
 import { containerOf, type ContainerSurroundings, type Pids } from './surroundings.ts';
 
-/** Folders that every Linux system has. */
+/** Standard Linux directories, created in every container. */
 const folders = ['/dev', '/etc', '/proc', '/root', '/run', '/sys', '/tmp', '/usr', '/var'];
 
 export interface ContainerRootOptions {
@@ -18,22 +18,22 @@ export interface ContainerRootOptions {
   readonly hostName: string;
   readonly netns: NetworkNamespace;
   readonly mounts: readonly Mount[];
-  /** Where left out, the container finds its machine's files and programs. */
+  /** If undefined, the container sees the host's files and programs. */
   readonly image: Image | undefined;
-  /** The processes that it sees, where not only its own. */
+  /** A shared PID namespace. By default, the container gets its own. */
   readonly pids?: Pids | undefined;
-  /** The container whose end is its end, where it is not one itself. */
+  /** For a chroot, the enclosing container, whose lifetime and memory limit it shares. */
   readonly within?: ContainerRoot;
-  /** Units: bytes; as much as there is where left out */
+  /** In bytes. Unlimited by default. */
   readonly memoryLimit?: number | undefined;
 }
 
 /**
- * What the processes of one container have to themselves: a network, a name, and the files of their
- * image with volumes mounted among them.
+ * A container's isolated environment: its network namespace, hostname and the image's file system
+ * with volumes mounted into it.
  *
- * Keeps:   what is written outside of volumes is gone with the container
- * Differs: such files take no room on the machine's disk
+ * Files written outside volumes are lost with the container. Unlike on a real node, they don't use
+ * space on the host's disk.
  */
 export class ContainerRoot implements ContainerSurroundings {
   readonly name: string;
@@ -47,7 +47,7 @@ export class ContainerRoot implements ContainerSurroundings {
   readonly #memoryLimit: number;
   #memory = 0;
   #own: FileSystem | undefined;
-  /** True once its processes wanted more memory than they may have. */
+  /** True once the container has been OOM-killed. */
   isOutOfMemory = false;
 
   constructor(options: ContainerRootOptions) {
@@ -70,7 +70,7 @@ export class ContainerRoot implements ContainerSurroundings {
     return this.pids.processes;
   }
 
-  /** The files of another container whose processes it sees. Shape: `/proc/1/root/etc` */
+  /** Resolves a path like `/proc/1/root/etc` into the file system of that process's container. */
   #seeThrough(path: string): ReturnType<SeeThrough> {
     const [, pid, rest = '/'] = /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path) ?? [];
     const process = pid === undefined ? undefined : this.processes.get(Number(pid));
@@ -86,15 +86,15 @@ export class ContainerRoot implements ContainerSurroundings {
   }
 
   /**
-   * True for a path at which there is what the image has: nobody has looked at its files yet. Most
-   * containers run without that, so theirs need not be laid out.
+   * True if the path must still match the image, because the image hasn't been unpacked and no
+   * mount overlaps it. This lets most containers run without unpacking their image.
    */
   isUntouched(path: string): boolean {
     if (this.#image === undefined || this.#own !== undefined) return false;
     return !this.mounts.some(({ at }) => isBelow(path, at) || isBelow(at, path));
   }
 
-  /** True for a process of the container, whatever it takes for `/`. */
+  /** True for any process in this container, including chrooted ones. */
   holds({ isolation }: Process): boolean {
     return isolation instanceof ContainerRoot && isolation.#whole === this;
   }
@@ -114,10 +114,10 @@ export class ContainerRoot implements ContainerSurroundings {
   }
 
   /**
-   * Counts what a process takes until it ends. At the limit Linux ends them all, where the kubelet
-   * has asked for that.
+   * Charges memory to the container until the process exits. Exceeding the limit kills all the
+   * container's processes, as the kubelet configures on cgroup v2.
    *
-   * Source: pkg/kubelet/kuberuntime `memory.oom.group`, for control groups of version 2
+   * Source: pkg/kubelet/kuberuntime `memory.oom.group`
    */
   takeMemory(process: Process, bytes: number): void {
     if (this.#whole !== this) return this.#whole.takeMemory(process, bytes);
@@ -134,11 +134,11 @@ export class ContainerRoot implements ContainerSurroundings {
     }
   }
 
-  /** Lays out the image's files, and what volumes are mounted over. */
+  /** Builds the container's file system from the image, and creates the mount points. */
   #unpack({ files, programs }: Image): FileSystem {
     const { kernel } = this.#machine;
     let isThere = false;
-    // An image is older than whoever runs it.
+    // Backdates the image's files so that they are older than the container.
     const clock = {
       get wallUs() {
         return isThere ? kernel.wallUs : 0;

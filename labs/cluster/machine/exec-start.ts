@@ -4,11 +4,7 @@ import { DEFAULT_PATH } from './path.ts';
 import type { UnitFile } from './unit-file.ts';
 import { splitWords } from './unit-keys.ts';
 
-/**
- * The environment that a service starts with.
- *
- * Errors:  undefined where an EnvironmentFile= is missing
- */
+/** Builds a service's environment. Returns undefined if a required EnvironmentFile= is missing. */
 export function serviceEnvironment(machine: Machine, file: UnitFile): Environment | undefined {
   const env: Environment = { LANG: 'C.UTF-8', PATH: DEFAULT_PATH };
   if (file.type === 'notify') env['NOTIFY_SOCKET'] = '/run/systemd/notify';
@@ -31,10 +27,10 @@ function assign(env: Environment, assignment: string): void {
 }
 
 /**
- * The words of ExecStart=, or of another command of the unit, with specifiers and variables
- * filled in.
+ * Splits ExecStart=, or another unit command, into arguments, expanding specifiers and variables.
+ * `${NAME}` stays one argument, while a standalone `$NAME` is split at whitespace.
  *
- * Source:  systemd.service(5), "Command lines": `${NAME}` stays one word, `$NAME` alone is split
+ * Source: systemd.service(5), "Command lines"
  */
 export function serviceArguments(
   machine: Machine,

@@ -10,7 +10,7 @@ export const FILE_MAX = 64 * MIB;
 export const STORED_MAX = 256 * MIB;
 /** Files and directories on one host. */
 export const FILES_MAX = 50_000;
-/** Linux's own limit. Units: characters */
+/** Linux's limit, counted here in characters. */
 export const PATH_MAX = 4_096;
 
 const NO_SPACE = 'No space left on device';

@@ -10,11 +10,11 @@ import {
 } from '../kernel/index.ts';
 import { baseName, parentPath } from './path.ts';
 
-/** Linux's own names, for the programs to put into words. */
+/** Linux errno names. Each program formats its own message from them. */
 export type FileError =
   'ENOENT' | 'ENOTDIR' | 'EISDIR' | 'EEXIST' | 'ENOTEMPTY' | 'EBUSY' | 'ENOSPC' | 'EIO' | 'EROFS';
 
-/** What `strerror` says for each: `cat: x: No such file or directory`. */
+/** The `strerror` text for each error, as in `cat: x: No such file or directory`. */
 export const fileErrorTexts: Record<FileError, string> = {
   ENOENT: 'No such file or directory',
   ENOTDIR: 'Not a directory',
@@ -37,7 +37,7 @@ export interface FileStatus {
   readonly target?: string;
 }
 
-/** What happened to a file, in the words of the library that Go's programs watch with. */
+/** A file change, with the operation names of Go's fsnotify library. */
 export interface FileEvent {
   readonly kind: 'CREATE' | 'WRITE' | 'REMOVE' | 'RENAME';
   readonly path: string;
@@ -51,12 +51,14 @@ interface Node {
 }
 
 /**
- * The files of a machine: a tree of folders over the contents that its disk holds.
+ * A machine's file system: a directory tree whose file contents are stored on a `Disk`.
  *
- * Shape:   every path is absolute and clean: see `resolvePath`
- * Errors:  a call that can fail returns a FileError, or undefined where it worked; `read` and
- *          `list` return undefined where there is nothing to return, and `check` says why
- * Differs: everyone is root; symbolic links only to files; devices are left to the programs
+ * Paths must be absolute and normalized (see `resolvePath`). Operations return a FileError on
+ * failure and undefined on success. The exceptions are `read` and `list`, which return undefined on
+ * failure; `check` then gives the reason.
+ *
+ * Simplifications: everything runs as root, symbolic links can only point to files, and programs
+ * handle device files themselves.
  */
 export class FileSystem {
   readonly #disk: Disk;
@@ -65,7 +67,7 @@ export class FileSystem {
   readonly #nodes = new Map<string, Node>();
   readonly #watches = new Map<string, Condition>();
   readonly #listeners = new Map<string, (event: FileEvent) => void>();
-  /** The names in folders, in any order. */
+  /** Each directory's entries, unsorted. */
   readonly #lists = new Map<string, Set<string>>();
 
   constructor(disk: Disk, clock: Pick<Kernel, 'wallUs'>, storedInLab = (): number => disk.stored) {
@@ -90,7 +92,7 @@ export class FileSystem {
     return this.#node(path)?.kind === 'file';
   }
 
-  /** Why `path` can't be used as a file (or as a folder); undefined where it can. */
+  /** Returns the error from using `path` as the given kind, or undefined if there is none. */
   check(path: string, kind: 'file' | 'directory'): FileError | undefined {
     const node = this.#node(this.#follow(path));
     if (node === undefined) return this.#missing(path);
@@ -98,13 +100,12 @@ export class FileSystem {
     return kind === 'file' ? 'EISDIR' : 'ENOTDIR';
   }
 
-  /** A file's whole text. */
   read(name: string): string | undefined {
     const path = this.#follow(name);
     return this.isFile(path) ? this.#disk.read(path) : undefined;
   }
 
-  /** Replaces a file's text, or makes the file. */
+  /** Replaces a file's content, creating the file if needed. */
   write(name: string, text: string, mode = 0o644): FileError | undefined {
     const path = this.#follow(name);
     limitWrite(text.length, text.length - this.size(path), this.#storedInLab);
@@ -123,29 +124,29 @@ export class FileSystem {
     return error;
   }
 
-  /** Makes a symbolic link to a file, and the folder that holds the link. */
+  /** Creates a symbolic link to a file, along with the link's parent directories. */
   link(path: string, target: string): void {
     if (this.makeDirectory(parentPath(path), true) || this.#node(path)) return;
     this.#nodes.set(path, { kind: 'file', modifiedAtUs: this.#clock.wallUs, mode: 0o777, target });
     this.#lists.get(parentPath(path))!.add(baseName(path));
   }
 
-  /** Reserves room for a file, or makes a new one of that size. */
+  /** Reserves space for a file, like fallocate(2), creating it if needed. */
   allocate(path: string, length: number): FileError | undefined {
     return this.#open(path, 0o644) ?? this.#disk.allocate(path, length);
   }
 
-  /** The size of a file; 0 where there is none. */
+  /** Returns 0 if the file doesn't exist. */
   size(path: string): number {
     return this.#disk.size(path);
   }
 
-  /** Waits until the file's present text is safe from a power loss. */
+  /** Waits until the file's current content would survive a power loss, like fsync(2). */
   sync(path: string): Task<FileError | undefined> {
     return this.#disk.sync(path);
   }
 
-  /** Wakes when a file comes, goes, or gets new text directly in a folder: Linux's inotify(7). */
+  /** Wakes when a directory's direct child is created, removed or written, like inotify(7). */
   watch(folder: string): Wait<void> {
     let watch = this.#watches.get(folder);
     if (watch === undefined) this.#watches.set(folder, (watch = new Condition()));
@@ -153,15 +154,15 @@ export class FileSystem {
   }
 
   /**
-   * Tells of each change directly in a folder what it was. A folder has one listener at most; none
-   * where `hear` is left out.
+   * Sets a directory's single listener, which gets an event for each change to a direct child. Omit
+   * `hear` to remove it.
    */
   listen(folder: string, hear?: (event: FileEvent) => void): void {
     if (hear) this.#listeners.set(folder, hear);
     else this.#listeners.delete(folder);
   }
 
-  /** The names in a folder, in byte order. */
+  /** Returns a directory's entries, sorted. */
   list(path: string): string[] | undefined {
     const names = this.#lists.get(path);
     if (names === undefined) return undefined;
@@ -169,7 +170,7 @@ export class FileSystem {
     return [...names].sort();
   }
 
-  /** Makes a folder; its parents too where `parents` is set, and then an existing one is fine. */
+  /** Creates a directory. With `parents`, it behaves like `mkdir -p`. */
   makeDirectory(path: string, parents = false): FileError | undefined {
     const existing = this.#node(path);
     if (existing) return parents && existing.kind === 'directory' ? undefined : 'EEXIST';
@@ -185,7 +186,7 @@ export class FileSystem {
     return undefined;
   }
 
-  /** Removes a file, or an empty folder. */
+  /** Removes a file or an empty directory. */
   remove(path: string): FileError | undefined {
     const node = this.#node(path);
     if (node === undefined) return this.#missing(path);
@@ -199,7 +200,7 @@ export class FileSystem {
     return undefined;
   }
 
-  /** Removes a file, or a folder with all that is in it. */
+  /** Removes a file or a directory, recursively. */
   removeAll(path: string): FileError | undefined {
     for (const name of this.list(path) ?? []) {
       this.removeAll(path === '/' ? `/${name}` : `${path}/${name}`);
@@ -207,7 +208,7 @@ export class FileSystem {
     return this.remove(path);
   }
 
-  /** Moves a file or a folder to a new path, over a file that stands there. */
+  /** Moves a file or directory, replacing any file at the destination. */
   rename(from: string, to: string): FileError | undefined {
     const node = this.#node(from);
     if (node === undefined) return this.#missing(from);
@@ -234,7 +235,7 @@ export class FileSystem {
     return undefined;
   }
 
-  /** Sets a file's time to now, or makes it empty. */
+  /** Updates a file's modification time, or creates an empty file. */
   touch(path: string): FileError | undefined {
     const node = this.#node(path);
     if (node) node.modifiedAtUs = this.#clock.wallUs;
@@ -248,7 +249,7 @@ export class FileSystem {
     return node ? undefined : this.#missing(path);
   }
 
-  /** After a loss of power: forgets the files whose text never reached the disk. */
+  /** After a power loss, removes the entries of files that were never synced to disk. */
   recover(): void {
     for (const [path, node] of [...this.#nodes]) {
       if (node.kind !== 'file' || node.target !== undefined || this.#disk.has(path)) continue;
@@ -291,7 +292,7 @@ export class FileSystem {
     if (kind === 'file') this.#disk.write(path, '');
   }
 
-  /** ENOTDIR where a file stands in the way, else ENOENT. */
+  /** The error for a missing path: ENOTDIR if an ancestor is a file, otherwise ENOENT. */
   #missing(path: string): FileError {
     for (let at = parentPath(path); at !== '/'; at = parentPath(at)) {
       if (this.isFile(at)) return 'ENOTDIR';

@@ -2,7 +2,7 @@ import type { Program } from '../kernel/index.ts';
 import type { Files } from './mounted-files.ts';
 import { DEFAULT_PATH, resolvePath } from './path.ts';
 
-/** Which program stands at which path: `/usr/bin/etcdctl` → the program. */
+/** Programs by absolute path, such as `/usr/bin/etcdctl`. */
 export type ProgramTable = ReadonlyMap<string, Program>;
 
 export interface FoundProgram {
@@ -11,9 +11,8 @@ export interface FoundProgram {
 }
 
 /**
- * Finds what a command's name means: a path, or a name to look for along `searchPath`.
- *
- * Errors:  undefined where nothing is there or what is there is no program
+ * Resolves a command to a program, as a path if it contains a slash and otherwise through
+ * `searchPath`. Returns undefined if the file is missing or isn't a program.
  */
 export function findProgram(
   { files, programs }: { readonly files: Pick<Files, 'isFile'>; readonly programs: ProgramTable },

@@ -3,7 +3,7 @@ import type { FileError } from './files.ts';
 import type { Machine } from './machine.ts';
 import type { Files } from './mounted-files.ts';
 
-/** Whether a client of a network file system gets answers from its server. */
+/** Whether an NFS client can reach its server. */
 export function canReach(client: Host, server: Host): boolean {
   const { network } = client.kernel;
   const links = [network.link(client, server), network.link(server, client)];
@@ -18,9 +18,8 @@ export function filesBehind(machine: Machine, { isReadOnly, server }: Mount): Fi
 }
 
 /**
- * A mount that refuses writes with `EROFS`, or everything with `EIO`.
- *
- * Differs: NFS blocks while its server is unreachable, unless it's mounted with `soft`
+ * A mount that fails writes with `EROFS`, or every operation with `EIO`. Real NFS would block while
+ * its server is unreachable, unless mounted with `soft`.
  */
 function guardFiles(files: Files, error: Extract<FileError, 'EROFS' | 'EIO'>): Files {
   const isReadable = error === 'EROFS';

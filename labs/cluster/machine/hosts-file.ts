@@ -1,9 +1,8 @@
 import type { Files } from './mounted-files.ts';
 
 /**
- * The address that a host's name stands for in `/etc/hosts`, or the address itself.
- *
- * Errors:  undefined where the name is unknown: `no such host`
+ * Looks a hostname up in `/etc/hosts`, and returns undefined if it isn't there. IP addresses are
+ * returned unchanged.
  */
 export function resolveHostName(files: Pick<Files, 'read'>, name: string): string | undefined {
   if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return name;

@@ -2,22 +2,20 @@ import type { Environment, Signal } from '../kernel/index.ts';
 import type { ProgramTable } from './find-program.ts';
 
 /**
- * What a container is made of, as a registry hands it out.
+ * A container image. It has no layers, and contains only the few files a user might inspect.
  *
- * Source:  OCI image-spec config.md; what a pod's `command` and `args` stand in place of
- * Differs: no layers; its files are the few that somebody may look at
+ * Source: OCI image-spec config.md
  */
 export interface Image {
-  /** By their paths in the image. */
   readonly programs: ProgramTable;
   readonly files: Readonly<Record<string, string>>;
-  /** What runs where the pod names no `command`, and with it where that names no `args`. */
+  /** The default for a container's `command`. The next field is the default for its `args`. */
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
-  /** Packed, as it is pulled. Units: bytes */
+  /** The compressed download size, in bytes. */
   readonly size: number;
   readonly environment?: Environment;
   readonly workingDir?: string;
-  /** What asks it to end, where that is not SIGTERM. */
+  /** Defaults to SIGTERM. */
   readonly stopSignal?: Signal;
 }

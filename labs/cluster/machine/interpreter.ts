@@ -1,21 +1,16 @@
 import type { Program } from '../kernel/index.ts';
 import type { Machine } from './machine.ts';
 
-/**
- * What the first line of a script says of who runs it.
- *
- * Shape:   `#!/bin/sh -e` gives `/bin/sh`, `-e`. Errors: undefined where there is no such line
- */
+/** Parses a shebang line, if there is one: `#!/bin/sh -e` gives `['/bin/sh', '-e']`. */
 export function interpreterWords(text: string): string[] | undefined {
   const words = /^#!\s*(\S+)[^\S\n]*(\S*)/.exec(text)?.slice(1);
   return words?.filter((word) => word !== '');
 }
 
 /**
- * What runs when a file is executed: the program that it is, or the interpreter of the script.
- *
- * Shape:   `words` stand for `argv[0]`
- * Errors:  undefined where there is no file that may be executed, or its interpreter is not there
+ * Finds the program that runs when a file is executed: the file itself, or a script's interpreter.
+ * `words` replaces `argv[0]`. Returns undefined if the file is missing or not executable, or if its
+ * interpreter is missing.
  */
 export function findInterpreter(
   machine: Machine,

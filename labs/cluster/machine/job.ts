@@ -1,9 +1,9 @@
 import { Condition, type Wait } from '../kernel/index.ts';
 
-/** How a job ended. `canceled`: a later job wanted the opposite. */
+/** `canceled` means that a later, conflicting job replaced this one. */
 export type JobResult = 'done' | 'failed' | 'canceled';
 
-/** Something that systemd was asked to do with a unit, and whoever waits for it. */
+/** A systemd job: a request to start, stop or restart a unit, which callers can wait for. */
 export class Job {
   kind: 'start' | 'stop' | 'restart';
   result: JobResult | undefined;
@@ -13,7 +13,7 @@ export class Job {
     this.kind = kind;
   }
 
-  /** Wakes with the result; at once where there is one. */
+  /** Wakes with the result, immediately if the job has already finished. */
   readonly finished: Wait<JobResult> = {
     arm: (wake, timers) => {
       if (this.result === undefined) {

@@ -1,15 +1,15 @@
 import { charge, Stream, type StreamError, type Task } from '../kernel/index.ts';
 import type { Journal } from './journal.ts';
 
-/** Longest line that is kept in one piece (journald's `LineMax`). Units: characters. */
+/** journald's `LineMax`, in characters. Longer unterminated output is flushed as its own entry. */
 const LINE_MAX = 49_152;
 
-/** Where a service's outputs lead: every line becomes an entry of the journal. */
+/** A service's stdout and stderr. Each line becomes a journal entry. */
 export class JournalStream extends Stream {
   readonly #journal: Journal;
   readonly #unit: string;
   readonly #identifier: string;
-  /** Known only once the process is there. */
+  /** Set by the caller after it spawns the process. */
   pid = 0;
   #partial = '';
 
@@ -20,7 +20,7 @@ export class JournalStream extends Stream {
     this.#identifier = identifier;
   }
 
-  /** The same for a child that writes on its own: its lines bear its number, once it is known. */
+  /** Creates a separate stream for a child process, so its lines can carry its own PID. */
   forChild(): JournalStream {
     return new JournalStream(this.#journal, this.#unit, this.#identifier);
   }

@@ -1,16 +1,15 @@
 import { Condition, type Wait } from '../kernel/index.ts';
 import type { Machine } from './machine.ts';
 
-/** One line of the journal, with what `journalctl` filters and prints. */
 export interface JournalEntry {
   readonly atUs: number;
   /** The wall clock when the line was written. */
   readonly wallUs: number;
-  /** Which boot of the machine it belongs to: 1, 2, … */
+  /** The machine's boot number, starting at 1. */
   readonly boot: number;
-  /** `etcd.service`; undefined for what belongs to no unit. */
+  /** The unit, such as `etcd.service`, if the entry belongs to one. */
   readonly unit: string | undefined;
-  /** What stands before the pid: `etcd[412]:`, `systemd[1]:`. */
+  /** The syslog identifier, such as `etcd` in `etcd[412]:`. */
   readonly identifier: string;
   readonly pid: number;
   readonly message: string;
@@ -21,12 +20,12 @@ export interface JournalEntry {
 /** How many lines a machine keeps. */
 export const JOURNAL_CAPACITY = 10_000;
 
-/** The system journal. It lies on the disk: a reboot keeps it. */
+/** The systemd journal. It is persistent, so entries survive a reboot. */
 export class Journal {
   readonly #machine: Machine;
   readonly #entries: JournalEntry[] = [];
   readonly #changed = new Condition();
-  /** How many lines were ever dropped at the old end. */
+  /** The total number of old entries discarded. */
   #dropped = 0;
 
   constructor(machine: Machine) {
@@ -43,7 +42,7 @@ export class Journal {
     return this.#changed.changed;
   }
 
-  /** What names a boot in the journal. Shape: 32 hexadecimal digits. */
+  /** The boot ID, as 32 hex digits. */
   bootId(boot: number): string {
     const { kernel, name } = this.#machine;
     return kernel.random.fork(`${name}/boot id/${boot}`).hex(32);

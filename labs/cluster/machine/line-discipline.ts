@@ -1,14 +1,14 @@
 import type { Signal } from '../kernel/index.ts';
 
-/** What the line discipline wants done after a key: text to show, a signal to send. */
+/** The result of a key press: text to echo, and possibly a signal to send. */
 export interface KeyEffect {
   readonly echo: string;
   readonly signal?: Signal;
 }
 
-/** Longest line that can be edited (Linux's `MAX_CANON`). Units: characters. */
+/** The longest editable line, in characters (Linux's `MAX_CANON`). */
 export const LINE_CAPACITY = 4_095;
-/** How much typed text may wait for a reader. Units: characters. */
+/** The maximum amount of unread input, in characters. */
 export const INPUT_CAPACITY = 1_048_576;
 
 const signalKeys: Readonly<Record<string, Signal>> = {
@@ -18,24 +18,24 @@ const signalKeys: Readonly<Record<string, Signal>> = {
 };
 
 /**
- * Linux's line discipline: between the keys and a program that reads lines, it echoes, lets the
- * line be corrected, and turns some keys into signals.
+ * Linux's terminal line discipline. It echoes keys, handles line editing and turns control keys
+ * into signals. In cooked mode a read returns at most one line, and '' in the queue represents ^D.
  *
- * Keeps:   in cooked mode a read gets one line at most; '' in the queue stands for ^D
- * Source:  termios(3): ICANON, ECHO, ECHOE, ECHOK, ECHOCTL, ISIG, ICRNL, with the usual keys
- * Differs: ^V, ^R, ^S and ^Q are keys like others
+ * Not modelled: ^V, ^R, ^S and ^Q, which are treated as ordinary keys.
+ *
+ * Source: termios(3): ICANON, ECHO, ECHOE, ECHOK, ECHOCTL, ISIG and ICRNL, with the default keys
  */
 export class LineDiscipline {
   readonly #ready: string[] = [];
   #readyLength = 0;
   #line: string[] = [];
 
-  /** True where a read would not wait. */
+  /** True if a read wouldn't block. */
   get isReadable(): boolean {
     return this.#ready.length > 0;
   }
 
-  /** Takes a line, or in raw mode all that was typed. Errors: undefined where nothing is there. */
+  /** Takes one line or, in raw mode, all pending input. Returns undefined if there is none. */
   take(mode: 'raw' | 'cooked'): string | undefined {
     const text = this.#ready.shift();
     if (text === undefined) return undefined;
@@ -53,12 +53,12 @@ export class LineDiscipline {
     return this.#readyLength + text.length <= INPUT_CAPACITY;
   }
 
-  /** Keys that no line discipline touches. */
+  /** Queues raw-mode input without processing it. */
   pressRaw(text: string): void {
     this.#push(text);
   }
 
-  /** One key of cooked mode. */
+  /** Processes one key in cooked mode. */
   press(key: string): KeyEffect {
     const signal = signalKeys[key];
     if (signal !== undefined) {
@@ -87,12 +87,12 @@ export class LineDiscipline {
     }
   }
 
-  /** Hands an unfinished line over, as Linux does where a program turns line editing off. */
+  /** Makes an unfinished line readable, as Linux does when a program leaves canonical mode. */
   handOver(): void {
     if (this.#line.length > 0) this.#finishLine('');
   }
 
-  /** Forgets all that was typed and not yet read. */
+  /** Discards all unread input. */
   flush(): void {
     this.#ready.length = 0;
     this.#readyLength = 0;
@@ -119,7 +119,7 @@ export class LineDiscipline {
     return echo;
   }
 
-  /** How many characters ^W takes: the blanks at the end, and the word before them. */
+  /** The number of characters that ^W erases: trailing spaces and the word before them. */
   #lastWordLength(): number {
     let at = this.#line.length;
     while (at > 0 && this.#line[at - 1] === ' ') at--;

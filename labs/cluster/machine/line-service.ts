@@ -1,4 +1,4 @@
-/** What a program serves at a socket in the file system: it answers a line, and then closes. */
+/** A Unix socket service that answers one request line and then closes the connection. */
 export interface LineService {
   ask(line: string): string;
 }

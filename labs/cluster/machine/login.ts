@@ -2,14 +2,14 @@ import type { Environment } from '../kernel/index.ts';
 import type { Machine } from './machine.ts';
 import { DEFAULT_PATH } from './path.ts';
 
-/** The shell of root, and what it is called so that it reads /etc/profile. */
+/** Root's shell. The leading dash in its argv makes it a login shell, which reads /etc/profile. */
 export const LOGIN_SHELL = '/bin/bash';
 export const LOGIN_ARGV = ['-bash'] as const;
 
-/** Where an administrator sets variables for every login. */
+/** System-wide environment variables for all logins. */
 const ENVIRONMENT_FILE = '/etc/environment';
 
-/** The environment that login(1) and sshd give to a login of root. */
+/** The environment that login(1) and sshd set up for root. */
 export function loginEnvironment(machine: Machine, term: string): Environment {
   return {
     LANG: 'C.UTF-8',
@@ -25,7 +25,7 @@ export function loginEnvironment(machine: Machine, term: string): Environment {
   };
 }
 
-/** A `NAME=value` a line. Source: pam_env(8) */
+/** Parses one `NAME=value` per line. Source: pam_env(8) */
 function readEnvironment({ files }: Machine): Environment {
   const lines = (files.read(ENVIRONMENT_FILE) ?? '').split('\n');
   const pairs = lines.map((line) => /^(?:export\s+)?([A-Za-z_]\w*)=(.*)$/.exec(line.trim()));

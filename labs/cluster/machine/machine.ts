@@ -1,12 +1,12 @@
 /**
- * A machine: a host that boots as a real one does.
+ * A simulated Linux machine.
  *
- * The kernel's host has power, a disk, processes and sockets. A machine adds what an administrator
- * touches: files, a table of programs, systemd with its units, a journal, and a terminal to log in
- * at. When the power comes on, `boot` starts process 1, `/sbin/init`, which is systemd; systemd
- * reads the unit files and starts what is enabled. Nothing else ever starts by itself.
+ * The kernel's `Host` provides power, a disk, processes and sockets. `Machine` adds what an
+ * administrator works with: a file system, installed programs, systemd and its units, the journal,
+ * and a terminal to log in on. `boot` starts systemd as PID 1 (`/sbin/init`), which reads the unit
+ * files and starts the enabled services. Nothing else starts automatically.
  *
- * What it leaves out: users (everyone is root), kernel modules, cgroups.
+ * Not modelled: users (everything runs as root), kernel modules and cgroups.
  */
 import {
   Condition,
@@ -33,17 +33,17 @@ const BINARY_MAX_BYTES = 32;
 
 export interface MachineOptions {
   readonly name: string;
-  /** The first is the one that other machines know by name. */
+  /** The machine's IP addresses. Its hostname resolves to the first. */
   readonly addresses: readonly string[];
   readonly programs: ProgramTable;
   readonly binaries?: Binaries | undefined;
-  /** Text files that are there before the first boot: unit files, configuration, scripts. */
+  /** Files to install before the first boot, such as unit files, configuration and scripts. */
   readonly files?: Readonly<Record<string, string>>;
-  /** The mode of one of those files, where it isn't the default. */
+  /** Overrides the default mode of an entry in `files`. */
   readonly modeOf?: ((path: string) => number | undefined) | undefined;
 }
 
-/** What stands on a disk of Debian before anybody has used it. Guides put backups into `/opt`. */
+/** Directories on a fresh Debian install. `/opt` is included because guides save backups there. */
 const folders = [
   ...['/etc/systemd/system', '/home', '/media', '/mnt', '/opt', '/root', '/srv', '/tmp'],
   ...['/var/backups', '/var/lib', '/var/log', '/var/tmp'],
@@ -78,18 +78,17 @@ export class Machine extends Host {
     this.disk.syncAll();
   }
 
-  /** Puts a file there without a process that writes it, with the folders that lead to it. */
+  /** Writes a file directly, from outside any process, creating its parent directories. */
   install(path: string, text: string, mode = 0o644): void {
     this.files.makeDirectory(parentPath(path), true);
     this.files.write(path, text, mode);
   }
 
-  /** What can be run here, by path. */
   get programs(): ProgramTable {
     return this.#programs;
   }
 
-  /** Puts programs there: each stands as a file at its path, and runs from now on. */
+  /** Registers programs, and installs an executable file at each one's path. */
   addPrograms(programs: ProgramTable): void {
     for (const [path, program] of programs) {
       this.#programs.set(path, program);
@@ -99,12 +98,12 @@ export class Machine extends Host {
     this.disk.syncAll();
   }
 
-  /** Wakes when the power came or went; `isOn` says which. */
+  /** Wakes when the machine powers on or off. */
   get powerChanged(): Wait<void> {
     return this.#powerChanged.changed;
   }
 
-  /** Presses the power button of a machine that is off. */
+  /** Powers the machine on and starts systemd. Does nothing if it is already on. */
   boot(): void {
     if (this.isOn) return;
     this.powerOn();
@@ -112,7 +111,7 @@ export class Machine extends Host {
     // /run is a tmpfs on a real host, so runtime units and drop-ins don't survive a boot.
     this.files.removeAll('/run/systemd');
     this.systemd.boot();
-    // Threads of Linux itself and of what starts early have taken the numbers below.
+    // On a real host, kernel threads and early boot processes use up the lower PIDs.
     const random = this.kernel.random.fork(`${this.name}/boot/${this.bootCount}`);
     this.nextPid = random.int(280, 460);
     this.#powerChanged.notify();
@@ -125,7 +124,7 @@ export class Machine extends Host {
     this.#powerChanged.notify();
   }
 
-  /** As `findProgram` of find-program.ts, among the machine's programs. */
+  /** Resolves a command among the machine's programs, including copies of their binaries. */
   findProgram(name: string, cwd: string, searchPath?: string): FoundProgram | undefined {
     return findProgram(this, name, cwd, searchPath) ?? this.#findCopy(name, cwd);
   }
@@ -139,15 +138,13 @@ export class Machine extends Host {
     return original && { path, program: original[1] };
   }
 
-  /** As `resolveHostName`, with this machine's `/etc/hosts`. */
+  /** Looks a hostname up in this machine's `/etc/hosts`. */
   resolveName(name: string): string | undefined {
     return resolveHostName(this.files, name);
   }
 }
 
-/**
- * The machine that a process runs on. Errors: throws for a bare host, which only kernel tests make.
- */
+/** Returns a process's machine. Throws for a bare `Host`, which only kernel tests create. */
 export function machineOf(process: Process): Machine {
   const { host } = process;
   if (host instanceof Machine) return host;

@@ -1,10 +1,10 @@
 import { MIB, SECOND, sleep, type Process, type Task } from '../kernel/index.ts';
 
-/** Every host has 4 GiB, less what the Linux kernel keeps. Units: bytes */
+/** Every host has 4 GiB, less what the Linux kernel reserves. In bytes. */
 export const MEMORY_TOTAL = 4_027_484 * 1_024;
-/** The OS, the daemons and idle containers, as one fixed amount. Units: bytes */
+/** A fixed number of bytes for the OS, the daemons and idle containers. */
 const SYSTEM_USED = 412 * MIB;
-/** Linux never hands out its last pages (`vm.min_free_kbytes`). Units: bytes */
+/** The bytes that Linux always keeps free (`vm.min_free_kbytes`). */
 const MIN_FREE = 44 * MIB;
 const ROOM = MEMORY_TOTAL - SYSTEM_USED - MIN_FREE;
 
@@ -17,11 +17,8 @@ export interface MemoryUser {
 }
 
 /**
- * A host's memory. When containers ask for more than there is, they share what's left until the
- * OOM killer ends the largest.
- *
- * Units:   bytes
- * Differs: the OOM killer ignores `oom_score_adj`
+ * A host's memory, in bytes. When containers ask for more than is available, they share what's left
+ * until the OOM killer kills the largest. `oom_score_adj` isn't modelled.
  */
 export class Memory {
   readonly total = MEMORY_TOTAL;

@@ -1,18 +1,16 @@
 import type { Mount } from '../kernel/index.ts';
 import type { FileError, FileSystem, FileStatus } from './files.ts';
 
-/** What programs do with files, be they a machine's or a container's. */
+/** The file operations available to a program, on a host or in a container. */
 export type Files = Pick<FileSystem, Exclude<keyof FileSystem, 'recover' | 'listen' | 'link'>>;
 
-/** Another tree that a path leads into, and where in it. */
+/** Resolves a path that points into another file system, such as `/proc/PID/root/…`. */
 export type SeeThrough = (path: string) => [files: Files, place: string] | undefined;
 
 /**
- * A tree of files in which other trees are mounted: what a container sees.
- *
- * Shape:   paths as the container knows them; the mounts lead to its machine or an NFS server
- * Keeps:   the deepest mount holds for a path
- * Differs: a folder cannot be moved out of its tree
+ * A container's view of the file system: its own files, plus mounts from its host or an NFS server.
+ * If mounts are nested, the deepest one wins. Directories can't be moved from one file system to
+ * another.
  */
 export class MountedFiles implements Files {
   readonly #own: () => Files;
@@ -20,7 +18,7 @@ export class MountedFiles implements Files {
   readonly #mounts: readonly Mount[];
   readonly #seeThrough: SeeThrough;
 
-  /** `own` is asked for when the first path is that no mount holds. */
+  /** `own` is lazy: it is only called for paths that no mount covers. */
   constructor(
     own: () => Files,
     behind: (mount: Mount) => Files,
@@ -142,13 +140,13 @@ export class MountedFiles implements Files {
   }
 }
 
-/** Where a path below a mount leads. A machine's whole tree may be mounted, too. */
+/** Maps a path under a mount point to its source path. The source may be the host's `/`. */
 export function placeBelow({ at, from }: Mount, path: string): string {
   const rest = path.slice(at.length);
   return from === '/' ? rest || '/' : from + rest;
 }
 
-/** True for a path itself and for all below it. */
+/** True if `path` is `folder` or is inside it. */
 export function isBelow(path: string, folder: string): boolean {
   return path === folder || path.startsWith(folder.endsWith('/') ? folder : `${folder}/`);
 }

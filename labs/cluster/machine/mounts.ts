@@ -3,11 +3,8 @@ import { surroundingsOf } from './surroundings.ts';
 import { isBelow, placeBelow, type Files } from './mounted-files.ts';
 
 /**
- * Where a path that a process uses stands on its machine's disk: elsewhere, for a container's
- * process, where a volume is mounted there.
- *
- * Shape:   an absolute path in and out
- * Differs: where nothing is mounted a container sees its machine's files
+ * Maps an absolute path in a process to its path on the host, following volume mounts. Unlike in a
+ * real container, a path outside any mount maps to the same path on the host.
  */
 export function placeOf(process: Process, path: string): string {
   const mounts = process.isolation?.mounts ?? [];
@@ -16,12 +13,11 @@ export function placeOf(process: Process, path: string): string {
   return deepest ? placeBelow(deepest, path) : path;
 }
 
-/** What reads files by the paths that a process knows. */
 export interface FileReader {
   readonly files: Pick<Files, 'read'>;
 }
 
-/** Files as a process finds them. */
+/** Reads files as the process sees them, inside its container if it has one. */
 export function readerOf(process: Process): FileReader {
   return surroundingsOf(process);
 }

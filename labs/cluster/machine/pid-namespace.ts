@@ -1,21 +1,22 @@
 import type { Host, Process } from '../kernel/index.ts';
 import { containerOf, type Pids } from './surroundings.ts';
 
-/** All of a machine, as the machine itself knows them. */
+/** The host's PID namespace, which contains all its processes. */
 export function pidsOf(host: Host): Pids {
   return { processes: host.processes, numberOf: ({ pid }) => pid };
 }
 
 /**
- * Processes that see one another and nobody else: those of a container, or of several that share.
- * Their numbers begin with 1, and their machine has others for the same processes.
+ * A PID namespace for one container, or for several that share it. Its processes see only each
+ * other and are numbered from 1, independently of their host PIDs.
  *
- * Source:  pid_namespaces(7)
- * Differs: a process gets its number when somebody looks, so none is left out
+ * Unlike on Linux, PIDs are assigned on first lookup, so short-lived processes leave no gaps.
+ *
+ * Source: pid_namespaces(7)
  */
 export class PidNamespace implements Pids {
   readonly #host: Host;
-  /** What is there before any container: the `pause` of a pod whose containers share. */
+  /** The `pause` process, if the pod's containers share the namespace. */
   readonly #first: Process | undefined;
   readonly #numbers = new WeakMap<Process, number>();
   #lastNumber = 0;

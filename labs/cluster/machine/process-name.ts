@@ -2,13 +2,12 @@ import type { Process } from '../kernel/index.ts';
 import { baseName } from './path.ts';
 import { Tty } from './tty.ts';
 
-/** Linux keeps this much of a process's name (`TASK_COMM_LEN`, without the final zero). */
+/** Linux's limit on process names: `TASK_COMM_LEN` without the terminating NUL. */
 const NAME_LENGTH = 15;
 
 /**
- * The short name of a process, as `ps`, `pgrep` and the journal show it.
- *
- * Shape:   `/usr/bin/etcd` gives `etcd`, `-bash` gives `bash`, `sshd: root@pts/0` gives `sshd`
+ * The short process name that `ps`, `pgrep` and the journal show. For example, `/usr/bin/etcd`
+ * gives `etcd`, `-bash` gives `bash`, and `sshd: root@pts/0` gives `sshd`.
  */
 export function processName(process: Process): string {
   const title = (process.argv[0] ?? '').replace(/: .*/, '').replace(/^-/, '');

@@ -1,19 +1,18 @@
 import { MILLISECOND, sleep, type StreamError, type Task } from '../kernel/index.ts';
 import { Tty } from './tty.ts';
 
-/** So much is drawn before the screen takes a rest. Units: characters. */
+/** A writer pauses for `REST_US` after this many characters. */
 const BURST = 1_048_576;
 const REST_US = 50 * MILLISECOND;
-/** How much is kept for whoever shows the screen; beyond it the latest half. Units: characters. */
+/** The most characters buffered for the UI. Past this, only the newest half is kept. */
 const SHOWN_MAX = 4 * BURST;
 
-/** What an editor of lines says to the screen when a line begins (`h`) and when it ends (`l`). */
+/** A line editor turns bracketed paste on (`h`) at a prompt and off (`l`) when the line ends. */
 const BRACKETED_PASTE = '\u001b[?2004';
 
 /**
- * The terminal of a console. Its screen draws at a pace of its own, in virtual time: whether
- * somebody outside looks often, seldom or never must not change what a program does, or a record
- * would not replay.
+ * A console's terminal. Output is throttled in virtual time rather than by the UI, because how
+ * often the UI reads must not affect programs. Otherwise a saved lab wouldn't replay.
  */
 export class ScreenTty extends Tty {
   #drawn = 0;
@@ -21,8 +20,8 @@ export class ScreenTty extends Tty {
   #isEdited = false;
 
   /**
-   * The number of the prompt at which a line is being typed, here or on a machine reached over ssh;
-   * undefined where none is.
+   * The sequence number of the active shell prompt, local or over ssh. Undefined if no line is
+   * being edited.
    */
   get prompt(): number | undefined {
     return this.#isEdited ? this.#prompts : undefined;
@@ -45,7 +44,7 @@ export class ScreenTty extends Tty {
     this.#isEdited = false;
   }
 
-  /** The screen's pace is all that a writer waits for. */
+  /** Writers are throttled by `BURST` only, never by a full buffer. */
   protected override get hasRoom(): boolean {
     return true;
   }
@@ -55,8 +54,8 @@ export class ScreenTty extends Tty {
     if (at < 0) return;
     this.#isEdited = text[at + BRACKETED_PASTE.length] === 'h';
     if (this.#isEdited) this.#prompts++;
-    // A line that is typed key by key is drawn more often than one that a replay types at once:
-    // that must not bring a program's rest forward.
+    // A line typed key by key is redrawn more often than one that a replay enters all at once.
+    // Reset the count so that both reach the next pause at the same point.
     this.#drawn = 0;
   }
 }

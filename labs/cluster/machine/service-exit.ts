@@ -1,7 +1,7 @@
 import { signalNumbers, type Exit, type Signal } from '../kernel/index.ts';
 import type { RestartPolicy } from './unit-file.ts';
 
-/** Why a service is not running, in systemd's words. */
+/** systemd's `Result` property: why a service stopped. */
 export type ServiceResult =
   | 'success'
   | 'exit-code'
@@ -12,9 +12,7 @@ export type ServiceResult =
   | 'resources'
   | 'start-limit-hit';
 
-/**
- * A daemon that ends by one of these was asked to. Source: systemd.service(5), SuccessExitStatus=
- */
+/** Signals that count as a clean exit. Source: systemd.service(5), SuccessExitStatus= */
 const cleanSignals: ReadonlySet<Signal> = new Set<Signal>([
   'SIGHUP',
   'SIGINT',
@@ -22,7 +20,7 @@ const cleanSignals: ReadonlySet<Signal> = new Set<Signal>([
   'SIGPIPE',
 ]);
 
-/** Exit statuses that have a name in the journal: C's, the LSB's, systemd's own. */
+/** Exit status names shown in the journal, from libc, the LSB and systemd. */
 const exitStatusNames: Readonly<Record<number, string>> = {
   0: 'SUCCESS',
   1: 'FAILURE',
@@ -37,9 +35,8 @@ const exitStatusNames: Readonly<Record<number, string>> = {
 };
 
 /**
- * What the end of a service's main process means for the service.
- *
- * Shape:   `fine` are the codes and signals of SuccessExitStatus=
+ * Maps the main process's exit to a service result. `fine` lists the codes and signals in
+ * SuccessExitStatus=.
  */
 export function resultOfExit(exit: Exit, fine: readonly string[] = []): ServiceResult {
   if (fine.includes(exit.signal ?? String(exit.code))) return 'success';
@@ -48,13 +45,15 @@ export function resultOfExit(exit: Exit, fine: readonly string[] = []): ServiceR
   return exit.signal === 'SIGQUIT' ? 'core-dump' : 'signal';
 }
 
-/** How a process ended, as waitid(2) tells it: `exited`, `killed`, `dumped`. */
+/** The waitid(2) classification of an exit. */
 export function exitKind(exit: Exit): 'exited' | 'killed' | 'dumped' {
   if (exit.signal === undefined) return 'exited';
   return exit.signal === 'SIGQUIT' ? 'dumped' : 'killed';
 }
 
-/** Shape: `code=exited, status=1/FAILURE`, `code=killed, status=9/KILL`, as the journal has it. */
+/**
+ * Formats an exit for the journal: `code=exited, status=1/FAILURE`, `code=killed, status=9/KILL`.
+ */
 export function describeExit(exit: Exit): string {
   const { signal } = exit;
   const status =
@@ -65,7 +64,8 @@ export function describeExit(exit: Exit): string {
 }
 
 /**
- * Shape: `code=exited, status=0/SUCCESS`, `code=killed, signal=KILL`, as `systemctl status` has it.
+ * Formats an exit for `systemctl status`: `code=exited, status=0/SUCCESS` or `code=killed,
+ * signal=KILL`.
  */
 export function describeExitBriefly(exit: Exit): string {
   if (exit.signal !== undefined) return `code=${exitKind(exit)}, signal=${exit.signal.slice(3)}`;
@@ -74,7 +74,7 @@ export function describeExitBriefly(exit: Exit): string {
   return `code=exited, status=${exit.code}${name === undefined ? '' : `/${name}`}`;
 }
 
-/** Which ends of a service its Restart= answers. Source: systemd.service(5), the table there. */
+/** Source: the Restart= table in systemd.service(5) */
 export function shouldRestart(policy: RestartPolicy, result: ServiceResult): boolean {
   switch (policy) {
     case 'no':

@@ -6,15 +6,14 @@ import { describeExit } from './service-exit.ts';
 import type { Service } from './service.ts';
 import type { Systemd } from './systemd.ts';
 
-/** `inapplicable`: the unit has no ExecReload=. `inactive`: it does not run. */
+/** `inapplicable` means the unit has no ExecReload=, and `inactive` that it isn't running. */
 export type ReloadResult = 'done' | 'failed' | 'inapplicable' | 'inactive';
 
 /**
- * Has a service read its configuration again: runs its ExecReload= commands, one after the other,
- * with the main process's number in $MAINPID.
+ * Reloads a service by running its ExecReload= commands in order, with $MAINPID set. Unlike in
+ * systemd, a reload isn't a job, so a stop doesn't wait for it.
  *
- * Source:  systemd.service(5); the texts are systemd 252's
- * Differs: a reload is no job, so a stop does not wait for it
+ * Source: systemd.service(5); messages from systemd 252
  */
 export function* reloadService(systemd: Systemd, service: Service): Task<ReloadResult> {
   const { file, mainProcess, name, title } = service;

@@ -6,7 +6,7 @@ import { startMain } from './start-main.ts';
 import type { Systemd } from './systemd.ts';
 import type { UnitFile } from './unit-file.ts';
 
-/** systemd's states of a service that we have; `state` says the same for units of any kind. */
+/** The service sub-states that we model. Each maps to a generic unit `ActiveState`. */
 export type SubState =
   | 'dead'
   | 'start'
@@ -30,13 +30,13 @@ const activeStates: Readonly<Record<SubState, ActiveState>> = {
   failed: 'failed',
 };
 
-/** The main process as it was last started: what `systemctl status` tells of it. */
+/** The most recent main process, as shown by `systemctl status`. */
 export interface LastRun {
   readonly pid: number;
   readonly exit: Exit | undefined;
 }
 
-/** When the service last came into, and went out of, being active and being inactive. */
+/** When the service last entered and left the active and inactive states. */
 export interface StateTimes {
   activeEnterUs?: number;
   activeExitUs?: number;
@@ -45,17 +45,17 @@ export interface StateTimes {
 }
 
 /**
- * One service: its unit file, its main process, and what systemd does when either asks for it.
+ * The state machine of one systemd service. As a simplification, any remaining child processes are
+ * killed immediately when the main process exits.
  *
- * Source:  systemd 252, src/core/service.c: `service_enter_dead`, `service_sigchld_event`,
- *          `service_enter_signal`; the texts are its own
- * Differs: when the main process has ended, what is left of its children is killed at once
+ * Source, including log messages: systemd 252, src/core/service.c `service_enter_dead`,
+ * `service_sigchld_event`, `service_enter_signal`
  */
 export class Service {
   readonly name: string;
   file: UnitFile;
   result: ServiceResult = 'success';
-  /** How often it was started again by itself since it was last started by hand. */
+  /** The number of automatic restarts since the last manual start. */
   restarts = 0;
   lastRun: LastRun | undefined;
   readonly times: StateTimes = {};
@@ -63,7 +63,7 @@ export class Service {
   #sub: SubState = 'dead';
   #main: Process | undefined;
   #job: Job | undefined;
-  /** True from when the present job acts until it ends; false while it waits for a stop. */
+  /** True while the current job is running, and false while it waits for a stop to finish. */
   #hasJobBegun = false;
   #shouldForgetRestarts = false;
   #stopTimer: Disarm = () => undefined;
@@ -124,17 +124,17 @@ export class Service {
     for (const process of this.processes()) process.signal(signal);
   }
 
-  /** The main process and what descends from it. */
+  /** The main process and its descendants. */
   processes(): Process[] {
     return this.#systemd.processesOf(this);
   }
 
-  /** The main process says that it serves now (`READY=1`). */
+  /** Handles `READY=1` from the main process. */
   becomeReady(): void {
     if (this.#sub === 'start' && this.file.type === 'notify') this.#enterRunning();
   }
 
-  /** Forgets a failure, and how often it was started lately. */
+  /** Clears the failed state and the start rate limit, like `systemctl reset-failed`. */
   resetFailed(): void {
     this.#startsUs = [];
     this.restarts = 0;
@@ -195,7 +195,7 @@ export class Service {
     return true;
   }
 
-  /** Starts the main process. Shape: false where that failed, and the service is dead again. */
+  /** Starts the main process. On failure, marks the service as dead and returns false. */
   #spawn(): boolean {
     const main = startMain(this.#systemd, this.file);
     if (main === 'ENOENT') {
@@ -229,7 +229,7 @@ export class Service {
     this.#signalAll();
   }
 
-  /** SIGTERM for all, and SIGKILL for what is left after the stop timeout. */
+  /** Sends the unit's KillSignal=, then SIGKILL to whatever is left after the stop timeout. */
   #signalAll(): void {
     const { killMode, killSignal, stopTimeoutUs } = this.file;
     const main = this.mainProcess;
@@ -329,7 +329,7 @@ export class Service {
     });
   }
 
-  /** A stop or a restart by hand comes while the service waits to be started again. */
+  /** Handles a manual stop or restart while an automatic restart is pending. */
   #giveUpRestart(): void {
     this.#stopTimer();
     this.#setSub('dead');

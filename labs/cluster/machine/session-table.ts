@@ -2,8 +2,8 @@ import type { Process } from '../kernel/index.ts';
 import type { Systemd } from './systemd.ts';
 
 /**
- * Logins, each with its processes apart from the service that let it in: stopping sshd leaves a
- * login over ssh alive, as systemd-logind has it.
+ * Login sessions. As with systemd-logind, a session's processes don't belong to the service that
+ * accepted the login, so stopping sshd doesn't end ssh sessions.
  */
 export class SessionTable {
   readonly #systemd: Systemd;
@@ -14,12 +14,11 @@ export class SessionTable {
     this.#systemd = systemd;
   }
 
-  /** How many logins there are. */
   get count(): number {
     return this.#leaders.size;
   }
 
-  /** The processes that logins began with. */
+  /** The first process of each session. */
   get leaders(): readonly Process[] {
     return [...this.#leaders.keys()];
   }
@@ -28,7 +27,7 @@ export class SessionTable {
     return this.#leaders.has(process);
   }
 
-  /** Makes a process the first of a login of its own. */
+  /** Starts a session with this process as its leader. */
   open(leader: Process): void {
     const id = ++this.#lastId;
     const unit = `session-${id}.scope`;

@@ -4,15 +4,13 @@ import type { Systemd } from './systemd.ts';
 
 export type ShutdownKind = 'reboot' | 'poweroff';
 
-/** From the reset of the processor until process 1 runs again: firmware, boot loader, kernel. */
+/** The time that firmware, boot loader and kernel take before PID 1 starts. */
 export const REBOOT_US = 5 * SECOND;
 
-/** How long the last processes get after SIGTERM (`DefaultTimeoutStopSec`). */
+/** How long remaining processes get between SIGTERM and SIGKILL (`DefaultTimeoutStopSec`). */
 const LAST_WARNING_US = 90 * SECOND;
 
-/**
- * What runs in process 1 at the end: logins and units are stopped, the disk is written, power goes.
- */
+/** The shutdown sequence in PID 1: ends sessions, stops units, syncs the disk and powers off. */
 export function* shutDown(machine: Machine, systemd: Systemd, kind: ShutdownKind): Task<void> {
   systemd.log(kind === 'reboot' ? 'System is rebooting.' : 'System is powering down.', undefined);
   for (const leader of systemd.sessions.leaders) {

@@ -6,10 +6,10 @@ import type { Systemd } from './systemd.ts';
 import type { UnitFile } from './unit-file.ts';
 
 /**
- * Starts the main process of a service, with its outputs led to the journal.
+ * Starts a service's main process, with stdout and stderr going to the journal.
  *
- * Errors:  ENOENT where an environment file is missing; a program that is missing is no error here,
- *          the process then ends with 203, as systemd's own child does
+ * @returns ENOENT if an environment file is missing. A missing executable still yields a process,
+ * which exits with 203 as it does under systemd.
  */
 export function startMain(systemd: Systemd, file: UnitFile): Process | 'ENOENT' {
   const { machine } = systemd;
@@ -27,21 +27,19 @@ export function startMain(systemd: Systemd, file: UnitFile): Process | 'ENOENT' 
     cwd: file.workingDirectory,
     streams: [new NullStream(), output, output],
   };
-  // Whoever has it started is not the cause of what it does from then on.
+  // Don't attribute the daemon's later activity to the command that started it.
   const main = withCause(undefined, () => systemd.spawn(options));
   output.pid = main.pid;
   return main;
 }
 
-/** What names one run of a service. Shape: 32 hexadecimal digits. */
+/** Identifies one run of a service, as 32 hex digits. */
 function invocationId({ machine }: Systemd, { name }: UnitFile): string {
   const { bootCount, kernel } = machine;
   return kernel.random.fork(`${machine.name}/${bootCount}/${name}/${kernel.nowUs}`).hex(32);
 }
 
-/**
- * What runs in place of a program that is not there: it says so and exits as systemd's child does.
- */
+/** Stands in for a missing executable: logs systemd's error and exits with 203 (EXEC). */
 function missingProgram(unit: string, path: string): Program {
   return function* (process) {
     const why = 'No such file or directory';

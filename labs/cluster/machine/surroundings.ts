@@ -3,56 +3,54 @@ import type { FoundProgram } from './find-program.ts';
 import { machineOf } from './machine.ts';
 import type { Files } from './mounted-files.ts';
 
-/** What a program finds around it: its machine's things, or its container's. */
+/** A process's view of the system: its host's, or its container's. */
 export interface Surroundings {
-  /** The host's name. */
+  /** The hostname. */
   readonly name: string;
   readonly files: Files;
-  /** By the numbers under which they are known there. */
+  /** The visible processes, by their PID in this namespace. */
   readonly processes: ReadonlyMap<number, Process>;
-  /** As `findProgram` of find-program.ts. */
+  /** Resolves a command to a program: see find-program.ts. */
   findProgram(name: string, cwd: string, searchPath?: string): FoundProgram | undefined;
-  /** The address that a host's name stands for in /etc/hosts. Errors: undefined where in none */
+  /** Looks a hostname up in /etc/hosts. Returns undefined if it isn't there. */
   resolveName(name: string): string | undefined;
 }
 
-/** Processes, by the numbers under which somebody knows them. */
+/** A PID namespace. */
 export interface Pids {
   readonly processes: ReadonlyMap<number, Process>;
-  /** 0 for a process that is out of sight. */
+  /** Returns the process's PID in this namespace, or 0 if it isn't visible. */
   numberOf(process: Process): number;
 }
 
-/** A container, as its processes find it: `ContainerRoot`. A machine without any loads no more. */
+/** Implemented by `ContainerRoot`, whose code a machine without containers doesn't need to load. */
 export interface ContainerSurroundings extends Isolation, Surroundings {
   readonly pids: Pids;
-  /** True where a file or folder is known to be as the image has it, without a look at it. */
+  /** True if the path is known to match the image, without having to unpack it. */
   isUntouched(path: string): boolean;
   takeMemory(process: Process, bytes: number): void;
   /**
-   * What a process finds around it that takes a folder for `/`.
-   *
-   * Errors: undefined for a folder that is not a whole system: `/` itself, or its machine's
+   * Returns the view after a chroot to `folder`. Only `/` and a mount of the host's root are
+   * supported. Any other directory gives undefined.
    */
   rootAt(folder: string): ContainerSurroundings | undefined;
 }
 
-/** The container that a process is in. Shape: undefined where only its network is another */
+/** Returns a process's container. Undefined on the host, or if only its network is isolated. */
 export function containerOf({ isolation }: Process): ContainerSurroundings | undefined {
   return isolation && 'files' in isolation ? (isolation as ContainerSurroundings) : undefined;
 }
 
-/** What is around a process. */
 export function surroundingsOf(process: Process): Surroundings {
   return containerOf(process) ?? machineOf(process);
 }
 
-/** Takes memory for a process. One that isn't a container's has as much as it likes. */
+/** Charges memory to the process's container. Processes outside containers have no limit. */
 export function takeMemory(process: Process, bytes: number): void {
   containerOf(process)?.takeMemory(process, bytes);
 }
 
-/** The number under which a process is known to a reader, or else to itself. */
+/** Returns a process's PID as seen from `reader`'s PID namespace, by default its own. */
 export function pidOf(process: Process, reader: Process = process): number {
   return containerOf(reader)?.pids.numberOf(process) ?? process.pid;
 }

@@ -2,10 +2,8 @@ import type { Process } from '../kernel/index.ts';
 import { machineOf } from './machine.ts';
 
 /**
- * Writes a line to the system log, as syslog(3) does: the journal keeps it with the service that
- * the process belongs to.
- *
- * Shape:   `identifier` stands before the process's number: `haproxy[412]:`
+ * Writes a line to the journal under the process's unit, like syslog(3). `identifier` is the tag
+ * before the PID, as in `haproxy[412]:`.
  */
 export function syslog(
   process: Process,

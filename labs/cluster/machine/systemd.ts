@@ -1,17 +1,16 @@
 /**
- * systemd: process 1, and the services it looks after.
+ * systemd: PID 1 and the service manager.
  *
- * In Kubernetes every node has one: it starts the kubelet and the container runtime, on the
- * machines of an external etcd it starts etcd, and it starts them again when they die. Ours reads
- * real unit files from the machine's disk, starts what is enabled, watches each main process,
- * restarts by Restart= and RestartSec= within the start limit, writes a service's output and its
- * own remarks to the journal, and stops it all in order before the power goes.
+ * On a Kubernetes node, systemd runs the kubelet and the container runtime and restarts them when
+ * they exit. On external etcd hosts it does the same for etcd. Ours reads real unit files from the
+ * machine's disk, starts the enabled services, applies Restart=, RestartSec= and the start limit,
+ * sends service output and its own messages to the journal, and stops everything on shutdown.
  *
- * What it leaves out: units that are no services (targets and sockets are names at most),
- * requirements between units (After= orders the boot, no more), cgroups and their limits, users.
+ * Not modelled: unit types other than services (targets and sockets are only names), dependencies
+ * between units (After= only orders the boot), cgroups and their limits, and users.
  *
- * The truth was read in systemd 252's man pages systemd.unit(5), systemd.service(5),
- * systemd.kill(5), in src/core/service.c, and in journals of Debian 12.
+ * Source: systemd 252's systemd.unit(5), systemd.service(5), systemd.kill(5) and
+ * src/core/service.c, and journals from Debian 12
  */
 import {
   never,
@@ -35,14 +34,14 @@ import { SessionTable } from './session-table.ts';
 import { shutDown, type ShutdownKind } from './shutdown.ts';
 import { UnitStore } from './unit-store.ts';
 
-/** Why nothing was asked of a unit: there is none of that name, or its file is of no use. */
+/** Why a request was rejected: the unit doesn't exist, or its unit file is invalid. */
 export type UnitError = 'not-found' | 'bad-setting';
 
 export class Systemd {
   readonly machine: Machine;
   readonly store: UnitStore;
   sessions: SessionTable;
-  /** Set from the moment a reboot or a power-off was asked for until the next boot. */
+  /** Set from the start of a reboot or power-off until the next boot. */
   shutdownKind: ShutdownKind | undefined;
   readonly #services = new Map<string, Service>();
   #init: Process | undefined;
@@ -59,12 +58,12 @@ export class Systemd {
     return this.machine.isOn && this.#isBooted;
   }
 
-  /** The services that are known, by name. */
+  /** The loaded services, sorted by name. */
   get units(): Service[] {
     return [...this.#services.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
-  /** For the machine, when its power comes on: starts process 1. */
+  /** Starts PID 1. The machine calls this on power-on. */
   boot(): void {
     this.#services.clear();
     this.sessions = new SessionTable(this);
@@ -79,7 +78,7 @@ export class Systemd {
     this.#init.isInit = true;
   }
 
-  /** Finds a service, reading its unit file where that was not done yet. */
+  /** Returns a service, loading its unit file on first use. */
   find(name: string): Service | undefined {
     const known = this.#services.get(name);
     if (known !== undefined) return known;
@@ -92,8 +91,8 @@ export class Systemd {
   }
 
   /**
-   * Asks for a unit to be started, stopped or restarted, as `systemctl` does. The job goes on
-   * whether somebody waits for it or not.
+   * Queues a start, stop or restart job, as `systemctl` does. The job runs whether or not the
+   * caller waits for it.
    */
   request(kind: Job['kind'], name: string): Job | UnitError {
     const service = this.find(name);
@@ -102,26 +101,26 @@ export class Systemd {
     return service[kind]();
   }
 
-  /** Has a unit read its configuration again, and waits for that. Errors: 'not-found'. */
+  /** Reloads a service, like `systemctl reload`, and waits for the result. */
   *reloadUnit(name: string): Task<ReloadResult | UnitError> {
     const service = this.find(name);
     if (service === undefined) return 'not-found';
     return yield* reloadService(this, service);
   }
 
-  /** Sends a signal to a unit's processes. Errors: 'not-found'. */
+  /** Sends a signal to all of a unit's processes. */
   kill(name: string, signal: Signal): UnitError | undefined {
     const service = this.find(name);
     service?.kill(signal);
     return service === undefined ? 'not-found' : undefined;
   }
 
-  /** A service's main process says that it serves now: `sd_notify("READY=1")`. */
+  /** Called by a service's main process in place of `sd_notify("READY=1")`. */
   notifyReady(process: Process): void {
     this.units.find(({ mainProcess }) => mainProcess === process)?.becomeReady();
   }
 
-  /** Reads all unit files again. A unit whose file is gone is forgotten once it is inactive. */
+  /** Implements `daemon-reload`. A unit whose file was removed is unloaded if it is inactive. */
   reload(): void {
     this.log('Reloading.', undefined);
     for (const service of this.units) {
@@ -132,27 +131,25 @@ export class Systemd {
     }
   }
 
-  /** Stops everything in order, then lets the power go; 'reboot' switches it on again. */
+  /** Starts a clean shutdown, followed by a new boot for 'reboot'. */
   shutDown(kind: ShutdownKind): void {
     if (this.shutdownKind !== undefined) return;
     this.shutdownKind = kind;
     this.go(shutDown(this.machine, this, kind));
   }
 
-  /** Starts a process whose parent is process 1. */
+  /** Starts a child of PID 1. */
   spawn(options: Omit<SpawnOptions, 'parent'>): Process {
     return this.machine.spawn({ ...options, ...(this.#init && { parent: this.#init }) });
   }
 
-  /**
-   * Runs a task as a thread of process 1: it ends with the machine's power. Shape: how to end it
-   */
+  /** Runs a task as a thread of PID 1, so it ends on power-off. Returns a cancel function. */
   go(task: Task<void>): Disarm {
     const thread = this.#init?.go(task);
     return () => thread?.cancel();
   }
 
-  /** Calls back when a process has ended, unless the power went first. */
+  /** Calls back when a process exits, unless the machine powers off first. */
   whenExited(process: Process, run: (exit: Exit) => void): void {
     this.go(
       (function* () {
@@ -161,7 +158,7 @@ export class Systemd {
     );
   }
 
-  /** Calls back after some time, unless the power went first. */
+  /** Calls back after a delay, unless the machine powers off first. */
   afterwards(delayUs: number, run: () => void): Disarm {
     return this.go(
       (function* () {
@@ -171,7 +168,7 @@ export class Systemd {
     );
   }
 
-  /** The processes of a service: its main process and all that descend from it but logins. */
+  /** A service's main process and its descendants, excluding login sessions. */
   processesOf(service: Service): Process[] {
     const members = new Set<number>();
     if (service.lastRun !== undefined) members.add(service.lastRun.pid);
@@ -184,7 +181,7 @@ export class Systemd {
     });
   }
 
-  /** Writes a line of systemd's own to the journal. */
+  /** Writes a journal entry as `systemd[1]`. */
   log(message: string, unit: string | undefined): void {
     this.machine.journal.write({ unit, identifier: 'systemd', pid: 1, message });
   }
@@ -198,7 +195,7 @@ export class Systemd {
     return yield* wait(never);
   }
 
-  /** Starts what is enabled; each service waits for those that it names in After=. */
+  /** Starts the enabled services. Each one waits for the services in its After=. */
   #startEnabled(): Thread[] {
     const threads = new Map<string, Thread>();
     for (const service of inOrder(
@@ -217,7 +214,7 @@ export class Systemd {
   }
 }
 
-/** Puts services behind those that they name in After=. A circle is cut where it is met. */
+/** Sorts services topologically by After=. A cycle is broken where it is first detected. */
 function inOrder(services: readonly Service[]): Service[] {
   const ordered = new Set<Service>();
   const visited = new Set<Service>();

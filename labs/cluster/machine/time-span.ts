@@ -31,10 +31,9 @@ const unitsUs: Readonly<Record<string, number>> = {
 };
 
 /**
- * Reads a span as systemd.time(7) writes them: `5`, `5s`, `1min 30s`, `infinity`.
+ * Parses a systemd.time(7) span: `5`, `5s`, `1min 30s`, `infinity`.
  *
- * Units:   microseconds
- * Errors:  undefined where it is no span
+ * @returns Microseconds, or undefined if the text is invalid.
  */
 export function parseTimeSpan(text: string): number | undefined {
   if (text === 'infinity') return Number.MAX_SAFE_INTEGER;
@@ -57,11 +56,7 @@ const spanSteps: readonly (readonly [string, number])[] = [
   ['min', MINUTE],
 ];
 
-/**
- * Prints a span as systemd does, down to the millisecond.
- *
- * Shape:   `1min 30.250s`, `4ms`
- */
+/** Formats a time span as systemd does, to the millisecond: `1min 30.250s`, `4ms`. */
 export function formatTimeSpan(us: number): string {
   const parts: string[] = [];
   let rest = Math.floor(us / MILLISECOND) * MILLISECOND;
@@ -78,10 +73,9 @@ export function formatTimeSpan(us: number): string {
 }
 
 /**
- * How long ago something was, as systemd says it.
+ * Formats a relative time as systemd does: `3s ago`, `2min 3s ago`, `1h 5min ago`.
  *
- * Shape:   `3s ago`, `2min 3s ago`, `1h 5min ago`
- * Source:  systemd, src/basic/time-util.c: `format_timestamp_relative`
+ * Source: systemd, src/basic/time-util.c `format_timestamp_relative`
  */
 export function formatAgo(us: number): string {
   const count = (amountUs: number, unitUs: number, unit: string): string => {
@@ -105,7 +99,7 @@ export function formatAgo(us: number): string {
 
 export const weekdayNames = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'] as const;
 
-/** Shape: `Mon 2026-11-02 08:00:01 UTC`. */
+/** Formats a timestamp as systemd does: `Mon 2026-11-02 08:00:01 UTC`. */
 export function formatTimestamp(atUs: number): string {
   const at = calendarTime(atUs);
   const pad = (value: number): string => String(value).padStart(2, '0');

@@ -15,27 +15,26 @@ import {
 } from '../kernel/index.ts';
 import { INPUT_CAPACITY, LineDiscipline } from './line-discipline.ts';
 
-/** How much output may wait to be shown; then writers wait. Units: characters. */
+/** Writers block once this many characters of output are buffered. */
 export const TTY_OUTPUT_CAPACITY = 1_048_576;
 
 /**
- * A terminal: what lies between somebody who types and the programs that read and write.
+ * A pseudo-terminal.
  *
- * The slave side is the stream that programs hold. The master side (`input`, `takeOutput`,
- * `resize`, `hangUp`) belongs to whoever shows the terminal: the page for a console, sshd for a
- * login over the network. Typing costs no virtual time.
+ * The slave side is the stream that programs read and write. The master side (`input`,
+ * `takeOutput`, `resize`, `hangUp`) is driven by the page for a console, or by sshd for a remote
+ * login. Typing takes no virtual time.
  *
- * Keeps:   a lone line feed becomes CR LF in both modes, so that a job in the background stays
- *          readable while an editor has the terminal raw; a line feed after CR is left as it is
- * Differs: no flow control (^S, ^Q), and a job in the background may read
+ * A bare LF becomes CR LF even in raw mode, so a background job's output stays readable while an
+ * editor is open. Unlike on Linux, there is no flow control (^S, ^Q) and background jobs can read.
  */
 export class Tty extends Stream implements Terminal {
-  /** `tty1` for the console, `pts/0` for a login from elsewhere: what `ps` shows. */
+  /** The name that `ps` shows: `tty1` for the console, or `pts/0` for a remote login. */
   readonly name: string;
   foregroundGroup = 0;
-  /** The group of the login shell: it is told when the terminal goes away. */
+  /** The login shell's process group, which gets SIGHUP on hang-up. */
   sessionGroup = 0;
-  /** Receives all output, without taking it from whoever shows the terminal. */
+  /** Receives a copy of all output, without consuming it. */
   onOutput: ((text: string) => void) | undefined;
   #mode: 'raw' | 'cooked' = 'cooked';
   #size: WindowSize;
@@ -80,7 +79,7 @@ export class Tty extends Stream implements Terminal {
     this.#keysChanged.notify();
   }
 
-  /** True once nobody shows the terminal any more. */
+  /** True once the master side has disconnected. */
   get isHungUp(): boolean {
     return this.#isHungUp;
   }
@@ -102,7 +101,7 @@ export class Tty extends Stream implements Terminal {
     return undefined;
   }
 
-  /** Keys that were pressed, as a terminal sends them: `\r` for Enter, `\u0003` for ^C. */
+  /** Handles key presses as a terminal encodes them: `\r` for Enter, `\u0003` for ^C. */
   input(text: string): void {
     if (this.#isHungUp || text === '') return;
     // A single key still gets through, because it may be Ctrl-C.
@@ -135,7 +134,7 @@ export class Tty extends Stream implements Terminal {
     this.#host.signalGroup(this.foregroundGroup, 'SIGWINCH');
   }
 
-  /** Takes what is to be shown; '' where nothing is. */
+  /** Returns the buffered output and clears the buffer. */
   takeOutput(): string {
     const text = this.#output.join('');
     this.#output = [];
@@ -144,12 +143,12 @@ export class Tty extends Stream implements Terminal {
     return text;
   }
 
-  /** False where a writer has to wait until something was taken. */
+  /** False if writers must wait for the output buffer to drain. */
   protected get hasRoom(): boolean {
     return this.#outputLength < TTY_OUTPUT_CAPACITY;
   }
 
-  /** Forgets the oldest of what waits to be shown, where it is more than `limit` characters. */
+  /** If the output buffer exceeds `limit` characters, keeps only the newest `limit / 2`. */
   protected forgetBeyond(limit: number): void {
     if (this.#outputLength <= limit) return;
     const kept = this.#output.join('').slice(-limit / 2);
@@ -157,7 +156,7 @@ export class Tty extends Stream implements Terminal {
     this.#outputLength = kept.length;
   }
 
-  /** Wakes when there is something to show; at once where there is already. */
+  /** Wakes when there is buffered output or the terminal has hung up. */
   readonly outputChanged: Wait<void> = {
     arm: (wake, timers) => {
       if (this.#outputLength === 0 && !this.#isHungUp) {
@@ -168,12 +167,12 @@ export class Tty extends Stream implements Terminal {
     },
   };
 
-  /** Says something on the screen that no program wrote: a boot message. */
+  /** Prints text that doesn't come from a process, such as a boot message. */
   announce(text: string): void {
     this.#show(text);
   }
 
-  /** Whoever showed the terminal is gone: readers get the end of the file, the session SIGHUP. */
+  /** Disconnects the master side. Readers get end of file, and the session gets SIGHUP. */
   hangUp(): void {
     if (this.#isHungUp) return;
     this.#isHungUp = true;
@@ -186,7 +185,7 @@ export class Tty extends Stream implements Terminal {
     }
   }
 
-  /** Back to how a terminal is when a login begins: cooked, nothing typed. */
+  /** Prepares for a new login: discards pending input and returns to cooked mode. */
   reset(): void {
     this.#keys.flush();
     this.#mode = 'cooked';

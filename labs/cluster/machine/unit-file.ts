@@ -2,15 +2,14 @@ import { MILLISECOND, parseSignal, SECOND, type Signal } from '../kernel/index.t
 import { parseTimeSpan } from './time-span.ts';
 import { parseKeys, splitWords, type UnitSource } from './unit-keys.ts';
 
-/** When systemd starts a service again by itself. */
 export type RestartPolicy = 'no' | 'on-success' | 'on-failure' | 'on-abnormal' | 'always';
 
-/** Whom systemd signals when a service is to stop; 'mixed': the main process, then the rest. */
+/** Which processes are signalled on stop. 'mixed' signals the main process, then kills the rest. */
 export type KillMode = 'control-group' | 'process' | 'mixed';
 
-/** What a unit file says, with systemd's defaults for all that it leaves out. */
+/** A parsed unit file, with systemd's defaults filled in. */
 export interface UnitFile {
-  /** `etcd.service`. */
+  /** The full unit name, such as `etcd.service`. */
   readonly name: string;
   readonly path: string;
   /** The unit file, then its drop-ins in the order they apply. */
@@ -22,28 +21,28 @@ export interface UnitFile {
   readonly type: 'simple' | 'notify' | 'oneshot';
   /** The service stays active after its process has exited successfully. */
   readonly remainAfterExit: boolean;
-  /** As written, without the line breaks. */
+  /** The unexpanded command, with continuation lines joined. */
   readonly execStart: string;
-  /** Commands, as written. */
+  /** The unexpanded commands. */
   readonly execReload: readonly string[];
   readonly restart: RestartPolicy;
   readonly restartUs: number;
   /** `NAME=value` assignments. */
   readonly environment: readonly string[];
-  /** Paths; a leading `-` says that the file may be missing. */
+  /** Paths. A leading `-` marks a file as optional. */
   readonly environmentFiles: readonly string[];
   readonly workingDirectory: string;
   readonly startTimeoutUs: number;
   readonly stopTimeoutUs: number;
   readonly killSignal: Signal;
   readonly killMode: KillMode;
-  /** Ends of the main process that are no failure, besides the usual: codes, and signals' names. */
+  /** Additional exit codes and signal names that count as success. */
   readonly successExitStatus: readonly string[];
   readonly startLimit: { readonly burst: number; readonly intervalUs: number };
   readonly wantedBy: readonly string[];
-  /** What the journal says of lines that systemd does not understand. */
+  /** Parse warnings to log in the journal. */
   readonly complaints: readonly string[];
-  /** True where nothing can be started by it. */
+  /** True if the unit is invalid and can't be started. */
   readonly isBad: boolean;
 }
 

@@ -111,9 +111,8 @@ function checkValue(key: string, value: string): string | undefined {
 }
 
 /**
- * Splits a value into words as systemd does: at blanks, with quotes and backslashes.
- *
- * Shape:   `a "b c"` gives `['a', 'b c']`
+ * Splits a value at whitespace as systemd does, honouring quotes and backslashes. For example, `a
+ * "b c"` gives `['a', 'b c']`.
  */
 export function splitWords(text: string): string[] {
   const words: string[] = [];

@@ -2,7 +2,7 @@ import type { Machine } from './machine.ts';
 import { parseUnitFile, type UnitFile } from './unit-file.ts';
 import type { UnitSource } from './unit-keys.ts';
 
-/** Where unit files lie; the first folder that has a name wins. */
+/** The unit search path, highest priority first. */
 const UNIT_FOLDERS = [
   '/etc/systemd/system',
   '/run/systemd/system',
@@ -10,20 +10,18 @@ const UNIT_FOLDERS = [
   '/usr/lib/systemd/system',
 ] as const;
 
-/**
- * A name in this folder says that the unit starts with the machine. A plain file stands for a link.
- */
+/** An entry in a `.wants` directory enables a unit. We use plain files instead of symlinks. */
 const WANTS_SUFFIX = '.wants';
 
 export type UnitFileState = 'enabled' | 'disabled' | 'static';
 
-/** Shape: `etcd` gives `etcd.service`; a name that has a kind keeps it. */
+/** Appends `.service` unless the name already ends in a unit type. */
 export function unitName(name: string): string {
   const isWhole = /\.(service|socket|target|timer|mount|device|path|slice|scope|swap)$/.test(name);
   return isWhole ? name : `${name}.service`;
 }
 
-/** The unit files of a machine, and which of them start with it. */
+/** Reads a machine's unit files, and enables or disables them. */
 export class UnitStore {
   readonly #machine: Machine;
 
@@ -31,14 +29,14 @@ export class UnitStore {
     this.#machine = machine;
   }
 
-  /** Every service that has a unit file, by name. */
+  /** The sorted names of all services that have a unit file. */
   names(): string[] {
     const { files } = this.#machine;
     const all = UNIT_FOLDERS.flatMap((folder) => files.list(folder) ?? []);
     return [...new Set(all)].filter((name) => name.endsWith('.service')).sort();
   }
 
-  /** Errors: undefined where there is no such unit file. */
+  /** Returns undefined if the unit file doesn't exist. */
   read(name: string): UnitFile | undefined {
     const sources = this.#sourcesOf(name);
     return sources.length === 0 ? undefined : parseUnitFile(name, sources);
@@ -66,7 +64,7 @@ export class UnitStore {
     return paths.map((path) => ({ path, text: files.read(path) ?? '' }));
   }
 
-  /** The units that start with the machine. */
+  /** The units that start at boot. */
   enabledNames(): string[] {
     const folder = `${UNIT_FOLDERS[0]}/multi-user.target${WANTS_SUFFIX}`;
     return this.#machine.files.list(folder) ?? [];
@@ -77,7 +75,7 @@ export class UnitStore {
     return file.wantedBy.length > 0 ? 'disabled' : 'static';
   }
 
-  /** Makes it start with the machine. Shape: what `systemctl enable` says of each link. */
+  /** Enables a unit at boot. Returns the lines that `systemctl enable` prints. */
   enable(file: UnitFile): string[] {
     const { files } = this.#machine;
     return this.#links(file)
@@ -88,7 +86,7 @@ export class UnitStore {
       });
   }
 
-  /** Shape: what `systemctl disable` says of each link. */
+  /** Returns the lines that `systemctl disable` prints. */
   disable(file: UnitFile): string[] {
     const { files } = this.#machine;
     return this.#links(file)

@@ -1,6 +1,6 @@
 import type { Process } from '../kernel/index.ts';
 
-/** Why nobody answers at a socket's path: no such file, nobody behind it, or somebody frozen. */
+/** Respectively: the socket doesn't exist, its process has exited, or its process is stopped. */
 export type SocketError = 'ENOENT' | 'ECONNREFUSED' | 'ETIMEDOUT';
 
 interface Endpoint {
@@ -9,11 +9,10 @@ interface Endpoint {
 }
 
 /**
- * Sockets in the file system, by which programs of one machine serve each other: containerd's is
- * the one that matters. What is served is an object with methods.
+ * A machine's Unix domain sockets, most importantly containerd's. A service is a plain object whose
+ * methods clients call directly, so calls take no time and don't appear in the trace.
  *
- * Keeps:   a path outlives a process that was killed, as a socket's file does; a reboot clears all
- * Differs: calls take no time and cannot be seen in the trace
+ * Like a real socket file, a path outlives a killed process. A reboot clears all paths.
  */
 export class UnixSockets {
   readonly #endpoints = new Map<string, Endpoint>();
@@ -23,12 +22,12 @@ export class UnixSockets {
     this.#endpoints.set(path, { process, service });
   }
 
-  /** Takes the path away, as a server does that ends in good order. */
+  /** Removes the socket, as a server does on a clean shutdown. */
   unlink(path: string): void {
     this.#endpoints.delete(path);
   }
 
-  /** The object served at a path. The caller knows its type, as one knows a protocol. */
+  /** Returns the service at a path. The caller must know its type, which isn't checked. */
   connect<T extends object>(path: string): T | SocketError {
     const endpoint = this.#endpoints.get(path);
     if (endpoint === undefined) return 'ENOENT';
@@ -36,7 +35,7 @@ export class UnixSockets {
     return endpoint.process.state === 'stopped' ? 'ETIMEDOUT' : (endpoint.service as T);
   }
 
-  /** For the machine, when its power goes. */
+  /** Called when the machine powers off. */
   clear(): void {
     this.#endpoints.clear();
   }
