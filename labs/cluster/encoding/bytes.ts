@@ -1,7 +1,6 @@
 /**
- * A size as etcd's programs print it.
+ * Formats a size as etcd's tools do: `20 kB`, `1.5 MB`.
  *
- * Shape:  `20 kB`, `1.5 MB`
  * Source: github.com/dustin/go-humanize `Bytes`
  */
 export function formatBytes(bytes: number): string {
@@ -12,7 +11,7 @@ export function formatBytes(bytes: number): string {
   for (; value >= 1_000 && unit < units.length - 1; unit++) value /= 1_000;
   const tenths = Math.floor(value * 10 + 0.5);
   if (tenths < 100) return `${(tenths / 10).toFixed(1)} ${units[unit]}`;
-  // Go rounds a half to the even number: 20.5 is printed as 20.
+  // Go rounds half to even, so 20.5 prints as 20.
   const whole = Math.floor(tenths / 10);
   const rest = tenths % 10;
   const isUp = rest > 5 || (rest === 5 && whole % 2 === 1);

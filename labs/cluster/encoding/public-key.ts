@@ -7,10 +7,9 @@ export function encodePublicKeyDer({ keyId }: PrivateKey): string {
 }
 
 /**
- * The value of `--discovery-token-ca-cert-hash` for a CA certificate.
+ * The `--discovery-token-ca-cert-hash` value for a CA certificate: `sha256:` and 64 hex digits.
  *
- * Shape:   `sha256:` and 64 hex digits
- * Source:  kubeadm util/pubkeypin `Hash`
+ * Source: kubeadm util/pubkeypin `Hash`
  */
 export function hashPublicKey(owner: PrivateKey): string {
   return `sha256:${sha256Hex(new TextEncoder().encode(encodePublicKeyDer(owner)))}`;

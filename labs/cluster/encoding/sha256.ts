@@ -1,13 +1,12 @@
 const ROUNDS = 64;
 
-/** The first 32 bits of the fractions of roots of the first primes. Source: FIPS 180-4 §4.2.2 */
+/** The first 32 fractional bits of the roots of the first primes. Source: FIPS 180-4 §4.2.2 */
 const { constants, initial } = makeTables();
 
 /**
- * SHA-256, with which a snapshot is sealed. Nothing here is a secret.
+ * SHA-256 (FIPS 180-4), used for checksums such as a snapshot's. It protects no real secrets.
  *
- * Shape:   32 characters, one for each byte
- * Source:  FIPS 180-4
+ * @returns The digest as 32 characters, one per byte.
  */
 export function sha256(bytes: Uint8Array): string {
   const state = Uint32Array.from(initial);
@@ -54,7 +53,7 @@ function rotate(word: number, bits: number): number {
   return (word >>> bits) | (word << (32 - bits));
 }
 
-/** Square roots for the start, cube roots for the rounds, by whole numbers alone. */
+/** Uses square roots for the initial state and cube roots for the rounds, in integer arithmetic. */
 function makeTables(): { readonly constants: Uint32Array; readonly initial: Uint32Array } {
   const primes: bigint[] = [];
   for (let number = 2n; primes.length < ROUNDS; number++) {

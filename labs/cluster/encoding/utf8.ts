@@ -14,7 +14,7 @@ export function hasRawBytes(text: string): boolean {
   return /[\udc80-\udcff]/u.test(text);
 }
 
-/** A text's bytes: what real programs count, hash and encode. */
+/** Encodes text as UTF-8, restoring any raw bytes (see `RAW_BYTE_BASE`). */
 export function utf8(text: string): number[] {
   const bytes: number[] = [];
   for (const character of text) {

@@ -1,11 +1,11 @@
 /**
- * JSONPath as kubectl has it: a template of text and of `{…}`, in which paths walk over objects.
+ * kubectl's JSONPath templates: literal text mixed with `{…}` path expressions.
  *
- * Modelled are `.field`, `['field']`, `[0]`, `[]`, `[-1]`, `[1:5:2]`, `[*]`, `.*`, `..field`,
- * unions, filters such as `[?(@.type=="Ready")]`, `{range …}{end}`, and quoted text.
+ * Supports `.field`, `['field']`, `[0]`, `[]`, `[-1]`, `[1:5:2]`, `[*]`, `.*`, `..field`, unions,
+ * filters such as `[?(@.type=="Ready")]`, `{range …}{end}` and quoted text. Unlike kubectl's, our
+ * error messages don't include a dump of the object.
  *
- * Source:  client-go util/jsonpath
- * Differs: a failing template does not dump the object
+ * Source: client-go util/jsonpath
  */
 import { charge, COST, limitCount, limitLength } from '../../kernel/index.ts';
 import {
@@ -19,7 +19,7 @@ import {
   type TemplateNode,
 } from './syntax.ts';
 
-/** Fills a template in. Errors: the template is wrong, or an index is out of bounds */
+/** Renders a template. Returns an error for invalid syntax or an out-of-bounds index. */
 export function runTemplate(template: string, data: unknown): string | PathError {
   const nodes = parseTemplate(template);
   if (isPathError(nodes)) {
@@ -55,12 +55,12 @@ function runNodes(nodes: readonly TemplateNode[], data: unknown): string | PathE
   return out;
 }
 
-/** Shape: text as it is, all else as JSON with its keys sorted */
+/** Returns strings unchanged, and anything else as JSON with sorted keys. */
 export function formatValue(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(sortKeys(value));
 }
 
-/** The same value with the keys of all its objects in order. */
+/** Returns a deep copy with every object's keys sorted. */
 export function sortKeys(value: unknown): unknown {
   charge(1 + (typeof value === 'string' ? value.length * COST.copy : 0));
   if (Array.isArray(value)) return value.map(sortKeys);
@@ -69,7 +69,7 @@ export function sortKeys(value: unknown): unknown {
   return Object.fromEntries(entries.map(([key, inner]) => [key, sortKeys(inner)]));
 }
 
-/** All that a path leads to. Errors: an index out of bounds */
+/** Returns all values that a path matches, or an error such as an out-of-bounds index. */
 export function walk(path: Path, data: unknown): unknown[] | PathError {
   let values: unknown[] = [data];
   for (const step of path) {

@@ -1,4 +1,3 @@
-/** One step of a path. */
 export type Step =
   | { readonly kind: 'field'; readonly name: string }
   | { readonly kind: 'recursive' }
@@ -28,13 +27,12 @@ export interface Filter {
 
 export type Path = readonly Step[];
 
-/** A piece of a template. */
 export type TemplateNode =
   | { readonly text: string }
   | { readonly path: Path }
   | { readonly range: Path; readonly body: readonly TemplateNode[] };
 
-/** Something that can't be read or can't be done; kubectl prints it. */
+/** A parse or evaluation error, which kubectl prints. */
 export interface PathError {
   readonly error: string;
 }
@@ -43,7 +41,7 @@ export function isPathError(value: unknown): value is PathError {
   return typeof value === 'object' && value !== null && 'error' in value && !('text' in value);
 }
 
-/** `.metadata.name` and `{.metadata.name}` alike, as `--sort-by` takes them. */
+/** Accepts a path with or without braces, as `--sort-by` does. */
 export function parseRelaxed(text: string): Path | PathError {
   const inner = text.replace(/^\{(.*)\}$/, '$1');
   const path = parsePath(inner.startsWith('.') || inner.startsWith('[') ? inner : `.${inner}`);
@@ -55,7 +53,6 @@ export function parseRelaxed(text: string): Path | PathError {
   };
 }
 
-/** Takes a whole template apart. */
 export function parseTemplate(template: string): readonly TemplateNode[] | PathError {
   const stack: { range: Path | undefined; body: TemplateNode[] }[] = [
     { range: undefined, body: [] },
@@ -77,7 +74,7 @@ export function parseTemplate(template: string): readonly TemplateNode[] | PathE
     const failed = takeAction(action[1]!.trim(), stack);
     if (failed) return failed;
   }
-  // A range that is never ended runs to the end of the template.
+  // A `range` without an `end` extends to the end of the template.
   while (stack.length > 1) takeAction('end', stack);
   return stack[0]!.body;
 }

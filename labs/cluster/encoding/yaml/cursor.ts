@@ -1,11 +1,11 @@
-/** What go-yaml finds wrong. `line` counts from 0; the first line is never named. */
+/** A go-yaml error. As in go-yaml, the message omits the line number if `line` is 0. */
 export class YamlFault extends Error {
   constructor(problem: string, line = 0) {
     super(`yaml: ${line > 0 ? `line ${line}: ` : ''}${problem}`);
   }
 }
 
-/** A place in a text. Lines and columns count from 0. */
+/** A position in the input. Lines and columns are zero-based. */
 export class Cursor {
   line = 0;
   column = 0;
@@ -20,7 +20,7 @@ export class Cursor {
     return this.#at;
   }
 
-  /** A character from here on; '' where there is none. */
+  /** Peeks at a character. Returns '' past the end of the input. */
   look(ahead = 0): string {
     return this.#text[this.#at + ahead] ?? '';
   }
@@ -40,7 +40,7 @@ export class Cursor {
     return this.look(ahead) === '' || this.isBlank(ahead) || this.isBreak(ahead);
   }
 
-  /** True where a line says `---` or `...`, which ends whatever is open. */
+  /** True at a document marker, `---` or `...`, which closes all open blocks. */
   isAtMark(): boolean {
     if (this.column > 0 || !this.isGap(3)) return false;
     const word = this.#text.slice(this.#at, this.#at + 3);
@@ -58,7 +58,7 @@ export class Cursor {
     for (let left = count; left > 0; left--) this.take();
   }
 
-  /** Shape: what a text keeps of the end of a line, which is `\n` whoever wrote it */
+  /** Consumes a line break and returns it normalized to `\n`, except for U+2028 and U+2029. */
   takeBreak(): string {
     const char = this.look();
     this.#at += char === '\r' && this.look(1) === '\n' ? 2 : 1;

@@ -1,6 +1,6 @@
 import type { Json } from '../../api/json.ts';
 
-/** A value of go-yaml's as `%#v` prints it. Shape: `map[interface {}]interface {}{"a":1}` */
+/** Formats a go-yaml value like Go's `%#v`, such as `map[interface {}]interface {}{"a":1}`. */
 export function describeValue(value: Json): string {
   if (Array.isArray(value)) return `[]interface {}{${value.map(describeValue).join(', ')}}`;
   if (value === null) return 'interface {}(nil)';

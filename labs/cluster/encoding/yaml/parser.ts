@@ -1,25 +1,25 @@
 import { YamlFault } from './cursor.ts';
 import { Scanner, type Token, type TokenKind } from './scanner.ts';
 
-/** A value as it was written. */
+/** A syntax tree node, before scalars and aliases are resolved. */
 export interface YamlNode {
   readonly kind: 'scalar' | 'map' | 'list' | 'alias';
   readonly text: string;
-  /** '' where none was given. */
+  /** Empty if the node has no explicit tag. */
   readonly tag: string;
   readonly isPlain: boolean;
-  /** Of a list; of a map, keys and values in turn. */
+  /** A list's items, or a map's keys and values, alternating. */
   readonly items: YamlNode[];
-  /** What an alias stands for. */
+  /** The anchored node that an alias refers to. */
   readonly target?: YamlNode;
 }
 
 /**
- * The first document of a text. Nothing behind it is read.
+ * Parses the first document, if there is one, and ignores the rest of the input.
  *
- * Shape:  undefined where there is none
- * Errors: throws a YamlFault
  * Source: go.yaml.in/yaml/v2 parserc.go, decode.go
+ *
+ * @throws YamlFault on a syntax error.
  */
 export function parseDocument(text: string): YamlNode | undefined {
   return new Parser(text).parse();
@@ -63,12 +63,12 @@ class Parser {
     return kinds.includes(this.#scanner.peek().kind);
   }
 
-  /** The parser counts a line less than the scanner does. */
+  /** As in go-yaml, parser errors report a line number one lower than scanner errors. */
   #fail(problem: string): never {
     throw new YamlFault(problem, this.#scanner.peek().line);
   }
 
-  /** `entries`: a list whose dashes stand no further right than the key that it belongs to */
+  /** `entries` also allows a list whose dashes are at the same indentation as its parent key. */
   #parseNode(where: 'block' | 'entries' | 'flow'): YamlNode {
     const scanner = this.#scanner;
     if (this.#isNext('alias')) return this.#resolveAlias(scanner.take());
@@ -104,7 +104,7 @@ class Parser {
     throw new YamlFault(`unknown anchor '${text}' referenced`);
   }
 
-  /** The value before one of these tokens; nothing where one is next. */
+  /** Parses a node, or returns an empty one if the next token is one of `ends`. */
   #parseBefore(where: 'block' | 'entries' | 'flow', ...ends: readonly TokenKind[]): YamlNode {
     return this.#isNext(...ends) ? empty() : this.#parseNode(where);
   }

@@ -3,7 +3,7 @@ import { YamlFault } from './cursor.ts';
 
 type Scalar = string | number | boolean | null;
 
-/** YAML 1.1 has more words for yes and no than 1.2, and go-yaml keeps to 1.1. */
+/** go-yaml follows YAML 1.1, which has more spellings for booleans than 1.2. */
 const words = new Map<string, Scalar>([
   ...['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON'].map(
     (word) => [word, true] as const,
@@ -21,7 +21,7 @@ const INTEGER = /^([-+]?)(0x[0-9a-f]+|0b[01]+|0o?[0-7]+|0|[1-9]\d*)$/i;
 const FLOAT = /^[-+]?(\.\d+|\d+(\.\d*)?)(e[-+]?\d+)?$/i;
 
 /**
- * What a word without quotes means. `0400` is 256, as in C.
+ * Resolves an unquoted scalar to a typed value. A leading zero means octal, so `0400` is 256.
  *
  * Source: go.yaml.in/yaml/v2 resolve.go
  */
@@ -41,7 +41,7 @@ export function resolveScalar(text: string): Scalar {
 
 const TAG = 'tag:yaml.org,2002:';
 
-/** A text whose kind is given. Errors: throws where it can't be of that kind */
+/** Resolves a scalar with an explicit tag. Throws if the text isn't valid for that type. */
 export function resolveTagged(text: string, tag: string): Scalar {
   const wanted = tag.startsWith(TAG) ? tag.slice(TAG.length) : '';
   if (wanted === 'binary') {

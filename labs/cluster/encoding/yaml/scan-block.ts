@@ -1,14 +1,14 @@
 import type { Cursor } from './cursor.ts';
 
-/** What stands behind `|` or `>`. */
+/** The indicators that follow `|` or `>`. */
 interface Header {
-  /** `-` drops the last end of a line, `+` keeps all. */
+  /** `-` strips trailing newlines, and `+` keeps them all. */
   readonly chomping: string;
-  /** 0 where the first line shows it. */
+  /** The explicit indentation indicator, or 0 to detect it from the first line. */
   readonly increment: number;
 }
 
-/** Reads a text that begins with `|` or `>`. `parent`: the column of what it belongs to */
+/** Scans a block scalar, which starts with `|` or `>`. `parent` is the parent's indentation. */
 export function scanBlock(cursor: Cursor, parent: number): string {
   const isLiteral = cursor.take() === '|';
   const { chomping, increment } = scanHeader(cursor);
@@ -49,7 +49,7 @@ function scanHeader(cursor: Cursor): Header {
   return { chomping, increment };
 }
 
-/** Passes empty lines and the indentation of the next one, which settles that of the text. */
+/** Skips empty lines and the next line's indentation. Sets `indent` if it isn't known yet. */
 function scanEmpty(cursor: Cursor, indent: { column: number }, parent: number): string {
   const isBefore = (): boolean => indent.column === 0 || cursor.column < indent.column;
   let text = '';

@@ -1,13 +1,13 @@
 import type { Cursor } from './cursor.ts';
 
-/** What stands between two words. Lines that end within a text fold into a space. */
+/** The whitespace between two words of a scalar. A single line break folds into a space. */
 class Gap {
   isBroken = false;
   #blanks = '';
   #first = '';
   #more = '';
 
-  /** Passes the blanks and ends of lines that are next. */
+  /** Consumes consecutive blanks and line breaks. */
   pass(cursor: Cursor, check: () => void = () => undefined): void {
     while (cursor.isBlank() || cursor.isBreak()) {
       if (cursor.isBreak()) {
@@ -22,7 +22,7 @@ class Gap {
     }
   }
 
-  /** What the text has in its place. The next gap begins. */
+  /** Returns the folded form of the consumed whitespace, and resets for the next gap. */
   fold(): string {
     const { isBroken } = this;
     const [blanks, first, more] = [this.#blanks, this.#first, this.#more];
@@ -34,7 +34,7 @@ class Gap {
   }
 }
 
-/** Shape: `endsLine` where the text went on to the end of its line */
+/** Scans an unquoted scalar. `endsLine` is true if a line break followed it. */
 export function scanPlain(
   cursor: Cursor,
   indent: number,
@@ -67,7 +67,7 @@ const escapes: Readonly<Record<string, string>> = {
   ...{ N: '\u0085', _: '\u00a0', L: '\u2028', P: '\u2029' },
 };
 
-/** How many digits follow. */
+/** The number of hex digits after each escape letter. */
 const numbers: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 };
 
 export function scanQuoted(cursor: Cursor): string {

@@ -2,7 +2,9 @@ import { Cursor, YamlFault } from './cursor.ts';
 import { scanBlock } from './scan-block.ts';
 import { scanPlain, scanQuoted } from './scan-text.ts';
 
-/** Indentation becomes brackets, too: `mapping` and `sequence` open what `end` closes. */
+/**
+ * Indentation is tokenized like brackets: `mapping` or `sequence` opens a block, `end` closes it.
+ */
 export type TokenKind =
   | ('mapping' | 'sequence' | 'end' | 'entry' | 'key' | 'value')
   | ('{' | '}' | '[' | ']' | ',')
@@ -11,39 +13,38 @@ export type TokenKind =
 
 export interface Token {
   readonly kind: TokenKind;
-  /** Counts from 0. */
+  /** Zero-based. */
   readonly line: number;
   readonly text: string;
-  /** False for a text in quotes. */
+  /** False for quoted and block scalars. */
   readonly isPlain: boolean;
 }
 
-/** What may turn out to be a key, once a colon follows. */
+/** A token that becomes a mapping key if a colon follows it. */
 interface PossibleKey {
-  /** Which token it is, counted from the first. */
+  /** The token's index in the whole stream. */
   readonly number: number;
   readonly at: number;
   readonly line: number;
   readonly column: number;
-  /** Nothing but a key can stand here. */
+  /** True if only a key is valid here, so a missing colon is an error. */
   readonly isRequired: boolean;
 }
 
-/** Units: characters. */
+/** The maximum length of an implicit key, in characters. */
 const KEY_MAX = 1_024;
-/** How deep brackets and indentation may go: so much no stack is too small for. */
+/** The maximum nesting depth, low enough to avoid a stack overflow in any engine. */
 export const DEPTH_MAX = 100;
 
-/** What a tag may consist of, and an anchor. */
+/** The characters allowed in a tag and, below, in an anchor name. */
 const TAG = /^[\w\-;/?:@&=+$,.!~*'()[\]%]$/;
 const NAME = /^[\w-]$/;
 
 /**
- * Takes a text apart, a token at a time, and only as far as is asked: so of two faults the same one
- * is told that go-yaml tells.
+ * The YAML tokenizer. It scans lazily, so when the input has several errors it reports the same one
+ * as go-yaml. Its depth limit is lower than go-yaml's 10,000.
  *
- * Source:  go.yaml.in/yaml/v2 scannerc.go
- * Differs: a depth of 10,000 there
+ * Source: go.yaml.in/yaml/v2 scannerc.go
  */
 export class Scanner {
   readonly #cursor: Cursor;
@@ -51,7 +52,7 @@ export class Scanner {
   #taken = 0;
   #indent = -1;
   readonly #indents: number[] = [];
-  /** One for each open bracket, and one for the text around. */
+  /** The possible key at each flow nesting level. Index 0 is the block context. */
   readonly #keys: (PossibleKey | undefined)[] = [undefined];
   #mayBeKey = true;
 
@@ -148,7 +149,7 @@ export class Scanner {
     this.#tokens.push({ kind, line, text, isPlain });
   }
 
-  /** Adds a token of so many characters. */
+  /** Emits a token and consumes `length` characters. */
   #add(kind: TokenKind, length: number): void {
     this.#put(kind, this.#cursor.line);
     this.#cursor.skip(length);
@@ -210,7 +211,7 @@ export class Scanner {
     this.#add('entry', 1);
   }
 
-  /** A question mark before a key, which few people know. */
+  /** Scans the explicit key indicator, `?`. */
   #scanKey(): void {
     if (!this.#isInFlow) {
       this.#checkPlace('mapping keys are not allowed in this context');
@@ -221,7 +222,7 @@ export class Scanner {
     this.#add('key', 1);
   }
 
-  /** A colon. What stood before it was a key. */
+  /** Scans a colon, and inserts a `key` token before the pending possible key. */
   #scanValue(): void {
     const key = this.#keys.at(-1);
     if (key && this.#isOpen(key)) {
@@ -248,7 +249,7 @@ export class Scanner {
     if (depth > DEPTH_MAX) throw this.#cursor.fault(`exceeded max depth of ${DEPTH_MAX}`);
   }
 
-  /** Something stands further right than before: a block begins with it. */
+  /** Opens a block if `column` is deeper than the current indentation. */
   #openBlock(
     kind: 'mapping' | 'sequence',
     { column, line }: { readonly column: number; readonly line: number },
@@ -282,7 +283,7 @@ export class Scanner {
     this.#keys[this.#keys.length - 1] = undefined;
   }
 
-  /** A key and its colon stand in one line. */
+  /** Whether `key` can still become a key. Its colon must be on the same line, within `KEY_MAX`. */
   #isOpen(key: PossibleKey): boolean {
     const { at, line } = this.#cursor;
     if (key.line === line && key.at + KEY_MAX >= at) return true;
@@ -301,7 +302,7 @@ export class Scanner {
     throw cursor.fault('did not find expected alphabetic or numeric character');
   }
 
-  /** Shape: as `%TAG` leaves it: `!!str` is `tag:yaml.org,2002:str` */
+  /** Returns the tag with its handle expanded: `!!str` becomes `tag:yaml.org,2002:str`. */
   #scanTag(): string {
     const cursor = this.#cursor;
     const isWhole = cursor.look(1) === '<';

@@ -5,21 +5,22 @@ import { describeValue } from './describe-value.ts';
 import type { YamlNode } from './parser.ts';
 import { resolveScalar, resolveTagged } from './scalar.ts';
 
-/** How many values a text may stand for, once its aliases are written out. */
+/** The maximum number of values in a document after alias expansion. */
 export const VALUES_MAX = 400_000;
 
 /**
- * What a document says, as JSON can say it.
+ * Converts a parsed document to JSON.
  *
- * Errors: throws where JSON has nothing like it: a map as a key, a value that contains itself
  * Source: go.yaml.in/yaml/v2 decode.go; sigs.k8s.io/yaml `convertToJSONableObject`
+ *
+ * @throws If JSON can't represent it, for example a map used as a key or a circular alias.
  */
 export function valueOf(root: YamlNode): Json {
   return new Reader().read(root);
 }
 
 class Reader {
-  /** The aliases that are being written out. */
+  /** The targets of the aliases currently being expanded, for cycle detection. */
   readonly #open = new Set<YamlNode>();
   #left = VALUES_MAX;
   #length = 0;
@@ -54,7 +55,7 @@ class Reader {
     return value;
   }
 
-  /** Of two fields with one name the later one counts. */
+  /** If a key is duplicated, the last one wins. */
   #fill(fields: JsonFields, { items }: YamlNode): JsonFields {
     for (let at = 0; at < items.length; at += 2) {
       const [key, value] = [items[at]!, items[at + 1]!];
@@ -64,7 +65,7 @@ class Reader {
     return fields;
   }
 
-  /** `<<` takes over the fields of another map, or of several: the first one counts most. */
+  /** Applies a `<<` merge key. If it lists several maps, earlier ones take precedence. */
   #merge(fields: JsonFields, from: YamlNode): void {
     const maps = from.kind === 'list' ? from.items.toReversed() : [from];
     for (const map of maps) {
@@ -85,7 +86,7 @@ function checkNumber(value: Json): Json {
   throw new UnspeakableFault(`json: unsupported value: ${shown}`);
 }
 
-/** YAML can say it, and JSON can't. */
+/** Valid YAML that JSON can't represent. */
 export class UnspeakableFault extends Error {}
 
 function nameOf(key: Json): string {
@@ -102,7 +103,7 @@ function setField(fields: JsonFields, name: string, value: Json): void {
   else Object.defineProperty(fields, name, { value, enumerable: true, configurable: true });
 }
 
-/** Go writes the fields of a map in the order of their names. */
+/** Go marshals map keys in sorted order. */
 function sortFields(fields: JsonFields): JsonFields {
   const sorted: JsonFields = {};
   for (const name of Object.keys(fields).toSorted()) setField(sorted, name, fields[name]!);

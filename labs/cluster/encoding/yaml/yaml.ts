@@ -1,16 +1,17 @@
 /*
- * YAML, in which people write what they want of a cluster.
+ * A YAML parser that behaves like the one in Kubernetes.
  *
- * All of Kubernetes' programs read it with go-yaml and turn it into JSON before anything else looks
- * at it. go-yaml keeps to YAML 1.1: `yes` is true and `0400` is 256. People meet its errors before
- * any other, so this reader finds the same fault at the same line, and has the same words for it.
+ * Kubernetes parses YAML with go-yaml and converts it to JSON before any further processing.
+ * go-yaml follows YAML 1.1, so `yes` is true and `0400` is 256. Syntax errors are the first errors
+ * that most users meet, so this parser reports the same error, line and wording.
  *
- * cursor.ts moves over the text, scan-text.ts and scan-block.ts read words and texts, scanner.ts
- * makes tokens, parser.ts makes a tree of them, and value.ts makes JSON of that.
+ * cursor.ts tracks the position, scan-text.ts and scan-block.ts scan scalars, scanner.ts produces
+ * tokens, parser.ts builds the tree, and value.ts converts it to JSON.
  *
- * Truth:   sigs.k8s.io/yaml, go.yaml.in/yaml/v2, apimachinery pkg/util/yaml/decoder.go
- * Differs: no %TAG directives. Numbers are doubles, so integers beyond 2^53 are rounded, and a
- *          float used as a key is spelled the JavaScript way
+ * Differences: there are no %TAG directives. Numbers are doubles, so integers beyond 2^53 are
+ * rounded, and a float used as a key is formatted the JavaScript way.
+ *
+ * Source: sigs.k8s.io/yaml, go.yaml.in/yaml/v2, apimachinery pkg/util/yaml/decoder.go
  */
 import { charge } from '../../kernel/index.ts';
 import { END, passJson, skipSpace } from '../../api/json-fault.ts';
@@ -19,22 +20,21 @@ import { YamlFault } from './cursor.ts';
 import { parseDocument } from './parser.ts';
 import { UnspeakableFault, valueOf } from './value.ts';
 
-/** go-yaml refuses a text with these, wherever they stand. */
+/** go-yaml rejects input that contains any of these characters. */
 // eslint-disable-next-line no-control-regex -- control characters are what is looked for
 const CONTROL = /[\0-\u0008\u000b\u000c\u000e-\u001f\u007f-\u0084\u0086-\u009f\ufffe\uffff]/;
 
-/** The documents of a text. */
 export interface Documents {
-  /** One for each that is not empty, up to the first that can't be read. */
+  /** The non-empty documents before the first invalid one. */
   readonly values: readonly Json[];
-  /** Why that one can't be read, in the words of apimachinery's decoder. */
+  /** The error for the first invalid document, worded like apimachinery's decoder. */
   readonly fault?: string;
 }
 
 /**
- * Reads the documents of a text, as `kubectl -f` does. They are divided before they are read: lines
- * count from the start of each. What begins with a brace is read as JSON, one object behind the
- * other, and as YAML where it is none; where it is neither, the fault is that of JSON.
+ * Parses a multi-document file as `kubectl -f` does. The file is split first, so line numbers in
+ * errors are relative to each document. Input that starts with `{` is parsed as a stream of JSON
+ * objects, falling back to YAML. If both fail, the JSON error is reported.
  *
  * Source: apimachinery pkg/util/yaml/decoder.go `YAMLOrJSONDecoder`
  */
@@ -72,9 +72,9 @@ function parseYaml(text: string, before: readonly Json[]): Documents {
 }
 
 /**
- * Reads a text that is one document. What stands behind its end is ignored.
+ * Parses the first document and ignores anything after it.
  *
- * Errors: the sentence of go-yaml
+ * @returns The value, or go-yaml's error message.
  */
 export function parseOneYaml(text: string): { readonly value: Json } | string {
   charge(5 + text.length / 4);
