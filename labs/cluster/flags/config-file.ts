@@ -21,7 +21,7 @@ export interface ConfigFile {
   readonly strictError: string | undefined;
 }
 
-/** Errors: the decoder's message. Source: apimachinery pkg/runtime/serializer/json */
+/** Returns the decoder's error message on failure. Source: apimachinery runtime/serializer/json */
 export function decodeConfigFile(text: string, schema: ConfigSchema): ConfigFile | string {
   const document = parseOneYaml(text);
   if (typeof document === 'string') return document;

@@ -2,48 +2,44 @@ import { parseDuration } from './duration.ts';
 import { formatNames, listFlags, type FlagTable } from './flag-table.ts';
 import { parseBool, parseFlags, type ParsedFlags } from './pflag.ts';
 
-/** A daemon, and what there is to know of its flags. */
+/** Describes a daemon's command-line flags. */
 export interface Daemon {
   readonly program: string;
   /** All flags that the real program has. */
   readonly table: FlagTable;
-  /** Those that have an effect here, and their defaults. */
+  /** The flags that the lab simulates, with their defaults. */
   readonly modelled: Readonly<Record<string, string>>;
-  /**
-   * Flags without effect here, as the lab's own machines have them: with this value nobody asks
-   * for anything that is missing.
-   */
+  /** Unsimulated flags, with the values that the lab's own nodes pass. These cause no warning. */
   readonly usual: Readonly<Record<string, string>>;
 }
 
-/** A daemon's command line, by type. */
+/** Typed accessors for a daemon's parsed command line. */
 export interface DaemonFlags {
-  /** What was given besides flags. */
+  /** Positional arguments. */
   readonly args: readonly string[];
   readonly text: (name: string) => string;
   readonly is: (name: string) => boolean;
   readonly number: (name: string) => number;
-  /** Units: microseconds */
   readonly durationUs: (name: string) => number;
-  /** Shape: `a,b` given twice is four values */
+  /** Splits values at commas, and accumulates them if the flag is repeated. */
   readonly list: (name: string) => readonly string[];
-  /** Shape: `key=value,key=value` */
+  /** Parses `key=value,key=value`. */
   readonly pairs: (name: string) => Readonly<Record<string, string>>;
   readonly isGiven: (name: string) => boolean;
   /** The names of the flags on the command line. */
   readonly given: readonly string[];
-  /** What the daemon's log says of flags that ask for what the lab does not model. */
+  /** The warning to log if any of the given flags aren't simulated. */
   readonly warning: string | undefined;
 }
 
-/** Why a program does not run: it was asked something, or its command line is wrong. */
+/** The program exits instead of starting, with `--help` or `--version` output or a usage error. */
 export type NoStart = { readonly stdout: string } | { readonly problem: string };
 
 /**
- * Reads what stands behind a program's name. An underscore in a flag's name is a hyphen.
+ * Parses a daemon's arguments, with pflag's error messages. Underscores in flag names are treated
+ * as hyphens.
  *
- * Errors:  pflag's sentence
- * Source:  k8s.io/component-base cli/run.go, cli/flag/flags.go, version/verflag
+ * Source: k8s.io/component-base cli/run.go, cli/flag/flags.go, version/verflag
  */
 export function parseDaemonFlags(
   words: readonly string[],
@@ -79,14 +75,14 @@ export function parseDaemonFlags(
   };
 }
 
-/** Source: cmd/kube-apiserver/app/server.go `Args`, and the same in its neighbours */
+/** Source: cmd/kube-apiserver/app/server.go `Args`, which the other components repeat */
 export function refuseArguments(program: string, args: readonly string[]): string | undefined {
   if (args.every((arg) => arg === '')) return undefined;
   const given = args.map((arg) => JSON.stringify(arg)).join(' ');
   return `"${program}" does not take any arguments, got [${given}]`;
 }
 
-/** Names flags that were given and have no effect here. Errors: undefined for none */
+/** Returns the warning for flags that have no effect in the lab, or undefined if there are none. */
 export function describeUnmodelled(names: readonly string[]): string | undefined {
   if (names.length === 0) return undefined;
   const list = names.map((name) => `--${name}`).join(', ');

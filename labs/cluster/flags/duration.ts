@@ -3,7 +3,7 @@ import { HOUR, MILLISECOND, MINUTE, SECOND } from '../kernel/index.ts';
 const unitsUs: Readonly<Record<string, number>> = {
   ns: 0.001,
   us: 1,
-  // Two letters that look alike: the micro sign, and the Greek mu.
+  // These look alike but differ: the micro sign and the Greek letter mu.
   µs: 1,
   μs: 1,
   ms: MILLISECOND,
@@ -12,22 +12,20 @@ const unitsUs: Readonly<Record<string, number>> = {
   h: HOUR,
 };
 
-/** Go counts nanoseconds in 64 bits: 292 years. */
+/** A Go duration is an int64 of nanoseconds, which allows about 292 years. */
 const MOST_US = 2 ** 63 / 1_000;
 
 /**
- * Reads a duration as Go writes it: `1h30m`, `500ms`, `-1.5s`, `0`.
+ * Parses a duration like Go's `time.ParseDuration`: `1h30m`, `500ms`, `-1.5s`, `0`.
  *
- * Units:   microseconds
- * Errors:  undefined; `checkDuration` says why
- * Source:  Go `time.ParseDuration`
+ * @returns Microseconds, or undefined if the text is invalid. `checkDuration` gives the reason.
  */
 export function parseDuration(text: string): number | undefined {
   const read = readDuration(text);
   return typeof read === 'number' ? read : undefined;
 }
 
-/** What Go says of a text that is no duration. */
+/** Returns Go's error message for an invalid duration, or undefined for a valid one. */
 export function checkDuration(text: string): string | undefined {
   const read = readDuration(text);
   return typeof read === 'number' ? undefined : read;

@@ -1,12 +1,11 @@
 import { flag, type Flag, type FlagType } from './pflag.ts';
 
-/** All flags of one program: their names by type, with blanks between. */
+/** A program's flags: for each type, the flag names separated by whitespace. */
 export type FlagTable = Readonly<Partial<Record<FlagType, string>>>;
 
-/** Letters that stand for a whole name. */
+/** Single-letter shorthands, by flag name. */
 const shorts: Readonly<Record<string, string>> = { help: 'h', v: 'v' };
 
-/** One table of several. */
 export function joinFlags(...tables: readonly FlagTable[]): FlagTable {
   const all: Partial<Record<FlagType, string>> = {};
   for (const table of tables) {
@@ -26,9 +25,8 @@ export function listFlags(table: FlagTable): Flag[] {
 }
 
 /**
- * What a help text says of a daemon's flags.
- *
- * Differs: names and types alone, and the address of the page that says what each is for
+ * Formats the flags section of a daemon's help. Unlike the real one, it lists only names and types,
+ * and links to the reference page for descriptions.
  */
 export function formatNames(table: FlagTable, page: string): string {
   const lines = listFlags(table)

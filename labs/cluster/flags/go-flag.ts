@@ -1,19 +1,18 @@
 import { listFlags, type FlagTable } from './flag-table.ts';
 import { checkValue, type FlagType } from './pflag.ts';
 
-/** What a command line said. */
 export interface GoFlags {
   /** The last value of each flag that was given. */
   readonly values: ReadonlyMap<string, string>;
-  /** All from the first word on that is no flag. */
+  /** Everything from the first non-flag argument on. */
   readonly args: readonly string[];
 }
 
 /**
- * Reads flags as Go itself does: `-name` is `--name`, and flags end with the first other word.
+ * Parses flags like Go's `flag.FlagSet.Parse`: `-name` equals `--name`, and parsing stops at the
+ * first non-flag argument.
  *
- * Errors:  Go's sentence
- * Source:  Go `flag.FlagSet.Parse`
+ * @returns The flags, or Go's error message.
  */
 export function parseGoFlags(words: readonly string[], table: FlagTable): GoFlags | string {
   const types = new Map(listFlags(table).map(({ name, type }) => [name, type]));
@@ -43,10 +42,11 @@ function complain(type: FlagType, name: string, value: string): string {
 }
 
 /**
- * Reads what the environment says in place of flags. Shape: `ETCD_DATA_DIR` is `--data-dir`
+ * Reads flags from environment variables. For example, `ETCD_DATA_DIR` sets `--data-dir`.
  *
- * Errors:  etcd's sentence
- * Source:  etcd pkg/flags/flag.go `SetFlagsFromEnv`
+ * Source: etcd pkg/flags/flag.go `SetFlagsFromEnv`
+ *
+ * @returns The values by flag name, or etcd's error message.
  */
 export function readEnvironment(
   env: Readonly<Record<string, string>>,

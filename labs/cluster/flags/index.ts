@@ -1,20 +1,19 @@
 /*
- * Command lines and durations as Go's programs read them.
+ * Parses command lines and durations the way Go programs do.
  *
- * Kubernetes, etcd and their tools are written in Go, and take flags in two manners: Kubernetes'
- * programs and etcdctl with the library pflag, and etcd itself with Go's own, whose messages
- * differ.
+ * The Kubernetes components and etcdctl use the pflag library. etcd itself uses Go's standard flag
+ * package, which has different error messages.
  *
  *     duration.ts      `1h30m`, `500ms`, `-1.5s`
- *     pflag.ts         flags and arguments, and what is said of wrong ones
- *     go-flag.ts       the same as Go itself has it
- *     flag-table.ts    all flags of one program, by type
- *     shared-table.ts  those that several daemons have: logs, serving, election
+ *     pflag.ts         pflag's parser and error messages
+ *     go-flag.ts       the same for Go's flag package
+ *     flag-table.ts    a program's flag names, by type
+ *     shared-table.ts  flags common to several daemons: logging, serving, leader election
  *     config-file.ts   a component's `--config` file
- *     daemon.ts        a daemon's command line: every real flag is known, and of those without
- *                      effect here the daemon's log says so
+ *     daemon.ts        a daemon's command line: accepts every real flag, and logs a warning
+ *                      for those that the lab doesn't simulate
  *
- * Left out: the usage, some hundreds of lines, that daemons print before an error.
+ * Not modelled: the hundreds of lines of usage text that daemons print before an error.
  *
  * Source: Go time, flag; github.com/spf13/pflag v1.0.9; k8s.io/component-base cli
  */

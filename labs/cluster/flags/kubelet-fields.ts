@@ -22,7 +22,7 @@ export const fields: ReadonlyMap<string, Field> = new Map(
     }),
 );
 
-/** Flattens a document into `values`, and lists its unknown fields. Errors: Go's JSON error */
+/** Flattens a document into `values`. Returns its unknown fields, or Go's JSON error. */
 export function decodeFields(
   document: JsonFields,
   values: Values,

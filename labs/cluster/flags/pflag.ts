@@ -1,12 +1,11 @@
 /**
- * Flags as Go's programs take them: pflag, the library under kubectl, etcdctl and their like.
+ * A model of pflag, the flag parser used by kubectl, etcdctl and similar Go programs.
  *
- * Flags and arguments may stand in any order before `--`; `--name=value` and `--name value` are the
- * same, and so are `-n value`, `-n=value` and `-nvalue`. What was given wrong is told in pflag's
- * own sentences.
+ * Flags and positional arguments can be mixed in any order before `--`. `--name=value` equals
+ * `--name value`, and `-n value`, `-n=value` and `-nvalue` are all equivalent. Error messages match
+ * pflag's.
  *
- * Left out: flags that are hidden or deprecated, and the many types that only look different in a
- * help text.
+ * Not modelled: hidden and deprecated flags, and the many types that differ only in help text.
  *
  * Source: github.com/spf13/pflag v1.0.9; k8s.io/component-base cli/flag for maps
  */
@@ -28,31 +27,29 @@ export type FlagType =
   /** `--version`, `--version=raw` */
   | 'version';
 
-/** One flag, as pflag knows it. */
 export interface Flag {
   readonly name: string;
   readonly short?: string;
   readonly type: FlagType;
-  /** What a help text calls the type, if the program has its own name for it. */
+  /** Overrides the type name shown in help text. */
   readonly typeName?: string;
   readonly initial: string;
   readonly usage: string;
-  /** The value of a flag that is given without one; left out where a flag needs one. */
+  /** The value used if the flag is given without one. If unset, the flag requires a value. */
   readonly implied?: string;
 }
 
-/** What a command line said. */
 export interface ParsedFlags {
   readonly args: readonly string[];
   /** The last value of each flag. */
   readonly values: ReadonlyMap<string, string>;
   /** Every value that was given, in order. */
   readonly all: ReadonlyMap<string, readonly string[]>;
-  /** Flags that were given, by name. */
+  /** The names of the flags that were set on the command line. */
   readonly changed: ReadonlySet<string>;
-  /** Everything after `--`. */
+  /** Whether the command line contained `--`. */
   readonly hasDashes: boolean;
-  /** How many of `args` stand before `--`; all where there is none. */
+  /** How many of `args` came before `--`. Without `--`, that's all of them. */
   readonly operandCount: number;
 }
 
@@ -67,11 +64,7 @@ export function flag(
   return { name, type, initial, usage, ...implied, ...(short !== undefined && { short }) };
 }
 
-/**
- * Reads a command line: flags may stand anywhere before `--`.
- *
- * Errors: pflag's sentence
- */
+/** Returns the parsed command line, or pflag's error message. */
 export function parseFlags(words: readonly string[], flags: readonly Flag[]): ParsedFlags | string {
   const args: string[] = [];
   const values = new Map(flags.map(({ name, initial }) => [name, initial]));
@@ -137,7 +130,7 @@ function describe({ name, short }: Flag): string {
   return short === undefined ? `"--${name}"` : `"-${short}, --${name}"`;
 }
 
-/** What is wrong with a value. Source: Go's `strconv`, pflag's types */
+/** Returns an error message if the value is invalid. Source: Go's `strconv`, pflag's types */
 export function checkValue(type: FlagType, value: string): string | undefined {
   switch (type) {
     case 'bool':

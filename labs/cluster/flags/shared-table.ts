@@ -18,7 +18,7 @@ export const servingFlags: FlagTable = {
   int64: 'http2-max-streams-per-connection secure-port',
 };
 
-/** Who asks in the name of others. Source: k8s.io/apiserver pkg/server/options/authentication.go */
+/** Front proxy authentication. Source: k8s.io/apiserver pkg/server/options/authentication.go */
 export const requestHeaderFlags: FlagTable = {
   string: 'requestheader-client-ca-file',
   strings: `requestheader-allowed-names requestheader-extra-headers-prefix
@@ -26,7 +26,7 @@ export const requestHeaderFlags: FlagTable = {
 };
 
 /**
- * How a component that is no API server asks one who may talk to it.
+ * Flags for delegating authentication and authorization to the API server.
  *
  * Source: k8s.io/apiserver pkg/server/options/authentication.go, authorization.go
  */
@@ -46,7 +46,7 @@ export const electionFlags: FlagTable = {
   duration: 'leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period',
 };
 
-/** What to measure, and as which release to behave. Source: k8s.io/component-base metrics, version */
+/** Metrics, feature gates and version emulation. Source: k8s.io/component-base metrics, version */
 export const releaseFlags: FlagTable = {
   string: 'allow-metric-labels-manifest show-hidden-metrics-for-version',
   strings: 'disabled-metrics emulated-version feature-gates min-compatibility-version',
