@@ -1,18 +1,19 @@
 import { calendarTime, Channel, type Process, type Task } from '../kernel/index.ts';
 
-/** A field's value: text, a number, a truth, or text that stands as it is: `{ raw }`. */
+/** A structured log value. Strings are quoted unless wrapped in `{ raw }`. */
 export type KlogValue = string | number | boolean | { readonly raw: string };
 
 export type KlogFields = Readonly<Record<string, KlogValue>>;
 
-/** How many lines may wait for a slow reader of standard error; more are dropped. */
+/** The number of lines buffered while stderr is blocked. Further lines are dropped. */
 const PENDING_LINES_MAX = 10_000;
 
 /**
- * The log of Kubernetes' own programs, on standard error: from any thread, without waiting.
+ * The logger of the Kubernetes components. It writes to stderr without blocking the caller:
  *
- * Shape:   `I1102 08:00:01.034567     412 kubelet.go:2345] "Starting kubelet main sync loop"`
- * Source:  k8s.io/klog/v2, its text format for `InfoS` and `ErrorS`
+ *   I1102 08:00:01.034567     412 kubelet.go:2345] "Starting kubelet main sync loop"
+ *
+ * Source: k8s.io/klog/v2, the text format of `InfoS` and `ErrorS`
  */
 export class Klog {
   readonly #process: Process;
@@ -23,7 +24,7 @@ export class Klog {
     process.go(this.#write());
   }
 
-  /** Shape: `caller` is the source file and line, as the real program's log names it */
+  /** `caller` is the `file.go:line` that the real program logs. */
   info(caller: string, message: string, fields: KlogFields = {}): void {
     this.#line('I', caller, JSON.stringify(message) + formatFields(fields));
   }
@@ -37,7 +38,7 @@ export class Klog {
     this.#line('E', caller, JSON.stringify(message) + formatFields(all));
   }
 
-  /** A line in the old form, with neither quotes nor fields. */
+  /** Logs an unstructured line, without quotes or fields. */
   plain(severity: 'I' | 'W' | 'E' | 'F', caller: string, text: string): void {
     this.#line(severity, caller, text);
   }
@@ -47,7 +48,7 @@ export class Klog {
     this.#lines.offer(line);
   }
 
-  /** Waits until all lines are out: a program calls it before it exits. */
+  /** Closes the log and waits until all buffered lines are written. Call it before exiting. */
   *flush(): Task<void> {
     this.#lines.close();
     for (;;) {
@@ -70,7 +71,7 @@ export class Klog {
   }
 }
 
-/** Shape: `severity` is I, W, E or F; the line has its end */
+/** Formats one line, including its newline. `severity` is I, W, E or F. */
 export function formatKlogLine(
   { wallUs, pid }: Process,
   severity: string,

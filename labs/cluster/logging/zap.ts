@@ -1,16 +1,16 @@
 import { formatRfc3339 } from '../kernel/index.ts';
 
-/** A field's value: text, a number, a truth, or lists of text. Raw JSON is wrapped in `{ raw }`. */
+/** A structured log value. `{ raw }` holds JSON that is inserted unchanged. */
 export type ZapValue = string | number | boolean | readonly string[] | { readonly raw: string };
 
 export type ZapLevel = 'debug' | 'info' | 'warn' | 'error' | 'fatal' | 'panic';
 
 /**
- * One line of zap's JSON log, as etcd sets it up: what etcd writes to its journal and etcdctl to
- * standard error.
+ * Formats one newline-terminated line of zap's JSON log, as etcd and etcdctl configure it:
  *
- * Shape:   `{"level":"info","ts":"…","logger":"raft","caller":"…","msg":"…",…}` and a line's end
- * Source:  etcd client/pkg/logutil/zap.go `DefaultZapLoggerConfig`
+ *   {"level":"info","ts":"…","logger":"raft","caller":"…","msg":"…",…}
+ *
+ * Source: etcd client/pkg/logutil/zap.go `DefaultZapLoggerConfig`
  */
 export function formatZap(
   atUs: number,
@@ -30,12 +30,7 @@ export function formatZap(
   return `${line}}\n`;
 }
 
-/**
- * A duration as Go prints it.
- *
- * Shape:   `2.942ms`, `5.008383s`, `1m30s`
- * Units:   microseconds
- */
+/** Formats a duration as Go does: `2.942ms`, `5.008383s`, `1m30s`. */
 export function formatDuration(us: number): string {
   if (us < 1_000) return us === 0 ? '0s' : `${us}µs`;
   if (us < 1_000_000) return `${us / 1_000}ms`;
