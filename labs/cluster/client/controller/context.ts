@@ -34,7 +34,7 @@ export interface ControllerContext {
   readonly informers: SharedInformers;
 }
 
-/** Adds what lasts from one reconcile to the next. */
+/** Adds the state that persists between reconciles. */
 export interface WatchContext<S = unknown> extends ControllerContext {
   /** The result of the controller's `createState`. */
   readonly state: S;

@@ -3,7 +3,9 @@ import type { Task } from '../../kernel/index.ts';
 import type { ControllerContext, ControllerSettings } from './context.ts';
 import { startReconciler, type Reconciler } from './reconciler.ts';
 
-/** What the controller manager runs. Only one that works on a timer implements `start` itself. */
+/**
+ * A controller run by the controller manager. Only timer-driven ones implement `start` directly.
+ */
 export interface Controller {
   /** As in `--controllers`: `node-lifecycle-controller`. */
   readonly name: string;

@@ -1,6 +1,6 @@
 import { MINUTE, type Process } from '../../kernel/index.ts';
 
-/** After so long the news is taken for lost. Source: `ExpectationsTimeout` */
+/** After this long, the expected watch events are assumed lost. Source: `ExpectationsTimeout` */
 const TIMEOUT_US = 5 * MINUTE;
 
 interface Expected {
@@ -10,7 +10,8 @@ interface Expected {
 }
 
 /**
- * What a controller has done for a key and not seen yet.
+ * Tracks, per key, the creations and deletions that a controller has requested but not yet seen in
+ * its cache.
  *
  * Source: controller_utils.go `UIDTrackingControllerExpectations`
  */
@@ -22,7 +23,7 @@ export class Expectations {
     this.#process = process;
   }
 
-  /** True where all has been seen, so that a count of what is there can be trusted. */
+  /** True once every expected change was observed or timed out, so the cache is safe to act on. */
   isMet(key: string): boolean {
     const expected = this.#expected.get(key);
     if (!expected) return true;
@@ -38,12 +39,12 @@ export class Expectations {
     this.expect(key, 0, uids);
   }
 
-  /** Expects new objects, and the end of others. */
+  /** Replaces the key's expectations. `uids` are the objects expected to be deleted. */
   expect(key: string, creations: number, uids: readonly string[]): void {
     this.#expected.set(key, { creations, deletions: new Set(uids), sinceUs: this.#process.nowUs });
   }
 
-  /** Also for one that failed: nobody will ever see it. */
+  /** Also call this when a creation fails, since no watch event will arrive for it. */
   sawCreation(key: string): void {
     const expected = this.#expected.get(key);
     if (expected) expected.creations--;

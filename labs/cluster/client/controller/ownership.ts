@@ -13,7 +13,6 @@ import { demand } from './errors.ts';
 import { isFailure, ResourceClient } from '../rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
 
-/** What an object is managed by: of its owners the one that is marked so. */
 export function controllerOf({ metadata }: KubeObject): OwnerReference | undefined {
   return metadata.ownerReferences?.find(({ controller }) => controller === true);
 }
@@ -23,10 +22,8 @@ export function isControlledBy(object: KubeObject, owner: KubeObject): boolean {
 }
 
 /**
- * An index of an informer: the uid of who manages an object, or the namespace of one that belongs
- * to nobody.
+ * Informer index key: the controlling owner's UID, or `NAMESPACE/` for an orphan.
  *
- * Shape:  `0b7c…`, `default/`
  * Source: controller_utils.go `AddPodControllerIndexer`, `OrphanPodIndexKey`
  */
 function controllerKey(object: KubeObject): string {
@@ -43,7 +40,7 @@ export function ownedBy<T extends KubeObject>(
   return objects.byIndex(controllerKey, owner.metadata.uid ?? '');
 }
 
-/** What the reconciled object controls, followed by the orphans in its namespace. */
+/** The objects that the reconciled object controls, followed by the orphans in its namespace. */
 export function candidatesOf<T extends KubeObject>(context: ReconcileContext, kind: Kind<T>): T[] {
   const { informers, object } = context;
   const owned = ownedBy(context, kind, object);
@@ -61,7 +58,7 @@ export function controllerRef(owner: KubeObject, kind: Kind): OwnerReference {
   };
 }
 
-/** The key of the object's controller, where that is one of a kind and still the same. */
+/** The key of the object's controlling owner, if that is a cached `kind` with a matching UID. */
 export function ownerKey<T extends KubeObject>(
   object: KubeObject,
   kind: Kind<T>,
@@ -101,7 +98,8 @@ export function* claim<T extends KubeObject>(
     const isFree = controllerOf(object) === undefined && metadata.deletionTimestamp === undefined;
     if (!isFree || !isMatch || isOwnerGoing) continue;
     if (!hasLooked) {
-      // The copy may be old: a new owner of the same name must not inherit.
+      // The cache may be stale, so check that the owner wasn't deleted or recreated before
+      // adopting.
       const owners = new ResourceClient(client, ownerKind, owner.metadata.namespace);
       const fresh = demand(yield* owners.get(owner.metadata.name ?? ''));
       const isSameOwner = fresh.metadata.uid === owner.metadata.uid;
@@ -129,7 +127,7 @@ function* release<T extends KubeObject>(
   yield* objects.patch(metadata.name ?? '', patch, 'strategic');
 }
 
-/** What takes a finalizer off, as the metadata of a strategic merge patch. */
+/** The `metadata` of a strategic merge patch that removes a finalizer. */
 export function withoutFinalizer(finalizer: string): object {
   return { '$deleteFromPrimitiveList/finalizers': [finalizer] };
 }

@@ -11,7 +11,7 @@ import { WorkQueue } from './workqueue.ts';
 
 export type ReconcileResult = { readonly requeueAfterUs: number | undefined } | void;
 
-/** One work queue: what fills it, and what to do with each key. */
+/** Declares a control loop: which changes queue keys, and how each key is reconciled. */
 export interface Reconciler<T extends KubeObject, S = undefined> {
   /** The controller's name, as in `--controllers` and in the log. */
   readonly name: string;

@@ -9,26 +9,25 @@ import {
   type Task,
 } from '../../kernel/index.ts';
 
-/** Source: client-go util/workqueue `DefaultTypedControllerRateLimiter`. Units: microseconds. */
+/** Source: client-go util/workqueue `DefaultTypedControllerRateLimiter` */
 const RETRY_MIN_US = 5_000;
 const RETRY_MAX_US = 1_000 * SECOND;
-/** Keys that may wait. More than all objects of a large lab. */
+/** Queue capacity, well above the object count of a large lab. */
 const KEYS_MAX = 100_000;
 
-/** A key in the queue, and with it why it is there. */
+/** Wraps a queued key in an object so that `keepCause` can attach a cause to it. */
 interface Waiting {
   readonly key: string;
 }
 
 /**
- * Keys that wait for a worker, each at most once.
+ * A deduplicating queue of keys to reconcile.
  *
- * A key that is added while it is worked on is handed out again afterwards, never to two workers at
- * a time. One that failed comes back after 5 ms, 10 ms, 20 ms …
+ * Between `get` and `done`, no other worker receives the same key. If it's added in the meantime,
+ * it is queued again afterwards. Failed keys are retried with exponential back-off: 5 ms, 10 ms, 20
+ * ms and so on. Upstream's overall limit of 10 retries per second isn't modelled.
  *
- * Keeps:   between `get` and `done` of a key, nobody else gets it
- * Source:  client-go util/workqueue: queue.go, delaying_queue.go, rate_limiting_queue.go
- * Differs: without the overall limit of 10 retries a second
+ * Source: client-go util/workqueue: queue.go, delaying_queue.go, rate_limiting_queue.go
  */
 export class WorkQueue {
   readonly #process: Process;
@@ -41,7 +40,7 @@ export class WorkQueue {
   readonly #delayed = new Map<string, { readonly atUs: number; readonly stop: Disarm }>();
   readonly #changed = new Condition();
 
-  /** `retryMaxUs` is the longest wait of a key that goes on failing, `retryMinUs` the first. */
+  /** The back-off for a failing key starts at `retryMinUs` and is capped at `retryMaxUs`. */
   constructor(process: Process, retryMaxUs = RETRY_MAX_US, retryMinUs = RETRY_MIN_US) {
     this.#process = process;
     this.#retryMinUs = retryMinUs;
@@ -52,7 +51,7 @@ export class WorkQueue {
     return this.#queue.length;
   }
 
-  /** Errors: false where the queue is full. */
+  /** Returns false if the queue is full. */
   add(key: string): boolean {
     if (this.#dirty.has(key)) return true;
     if (this.#dirty.size >= KEYS_MAX) return false;
@@ -64,7 +63,7 @@ export class WorkQueue {
     return true;
   }
 
-  /** Adds a key later; of several times the earliest holds. */
+  /** Adds a key after a delay. If it is already scheduled, the earlier time wins. */
   addAfter(key: string, delayUs: number): void {
     if (delayUs <= 0) {
       this.add(key);
@@ -91,7 +90,7 @@ export class WorkQueue {
     this.#delayed.clear();
   }
 
-  /** Adds a key that failed, after a wait that grows with each time. */
+  /** Requeues a failed key with exponential back-off. */
   addRateLimited(key: string): void {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
@@ -100,7 +99,7 @@ export class WorkQueue {
     this.addAfter(key, Math.min(delayUs, this.#retryMaxUs));
   }
 
-  /** How often a key has failed since it was last forgotten. */
+  /** The number of failures since the last `forget` for this key. */
   retries(key: string): number {
     return this.#failures.get(key) ?? 0;
   }
@@ -124,7 +123,7 @@ export class WorkQueue {
     }
   }
 
-  /** Says that the work on a key has ended. */
+  /** Marks a key as processed, and requeues it if it was added in the meantime. */
   done(key: string): void {
     this.#processing.delete(key);
     const waiting = this.#dirty.get(key);

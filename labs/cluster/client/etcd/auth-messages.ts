@@ -1,5 +1,5 @@
 /**
- * Users, roles and what they may do, as clients ask for them.
+ * Messages of etcd's Auth API: users, roles and permissions.
  *
  * Source: etcd api/etcdserverpb/rpc.proto, api/authpb/auth.proto (v3.5)
  */
@@ -10,11 +10,11 @@ export type PermissionType = 'READ' | 'WRITE' | 'READWRITE';
 export interface Permission {
   readonly permType: PermissionType;
   readonly key: string;
-  /** Exclusive; empty: the one key; `'\0'`: all from `key` on. */
+  /** Exclusive. Empty means only `key`, and `'\0'` means every key from `key` on. */
   readonly range_end: string;
 }
 
-/** The requests, by the names under which they stand in Raft's log. */
+/** Auth requests, keyed by their names in the Raft log. */
 export interface AuthRequests {
   readonly auth_enable: object;
   readonly auth_disable: object;
@@ -23,7 +23,7 @@ export interface AuthRequests {
     readonly name: string;
     readonly password?: string;
     readonly noPassword?: boolean;
-    /** In the place of the password, once a member has taken it. */
+    /** Replaces `password` once a member has received the request. */
     readonly hashedPassword?: string;
   };
   readonly auth_user_get: { readonly name: string };

@@ -8,17 +8,17 @@ import { etcdError, isEtcdError } from './errors.ts';
 import type * as pb from './messages.ts';
 
 export interface EtcdClientOptions {
-  /** `http://host:port` or `host:port`. */
+  /** Each is `http://host:port` or `host:port`. */
   readonly endpoints: readonly string[];
-  /** Takes zap's lines: `retrying of unary invoker failed` is the one that readers know. */
+  /** Receives zap log lines, such as `retrying of unary invoker failed`. */
   readonly log?: (line: string) => void;
   readonly loggerName?: string;
   /** Called once per channel, for the function that logs its failed connections. */
   readonly logConnections?: () => (target: string, error: string) => void;
-  /** Where it talks in TLS: as the first endpoint is written, and where that is open, if given. */
+  /** Used if the first endpoint is `https://` or has no scheme. */
   readonly tls?: Credentials | undefined;
   readonly keepalive?: { readonly timeUs: number; readonly timeoutUs: number };
-  /** Shown once, for a token; `timeoutUs` is how long that may take. */
+  /** Credentials that are exchanged for an auth token. `timeoutUs` limits that call. */
   readonly login?: {
     readonly name: string;
     readonly password: string;
@@ -26,28 +26,28 @@ export interface EtcdClientOptions {
   };
 }
 
-/** The client could not log in, and so is of no use. */
+/** Authentication failed, so the client can't make any calls. */
 export class LoginError extends RpcError {}
 
-/** When the caller's patience ends, in microseconds of virtual time; left out: never. */
+/** `deadlineUs` is an absolute virtual time. Without it, the call never times out. */
 export interface CallOptions {
   readonly deadlineUs?: number | undefined;
 }
 
-/** Source: clientv3/options.go. Units: attempts; microseconds. */
+/** Source: clientv3/options.go */
 const UNARY_ATTEMPTS_MAX = 100;
 const BACKOFF_BETWEEN_US = 25_000;
 const BACKOFF_JITTER_US = 2_500;
 
-/** Answers after which a client logs in again. */
+/** Errors that make the client authenticate again. */
 const STALE = ['userEmpty', 'invalidAuthToken', 'authOldRevision'] as const;
 
-/** grpc-go raises a shorter keepalive time to this. Units: microseconds. */
+/** grpc-go raises any shorter keepalive time to this minimum. */
 const KEEPALIVE_TIME_MIN_US = 10_000_000;
 
 export type Reply<T> = T | RpcError;
 
-/** A client of an etcd cluster. See index.ts. */
+/** See index.ts for how calls are balanced and retried. */
 export class EtcdClient {
   readonly process: Process;
   readonly endpoints: readonly string[];
@@ -65,7 +65,7 @@ export class EtcdClient {
     this.#target = `etcd-endpoints://${pointer}/${authority(options.endpoints[0] ?? '')}`;
   }
 
-  /** A client of the same cluster, with connections of its own. */
+  /** Creates a client with the same options but separate connections. */
   another(): EtcdClient {
     return new EtcdClient(this.process, this.#options);
   }
@@ -142,9 +142,8 @@ export class EtcdClient {
   }
 
   /**
-   * Calls any method with one reply; `isRepeatable` where calling twice is as good as once.
-   *
-   * Shape: `invoke('Lease/LeaseGrant', { ID: '0', TTL: 10 }, true)`
+   * Calls any unary method, for example `invoke('Lease/LeaseGrant', { ID: '0', TTL: 10 }, true)`.
+   * Set `isRepeatable` if the call is idempotent.
    */
   invoke<T>(
     method: string,
@@ -155,7 +154,7 @@ export class EtcdClient {
     return this.#call(`etcdserverpb.${method}`, request, isRepeatable, options);
   }
 
-  /** Asks one endpoint, on a connection of its own. */
+  /** Queries a single endpoint over a dedicated connection. */
   status(endpoint: string, options?: CallOptions): Task<Reply<pb.StatusResponse>> {
     return this.#callOne(endpoint, 'etcdserverpb.Maintenance/Status', {}, options);
   }
@@ -207,8 +206,8 @@ export class EtcdClient {
   }
 
   /**
-   * Calls until it works, until the deadline, or until trying again would not be safe: a read may
-   * be repeated, a write only if it can't have been sent or a learner refused it.
+   * Retries a call until it succeeds, the deadline passes or a retry would be unsafe. Reads can be
+   * retried. Writes are retried only if they were never sent or a learner rejected them.
    *
    * Source: clientv3/retry_interceptor.go `unaryClientInterceptor`, `isSafeRetry`
    */
@@ -242,7 +241,7 @@ export class EtcdClient {
     }
   }
 
-  /** What goes with every call: the token, where the client has logged in. Errors: it can't. */
+  /** Returns the headers for a call, authenticating first if the client needs a token. */
   *headers(): Task<Headers | LoginError> {
     const { login } = this.#options;
     if (login === undefined) return {};
@@ -268,7 +267,7 @@ export class EtcdClient {
     return this.endpoints.length > 1 && message === etcdError('notSupportedForLearner').message;
   }
 
-  /** True where a new token may help. Source: clientv3/retry_interceptor.go `shouldRefreshToken` */
+  /** Drops the token if a new one may fix the error. Source: clientv3 `shouldRefreshToken` */
   #maybeForgetToken({ message }: RpcError): boolean {
     const isStale = STALE.some((name) => etcdError(name).message === message);
     if (!isStale || this.#options.login === undefined) return false;
@@ -276,7 +275,11 @@ export class EtcdClient {
     return true;
   }
 
-  /** Source: clientv3/utils.go `roundRobinQuorumBackoff`: no wait until a quorum was asked. */
+  /**
+   * Waits only after a quorum of endpoints has been tried.
+   *
+   * Source: clientv3/utils.go `roundRobinQuorumBackoff`
+   */
   #backoff(attempt: number): number {
     const quorum = Math.floor(this.endpoints.length / 2) + 1;
     if (attempt === 0 || attempt % quorum !== 0) return 0;
@@ -300,23 +303,22 @@ export class EtcdClient {
   }
 }
 
-/** True where no later try can do better. Source: clientv3 `isHaltErr`. */
+/** True if retrying can't help. Source: clientv3 `isHaltErr` */
 export function isHaltError(error: RpcError): boolean {
   return error.code !== 'Unavailable' && error.code !== 'Internal';
 }
 
-/** True for the answer of a member that knows no leader. */
 export function isNoLeader(error: RpcError): boolean {
   return isEtcdError(error) && error.message === etcdError('noLeader').message;
 }
 
-/** Where a channel is to go: a scheme that etcd has not is none. */
+/** Converts an endpoint to a gRPC target. Schemes other than HTTP and HTTPS aren't stripped. */
 function targetOf(endpoint: string): string {
   return /^https?:/.test(endpoint) ? authority(endpoint) : endpoint;
 }
 
 /**
- * The first endpoint says for all whether TLS is spoken.
+ * The first endpoint's scheme decides whether TLS is used for all endpoints.
  *
  * Source: clientv3/client.go `credentialsForEndpoint`; internal/endpoint `RequiresCredentials`
  */

@@ -1,8 +1,7 @@
 import { RpcError, type Code } from '../../net/grpc/status.ts';
 
 /**
- * What a member answers where it cannot do what was asked. The client finds the code by the
- * sentence, as etcd's own does.
+ * etcd server errors, with their gRPC codes. Like the real client, ours identifies them by message.
  *
  * Source: etcd api/v3rpc/rpctypes/error.go
  */
@@ -38,7 +37,7 @@ const table = {
   memberExist: ['FailedPrecondition', 'member ID already exist'],
   peerUrlExist: ['FailedPrecondition', 'Peer URLs already exists'],
   memberNotEnoughStarted: [
-    // Real etcd forgets the code of this one. Source: api/v3rpc/util.go `toGRPCErrorMap`
+    // Real etcd maps no gRPC code to this error. Source: api/v3rpc/util.go `toGRPCErrorMap`
     'Unknown',
     're-configuration failed due to not enough started members',
   ],
@@ -66,7 +65,6 @@ const table = {
 
 export type EtcdErrorName = keyof typeof table;
 
-/** Shape: `etcdError('noLeader')` prints `etcdserver: no leader` */
 export function etcdError(name: EtcdErrorName): RpcError {
   const [code, text] = table[name];
   return new RpcError(code, `etcdserver: ${text}`);
@@ -76,16 +74,15 @@ const texts: ReadonlySet<string> = new Set(
   Object.values(table).map(([, text]) => `etcdserver: ${text}`),
 );
 
-/** True for an error of a member's own, rather than one of the connection to it. */
+/** True for an error returned by the etcd server, as opposed to a transport error. */
 export function isEtcdError(error: RpcError): boolean {
   return texts.has(error.message);
 }
 
 /**
- * The sentence that a program prints for a failed call.
+ * Formats a failed call for printing: the bare message for a server error, `context deadline
+ * exceeded` for an expired deadline, and gRPC's format for anything else.
  *
- * Shape:  a member's own sentence bare; an expired deadline as `context deadline exceeded`;
- *         anything else as gRPC prints it
  * Source: clientv3 `ContextError` (v3.5)
  */
 export function formatCallError(error: RpcError, isExpired: boolean): string {

@@ -1,18 +1,17 @@
 /**
- * The etcd client: what etcdctl and every API server reach their cluster with.
+ * The etcd client, used by etcdctl and the API server.
  *
- * A client is given several endpoints and stays connected to all of them. Each call goes to one,
- * round-robin, so a member that is down costs nothing once its connection is known to be gone. A
- * call has a deadline and ends at it whatever happens; what fails before is tried again where that
- * can do no harm. Reads always may; a write may only when it was certainly not sent, because the
- * answer that got lost may have been a yes. A watch goes on from where it was, on whichever member
- * is left.
+ * A client stays connected to all its endpoints and balances calls across them round-robin,
+ * skipping members whose connection is known to be down. Failed calls are retried until their
+ * deadline if that is safe. Reads always are. A write is retried only if it was definitely not
+ * sent, because it may have been applied even though the response was lost. A watch resumes from
+ * its last revision on any remaining member.
  *
- * Modelled on clientv3 of etcd 3.5: client.ts has the calls and the rules for trying again,
- * watch.ts watches, keep-alive.ts renews a lease, errors.ts has the sentences, messages.ts the
- * shapes. Connections and picking are gRPC's, one floor down (net/grpc/channel.ts).
+ * Modelled on clientv3 of etcd 3.5: client.ts has the calls and retry rules, watch.ts the watches,
+ * keep-alive.ts lease renewal, errors.ts the error messages and messages.ts the protocol types.
+ * Connections and load balancing are in net/grpc/channel.ts.
  *
- * What it leaves out: finding the members by DNS.
+ * Not modelled: member discovery through DNS.
  */
 export {
   authority,

@@ -4,19 +4,19 @@ import { isHaltError, type EtcdClient } from './client.ts';
 import { etcdError } from './errors.ts';
 import type { LeaseKeepAliveResponse } from './messages.ts';
 
-/** Source: clientv3/lease.go `retryConnWait`. Units: microseconds. */
+/** Source: clientv3/lease.go `retryConnWait` */
 const INTERVAL_US = 500_000;
-/** What a try costs a real client at least. Units: microseconds. */
+/** The minimum time that one attempt takes in a real client. */
 const AGAIN_US = 1_000;
 
 const METHOD = 'etcdserverpb.Lease/LeaseKeepAlive';
 const HEADERS = { hasleader: 'true' };
 
 /**
- * Renews a lease three times in its length, on whichever member is there, until it is gone or until
- * nobody has answered for as long as it lasts.
+ * Renews a lease every third of its TTL, through any available member. It stops when the lease is
+ * gone or no member has responded for a whole TTL. `receive` returns each response in turn, and
+ * undefined once renewal has stopped.
  *
- * Shape:  `receive` gives one answer after the other, then undefined for ever
  * Source: clientv3/lease.go `KeepAlive`, `sendKeepAliveLoop`, `recvKeepAliveLoop`
  */
 export class KeepAlive {
@@ -27,7 +27,7 @@ export class KeepAlive {
   #nextUs: number;
   #deadlineUs: number;
 
-  /** `timeoutUs` is the time for the first answer. */
+  /** `timeoutUs` limits the wait for the first response. */
   constructor(client: EtcdClient, ID: string, timeoutUs: number) {
     this.#client = client;
     this.#ID = ID;
@@ -76,7 +76,7 @@ export class KeepAlive {
   }
 }
 
-/** Renews a lease once. Errors: it is gone; nobody could be asked. */
+/** Renews a lease once. Returns an error if the lease is gone or the call can't be made. */
 export function* keepAliveOnce(
   client: EtcdClient,
   ID: string,
@@ -93,7 +93,7 @@ export function* keepAliveOnce(
       return answer.TTL > 0 ? answer : etcdError('leaseNotFound');
     }
     if (isHaltError(next)) return next;
-    // Real etcd tries again at once. Without any pause time would stand still here.
+    // The real client retries immediately, but a loop with no pause would freeze virtual time.
     yield* sleep(AGAIN_US);
   }
 }

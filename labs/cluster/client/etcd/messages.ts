@@ -1,8 +1,8 @@
 /**
- * What etcd's clients and members say to one another, by the field names of etcd's protocol.
+ * Messages of etcd's client API, with the protocol's own field names.
  *
- * Ids (members, clusters) are 64-bit numbers in etcd; here they are lower-case hex, as etcd prints
- * them. Keys and values are text. A field that has its zero value may be left out, as in protobuf.
+ * Member and cluster IDs are 64-bit integers in etcd. Here they are lower-case hex strings, as etcd
+ * prints them. Keys and values are strings. As in protobuf, zero-valued fields may be omitted.
  *
  * Source: etcd api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto (v3.5)
  */
@@ -13,7 +13,7 @@ export interface KeyValue {
   readonly mod_revision: number;
   readonly version: number;
   readonly value: string;
-  /** Hexadecimal; left out where there is none. */
+  /** The lease ID in hex. Omitted if the key has no lease. */
   readonly lease?: string;
 }
 
@@ -29,7 +29,7 @@ export type SortTarget = 'KEY' | 'VERSION' | 'CREATE' | 'MOD' | 'VALUE';
 
 export interface RangeRequest {
   readonly key: string;
-  /** Exclusive. Left out: the one key. `'\0'`: all keys from `key` on. */
+  /** Exclusive. Omitted means only `key`, and `'\0'` means every key from `key` on. */
   readonly range_end?: string;
   readonly limit?: number;
   readonly revision?: number;
@@ -38,7 +38,7 @@ export interface RangeRequest {
   readonly serializable?: boolean;
   readonly keys_only?: boolean;
   readonly count_only?: boolean;
-  /** Keys that are outside of these are left out; the count has them. */
+  /** Keys outside these bounds are omitted from `kvs` but still included in `count`. */
   readonly min_mod_revision?: number;
   readonly max_mod_revision?: number;
   readonly min_create_revision?: number;
@@ -204,9 +204,9 @@ export interface StatusResponse {
 }
 
 export interface LeaseGrantRequest {
-  /** `0`: the member chooses one. */
+  /** `0` lets the server choose the ID. */
   readonly ID: string;
-  /** Units: seconds. */
+  /** In seconds. */
   readonly TTL: number;
 }
 
@@ -231,7 +231,7 @@ export interface LeaseKeepAliveRequest {
 export interface LeaseKeepAliveResponse {
   readonly header: ResponseHeader;
   readonly ID: string;
-  /** 0 where the lease is gone. */
+  /** 0 if the lease has expired or was revoked. */
   readonly TTL: number;
 }
 
@@ -243,7 +243,7 @@ export interface LeaseTimeToLiveRequest {
 export interface LeaseTimeToLiveResponse {
   readonly header: ResponseHeader;
   readonly ID: string;
-  /** What remains, in whole seconds; −1 where the lease is gone. */
+  /** Remaining time in whole seconds, or -1 if the lease no longer exists. */
   readonly TTL: number;
   readonly grantedTTL: number;
   readonly keys: readonly string[];
@@ -263,7 +263,7 @@ export interface AlarmMember {
 
 export interface AlarmRequest {
   readonly action: 'GET' | 'ACTIVATE' | 'DEACTIVATE';
-  /** `0`: all. */
+  /** `0` means all members. */
   readonly memberID: string;
   readonly alarm: AlarmType | 'NONE';
 }
@@ -275,7 +275,7 @@ export interface AlarmResponse {
 
 export interface SnapshotResponse {
   readonly remaining_bytes: number;
-  /** A piece of the database; in the end its checksum. */
+  /** A chunk of the database. The last message carries the checksum. */
   readonly blob: string;
 }
 

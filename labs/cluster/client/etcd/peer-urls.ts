@@ -1,5 +1,5 @@
 /**
- * Why URLs can't be those at which a member is reached by the others; undefined where they can.
+ * Validates peer URLs. Returns etcd's error message, or undefined if they are valid.
  *
  * Source: etcd client/pkg/types/urls.go `NewURLs`
  */

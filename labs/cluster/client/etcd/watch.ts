@@ -3,20 +3,19 @@ import { RpcError, type ClientStream } from '../../net/grpc/grpc.ts';
 import { isHaltError, isNoLeader, type EtcdClient } from './client.ts';
 import type { WatchCreateRequest, WatchResponse } from './messages.ts';
 
-/** What a watch ends with: why nothing more will come, in the words that a program prints. */
+/** The final result of a watch: the error message that ended it. */
 export interface WatchEnd {
   readonly error: string;
 }
 
-/** Source: clientv3/watch.go `maxBackoff` and its doubling from 1 ms. Units: microseconds. */
+/** The reconnect back-off doubles from 1 ms. Source: clientv3/watch.go `maxBackoff` */
 const BACKOFF_MIN_US = 1_000;
 const BACKOFF_MAX_US = 100_000;
 
 /**
- * A watch that outlives the members it is served by: where a connection or a member is lost, it
- * goes on from the next revision on another one.
+ * A watch that resumes from the next revision on another member if its connection is lost.
+ * `receive` returns event batches and empty progress notifications, and finally a `WatchEnd`.
  *
- * Shape:  `receive` gives a response with events, or progress without any; then once a WatchEnd
  * Source: clientv3/watch.go `watchGrpcStream`
  */
 export class Watch {
@@ -28,7 +27,7 @@ export class Watch {
   #backoffUs = BACKOFF_MIN_US;
   #wantsProgress = false;
 
-  /** With `requireLeader` a member without a leader refuses, and ends the watch. */
+  /** With `requireLeader`, the watch fails if its member has no leader. */
   constructor(client: EtcdClient, request: WatchCreateRequest, requireLeader: boolean) {
     this.#client = client;
     this.#request = request;
@@ -54,7 +53,7 @@ export class Watch {
     }
   }
 
-  /** Asks how far the member is: it answers with a response without events. */
+  /** Requests a progress notification: a response with the current revision and no events. */
   requestProgress(): void {
     if (this.#stream) this.#stream.send({ progress: true });
     else this.#wantsProgress = true;

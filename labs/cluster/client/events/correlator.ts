@@ -1,25 +1,26 @@
 import type { Event } from '../../api/index.ts';
 import { SECOND } from '../../kernel/index.ts';
 
-/** How many groups of events are remembered, of each sort. Source: `maxLruCacheEntries` */
+/** The capacity of each LRU cache. Source: `maxLruCacheEntries` */
 const REMEMBERED_MAX = 4_096;
-/** How many messages with one reason are told apart. Source: `defaultAggregateMaxEvents` */
+/** Distinct messages per reason before they're aggregated. Source: `defaultAggregateMaxEvents` */
 const SIMILAR_MAX = 10;
 const SIMILAR_US = 600 * SECOND;
-/** What may be said of one object at once, and how soon once more. Source: `defaultSpamBurst` */
+/** The token bucket that limits events per object. Source: `defaultSpamBurst` */
 const BURST_MAX = 25;
 const REFILL_US = 300 * SECOND;
 /** After this long, the rate limit has refilled and the event itself has expired from etcd. */
 const IDLE_MAX_US = BURST_MAX * REFILL_US;
 
 /**
- * Keeps a component from flooding the API with events. What repeats is counted in the event that
- * is there; when ten messages differ only in their words, the rest become one; and of a thing that
- * is always wrong, one event in five minutes is enough.
+ * Keeps a component from flooding the API server with events. A repeated event increments the
+ * existing event's count. Once ten events differ only in their message, further ones are combined.
+ * After an initial burst, each object is limited to one event every five minutes.
+ *
+ * Unlike upstream, this evicts the oldest of the ten similar messages rather than a random one, and
+ * expires idle entries so that short-lived objects don't leak memory.
  *
  * Source: client-go tools/record/events_cache.go
- * Differs: of ten similar messages the oldest is forgotten first, there it is random; idle entries
- *          expire, so that short-lived objects don't use more and more memory
  */
 export class EventCorrelator {
   readonly #known = new Recent<Event>();
@@ -31,7 +32,9 @@ export class EventCorrelator {
     return this.#known.size + this.#similar.size + this.#budgets.size;
   }
 
-  /** Shape: the event to write, a `count` above 1 for one that is there; undefined for none */
+  /**
+   * Returns the event to write, or undefined if rate-limited. A `count` above 1 means an update.
+   */
   correlate(event: Event, nowUs: number): Event | undefined {
     const { involvedObject: about, source, type } = event;
     const { apiVersion, fieldPath, kind, name, namespace, uid } = about;
@@ -80,7 +83,7 @@ export class EventCorrelator {
   }
 }
 
-/** What was used last; what was not for longest goes first. */
+/** An LRU cache that also evicts idle entries. */
 class Recent<T> {
   readonly #entries = new Map<string, { readonly value: T; readonly atUs: number }>();
 

@@ -12,18 +12,17 @@ import { EventCorrelator } from './correlator.ts';
 import { isFailure, ResourceClient } from '../rest/resource.ts';
 import { RestError, type RestClient } from '../rest/rest.ts';
 
-/** How many events may wait for a server; more are dropped. Source: client-go `maxQueuedEvents` */
+/** Events beyond this many queued ones are dropped. Source: client-go `maxQueuedEvents` */
 const QUEUE_MAX = 1_000;
 /** Source: client-go tools/record/event.go `maxTriesPerEvent`, `defaultSleepDuration`. */
 const TRIES_MAX = 12;
 const PAUSE_US = 10 * SECOND;
 
 /**
- * Tells the API what a component has noticed. It never holds the component up: events wait in a
- * queue while no server answers, and what repeats is counted in the object that is there
- * (correlator.ts).
+ * Records a component's Events without blocking it. Events are queued while the API server is
+ * unreachable, and repeats are deduplicated by correlator.ts.
  *
- * Source: client-go tools/record; event.go `makeEvent` for the names
+ * Source: client-go tools/record; event.go `makeEvent` for event names
  */
 export class EventRecorder {
   readonly #process: Process;
@@ -71,8 +70,8 @@ export class EventRecorder {
   }
 
   /**
-   * The time in nanoseconds, later with each event: so that a list by name is in the order in which
-   * things happened. Shape: 16 hexadecimal digits
+   * A strictly increasing timestamp in nanoseconds, as 16 hex digits, so that an object's events
+   * sort chronologically by name.
    */
   #nextMoment(): string {
     const { wallUs } = this.#process;
@@ -94,7 +93,7 @@ export class EventRecorder {
     }
   }
 
-  /** Shape: false where no server answered */
+  /** Returns false if the API server didn't respond. */
   *#write(event: Event): Task<boolean> {
     const { count = 1, lastTimestamp, message, metadata } = event;
     const events = new ResourceClient(this.#client, eventKind, metadata.namespace);

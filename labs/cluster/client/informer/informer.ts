@@ -7,7 +7,7 @@ import { ObjectIndex, type IndexFunction } from './object-index.ts';
 import { Reflector, type ReflectorStore } from './reflector.ts';
 import type { RestClient } from '../rest/rest.ts';
 
-/** What somebody wants to hear of. Called in the informer's thread: it must not wait. */
+/** Callbacks for cache changes. They run in the informer's thread, so they must not block. */
 export interface EventHandler<T> {
   onAdd?(object: T): void;
   onUpdate?(old: T, object: T): void;
@@ -19,17 +19,20 @@ export interface InformerOptions {
   readonly fieldSelector?: string;
   readonly labelSelector?: string;
   readonly log?: Pick<Klog, 'error'>;
-  /** What the log calls it, where it is none of a program's shared ones. */
+  /** The reflector's name in log lines, if this isn't a shared informer. */
   readonly name?: string;
 }
 
 /**
- * A local copy of a collection, for as many readers as want one, who are told of each change.
+ * A local cache of an API collection, which notifies its handlers of every change. Unlike upstream,
+ * it has no resync, and handlers run sequentially in the reflector's thread.
  *
- * Shape:   `const pods = new Informer(process, client, podKind).indexedBy(nodeKey)`; then
- *          `yield* pods.synced()`, and `pods.byIndex(nodeKey, 'worker-1')`
- * Source:  client-go tools/cache/shared_informer.go
- * Differs: no resync; handlers run one after another in the reflector's thread
+ * Source: client-go tools/cache/shared_informer.go
+ *
+ * @example
+ *   const pods = new Informer(process, client, podKind).indexedBy(nodeKey);
+ *   yield* pods.synced();
+ *   pods.byIndex(nodeKey, 'worker-1');
  */
 export class Informer<T extends KubeObject> implements ReflectorStore<T> {
   readonly lister: Lister<T>;
@@ -68,18 +71,18 @@ export class Informer<T extends KubeObject> implements ReflectorStore<T> {
     return this.#hasSynced;
   }
 
-  /** Lets go of the collection: the copy stays as it is. */
+  /** Stops watching. The cache keeps its current contents. */
   stop(): void {
     this.#thread.cancel();
     this.#reflector.close();
   }
 
-  /** Waits until the copy is whole for the first time. */
+  /** Waits for the initial list to be cached. */
   *synced(): Task<void> {
     while (!this.#hasSynced) yield* wait(this.#changed.changed);
   }
 
-  /** Keeps the objects by what each of these functions says, too. Who shares one, shares it. */
+  /** Adds an index for each function. Callers that pass the same function share one index. */
   indexedBy(...functions: readonly IndexFunction<T>[]): this {
     for (const keyOf of functions) {
       if (this.#indexes.has(keyOf)) continue;
@@ -90,14 +93,14 @@ export class Informer<T extends KubeObject> implements ReflectorStore<T> {
     return this;
   }
 
-  /** What has this key in an index, in the order in which it came. */
+  /** Returns the objects with this index key, in insertion order. */
   byIndex(keyOf: IndexFunction<T>, key: string): T[] {
     const index = this.#indexes.get(keyOf);
     if (!index) throw new Error(`Index with name ${keyOf.name} does not exist`);
     return index.get(key);
   }
 
-  /** Adds a handler; it hears of what is there already at once. */
+  /** Adds a handler, and immediately calls its `onAdd` for every cached object. */
   onEvent(handler: EventHandler<T>): void {
     this.#handlers.push(handler);
     for (const object of this.#objects.values()) handler.onAdd?.(object);
@@ -118,7 +121,7 @@ export class Informer<T extends KubeObject> implements ReflectorStore<T> {
     const key = objectKey(object);
     const known = this.#objects.get(key);
     const isOther = known !== undefined && known.metadata.uid !== object.metadata.uid;
-    // Another object has the name by now, and nobody has heard of the end of the first.
+    // The object was recreated under the same name and we missed the deletion.
     if (isOther && type !== 'DELETED') this.apply('DELETED', known);
     const old = this.#objects.get(key);
     if (type === 'DELETED') {

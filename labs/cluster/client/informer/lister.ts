@@ -1,42 +1,41 @@
 import { matchesLabels, type KubeObject, type LabelSelector } from '../../api/index.ts';
 
-/** Shape: `default/web`; a name alone for what lives in no namespace. */
+/** Returns `namespace/name`, or just the name of a cluster-scoped object. */
 export function objectKey({ metadata }: KubeObject): string {
   const { namespace, name = '' } = metadata;
   return namespace ? `${namespace}/${name}` : name;
 }
 
-/** For `sort`: the order in which a lister gives objects. */
+/** A comparator that sorts objects in the same order as a lister. */
 export function inKeyOrder(one: KubeObject, other: KubeObject): number {
   return objectKey(one) < objectKey(other) ? -1 : 1;
 }
 
 /**
- * Reads an informer's store: no request is made, and what it says may be a moment old.
+ * Reads from an informer's cache. It makes no requests, so results may be slightly stale.
  *
  * Source: client-go tools/cache/listers.go
  */
 export class Lister<T extends KubeObject> {
   readonly #objects: ReadonlyMap<string, T>;
-  /** The keys of a namespace, or of all, in their order, until one comes or goes. */
+  /** Sorted keys per namespace ('' for all), cached until an object is added or deleted. */
   readonly #keys = new Map<string, readonly string[]>();
 
   constructor(objects: ReadonlyMap<string, T>) {
     this.#objects = objects;
   }
 
-  /** Shape: `get('worker-1')`, `get('web', 'default')` */
   get(name: string, namespace?: string): T | undefined {
     return this.#objects.get(namespace ? `${namespace}/${name}` : name);
   }
 
-  /** For the informer: an object has come or gone. */
+  /** Invalidates the sorted keys. The informer calls this when it adds or deletes an object. */
   reorder({ metadata }: T): void {
     this.#keys.delete('');
     this.#keys.delete(metadata.namespace ?? '');
   }
 
-  /** In the order of their keys. */
+  /** Returns the matching objects, sorted by key. */
   list(namespace = '', selector: LabelSelector = []): T[] {
     const all = this.#keysIn(namespace).map((key) => this.#objects.get(key)!);
     if (selector.length === 0) return all;

@@ -1,11 +1,11 @@
 import type { KubeObject } from '../../api/index.ts';
 import { objectKey } from './lister.ts';
 
-/** The key under which an index has an object; undefined for one that it leaves out. */
+/** Returns an object's index key, or undefined to leave the object out of the index. */
 export type IndexFunction<T> = (object: T) => string | undefined;
 
 /**
- * The objects of an informer by something else than their name, kept by the informer.
+ * A secondary index over an informer's cache.
  *
  * Source: client-go tools/cache/thread_safe_store.go `storeIndex`
  */
@@ -17,12 +17,12 @@ export class ObjectIndex<T extends KubeObject> {
     this.#keyOf = keyOf;
   }
 
-  /** In the order in which they came. */
+  /** Returns the objects in insertion order. */
   get(key: string): T[] {
     return [...(this.#groups.get(key)?.values() ?? [])];
   }
 
-  /** Takes in an object, in the place of what it was before. */
+  /** Adds or updates an object. `old` is its previous version, which may have had another key. */
   set(object: T, old?: T): void {
     const key = this.#keyOf(object);
     if (old && this.#keyOf(old) !== key) this.delete(old);

@@ -12,9 +12,8 @@ import { decodeResponse, failureText, openWatch } from '../rest/resource.ts';
 import { pathWithQuery, RestError, type RestClient } from '../rest/rest.ts';
 import { RestWatch } from '../rest/watch.ts';
 
-/** Takes what a reflector learns. */
 export interface ReflectorStore<T extends KubeObject> {
-  /** All that there is, in the place of all that was known. */
+  /** Replaces the store's entire contents. */
   replace(objects: readonly T[]): void;
   apply(type: 'ADDED' | 'MODIFIED' | 'DELETED', object: T): void;
 }
@@ -23,13 +22,13 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly client: RestClient;
   /** The collection's path: see `resourcePath`. */
   readonly path: string;
-  /** Selectors. */
+  /** Label and field selectors. */
   readonly query?: Readonly<Record<string, string>>;
   readonly store: ReflectorStore<T>;
   /** Failures are logged as client-go logs them, with the Go name of the type: `*v1.Pod`. */
   readonly log?: Pick<Klog, 'error'>;
   readonly typeName?: string;
-  /** What the log calls it. */
+  /** The reflector's name in log lines. */
   readonly name?: string;
 }
 
@@ -37,22 +36,22 @@ export interface ReflectorOptions<T extends KubeObject> {
 const BACKOFF_MIN_US = 800 * MILLISECOND;
 const BACKOFF_MAX_US = 30 * SECOND;
 const BACKOFF_RESET_US = 2 * MINUTE;
-/** Source: `minWatchTimeout`; a watch asks for up to twice as long. */
+/** Each watch requests a random timeout of 1 to 2 times this. Source: `minWatchTimeout` */
 const WATCH_SECONDS_MIN = 300;
 
-/** What the log calls the reflectors of a program's shared informers. */
+/** The name that client-go logs for a shared informer's reflector. */
 const SHARED = 'k8s.io/client-go/informers/factory.go:161';
 
 const INITIAL_END = 'k8s.io/initial-events-end';
 
 /**
- * Keeps a store like a collection on the server, for as long as its process lives.
+ * Keeps a store in sync with a collection on the API server.
  *
- * It asks for one stream that begins with all objects, says where those end, and goes on with each
- * change. When the stream ends it asks for what came after; when the server has forgotten that, it
- * begins anew. If the stream is forbidden, it falls back to a list.
+ * It opens a streaming list: a watch that sends all existing objects, then a bookmark, then each
+ * change. When the watch closes, it resumes from the last resourceVersion, or starts over if that
+ * has expired. If the watch is forbidden, it falls back to a plain list.
  *
- * Source:  client-go tools/cache/reflector.go, with WatchListClient as it is by default
+ * Source: client-go tools/cache/reflector.go, with WatchListClient at its default
  */
 export class Reflector<T extends KubeObject> {
   readonly #process: Process;
@@ -79,12 +78,12 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
-  /** Ends the stream that is open, for one whose thread was ended. */
+  /** Closes the open watch. Call this after cancelling the reflector's thread. */
   close(): void {
     this.#watch?.stop();
   }
 
-  /** Opens one stream and reads it to its end. Errors: why that was none, or a bad one. */
+  /** Opens one watch and reads it until it closes. Returns the error, if any. */
   *#follow(): Task<Status | RestError | undefined> {
     const { client, path, query } = this.#options;
     const isInitial = this.#revision === undefined;

@@ -5,11 +5,10 @@ import type { Klog } from '../../logging/klog.ts';
 import type { RestClient } from '../rest/rest.ts';
 
 /**
- * One informer for each collection, however many loops of a program want it: the server is asked
- * once, and there is one copy.
+ * Shares one informer per kind and namespace among a program's controllers, so each collection is
+ * watched and cached only once.
  *
- * Shape:   `informers.of(nodeKind)`, `informers.of(leaseKind, 'kube-node-lease')`
- * Source:  client-go informers/factory.go
+ * Source: client-go informers/factory.go
  */
 export class SharedInformers {
   readonly #process: Process;
@@ -23,7 +22,7 @@ export class SharedInformers {
     this.#log = log;
   }
 
-  /** The informer of a kind, which is started when it is asked for first. */
+  /** Returns the informer for a kind, starting it on first use. */
   of<T extends KubeObject>(kind: Kind<T>, namespace?: string): Informer<T> {
     const key = `${kind.group}/${kind.plural}/${namespace ?? ''}`;
     const known = this.#informers.get(key) as Informer<T> | undefined;
@@ -35,7 +34,6 @@ export class SharedInformers {
   }
 }
 
-/** Waits until all of them have their copy. */
 export function* allSynced(...informers: { synced(): Task<void> }[]): Task<void> {
   for (const informer of informers) yield* informer.synced();
 }

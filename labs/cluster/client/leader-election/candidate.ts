@@ -8,21 +8,21 @@ import { LeaderElector, type ElectionTimes } from './leader-election.ts';
 import { ResourceClient } from '../rest/resource.ts';
 import { RestClient, type RestConfig } from '../rest/rest.ts';
 
-/** What a program of which one works at a time is a candidate for. */
+/** The leader election settings of one component. */
 export interface Candidacy {
-  /** Shape: `kube-controller-manager` */
+  /** The component's name, such as `kube-controller-manager`. */
   readonly program: string;
-  /** The Lease that the election is about. */
+  /** The Lease used as the lock. */
   readonly lock: { readonly namespace: string; readonly name: string };
   readonly times: ElectionTimes;
   readonly bugs?: ReadonlySet<ElectionBug> | undefined;
 }
 
 /**
- * A program that stands for election, and says in an event when it has won.
+ * Runs a component's leader election, and records an Event when it wins.
  *
- * Shape:   `yield* candidate.acquire()`, then work while `yield* candidate.renew()` has not
- *          returned; `release` for those that give the Lease back when they end
+ * Call `acquire`, then do the leader's work until `renew` returns. Call `release` to give up the
+ * Lease on shutdown.
  */
 export class Candidate {
   readonly #candidacy: Candidacy;
@@ -43,12 +43,12 @@ export class Candidate {
     this.#elector = new LeaderElector(process, { ...options, ...(bugs && { bugs }) });
   }
 
-  /** Who leads, as far as this one knows: an identity. */
+  /** The identity of the last observed leader. */
   get leader(): string {
     return this.#elector.leader;
   }
 
-  /** Waits until this one is elected. */
+  /** Waits until this candidate is the leader. */
   *acquire(): Task<void> {
     yield* this.#elector.acquire();
     const { host, kernel, nowUs } = this.#client.process;
@@ -57,7 +57,7 @@ export class Candidate {
     this.#tellLeader();
   }
 
-  /** Returns when the Lease is lost. */
+  /** Keeps renewing the Lease, and returns when leadership is lost. */
   renew(): Task<void> {
     return this.#elector.renew();
   }

@@ -1,8 +1,8 @@
 /**
- * Rules that a test may break on purpose, to see that a checker notices. Test-only: nothing but
- * tests/ sets `ElectionOptions.bugs`, and each bug is one `if` at the rule it breaks.
+ * Bugs that tests inject to prove that a checker detects them. Only tests set
+ * `ElectionOptions.bugs`, and each bug is a single condition at the rule it breaks.
  *
- * - `no-renew-deadline`: a leader that cannot renew its Lease goes on for ever.
- * - `ignore-conflicts`: a candidate writes the Lease whoever has written it since it looked.
+ * - `no-renew-deadline`: a leader that can't renew its Lease keeps leading forever.
+ * - `ignore-conflicts`: a candidate overwrites the Lease even if it changed since it was read.
  */
 export type ElectionBug = 'no-renew-deadline' | 'ignore-conflicts';

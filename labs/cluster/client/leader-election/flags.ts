@@ -2,15 +2,14 @@ import type { DaemonFlags } from '../../flags/index.ts';
 import { SECOND } from '../../kernel/index.ts';
 import { electionTimes, type ElectionTimes } from './leader-election.ts';
 
-/** How a program was told to stand for election. */
+/** The parsed `--leader-elect*` flags. */
 export interface ElectionOptions {
   readonly isElected: boolean;
   readonly election: ElectionTimes;
-  /** The Lease that the election is about. */
+  /** The Lease used as the lock. */
   readonly lock: { readonly namespace: string; readonly name: string };
 }
 
-/** The flags of a program of which one works at a time, with their defaults. */
 export function electionDefaults(program: string): Readonly<Record<string, string>> {
   return {
     'leader-elect': 'true',

@@ -1,6 +1,6 @@
 import type { Process } from '../../kernel/index.ts';
 
-/** Who a candidate is, told apart from an earlier one of the same machine. Shape: `cp-1_<uuid>` */
+/** Returns `HOSTNAME_UUID`. The UUID distinguishes a restarted process from its predecessor. */
 export function makeIdentity({ host, random }: Process): string {
   const hex = random.hex(32);
   const variant = '89ab'[random.int(0, 4)]!;

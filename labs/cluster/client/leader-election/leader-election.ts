@@ -14,19 +14,18 @@ import type { Klog } from '../../logging/klog.ts';
 import { failureText, isFailure, type ResourceClient, type Result } from '../rest/resource.ts';
 
 export interface ElectionOptions {
-  /** Calls for Leases in the lock's namespace; its own patience should be 5 s. */
+  /** A client for Leases in the lock's namespace. Its request timeout should be 5 s. */
   readonly leases: ResourceClient<Lease>;
-  /** Shape: `kube-system`, `kube-controller-manager` */
+  /** The Lease's namespace and name, such as `kube-system` and `kube-controller-manager`. */
   readonly namespace: string;
   readonly name: string;
-  /** Who we are: the host's name and something unique. */
+  /** This candidate's `holderIdentity`: the hostname plus a unique suffix. */
   readonly identity: string;
   readonly times?: ElectionTimes;
   readonly log?: Klog;
   readonly bugs?: ReadonlySet<ElectionBug>;
 }
 
-/** How long a holder may be silent, how long it tries to renew, and how often all of them try. */
 export interface ElectionTimes {
   readonly leaseUs: number;
   readonly renewDeadlineUs: number;
@@ -39,10 +38,10 @@ export const electionTimes: ElectionTimes = {
   renewDeadlineUs: 10 * SECOND,
   retryUs: 2 * SECOND,
 };
-/** Source: client-go leaderelection.go `JitterFactor`, 1.2. Units: tenths. */
+/** 1.2, in tenths. Source: client-go leaderelection.go `JitterFactor` */
 const JITTER_TENTHS = 12;
 
-/** Why an election can't be held with such times. Source: leaderelection.go `NewLeaderElector` */
+/** Returns an error message if the times are invalid. Source: client-go `NewLeaderElector` */
 export function checkElectionTimes(times: ElectionTimes): string | undefined {
   const { leaseUs, renewDeadlineUs, retryUs } = times;
   if (leaseUs <= renewDeadlineUs) return 'leaseDuration must be greater than renewDeadline';
@@ -54,15 +53,15 @@ export function checkElectionTimes(times: ElectionTimes): string | undefined {
 }
 
 /**
- * One candidate for a lock that a Lease is.
+ * Leader election with a Lease as the lock.
  *
- * Whoever finds the Lease without a holder, or with one that has not renewed it for as long as it
- * promised, writes his own name into it; the API server's conflict rule lets only one do so. How
- * long it has not been renewed is measured with one's own clock, since the last change that one
- * saw.
+ * A candidate that finds the Lease unheld or expired writes its own identity into it. The API
+ * server's optimistic concurrency lets only one such write succeed. Each candidate measures expiry
+ * on its own clock, from the last time it saw the Lease change.
  *
- * Shape:   `yield* elector.acquire()`, then work while `yield* elector.renew()` has not returned
- * Source:  client-go tools/leaderelection/leaderelection.go
+ * Call `acquire`, then do the leader's work until `renew` returns.
+ *
+ * Source: client-go tools/leaderelection/leaderelection.go
  */
 export class LeaderElector {
   readonly #process: Process;
@@ -82,12 +81,12 @@ export class LeaderElector {
     return this.#observed?.spec?.holderIdentity === this.#options.identity;
   }
 
-  /** Who holds the lock, as far as is known. */
+  /** The identity of the last observed holder. */
   get leader(): string {
     return this.#observed?.spec?.holderIdentity ?? '';
   }
 
-  /** Waits until the lock is ours. */
+  /** Waits until this candidate holds the Lease. */
   *acquire(): Task<void> {
     const { log, namespace, name } = this.#options;
     const lock = `${namespace}/${name}`;
@@ -102,7 +101,9 @@ export class LeaderElector {
     log?.info('leaderelection.go:272', 'Successfully acquired lease', { lock });
   }
 
-  /** Renews the lock until that has not worked before its deadline: then it is lost. */
+  /**
+   * Keeps renewing the Lease. Returns when a renewal misses its deadline, which ends leadership.
+   */
   *renew(): Task<void> {
     const { log, namespace, name } = this.#options;
     for (;;) {
@@ -115,7 +116,7 @@ export class LeaderElector {
     }
   }
 
-  /** Tries until the deadline, and not a moment longer: a call under way then is given up. */
+  /** Retries until the renew deadline, then cancels any request still in flight. */
   *#renewInTime(): Task<boolean> {
     let isRenewed = false;
     const tries = this.#process.go(this.#keepTrying(() => (isRenewed = true)));
@@ -130,7 +131,7 @@ export class LeaderElector {
     onRenewed();
   }
 
-  /** Gives the lock back, so that the next one need not wait. */
+  /** Releases the Lease so that the next leader doesn't have to wait for it to expire. */
   *release(): Task<void> {
     if (!this.isLeader || !this.#observed) return;
     const now = formatRfc3339(this.#process.wallUs, 6);
@@ -147,7 +148,7 @@ export class LeaderElector {
 
   *#tryAcquireOrRenew(): Task<boolean> {
     const { leases, name } = this.#options;
-    // A leader that has seen nothing else renews without looking first.
+    // Fast path: the leader updates its cached Lease without reading it first.
     if (this.isLeader && this.#isHeld() && this.#observed) {
       const renewed = yield* this.#write(this.#observed);
       if (!isFailure(renewed)) {
@@ -195,7 +196,7 @@ export class LeaderElector {
     return true;
   }
 
-  /** Writes our name on the Lease, if nobody has written it since it looked like this. */
+  /** Writes our identity to the Lease. Fails with a conflict if it has changed since `seen`. */
   *#write(seen: Lease): Task<Result<Lease>> {
     const { leases, name } = this.#options;
     const current = this.#has('ignore-conflicts') ? yield* leases.get(name) : seen;
@@ -220,7 +221,7 @@ export class LeaderElector {
     return { holderIdentity, ...renewal, acquireTime: now, leaseTransitions: transitions };
   }
 
-  /** True while the holder may still be counted on. */
+  /** True if the observed Lease hasn't expired. */
   #isHeld(): boolean {
     const seconds = this.#observed?.spec?.leaseDurationSeconds;
     const leaseUs = seconds === undefined ? this.#times.leaseUs : seconds * SECOND;

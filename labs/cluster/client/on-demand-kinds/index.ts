@@ -5,7 +5,7 @@
  * watches them at boot: before the first write to such a kind, the API server stores a UsedKind
  * named after it, and components watch those to learn when to start an informer.
  *
- * Differs: real components watch every kind that they handle from the start
+ * Real components, by contrast, watch every kind that they handle from the start.
  */
 import {
   addTypes,

@@ -11,7 +11,7 @@ import { controllerRef, demand, type ReconcileContext } from '../controller/inde
 import { ResourceClient } from '../rest/resource.ts';
 import { templateHash } from './template-hash.ts';
 
-/** The label that tells the pods of one template from those of another. */
+/** The label that identifies the template revision a pod was created from. */
 export const REVISION_LABEL = 'controller-revision-hash';
 
 export interface History {

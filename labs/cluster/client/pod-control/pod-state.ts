@@ -1,21 +1,21 @@
 import { parseTimestamp, type Pod } from '../../api/index.ts';
 
-/** One whose containers have ended for good. Source: api/v1/pod `IsPodTerminal` */
+/** Source: api/v1/pod `IsPodTerminal` */
 export function isTerminal({ status }: Pod): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }
 
-/** One that counts: neither over nor on its way out. Source: `IsPodActive` */
+/** Source: `IsPodActive` */
 export function isActive(pod: Pod): boolean {
   return !isTerminal(pod) && pod.metadata.deletionTimestamp === undefined;
 }
 
-/** An index of an informer: the node that a pod is bound to. */
+/** Informer index key: the node that a pod is bound to. */
 export function nodeKey({ spec }: Pod): string | undefined {
   return spec.nodeName;
 }
 
-/** When a pod turned ready. Units: seconds since 1970; undefined where it is not ready. */
+/** When the pod became ready, in Unix seconds. Undefined if it isn't ready. */
 export function readySince({ status }: Pod): number | undefined {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready?.status !== 'True') return undefined;
@@ -26,7 +26,7 @@ export function isReady({ status }: Pod): boolean {
   return status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
 }
 
-/** Ready for long enough to be counted on. Source: podutil `IsPodAvailable` */
+/** True if the pod has been ready for `minReadySeconds`. Source: podutil `IsPodAvailable` */
 export function isAvailable(pod: Pod, minReadySeconds: number, nowSeconds: number): boolean {
   if (minReadySeconds === 0) return isReady(pod);
   const since = readySince(pod);

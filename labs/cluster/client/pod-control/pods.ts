@@ -4,7 +4,7 @@ import { failureText, isFailure, ResourceClient } from '../rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
 import { startTogether } from './together.ts';
 
-/** Makes one pod out of a template. Errors: what the server said */
+/** Creates a pod from a template and records an Event. Returns the error message on failure. */
 export function* createPod(
   context: ReconcileContext,
   template: PodTemplate,
@@ -36,7 +36,7 @@ export function* createPod(
   return undefined;
 }
 
-/** Errors: what the server said; a pod that is gone is no error */
+/** Deletes a pod and returns the error message, if any. A 404 counts as success. */
 export function* deletePod(context: ReconcileContext, { metadata }: Pod): Task<string | undefined> {
   const { name = '', namespace } = metadata;
   const deleted = yield* new ResourceClient(context.client, podKind, namespace).delete(name);

@@ -2,17 +2,17 @@ import type { ReconcileContext } from '../controller/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import { startTogether } from './together.ts';
 
-/** How many pods were made, and what went wrong first. */
+/** The number of pods created, and the first error. */
 export interface Creation {
   readonly made: number;
   readonly fault: string | undefined;
 }
 
 /**
- * Makes pods: one, then two, then four. Where each would fail for the same reason, only a few are
- * tried.
+ * Creates pods in batches of 1, 2, 4 and so on, stopping after the first batch with an error. This
+ * avoids sending many requests that would all fail the same way. Each task creates one pod and
+ * returns its error message, if any.
  *
- * Shape:  each task makes one pod, and returns why it could not
  * Source: pkg/controller/replicaset/replica_set.go `slowStartBatch`
  */
 export function* createSlowly(

@@ -1,14 +1,14 @@
 import { encodeJson, isSame, nameAlphabet, type PodTemplate } from '../../api/index.ts';
 import { hash32 } from '../../kernel/index.ts';
 
-/** The label that tells the pods of one version from those of another. */
+/** The label that identifies the template a pod was created from. */
 export const HASH_LABEL = 'pod-template-hash';
 
 /**
- * A short name for a template: the same for the same one. Shape: `7d876db474`
+ * Hashes a pod template into a name suffix such as `7d876db474`. We hash the template's JSON,
+ * whereas upstream hashes a dump of the Go struct.
  *
- * Source:  controller_utils.go `ComputeHash`; apimachinery util/rand `SafeEncodeString`
- * Differs: the text that is hashed is the template's JSON, and not what Go prints of its struct
+ * Source: controller_utils.go `ComputeHash`; apimachinery util/rand `SafeEncodeString`
  */
 export function templateHash(template: PodTemplate, collisions = 0): string {
   // Hashing the deprecated alias too would rename the pods that saved labs refer to.
@@ -17,7 +17,7 @@ export function templateHash(template: PodTemplate, collisions = 0): string {
   return [...digits].map((digit) => nameAlphabet[digit.charCodeAt(0) % 27]).join('');
 }
 
-/** True where two templates make the same pods, but for that label. */
+/** Compares two templates, ignoring the `pod-template-hash` label. */
 export function isSameTemplate(a: PodTemplate, b: PodTemplate): boolean {
   return isSame(withoutHash(a), withoutHash(b));
 }

@@ -1,6 +1,6 @@
 import { wait, type Process, type Task } from '../../kernel/index.ts';
 
-/** Does several things at a time. Shape: the results, in the order of the tasks */
+/** Runs tasks concurrently and returns their results in task order. */
 export function* startTogether<T>(process: Process, tasks: readonly Task<T>[]): Task<T[]> {
   const results: T[] = [];
   const threads = tasks.map((task, at) => process.go(keep(task, results, at)));

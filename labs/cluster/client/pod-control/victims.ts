@@ -5,8 +5,8 @@ const phases = ['Pending', 'Unknown', 'Running'];
 const COST = 'controller.kubernetes.io/pod-deletion-cost';
 
 /**
- * Chooses the pods that will be missed least: those without a node, those that do not run or are
- * not ready, then those whose machine has more of the kind, then the youngest.
+ * Chooses the pods to delete on scale-down: unscheduled ones first, then those not running or not
+ * ready, then those on nodes with the most related pods, then the newest.
  *
  * Source: controller_utils.go `ActivePodsWithRanks`
  */
@@ -22,7 +22,7 @@ export function victimsOf(
     const { nodeName = '' } = spec;
     onNode.set(nodeName, (onNode.get(nodeName) ?? 0) + 1);
   }
-  /** What comes first in order of these goes first. */
+  /** Sort keys, most significant first. Pods with lower values are deleted first. */
   const ranksOf = (pod: Pod): number[] => {
     const { metadata, spec, status } = pod;
     const since = readySince(pod);
@@ -48,7 +48,7 @@ export function victimsOf(
     .map(({ pod }) => pod);
 }
 
-/** Ages of the same magnitude count as one, so that chance decides and not seconds. */
+/** Buckets ages logarithmically, so that pods of similar age tie and their random UIDs decide. */
 function magnitude(seconds: number): number {
   return seconds < 1 ? 0 : 32 - Math.clz32(seconds);
 }

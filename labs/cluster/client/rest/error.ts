@@ -12,10 +12,10 @@ export type RestErrorCause =
   | 'no such host';
 
 /**
- * There was no answer. `reason` is Go's sentence, `message` the same with the request before it, as
- * net/http's `url.Error` prints it.
+ * A request that got no HTTP response. `reason` is Go's error text, and `message` prefixes it with
+ * the request, like net/http's `url.Error`:
  *
- * Shape:  `Get "https://lb:6443/api": dial tcp 10.0.0.10:6443: connect: connection refused`
+ *   Get "https://lb:6443/api": dial tcp 10.0.0.10:6443: connect: connection refused
  */
 export class RestError {
   readonly cause: RestErrorCause;
@@ -29,13 +29,13 @@ export class RestError {
     this.message = `${verb} "${url}": ${reason}`;
   }
 
-  /** True where a read may be sent again. Source: apimachinery net/util.go `IsProbableEOF` … */
+  /** True if a GET may be retried. Source: apimachinery net/util.go `IsProbableEOF` and similar */
   get isRepeatable(): boolean {
     return this.cause === 'EOF' || this.cause === 'ECONNRESET' || this.cause === 'connection lost';
   }
 }
 
-/** What Go says of a request whose stream or connection ended under it. */
+/** Returns Go's error for a request whose stream or connection closed prematurely. */
 export function describeStreamEnd(
   { end }: StreamEnd,
   { id, link }: HttpStream,

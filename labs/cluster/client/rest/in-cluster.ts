@@ -3,16 +3,17 @@ import type { Process } from '../../kernel/index.ts';
 import { readerOf } from '../../machine/index.ts';
 import type { RestConfig } from './rest.ts';
 
-/** Where each pod finds what it needs to talk to the API. */
+/** Where the service account token and CA certificate are mounted in a pod. */
 export const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /**
- * How a program in a pod reaches the API server: by the Service `kubernetes`, whose address stands
- * in its environment, and with the token of its pod's ServiceAccount.
+ * Builds the client config for a program in a pod, from the `kubernetes` Service's environment
+ * variables and the ServiceAccount token. The token is reread for every request, whereas client-go
+ * caches it for a minute.
  *
- * Errors:  client-go's sentence
- * Source:  client-go rest/config.go `InClusterConfig`
- * Differs: the token is read for each request, where client-go caches it for a minute
+ * Source: client-go rest/config.go `InClusterConfig`
+ *
+ * @returns The config, or client-go's error message.
  */
 export function inClusterConfig(process: Process, userAgent: string): RestConfig | string {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env;

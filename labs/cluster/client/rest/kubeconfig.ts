@@ -1,11 +1,11 @@
 /**
- * Kubeconfig files: where a cluster is, whom to trust there, and who one is.
+ * Kubeconfig files, which tell kubectl, the kubelet, the scheduler and the controller manager where
+ * the API server is, which CA to trust and which credentials to use.
  *
- * `kubectl`, the kubelets, the scheduler and the controller manager all find their API server by
- * such a file. It names clusters, users, and contexts that pair the two; one context is the current
- * one. Certificates stand in it as base64, or as paths of files.
+ * A file lists clusters, users and the contexts that pair them, and selects a current context.
+ * Certificates are given inline as base64 or as file paths.
  *
- * Left out: authentication plugins (`exec`, `auth-provider`), proxies, merging of several files.
+ * Not modelled: authentication plugins (`exec`, `auth-provider`), proxies, merging several files.
  *
  * Source: client-go tools/clientcmd
  */
@@ -50,7 +50,7 @@ export interface Kubeconfig {
   preferences?: object;
 }
 
-/** What a program's flags put in the place of the file's words. */
+/** Command-line flags that override values in the file. */
 export interface Overrides {
   readonly context?: string | undefined;
   readonly cluster?: string | undefined;
@@ -59,7 +59,7 @@ export interface Overrides {
   readonly namespace?: string | undefined;
   readonly token?: string | undefined;
   readonly isInsecure?: boolean | undefined;
-  /** Where to look for a server that neither the file nor a flag names. */
+  /** The default server, used if neither the file nor a flag sets one. */
   readonly usualServer?: string | undefined;
 }
 
@@ -67,7 +67,7 @@ const NOTHING_PROVIDED =
   'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER ' +
   'environment variable';
 
-/** Reads a file. Errors: the sentence that client-go has for it. */
+/** Returns the parsed file, or client-go's error message. */
 export function loadKubeconfig(machine: FileReader, path: string): Kubeconfig | string {
   const text = path === '/dev/null' ? '' : machine.files.read(path);
   if (text === undefined) return `stat ${path}: no such file or directory`;
@@ -75,13 +75,13 @@ export function loadKubeconfig(machine: FileReader, path: string): Kubeconfig | 
   if (typeof document === 'string') return `error loading config file "${path}": ${document}`;
   if (document.value === null) return {};
   if (isFields(document.value)) {
-    // A list without entries is `null` in the files that kubectl writes.
+    // kubectl writes empty lists as `null`.
     return Object.fromEntries(Object.entries(document.value).filter(([, value]) => value !== null));
   }
   return `error loading config file "${path}": couldn't get version/kind; json parse error`;
 }
 
-/** The context that a file and the flags choose together. Errors: client-go's sentence. */
+/** Returns the current context with overrides applied, or client-go's error message. */
 export function currentContext(config: Kubeconfig, overrides: Overrides = {}): Context | string {
   const name = overrides.context ?? config['current-context'] ?? '';
   const found = config.contexts?.find((context) => context.name === name)?.context;
@@ -94,7 +94,7 @@ export function currentContext(config: Kubeconfig, overrides: Overrides = {}): C
   };
 }
 
-/** All that a client needs, out of a file. Errors: client-go's sentence. */
+/** Builds a client config from a kubeconfig file, or returns client-go's error message. */
 export function restConfigOf(
   machine: FileReader,
   path: string,

@@ -14,14 +14,13 @@ import { describeStreamEnd } from './error.ts';
 import { RestWatch } from './watch.ts';
 import { RestError, type RestClient, type RestOptions } from './rest.ts';
 
-/** What came of a call: what was asked for, or why not. */
+/** An API call's outcome: the value, a Status from the server, or a transport error. */
 export type Result<T> = T | Status | RestError;
 
 export function isFailure<T>(result: Result<T>): result is Status | RestError {
   return result instanceof RestError || (isStatus(result) && result.status === 'Failure');
 }
 
-/** What to print of a failure. */
 export function failureText(failed: Status | RestError): string {
   return failed instanceof RestError ? failed.message : (failed.message ?? 'unknown');
 }
@@ -34,11 +33,7 @@ const patchTypes = {
   strategic: 'application/strategic-merge-patch+json',
 };
 
-/**
- * The calls for one kind, in one namespace or in none.
- *
- * Shape:  `new ResourceClient(client, leaseKind, 'kube-system').get('kube-scheduler')`
- */
+/** A typed client for one kind, optionally scoped to a namespace. */
 export class ResourceClient<T extends KubeObject> {
   readonly client: RestClient;
   readonly path: string;
@@ -56,7 +51,7 @@ export class ResourceClient<T extends KubeObject> {
     return this.#call('GET', `${this.path}/${name}`, { query });
   }
 
-  /** Items are given the kind and version that the server leaves out of a list. */
+  /** Fills in each item's `kind` and `apiVersion`, which the server omits in lists. */
   *list(query: Query = {}): Task<Result<KubeList<T>>> {
     const list = yield* this.#call<KubeList<T>>('GET', this.path, { query });
     if (isFailure(list) || isStatus(list)) return list;
@@ -77,7 +72,6 @@ export class ResourceClient<T extends KubeObject> {
     return this.#call('PUT', `${this.#pathOf(object)}/status`, { body: object });
   }
 
-  /** Shape: `subresource` such as `status`, or left out */
   patch(
     name: string,
     patch: object,
@@ -113,7 +107,7 @@ export class ResourceClient<T extends KubeObject> {
   }
 }
 
-/** The collection's path. Shape: `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases` */
+/** A collection's path, such as `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases`. */
 export function resourcePath(
   kind: Pick<Kind, 'group' | 'version' | 'plural' | 'isNamespaced'>,
   namespace?: string,
@@ -123,7 +117,7 @@ export function resourcePath(
   return `${root}${inside}/${kind.plural}`;
 }
 
-/** Reads an answer. Errors: a Status, made up where the server sent none. */
+/** Decodes a response body. For an error response without a Status, it synthesizes one. */
 export function decodeResponse<R>({ status, body }: HttpResponse): R | Status {
   const value = decodeJson(body);
   if (isStatus(value)) return value;
@@ -133,7 +127,7 @@ export function decodeResponse<R>({ status, body }: HttpResponse): R | Status {
   return failure(status, status === 429 ? 'TooManyRequests' : 'InternalError', why);
 }
 
-/** Opens a watch on a collection. Errors: what the server answered in its place. */
+/** Opens a watch on a collection, or returns the error if the request fails. */
 export function* openWatch<T extends KubeObject>(
   client: RestClient,
   path: string,

@@ -1,16 +1,15 @@
 /**
- * The REST client: how kubectl, the kubelets and the controllers speak with an API server.
+ * The REST client that kubectl, the kubelet and the controllers use to call the API server.
  *
- * A client keeps one connection and sends all its requests over it, each a stream; a watch is a
- * request whose answer goes on. What fails on the way is told in Go's words, because those are what
- * stands in logs and on terminals. A read whose connection broke is tried again, once a second, ten
- * times at most, and so is whatever the server asked to be repeated (429 with Retry-After); a write
- * is never sent twice by itself.
+ * A client multiplexes all its requests as streams over one connection. A watch is a request with a
+ * streaming response. Transport errors use Go's wording, since that's what real logs and terminals
+ * show. A GET whose connection broke is retried once a second, up to ten times, and so is any
+ * request that gets a 429 with Retry-After. Otherwise a write is never resent.
  *
- * `resource.ts` has get, list, create … for one kind, `watch.ts` reads a watch's lines.
+ * resource.ts has the typed calls (get, list, create and so on), and watch.ts decodes watch events.
  *
- * Left out: rate limits of the client's own (they are off in most of today's components), HTTP/1,
- * proxies, protobuf.
+ * Not modelled: client-side rate limiting (off in most current components), HTTP/1, proxies,
+ * protobuf.
  *
  * Source: client-go rest/request.go, rest/with_retry.go, transport/cache.go; Go net/http
  */
@@ -40,19 +39,19 @@ import { dialTls, HANDSHAKE_TIMEOUT_US } from '../../net/tls/tls.ts';
 export { RestError } from './error.ts';
 
 export interface RestConfig {
-  /** `https://host:port` */
+  /** A URL of the form `https://host:port`. */
   readonly server: string;
   readonly userAgent: string;
   readonly authorities: readonly Certificate[];
   readonly isInsecure: boolean;
-  /** The client's own. */
+  /** The client certificate. */
   readonly certificate?: Certificate;
   readonly token?: string;
   /** Reads the file that `token` came from, which the kubelet refreshes. */
   readonly readToken?: () => string | undefined;
-  /** The name to look for in the server's certificate; the host's own where left out. */
+  /** The name to verify in the server's certificate. Defaults to the host in `server`. */
   readonly serverName?: string;
-  /** `--as`, `--as-group` */
+  /** Set by `--as` and `--as-group`. */
   readonly impersonate?: { readonly user: string; readonly groups: readonly string[] };
 }
 
@@ -60,15 +59,15 @@ export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 export interface RestOptions {
   readonly query?: Readonly<Record<string, string>>;
-  /** Text as it is, or a value to be sent as JSON. */
+  /** A string is sent as is, and an object as JSON. */
   readonly body?: string | object;
   readonly contentType?: string;
   readonly accept?: string;
-  /** More of them, or others in their place. */
+  /** Extra headers, which override the defaults. */
   readonly headers?: Headers;
-  /** Asks for a conversation: after the answer's head both sides may go on sending. */
+  /** Requests a connection upgrade, so both sides can keep sending after the response headers. */
   readonly isUpgrade?: boolean;
-  /** Patience for the whole answer, retries included. Units: microseconds. */
+  /** The timeout for the complete response, including retries. */
   readonly timeoutUs?: number | undefined;
 }
 
@@ -89,9 +88,9 @@ export class RestClient {
   }
 
   /**
-   * Sends one request and waits for the whole answer, whatever its status.
+   * Sends a request and waits for the complete response, whatever its status code.
    *
-   * Errors: a RestError where there was no answer
+   * @returns A RestError if there was no response.
    */
   *request(
     method: Method,
@@ -109,7 +108,7 @@ export class RestClient {
     }
   }
 
-  /** Opens a request whose answer goes on, and waits for its head. The stream is the caller's. */
+  /** Starts a streaming request and waits for the response to begin. The caller owns the stream. */
   *open(
     method: string,
     path: string,
@@ -186,7 +185,7 @@ export class RestClient {
     };
   }
 
-  /** The one connection; dialled where there is none that can be used. */
+  /** Returns the shared connection, dialling a new one if it isn't usable. */
   *#connect(deadline: Wait<void>): Task<HttpLink | { cause: RestError['cause']; error: string }> {
     while (this.#dialing) {
       const first = yield* select({ dialled: this.#dialing.changed, deadline });
@@ -205,7 +204,7 @@ export class RestClient {
     try {
       yield* select({ done: dial.done, deadline });
     } finally {
-      // Also where the caller's thread was cancelled: others wait for this, and would for ever.
+      // Must also run if this thread is cancelled, or other callers would wait forever.
       dial.cancel();
       this.#dialing = undefined;
       dialing.notify();
@@ -244,7 +243,7 @@ const DIAL_TIMED_OUT =
   'net/http: request canceled while waiting for connection ' +
   '(Client.Timeout exceeded while awaiting headers)';
 
-/** Shape: `splitServer('https://lb:6443')` → `{ host: 'lb', port: 6443 }` */
+/** Splits `https://lb:6443` into `{ host: 'lb', port: 6443 }`. The default port is 443. */
 export function splitServer(server: string): { readonly host: string; readonly port: number } {
   const match = /^(?:https?:\/\/)?([^:/]+)(?::(\d+))?/.exec(server);
   return { host: match?.[1] ?? '', port: Number(match?.[2] ?? 443) };
@@ -258,7 +257,7 @@ export function pathWithQuery(path: string, query: Readonly<Record<string, strin
   return `${path}${path.includes('?') ? '&' : '?'}${pairs.join('&')}`;
 }
 
-/** How long to wait before trying again; undefined where that would not be right. */
+/** The delay before a retry, or undefined if the request must not be retried. */
 function pauseBefore(method: Method, result: HttpResponse | RestError): number | undefined {
   if (result instanceof RestError) {
     return method === 'GET' && result.isRepeatable ? SECOND : undefined;

@@ -2,11 +2,7 @@ import type { KubeObject, Status, WatchEvent } from '../../api/index.ts';
 import { after, never, select, type Task, type Wait } from '../../kernel/index.ts';
 import { isStreamEnd, type HttpStream } from '../../net/http/http.ts';
 
-/**
- * A watch: the lines of an answer that goes on. Each line is one event.
- *
- * Shape:  `next` gives an event, or undefined once the server has closed the watch or it was lost
- */
+/** Decodes a watch response, which has one JSON event per line. */
 export class RestWatch<T extends KubeObject = KubeObject> {
   readonly #stream: HttpStream;
   #lines: string[] = [];
@@ -17,12 +13,12 @@ export class RestWatch<T extends KubeObject = KubeObject> {
     this.#stream = stream;
   }
 
-  /** Wakes when `next` would not wait. */
+  /** Wakes when the underlying stream has data or has ended. */
   get readable(): Wait<void> {
     return this.#stream.readable;
   }
 
-  /** Waits for the next event; with a limit, at most so long. Errors: 'timeout'. */
+  /** Returns the next event, 'timeout' after `limitUs`, or undefined once the watch has ended. */
   *next(
     limitUs?: number,
     parse: (line: string) => unknown = JSON.parse,
