@@ -1,30 +1,29 @@
 /**
- * Commands as Go's programs have them: cobra, the library that lies over pflag in etcdctl and
- * etcdutl.
+ * Subcommand lookup and usage text, following cobra, the Go library that etcdctl and etcdutl use on
+ * top of pflag.
  *
- * The words of a command line that are no flags name the command, and may be cut short where that
- * is clear.
+ * The non-flag arguments select the subcommand, which can be abbreviated to a unique prefix.
  *
  * Source: github.com/spf13/cobra v1.8
  */
 import type { Flag, FlagType } from '../cluster/flags/index.ts';
 
-/** What the usage of one command tells. */
+/** The contents of a command's usage text. */
 export interface Usage {
-  /** The words that call it, its program first: `etcdutl snapshot`. */
+  /** The full command path, such as `etcdutl snapshot`. */
   readonly path: string;
-  /** How it is called; left out where it only holds other commands. */
+  /** The usage line. Omitted if the command only groups subcommands. */
   readonly line?: string;
   readonly commands?: readonly { readonly name: string; readonly short: string }[];
   readonly flags: readonly Flag[];
-  /** Flags that it has from the command above it. */
+  /** Flags inherited from parent commands. */
   readonly inherited?: readonly Flag[];
 }
 
-/** The narrowest that a list of commands is. Units: columns */
+/** Minimum width of the name column in a list of commands. */
 const NAME_WIDTH = 11;
 
-/** Says how a command is used. Source: cobra's `UsageTemplate` */
+/** Source: cobra's `UsageTemplate` */
 export function formatUsage({ path, line, commands = [], flags, inherited = [] }: Usage): string {
   const hasCommands = commands.length > 0;
   const width = Math.max(NAME_WIDTH, ...commands.map(({ name }) => name.length));
@@ -39,7 +38,6 @@ export function formatUsage({ path, line, commands = [], flags, inherited = [] }
   ].join('');
 }
 
-/** The flag that every command has. */
 export function helpFlag(name: string): Flag {
   return {
     name: 'help',
@@ -51,10 +49,10 @@ export function helpFlag(name: string): Flag {
   };
 }
 
-/** What a help text calls the types whose names are not their own. */
+/** Flag types that help text shows under a different name. */
 const typeNames: Partial<Readonly<Record<FlagType, string>>> = { int64: 'int', uint64: 'uint' };
 
-/** A line for each flag, by name. Source: pflag `FlagUsages` */
+/** Formats one line per flag, sorted by name. Source: pflag's `FlagUsages` */
 function formatFlags(flags: readonly Flag[]): string {
   const rows = [...flags]
     .sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -94,19 +92,22 @@ export function takeWord(words: string[], flags: readonly Flag[]): string | unde
   return undefined;
 }
 
-/** The name that a word means: itself, or the only one that it is the beginning of. */
+/** Resolves an exact name or a unique prefix. */
 export function matchName(word: string, names: readonly string[]): string | undefined {
   if (names.includes(word)) return word;
   const longer = names.filter((other) => other.startsWith(word));
   return longer.length === 1 ? longer[0] : undefined;
 }
 
-/** What is said of a word that names no command, with those that may have been meant. */
+/** Formats the "unknown command" error, with suggestions. */
 export function unknownCommand(word: string, path: string, names: readonly string[]): string {
   return `unknown command "${word}" for "${path}"${suggest(word, names)}`;
 }
 
-/** Source: cobra's `SuggestionsFor`: at most two letters away, or the beginning of a name. */
+/**
+ * Suggests names that start with `word` or are within two edits of it, like cobra's
+ * `SuggestionsFor`.
+ */
 function suggest(word: string, names: readonly string[]): string {
   const near = [...names]
     .sort()
@@ -115,7 +116,7 @@ function suggest(word: string, names: readonly string[]): string {
   return `\n\nDid you mean this?\n${near.map((other) => `\t${other}\n`).join('')}`;
 }
 
-/** How many letters differ (Levenshtein). */
+/** Levenshtein distance. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, at) => at);
   for (let i = 1; i <= a.length; i++) {

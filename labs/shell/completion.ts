@@ -2,8 +2,8 @@ import type { Task } from '../cluster/kernel/index.ts';
 import type { Machine } from '../cluster/machine/machine.ts';
 
 /**
- * Words that the program itself has to find: a command line to run, and how its output is read.
- * What it says on standard error is not shown.
+ * Completions that come from running a command: the command line, and a parser for its output. Its
+ * stderr is discarded.
  */
 export interface Question {
   readonly line: string;
@@ -11,11 +11,8 @@ export interface Question {
 }
 
 /**
- * What a program offers for the word being typed.
- *
- * Shape:   `words` are the words before and at the cursor, the command's name first and the
- *          unfinished word last; the answer holds whole words, and those that do not fit are left
- *          out by the shell
+ * Returns a program's Tab completions as whole words. The shell filters them by prefix.
+ * @param words The words up to the cursor, from the command name to the unfinished word.
  */
 export type Completion = (
   words: readonly string[],

@@ -1,16 +1,16 @@
 import type { Process, Task, WindowSize } from '../cluster/kernel/index.ts';
 
-/** What a terminal is taken to be where there is none. */
+/** The size to assume when stdout isn't a terminal. */
 const FALLBACK: WindowSize = { columns: 80, rows: 24 };
 
 const ENTER = '\u001b[?1049h\u001b[H\u001b[2J';
 const LEAVE = '\u001b[?1049l';
 
 /**
- * The whole terminal as lines, for programs that draw: it goes to the second screen, so that what
- * stood there before comes back at the end, and sends only the lines that have changed.
+ * Draws full-screen programs. It uses the terminal's alternate screen, so the previous contents
+ * return on exit, and only sends the lines that changed.
  *
- * Shape:   a line is no wider than the terminal and may hold colour sequences; `reversed` makes one
+ * Lines must fit the terminal's width. They may contain colour sequences, such as from `reversed`.
  */
 export class FullScreen {
   readonly #process: Process;
@@ -33,7 +33,7 @@ export class FullScreen {
     return this.#process.print(LEAVE);
   }
 
-  /** Shows lines from the top; the cursor then stands where it is said. */
+  /** Draws `lines` from the top of the screen, then positions the cursor. */
   *paint(
     lines: readonly string[],
     cursor?: { readonly row: number; readonly column: number },

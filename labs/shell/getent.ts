@@ -1,8 +1,10 @@
 /**
- * getent: looks names up as an application does, in /etc/hosts first and then in DNS.
+ * getent: resolves names as an application does, in /etc/hosts first and then in DNS.
  *
- * Source:  glibc 2.36 nss/getent.c
- * Differs: IPv4 only; an address is looked up only in /etc/hosts; a CNAME's target isn't shown
+ * Simplifications: IPv4 only, reverse lookups use only /etc/hosts, and a CNAME's target isn't
+ * shown.
+ *
+ * Source: glibc 2.36 nss/getent.c
  */
 import type { Process, Program, Task } from '../cluster/kernel/index.ts';
 import { surroundingsOf } from '../cluster/machine/index.ts';
@@ -16,7 +18,7 @@ interface Host {
   readonly names: readonly string[];
 }
 
-/** Each database prints the entries for a key, or all of them. */
+/** Returns the entries for a key, or all entries if there's no key. */
 type Database = (process: Process, key?: string) => Task<string[]>;
 
 const databases: ReadonlyMap<string, Database> = new Map([
@@ -88,7 +90,7 @@ function* findHosts(process: Process, key: string | undefined): Task<Host[]> {
   return [];
 }
 
-/** Entries by name or number. A system without the file has only root. */
+/** Looks up accounts by name or ID. If the file is missing, only root exists. */
 function accounts(path: string, root: string): Database {
   return function* (process, key) {
     const lines = linesOf(process, path);

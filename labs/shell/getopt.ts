@@ -1,25 +1,25 @@
-/** Options and operands of a command line, in the order in which they stand. */
+/** Options and operands, in command-line order. */
 export interface ParsedOptions {
-  /** By long name; a flag without an argument has ''. */
+  /** Options are identified by long name. One that takes no argument has the value ''. */
   readonly options: readonly (readonly [name: string, value: string])[];
   readonly operands: readonly string[];
 }
 
 /**
- * Shape: the long name, and `u:` — its letters, then `:` for an argument, `::` for an optional one.
+ * Maps each long option name to its short letters, followed by `:` if it requires an argument or
+ * `::` if the argument is optional. For example, `{ lines: 'n:' }`.
  */
 export type OptionTable = Readonly<Record<string, string>>;
 
 export interface OptionRules {
-  /** True where everything from the first operand on is an operand: `ssh HOST command -x`. */
+  /** Treats everything from the first operand on as operands, as in `ssh HOST command -x`. */
   readonly stopsAtOperand?: boolean;
 }
 
 /**
- * Reads options as getopt_long(3) does: `-abc`, `-n5`, `-n 5`, `--lines=5`, `--lin 5`, `--`.
- *
- * Shape:   a name of one letter in the table is an option that has only that letter
- * Errors:  the text that glibc prints, without the program's name
+ * Parses options as getopt_long(3) does: `-abc`, `-n5`, `-n 5`, `--lines=5`, `--lin 5` and `--`. A
+ * one-letter name in the table is a short option with no long form.
+ * @returns The options, or glibc's error message without the program name.
  */
 export function parseOptions(
   args: readonly string[],
@@ -48,7 +48,7 @@ export function parseOptions(
   return { options, operands };
 }
 
-/** The last value given for an option; undefined where it was not given. */
+/** The last value given for an option, or undefined if it wasn't given. */
 export function lastOption(parsed: ParsedOptions, name: string): string | undefined {
   return parsed.options.findLast(([other]) => other === name)?.[1];
 }

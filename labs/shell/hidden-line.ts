@@ -1,6 +1,6 @@
 import type { Process, Task } from '../cluster/kernel/index.ts';
 
-/** Reads a line from a process's terminal and does not show what is typed, such as a password. */
+/** Reads a line from the terminal without echoing it, as for a password. */
 export function* readHidden(process: Process): Task<string> {
   const terminal = process.streams[0]!.terminal!;
   const before = terminal.mode;

@@ -2,17 +2,16 @@ import { recordMemory } from './memory.ts';
 import { MIB, never, type Process, type Task } from '../cluster/kernel/index.ts';
 import { baseName, takeMemory } from '../cluster/machine/index.ts';
 
-/** All programs of a lab share the memory of one page in a browser. */
+/** Maximum buffered input per process. All of a lab's programs share one browser tab's memory. */
 export const HELD_MAX_MIB = 16;
 
-/** The most that each process has held so far. */
+/** The peak amount of input that each process has buffered. */
 const takenMib = new WeakMap<Process, number>();
 
 /**
- * Counts input that a program keeps as its memory, and does not return where that is too much.
- *
- * Units:   `length` in characters: all that it keeps now
- * Differs: input beyond the lab's own bound is taken for endless, and so exceeds any limit
+ * Counts buffered input against the process's memory, and never returns if that kills the process.
+ * Input over `HELD_MAX_MIB` is treated as infinite, so it exceeds any memory limit.
+ * @param length The total number of characters currently buffered.
  */
 export function* holdInput(process: Process, length: number): Task<void> {
   const heldMib = Math.floor(length / MIB);

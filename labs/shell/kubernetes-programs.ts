@@ -8,7 +8,9 @@ import { lazyCompletions, lazyPrograms } from './on-demand.ts';
 import type * as placeholders from './placeholders/index.ts';
 import { toolbox as base, type Toolbox } from './programs.ts';
 
-/** The toolbox of a Kubernetes cluster's machines: the common one, and what speaks Kubernetes. */
+/**
+ * The toolbox for a Kubernetes cluster's hosts: the base programs plus kubectl, kubeadm and so on.
+ */
 export const toolbox: Toolbox = {
   ...base,
   programs: new Map<string, Program>([

@@ -1,7 +1,7 @@
 import type { Process, Task } from '../cluster/kernel/index.ts';
 import { holdInput } from './hold-input.ts';
 
-/** Standard input, a line at a time; a last line without its end is none. */
+/** Reads stdin line by line. A final line without a newline is discarded. */
 export class LineReader {
   readonly #process: Process;
   #rest = '';

@@ -1,4 +1,4 @@
-/** In both /usr/bin and /bin. */
+/** Programs installed in both /usr/bin and /bin. */
 const BIN = `
   base64 basename cat chmod chown clear cp cut df diff dirname du echo egrep expr false find grep
   head hexdump id install kill ls mkdir mv nl printenv printf pwd readlink realpath rm rmdir sed seq
@@ -12,7 +12,7 @@ const USR_BIN = `
 const USR_SBIN = `
   chroot halt ip iptables iptables-save poweroff reboot service shutdown tc`;
 
-/** The paths of linux-tools.ts. Machines install these files before that code is loaded. */
+/** The paths of the programs in linux-tools.ts, so hosts can install them before it's loaded. */
 export const linuxToolPaths: readonly string[] = [
   ...pathsIn('/usr/bin', BIN + USR_BIN),
   ...pathsIn('/bin', BIN),

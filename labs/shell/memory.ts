@@ -1,13 +1,16 @@
 import { LimitError, MIB, type Kernel, type Process } from '../cluster/kernel/index.ts';
 
-/** For the variables of one shell or awk program. */
+/** Memory limit for the variables of one shell or awk program. */
 export const VARIABLES_MAX = 128 * MIB;
-/** For the variables and buffered input of all programs together. */
+/** Memory limit for the variables and buffered input of all programs combined. */
 export const LAB_MEMORY_MAX = 256 * MIB;
-/** What a variable or an array element takes in addition to its text. Units: bytes */
+/** The overhead of a variable or array element in bytes, on top of its text. */
 export const ENTRY_BYTES = 96;
 
-/** Measuring visits every variable, so it is done less often as they grow. */
+/**
+ * Base amount of work between measurements. Measuring visits every variable, so the interval grows
+ * with memory use.
+ */
 const AUDIT_WORK = 20_000;
 const AUDIT_WORK_PER_BYTE = 1 / 400;
 
@@ -15,7 +18,10 @@ type Usage = Record<'input' | 'variables', number>;
 
 const ledgers = new WeakMap<Kernel, Map<Process, Usage>>();
 
-/** Records what a process holds. Errors: a LimitError if it grew past the lab's total */
+/**
+ * Records a process's memory use.
+ * @throws LimitError if an increase takes the total over `LAB_MEMORY_MAX`.
+ */
 export function recordMemory(process: Process, kind: keyof Usage, bytes: number): void {
   const ledger = ledgers.get(process.kernel) ?? new Map<Process, Usage>();
   ledgers.set(process.kernel, ledger);
@@ -36,8 +42,8 @@ export function recordMemory(process: Process, kind: keyof Usage, bytes: number)
 }
 
 /**
- * Returns a cheap check for an interpreter's main loop. Allocating takes work, so measuring after
- * every so much work bounds memory without tracking each assignment.
+ * Returns a cheap memory check for an interpreter's main loop. Allocation costs work, so measuring
+ * at intervals of work bounds memory without tracking each assignment.
  */
 export function watchMemory(process: Process, measure: () => number): () => void {
   const { cpu } = process.kernel;

@@ -16,7 +16,7 @@ export function sortStable<T>(items: readonly T[], compare: Compare<T>): T[] {
   }
 }
 
-/** Units: `cost` in work per comparison */
+/** @param cost Work units per comparison. */
 export function* sortPaced<T>(items: readonly T[], compare: Compare<T>, cost: number): Task<T[]> {
   const steps = sortInSteps(items, compare);
   for (;;) {

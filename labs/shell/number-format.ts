@@ -1,9 +1,9 @@
 import { LimitError, limitLength } from '../cluster/kernel/index.ts';
 
 /**
- * A number as C's `printf` writes it, without its sign.
- *
- * Shape: `kind` is a letter of d i u o x X e E f F g G; `size` is not negative
+ * Formats a number as C's `printf` does, without the sign.
+ * @param kind The conversion letter, one of `diuoxXeEfFgG`.
+ * @param size The number's absolute value.
  */
 export function formatNumber(
   kind: string,
@@ -48,7 +48,7 @@ function padWhole(text: string, digits = 0): string {
   return text.padStart(digits, '0');
 }
 
-/** C rounds what lies exactly in the middle to an even digit, and JavaScript upwards. */
+/** Implements `%f`. C rounds exact halves to the even digit, whereas JavaScript rounds them up. */
 function fixed(size: number, digits: number): string {
   const scaled = size * Number(`1e${digits}`);
   const isMiddle = digits < 29 && scaled % 1 === 0.5 && Number.isInteger(size * (2 << digits));
@@ -61,7 +61,7 @@ function exponential(size: number, digits: number): string {
   return size.toExponential(limitPrecision(digits)).replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
-/** The shorter of the two forms, without zeros at its end. */
+/** Implements `%g`: fixed or exponent notation depending on magnitude, without trailing zeros. */
 function general(size: number, digits: number, keepsZeros: boolean): string {
   const whole = exponential(size, digits - 1);
   const exponent = Number(whole.slice(whole.indexOf('e') + 1));
@@ -72,7 +72,7 @@ function general(size: number, digits: number, keepsZeros: boolean): string {
   return keepsZeros || !text.includes('.') ? text : text.replace(/\.?0+$/, '');
 }
 
-/** The most that JavaScript can format. Units: decimal places */
+/** The most decimal places that JavaScript can format. */
 export const PRECISION_MAX = 100;
 
 export function limitPrecision(digits: number): number {

@@ -1,7 +1,7 @@
 import { loadModule, type Program } from '../cluster/kernel/index.ts';
 import type { Completion, CompletionSource } from './completion.ts';
 
-/** Table entries that stand in for a module's programs, and load it when one of them first runs. */
+/** Creates stubs for a module's programs, which load the module when one of them first runs. */
 export function lazyPrograms<T>(
   module: string,
   tableOf: (exports: T) => ReadonlyMap<string, Program>,
@@ -15,7 +15,7 @@ export function lazyPrograms<T>(
   ]);
 }
 
-/** The same for a module's Tab completions. */
+/** Like `lazyPrograms`, for a module's Tab completions. */
 export function lazyCompletions<T>(
   module: string,
   tableOf: (exports: T) => ReadonlyMap<string, Completion>,

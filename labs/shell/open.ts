@@ -17,13 +17,13 @@ import { surroundingsOf } from '../cluster/machine/surroundings.ts';
 import type { Files } from '../cluster/machine/mounted-files.ts';
 import { resolvePath } from '../cluster/machine/path.ts';
 
-/** How many characters one `read` of a file gives at most, as a program's own buffer would. */
+/** The maximum number of characters that one file read returns, like a program's read buffer. */
 export const READ_SIZE = 65_536;
 
 /** Per process, like Linux's default `ulimit -n`. */
 export const OPEN_FILES_MAX = 1_024;
 
-/** A file opened for reading. It sees what others append while it is open. */
+/** A file opened for reading. Data appended while it's open is visible. */
 export class FileReader extends Stream {
   readonly #files: Files;
   readonly #path: string;
@@ -48,7 +48,7 @@ export class FileReader extends Stream {
   }
 }
 
-/** A file opened for writing: all goes to its end. */
+/** A file opened for writing. Every write appends. */
 class FileWriter extends Stream {
   readonly #files: Files;
   readonly #path: string;
@@ -66,7 +66,7 @@ class FileWriter extends Stream {
   }
 }
 
-/** A text that is there already, as a here-document is. */
+/** A stream over a fixed string, such as a here-document. */
 export class TextReader extends Stream {
   #rest: string;
 
@@ -84,8 +84,7 @@ export class TextReader extends Stream {
 }
 
 /**
- * A stream that takes back what was read too much: the shell reads a line, and the command after it
- * gets the rest.
+ * A stream with pushback, so the shell can read one line and leave the rest for the next command.
  */
 export class Rewindable extends Stream {
   readonly #inner: Stream;
@@ -109,12 +108,12 @@ export class Rewindable extends Stream {
     return this.#inner.write(text);
   }
 
-  /** Puts back text, to be read before all else. */
+  /** Pushes text back so that the next read returns it first. */
   unread(text: string): void {
     this.#kept = text + this.#kept;
   }
 
-  /** Takes out what was put back and not read since. */
+  /** Removes and returns the pushed-back text. */
   takeKept(): string {
     const text = this.#kept;
     this.#kept = '';
@@ -126,13 +125,11 @@ export class Rewindable extends Stream {
   }
 }
 
-/**
- * Makes a descriptor of a process one that takes text back. Errors: undefined where it is closed.
- */
+/** Wraps a process's file descriptor in a `Rewindable`. Returns undefined if it isn't open. */
 export function rewindable(process: Process, descriptor: number): Rewindable | undefined {
   const stream = process.streams[descriptor];
   if (stream === undefined || stream instanceof Rewindable) return stream;
-  // The new stream takes over the hold that the process has on the old one.
+  // The wrapper takes over the process's reference to the original stream.
   const wrapped = new Rewindable(stream).retain();
   process.streams[descriptor] = wrapped;
   return wrapped;
@@ -141,9 +138,8 @@ export function rewindable(process: Process, descriptor: number): Rewindable | u
 export type OpenError = FileError;
 
 /**
- * Opens a file, or what stands for one: `/dev/null`, `/dev/stdout` …
- *
- * Errors:  why it can't be opened, for `errorText`
+ * Opens a file or a device such as `/dev/null` or `/dev/stdout`.
+ * @returns The stream, or an error code for `errorText`.
  */
 export function openFile(
   process: Process,
@@ -165,7 +161,7 @@ export function openFile(
   return error ?? new FileWriter(files, path);
 }
 
-/** Zeros without end. Each piece takes its time, so that whoever reads them all stops no clock. */
+/** `/dev/zero`. Each read takes virtual time, so reading forever can't freeze the clock. */
 class ZeroStream extends Stream {
   #reads = 0;
 
@@ -176,7 +172,7 @@ class ZeroStream extends Stream {
   }
 }
 
-/** Streams carry text, so each byte has only seven random bits. */
+/** `/dev/urandom`. Streams carry text, so each byte has only seven random bits. */
 class RandomStream extends Stream {
   readonly #random: Random;
 
@@ -196,10 +192,10 @@ class RandomStream extends Stream {
 const RANDOM_BYTES = 4_096;
 const RANDOM_US = 2_000;
 
-/** How long a read of `/dev/zero` takes. Units: microseconds. */
+/** How long a read of `/dev/zero` takes. */
 const ZEROS_US = 10;
 
-/** After 32 MiB they come no faster than a browser can work through them. */
+/** After this many reads (32 MiB), `/dev/zero` slows to a rate that a browser can keep up with. */
 const QUICK_READS = 512;
 const SLOW_ZEROS_US = 20_000;
 
@@ -214,7 +210,7 @@ function openDevice(process: Process, path: string): Stream | undefined {
   return undefined;
 }
 
-/** Linux's words for an error. */
+/** Returns Linux's message for an error code. */
 export function errorText(error: FileError | StreamError): string {
   if (error === 'EPIPE') return 'Broken pipe';
   if (error === 'EBADF') return 'Bad file descriptor';

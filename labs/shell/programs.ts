@@ -1,16 +1,15 @@
 /**
- * The shell floor: everything a reader can type.
+ * The shell layer: every command that a user can run.
  *
- * One folder a program, or a family of small ones. Each exports a table, path → program, and where
- * Tab should know more than file names, what it offers. A program is a value: nothing imports
- * another one's folder to run it, it asks its machine what stands at a path. `bash/` reads a line
- * and starts what it names, `editor/` is the line being typed.
+ * Each folder holds one program or a family of small ones. It exports a map from path to program,
+ * plus any Tab completions beyond file names. Programs run one another by looking up a path on the
+ * host, never by importing it. `bash/` runs command lines and `editor/` is the line editor.
  *
- * This file joins all but the daemons and a shell's start and prompt, as the toolbox that every
- * machine gets. Only bash is in the first download; the programs are loaded on demand.
+ * This file assembles the toolbox that every host gets, which is everything except the daemons and
+ * the shell's startup and prompt. Only bash is in the first download; the programs load on demand.
  *
- * What it leaves out: `--help` and `man` pages are short, and options that no administrator of a
- * cluster would miss are missing. An unknown option gets the real program's answer.
+ * `--help` and `man` pages are short, and options that a cluster administrator wouldn't need are
+ * omitted. An unknown option produces the real program's error.
  */
 import type { Program } from '../cluster/kernel/index.ts';
 import type { ProgramTable } from '../cluster/machine/index.ts';
@@ -23,7 +22,7 @@ import { linuxToolPaths } from './linux-tool-paths.ts';
 import type * as linuxTools from './linux-tools.ts';
 import { lazyCompletions, lazyPrograms } from './on-demand.ts';
 
-/** What the shell reads, programs by path, and what Tab offers behind a command's name. */
+/** The shell interpreter, the programs by path, and Tab completions by command name. */
 export interface Toolbox {
   readonly language: Language;
   readonly programs: ProgramTable;

@@ -1,10 +1,10 @@
 import { charge } from '../cluster/kernel/index.ts';
 
-/** How wide columns are, and what came before. */
+/** Column sizing options. */
 export interface TabStyle {
   readonly minWidth: number;
   readonly padding: number;
-  /** Columns never get narrower than they were: fill in and hand over again. */
+  /** The widest each column has been. Reuse the array across calls so that columns never shrink. */
   readonly remembered?: number[];
 }
 
@@ -14,10 +14,10 @@ export const tableStyle: TabStyle = { minWidth: 6, padding: 3 };
 export const textStyle: TabStyle = { minWidth: 0, padding: 2 };
 
 /**
- * Aligns text whose cells end with tabs. A column is a run of lines that all have a cell there;
- * what follows a line's last tab belongs to no column and is never padded.
+ * Aligns tab-terminated cells. A column spans the consecutive lines that have a cell in that
+ * position. Text after a line's last tab isn't in any column and is never padded.
  *
- * Source:  Go text/tabwriter, with the widths that github.com/liggitt/tabwriter remembers
+ * Source: Go's text/tabwriter, plus the remembered widths of github.com/liggitt/tabwriter
  */
 export function alignTabs(text: string, style: TabStyle): string {
   const isClosed = text.endsWith('\n');
@@ -28,7 +28,7 @@ export function alignTabs(text: string, style: TabStyle): string {
   return out.join('\n') + (isClosed ? '\n' : '');
 }
 
-/** Lays out lines `from` to `to`, which are alike in the columns that have `widths`. */
+/** Lays out lines `from` to `to`, given the `widths` of the leading columns that they share. */
 function format(
   lines: readonly (readonly string[])[],
   from: number,

@@ -6,7 +6,7 @@ import { AwkFault } from './token.ts';
 import type { Expression } from './tree.ts';
 import { fromOutside, type Value } from './value.ts';
 
-/** What is called with more than values: arrays, places and commands. */
+/** Built-in functions that need unevaluated arguments (arrays, lvalues, regexes) or streams. */
 const special: Readonly<
   Record<string, (run: AwkRun, given: readonly Expression[], name: string) => Task<Value>>
 > = {

@@ -2,12 +2,12 @@ import { isBuiltin } from './calls.ts';
 import { AwkFault } from './token.ts';
 import type { AwkProgram } from './tree.ts';
 
-/** The fewest arguments that these functions need. */
+/** Minimum argument count for each function. */
 const arities = new Map(
   Object.entries({ split: 2, sub: 2, gsub: 2, match: 2, system: 1, close: 1 }),
 );
 
-/** Errors: throws where any part of a program calls what there is not */
+/** @throws AwkFault if the program calls an undefined function or passes too few arguments. */
 export function checkCalls({ functions, rules }: AwkProgram): void {
   const bodies = [...functions.values()].map(({ body }) => body);
   const look = (part: unknown): void => {

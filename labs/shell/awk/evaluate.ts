@@ -17,20 +17,20 @@ import type { AwkProgram, Expression, Place } from './tree.ts';
 import { compare, fromOutside, isTrue, toNumber, type Value } from './value.ts';
 import type { AwkVariables } from './variables.ts';
 
-/** A program that runs: what its parts share. */
+/** The interpreter state of a running awk program. */
 export interface AwkRun {
   readonly process: Process;
   readonly program: AwkProgram;
   readonly variables: AwkVariables;
   readonly streams: AwkStreams;
   readonly input: AwkInput;
-  /** Runs a function's body. Shape: what it returns */
+  /** Calls a user-defined function. */
   readonly call: (name: string, given: readonly Expression[]) => Task<Value>;
   readonly checkMemory: () => void;
   steps: number;
 }
 
-/** After so many steps a little time passes: a loop without end must not stop the lab's clock. */
+/** Sleep briefly after this many steps, so an infinite loop can't freeze the simulated clock. */
 const STEPS_PER_INSTANT = 20_000;
 const BREATH_US = 1_000;
 
@@ -77,7 +77,7 @@ export function* evaluate(run: AwkRun, of: Expression): Task<Value> {
   }
 }
 
-/** Several keys are one, with SUBSEP between them. */
+/** Joins the subscripts of `a[i, j]` with SUBSEP to form one key. */
 export function* keyOf(run: AwkRun, keys: readonly Expression[]): Task<string> {
   const texts: string[] = [];
   for (const key of keys) texts.push(run.variables.asText(yield* evaluate(run, key)));
@@ -86,12 +86,12 @@ export function* keyOf(run: AwkRun, keys: readonly Expression[]): Task<string> {
   return key;
 }
 
-/** A pattern may stand as itself, or as any text. */
+/** Returns the source of a regex literal, or the string value of any other expression. */
 export function* patternText(run: AwkRun, of: Expression): Task<string> {
   return of.kind === 'regex' ? of.source : run.variables.asText(yield* evaluate(run, of));
 }
 
-/** Where a value is kept: found once, so that `a[i++] += 1` counts once. */
+/** Resolves an lvalue once, so `a[i++] += 1` increments `i` only once. */
 export function* locate(
   run: AwkRun,
   place: Place,
@@ -166,7 +166,10 @@ function calculate(op: string, left: number, right: number): number {
   }
 }
 
-/** Whole exponents alone: engines compute the others differently. */
+/**
+ * Truncates exponents other than 0.5, because JavaScript engines round fractional powers
+ * differently.
+ */
 function power(base: number, exponent: number): number {
   if (exponent === 0.5) return Math.sqrt(base);
   const count = Math.abs(Math.trunc(exponent));
@@ -180,7 +183,7 @@ function power(base: number, exponent: number): number {
   return exponent < 0 ? 1 / result : result;
 }
 
-/** Shape: 1, 0 at the end, -1 where there is nothing to read */
+/** @returns 1 on success, 0 at end of input, or -1 if the file can't be opened. */
 function* getline(run: AwkRun, of: Extract<Expression, { kind: 'getline' }>): Task<Value> {
   const { input, streams, variables } = run;
   let text: string | undefined;

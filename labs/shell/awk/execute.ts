@@ -4,7 +4,9 @@ import { formatAwk } from './format.ts';
 import type { Expression, Rule, Statement } from './tree.ts';
 import { isTrue, toNumber, type Value } from './value.ts';
 
-/** What leaves everything that is under way. Not an Error: a stack trace per record is slow. */
+/**
+ * Thrown by `next`, `nextfile` and `exit`. Not an Error, because a stack trace per record is slow.
+ */
 export class AwkJump {
   readonly kind: 'next' | 'nextfile' | 'exit';
   constructor(kind: 'next' | 'nextfile' | 'exit') {
@@ -18,14 +20,14 @@ function jump(kind: AwkJump['kind']): never {
   throw new AwkJump(kind);
 }
 
-/** How a statement ended. Shape: undefined where the next one follows */
+/** How a statement ended. Undefined means execution continues with the next statement. */
 type Flow = 'break' | 'continue' | { readonly returned: Value } | undefined;
 
 export interface Exit {
   code: number;
 }
 
-/** Runs a statement. Errors: throws an AwkJump or an AwkFault */
+/** @throws AwkJump for `next`, `nextfile` and `exit`, or AwkFault for a runtime error. */
 export function* execute(run: AwkRun, of: Statement, exit: Exit): Task<Flow> {
   const { variables } = run;
   switch (of.kind) {
@@ -109,7 +111,7 @@ function* print(run: AwkRun, of: Extract<Statement, { kind: 'print' | 'printf' }
   yield* streams.write(of.into.kind, name, text);
 }
 
-/** True where a rule is about the present record. Shape: `open` has the ranges that have begun */
+/** Whether the rule matches the current record. `open` tracks the active range patterns. */
 export function* concerns(run: AwkRun, rule: Rule, open: Set<Rule>): Task<boolean> {
   const { until, when } = rule;
   if (when === undefined) return true;

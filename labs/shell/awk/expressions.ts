@@ -3,7 +3,7 @@ import type { Expression, Place } from './tree.ts';
 
 const ASSIGNMENTS = ['=', '+=', '-=', '*=', '/=', '%=', '^=', '**='];
 
-/** Operators of two values that bind more loosely first; those of a level from left to right. */
+/** Left-associative binary operators, lowest precedence first. */
 const LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -13,9 +13,8 @@ const LEVELS: readonly (readonly string[])[] = [
 ];
 
 /**
- * Reads expressions.
- *
- * Shape: `isPrinted` where `>` leads into a file
+ * Recursive-descent expression parser. Methods take `isPrinted`, which is true in the arguments of
+ * `print`, where `>` is a redirection rather than a comparison.
  */
 export class ExpressionParser {
   readonly #tokens: TokenReader;
@@ -76,7 +75,7 @@ export class ExpressionParser {
     }
   }
 
-  /** `a && b = c` assigns: what stands before `=` is no more than `b`. */
+  /** Parses a right operand. It may be an assignment: `a && b = c` means `a && (b = c)`. */
   #operand(level: number, isPrinted: boolean): Expression {
     const right = this.#level(level, isPrinted);
     const tokens = this.#tokens;
@@ -85,7 +84,7 @@ export class ExpressionParser {
     return { kind: 'assign', op, to: right, value: this.parse(isPrinted) };
   }
 
-  /** Values side by side are one text. `command | getline` reads what a command says. */
+  /** Parses string concatenation and `command | getline`. */
   #joined(): Expression {
     const tokens = this.#tokens;
     let left = this.#sum();
@@ -163,7 +162,7 @@ export class ExpressionParser {
     tokens.skipLines();
     tokens.expect(')');
     if (items.length === 0) tokens.fail();
-    // In brackets nothing is assigned to, and `(a, b) in c` has several.
+    // Always wrap in a list: `(a)` isn't assignable, and `(a, b) in c` has several items.
     return { kind: 'list', items };
   }
 

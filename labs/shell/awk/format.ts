@@ -3,7 +3,10 @@ import { formatNumber } from '../number-format.ts';
 import { AwkFault } from './token.ts';
 import { toNumber, type Value } from './value.ts';
 
-/** What awk's `printf` prints. Errors: throws where an argument is missing */
+/**
+ * Implements `printf` and `sprintf`.
+ * @throws AwkFault for a missing argument or an unknown conversion.
+ */
 export function formatAwk(
   format: string,
   values: readonly Value[],

@@ -5,7 +5,7 @@ import { findPattern, patternOf } from './record.ts';
 import { AwkFault } from './token.ts';
 import { toNumber, type Value } from './value.ts';
 
-/** What the functions need of the program that calls them. */
+/** The interpreter services available to built-in functions. */
 export interface Caller {
   readonly asText: (value: Value) => string;
   readonly random: () => number;
@@ -15,7 +15,7 @@ export interface Caller {
 
 type AwkBuiltin = (given: readonly Value[], caller: Caller) => Value;
 
-/** Functions that only need their values. Those that need arrays, places or commands: calls.ts */
+/** Built-in functions that take only evaluated arguments. The others are in calls.ts. */
 export const simpleFunctions: Readonly<Record<string, AwkBuiltin>> = {
   substr: ([text, from, length], { asText }) => {
     const start = Math.round(toNumber(from));
@@ -41,7 +41,7 @@ export const simpleFunctions: Readonly<Record<string, AwkBuiltin>> = {
   fflush: () => 0,
 };
 
-/** Numbers that every machine computes a little differently: they would break the lab's replay. */
+/** Unsupported because their results vary between platforms, which would break replay. */
 export const missingFunctions = new Set([
   'atan2',
   'cos',
@@ -52,7 +52,7 @@ export const missingFunctions = new Set([
   'mktime',
 ]);
 
-/** `sub` and `gsub`. Shape: `&` in the new text stands for what was found, `\&` for itself */
+/** Implements `sub` and `gsub`. In `by`, `&` is the matched text and `\&` is a literal `&`. */
 export function substitute(
   text: string,
   pattern: string,

@@ -1,15 +1,15 @@
 /**
- * awk: goes through lines and does what a small program says with the words in them.
+ * An awk interpreter that behaves like `mawk`, Debian's default.
  *
- * It is `mawk`, as on Debian. token.ts and syntax.ts read a program, check.ts looks for functions
- * that there are not, execute.ts runs its statements and evaluate.ts its expressions. A record and
- * its fields are in record.ts, what comes in and goes out in input.ts and streams.ts.
+ * token.ts and syntax.ts parse the program, check.ts rejects calls to undefined functions,
+ * execute.ts runs statements and evaluate.ts evaluates expressions. record.ts handles records and
+ * fields; input.ts and streams.ts handle I/O.
  *
- * What it leaves out: logarithms, sines and powers with fractions, which every machine computes a
- * little differently; `-W`, `strftime`, and ARGV, which cannot be changed. Lengths are in
- * characters, where mawk counts bytes.
+ * Not modelled: logarithms, trigonometry and fractional powers (their results vary between
+ * platforms), `-W`, `strftime`, and modifying ARGV. Lengths are in characters, whereas mawk counts
+ * bytes.
  *
- * Source: mawk 1.3.4 20200120, whose words were recorded
+ * Source: recorded output of mawk 1.3.4 20200120
  */
 import { watchMemory } from '../memory.ts';
 import {
@@ -111,7 +111,7 @@ function* runRules(run: AwkRun, exit: Exit): Task<number> {
   return exit.code;
 }
 
-/** Shape: false where `exit` has ended them */
+/** @returns false if a rule called `exit`. */
 function* runAll(run: AwkRun, rules: readonly Rule[], exit: Exit): Task<boolean> {
   try {
     for (const { body } of rules) yield* execute(run, body, exit);
@@ -141,7 +141,7 @@ function* runRecords(run: AwkRun, rules: readonly Rule[], exit: Exit): Task<void
   }
 }
 
-/** A function gets arrays as they are, and copies of all else. */
+/** Calls a user-defined function, passing arrays by reference and everything else by value. */
 function* call(run: AwkRun, exit: Exit, name: string, given: readonly Expression[]): Task<Value> {
   const { variables } = run;
   const { body, parameters } = run.program.functions.get(name)!;

@@ -7,7 +7,7 @@ import type { AwkVariables } from './variables.ts';
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)=([^]*)$/;
 
-/** What a program reads by itself: its files one after another, or standard input. */
+/** The program's main input: each file operand in turn, or stdin if there are none. */
 export class AwkInput {
   readonly #process: Process;
   readonly #variables: AwkVariables;
@@ -21,7 +21,10 @@ export class AwkInput {
     this.#names = [...names];
   }
 
-  /** Errors: undefined where all has been read; throws where a file cannot be */
+  /**
+   * @returns The next record, or undefined at the end of all input.
+   * @throws AwkFault if a file can't be opened.
+   */
   *next(): Task<string | undefined> {
     const variables = this.#variables;
     for (;;) {
@@ -36,13 +39,13 @@ export class AwkInput {
     }
   }
 
-  /** Goes on with the next file. */
+  /** Skips the rest of the current file. */
   skip(): void {
     this.#reader?.close();
     this.#reader = undefined;
   }
 
-  /** Shape: `	FILENAME="" FNR=0 NR=0` */
+  /** The input position that mawk appends to runtime errors. */
   get place(): string {
     const [file, inFile, all] = ['FILENAME', 'FNR', 'NR'].map((name) => this.#variables.text(name));
     return `\tFILENAME="${file}" FNR=${inFile} NR=${all}`;

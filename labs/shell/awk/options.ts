@@ -1,9 +1,8 @@
-/** A command line of awk. */
 export interface AwkOptions {
   readonly source: string;
   readonly separator: readonly string[] | undefined;
   readonly variables: readonly (readonly [string, string])[];
-  /** Files, and variables that are set between them. */
+  /** File operands, mixed with `var=value` assignments. */
   readonly names: readonly string[];
 }
 
@@ -22,7 +21,7 @@ Options:
     --               unambiguous end of options.
 `;
 
-/** Errors: what mawk says, and its exit code */
+/** Parses the command line. On a usage error, returns mawk's message and exit code instead. */
 export function readAwkOptions(
   words: readonly string[],
   read: (name: string) => string | undefined,

@@ -1,6 +1,5 @@
 import { AwkFault, type Token } from './token.ts';
 
-/** Goes along the tokens of a program. */
 export class TokenReader {
   readonly #tokens: readonly Token[];
   #at = 0;
@@ -13,7 +12,7 @@ export class TokenReader {
     return this.#tokens[this.#at]!;
   }
 
-  /** What follows after the next one. */
+  /** The token after `next`. */
   get second(): Token {
     return this.#tokens[this.#at + 1] ?? this.next;
   }
@@ -24,18 +23,17 @@ export class TokenReader {
     return token;
   }
 
-  /** True where one of these marks or words comes next. Strings are neither. */
+  /** Whether the next token is one of these operators or keywords. String literals never match. */
   sees(...texts: readonly string[]): boolean {
     const { kind, text } = this.next;
     return (kind === 'mark' || kind === 'word') && texts.includes(text);
   }
 
-  /** Takes one of these, if it comes next. */
   maybeTake(...texts: readonly string[]): string | undefined {
     return this.sees(...texts) ? this.take().text : undefined;
   }
 
-  /** True where a word comes next but for ends of lines and statements. */
+  /** Whether this keyword comes next, ignoring newlines and semicolons. */
   isAhead(word: string): boolean {
     const isEnd = ({ kind, text }: Token): boolean =>
       kind === 'line' || (kind === 'mark' && text === ';');
@@ -51,7 +49,7 @@ export class TokenReader {
     while (this.next.kind === 'line') this.#at++;
   }
 
-  /** Errors: throws what mawk prints of a text that makes no sense here */
+  /** Throws mawk's syntax error for the next token. */
   fail(): never {
     const { kind, line, text } = this.next;
     if (kind === 'line') throw new AwkFault(`line ${line}: syntax error at or near end of line`);

@@ -3,7 +3,10 @@ import { compileRegex, type Match, type Regex } from '../regex/index.ts';
 import { AwkFault } from './token.ts';
 import { fromOutside, type Value } from './value.ts';
 
-/** Errors: throws where it is no pattern. Differs: `{` stands for itself, as in mawk 1.3.4 */
+/**
+ * Compiles an awk regex. Braces are literal, as in mawk 1.3.4.
+ * @throws AwkFault if the regex is invalid.
+ */
 export function patternOf(source: string): Regex {
   const compiled = compileRegex(source.replace(/(\\.)|([{}])/g, literal), 'extended');
   if ('error' in compiled) {
@@ -16,12 +19,11 @@ function literal(whole: string, _escaped: string | undefined, brace: string | un
   return brace === undefined ? whole : `\\${brace}`;
 }
 
-/** Where a pattern is found first. Errors: undefined where it is not */
 export function findPattern(source: string, text: string): Match | undefined {
   return patternOf(source).find(text);
 }
 
-/** Cuts a text into fields. Shape: as FS says, ' ' for whatever is between words */
+/** Splits text into fields by the rules for FS: a single space means any run of whitespace. */
 export function splitFields(text: string, separator: string): string[] {
   charge(text.length / 4);
   if (separator === ' ') return text.split(/[ \t\n]+/).filter((word) => word !== '');
@@ -38,7 +40,7 @@ export function splitFields(text: string, separator: string): string[] {
   return [...fields, text.slice(from)];
 }
 
-/** The present record: a text and its fields, each made from the other when somebody asks. */
+/** The current record. `$0` and the fields are each recomputed lazily when the other changes. */
 export class AwkRecord {
   #text = '';
   #fields: Value[] | undefined = [];

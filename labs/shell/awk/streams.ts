@@ -16,7 +16,7 @@ import { findPattern } from './record.ts';
 import { AwkFault } from './token.ts';
 import { holdInput } from '../hold-input.ts';
 
-/** Cuts what comes into records. */
+/** Splits a stream into records. */
 export class RecordReader {
   readonly #stream: Stream;
   readonly #process: Process;
@@ -28,7 +28,10 @@ export class RecordReader {
     this.#stream = stream.retain();
   }
 
-  /** Shape: `separator` is RS; an empty line ends a record where it is ''. Errors: undefined */
+  /**
+   * @param separator RS. If it's empty, blank lines separate records.
+   * @returns The next record, or undefined at end of input.
+   */
   *next(separator: string): Task<string | undefined> {
     for (;;) {
       if (separator === '') this.#rest = this.#rest.replace(/^\n+/, '');
@@ -48,7 +51,7 @@ export class RecordReader {
     }
   }
 
-  /** Reads until `wanted` has come, so that a long record is not searched anew for each piece. */
+  /** Reads until a chunk contains `wanted`, to avoid rescanning a long record after every chunk. */
   *#readOn(wanted: string): Task<void> {
     while (!this.#isOver) {
       const chunk = yield* this.#stream.read();
@@ -71,7 +74,7 @@ export class RecordReader {
     const found = findPattern(separator === '' ? '\n\n+' : separator, this.#rest);
     if (found === undefined || found.text === '') return undefined;
     const length = found.text.length;
-    // More of it may still come.
+    // The separator may continue in the next chunk.
     if (!this.#isOver && found.index + length === this.#rest.length) return undefined;
     return { at: found.index, length };
   }
@@ -82,7 +85,7 @@ interface Output {
   readonly child?: Process;
 }
 
-/** The files and commands that a program reads and writes beside its input and its output. */
+/** The files and pipes opened by `print` redirections and `getline`. */
 export class AwkStreams {
   readonly #process: Process;
   readonly #env: Environment;
@@ -101,7 +104,7 @@ export class AwkStreams {
     yield* output.stream.write(text);
   }
 
-  /** Errors: undefined where there is no such file */
+  /** @returns undefined if the file can't be opened. */
   reader(from: 'file' | 'command', name: string): RecordReader | undefined {
     const known = this.#inputs.get(name);
     if (known !== undefined) return known;
@@ -118,7 +121,9 @@ export class AwkStreams {
     return exitStatus(yield* wait(child.exited));
   }
 
-  /** Shape: 0, or what the command ended with; -1 where nothing of that name is open */
+  /**
+   * @returns The exit status of an output pipe, 0 for other streams, or -1 if `name` isn't open.
+   */
   *close(name: string): Task<number> {
     const output = this.#outputs.get(name);
     const input = this.#inputs.get(name);

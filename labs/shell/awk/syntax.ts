@@ -5,7 +5,7 @@ import type { AwkFunction, AwkProgram, Redirection, Rule, Statement } from './tr
 
 const JUMPS = ['next', 'nextfile', 'break', 'continue'] as const;
 
-/** Reads a program. Errors: throws an AwkFault */
+/** @throws AwkFault on a syntax error. */
 export function parseAwk(source: string): AwkProgram {
   return new AwkParser(source).parse();
 }
@@ -94,7 +94,7 @@ class AwkParser {
     return this.#ended(this.#simple());
   }
 
-  /** A statement is over at the end of its line, at `;` and before `}`. */
+  /** Requires a statement terminator: a newline, `;`, `}` or the end of the program. */
   #ended(statement: Statement): Statement {
     const tokens = this.#tokens;
     const isOver = tokens.next.kind === 'line' || tokens.next.kind === 'end';
@@ -109,7 +109,7 @@ class AwkParser {
     return test;
   }
 
-  /** What a condition or a loop is about may stand on the next line. */
+  /** Parses the body of an `if` or a loop, which may start on a later line. */
   #inner(): Statement {
     this.#tokens.skipLines();
     return this.#statement();

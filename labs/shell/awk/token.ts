@@ -1,11 +1,10 @@
-/** What a program's text is made of. */
 export interface Token {
   readonly kind: 'number' | 'string' | 'regex' | 'name' | 'call' | 'word' | 'mark' | 'line' | 'end';
   readonly text: string;
   readonly line: number;
 }
 
-/** Why a program cannot be run. Shape: the message without `awk: ` */
+/** A syntax or runtime error. The message omits the `awk: ` prefix. */
 export class AwkFault extends Error {}
 
 const WORDS = new Set([
@@ -14,10 +13,10 @@ const WORDS = new Set([
 ]);
 const MARKS = /^(?:\*\*=|\*\*|\+\+|--|&&|\|\||>>|[-+*/%^<>=!]=|!~|[-+*/%^<>=!~?:,;(){}[\]$|])/;
 
-/** A slash behind one of these divides; anywhere else it begins a pattern. */
+/** After these token kinds, `/` is division rather than the start of a regex. */
 const VALUES = new Set(['number', 'string', 'regex', 'name']);
 
-/** Cuts a program into tokens. Errors: throws an AwkFault */
+/** @throws AwkFault for an unterminated string or regex, or an unexpected character. */
 export function readTokens(source: string): Token[] {
   const tokens: Token[] = [];
   let rest = source;
@@ -74,7 +73,7 @@ const escapes: Readonly<Record<string, string>> = {
   ...{ '\\': '\\', '"': '"', '/': '/', '\n': '' },
 };
 
-/** What a string means: `\t`, `\033`. An escape that is none stays as it is. */
+/** Decodes escapes such as `\t` and `\033`. Unknown escapes are left unchanged. */
 export function unescapeText(text: string): string {
   return text.replace(/\\([0-7]{1,3}|[^])/g, (whole, what: string) =>
     /^[0-7]/.test(what) ? String.fromCharCode(parseInt(what, 8)) : (escapes[what] ?? whole),

@@ -1,4 +1,3 @@
-/** An expression of a program, as it was read. */
 export type Expression =
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'string'; readonly value: string }
@@ -29,7 +28,7 @@ export type Expression =
       readonly to?: Place;
     };
 
-/** What can be assigned to. */
+/** An lvalue: the target of an assignment. */
 export type Place =
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'field'; readonly index: Expression }
@@ -73,9 +72,9 @@ export type Statement =
   | { readonly kind: 'next' | 'nextfile' | 'break' | 'continue' };
 
 export interface Rule {
-  /** BEGIN and END come before and after all records. Left out: for each record. */
+  /** The rule's pattern. If undefined, the rule runs for every record. */
   readonly when: 'BEGIN' | 'END' | Expression | undefined;
-  /** The last record of a range: `/from/,/to/`. */
+  /** The second pattern of a range such as `/from/,/to/`. */
   readonly until?: Expression;
   readonly body: Statement;
 }

@@ -1,19 +1,19 @@
 import { charge, COST } from '../../cluster/kernel/index.ts';
 
-/** A text that came from outside and looks like a number: it compares as one. */
+/** A numeric string: input text that looks like a number, and so compares as one. */
 export interface Numeral {
   readonly text: string;
   readonly number: number;
 }
 
-/** A value. Shape: undefined was never set, and is both '' and 0 */
+/** Undefined is an uninitialized value, which acts as both '' and 0. */
 export type Value = number | string | Numeral | undefined;
 
 const NUMBER = /^\s*([-+]?(?:\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?))/;
-/** What fits into C's `int` is printed as it is. */
+/** Integers that fit in a C `int` are printed without CONVFMT or OFMT. */
 const INT_MAX = 2_147_483_647;
 
-/** A field, an argument, or a line that was read. */
+/** Converts input text (a field, argument or line) to a value, detecting numeric strings. */
 export function fromOutside(text: string): Value {
   const found = NUMBER.exec(text);
   const isWhole = found !== null && text.slice(found[0].length).trim() === '';
@@ -27,7 +27,7 @@ export function toNumber(value: Value): number {
   return Number(NUMBER.exec(value)?.[1] ?? 0);
 }
 
-/** Shape: `format` is CONVFMT or OFMT, for numbers that are not whole */
+/** @param format Applies CONVFMT or OFMT to fractional and very large numbers. */
 export function toText(value: Value, format: (value: number) => string): string {
   if (typeof value === 'string') return value;
   if (value === undefined) return '';
@@ -43,7 +43,7 @@ export function isTrue(value: Value): boolean {
   return toNumber(value) !== 0;
 }
 
-/** Shape: negative, 0 or positive. Numbers compare as such unless one of both is a text. */
+/** Three-way comparison. It's numeric unless either operand is a plain string. */
 export function compare(a: Value, b: Value, format: (value: number) => string): number {
   if (typeof a !== 'string' && typeof b !== 'string') return toNumber(a) - toNumber(b);
   const [left, right] = [toText(a, format), toText(b, format)];
@@ -51,7 +51,7 @@ export function compare(a: Value, b: Value, format: (value: number) => string): 
   return left === right ? 0 : left < right ? -1 : 1;
 }
 
-/** An array; what goes through it meets its keys in the order of mawk's table. */
+/** An associative array. `ordered` lists the keys in the order mawk's `for (k in a)` does. */
 export class AwkArray extends Map<string, Value> {
   get ordered(): string[] {
     charge(this.size * 1.5);
@@ -61,7 +61,7 @@ export class AwkArray extends Map<string, Value> {
   }
 }
 
-/** The list of the table that a key is in. Source: mawk's hash.c, FNV-1a; 64 lists */
+/** The key's hash bucket, as in mawk's hash.c: FNV-1a with 64 buckets. */
 function placeOf(key: string): number {
   let hash = 2_166_136_261;
   for (let at = 0; at < key.length; at++) {

@@ -5,11 +5,11 @@ import { AwkRecord } from './record.ts';
 import { AwkFault } from './token.ts';
 import { AwkArray, toNumber, toText, type Value } from './value.ts';
 
-/** A variable: a value or an array, as it is first used. */
+/** A variable. Its first use determines whether it's a scalar or an array. */
 interface Cell {
   value?: Value;
   array?: AwkArray;
-  /** The variable that a function was handed: its array is the same. */
+  /** For a function parameter, the caller's variable. The two share one array. */
   readonly from?: Cell;
 }
 
@@ -18,7 +18,6 @@ const initial: Readonly<Record<string, Value>> = {
   ...{ CONVFMT: '%.6g', OFMT: '%.6g', RSTART: 0, RLENGTH: -1 },
 };
 
-/** All variables of a running program, and its record. */
 export class AwkVariables {
   readonly record = new AwkRecord(
     () => this.text('FS'),
@@ -85,12 +84,12 @@ export class AwkVariables {
     return toText(value, (number) => this.#format('CONVFMT', number));
   }
 
-  /** As `print` writes it. */
+  /** Formats a value for `print`, which uses OFMT instead of CONVFMT. */
   asOutput(value: Value): string {
     return toText(value, (number) => this.#format('OFMT', number));
   }
 
-  /** Makes the variables of a function. Shape: returns what brings the former ones back */
+  /** Enters a function's scope and returns a callback that restores the caller's. */
   enter(parameters: readonly string[], given: readonly (Value | { readonly name: string })[]) {
     const before = this.#locals;
     limitDepth(this.#callers.push(before));

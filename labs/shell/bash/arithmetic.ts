@@ -6,10 +6,12 @@ import type { Shell } from './shell.ts';
 import { readParameter } from './special.ts';
 import { unwind } from './unwind.ts';
 
-/** How deep a variable may name another one in arithmetic. */
+/** Maximum depth of variables that refer to other variables in an arithmetic expression. */
 const RECURSION_MAX = 32;
 
-/** Evaluates `$((…))` in 64-bit integers. Errors: prints why, and leaves the line. */
+/**
+ * Evaluates `$((…))` with 64-bit integers. An error prints a message and aborts the command line.
+ */
 export function* evaluate(shell: Shell, node: ArithmeticExpression, depth = 0): Task<bigint> {
   yield* pace(1.5);
   switch (node.type) {
@@ -30,7 +32,7 @@ export function* evaluate(shell: Shell, node: ArithmeticExpression, depth = 0): 
   }
 }
 
-/** Evaluates text, as `let`, `[[ a -lt b ]]` and `${x:1}` need it. */
+/** Parses and evaluates an expression, for `let`, `[[ a -lt b ]]` and `${x:1}`. */
 export function* evaluateText(shell: Shell, text: string, depth = 0): Task<bigint> {
   charge(text.length);
   const trimmed = text.trim();
@@ -85,7 +87,7 @@ function* valueOf(shell: Shell, text: string, depth: number): Task<bigint> {
 
 const ELEMENT = /^([A-Za-z_]\w*)\[(.+)\]$/s;
 
-/** Sets what stands on the left: a variable, or an element of an array. */
+/** Assigns to a variable or an array element. */
 function* store(
   shell: Shell,
   node: Extract<ArithmeticExpression, { type: 'ArithmeticWord' }>,

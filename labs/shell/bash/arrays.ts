@@ -6,15 +6,15 @@ import { expandAssigned, expandText, expandWords } from './expand.ts';
 import type { Shell } from './shell.ts';
 import { parseWord } from './syntax.ts';
 
-/** True where a part of a word stands for all elements: `${a[@]}`. */
+/** Whether the subscript selects all elements, as in `${a[@]}` and `${a[*]}`. */
 export function isWhole(index: Word | undefined): index is Word {
   return index?.text === '@' || index?.text === '*';
 }
 
 /**
- * The key that stands in brackets: a text or, for most arrays, what it comes to as a number.
- *
- * Errors: '', after a message, where it counts back beyond the first element
+ * Resolves a subscript to a key. Subscripts of indexed arrays are arithmetic, and negative ones
+ * count from the end.
+ * @returns '' after printing an error, if a negative subscript is out of range.
  */
 export function* keyOf(shell: Shell, name: string, index: string, depth = 0): Task<string> {
   const { variables } = shell;
@@ -29,7 +29,7 @@ export function* keyOf(shell: Shell, name: string, index: string, depth = 0): Ta
   return String(last + 1 + number);
 }
 
-/** The value of `${a[i]}`. Errors: undefined where there is none */
+/** Returns the value of `${a[i]}`, or undefined if the element is unset. */
 export function* readElement(
   shell: Shell,
   { index, parameter }: ParameterExpansionPart,
@@ -38,7 +38,7 @@ export function* readElement(
   return shell.variables.elements(parameter)?.get(key);
 }
 
-/** `a[i]=x`, as an assignment or in arithmetic. */
+/** Performs `a[i]=x`, for both plain and arithmetic assignments. */
 export function* assignElement(
   shell: Shell,
   name: string,
@@ -52,7 +52,7 @@ export function* assignElement(
   if (key !== '') elements.set(key, value);
 }
 
-/** `a=(x y)`, `a+=(z)`, `a[1]=x`. */
+/** Performs an array assignment: `a=(x y)`, `a+=(z)` or `a[1]=x`. */
 export function* assignArray(shell: Shell, assignment: Assignment): Task<void> {
   const { append, index, name, value } = assignment;
   if (value.type === 'Word') {
@@ -84,7 +84,7 @@ export function* assignArray(shell: Shell, assignment: Assignment): Task<void> {
   }
 }
 
-/** Sets all elements at once. */
+/** Replaces the array's contents with `values`. */
 export function* assignList(shell: Shell, name: string, values: readonly string[]): Task<void> {
   limitCount(values.length, 'elements');
   charge(values.length / 2);
@@ -96,7 +96,7 @@ export function* assignList(shell: Shell, name: string, values: readonly string[
 function* arrayFor(shell: Shell, name: string): Task<Map<string, string>> {
   const elements = shell.variables.makeArray(name);
   if (elements !== undefined) return elements;
-  // Says what bash says of a variable that cannot be changed, and leaves.
+  // The variable is read-only, so `assign` prints bash's error and aborts.
   yield* assign(shell, name, '');
   return new Map();
 }

@@ -2,7 +2,10 @@ import { charge, COST, limitCount, limitDepth } from '../../cluster/kernel/index
 import { parseWord } from './syntax.ts';
 import type { Word } from 'unbash';
 
-/** Expands `{a,b}` and `{1..3}`, before anything else. Strings need no further expansion. */
+/**
+ * Expands `{a,b}` and `{1..3}`, which precedes all other expansions. Results yielded as plain
+ * strings need no further expansion.
+ */
 export function* expandBraces(word: Word, depth = 0): Generator<Word | string> {
   const braces = (word.parts ?? [])
     .filter((part) => part.type === 'BraceExpansion')
@@ -43,7 +46,7 @@ function braceChoices(text: string): string[] {
   return list.length > 1 ? list : [];
 }
 
-/** `1..3`, `01..10`, `a..e`, `1..9..2`. */
+/** Expands a sequence such as `1..3`, `01..10`, `a..e` or `1..9..2`. */
 function rangeChoices(body: string): string[] | undefined {
   const match = /^(-?\d+|[A-Za-z])\.\.(-?\d+|[A-Za-z])(?:\.\.(-?\d+))?$/.exec(body);
   if (match === null) return undefined;

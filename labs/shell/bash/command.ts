@@ -15,16 +15,16 @@ import { spawnProcess, waitForeground } from './spawn.ts';
 import { parseScript } from './syntax.ts';
 import { Unwind } from './unwind.ts';
 
-/** A plain command whose words are expanded. */
+/** A simple command after word expansion. */
 interface Prepared {
   readonly node: Command;
   readonly argv: readonly string[];
   readonly assignments: readonly { readonly name: string; readonly value: string }[];
-  /** Arrays that a command such as `declare` is handed. */
+  /** Array assignments passed as arguments to a builtin such as `declare`. */
   readonly arrays: readonly Assignment[];
 }
 
-/** Runs a plain command in the foreground. */
+/** Runs a simple command in the foreground. */
 export function* runCommand(shell: Shell, node: Command): Task<number> {
   const alias = expandAlias(shell, node);
   if (alias !== undefined) return yield* runAlias(shell, node, alias);
@@ -49,7 +49,7 @@ export function* runCommand(shell: Shell, node: Command): Task<number> {
   );
 }
 
-/** `declare -A a=(…)`: the name is declared first, and then it gets what it has. */
+/** Runs a builtin and then its array assignments, so `declare -A a=(…)` declares `a` first. */
 function* declare(shell: Shell, { argv, arrays }: Prepared, builtin: Builtin): Task<number> {
   const status = yield* builtin(shell, argv, []);
   for (const assignment of arrays) yield* assignArray(shell, assignment);
@@ -74,7 +74,7 @@ function* prepare(shell: Shell, node: Command): Task<Prepared> {
     if (assignment.type !== 'Assignment') continue;
     const name = assignment.name;
     if (assignment.value.type !== 'Word' || assignment.index !== undefined) {
-      // Before a command, bash takes no notice of an array.
+      // bash ignores an array assignment that prefixes a command.
       if (node.name === undefined) yield* assignArray(shell, assignment);
       continue;
     }
@@ -85,7 +85,7 @@ function* prepare(shell: Shell, node: Command): Task<Prepared> {
   return { node, argv, assignments, arrays };
 }
 
-/** `export X=~/a` and the like: the value is not split. */
+/** Expands an argument such as the one in `export X=~/a`, without word splitting. */
 function* declarationWord(shell: Shell, assignment: Assignment): Task<string> {
   const operator = assignment.append ? '+=' : '=';
   return `${assignment.name}${operator}${yield* wordValue(shell, assignment)}`;
@@ -100,7 +100,7 @@ function* wordValue(shell: Shell, { value }: Assignment): Task<string> {
   return value.type === 'Word' ? yield* expandAssigned(shell, value) : '';
 }
 
-/** A command without a name: assignments, and redirects that only make files. */
+/** Finishes a command that has no name. Its redirections still create files. */
 function* assignAll(shell: Shell, { node }: Prepared): Task<number> {
   const status = shell.substitutionStatus;
   return yield* withRedirects(shell, node.redirects, 1, function* () {
@@ -108,13 +108,15 @@ function* assignAll(shell: Shell, { node }: Prepared): Task<number> {
   });
 }
 
-/** Runs in the shell itself, with the redirects and the assignments for the time of the command. */
+/**
+ * Runs `body` in this shell with the command's redirections and assignments temporarily applied.
+ */
 function* inShell(shell: Shell, prepared: Prepared, body: () => Task<number>): Task<number> {
   const redirected = (): Task<number> => withRedirects(shell, prepared.node.redirects, 1, body);
   return yield* withAssignments(shell, prepared, redirected);
 }
 
-/** The variables that stand before a command are set as long as it runs. */
+/** Applies the assignments in `NAME=value command` for the duration of `body`. */
 function* withAssignments(
   shell: Shell,
   { assignments }: Prepared,
@@ -132,7 +134,7 @@ function* withAssignments(
   }
 }
 
-/** Calls a function: its own arguments, its own locals. */
+/** Calls a shell function with its own positional parameters and local scope. */
 export function* callFunction(
   shell: Shell,
   called: ShellFunction,
@@ -164,7 +166,7 @@ function exportedWith(shell: Shell, { assignments }: Prepared): Record<string, s
   return env;
 }
 
-/** Starts a program and waits for it. The shell's present descriptors become the program's. */
+/** Starts a program, which inherits the shell's current file descriptors, and waits for it. */
 export function* runExternal(
   shell: Shell,
   argv: readonly string[],
@@ -183,7 +185,10 @@ export function* runExternal(
   return yield* waitForeground(shell, [child], text);
 }
 
-/** Starts a plain command as a stage of a pipeline or in the background, where it is a program. */
+/**
+ * Starts an external program as a pipeline stage or a background job.
+ * @returns 'shell' if the command has to run in a subshell instead.
+ */
 export function* startExternal(
   shell: Shell,
   node: Command,
@@ -217,11 +222,16 @@ export function* startExternal(
 interface Found {
   readonly path: string;
   readonly program: Program;
-  /** What stands for `argv[0]`: for a script, the interpreter and the script's path. */
+  /**
+   * The words that replace `argv[0]`. For a script, these are the interpreter and the script's
+   * path.
+   */
   readonly words: readonly string[];
 }
 
-/** Finds what a command's name means. Errors: the status, after bash's message was printed. */
+/**
+ * Resolves a command name to a program. On failure, prints an error and returns the exit status.
+ */
 export function* findCommand(shell: Shell, name: string): Task<Found | number> {
   const isPath = name.includes('/');
   const path = isPath ? shell.resolve(name) : shell.findExecutable(name);
@@ -267,7 +277,7 @@ function expandAlias(shell: Shell, { name }: Command): string | undefined {
   return shell.aliases.get(name.value);
 }
 
-/** Reads the command anew with the alias's text in place of its name. */
+/** Replaces the command name with the alias's text, then reparses and runs the command. */
 function* runAlias(shell: Shell, node: Command, text: string): Task<number> {
   const name = node.name!;
   const { aliases, source } = shell;

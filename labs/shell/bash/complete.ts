@@ -6,10 +6,10 @@ import { substitute } from './expand.ts';
 import { backslashWord } from './quote.ts';
 import type { Shell } from './shell.ts';
 
-/** Where a command's name is expected: at the start, and after what ends a command. */
+/** Matches text that ends where a command name is expected, such as after `|` or `then`. */
 const commandStart = /(^|[|&;(`\n]|\$\(|\b(then|do|else|if|while|until|time)\s|!)\s*$/;
 
-/** The ways to finish the word before the cursor: commands, a program's own words, files. */
+/** Tab-completes the word before the cursor as a variable, command, argument or file name. */
 export function* completeLine(shell: Shell, before: string): Task<Proposal> {
   const typed = /(?:[^\s\\|&;<>()="'`]|\\[^])*$/.exec(before)![0];
   const quoted = /(["'])((?:(?!\1)[^])*)$/.exec(before);
@@ -82,7 +82,7 @@ function* argumentCandidates(
   return fileCandidates(shell, word, quote, words[0] === 'cd');
 }
 
-/** Runs a line as `$(…)` does, and leaves `$?` as it was. */
+/** Runs a completion command as `$(…)` would, but preserves `$?`. */
 function* ask(shell: Shell, { line, read }: Question): Task<readonly string[]> {
   const parsed = shell.language.parseScript(`${line} 2>/dev/null`);
   if (parsed.kind !== 'script') return [];

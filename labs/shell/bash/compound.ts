@@ -78,7 +78,7 @@ export interface LoopView {
   readonly kind: 'while-loop';
 }
 
-/** A `break` may stand in the condition too. */
+/** Evaluates a loop's condition, which may itself contain a `break`. */
 function* loopCondition(shell: Shell, clause: CompoundList): Task<boolean | 'over'> {
   shell.loopDepth++;
   try {
@@ -90,7 +90,7 @@ function* loopCondition(shell: Shell, clause: CompoundList): Task<boolean | 'ove
   }
 }
 
-/** One turn of a loop. */
+/** Runs one iteration of a loop. */
 function* runBody(
   shell: Shell,
   body: CompoundList,
@@ -105,7 +105,10 @@ function* runBody(
   }
 }
 
-/** Shape: true where this loop ends. Errors: throws on what is meant for somebody further out. */
+/**
+ * Handles a thrown `break` or `continue`, and returns true if this loop should end. Rethrows
+ * anything else, including jumps that target an outer loop.
+ */
 function leaveLoop(error: unknown): boolean {
   if (!(error instanceof Unwind)) throw error;
   if (error.kind !== 'break' && error.kind !== 'continue') throw error;

@@ -8,7 +8,7 @@ import { testFile } from './file-test.ts';
 import { unescapePattern } from './pattern.ts';
 import type { Shell } from './shell.ts';
 
-/** `[[ … ]]`. Shape: 0 where it holds, 1 where not */
+/** Evaluates `[[ … ]]` and returns its exit status. */
 export function* evaluateConditional(shell: Shell, node: TestExpression): Task<number> {
   return (yield* holds(shell, node)) ? 0 : 1;
 }
@@ -46,7 +46,7 @@ const comparisons: Record<string, (left: bigint, right: bigint) => boolean> = {
   '-ge': (left, right) => left >= right,
 };
 
-/** Compares whole numbers for `-eq` and its kin. Errors: undefined for another operator. */
+/** Applies an integer comparison such as `-eq`. Returns undefined for any other operator. */
 export function compareNumbers(operator: string, left: bigint, right: bigint): boolean | undefined {
   return comparisons[operator]?.(left, right);
 }
@@ -82,7 +82,7 @@ function* binary(
   }
 }
 
-/** `-nt` and `-ot`: which file is newer. */
+/** Evaluates `-nt` (newer than), `-ot` (older than) or `-ef` (same file). */
 export function testFilePair(shell: Shell, operator: string, left: string, right: string): boolean {
   const time = (path: string): number => shell.files.stat(shell.resolve(path))?.modifiedAtUs ?? -1;
   if (operator === '-nt') return time(left) > time(right);

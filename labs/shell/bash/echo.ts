@@ -1,8 +1,6 @@
 import { unescape } from './escape.ts';
 
-/**
- * What `echo` prints for its arguments: `-n`, `-e` and `-E` are its options, and nothing else is.
- */
+/** Returns the output of `echo`. Only `-n`, `-e` and `-E` are treated as options. */
 export function formatEcho(words: readonly string[]): string {
   let from = 0;
   let hasNewline = true;

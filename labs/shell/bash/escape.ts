@@ -12,10 +12,9 @@ const named: Record<string, string> = {
 };
 
 /**
- * Turns `\n`, `\033`, `\x1b` and the like into the characters they stand for.
- *
- * Shape:   `isStopped` where a `\c` ended the output; `octal` is how a numeric one begins: `0` for
- *          `echo -e`, '' for `printf`
+ * Decodes backslash escapes such as `\n`, `\033` and `\x1b`.
+ * @param octal The prefix of an octal escape: '0' for `echo -e`, '' for `printf`.
+ * @returns The text, with `isStopped` set if a `\c` cut it short.
  */
 export function unescape(text: string, octal: '0' | ''): { text: string; isStopped: boolean } {
   const byte = `\\\\(?:${octal}[0-7]{1,3}|x[0-9a-fA-F]{1,2})`;
@@ -30,7 +29,7 @@ export function unescape(text: string, octal: '0' | ''): { text: string; isStopp
   return { text: result, isStopped: stop !== null };
 }
 
-/** Several bytes may be one letter: `\xc3\xa9` is `é`. */
+/** Decodes consecutive byte escapes together as UTF-8: `\xc3\xa9` is `é`. */
 function decodeBytes(codes: readonly string[]): string {
   const bytes = codes.map((code) => {
     return code.startsWith('x') ? parseInt(code.slice(1), 16) : parseInt(code, 8) & 255;

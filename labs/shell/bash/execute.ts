@@ -12,7 +12,7 @@ import type { Shell } from './shell.ts';
 import type { CommandNode } from './syntax.ts';
 import { unwind } from './unwind.ts';
 
-/** Runs a whole text. Shape: `source` is what the script's nodes point into */
+/** Runs a parsed script. The positions in its nodes are offsets into `source`. */
 export function* runScript(shell: Shell, source: string, script: Script): Task<number> {
   const before = { source: shell.source, position: shell.position };
   shell.source = source;
@@ -35,7 +35,7 @@ export function* runList(shell: Shell, list: CompoundList): Task<number> {
   return yield* runStatements(shell, list.commands);
 }
 
-/** Runs a list whose failure is an answer and no error: `if`, `while`, `&&`. */
+/** Runs a list as a condition, where a failure doesn't trigger `set -e`. */
 export function* runCondition(shell: Shell, list: CompoundList): Task<boolean> {
   shell.conditionDepth++;
   try {
@@ -45,7 +45,7 @@ export function* runCondition(shell: Shell, list: CompoundList): Task<boolean> {
   }
 }
 
-/** Runs any command and returns its status, which is `$?` from then on. */
+/** Runs a command of any type, stores its exit status in `$?` and returns it. */
 export function* runNode(shell: Shell, node: CommandNode): Task<number> {
   yield* shell.breathe();
   const inherited = shell.substitutions.length;

@@ -20,7 +20,7 @@ import { runStatements } from './execute.ts';
 import { addPositional, parameterValue } from './special.ts';
 import { holdInput } from '../hold-input.ts';
 
-/** Expands the words of a command: braces, variables, `$(…)`, splitting, file names, quotes. */
+/** Applies brace expansion, substitutions, word splitting, globbing and quote removal. */
 export function* expandWords(
   shell: Shell,
   words: readonly Word[],
@@ -42,7 +42,7 @@ export function* expandWords(
   return into.all;
 }
 
-/** Expands to one text: no splitting, no file names. For assignments, redirects, `case`. */
+/** Expands a word without splitting or globbing, as for assignments, here-strings and `case`. */
 export function* expandText(shell: Shell, word: Word): Task<string> {
   const fields = yield* expandFields(shell, word, false);
   return fields.map(({ text }) => text).join(' ');
@@ -54,7 +54,7 @@ export function* expandPattern(shell: Shell, word: Word): Task<string> {
   return fields.map(({ pattern }) => pattern).join(' ');
 }
 
-/** Expands the right side of `=~`: what is quoted stands for itself. */
+/** Expands the right side of `=~`. Quoted parts match literally. */
 export function* expandRegex(shell: Shell, word: Word): Task<string> {
   let source = word.parts === undefined ? word.text : '';
   for (const part of word.parts ?? []) {
@@ -70,7 +70,7 @@ export function* expandRegex(shell: Shell, word: Word): Task<string> {
   return source;
 }
 
-/** Expands the value of an assignment, where `~` counts after every colon. */
+/** Expands the value of an assignment, where `~` is also expanded after each colon. */
 export function* expandAssigned(shell: Shell, word: Word): Task<string> {
   if (word.parts === undefined && word.text.includes('~')) {
     const home = (piece: string): string => expandTilde(shell, piece);
@@ -85,7 +85,7 @@ function* expandFields(shell: Shell, word: Word, isSplitting: boolean): Task<Fie
   return fields.finish();
 }
 
-/** Adds a word's parts; `isQuoted` where the word stands inside double quotes. */
+/** @param isQuoted Whether the word is inside double quotes. */
 export function* addWord(shell: Shell, fields: Fields, word: Word, isQuoted: boolean): Task<void> {
   const parts = word.parts ?? [];
   const isHome = word.text.startsWith('~') && !isQuoted;
@@ -105,7 +105,6 @@ export function* addWord(shell: Shell, fields: Fields, word: Word, isQuoted: boo
   }
 }
 
-/** Adds one part of a word. */
 export function* addPart(
   shell: Shell,
   fields: Fields,
@@ -176,7 +175,7 @@ function* expandArithmetic(
   return expression ? String(yield* evaluate(shell, expression)) : '0';
 }
 
-/** The text of a number or a name in `$((…))`, with what is expanded in it. */
+/** Performs the substitutions in an operand of `$((…))`. */
 export function* expandArithmeticWord(
   shell: Shell,
   node: { readonly value: string; readonly parts?: readonly WordPart[] | undefined },
@@ -190,14 +189,14 @@ export function* expandArithmeticWord(
   return fields.finish()[0]!.text;
 }
 
-/** Expands the body of a here-document: as in double quotes, but quotes stand for themselves. */
+/** Expands a here-document's body as if it were double-quoted, except that quotes are literal. */
 export function* expandHereDocument(shell: Shell, parts: readonly WordPart[]): Task<string> {
   const fields = new Fields('', false);
   for (const part of parts) yield* addPart(shell, fields, part, true);
   return fields.finish()[0]!.text;
 }
 
-/** `$(…)`: what a subshell prints, without the newlines at the end. */
+/** Runs `$(…)` in a subshell and returns its output without trailing newlines. */
 export function* substitute(shell: Shell, script: Script | undefined): Task<string> {
   if (script === undefined) return '';
   yield* shell.enter('command substitution');

@@ -1,16 +1,15 @@
 import { charge, COST, limitCount, limitLength } from '../../cluster/kernel/index.ts';
 import { escapePattern } from './pattern.ts';
 
-/** One word after expansion: the text, and the pattern in which quoted characters are escaped. */
+/** An expanded word, both as plain text and as a glob pattern with quoted characters escaped. */
 export interface Field {
   text: string;
   pattern: string;
 }
 
 /**
- * Collects the fields that a word expands to.
- *
- * Keeps:   quoted text is never split; an unquoted value is split at the characters of IFS
+ * Collects the fields that a word expands to. Unquoted values are split on IFS; quoted text is
+ * never split.
  */
 export class Fields {
   readonly #ifs: string;
@@ -23,12 +22,12 @@ export class Fields {
     this.#isSplitting = isSplitting;
   }
 
-  /** Adds text that stands for itself. Even '' makes a field, as `""` does. */
+  /** Adds literal text. Even an empty string creates a field, as `""` does. */
   addQuoted(text: string): void {
     this.#add(text, escapePattern(text));
   }
 
-  /** Adds a piece of a pattern: `*`, `[a-z]`. */
+  /** Adds glob syntax, such as `*` or `[a-z]`. */
   addPattern(pattern: string): void {
     this.#add(pattern, pattern);
   }
@@ -57,13 +56,12 @@ export class Fields {
     this.#add(text, text.replaceAll('\\', '\\\\'));
   }
 
-  /** Ends the present field, where one is open. */
   endField(): void {
     if (this.#open !== undefined) limitCount(this.#done.push(this.#open), 'words');
     this.#open = undefined;
   }
 
-  /** All fields; with no splitting, exactly one. */
+  /** Returns the fields. Without word splitting, an empty expansion still yields one field. */
   finish(): Field[] {
     this.endField();
     if (this.#done.length === 0 && !this.#isSplitting) return [{ text: '', pattern: '' }];

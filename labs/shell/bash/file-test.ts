@@ -2,8 +2,7 @@ import { readParameter } from './special.ts';
 import type { Shell } from './shell.ts';
 
 /**
- * Answers a question about one word: `-f file`, `-z text`. Errors: undefined for no such
- * question.
+ * Evaluates a unary test such as `-f file` or `-z text`. Returns undefined for an unknown operator.
  */
 export function testFile(shell: Shell, operator: string, text: string): boolean | undefined {
   const { files } = shell;

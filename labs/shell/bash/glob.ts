@@ -5,7 +5,7 @@ import type { Field } from './fields.ts';
 import { isPattern, unescapePattern } from './pattern.ts';
 import type { Shell } from './shell.ts';
 
-/** The files that a word names; the word itself where there are none, as bash has it. */
+/** Expands a glob to the matching paths. As in bash, a glob with no matches is left unchanged. */
 export function expandPathname(shell: Shell, field: Field): readonly string[] {
   if (shell.options.has('noglob') || !isPattern(field.pattern)) return [field.text];
   const found = matchPath(shell, field.pattern);

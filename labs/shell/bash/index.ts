@@ -1,22 +1,22 @@
 /**
- * bash: the shell that a login starts, and that runs scripts.
+ * bash, used as the login shell and to run scripts.
  *
- * A text is read by `unbash`, which only parses, into a tree that this folder walks: `execute.ts`
- * and `compound.ts` run commands, `command.ts` finds what a name means, `expand.ts` turns words
- * into fields, `redirect.ts` opens files. Nothing is emulated in between: a program is a process
- * of the machine, a stage of a pipeline that is no program is a process too (a copy of the shell),
- * pipes are the kernel's, and so output streams, slow readers hold up writers, and `yes | head`
- * ends by SIGPIPE. At a terminal every job has a process group, which gets ^C and ^Z;
- * `interactive.ts` has the prompt. What reads and runs texts is handed in, as `language.ts`: a page
- * loads it after the prompt.
+ * The `unbash` package parses the input, and this folder interprets the syntax tree: `execute.ts`
+ * and `compound.ts` run commands, `command.ts` resolves command names, `expand.ts` expands words
+ * and `redirect.ts` opens files. Programs and subshells are processes of the simulated kernel,
+ * connected by its pipes. So output streams, slow readers block writers, and `yes | head` ends with
+ * SIGPIPE. On a terminal, each job has a process group that receives ^C and ^Z. `interactive.ts`
+ * has the prompt loop. The parser and interpreter (`language.ts`) are injected, so a page can show
+ * the prompt before they load.
  *
- * `break`, `return`, `exit` and ^C travel as thrown `Unwind`s; everything else that goes wrong is a
- * status and a message, in bash's words. An endless loop of builtins sleeps 10 ms of virtual time
- * after every 1,000 commands, so that the rest of the lab goes on.
+ * `break`, `return`, `exit` and ^C are thrown as `Unwind`s. Ordinary failures produce an exit
+ * status and bash's error message. The shell sleeps for 10 ms of virtual time every 1,000 commands,
+ * so an infinite loop of builtins can't block the simulation.
  *
- * What it leaves out: `trap`, `select`, coprocesses, `>(…)`, `getopts`,
- * `mapfile`, history expansion (`!!`), and history kept between shells. What was read: bash(1),
- * and bash 5.2's own answers, which `tests/shell` keeps.
+ * Not modelled: `trap`, `select`, coprocesses, `>(…)`, `getopts`, history expansion (`!!`) and
+ * history shared between shells.
+ *
+ * Sources: bash(1), and the recorded output of bash 5.2 in `tests/shell`.
  */
 import type { Program, Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts } from '../../cluster/machine/files.ts';
@@ -26,7 +26,6 @@ import { Shell, type ShellOption } from './shell.ts';
 import { runToEnd } from './spawn.ts';
 import { holdInput } from '../hold-input.ts';
 
-/** Makes the shell's program. */
 export function makeBash(parts: BashParts): Program {
   return function* bash(process, argv, env) {
     process.meter();
@@ -40,7 +39,7 @@ export function makeBash(parts: BashParts): Program {
   };
 }
 
-/** The shell under all its names. */
+/** Maps the paths of `bash` and `sh` to the same program. */
 export function makeBashPrograms(parts: BashParts): ReadonlyMap<string, Program> {
   const bash = makeBash(parts);
   return new Map(
@@ -108,7 +107,7 @@ function* refuse(shell: Shell, option: string): Task<number> {
   return 2;
 }
 
-/** What a login shell reads first: /etc/profile is built in, and reads /etc/profile.d. */
+/** Sources /etc/profile.d/*.sh, as /etc/profile does for a real login shell. */
 function* readProfile(shell: Shell): Task<void> {
   const { files } = shell;
   for (const name of files.list('/etc/profile.d') ?? []) {
@@ -142,7 +141,7 @@ function* runFile(shell: Shell, file: string, words: readonly string[]): Task<nu
   return yield* shell.language.runText(shell, shell.files.read(path) ?? '', '');
 }
 
-/** Commands from a pipe. Differs: all are read before the first one runs. */
+/** Runs a script from stdin. Unlike bash, reads all of it before running the first command. */
 function* runInput(shell: Shell): Task<number> {
   let text = '';
   for (;;) {

@@ -1,6 +1,6 @@
 /*
- * What leads to the same end where a machine lacks a program that people try first. Debian's bash
- * also says more than "command not found" where a package is known that has the program.
+ * Suggests alternatives to common programs that the lab doesn't have, much as Debian's
+ * command-not-found handler suggests a package.
  */
 const EDIT = 'To edit a file, use nano.';
 const FIREWALL = 'To see the firewall rules, use iptables -S.';
@@ -38,7 +38,7 @@ const absent = `cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-
   last ln lsblk lscpu lsmod mktemp modprobe mount nohup nproc nsenter od paste runc su
   sync sysctl systemd-analyze umount vmstat`.split(/\s+/);
 
-/** Shape: a line for the reader, or undefined where there is nothing better to say */
+/** Returns a hint to print after "command not found", if there is one. */
 export function suggestInstead(name: string): string | undefined {
   const way = instead.get(name);
   if (way !== undefined) return `${name} is not part of this lab. ${way}\n`;

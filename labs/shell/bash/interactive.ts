@@ -15,7 +15,7 @@ import type { Shell } from './shell.ts';
 import { notifyJobs } from './spawn.ts';
 import { Unwind } from './unwind.ts';
 
-/** Prompts, reads, runs, until `exit` or ^D. Shape: the status to exit with */
+/** Runs the prompt loop until `exit` or ^D, and returns the shell's exit status. */
 export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> {
   const { process } = shell;
   const interrupted = new Condition();
@@ -37,7 +37,7 @@ export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> 
     complete: (before) => shell.language.completeLine(shell, before),
   });
   for (;;) {
-    // Editing is free: a replay types a line at once, and must count the same work.
+    // Don't meter line editing: a replay enters the line at once and must count the same work.
     process.account = undefined;
     yield* notifyJobs(shell);
     const command = yield* readCommand(shell, editor);
@@ -80,12 +80,12 @@ function isIncomplete(language: Language, text: string): boolean {
   return kind === 'incomplete' && !isClosedHereDocument(language, text);
 }
 
-/** A here-document's end counts only once its line has ended. */
+/** A here-document's delimiter only counts once it's followed by a newline. */
 function isClosedHereDocument({ parseScript }: Language, text: string): boolean {
   return text.includes('<<') && parseScript(text).kind === 'script';
 }
 
-/** How bash joins the lines of one command in its history. */
+/** Returns the separator bash uses to join a multi-line command into one history entry. */
 function joiner({ parseScript }: Language, text: string): string {
   const parsed = parseScript(text.replace(/\n$/, ''));
   const isQuoted = parsed.kind === 'incomplete' && /matching|^$/.test(parsed.messages[0] ?? '');
@@ -93,7 +93,7 @@ function joiner({ parseScript }: Language, text: string): string {
   return /(\b(then|do|else|in)|[{(|&;])\s*$/.test(text) ? ' ' : '; ';
 }
 
-/** Runs a line so that ^C can end it. Shape: a status where the shell is to exit */
+/** Runs a command line that ^C can interrupt. Returns a status only if the shell should exit. */
 function* runLine(shell: Shell, text: string, interrupted: Condition): Task<number | undefined> {
   const { process } = shell;
   let exit: number | undefined;
@@ -105,7 +105,7 @@ function* runLine(shell: Shell, text: string, interrupted: Condition): Task<numb
   const ends = { done: run.done, interrupted: interrupted.changed };
   let first = yield* select({ ...ends, late: after(MILLISECOND) });
   if (first.which === 'late') {
-    // What was typed ahead belongs to the job that runs now: its ^C too.
+    // Pass any type-ahead, including ^C, to the job that is now running.
     const input = rewindable(process, 0);
     if (input) shell.terminal?.retype(input.takeKept());
     first = yield* select(ends);

@@ -9,16 +9,16 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { pidOf } from '../../cluster/machine/surroundings.ts';
 
-/** A pipeline that the shell started: its processes, and what was typed for it. */
+/** A pipeline started by the shell. `text` is its command line. */
 export interface Job {
   readonly number: number;
   readonly processes: readonly Process[];
   readonly text: string;
-  /** What the user was told last: a job whose state has changed since is told of at the prompt. */
+  /** The last state reported to the user. A change is reported at the next prompt. */
   toldState: string;
 }
 
-/** What a job is doing, as `jobs` prints it. */
+/** The job's state as `jobs` prints it. */
 export function jobState(job: Job): string {
   if (job.processes.some((process) => process.state === 'stopped')) return 'Stopped';
   if (job.processes.some((process) => process.state !== 'exited')) return 'Running';
@@ -27,7 +27,7 @@ export function jobState(job: Job): string {
   return exit.code === 0 ? 'Done' : `Exit ${exit.code}`;
 }
 
-/** The words that strsignal(3) has for a process's death. */
+/** Signal descriptions from strsignal(3). */
 export const signalTexts: Partial<Record<Signal, string>> = {
   SIGHUP: 'Hangup',
   SIGINT: 'Interrupt',
@@ -39,14 +39,14 @@ export const signalTexts: Partial<Record<Signal, string>> = {
   SIGTERM: 'Terminated',
 };
 
-/** How many ended processes a shell remembers, so that `wait` can still ask for them. */
+/** How many exit statuses of finished processes are kept for `wait`. */
 const REMEMBERED_MAX = 100;
 
-/** The jobs of one shell, by number, and the two that `+` and `-` mark. */
+/** A shell's job table. It also tracks the current (`+`) and previous (`-`) jobs. */
 export class Jobs {
   readonly #jobs = new Map<number, Job>();
   readonly #ended = new Map<number, Exit>();
-  /** Numbers, the present job last. */
+  /** Job numbers, with the current job last. */
   #order: number[] = [];
 
   add(processes: readonly Process[], text: string): Job {
@@ -83,13 +83,13 @@ export class Jobs {
     return [...this.#jobs.values()];
   }
 
-  /** The status of a process that ended and whose job is gone from the list. */
+  /** The exit status of a process whose job has already been removed from the table. */
   endedStatus(pid: number): number | undefined {
     const exit = this.#ended.get(pid);
     return exit && exitStatus(exit);
   }
 
-  /** Finds what `%1`, `%+`, `%-`, `%name` or '' mean. */
+  /** Resolves a job spec: `%1`, `%+`, `%-`, `%name`, or '' for the current job. */
   find(spec: string): Job | undefined {
     const name = spec.replace(/^%/, '');
     if (name === '' || name === '+' || name === '%') return this.#jobs.get(this.#order.at(-1) ?? 0);
@@ -102,7 +102,7 @@ export class Jobs {
     return this.all().find((job) => job.processes.some((process) => pidOf(process) === pid));
   }
 
-  /** One line of `jobs`. Shape: `[1]+  Running                 sleep 50 &` */
+  /** Formats a line of `jobs` output. */
   format(job: Job, state = jobState(job)): string {
     const [last, before] = [this.#order.at(-1), this.#order.at(-2)];
     const mark = job.number === last ? '+' : job.number === before ? '-' : ' ';

@@ -11,8 +11,8 @@ import type { Shell } from './shell.ts';
 import { parseScript, type Parsed } from './syntax.ts';
 
 /**
- * What reads command lines and runs them: all of bash but how it starts and prompts. A shell is
- * handed it, because a page loads it beside the engine and shows prompts without.
+ * The parser and interpreter: all of bash except startup and prompting. It's injected because a
+ * page loads it separately from the engine and can show a prompt without it.
  */
 export interface Language {
   readonly builtins: ReadonlyMap<string, Builtin>;
@@ -34,9 +34,9 @@ export const language: Language = {
   completeLine,
 };
 
-/** What a shell is handed: asked for when the first text is to be read. */
+/** The shell's injected dependencies. `language` isn't called until there is input to parse. */
 export interface BashParts {
   readonly language: () => Language;
-  /** What Tab offers behind a command's name. */
+  /** Tab completions for arguments, by command name. */
   readonly completions: ReadonlyMap<string, CompletionSource>;
 }

@@ -10,7 +10,7 @@ import { addAll, addPositional, parameterValue, readParameter } from './special.
 import type { Shell } from './shell.ts';
 import { unwind } from './unwind.ts';
 
-/** Adds `${…}` to the fields. */
+/** Expands `${…}` and adds the result to `fields`. */
 export function* addParameter(
   shell: Shell,
   fields: Fields,
@@ -59,7 +59,7 @@ function* valueOf(shell: Shell, part: ParameterExpansionPart, name: string): Tas
   return (yield* readElement(shell, part)) ?? '';
 }
 
-/** `${a[@]}`, `${#a[@]}`, `${!a[@]}`, and each element changed: `${a[@]%.yaml}`. */
+/** Expands whole-array forms: `${a[@]}`, `${#a[@]}`, `${!a[@]}` and `${a[@]%.yaml}`. */
 function* addElements(
   shell: Shell,
   fields: Fields,
@@ -106,7 +106,7 @@ interface Defaulted {
   readonly isQuoted: boolean;
 }
 
-/** `:-`, `:=`, `:+`, `:?` and the four without a colon, which look only at whether it is set. */
+/** Handles `:-`, `:=`, `:+` and `:?`. Without the colon, an empty value counts as set. */
 function* addDefault(
   shell: Shell,
   fields: Fields,
@@ -137,7 +137,7 @@ function* addDefault(
   unwind('abort', shell.isInteractive ? 1 : 127);
 }
 
-/** Adds the word after `:-`, whose unquoted literals are split as a value would be. */
+/** Adds the word after `:-`. Its unquoted literal parts undergo word splitting. */
 function* addOperand(shell: Shell, fields: Fields, operand: Word, isQuoted: boolean): Task<void> {
   if (isQuoted || operand.text.startsWith('~')) {
     return yield* addWord(shell, fields, operand, isQuoted);

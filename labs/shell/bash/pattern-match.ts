@@ -15,7 +15,7 @@ export function matchesPattern(text: string, pattern: string): boolean {
   return advance(parsePattern(pattern), chars, [0]).at(-1) === chars.length;
 }
 
-/** `${x#pattern}`, and likewise `##`, `%` and `%%`. */
+/** Implements `${x#pattern}` and its `##`, `%` and `%%` variants. */
 export function removeMatch(text: string, pattern: string, operator: string): string {
   const chars = charactersOf(text);
   const isPrefix = operator.startsWith('#');
@@ -24,7 +24,7 @@ export function removeMatch(text: string, pattern: string, operator: string): st
   return (isPrefix ? chars.slice(length) : chars.slice(0, chars.length - length)).join('');
 }
 
-/** `${x/pattern/by}`, and likewise `//`, `/#` and `/%`. */
+/** Implements `${x/pattern/by}` and its `//`, `/#` and `/%` variants. */
 export function replaceMatch(text: string, pattern: string, by: string, operator: string): string {
   if (pattern === '') return text;
   const parts = parsePattern(pattern);
@@ -67,7 +67,7 @@ function reverse(parts: Pattern): Pattern {
     );
 }
 
-/** Where a match can end, given where it can start. */
+/** Returns the positions where a match can end, given those where it can start. */
 function advance(parts: Pattern, chars: readonly string[], starts: Positions): Positions {
   let positions = starts;
   for (const part of parts) {

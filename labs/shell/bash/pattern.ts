@@ -1,6 +1,6 @@
 /**
- * Shell patterns: `*`, `?`, `[…]` and the extended `@(a|b)` kinds. In a pattern a backslash takes
- * the meaning away from the character after it: that is how quoted text enters one.
+ * Parses shell patterns: `*`, `?`, `[…]` and extended globs such as `@(a|b)`. A backslash makes the
+ * next character literal, which is how quoted text is represented in a pattern.
  */
 
 import { charge, COST, limitDepth } from '../../cluster/kernel/index.ts';
@@ -58,12 +58,11 @@ function compileSet(source: string): (char: string) => boolean {
   }
 }
 
-/** True where a pattern has a character that is not to be taken literally. */
+/** Whether the pattern contains an unescaped glob metacharacter. */
 export function isPattern(pattern: string): boolean {
   return /(^|[^\\])(\\\\)*([*?[]|[+@!]\()/.test(pattern);
 }
 
-/** Makes text stand for itself in a pattern. */
 export function escapePattern(text: string): string {
   return text.replace(/[\\*?[\]()|+@!^-]/g, '\\$&');
 }
@@ -112,7 +111,7 @@ const classes: Record<string, string> = {
   graph: '\\x21-\\x7e',
 };
 
-/** Reads `[…]` at `from`. Errors: undefined where it is not closed. */
+/** Parses the `[…]` that starts at `from`. Returns undefined if it isn't closed. */
 function bracket(pattern: string, from: number): { source: string; end: number } | undefined {
   let at = from + 1;
   const isNegated = pattern[at] === '!' || pattern[at] === '^';

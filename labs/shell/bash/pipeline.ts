@@ -15,7 +15,7 @@ import { spawnSubshell, waitForeground } from './spawn.ts';
 import type { Shell } from './shell.ts';
 import type { CommandNode } from './syntax.ts';
 
-/** Runs `a | b | c`, with `!` and `time` before it. */
+/** Runs a pipeline, including any `!` or `time` prefix. */
 export function* runPipeline(shell: Shell, node: Pipeline): Task<number> {
   const startedAtUs = shell.process.nowUs;
   const isNegated = node.prefixes.filter((prefix) => prefix.type === 'Negation').length % 2 === 1;
@@ -43,7 +43,7 @@ function* runStages(shell: Shell, node: Pipeline): Task<number> {
   return processes.map(({ exit }) => exitStatus(exit!)).findLast((code) => code !== 0) ?? 0;
 }
 
-/** Starts every stage; each is a process, and all are one group where the shell controls jobs. */
+/** Starts one process per stage. With job control, they share a new process group. */
 function* startStages(shell: Shell, node: Pipeline, input: Stream): Task<Process[]> {
   const processes: Process[] = [];
   const [, output, errors] = shell.process.streams;
@@ -80,7 +80,7 @@ function groupFor(shell: Shell, processes: readonly Process[]): number | undefin
   return shell.terminal ? processes[0]?.group : shell.process.group;
 }
 
-/** Starts one command as a process: a program itself, anything else in a copy of the shell. */
+/** Starts an external program directly, and any other command in a subshell. */
 function* startStage(
   shell: Shell,
   command: CommandNode,
@@ -96,7 +96,7 @@ function* startStage(
   return yield* spawnSubshell(shell, streams, group, (inner) => runNode(inner, command));
 }
 
-/** Starts `command &`. Shape: 0, as bash has it */
+/** Starts `command &`. As in bash, the status is 0 once the job has started. */
 export function* startBackground(shell: Shell, node: CommandNode): Task<number> {
   const [input, output, errors] = shell.process.streams;
   const isPipeline = node.type === 'Pipeline' && node.prefixes.length === 0;

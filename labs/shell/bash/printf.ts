@@ -3,13 +3,13 @@ import { backslashWord } from './quote.ts';
 import { formatNumber } from '../number-format.ts';
 import { unescape } from './escape.ts';
 
-/** What `printf` could not read. */
+/** An error in the format or arguments of `printf`. */
 export interface PrintfProblem {
   readonly kind: 'number' | 'format' | 'missing';
   readonly word: string;
 }
 
-/** Formats as printf(1) does: the format is used again until no argument is left. */
+/** Implements printf(1), which reuses the format until all arguments are consumed. */
 export function formatPrintf(
   format: string,
   values: readonly string[],

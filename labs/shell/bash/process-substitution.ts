@@ -9,7 +9,7 @@ import { spawnSubshell } from './spawn.ts';
 export function* openSubstitution(shell: Shell, script: Script | undefined): Task<string> {
   const { group, streams } = shell.process;
   const { reader, writer } = makePipe();
-  // It runs beside the foreground command, which owns the keyboard.
+  // Don't read from the terminal: it belongs to the foreground command.
   const input = streams[0]!.terminal ? new NullStream() : streams[0]!;
   yield* spawnSubshell(shell, [input, writer, streams[2]!], group, (inner) => {
     inner.source = script?.source ?? inner.source;

@@ -2,13 +2,13 @@ import { formatRfc3339, LimitError } from '../../cluster/kernel/index.ts';
 import { baseName } from '../../cluster/machine/path.ts';
 import type { Shell } from './shell.ts';
 
-/** What Debian's bash prompts with. */
+/** Debian's default PS1. */
 export const DEFAULT_PROMPT = '\\u@\\h:\\w\\$ ';
 
-/** The prompt is redrawn as the reader types. Units: characters */
+/** Maximum prompt length in characters. It's limited because typing redraws the prompt. */
 export const PROMPT_MAX = 8_192;
 
-/** Turns PS1 into the text to show. */
+/** Expands the backslash escapes in PS1 or PS2. */
 export function expandPrompt(shell: Shell, format: string): string {
   const { process, hostName, variables, name } = shell;
   const home = variables.get('HOME') ?? '/root';

@@ -1,4 +1,4 @@
-/** Quotes a word so that a shell would read it back: as `set -x` and `alias` print it. */
+/** Quotes a word for reuse as shell input, in the style of `set -x` and `alias`. */
 export function quoteWord(word: string, isAlways = false): string {
   if (/[\n\t\u001b]/.test(word)) return `$'${word.replace(/[\\'\n\t\u001b]/g, escapeChar)}'`;
   if (!isAlways && word !== '' && /^[\w@%+:,./=^-]+$/.test(word)) return word;

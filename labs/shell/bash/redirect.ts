@@ -4,20 +4,18 @@ import { errorText, OPEN_FILES_MAX, openFile, TextReader } from '../open.ts';
 import { expandHereDocument, expandText, expandWords } from './expand.ts';
 import type { Shell } from './shell.ts';
 
-/** A descriptor that was closed: reads nothing, writes nowhere. */
+/** A closed file descriptor: reads return nothing and writes are discarded. */
 export class ClosedStream extends Stream {}
 
-/** The descriptors that a command gets, and what was opened for them. */
+/** A command's file descriptors, and the streams that its redirections opened. */
 export interface Descriptors {
   readonly streams: Stream[];
   readonly opened: readonly Stream[];
 }
 
 /**
- * Opens what a command's redirects name, from left to right.
- *
- * Errors:  undefined after a message was printed
- * Keeps:   what it opened stays open until `closeAll`
+ * Applies redirections from left to right. The caller must pass `opened` to `closeAll`.
+ * @returns undefined after printing an error, if a redirection fails.
  */
 export function* openRedirects(
   shell: Shell,
@@ -40,7 +38,7 @@ export function closeAll(opened: readonly Stream[]): void {
   for (const stream of opened) stream.release();
 }
 
-/** Opens one redirect. Errors: the message that bash prints. */
+/** Applies one redirection. Returns bash's error message on failure. */
 function* openOne(
   shell: Shell,
   redirect: Redirection,
@@ -103,10 +101,8 @@ function* hereDocument(
 }
 
 /**
- * Runs something in the shell itself with other descriptors, and puts the old ones back.
- *
- * Keeps:   each stream that the process held is released exactly once, also if it is killed
- *          meanwhile
+ * Runs `body` in this shell with redirections applied, then restores the file descriptors. Each
+ * stream is released exactly once, even if the process is killed in the meantime.
  */
 export function* withRedirects<T>(
   shell: Shell,
@@ -132,7 +128,7 @@ export function* withRedirects<T>(
   }
 }
 
-/** `exec > file`: the shell's own descriptors from now on. Errors: false after a message. */
+/** Applies redirections permanently, for `exec > file`. Returns false after printing an error. */
 export function* redirectForGood(shell: Shell, redirects: readonly Redirection[]): Task<boolean> {
   const descriptors = yield* openRedirects(shell, redirects);
   if (descriptors === undefined) return false;

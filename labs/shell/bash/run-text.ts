@@ -4,10 +4,8 @@ import type { Shell } from './shell.ts';
 import { parseScript, type Parsed } from './syntax.ts';
 
 /**
- * Reads a text and runs it.
- *
- * Shape:   `from` stands in bash's messages: `-c: `, `eval: `, or '' for a file or a prompt
- * Errors:  2 after a message, where the text can't be read
+ * Parses and runs shell source. A syntax error prints a message and returns 2.
+ * @param from The error message prefix: `-c: `, `eval: `, or '' for a file or the prompt.
  */
 export function* runText(shell: Shell, text: string, from: string): Task<number> {
   const parsed = parseScript(text);
@@ -16,7 +14,6 @@ export function* runText(shell: Shell, text: string, from: string): Task<number>
   return 2;
 }
 
-/** The messages for a text that is no script. */
 export function formatSyntaxError(
   shell: Shell,
   text: string,

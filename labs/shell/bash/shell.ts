@@ -22,32 +22,32 @@ import type { CommandNode } from './syntax.ts';
 import { Variables } from './variables.ts';
 import { unwind } from './unwind.ts';
 
-/** A function, and the text that it was read from: its nodes point into that. */
+/** A function definition. The positions in `body` are offsets into `source`. */
 export interface ShellFunction {
   readonly body: CommandNode;
   readonly source: string;
 }
 
-/** The letters of `set -o`. */
+/** The supported `set -o` options. */
 export type ShellOption = 'errexit' | 'nounset' | 'xtrace' | 'noglob' | 'pipefail';
 
 /** How many commands run at one instant of virtual time before the shell sleeps. */
 export const COMMANDS_PER_INSTANT = 1_000;
-/** Makes an endless loop cost 100,000 commands a second: a tenth of what a processor could do. */
+/** Limits a loop to 100,000 commands per virtual second, a tenth of what a real CPU could run. */
 const BREATH_US = 10 * MILLISECOND;
 
 /** How deep functions, subshells and `eval` may nest. */
 export const NESTING_MAX = 100;
 
-/** The cost of running one command, not counting its words. Units: work */
+/** The cost of running one command in work units, excluding word expansion. */
 const COMMAND_WORK = 6;
 
-/** What one shell process knows: everything that a subshell gets a copy of. */
+/** The state of one shell process. A subshell starts with a copy. */
 export class Shell {
   readonly process: Process;
   readonly machine: Machine;
   readonly #surroundings: Surroundings;
-  /** What stands before its messages, and `$0`. */
+  /** `$0`, which also prefixes error messages. */
   name: string;
   variables = new Variables();
   functions = new Map<string, ShellFunction>();
@@ -60,31 +60,30 @@ export class Shell {
   status = 0;
   /** `$!` */
   lastBackgroundPid: number | undefined;
-  /** The text being run, and where in it: for line numbers and for what `jobs` prints. */
+  /** The source being run and the offset in it, used for line numbers and `jobs` output. */
   source = '';
   position = 0;
-  /** How many loops, and how many conditions (where `set -e` looks away), are around us. */
+  /** The number of enclosing loops and conditions. `set -e` is ignored inside a condition. */
   loopDepth = 0;
   conditionDepth = 0;
   callDepth = 0;
   sourceDepth = 0;
   nesting = 0;
-  /** Set for a shell that prompts. */
   isInteractive = false;
   isLogin = false;
-  /** Set once `exit` has said that there are stopped jobs. */
+  /** Set once `exit` has warned about stopped jobs. */
   wasWarned = false;
-  /** Set where the shell gives each job a process group and the terminal. */
+  /** Set if job control is on: each job gets a process group and control of this terminal. */
   terminal: Terminal | undefined;
-  /** What the shell's `$$` is: a subshell keeps its parent's. */
+  /** `$$`. A subshell keeps its parent's value. */
   readonly pid: number;
-  /** Status of the last `$(…)` within the present command. */
+  /** The exit status of the last `$(…)` in the current command. */
   substitutionStatus = 0;
   /** The descriptors that `<(…)` has opened for the commands now running. */
   readonly substitutions: number[] = [];
-  /** Set while `let` works: stands before what is said of its expressions. */
+  /** The prefix for arithmetic error messages, set while `let` is running. */
   arithmeticName = '';
-  /** True for `bash -c`, where messages from within a function name the environment. */
+  /** True for `bash -c`, where errors inside a function are prefixed with `environment:`. */
   isCommandText = false;
   #commands = 0;
   readonly #checkMemory: () => void;
@@ -121,7 +120,7 @@ export class Shell {
     return this.#parts.completions;
   }
 
-  /** A copy that runs as another process: `( … )`, a stage of a pipeline, `$(…)`. */
+  /** Copies the state for a subshell: `( … )`, `$(…)` or a pipeline stage. */
   fork(process: Process): Shell {
     const child = new Shell(process, this.#parts, this.name, this.pid);
     child.variables = this.variables.copy();
@@ -156,7 +155,7 @@ export class Shell {
     return `${isFunction ? 'environment' : this.name}: line ${line}: `;
   }
 
-  /** Called for every command: keeps an endless loop from holding up the whole lab. */
+  /** Called for every command, so that an infinite loop can't block the simulation. */
   *breathe(): Task<void> {
     this.#commands++;
     if (this.#commands % COMMANDS_PER_INSTANT === 0) yield* sleep(BREATH_US);
@@ -173,7 +172,9 @@ export class Shell {
     return bytes;
   }
 
-  /** For deep nesting, which bash bounds by memory and we by a number. */
+  /**
+   * Increments the nesting depth, aborting at `NESTING_MAX`. Real bash is limited only by memory.
+   */
   *enter(what: string): Task<void> {
     if (this.nesting >= NESTING_MAX) {
       yield* this.complain(`${what}: maximum function nesting level exceeded (${NESTING_MAX})`);
@@ -182,7 +183,7 @@ export class Shell {
     this.nesting++;
   }
 
-  /** Makes a path absolute. */
+  /** Resolves a path against the working directory. */
   resolve(path: string): string {
     return resolvePath(this.process.cwd, path);
   }
@@ -191,7 +192,7 @@ export class Shell {
     return (this.variables.get('PATH') ?? DEFAULT_PATH).split(':');
   }
 
-  /** The file that a command's name means, along PATH. Errors: undefined where none is found. */
+  /** Searches PATH for an executable file. */
   findExecutable(name: string): string | undefined {
     for (const folder of this.searchPath) {
       const path = this.resolve(`${folder === '' ? '.' : folder}/${name}`);
@@ -205,7 +206,7 @@ export class Shell {
     return status?.kind === 'file' && (status.mode & 0o111) !== 0;
   }
 
-  /** The program behind a file; a script is run by the shell. */
+  /** Returns the program installed at `path`. Scripts have none: the shell interprets them. */
   programAt(path: string): Program | undefined {
     return this.#surroundings.findProgram(path, '/')?.program;
   }

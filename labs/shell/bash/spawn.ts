@@ -15,10 +15,12 @@ import { jobState, signalTexts, type Job } from './jobs.ts';
 import type { Shell } from './shell.ts';
 import { Unwind, unwind } from './unwind.ts';
 
-/** What a subshell does. Shape: gets a copy of the shell, returns its status */
+/** Receives the subshell's copy of the shell and returns its exit status. */
 export type SubshellBody = (inner: Shell) => Task<number>;
 
-/** Starts a process of the shell's machine. Errors: where there are too many, leaves the line. */
+/**
+ * Starts a child process. At the host's process limit, prints an error and aborts the command line.
+ */
 export function* spawnProcess(
   shell: Shell,
   program: Program,
@@ -38,7 +40,7 @@ export function* spawnProcess(
   return shell.machine.spawn(group === undefined ? common : { ...common, group });
 }
 
-/** Starts a copy of the shell, as it is now, as a process of its own. */
+/** Runs `body` in a child process, with a copy of the shell's current state. */
 export function* spawnSubshell(
   shell: Shell,
   streams: readonly Stream[],
@@ -51,12 +53,12 @@ export function* spawnSubshell(
     return inner === undefined ? 1 : yield* runToEnd(inner, body);
   };
   const child = yield* spawnProcess(shell, program, shell.process.argv, streams, group);
-  // It runs when the present turn is over: by then this shell may be at another command.
+  // Copy the state now: by the time the child runs, this shell may have moved on.
   if (child) inner = shell.fork(child);
   return child;
 }
 
-/** Runs a shell's body, and turns what it may throw into a status. */
+/** Runs `body` and converts an uncaught `Unwind` to an exit status. */
 export function* runToEnd(shell: Shell, body: SubshellBody): Task<number> {
   try {
     return yield* body(shell);
@@ -67,10 +69,9 @@ export function* runToEnd(shell: Shell, body: SubshellBody): Task<number> {
 }
 
 /**
- * Waits for a job in the foreground: gives it the terminal, takes it back, and tells what ended it.
- *
- * Shape:   the status of its last process
- * Errors:  a job that ^C ended takes the rest of an interactive line with it
+ * Gives a job the terminal, waits for it and reports any signal that killed it. In an interactive
+ * shell, ^C also aborts the rest of the command line.
+ * @returns The exit status of the job's last process.
  */
 export function* waitForeground(
   shell: Shell,
@@ -95,7 +96,7 @@ export function* waitForeground(
   return exitStatus(last.exit!);
 }
 
-/** A shell that gives out the terminal has one job per ^Z to remember. */
+/** Handles ^Z by recording the foreground job as stopped. */
 function* suspend(shell: Shell, processes: readonly Process[], text: string): Task<number> {
   const known = shell.jobs.findPid(pidOf(processes[0]!));
   const job = known ?? shell.jobs.add(processes, text);
@@ -121,7 +122,7 @@ function* tellOfSignal(shell: Shell, process: Process, text: string): Task<void>
   } else yield* shell.process.warn(`${words}\n`);
 }
 
-/** Tells of jobs that have ended since the last prompt, and forgets them. */
+/** Reports jobs whose state changed since the last prompt, and removes the finished ones. */
 export function* notifyJobs(shell: Shell): Task<void> {
   for (const job of shell.jobs.all()) {
     const state = jobState(job);
@@ -132,7 +133,6 @@ export function* notifyJobs(shell: Shell): Task<void> {
   }
 }
 
-/** Forgets a job once it has ended. */
 export function forgetEnded(shell: Shell, job: Job, state: string): void {
   if (state !== 'Running' && state !== 'Stopped') shell.jobs.remove(job);
 }

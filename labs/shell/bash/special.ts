@@ -4,9 +4,7 @@ import type { Fields } from './fields.ts';
 import type { Shell } from './shell.ts';
 import { unwind } from './unwind.ts';
 
-/**
- * The value of `$name`: a variable, an argument or one of bash's own. Errors: undefined if unset.
- */
+/** Returns a variable, positional parameter or special parameter, or undefined if it's unset. */
 export function readParameter(shell: Shell, name: string): string | undefined {
   if (/^[1-9]\d*$/.test(name)) return shell.positional[Number(name) - 1];
   switch (name) {
@@ -30,7 +28,7 @@ export function readParameter(shell: Shell, name: string): string | undefined {
   }
 }
 
-/** As `readParameter`, but '' where it is unset, and under `set -u` an error. */
+/** Like `readParameter`, but an unset parameter is '', or an error under `set -u`. */
 export function* parameterValue(shell: Shell, name: string): Task<string> {
   const value = readParameter(shell, name);
   if (value === undefined && shell.options.has('nounset') && !/^[@*]$/.test(name)) {
@@ -40,7 +38,7 @@ export function* parameterValue(shell: Shell, name: string): Task<string> {
   return value ?? '';
 }
 
-/** Adds `$@` or `$*`. */
+/** Expands `$@` or `$*` into `fields`. */
 export function addPositional(
   shell: Shell,
   fields: Fields,
@@ -50,7 +48,7 @@ export function addPositional(
   addAll(shell, fields, shell.positional, name, isQuoted);
 }
 
-/** Adds several values: quoted with `*` as one field, otherwise each as its own. */
+/** Adds each value as a separate field, except that a quoted `*` joins them into one. */
 export function addAll(
   shell: Shell,
   fields: Fields,

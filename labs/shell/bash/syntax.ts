@@ -3,15 +3,14 @@ import { parse, type ParseError, type Script, type Statement, type Word } from '
 
 export type CommandNode = Statement['command'];
 
-/** What became of a text: a script to run, or why there is none. */
 export type Parsed =
   | { readonly kind: 'script'; readonly script: Script }
-  /** The reader is in the middle of something: bash prompts with `> `. */
+  /** More input is needed, so an interactive shell prompts with `> `. */
   | { readonly kind: 'incomplete'; readonly messages: readonly string[]; readonly position: number }
   | { readonly kind: 'limit'; readonly message: string }
   | { readonly kind: 'error'; readonly token: string; readonly position: number };
 
-/** Reads a text as bash does. Shape: the text ends where a line ends. */
+/** Parses one or more complete lines of shell source. */
 export function parseScript(text: string): Parsed {
   try {
     charge(10 + text.length);
@@ -46,7 +45,7 @@ function parseWhole(text: string): Parsed {
   return { kind: 'error', token: tokenAt(text, error.pos), position: error.pos };
 }
 
-/** Where an error says that the text merely stops too early: bash's words for it. */
+/** If the error only means that the input ended too early, returns bash's message for it. */
 function openEnd(error: ParseError, text: string): string | undefined {
   const quote = /^unterminated (single|double|backtick|command|param|arith|.*sub)/.exec(
     error.message,
@@ -66,7 +65,7 @@ function tokenAt(text: string, position: number): string {
   return token ?? 'newline';
 }
 
-/** An error inside `$(…)` of a word: only those that the outer parser let pass. */
+/** Finds a syntax error inside a `$(…)` that the outer parse didn't report. */
 function nestedError(script: Script): ParseError | undefined {
   let found: ParseError | undefined;
   forEachNode(script, (node) => {
@@ -86,7 +85,7 @@ function hasOpenHereDocument(script: Script, text: string): boolean {
   return isOpen;
 }
 
-/** Visits every node. JSON's own walk does it: unbash's nodes resolve what they put off for it. */
+/** Visits every node. `JSON.stringify` does the walk because it resolves unbash's lazy fields. */
 function forEachNode(
   script: Script,
   visit: (node: { type: string; [key: string]: unknown }) => void,
@@ -98,7 +97,7 @@ function forEachNode(
   });
 }
 
-/** Reads a text as one word, as brace expansion makes new ones. */
+/** Parses a single word, such as one produced by brace expansion. */
 export function parseWord(text: string): Word | undefined {
   charge(3 + text.length / 4);
   const command = parse(`: ${text}`).commands[0]?.command;

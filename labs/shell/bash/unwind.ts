@@ -1,12 +1,12 @@
 import { charge } from '../../cluster/kernel/index.ts';
 
 /**
- * How `break`, `return`, `exit` and ^C leave the commands around them: thrown, and caught by the
- * loop, the function or the shell that they are meant for. Nothing else here is ever thrown.
+ * Thrown by `break`, `continue`, `return`, `exit`, ^C and errors that abort a command line. It's
+ * caught by the loop, function or shell that it targets.
  */
 export class Unwind {
   readonly kind: 'break' | 'continue' | 'return' | 'exit' | 'abort' | 'interrupt';
-  /** The status that is left; for 'break' and 'continue', how many loops to leave. */
+  /** The exit status or, for 'break' and 'continue', the number of loops to leave. */
   readonly value: number;
 
   constructor(kind: Unwind['kind'], value: number) {
@@ -15,7 +15,6 @@ export class Unwind {
   }
 }
 
-/** Leaves what is going on. Errors: never returns. */
 export function unwind(kind: Unwind['kind'], value: number): never {
   // Throwing through a stack of generators costs more than most commands.
   charge(20);

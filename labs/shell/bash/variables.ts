@@ -1,28 +1,27 @@
 import { ENTRY_BYTES } from '../memory.ts';
 import { charge, COST, limitLength, type Environment } from '../../cluster/kernel/index.ts';
 
-/** A shell variable. It has no value where it was only marked, as by `export X`. */
+/** A shell variable. `value` is undefined if it only has attributes, as after `export X`. */
 export interface Variable {
   value: string | undefined;
   isExported: boolean;
   isReadonly: boolean;
-  /** Where it is an array: what it has, by index or by key. Its value is then that of `0`. */
+  /** An array's elements, by index or key. Its scalar value is element `0`. */
   elements?: Map<string, string>;
   isAssociative?: boolean;
 }
 
 /**
- * The variables of one shell process, with the scopes that `local` opens.
- *
- * Keeps:   leaving a scope restores what its locals hid, as bash's dynamic scoping does
+ * The variables of one shell process. `local` uses dynamic scoping, as in bash: leaving a scope
+ * restores the variables it shadowed.
  */
 export class Variables {
   readonly #variables = new Map<string, Variable>();
-  /** One map per function call in progress: what each local name stood for before. */
+  /** One map per active function call, holding the variables that its locals shadow. */
   readonly #hidden: Map<string, Variable | undefined>[] = [];
   readonly #argumentBytes: number[] = [];
 
-  /** A copy for a subshell: from then on the two know nothing of one another. */
+  /** Makes an independent copy for a subshell. */
   copy(): Variables {
     const copy = new Variables();
     for (const [name, variable] of this.#variables) {
@@ -57,7 +56,7 @@ export class Variables {
     return this.#variables.get(name);
   }
 
-  /** Errors: false where the variable is read-only. */
+  /** @returns false if the variable is read-only. */
   set(name: string, value: string): boolean {
     limitLength(value.length);
     const variable = this.#variables.get(name);
@@ -68,7 +67,7 @@ export class Variables {
     return true;
   }
 
-  /** What an array has. A plain variable has one element. Errors: undefined where there is none */
+  /** Returns an array's elements, or undefined if it's unset. A scalar counts as one element. */
   elements(name: string): ReadonlyMap<string, string> | undefined {
     const variable = this.#variables.get(name);
     if (variable?.elements) return variable.elements;
@@ -84,7 +83,7 @@ export class Variables {
     return keys.sort((a, b) => placeOf(a) - placeOf(b));
   }
 
-  /** Turns a variable into an array. Errors: undefined where it is read-only */
+  /** Converts a variable to an array and returns its elements, or undefined if it's read-only. */
   makeArray(name: string, isAssociative = false): Map<string, string> | undefined {
     const fresh: Variable = { value: undefined, isExported: false, isReadonly: false };
     const variable = this.#variables.get(name) ?? fresh;
@@ -95,7 +94,7 @@ export class Variables {
     return variable.elements;
   }
 
-  /** Marks a variable, and makes one without a value where there is none. */
+  /** Sets a variable's attributes, creating it without a value if necessary. */
   mark(name: string, marks: Partial<Pick<Variable, 'isExported' | 'isReadonly'>>): void {
     const variable = this.#variables.get(name);
     if (variable) Object.assign(variable, marks);
@@ -105,14 +104,14 @@ export class Variables {
     }
   }
 
-  /** Errors: false where the variable is read-only. */
+  /** @returns false if the variable is read-only. */
   unset(name: string): boolean {
     if (this.#variables.get(name)?.isReadonly) return false;
     this.#variables.delete(name);
     return true;
   }
 
-  /** Puts a variable back as it was: what `find` gave before, or nothing. */
+  /** Restores a variable saved with `find`. Passing undefined unsets it. */
   restore(name: string, variable: Variable | undefined): void {
     if (variable) this.#variables.set(name, variable);
     else this.#variables.delete(name);
@@ -132,7 +131,7 @@ export class Variables {
     for (const [name, variable] of this.#hidden.pop() ?? []) this.restore(name, variable);
   }
 
-  /** Makes a name local to the function call in progress. */
+  /** Makes a variable local to the current function call. */
   makeLocal(name: string): void {
     const scope = this.#hidden.at(-1);
     if (scope === undefined || scope.has(name)) return;
@@ -142,12 +141,11 @@ export class Variables {
     this.#variables.set(name, { value: undefined, isExported, isReadonly: false });
   }
 
-  /** Names in byte order. */
   names(): string[] {
     return [...this.#variables.keys()].sort();
   }
 
-  /** What a program started now gets as its environment. */
+  /** The environment for a new child process. */
   exported(): Environment {
     const env: Environment = {};
     charge(this.#variables.size * COST.scan);
@@ -158,7 +156,7 @@ export class Variables {
   }
 }
 
-/** The list of bash's table that a key is in. Source: hashlib.c `hash_string`, 1024 lists */
+/** The key's hash bucket, as in `hash_string` in bash's hashlib.c, with 1,024 buckets. */
 function placeOf(key: string): number {
   let hash = 2_166_136_261;
   for (let at = 0; at < key.length; at++) {
@@ -167,7 +165,7 @@ function placeOf(key: string): number {
   return hash & 1_023;
 }
 
-/** True where a word may name a variable. */
+/** Whether the text is a valid variable name. */
 export function isName(text: string): boolean {
   return /^[A-Za-z_]\w*$/.test(text);
 }

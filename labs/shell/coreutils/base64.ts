@@ -4,7 +4,7 @@ import { hasRawBytes, utf8 } from '../../cluster/encoding/utf8.ts';
 import { eachInput, readAll } from './input.ts';
 import { makeTool } from './tool.ts';
 
-/** Units: characters of a line, unless `-w` says otherwise */
+/** The default line width, which `-w` overrides. */
 const WIDTH = 76;
 
 export const base64 = makeTool(
@@ -33,7 +33,7 @@ export const base64 = makeTool(
   },
 );
 
-/** Shape: with 0 all in one line, and no end of it */
+/** A width of 0 disables wrapping and omits the trailing newline. */
 function wrapLines(text: string, width: number): string {
   if (width === 0) return text;
   limitCount(text.length / width, 'lines');

@@ -56,7 +56,7 @@ export const tac = makeTool({ usage: '[OPTION]... [FILE]...' }, function* (tool)
   );
 });
 
-/** Shape: `nl` numbers the lines that are not empty. */
+/** Numbers the non-empty lines. */
 export const nl = makeTool({ usage: '[OPTION]... [FILE]...' }, function* (tool) {
   let number = 0;
   return yield* eachInput(tool, tool.operands, function* ({ stream }) {

@@ -4,15 +4,15 @@ import { fileErrorTexts } from '../../cluster/machine/files.ts';
 import { machineOf } from '../../cluster/machine/machine.ts';
 import { makeTool, quoteName } from './tool.ts';
 
-/** What it ends with where it could not begin. */
+/** The exit status when chroot itself fails. */
 const FAILED = 125;
 const NOT_FOUND = 127;
 
 /**
- * `chroot`: runs a command that takes a folder for `/`.
+ * Runs a command with a different root directory.
  *
- * Differs: programs are found in a machine's whole tree alone: in one that a container has mounted,
- *          and where `/` stays what it was
+ * Unlike the real chroot, it can only find programs if the new root is a host's entire filesystem:
+ * either one mounted into a container, or `/` on the host itself.
  */
 export const chroot = makeTool(
   { usage: 'NEWROOT [COMMAND [ARG]...]', trouble: FAILED, stopsAtOperand: true },

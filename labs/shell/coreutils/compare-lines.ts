@@ -1,6 +1,6 @@
 import { charge, COST } from '../../cluster/kernel/index.ts';
 
-/** A stretch where two texts differ. Lines are counted from 0, and the end is the line after. */
+/** A range of lines that differ. Indexes are zero-based and the ends are exclusive. */
 export interface Change {
   readonly oldStart: number;
   readonly oldEnd: number;
@@ -8,13 +8,13 @@ export interface Change {
   readonly newEnd: number;
 }
 
-/** Texts with less in common count as different from the first difference to the last. */
+/** Beyond this many edits, everything from the first difference to the last is one change. */
 export const EDITS_MAX = 2_000;
 
 /**
- * Finds the fewest lines that must go or come to make one text the other.
+ * Finds the fewest line insertions and deletions that turn `before` into `after`.
  *
- * Source:  E. Myers, An O(ND) Difference Algorithm and Its Variations, 1986
+ * Source: E. Myers, An O(ND) Difference Algorithm and Its Variations, 1986
  */
 export function compareLines(before: readonly string[], after: readonly string[]): Change[] {
   const shorter = Math.min(before.length, after.length);
@@ -42,7 +42,7 @@ export function compareLines(before: readonly string[], after: readonly string[]
 
 type Match = readonly [old: number, next: number];
 
-/** Lines that both have, in order. */
+/** Returns the index pairs of the longest common subsequence of lines. */
 function matchLines(old: readonly string[], next: readonly string[]): Match[] {
   const reached = new Map([[1, 0]]);
   const steps: ReadonlyMap<number, number>[] = [];
@@ -60,7 +60,7 @@ function matchLines(old: readonly string[], next: readonly string[]): Match[] {
   return [];
 }
 
-/** The diagonal from which one is reached furthest. */
+/** Picks the neighbouring diagonal whose path has advanced furthest. */
 function previous(reached: ReadonlyMap<number, number>, diagonal: number, edits: number): number {
   if (diagonal === -edits) return diagonal + 1;
   if (diagonal === edits) return diagonal - 1;

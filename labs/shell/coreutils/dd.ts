@@ -2,8 +2,9 @@
  * dd, as a disk benchmark and a source of disk load. `conv=fsync` flushes the file once, and
  * `oflag=dsync` flushes every block.
  *
- * Source:  coreutils 9.1 src/dd.c
- * Differs: it only copies from /dev/zero, and the file has a size but no content
+ * It only copies from /dev/zero, and the output file has a size but no content.
+ *
+ * Source: coreutils 9.1 src/dd.c
  */
 import { SECOND, type Program } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts, machineOf, resolvePath } from '../../cluster/machine/index.ts';

@@ -1,13 +1,13 @@
 import type { Change } from './compare-lines.ts';
 
-/** One of two texts: its lines with their ends, and what stands at the top of a difference. */
+/** One of the two files being compared. Its lines include their newlines. */
 export interface Side {
   readonly lines: readonly string[];
-  /** Shape: `a.yaml	2026-11-02 08:00:12.000000000 +0000` */
+  /** The file name and modification time, separated by a tab, for the unified diff header. */
   readonly label: string;
 }
 
-/** Shape: the last line may have no end */
+/** Splits text into lines, keeping the newlines. The last line may not have one. */
 export function splitLines(text: string): readonly string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 }
@@ -20,7 +20,7 @@ function show(mark: string, lines: readonly string[]): string {
     .join('');
 }
 
-/** The oldest form: `2c2`, then the lines. */
+/** diff's default format: a command such as `2c2`, followed by the changed lines. */
 export function formatNormal(old: Side, next: Side, changes: readonly Change[]): string {
   const range = (start: number, end: number): string => {
     if (end === start) return String(start);
@@ -37,7 +37,7 @@ export function formatNormal(old: Side, next: Side, changes: readonly Change[]):
     .join('');
 }
 
-/** The form that patches have, with some lines around each change. */
+/** The `diff -u` format, with `context` unchanged lines around each change. */
 export function formatUnified(
   old: Side,
   next: Side,

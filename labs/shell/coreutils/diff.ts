@@ -5,7 +5,7 @@ import { formatNormal, formatUnified, splitLines, type Side } from './diff-forma
 import { openInput, readAll } from './input.ts';
 import { makeTool, quoteName, type Tool } from './tool.ts';
 
-/** How alike two files are. */
+/** Exit statuses. */
 const SAME = 0;
 const DIFFERENT = 1;
 const TROUBLE = 2;
@@ -13,10 +13,10 @@ const TROUBLE = 2;
 const absent = ['context', 'side-by-side', 'ed', 'rcs'];
 
 /**
- * diff: what makes one file another, or the files of two folders.
+ * Compares two files or directories. If there are several minimal diffs, it may choose a different
+ * one than GNU diff does.
  *
- * Source:  GNU diffutils 3.8
- * Differs: where several shortest ways lead from one text to the other it may choose another one
+ * Source: GNU diffutils 3.8
  */
 export const diff = makeTool(
   {
@@ -106,7 +106,7 @@ function optionsOf(argv: readonly string[]): readonly string[] {
   return argv.slice(1).filter((word) => word.startsWith('-') && word !== '-');
 }
 
-/** What of a line counts. */
+/** Returns a function that normalizes lines for comparison under `-i`, `-w` and `-b`. */
 function keyFor(tool: Tool): (line: string) => string {
   return (line) => {
     let key = tool.has('ignore-case') ? line.toLowerCase() : line;
@@ -116,7 +116,7 @@ function keyFor(tool: Tool): (line: string) => string {
   };
 }
 
-/** With `-N` a file that is not there is empty, and very old. */
+/** With `-N`, a missing file is treated as empty and dated at the Unix epoch. */
 function* readSide(tool: Tool, name: string): Task<Side | undefined> {
   const status = name === '-' ? undefined : tool.files.stat(tool.resolve(name));
   if (name !== '-' && status === undefined && tool.has('new-file')) {

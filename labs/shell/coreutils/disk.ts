@@ -4,7 +4,7 @@ import { machineOf } from '../../cluster/machine/machine.ts';
 import { formatMode, formatSize } from './ls-format.ts';
 import { makeTool, quoteName, type Tool } from './tool.ts';
 
-/** Units: blocks of 1,024 bytes */
+/** Recursive disk usage in 1,024-byte blocks. */
 function usage(tool: Tool, path: string): number {
   const status = tool.files.stat(path);
   if (status === undefined) return 0;
@@ -84,7 +84,7 @@ export const df = makeTool(
   },
 );
 
-/** In the order of `df` without options. */
+/** The default column order of `df`. */
 const columns: readonly string[] = ['source', 'size', 'used', 'avail', 'pcent', 'target'];
 type Column = keyof typeof MIN_WIDTHS;
 type Cells = Readonly<Record<Column, string>>;
@@ -94,7 +94,7 @@ const MIN_WIDTHS = { source: 14, size: 5, used: 5, avail: 5, pcent: 4, target: 0
 
 interface Block {
   readonly bytes: number;
-  /** As the head names it. */
+  /** The column heading, such as `1K-blocks`. */
   readonly name: string;
 }
 
@@ -105,7 +105,6 @@ function readBlock(text: string): Block | undefined {
   return { bytes, name: `${unit === '' ? `${digits}B` : text}-blocks` };
 }
 
-/** The head of the table, and its only row. */
 function describeDisk(tool: Tool, { bytes, name }: Block): readonly [head: Cells, row: Cells] {
   const { capacity, used } = machineOf(tool.process).disk;
   const isHuman = tool.has('human-readable');

@@ -1,7 +1,6 @@
 import { charge, type Program } from '../../cluster/kernel/index.ts';
 import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 
-/** Why an expression has no value. */
 class ExprFault extends Error {}
 
 const LEVELS: readonly (readonly string[])[] = [
@@ -13,7 +12,7 @@ const LEVELS: readonly (readonly string[])[] = [
   [':'],
 ];
 
-/** `expr 1 + 2`. Source: coreutils 9.1 src/expr.c */
+/** Source: coreutils 9.1 src/expr.c */
 export const expr: Program = function* (process, argv) {
   const words = argv.slice(1);
   if (words.length === 0) {
@@ -118,7 +117,10 @@ function combine(op: string, left: string, right: string): string {
   return String(op === '%' ? a % b : results[op as keyof typeof results]());
 }
 
-/** Shape: what the first brackets found, or how long it is. The pattern begins at the start */
+/**
+ * Matches at the start of the text. Returns the first capture group if the pattern has one,
+ * otherwise the length of the match.
+ */
 function match(text: string, pattern: string): string {
   const compiled = compileRegex(`^${pattern.replace(/^\^/, '')}`, 'basic');
   if ('error' in compiled) throw new ExprFault(compiled.error);

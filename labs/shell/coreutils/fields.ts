@@ -2,7 +2,7 @@ import { charge, COST, joinLimited, type Task } from '../../cluster/kernel/index
 import { eachInput, eachLine } from './input.ts';
 import { makeTool, type Tool } from './tool.ts';
 
-/** A range of `cut`'s list. */
+/** One range in a `cut` list, such as `2-4`. */
 interface Range {
   readonly from: number;
   readonly to: number;
@@ -51,7 +51,7 @@ export const cut = makeTool(
   },
 );
 
-/** Errors: GNU's message */
+/** Returns GNU's error message if the list is invalid. */
 function parseRanges(text: string): Range[] | string {
   const ranges: Range[] = [];
   for (const piece of text.split(/[,\s]/)) {

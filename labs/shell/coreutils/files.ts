@@ -26,7 +26,7 @@ export const mkdir = makeTool(
   },
 );
 
-/** With `-p` the complaint names the file that stands in the way. */
+/** Finds the path component that is a file, which `mkdir -p` names in its error. */
 function obstacle(tool: Tool, name: string): string {
   const parts = name.split('/');
   for (let length = 1; length <= parts.length; length++) {
@@ -95,7 +95,7 @@ export const rm = makeTool(
   },
 );
 
-/** Errors: the lines to complain with */
+/** @returns The error messages, or undefined on success. */
 function removeOne(tool: Tool, name: string): readonly string[] | undefined {
   const { files } = tool;
   const path = tool.resolve(name);
@@ -126,7 +126,7 @@ export const chmod = makeTool(
   {
     usage: '[OPTION]... MODE[,MODE]... FILE...',
     options: { recursive: 'R', verbose: 'v' },
-    // `-x` and `-w` take rights away: they are modes, not options.
+    // `-x` and `-w` are modes that remove permissions, not options.
     rewrite: (args) => args.map((arg) => (/^-[rwx]+$/.test(arg) ? `a${arg}` : arg)),
   },
   function* (tool) {
@@ -155,7 +155,7 @@ function* changeOne(tool: Tool, name: string, change: (mode: number) => number):
   return 0;
 }
 
-/** Reads `755`, `u+x`, `go-w`. Errors: undefined where it is no mode */
+/** Parses a mode such as `755`, `u+x` or `go-w`. Returns undefined if it's invalid. */
 export function parseMode(text: string): ((mode: number) => number) | undefined {
   if (/^[0-7]{1,4}$/.test(text)) return () => parseInt(text, 8);
   const clauses = text.split(',').map((clause) => /^([ugoa]*)([-+=])([rwxX]*)$/.exec(clause));
@@ -186,7 +186,9 @@ export function parseMode(text: string): ((mode: number) => number) | undefined 
   };
 }
 
-/** The place that `mv` and `cp` put something: into a folder under its own name, or just there. */
+/**
+ * The destination for `mv` and `cp`: inside `target` if that's a directory, else `target` itself.
+ */
 export function targetFor(
   tool: Tool,
   source: string,
@@ -199,7 +201,7 @@ export function targetFor(
   return { name, path: tool.resolve(name) };
 }
 
-/** True where a path lies in another one, or is it. */
+/** Whether `path` is `folder` or one of its descendants. */
 export function isWithin(path: string, folder: string): boolean {
   for (let at = path; ; at = parentPath(at)) {
     if (at === folder) return true;

@@ -2,7 +2,7 @@ import { MINUTE, type Process } from '../../cluster/kernel/index.ts';
 import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
 import { resolvePath } from '../../cluster/machine/path.ts';
 
-/** Tells whether the file at a path is as old or as large as asked for. */
+/** Tests a file's age or size. */
 export type Measure = (process: Process, path: string) => boolean;
 
 const DAY_US = 24 * 60 * MINUTE;
@@ -10,14 +10,12 @@ const units: Readonly<Record<string, number>> = {
   ...{ b: 512, c: 1, w: 2, k: 1_024, M: 1_048_576, G: 1_073_741_824 },
 };
 
-/** Tests of find that compare a number. */
 export const measures = ['-mtime', '-mmin', '-size', '-newer'] as const;
 
 /**
- * Reads what stands behind such a test: `+21` is more, `-21` less, `21` exactly.
- *
- * Shape:   ages count in whole days or minutes, sizes in whole units, rounded up
- * Errors:  GNU's message
+ * Parses the argument of an age or size test: `+21` means more than 21, `-21` less, and `21`
+ * exactly. Ages are rounded down to whole days or minutes; sizes are rounded up to whole units.
+ * @returns The test, or GNU's error message.
  */
 export function readMeasure(word: string, value: string): Measure | string {
   if (word === '-newer') return isNewer(value);

@@ -13,7 +13,7 @@ import { matchesPattern } from '../bash/pattern-match.ts';
 import { spawnChild } from '../procps/spawn-child.ts';
 import { measures, readMeasure } from './find-measure.ts';
 
-/** One test or action of find: true lets the next one run. */
+/** A test or action. If it returns false, the remaining ones are skipped for that file. */
 type Predicate = (process: Process, name: string, path: string) => Task<boolean>;
 
 interface Plan {
@@ -22,10 +22,7 @@ interface Plan {
   readonly maxDepth: number;
 }
 
-/**
- * Differs: tests stand side by side (all must hold) and may be negated; `-o` and brackets are not
- * modelled
- */
+/** Tests can be negated and are combined with AND. `-o` and parentheses aren't modelled. */
 export const find: Program = function* (process, argv, env) {
   const words = argv.slice(1);
   const at = words.findIndex((word) => /^[-!(]/.test(word));
@@ -65,7 +62,7 @@ function* visit(
   }
 }
 
-/** What GNU's find knows besides. */
+/** GNU find predicates and operators that aren't implemented. */
 const absent = new Set([
   ...['-o', '-or', '(', ')', ',', '-prune', '-quit', '-ls', '-print0', '-printf', '-fprint', '-ok'],
   ...['-user', '-group', '-perm', '-links', '-regex', '-iregex', '-ipath', '-lname', '-inum'],
@@ -73,7 +70,7 @@ const absent = new Set([
   ...['-readable', '-writable', '-depth', '-mount', '-xdev', '-follow', '-execdir', '-nouser'],
 ]);
 
-/** Errors: GNU's message */
+/** Returns GNU's error message if the expression is invalid. */
 function parse(words: readonly string[], env: Record<string, string>): Plan | string {
   const predicates: Predicate[] = [];
   let [minDepth, maxDepth, hasAction, isNegated] = [0, Number.MAX_SAFE_INTEGER, false, false];

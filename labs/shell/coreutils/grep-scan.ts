@@ -3,14 +3,14 @@ import type { Regex } from '../regex/index.ts';
 import type { Tool } from './tool.ts';
 
 export interface ScanOptions {
-  /** What stands before each line; undefined where names are not shown. */
+  /** The file name to prefix each line with, if names are shown. */
   readonly name: string | undefined;
   readonly before: number;
   readonly after: number;
   readonly isColoured: boolean;
 }
 
-/** Goes through the lines of one input of grep, and prints what is wanted of them. */
+/** Scans one input of grep, printing the selected lines and their context. */
 export class Scan {
   /** How many lines were selected. */
   count = 0;
@@ -20,7 +20,7 @@ export class Scan {
   readonly #limit: number;
   readonly #isSilent: boolean;
   readonly #isInverted: boolean;
-  /** Lines that may become context before a match: numbers and texts. */
+  /** Recent lines by line number, kept as possible context for `-B`. */
   readonly #earlier = new Map<number, string>();
   #earlierLength = 0;
   #number = 0;
@@ -43,7 +43,7 @@ export class Scan {
     );
   }
 
-  /** Takes the next line. Shape: true where no more are needed */
+  /** Processes the next line. Returns true if the rest of the input can be skipped. */
   *line(text: string): Task<boolean> {
     this.#number++;
     const isSelected = this.#expression.test(text) !== this.#isInverted;
@@ -65,7 +65,7 @@ export class Scan {
     return this.count >= this.#limit && this.#following === 0;
   }
 
-  /** Prints what is known only at the end: `-c`, `-l`, `-L`. */
+  /** Prints the per-file result for `-c`, `-l` and `-L`. */
   *finish(name: string): Task<void> {
     const tool = this.#tool;
     if (tool.has('quiet', 'silent')) return;

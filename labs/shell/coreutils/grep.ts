@@ -98,7 +98,6 @@ function compile(tool: Tool, patterns: readonly string[]): Regex | { readonly er
   );
 }
 
-/** One run of grep over its inputs. */
 class Search {
   readonly #tool: Tool;
   readonly #expression: Regex;

@@ -15,7 +15,7 @@ import { FileReader } from '../open.ts';
 
 const options = { bytes: 'c:', lines: 'n:', quiet: 'q', silent: '', verbose: 'v' };
 
-/** `-5` is an old way to say `-n 5`. */
+/** Rewrites the obsolete `-5` syntax to `-n 5`. */
 function rewriteCount(args: readonly string[]): readonly string[] {
   return args.flatMap((arg, index) => {
     const isValue = /^-[nc]$/.test(args[index - 1] ?? '');
@@ -24,7 +24,7 @@ function rewriteCount(args: readonly string[]): readonly string[] {
   });
 }
 
-/** How much is wanted: a number, and the sign that was before it. */
+/** The parsed argument of `-n` or `-c`. `sign` is its leading `+` or `-`, if any. */
 interface Amount {
   readonly unit: 'bytes' | 'lines';
   readonly sign: string;
@@ -40,7 +40,7 @@ const multipliers: Record<string, number> = {
   G: 1_024 * MIB,
 };
 
-/** Errors: undefined after a complaint. */
+/** @returns undefined after printing an error, if the count is invalid. */
 function* readAmount(tool: Tool): Task<Amount | undefined> {
   const given = tool.parsed.options.findLast(([name]) => name === 'bytes' || name === 'lines');
   const [unit, text] = given ?? ['lines', '10'];
@@ -53,7 +53,7 @@ function* readAmount(tool: Tool): Task<Amount | undefined> {
   return { unit: unit as 'bytes' | 'lines', sign: match[1]!, count };
 }
 
-/** Runs over the inputs, with `==> name <==` between them where there are several. */
+/** Calls `work` for each input, printing `==> name <==` headers if there are several. */
 function* overInputs(tool: Tool, work: (stream: Stream, name: string) => Task<void>): Task<number> {
   const { operands } = tool;
   const hasTitles = tool.has('verbose') || (operands.length > 1 && !tool.has('quiet', 'silent'));
@@ -188,7 +188,7 @@ interface Followed {
   stream: Stream | undefined;
 }
 
-/** Prints what is added, looking once a second as GNU's does where it can't be told. */
+/** Polls once a second for appended data, like GNU tail without inotify. */
 function* follow(tool: Tool, followed: ReadonlyMap<string, Followed>): Task<void> {
   const hasTitles = tool.operands.length > 1 && !tool.has('quiet', 'silent');
   let last = [...followed].findLast(([, { stream }]) => stream)?.[0];

@@ -3,7 +3,7 @@ import { makeTool } from './tool.ts';
 const only = ['user', 'group', 'groups'] as const;
 
 /**
- * Who works here: always root, the only user that a lab's machines have.
+ * Always reports root, the only user on the lab's hosts.
  *
  * Source: coreutils src/id.c
  */

@@ -1,15 +1,14 @@
 /**
- * coreutils and its neighbours: the small tools that every shell line leans on.
+ * GNU coreutils and related tools such as grep, sed and find.
  *
- * Each is a program of its own: it reads its options as GNU does (`tool.ts` over `getopt.ts`),
- * takes text from files or standard input as it comes, and writes as it goes, so that a pipeline
- * shows its first line before its last stage has ended. Messages, statuses and layouts are those
- * of coreutils 9.1, grep 3.8, sed 4.9 and findutils 4.9 under a UTF-8 locale; `tests/shell` holds
- * them against recordings.
+ * Each tool is a separate program that parses its options as GNU does (`tool.ts`, built on
+ * `getopt.ts`) and streams its input and output, so a pipeline prints results while it's still
+ * running. Messages, exit statuses and layouts match coreutils 9.1, grep 3.8, sed 4.9 and findutils
+ * 4.9 in a UTF-8 locale; `tests/shell` compares them with recorded output.
  *
- * What it leaves out: GNU's own `--help` texts (the usage line and the options of this lab stand
- * there), making links, owners, times of access, locales, and of sed the commands that read and
- * write other files.
+ * Not modelled: GNU's `--help` text (ours lists the usage line and the supported options), creating
+ * links, file owners, access times, locales, and sed's commands for reading and writing other
+ * files.
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { base64 } from './base64.ts';
@@ -96,7 +95,7 @@ const table: Readonly<Record<string, Program>> = {
   yes: small.yes,
 };
 
-/** By path: most are in /usr/bin, and in /bin too, which on Debian is the same folder. */
+/** Programs by path. Most are in both /usr/bin and /bin, which are the same directory on Debian. */
 export const coreutilsPrograms: ReadonlyMap<string, Program> = new Map([
   ...Object.entries(table).flatMap(([name, program]) => [
     [`/usr/bin/${name}`, program] as const,

@@ -13,17 +13,15 @@ import { errorText, openFile } from '../open.ts';
 import type { Tool } from './tool.ts';
 import { holdInput } from '../hold-input.ts';
 
-/** One input of a tool that reads files: `-` is standard input. */
+/** An open input. The name `-` means stdin. */
 export interface Input {
   readonly name: string;
   readonly stream: Stream;
 }
 
 /**
- * Opens an input.
- *
- * Shape:   the stream is retained: release it after use
- * Errors:  what went wrong, in Linux's words
+ * Opens a file, or stdin for `-`. The caller must release the stream.
+ * @returns The input, or Linux's error message.
  */
 export function openInput(tool: Tool, name: string): Input | { readonly error: string } {
   if (name === '-') return { name, stream: tool.process.streams[0]!.retain() };
@@ -34,7 +32,8 @@ export function openInput(tool: Tool, name: string): Input | { readonly error: s
 }
 
 /**
- * Goes through all inputs; with none named, standard input. Shape: 1 where one could not be read
+ * Calls `work` for each named file, or for stdin if there are none.
+ * @returns 1 if any file couldn't be opened, otherwise 0.
  */
 export function* eachInput(
   tool: Tool,
@@ -59,10 +58,8 @@ export function* eachInput(
 }
 
 /**
- * Hands over a stream's lines one by one, as they come.
- *
- * Shape:   `work` gets the line without its end, and whether it had one; true from it means: no
- *          more
+ * Calls `work` for each line as it arrives, passing the line and its terminator separately. Stops
+ * early if `work` returns true.
  */
 export function* eachLine(
   stream: Stream,
@@ -85,7 +82,7 @@ export function* eachLine(
   if (rest !== '') yield* work(rest, '');
 }
 
-/** Reads a stream to its end, into the memory of `reader`. */
+/** Reads a whole stream, counting the text against the memory of `reader`. */
 export function* readAll(stream: Stream, reader: Process): Task<string> {
   let text = '';
   for (;;) {
@@ -96,7 +93,6 @@ export function* readAll(stream: Stream, reader: Process): Task<string> {
   }
 }
 
-/** All lines of a text. */
 export function splitLines(text: string): string[] {
   const lines = text.split('\n', ITEMS_MAX + 2);
   if (lines.at(-1) === '') lines.pop();
@@ -107,7 +103,7 @@ export function splitLines(text: string): string[] {
 
 const NON_ASCII = /[\u0080-\uffff]/;
 
-/** Units: bytes of UTF-8. */
+/** The length of the text in UTF-8 bytes. */
 export function byteLength(text: string): number {
   if (!NON_ASCII.test(text)) return text.length;
   let bytes = 0;
@@ -118,7 +114,7 @@ export function byteLength(text: string): number {
   return bytes;
 }
 
-/** The first `bytes` bytes of a text, in whole characters. */
+/** Returns at most the first `bytes` bytes, without splitting a character. */
 export function takeBytes(text: string, bytes: number): string {
   const start = text.slice(0, Math.max(0, bytes));
   if (!NON_ASCII.test(start)) return start;

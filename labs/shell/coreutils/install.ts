@@ -7,7 +7,7 @@ import { makeTool, quoteName, type Tool } from './tool.ts';
 
 const DEFAULT_MODE = 0o755;
 
-/** Copies files and sets their rights, or makes folders. Only root is there to own them. */
+/** Copies files and sets their mode, or creates directories. The only valid owner is root. */
 export const install = makeTool(
   {
     usage: '[OPTION]... SOURCE... DEST',

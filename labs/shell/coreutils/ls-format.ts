@@ -1,7 +1,7 @@
 import { calendarTime, SECOND } from '../../cluster/kernel/index.ts';
 import type { FileStatus } from '../../cluster/machine/files.ts';
 
-/** Shape: `-rw-r--r--` */
+/** Formats a file's type and permissions, such as `-rw-r--r--`. */
 export function formatMode({
   kind,
   mode,
@@ -11,7 +11,7 @@ export function formatMode({
   return (kind === 'directory' ? 'd' : target === undefined ? '-' : 'l') + letters.join('');
 }
 
-/** Shape: `512`, `4.0K`, `12M`: rounded up, as GNU's `-h` does. Units: bytes */
+/** Formats a size as `512`, `4.0K` or `12M`, rounding up like GNU's `-h`. */
 export function formatSize(bytes: number): string {
   const units = ['', 'K', 'M', 'G', 'T'];
   let size = bytes;
@@ -29,7 +29,9 @@ export function formatSize(bytes: number): string {
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 const HALF_YEAR_US = 15_778_476 * SECOND;
 
-/** Shape: `Nov  2 08:00`, and with the year where it is more than half a year ago. */
+/**
+ * Formats a time as `Nov 12 08:00`. Old (over six months) and future times show the year instead.
+ */
 export function formatTime(atUs: number, wallUs: number): string {
   const { month, day, hour, minute, year } = calendarTime(atUs);
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -104,7 +104,7 @@ function sortEntries(tool: Tool, entries: readonly Entry[]): Entry[] {
   return [...sorted.filter(isFolder), ...sorted.filter((entry) => !isFolder(entry))];
 }
 
-/** Units: blocks of 1,024 bytes, in which a file takes whole pages of 4,096. */
+/** Disk usage in 1,024-byte blocks. Files occupy whole 4,096-byte pages. */
 function blocksOf({ status }: Entry): number {
   return Math.ceil(status.size / 4_096) * 4;
 }

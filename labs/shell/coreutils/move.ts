@@ -16,13 +16,13 @@ const options = {
   'no-clobber': 'n',
 };
 
-/** Where something is to go: as typed, and as a clean path. */
+/** A destination, both as the user typed it and as a resolved path. */
 export interface Destination {
   readonly name: string;
   readonly path: string;
 }
 
-/** Goes over sources that are there, and their target. `work` gets names as typed. */
+/** Calls `work` with each existing source, as the user typed it, and its destination. */
 export function* eachSource(
   tool: Tool,
   work: (source: string, target: Destination) => Task<number>,

@@ -5,7 +5,7 @@ export type Address =
   | { readonly kind: 'last' }
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
   | { readonly kind: 'count'; readonly count: number }
-  /** undefined stands for the empty expression, which is the last one used. */
+  /** Undefined is the empty regex `//`, which reuses the most recent one. */
   | { readonly kind: 'match'; readonly expression: Regex | undefined };
 
 export interface SedCommand {
@@ -13,11 +13,11 @@ export interface SedCommand {
   readonly to: Address | undefined;
   readonly isNegated: boolean;
   readonly name: string;
-  /** Text of `a`, `i`, `c`; a label; a file; the status of `q`. */
+  /** The argument: the text for `a`, `i` or `c`, a label, or the exit status for `q`. */
   readonly text: string;
   readonly substitution?: Substitution;
   readonly translation?: ReadonlyMap<string, string>;
-  /** For `{`: where its `}` is. For a range: the state lives in the run. */
+  /** For `{`, the index of the matching `}`. */
   end?: number;
 }
 
@@ -29,7 +29,7 @@ export interface Substitution {
   readonly number: number;
 }
 
-/** A script that sed refuses: what is printed after `char N: `. */
+/** A syntax error in a script, printed as `char N: message`. */
 export class SedError {
   readonly message: string;
   readonly at: number;
@@ -39,7 +39,7 @@ export class SedError {
   }
 }
 
-/** Reads a sed script. Errors: a SedError as a value */
+/** Returns a SedError, rather than throwing it, if the script is invalid. */
 export function parseSed(text: string, isExtended: boolean): SedCommand[] | SedError {
   const parser = new Parser(text, isExtended);
   return parser.parse();
@@ -149,7 +149,7 @@ class Parser {
     return { kind: 'match', expression: this.#compile(body, flags) };
   }
 
-  /** Reads up to the delimiter that stands at the present place; leaves it taken. */
+  /** Reads text enclosed by the delimiter at the current position, consuming both delimiters. */
   #delimited(problem: string, isLast = true): string {
     const delimiter = this.#text[this.#at++] ?? '';
     return this.#upTo(delimiter, problem, isLast);

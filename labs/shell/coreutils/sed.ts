@@ -45,7 +45,7 @@ export const sed = makeTool(
   },
 );
 
-/** Runs over all inputs as one stream. One line is held back, so that `$` is known. */
+/** Treats all inputs as one stream. Reads one line ahead to detect the last line (`$`). */
 function* stream(
   tool: Tool,
   commands: readonly SedCommand[],
@@ -109,15 +109,15 @@ function* editFiles(
   return status;
 }
 
-/** A script at work on its lines. */
+/** The state of a running sed script. */
 class SedRun {
   exitCode: number | undefined;
   readonly #commands: readonly SedCommand[];
   readonly #write: (text: string) => Task<void>;
   readonly #isQuiet: boolean;
-  /** Lines that have come and are not yet worked on: the last one waits to be the last. */
+  /** Unprocessed lines. The newest is held back until we know whether it's the last. */
   readonly #waiting: { readonly line: string; readonly end: '\n' | '' }[] = [];
-  /** Per command with a range: the line on which it ends, or a test. */
+  /** The active ranges, with the line number on which each ends (huge if not yet known). */
   readonly #ranges = new Map<SedCommand, number>();
   #space = '';
   #hold = '';
@@ -126,7 +126,7 @@ class SedRun {
   #isEnding = false;
   #appended = '';
   #lastExpression: Regex | undefined;
-  /** Where the script goes on for `N`, once another line has come. */
+  /** The command index to resume at once `n` or `N` has its next line. */
   #resumeAt: number | undefined;
   #hasSubstituted = false;
 
@@ -136,7 +136,7 @@ class SedRun {
     this.#isQuiet = tool.has('quiet', 'silent');
   }
 
-  /** Takes a line. Shape: true where sed is done */
+  /** Feeds in a line. Returns true if the script has quit. */
   *push(line: string, end: '\n' | ''): Task<boolean> {
     this.#waiting.push({ line, end });
     while (this.#waiting.length > 1 && this.exitCode === undefined) yield* this.#cycle();
@@ -245,7 +245,10 @@ class SedRun {
     return this.#lastExpression;
   }
 
-  /** Runs a command. Shape: where to go on, 'end' of the cycle, or 'stop' without printing */
+  /**
+   * @returns A command index to jump to, 'end' to finish the cycle, 'stop' to leave it without
+   * printing, or undefined to run the next command.
+   */
   *#run(command: SedCommand, next: number): Task<number | 'end' | 'stop' | undefined> {
     const { name, text } = command;
     switch (name) {
@@ -310,9 +313,9 @@ class SedRun {
     return 'stop';
   }
 
-  /** The commands that change the two spaces, or where the script goes on. */
+  /** Runs the commands that branch or that only modify the pattern and hold spaces. */
   #change({ name, text, translation }: SedCommand): number | 'end' | undefined {
-    // What comes out of the hold space ends with a newline, though the file may not.
+    // Text from the hold space ends with a newline even if the input file doesn't.
     if ('gGx'.includes(name)) this.#end = '\n';
     if (name === 'h') this.#hold = this.#space;
     else if (name === 'H') this.#hold += `\n${this.#space}`;
@@ -350,7 +353,7 @@ class SedRun {
   }
 }
 
-/** Puts a match into a replacement: `&`, `\1`, `\n`, `\U`, `\L`, `\E`. */
+/** Expands `&`, `\1`, `\n`, `\U`, `\L` and `\E` in the replacement text of `s`. */
 function fill(replacement: string, found: Match['groups']): string {
   let mode = '';
   let text = '';

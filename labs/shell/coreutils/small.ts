@@ -56,7 +56,7 @@ export const pwd = makeTool(
   },
 );
 
-/** Clears the screen and what was scrolled away, as ncurses does for xterm. */
+/** Clears the screen and the scrollback, as ncurses does for xterm. */
 export const clear: Program = function* (process) {
   yield* process.print('\u001b[H\u001b[2J\u001b[3J');
   return 0;
@@ -78,7 +78,7 @@ export const sleep = makeTool({ usage: 'NUMBER[SUFFIX]...' }, function* (tool) {
   return 0;
 });
 
-/** How many copies `yes` writes at once. */
+/** The maximum number of lines `yes` prints per write. */
 const YES_BATCH = 512;
 
 export const yes = makeTool({ usage: '[STRING]...' }, function* (tool) {
@@ -86,7 +86,7 @@ export const yes = makeTool({ usage: '[STRING]...' }, function* (tool) {
   const batch = line.repeat(Math.min(YES_BATCH, Math.ceil(MIB / line.length)));
   for (;;) {
     if (!(yield* tool.process.writeTo(1, batch))) return 1;
-    // A terminal never gets full: time must go on for somebody to stop it.
+    // Writes to a terminal never block, so sleep to give the user a chance to interrupt.
     yield* sleepFor(1_000);
   }
 });
@@ -115,16 +115,16 @@ export const tee = makeTool(
   },
 );
 
-/** Saved labs depend on short sequences being written one number at a time. */
+/** `seq` writes this many numbers one at a time before it buffers. Saved labs depend on that. */
 const SEQ_UNBUFFERED = 10_000;
-/** Units: characters */
+/** The output buffer size, in characters. */
 const SEQ_BUFFER = 4_096;
 
 export const seq = makeTool(
   {
     usage: '[OPTION]... LAST',
     options: { separator: 's:', 'equal-width': 'w', format: 'f:' },
-    // A negative number is no option.
+    // Insert `--` so that a negative number isn't parsed as an option.
     rewrite: (args) => {
       const at = args.findIndex((arg) => /^-[\d.]/.test(arg));
       return at < 0 ? args : [...args.slice(0, at), '--', ...args.slice(at)];
@@ -180,7 +180,7 @@ function fractionDigits(word: string): number {
   return Math.max(0, (mantissa.split('.')[1]?.length ?? 0) - Number(exponent));
 }
 
-/** Removes trailing slashes, except the one that is the root. */
+/** Removes trailing slashes, but leaves `/` unchanged. */
 function trimSlashes(path: string): string {
   let end = path.length;
   while (end > 1 && path[end - 1] === '/') end--;

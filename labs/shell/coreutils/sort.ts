@@ -4,7 +4,7 @@ import { COST, limitCount, pace, type Task } from '../../cluster/kernel/index.ts
 import { eachInput, readAll, splitLines } from './input.ts';
 import { makeTool, type Tool } from './tool.ts';
 
-/** One `-k`: from where to where of a line, and how that part is compared. */
+/** A `-k` option: the part of the line to sort by, and how to compare it. */
 interface SortKey {
   readonly from: { readonly field: number; readonly char: number };
   readonly to: { readonly field: number; readonly char: number } | undefined;
@@ -51,7 +51,7 @@ export const sort = makeTool(
     const compare = comparer(tool, keys, separator);
     const cost = comparisonCost(tool, lines, keys.length);
     if (tool.has('check')) return yield* check(tool, lines, compare, cost);
-    // Lines that compare equal go in byte order, except with -s and -u.
+    // Ties are broken by byte order, except with -s and -u.
     const tieOrder = tool.has('stable', 'unique') ? 0 : tool.has('reverse') ? -1 : 1;
     const sorted = yield* sortPaced(
       lines,
@@ -72,7 +72,7 @@ export const sort = makeTool(
   },
 );
 
-/** Keys and versions are split out of both lines for every comparison. Units: work */
+/** Estimates the work units per comparison, which re-extracts keys and versions from both lines. */
 function comparisonCost(tool: Tool, lines: readonly string[], keys: number): number {
   const meanLength = lines.reduce((sum, line) => sum + line.length, 0) / (lines.length || 1);
   const splits = keys + (tool.has('version-sort') ? 1 : 0);
@@ -156,7 +156,7 @@ function comparer(
   };
 }
 
-/** Without a separator a field begins with the blanks before it. */
+/** Without `-t`, a field includes its leading whitespace. */
 function keyOf(line: string, { from, to }: SortKey, separator: string | undefined): string {
   const fields =
     separator === undefined ? (line.match(/\s*\S+|\s+$/g) ?? []) : line.split(separator);

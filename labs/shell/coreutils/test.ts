@@ -1,7 +1,7 @@
 import type { Program } from '../../cluster/kernel/index.ts';
 import { surroundingsOf } from '../../cluster/machine/index.ts';
 
-/** `test` where no shell has it built in, as in a container: `kubectl exec POD -- test -d /tmp`. */
+/** The standalone `test`, for use without a shell: `kubectl exec POD -- test -d /tmp`. */
 export const test: Program = function* (process, argv, env) {
   const shell = surroundingsOf(process).findProgram('/bin/sh', '/')?.program;
   if (shell === undefined) return 2;

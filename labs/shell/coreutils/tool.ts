@@ -12,23 +12,23 @@ import {
 } from '../getopt.ts';
 import { errorText } from '../open.ts';
 
-/** A GNU tool: how it is used, its options, and what it does. */
+/** Describes a GNU tool's command line. */
 export interface ToolSpec {
-  /** What stands behind the name in `Usage: ls [OPTION]... [FILE]...`. */
+  /** The text after the program name in `Usage: ls [OPTION]... [FILE]...`. */
   readonly usage: string;
   readonly options?: OptionTable;
-  /** The status for a wrong command line: 1 for most. */
+  /** The exit status for a usage error. Defaults to 1. */
   readonly trouble?: number;
   readonly stopsAtOperand?: boolean;
-  /** Turns `head -5` into `head -n 5`. */
+  /** Preprocesses the arguments, for example to turn `head -5` into `head -n 5`. */
   readonly rewrite?: (args: readonly string[]) => readonly string[];
-  /** What is printed between the complaint and `Try …`: grep's usage line. */
+  /** Text printed between a usage error and the `Try …` line, such as grep's usage line. */
   readonly hint?: string;
-  /** Where help is, if not with `--help` alone. */
+  /** The command that the `Try …` line suggests, if not `NAME --help`. */
   readonly help?: string;
 }
 
-/** A tool at work: its process and its command line. */
+/** One invocation of a tool: its process and parsed command line. */
 export class Tool {
   readonly process: Process;
   readonly name: string;
@@ -66,20 +66,20 @@ export class Tool {
     return resolvePath(this.process.cwd, path);
   }
 
-  /** Why a name leads to nothing. One that ends in a slash is a folder's, and no file's. */
+  /** Returns the error if `name` doesn't exist, or ends in a slash but names a file. */
   missing(name: string): FileError | undefined {
     const path = this.resolve(name);
     if (this.files.stat(path) === undefined) return this.files.check(path, 'file');
     return name.endsWith('/') && this.files.isFile(path) ? 'ENOTDIR' : undefined;
   }
 
-  /** Prints `name: message`. Shape: 1, the usual status */
+  /** Prints `name: message` to stderr and returns exit status 1. */
   *complain(message: string): Task<number> {
     yield* this.process.warn(`${this.name}: ${message}\n`);
     return 1;
   }
 
-  /** Complains about the command line, and says where help is. Shape: the status */
+  /** Prints a usage error that points to `--help`, and returns the exit status. */
   *refuse(message: string): Task<number> {
     const { help = `'${this.name} --help'`, hint = '', trouble = 1 } = this.spec;
     const lead = message === '' ? '' : `${this.name}: ${message}\n`;
@@ -89,9 +89,8 @@ export class Tool {
 }
 
 /**
- * Makes a program of a tool: reads its options as GNU does and complains in GNU's words.
- *
- * Differs: `--help` shows the usage line and the options that are modelled, not GNU's own text
+ * Wraps a tool as a program with GNU-style option parsing and error messages. Unlike GNU's,
+ * `--help` only shows the usage line and the supported options.
  */
 export function makeTool(spec: ToolSpec, run: (tool: Tool) => Task<number>): Program {
   return function* (process, argv) {
@@ -115,7 +114,9 @@ export function makeTool(spec: ToolSpec, run: (tool: Tool) => Task<number>): Pro
   };
 }
 
-/** Source: gnulib closeout.c `close_stdout`: a full disk is noticed in the end at the latest. */
+/**
+ * Reports write errors, such as a full disk, on exit. Source: `close_stdout` in gnulib's closeout.c
+ */
 function* closeOutput({ process, name }: Tool): Task<boolean> {
   const { writeError } = process;
   if (writeError === undefined || writeError === 'EPIPE') return true;
@@ -136,7 +137,7 @@ function formatHelp(name: string, { usage, options = {} }: ToolSpec): string {
   return lines.length === 0 ? head : `${head}\nOptions in this lab:\n${lines.sort().join('')}`;
 }
 
-/** Quotes as GNU's `quoteaf` does for a terminal: always, in shell quotes. */
+/** Shell-quotes a file name for an error message, like GNU's `quoteaf`. */
 export function quoteName(name: string): string {
   return name.includes("'") && !/["$`\\]/.test(name)
     ? `"${name}"`

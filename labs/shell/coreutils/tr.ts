@@ -19,7 +19,7 @@ const classes: Readonly<Record<string, RegExp>> = {
 
 const ascii = Array.from({ length: 128 }, (_, code) => String.fromCharCode(code));
 
-/** Reads a set: `a-z`, `[:upper:]`, `\n`. Errors: GNU's message */
+/** Expands a set such as `a-z`, `[:upper:]` or `\n`, or returns GNU's error message. */
 function readSet(text: string): string[] | { readonly error: string } {
   const chars: string[] = [];
   const pieces = text.matchAll(/\[:(\w+):\]|(\\[^](?:[0-7]{1,2})?|[^])(?:-(\\[^]|[^]))?/g);

@@ -61,7 +61,7 @@ function* count(counts: Counts, read: () => Task<string>): Task<void> {
   }
 }
 
-/** GNU makes the columns as wide as the sizes of the files need, and 7 where it can't know. */
+/** Like GNU wc, sizes the columns to fit the total file size, or uses 7 if that's unknown. */
 function widthFor(tool: Tool, shown: number): number {
   const { operands } = tool;
   if (shown === 1 && operands.length <= 1) return 1;

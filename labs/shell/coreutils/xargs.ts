@@ -23,7 +23,7 @@ const options = {
   verbose: 't',
 };
 
-/** Differs: commands run one after another, even with `-P` */
+/** Unlike GNU xargs, runs commands sequentially even with `-P`. */
 export const xargs = makeTool(
   { usage: '[OPTION]... COMMAND [INITIAL-ARGS]...', options, stopsAtOperand: true },
   function* (tool) {
@@ -48,7 +48,7 @@ function placeholderOf(tool: Tool): string | undefined {
   return tool.value('I') ?? (tool.has('replace') ? tool.value('replace') || '{}' : undefined);
 }
 
-/** `-n`, `-L` and `-l` exclude each other, and the last one counts. */
+/** `-n`, `-L` and `-l` are mutually exclusive; the last one wins. */
 function batchLimitOf(tool: Tool): { readonly size: number; readonly isLines: boolean } {
   const last = tool.parsed.options.findLast(([name]) => /^(L|max-lines|max-args)$/.test(name));
   const [name, value] = last ?? ['max-args', '5000'];

@@ -1,6 +1,6 @@
 import type { EditBuffer } from './buffer.ts';
 
-/** What a key asks of the editor beyond the line itself. */
+/** An action that a key binding asks the editor to take, other than changing the buffer. */
 export type Outcome =
   | 'accept'
   | 'interrupt'
@@ -13,7 +13,10 @@ export type Outcome =
   | 'search'
   | 'bell';
 
-/** Shape: `wasKilling` where the key before cut something; `lastWord` is the history's last word */
+/**
+ * @param wasKilling Whether the previous key also killed (cut) text.
+ * @param lastWord The last word of the previous history entry.
+ */
 type Binding = (buffer: EditBuffer, wasKilling: boolean, lastWord: string) => Outcome | void;
 
 const toStart: Binding = (buffer) => buffer.moveTo(0);
@@ -28,7 +31,7 @@ const removeNext: Binding = (buffer) => {
 const killWord: Binding = (buffer, wasKilling) =>
   buffer.killTo(buffer.wordStart(false), wasKilling);
 
-/** Readline's keys in its emacs mode. */
+/** Readline's key bindings in emacs mode. */
 export const bindings: Readonly<Record<string, Binding>> = {
   '^A': toStart,
   '^B': left,

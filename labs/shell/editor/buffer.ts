@@ -1,10 +1,10 @@
 import { splitClusters } from './cells.ts';
 
-/** The line being edited: characters, a cursor between them, and what was cut last. */
+/** The line being edited, with its cursor and kill buffer. */
 export class EditBuffer {
   #chars: string[] = [];
   #cursor = 0;
-  /** What ^Y brings back. */
+  /** The most recently killed text, which ^Y yanks. */
   #killed = '';
   #isKilling = false;
 
@@ -36,7 +36,7 @@ export class EditBuffer {
     this.#cursor = this.#chars.length - splitClusters(tail).length;
   }
 
-  /** Puts `text` in place of the last `count` characters (UTF-16 units) before the cursor. */
+  /** Replaces the `count` UTF-16 code units before the cursor with `text`. */
   replaceBefore(count: number, text: string): void {
     const kept = this.before.slice(0, this.before.length - count);
     const tail = this.#chars.slice(this.#cursor);
@@ -49,7 +49,7 @@ export class EditBuffer {
     this.#cursor = Math.max(0, Math.min(cursor, this.#chars.length));
   }
 
-  /** Removes from `from` to the cursor, or from the cursor to `from`. */
+  /** Deletes and returns the text between the cursor and `from`, in either direction. */
   deleteTo(from: number): string {
     const other = Math.max(0, Math.min(from, this.#chars.length));
     const [start, end] = [Math.min(other, this.#cursor), Math.max(other, this.#cursor)];
@@ -57,7 +57,7 @@ export class EditBuffer {
     return this.#chars.splice(start, end - start).join('');
   }
 
-  /** As `deleteTo`, and keeps it for ^Y; several in a row are kept together. */
+  /** Like `deleteTo`, but saves the text for ^Y. Consecutive kills accumulate. */
   killTo(from: number, wasKilling: boolean): void {
     const isBackward = from < this.#cursor;
     const text = this.deleteTo(from);
@@ -70,7 +70,7 @@ export class EditBuffer {
     this.insert(this.#killed);
   }
 
-  /** True once after a kill: kills in a row gather their text. */
+  /** Returns whether the previous key killed text, and resets that flag. */
   takeKilling(): boolean {
     const isKilling = this.#isKilling;
     this.#isKilling = false;
@@ -86,7 +86,10 @@ export class EditBuffer {
     this.#cursor = right + 1;
   }
 
-  /** Where the word before the cursor begins; a `word` is letters and digits, or all but blanks. */
+  /**
+   * Finds the start of the word before the cursor. A word is a run of letters and digits or, with
+   * `isBlankSeparated`, of any non-whitespace characters.
+   */
   wordStart(isBlankSeparated: boolean): number {
     const isWord = wordTest(isBlankSeparated);
     let at = this.#cursor;

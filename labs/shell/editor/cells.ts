@@ -1,18 +1,18 @@
 import { charWidth } from './width.ts';
 
-/** One place on the screen: a character with the marks that combine with it. */
+/** A character and its combining marks, with its width in terminal columns. */
 export interface Cell {
   readonly text: string;
   readonly width: number;
 }
 
-/** A row and a column, counted from where the prompt begins. */
+/** A screen position, relative to the start of the prompt. */
 export interface Place {
   readonly row: number;
   readonly column: number;
 }
 
-/** Divides a text into what the cursor steps over at once. */
+/** Splits text into the units the cursor moves by: a character plus any combining marks. */
 export function splitClusters(text: string): string[] {
   const clusters: string[] = [];
   for (const char of text) {
@@ -22,7 +22,7 @@ export function splitClusters(text: string): string[] {
   return clusters;
 }
 
-/** What a cluster looks like on the screen: a control character shows as `^X`, a tab as a blank. */
+/** Renders a cluster for display. Control characters become `^X`, and a tab becomes a space. */
 export function makeCell(cluster: string): Cell {
   if (cluster === '\n') return { text: '\n', width: 0 };
   if (cluster === '\t') return { text: ' ', width: 1 };
@@ -32,7 +32,7 @@ export function makeCell(cluster: string): Cell {
   return { text: cluster, width: charWidth(cluster) };
 }
 
-/** A prompt's cells: escape sequences, which colour it, take no room. */
+/** Splits a prompt into cells. Escape sequences, such as colours, have zero width. */
 export function promptCells(prompt: string): Cell[] {
   const cells: Cell[] = [];
   for (const piece of prompt.split(/(\u001b\[[\d;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007)/)) {
@@ -43,10 +43,8 @@ export function promptCells(prompt: string): Cell[] {
 }
 
 /**
- * Where each cell begins, and where the cursor stands after the last one.
- *
- * Keeps:   a cell that does not fit in the rest of a row begins the next one; a place at the right
- *          edge is the start of the next row
+ * Returns the position of each cell, followed by the position after the last one. A cell that
+ * doesn't fit wraps to the next row, as does an end position at the right edge.
  */
 export function layOut(cells: readonly Cell[], columns: number): Place[] {
   const places: Place[] = [];

@@ -3,23 +3,23 @@ import { layOut, type Cell, type Place } from './cells.ts';
 const ORIGIN: Place = { row: 0, column: 0 };
 
 /**
- * What the editor has drawn, and the shortest way from there to what it wants drawn.
- *
- * Shape:   each call returns the text to send to the terminal
- * Keeps:   knows the cursor's row and column, counted from the prompt's first cell
+ * Tracks what's on screen and where the cursor is, so that only changes are redrawn. The drawing
+ * methods return the text to send to the terminal.
  */
 export class Display {
   columns: number;
   #cells: readonly Cell[] = [];
   #at: Place = ORIGIN;
-  /** The lowest row that was reached: below it the screen must be made to scroll. */
+  /**
+   * The lowest row used so far. Moving below it takes a newline, in case the screen must scroll.
+   */
   #lastRow = 0;
 
   constructor(columns: number) {
     this.columns = columns;
   }
 
-  /** Forgets all: the next draw begins where the cursor stands now, at the start of a row. */
+  /** Resets the state. The next draw starts at the cursor, which must be at the start of a row. */
   restart(): void {
     this.#cells = [];
     this.#at = ORIGIN;
@@ -33,7 +33,7 @@ export class Display {
     while (same < cells.length && sameCell(cells[same], this.#cells[same])) same++;
     let output = '';
     if (same < cells.length || same < this.#cells.length) {
-      // The place after the last cell that stays; a wide cell finds its own way to the next row.
+      // Move past the last unchanged cell. If a wide cell follows, the terminal wraps it.
       output += this.#moveTo(layOut(cells.slice(0, same), this.columns).at(-1)!);
       output += this.#write(cells, places, same);
       if (same < this.#cells.length) output += '\u001b[J';
@@ -42,15 +42,13 @@ export class Display {
     return output + this.#moveTo(places[cursor] ?? ORIGIN);
   }
 
-  /** Moves to the end of what is drawn. */
+  /** Moves the cursor to the end of the drawn text. */
   moveToEnd(): string {
     return this.#moveTo(layOut(this.#cells, this.columns).at(-1)!);
   }
 
   /**
-   * Draws all anew after the terminal's size changed.
-   *
-   * Keeps:   counts on a terminal that breaks its lines anew, as xterm does
+   * Redraws everything after a resize. Assumes that the terminal rewraps its lines, as xterm does.
    */
   resize(columns: number, cells: readonly Cell[], cursor: number): string {
     const here = layOut(cells, columns)[cursor] ?? ORIGIN;
@@ -65,7 +63,7 @@ export class Display {
     for (const { text } of cells.slice(from)) output += text === '\n' ? '\r\n' : text;
     const end = places[cells.length]!;
     const last = cells.at(-1);
-    // A row that is full leaves the cursor hanging at the edge: make it take the step.
+    // After a full row, the terminal leaves the cursor at the right edge, so force the wrap.
     if (end.column === 0 && last && last.text !== '\n' && from < cells.length) output += '\r\n';
     this.#at = end;
     this.#lastRow = Math.max(this.#lastRow, end.row);

@@ -10,10 +10,10 @@ import { KeyReader, type Key } from './keys.ts';
 import { commonPrefix, formatColumns, type Completer, type Proposal } from './proposal.ts';
 import { Search } from './search.ts';
 
-/** With how many candidates the editor asks before it lists them. */
+/** With at least this many completions, the editor asks before listing them. */
 const ASKS_FROM = 100;
 
-/** What became of a line: typed, given up with ^C, or ended with ^D. */
+/** The result of reading a line: its text, ^C ('interrupt') or ^D ('end'). */
 export type EditResult =
   | { readonly kind: 'line'; readonly text: string }
   | { readonly kind: 'interrupt' }
@@ -34,14 +34,14 @@ export class LineEditor {
   readonly #keys = new KeyReader();
   readonly #display: Display;
   #prompt: readonly Cell[] = [];
-  /** Which line of the history is shown; its length stands for the new line. */
+  /** The index of the history entry being shown. The new line is one past the last entry. */
   #historyAt = 0;
-  /** What became of history lines, and of the new line, while others were looked at. */
+  /** Edits to history entries and to the new line, kept while the user browses the history. */
   #drafts = new Map<number, string>();
   #search: Search | undefined;
   #wasTab = false;
   #asked: Proposal | undefined;
-  /** Output since the last write. */
+  /** Output that hasn't been flushed yet. */
   #output = '';
 
   constructor(options: EditorOptions) {
@@ -49,7 +49,7 @@ export class LineEditor {
     this.#display = new Display(options.terminal.size.columns);
   }
 
-  /** Reads a line. The terminal is raw for as long as that takes. */
+  /** Reads a line, keeping the terminal in raw mode until it's done. */
   *read(prompt: string): Task<EditResult> {
     const { process, input, terminal, history } = this.#options;
     terminal.mode = 'raw';
@@ -67,7 +67,7 @@ export class LineEditor {
         this.#keys.push(chunk);
         const result = yield* this.#takeKeys();
         if (result === undefined) continue;
-        // Programs expect lines; to the editor both end one.
+        // Put back any type-ahead, converting CR to LF because programs expect LF.
         input.unread(this.#keys.takeRest().replaceAll('\r', '\n'));
         yield* this.#flush();
         return result;
@@ -174,7 +174,7 @@ export class LineEditor {
     }
   }
 
-  /** Shows another line of the history. */
+  /** Moves `by` entries through the history. */
   #walk(by: number): void {
     const { lines } = this.#options.history;
     const target = Math.max(0, Math.min(this.#historyAt + by, lines.length));
@@ -184,7 +184,7 @@ export class LineEditor {
     this.buffer.set(this.#drafts.get(target) ?? lines[target] ?? '');
   }
 
-  /** The last word of the line before, for Alt-dot. */
+  /** The last word of the previous command, for Alt-dot. */
   #lastWord(): string {
     return this.#options.history.lines.at(-1)?.trim().split(/\s+/).at(-1) ?? '';
   }

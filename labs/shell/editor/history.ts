@@ -1,6 +1,4 @@
-/**
- * How many lines a shell remembers: bash's default for HISTSIZE is 500, Debian's for users 1,000.
- */
+/** Maximum history length. bash's HISTSIZE defaults to 500, but Debian sets 1,000 for users. */
 export const HISTORY_CAPACITY = 1_000;
 
 /** The lines that were typed at a shell, oldest first. */

@@ -1,14 +1,14 @@
 /**
- * The line editor: what readline is to bash.
+ * The shell's line editor, equivalent to GNU readline.
  *
- * It reads raw keys from a terminal and draws a prompt and a line that may be longer than the
- * screen is wide, with wide characters in it. A line is a list of clusters (`buffer.ts`); drawing
- * turns it into cells, lays them out for the terminal's width (`cells.ts`), and sends the shortest
- * change from what stands there (`display.ts`). Keys are names (`keys.ts`) bound to small
- * functions (`bindings.ts`). Nothing here sleeps, so typing costs no virtual time.
+ * It reads raw keys from a terminal and draws the prompt and the line, handling wrapping and wide
+ * characters. `buffer.ts` stores the line as character clusters, `cells.ts` lays them out for the
+ * terminal's width, and `display.ts` redraws what changed. `keys.ts` decodes input into key names,
+ * which `bindings.ts` maps to actions. Nothing here sleeps, so typing takes no virtual time.
  *
- * What it leaves out: vi mode, numeric arguments, undo, macros, an inputrc, and history kept in a
- * file. What was read: readline(3), and what bash 5.2 sends to a terminal for each of these keys.
+ * Not modelled: vi mode, numeric arguments, undo, macros, inputrc and the history file.
+ *
+ * Sources: readline(3), and the terminal output of bash 5.2 for each key.
  */
 export { LineEditor, type EditResult } from './editor.ts';
 export { History } from './history.ts';

@@ -1,7 +1,7 @@
-/** One thing the user did: a named key, or text to insert. */
+/** An input event: a named key, or text to insert. */
 export type Key =
   | { readonly kind: 'text'; readonly text: string }
-  /** `^A`, `M-b`, `up` … */
+  /** `name` is, for example, `^A`, `M-b` or `up`. */
   | { readonly kind: 'key'; readonly name: string };
 
 const sequences: Readonly<Record<string, string>> = {
@@ -28,26 +28,25 @@ const sequences: Readonly<Record<string, string>> = {
 const PASTE_START = '\u001b[200~';
 const PASTE_END = '\u001b[201~';
 
-/** An unfinished paste is handed over once it is this long. Units: characters. */
+/** An unfinished paste is flushed once it reaches this many characters. */
 const PENDING_MAX = 1_048_576;
 
-/** Turns what a terminal sends into keys, across the borders of chunks. */
+/** Decodes terminal input into keys. An escape sequence may be split across chunks. */
 export class KeyReader {
   #pending = '';
 
-  /** Adds what was typed. */
   push(chunk: string): void {
     this.#pending += chunk;
   }
 
-  /** What was typed and not yet taken: goes back to the terminal when a line is done. */
+  /** Removes and returns the input that hasn't been decoded yet. */
   takeRest(): string {
     const rest = this.#pending;
     this.#pending = '';
     return rest;
   }
 
-  /** The next key. Errors: undefined where none is there, or only the beginning of one. */
+  /** Returns the next key, or undefined if no complete key is buffered. */
   next(): Key | undefined {
     const text = this.#pending;
     if (text === '') return undefined;
@@ -81,7 +80,7 @@ export class KeyReader {
     if (match === null) {
       const { length } = /^\u001b(\[[\d;]*|O)?/.exec(this.#pending)![0];
       if (length === this.#pending.length) return undefined;
-      // No later key can complete this sequence, and waiting would block all of them.
+      // Drop an invalid sequence: it can never complete, and would block all later keys.
       this.#drop(length);
       return { kind: 'key', name: 'unknown' };
     }

@@ -1,27 +1,26 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import { textWidth } from './width.ts';
 
-/** One way to finish a word. */
+/** One possible Tab completion. */
 export interface Candidate {
-  /** What replaces the unfinished word. */
+  /** Replaces the unfinished word. */
   readonly text: string;
-  /** What the list shows. */
+  /** Shown in the list of completions. */
   readonly label: string;
-  /** What follows it once it is the only one: a blank, or nothing after a folder. */
+  /** Appended if this is the only match: usually a space, but nothing after a directory. */
   readonly end: string;
 }
 
-/** All ways to finish the word before the cursor. */
+/** All completions for the word before the cursor. */
 export interface Proposal {
-  /** How many characters before the cursor they replace. Units: UTF-16 code units. */
+  /** The length of the text they replace, in UTF-16 code units. */
   readonly length: number;
   readonly candidates: readonly Candidate[];
 }
 
-/** Gives the ways to finish the word at the end of `before`. */
+/** Completes the last word of `before`, the text before the cursor. */
 export type Completer = (before: string) => Task<Proposal>;
 
-/** The longest text that all begin with. */
 export function commonPrefix(texts: readonly string[]): string {
   let [prefix = ''] = texts;
   for (const text of texts) {

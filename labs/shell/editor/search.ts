@@ -1,17 +1,17 @@
 import type { Key } from './keys.ts';
 
-/** What a key does to a search in the history. */
+/** The result of a key press during a history search. */
 export interface SearchStep {
   /** The line to show. */
   readonly text: string;
-  /** Where the found piece begins in it. */
+  /** The offset of the match in `text`. */
   readonly cursor?: number;
   readonly isOver: boolean;
-  /** False where the key ends the search and is then meant for the editor. */
+  /** False if the key ended the search and the editor should still handle it. */
   readonly isTaken: boolean;
 }
 
-/** ^R: looks backwards through the history for what is typed. */
+/** Reverse incremental history search (^R). */
 export class Search {
   readonly #lines: readonly string[];
   readonly #before: string;

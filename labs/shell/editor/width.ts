@@ -1,9 +1,9 @@
 /**
- * How many columns a character takes on a terminal: 2 for East Asian wide characters and emoji, 0
- * for combining marks, else 1.
+ * Terminal character widths: 2 columns for East Asian wide characters and emoji, 0 for combining
+ * marks, and 1 otherwise.
  *
- * Source:  the ranges of Unicode's EastAsianWidth (W and F) and of its combining marks, thinned
- *          out to what terminals agree on
+ * Source: Unicode's EastAsianWidth (W and F) and combining mark ranges, reduced to those that
+ * terminals agree on
  */
 const wideRanges: readonly (readonly [number, number])[] = [
   [0x1100, 0x115f],
@@ -111,7 +111,7 @@ const zeroRanges: readonly (readonly [number, number])[] = [
   [0xe0100, 0xe01ef],
 ];
 
-/** Units: terminal columns. Shape: one character, as `for (const char of text)` gives it. */
+/** The width of one code point in terminal columns. */
 export function charWidth(char: string): 0 | 1 | 2 {
   const code = char.codePointAt(0)!;
   if (code < 0x300) return 1;
@@ -119,7 +119,7 @@ export function charWidth(char: string): 0 | 1 | 2 {
   return isIn(wideRanges, code) ? 2 : 1;
 }
 
-/** Units: terminal columns. */
+/** The width of a string in terminal columns. */
 export function textWidth(text: string): number {
   let width = 0;
   for (const char of text) width += charWidth(char);

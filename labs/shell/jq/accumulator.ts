@@ -9,7 +9,7 @@ export class Accumulator {
   value: Json = null;
   #isOwned = false;
 
-  /** Takes the last value of an outcome. Returns its error, if any. */
+  /** Replaces the sum with the outcome's last value. Returns its error, if any. */
   replace({ error, values }: Outcome): Json | undefined {
     this.value = values.at(-1) ?? null;
     this.#isOwned = false;

@@ -10,10 +10,10 @@ export const assignments: ReadonlySet<string> = new Set([
 ]);
 
 export type Run = (filter: Filter, value: Json) => Outcome;
-/** What comes in a value's place. Nothing: it is taken away. */
+/** Computes a value's replacement. Producing no output deletes the value. */
 type Change = (value: Json) => Outcome;
 
-/** `.a = 1`, `.a |= length`, `.a += 1`. Source: jq manual, Assignment */
+/** Evaluates `.a = 1`, `.a |= length`, `.a += 1` and so on. Source: jq manual, Assignment */
 export function assign(sign: string, path: Filter, by: Filter, input: Json, run: Run): Outcome {
   const first = ({ error, values }: Outcome): Outcome => {
     return values.length > 0
@@ -35,12 +35,12 @@ export function assign(sign: string, path: Filter, by: Filter, input: Json, run:
   );
 }
 
-/** `del(.a, .b[0])` */
+/** Implements `del(…)`. */
 export function remove(path: Filter, input: Json, run: Run): Outcome {
   return change(path, input, () => ({ values: [] }), run);
 }
 
-/** The input with another value wherever a filter points to. */
+/** Returns a copy of the input with `to` applied at every location that `path` selects. */
 function change(path: Filter, input: Json, to: Change, run: Run): Outcome {
   charge(0.25);
   switch (path.kind) {
@@ -65,7 +65,7 @@ function change(path: Filter, input: Json, to: Change, run: Run): Outcome {
       if (path.sign === '|') {
         return change(path.left, input, (value) => change(path.right, value, to, run), run);
       }
-      // The last one first: what is taken out of a list moves those behind it.
+      // Go right to left, because deleting an array element shifts the later ones.
       if (path.sign === ',') {
         return each(change(path.right, input, to, run), (next) => change(path.left, next, to, run));
       }

@@ -2,7 +2,7 @@ import { formats } from './formats.ts';
 import { functions } from './functions.ts';
 import { SyntaxFault, type Filter } from './syntax.ts';
 
-/** Functions of jq 1.6 that the lab has not. */
+/** jq 1.6 functions that aren't implemented. */
 const absent = new Set([
   ...['capture', 'debug', 'delpaths', 'env', 'explode', 'fromdate', 'getpath', 'gmtime'],
   ...['implode', 'index', 'indices', 'input', 'inputs', 'inside', 'isvalid', 'leaf_paths', 'match'],
@@ -11,9 +11,8 @@ const absent = new Set([
 ]);
 
 /**
- * Looks for names that stand for nothing, as jq does before it runs a filter.
- *
- * Shape:   `variables` are the names known at this place
+ * Finds undefined variables, functions and formats before the filter runs, as jq does.
+ * @param variables The variables in scope.
  */
 export function check(filter: Filter, variables: ReadonlySet<string>): SyntaxFault | undefined {
   const own = checkName(filter, variables);

@@ -21,9 +21,8 @@ import {
 export type Scope = Readonly<Record<string, Json>>;
 
 /**
- * Runs a filter on one input.
- *
- * Differs: all outputs are made at once, so a filter without an end would not end
+ * Runs a filter on one input. Unlike jq, it computes all outputs eagerly, so infinite generators
+ * don't work.
  */
 export function evaluate(filter: Filter, input: Json, scope: Scope): Outcome {
   charge(0.25);

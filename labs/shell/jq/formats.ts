@@ -18,7 +18,7 @@ const row =
     return one(cells.join(separator));
   };
 
-/** `@name`, and `@name "…\(…)"`. */
+/** jq's `@name` formats, used alone or as in `@name "…\(…)"`. */
 export const formats: Readonly<Record<string, Format>> = {
   text: (value) => one(asText(value)),
   json: (value) => one(format(value)),

@@ -1,17 +1,17 @@
 /**
- * jq: a small language that picks JSON apart.
+ * jq, the JSON query language.
  *
- * token.ts and syntax.ts read a filter, check.ts looks for names that mean nothing, evaluate.ts
- * runs it: a filter makes from one value a list of values, and perhaps an error behind them
- * (outcome.ts). functions.ts and its neighbours are what can be called. reader.ts cuts the input
- * into values as it comes, so `kubectl get -w -o json | jq` goes along with the watch.
+ * token.ts and syntax.ts parse a filter, check.ts rejects undefined names, and evaluate.ts runs it.
+ * A filter maps one input to a list of values, optionally followed by an error (outcome.ts). The
+ * built-ins are in functions.ts and the *-functions.ts files; assign.ts has `=`, `|=` and `del`.
+ * reader.ts parses the input incrementally, so `kubectl get -w -o json | jq` prints each watch
+ * event as it arrives.
  *
- * assign.ts changes what a filter points to (`=`, `|=`, `del`).
+ * Not modelled: paths as values (`path`, `paths`), `def`, `foreach`, `limit` on infinite
+ * generators, dates, modules and colours. Calling an unimplemented function prints "not part of
+ * this lab".
  *
- * What it leaves out: paths as values (`path`, `paths`), `def`, `foreach`, `limit` of endless
- * filters, dates, modules, colours. What jq has and this has not is told so.
- *
- * Source: jq 1.6, whose words were recorded
+ * Source: recorded output of jq 1.6
  */
 import { streamFilter } from './stream.ts';
 import {
@@ -65,7 +65,7 @@ export const jq: Program = function* (process, argv, env) {
   return yield* new Run(process, options, filter, scope).run();
 };
 
-/** Reads a filter. Errors: what jq prints of one that it cannot use */
+/** Parses and checks a filter. Returns jq's compile error message if it's invalid. */
 function compile(source: string, scope: Scope): Filter | string {
   const filter = parseFilter(source);
   const fault = filter instanceof SyntaxFault ? filter : check(filter, new Set(Object.keys(scope)));
@@ -74,7 +74,7 @@ function compile(source: string, scope: Scope): Filter | string {
   return `jq: error: ${fault.message} at <top-level>, line 1:\n${where}\njq: 1 compile error\n`;
 }
 
-/** One run over all inputs. */
+/** One invocation of jq, over all its inputs. */
 class Run {
   readonly #process: Process;
   readonly #options: JqOptions;
@@ -114,7 +114,7 @@ class Run {
     yield* this.#readAll(streams, files.at(-1)!);
   }
 
-  /** Inputs go on from one file to the next. */
+  /** Reads the streams as one concatenated input. */
   *#readAll(streams: readonly Stream[], name: string): Task<void> {
     const { flags } = this.#options;
     const reader = new JsonReader();
@@ -146,7 +146,7 @@ class Run {
     }
   }
 
-  /** Takes what is whole. Shape: false where the input can't be read any further */
+  /** Processes every complete value in the reader. Returns false after a parse error. */
   *#drain(reader: JsonReader, isEnd: boolean, name: string, slurped: Json[]): Task<boolean> {
     for (let read = reader.next(isEnd); read !== undefined; read = reader.next(isEnd)) {
       yield* pace(1);

@@ -10,7 +10,7 @@ function sorted(input: Json): Outcome {
   return one(sortStable(input, compare));
 }
 
-/** The items with what a filter makes of each, in the order of that. */
+/** Pairs each item with the key that `by` computes for it, sorted by key. */
 function keyed(input: Json, by: Argument): { item: Json; key: Json }[] | Outcome {
   if (!Array.isArray(input))
     return failed(`${describe(input)} cannot be sorted, as it is not an array`);
@@ -58,7 +58,6 @@ function test(candidates: Outcome, by: Argument, isAny: boolean): Outcome {
   });
 }
 
-/** Functions that work on arrays. */
 export const listFunctions: Readonly<Record<string, JqFunction>> = {
   'all/0': (input) => test(iterate(input), itself, false),
   'all/1': (input, by) => test(iterate(input), by!, false),

@@ -3,7 +3,7 @@ import { limitLength } from '../../cluster/kernel/index.ts';
 import { built, failed, one, type Outcome } from './outcome.ts';
 import { compare, describe, isObject, type Json, type JsonObject } from './value.ts';
 
-/** What a sign makes of two values. Errors: jq's sentence where they do not go together */
+/** Applies a binary operator. Incompatible operands produce jq's error message. */
 export function combine(sign: string, a: Json, b: Json): Outcome {
   switch (sign) {
     case '==':

@@ -1,13 +1,12 @@
 import type { Json } from './value.ts';
 
-/** What a command line asks of jq. */
 export interface JqOptions {
   readonly filter: string | undefined;
   readonly files: readonly string[];
-  /** Long names of the options without a value. */
+  /** The long names of the boolean options that are set. */
   readonly flags: ReadonlySet<string>;
   readonly variables: Readonly<Record<string, Json>>;
-  /** What stands before an inner line; '' for one line. */
+  /** One level of indentation, or '' for compact output. */
   readonly indent: string;
 }
 
@@ -25,7 +24,7 @@ const letters: Readonly<Record<string, string>> = {
   s: 'slurp',
 };
 
-/** Reads a command line. Errors: jq's first line about what is wrong */
+/** Parses the command line. Returns the first line of jq's error message if it's invalid. */
 export function readOptions(args: readonly string[]): JqOptions | string {
   const words: string[] = [];
   const flags = new Set<string>();

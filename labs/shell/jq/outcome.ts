@@ -2,13 +2,13 @@ import { chargeValue } from './cost.ts';
 import { charge, COST, limitCount } from '../../cluster/kernel/index.ts';
 import { describe, format, isObject, type Json } from './value.ts';
 
-/** What a filter made of one input: values, and where it then failed, why. */
+/** A filter's result for one input: its outputs, and the error that stopped it, if any. */
 export interface Outcome {
   readonly values: readonly Json[];
   readonly error?: Json;
 }
 
-/** An argument of a function: a filter, to be run on whatever the function likes. */
+/** A function argument. In jq this is a filter, which the function can apply to any value. */
 export type Argument = (value: Json) => Outcome;
 
 export type JqFunction = (input: Json, ...args: readonly Argument[]) => Outcome;
@@ -17,7 +17,7 @@ export function one(value: Json): Outcome {
   return { values: [value] };
 }
 
-/** Like `one`, for a value that was just allocated. */
+/** Like `one`, but also charges for allocating the value. */
 export function built(value: Json): Outcome {
   chargeValue(value);
   return one(value);
@@ -27,7 +27,7 @@ export function failed(error: Json): Outcome {
   return { values: [], error };
 }
 
-/** Goes on with each value; ends at the first failure, whose earlier values stay. */
+/** Flat-maps over the values. Stops at the first error, keeping the values produced before it. */
 export function each(outcome: Outcome, next: (value: Json) => Outcome): Outcome {
   const values: Json[] = [];
   for (const value of outcome.values) {

@@ -1,18 +1,18 @@
 import { charge, COST, limitDepth } from '../../cluster/kernel/index.ts';
 import type { Json } from './value.ts';
 
-/** A value that came in, or what is wrong with the text. */
+/** A parsed value or a parse error. */
 export type Read = { readonly value: Json } | { readonly error: string };
 
 /**
- * Cuts a stream of text into JSON values: one may follow another, with or without blanks between
- * them. A value is handed over as soon as it is whole.
+ * Splits streamed text into JSON values, with or without whitespace between them. Each value is
+ * available as soon as it's complete.
  */
 export class JsonReader {
   #text = '';
   /** How far an unfinished value has been scanned, so each chunk is scanned once. */
   #scan: Scan | undefined;
-  /** How many lines have been taken, for errors. */
+  /** The number of lines consumed, for error messages. */
   line = 0;
 
   push(chunk: string): void {
@@ -24,7 +24,7 @@ export class JsonReader {
     return this.#text.length;
   }
 
-  /** The next value. Errors: undefined where none is whole yet */
+  /** Returns the next value, or undefined if no complete value is buffered. */
   next(isEnd: boolean): Read | undefined {
     if (this.#scan && !isEnd) return undefined;
     this.#drop(/^\s*/.exec(this.#text)![0].length);
@@ -34,7 +34,7 @@ export class JsonReader {
     this.#scan = end === undefined ? scan : undefined;
     if (end === undefined && !isEnd) return undefined;
     if (end === undefined) return this.#unfinished();
-    // A number or a word may go on in the next chunk.
+    // A number or literal may continue in the next chunk.
     if (end === this.#text.length && !isEnd && /[\w.+-]$/.test(this.#text)) return undefined;
     const text = this.#text.slice(0, end);
     charge(text.length * COST.copy);
@@ -79,7 +79,7 @@ function parse(text: string): Json | undefined {
   }
 }
 
-/** Where the value at the beginning ends; undefined where the text ends first. */
+/** Returns the end offset of the first value, or undefined if it's incomplete. */
 function endOfValue(text: string, scan: Scan): number | undefined {
   if (/^[[{"]/.test(text)) return findEnd(text, scan);
   return /^[^\s[\]{}",:]+|^./.exec(text)![0].length;

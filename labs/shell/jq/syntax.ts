@@ -2,7 +2,7 @@ import { charge, limitDepth } from '../../cluster/kernel/index.ts';
 import { tokenize, type Token } from './token.ts';
 import type { Json } from './value.ts';
 
-/** A filter, taken apart. */
+/** A filter's syntax tree. */
 export type Filter =
   | { readonly kind: 'identity' | 'recurse' }
   | { readonly kind: 'literal'; readonly value: Json }
@@ -41,7 +41,7 @@ export type Filter =
       readonly at: number;
     };
 
-/** What is wrong with a filter, and where. */
+/** A compile error, with its offset in the filter's source. */
 export class SyntaxFault {
   readonly message: string;
   readonly at: number;
@@ -52,7 +52,7 @@ export class SyntaxFault {
   }
 }
 
-/** Signs by how strongly they bind, the weakest first. */
+/** Binary operators, lowest precedence first. */
 const levels: readonly (readonly string[])[] = [
   ['|'],
   [','],
@@ -65,7 +65,7 @@ const levels: readonly (readonly string[])[] = [
   ['*', '/', '%'],
 ];
 
-/** Reads a filter. Errors: jq's words for what is wrong */
+/** Returns a SyntaxFault with jq's error message if the filter is invalid. */
 export function parseFilter(source: string): Filter | SyntaxFault {
   charge(source.length);
   const tokens = tokenize(source);
@@ -79,7 +79,9 @@ export function parseFilter(source: string): Filter | SyntaxFault {
   return parser.fault ?? parser.unexpectedRest() ?? filter;
 }
 
-/** Reads tokens from left to right. After a fault it goes on with nothing, and the fault stays. */
+/**
+ * Recursive-descent parser. It records the first error in `fault` and skips the remaining tokens.
+ */
 class Parser {
   fault: SyntaxFault | undefined;
   readonly #tokens: readonly Token[];
@@ -124,7 +126,7 @@ class Parser {
       const isSign = this.#next.kind === 'mark' || text === 'and' || text === 'or';
       if (this.fault || !isSign || !signs.includes(text)) return left;
       this.#at++;
-      // `//` and assignments bind to the right.
+      // `//` and assignments are right-associative.
       const right = this.#binary(level === 2 || level === 3 ? level : level + 1);
       left = { kind: 'binary', sign: text, left, right };
     }
@@ -151,7 +153,9 @@ class Parser {
     return of;
   }
 
-  /** After `[`: `]`, `1]`, `"a"]`, `1:3]`, `:3]`, `1:]`. */
+  /**
+   * Parses the rest of `[]`, `[1]`, `["a"]`, `[1:3]`, `[:3]` or `[1:]` after the opening bracket.
+   */
   #bracket(of: Filter): Filter {
     if (this.#take(']')) return { kind: 'each', of };
     const from = this.#take(':') ? undefined : this.pipe();
@@ -267,7 +271,7 @@ class Parser {
     return { kind: 'object', fields };
   }
 
-  /** `a`, `$a`, `"a"`, `a: …`, `(…): …`. */
+  /** Parses one object entry: `a`, `$a`, `"a"`, `a: …` or `(…): …`. */
   #pair(): [Filter, Filter] {
     const { at, kind, text } = this.#next;
     let key: Filter;
@@ -285,7 +289,7 @@ class Parser {
     return [key, value ?? { kind: 'index', of: { kind: 'identity' }, by: key }];
   }
 
-  /** A value ends at a comma, so that only `|` goes on. */
+  /** Parses an object entry's value, which may contain `|` but ends at a comma. */
   #fieldValue(): Filter {
     const left = this.#binary(2);
     if (!this.#take('|')) return left;

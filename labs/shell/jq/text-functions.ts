@@ -4,7 +4,7 @@ import { asText, built, each, failed, iterate, one, type Outcome } from './outco
 import type { Argument, JqFunction } from './outcome.ts';
 import { describe, type Json } from './value.ts';
 
-/** Runs on a text. Errors: it is none */
+/** Calls `work` if the input is a string, and otherwise fails with the given message. */
 function onText(input: Json, complaint: string, work: (text: string) => Outcome): Outcome {
   return typeof input === 'string' ? work(input) : failed(`${describe(input)} ${complaint}`);
 }
@@ -35,7 +35,7 @@ function test(input: Json, pattern: Argument, flags = ''): Outcome {
   );
 }
 
-/** Replaces matches by what a filter makes of their named groups. */
+/** Implements `sub` and `gsub`. The filter `by` receives each match's named groups. */
 function replace(input: Json, pattern: Argument, by: Argument, flags: string): Outcome {
   return each(pattern(input), (value) =>
     withPattern(input, value, flags, (regex) => {
@@ -95,7 +95,6 @@ const trim =
         : one(input);
     });
 
-/** Functions that work on strings. */
 export const textFunctions: Readonly<Record<string, JqFunction>> = {
   'ascii_downcase/0': (input) =>
     onText(input, 'ascii_downcase input must be a string', (text) => one(text.toLowerCase())),

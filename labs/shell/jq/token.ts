@@ -1,14 +1,13 @@
-/** A piece of a filter's text. */
 export interface Token {
-  /** `field` is `.name`; `string` has its pieces; `format` is `@name`. */
+  /** A `field` is `.name`, a `format` is `@name`, and a `mark` is an operator or punctuation. */
   readonly kind: 'number' | 'string' | 'field' | 'name' | 'variable' | 'format' | 'mark' | 'end';
   readonly text: string;
   readonly at: number;
-  /** Of a string: text, and between the texts the filters of `\(…)`. */
+  /** For a string, its literal parts and the source of each `\(…)` interpolation. */
   readonly pieces?: readonly (string | { readonly source: string })[];
 }
 
-/** What stands for itself, the longest first. */
+/** Operators and punctuation, longest first. */
 const MARK = [
   String.raw`\?\/\/|\/\/=|\/\/|\|=|\+=|-=|\*=|\/=|%=`,
   String.raw`==|!=|<=|>=|\.\.|[.[\]{}()|,:;=<>+\-*/%?"]`,
@@ -27,7 +26,7 @@ const pattern = new RegExp(
   'y',
 );
 
-/** Takes a filter apart. Errors: the place of what is no token */
+/** Returns the tokens, or the offset of the first invalid one. */
 export function tokenize(source: string): Token[] | { readonly at: number } {
   const tokens: Token[] = [];
   let at = 0;

@@ -1,6 +1,5 @@
 import { charge, COST, joinLimited, limitDepth } from '../../cluster/kernel/index.ts';
 
-/** A JSON value. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 
 export type JsonObject = { [key: string]: Json };
@@ -30,7 +29,7 @@ function rank(value: Json): number {
   return order.indexOf(typeof value === 'boolean' ? String(value) : typeOf(value));
 }
 
-/** jq's order of all values: by type, then by content. Shape: negative, 0 or positive */
+/** Three-way comparison in jq's sort order: by type, then by value. */
 export function compare(a: Json, b: Json): number {
   charge(COST.scan + (typeof a === 'string' ? a.length * COST.copy : 0));
   if (rank(a) !== rank(b)) return rank(a) - rank(b);
@@ -61,16 +60,16 @@ export function sortedKeys(object: JsonObject): string[] {
   return keys.sort();
 }
 
-/** How a value is printed. */
+/** Output formatting options. */
 export interface Style {
-  /** What stands before an inner line; '' puts all on one line. */
+  /** One level of indentation, or '' for compact output. */
   readonly indent: string;
   readonly isSorted: boolean;
 }
 
 const compact: Style = { indent: '', isSorted: false };
 
-/** A value as jq prints it. */
+/** Serializes a value as jq prints it. */
 export function format(value: Json, style: Style = compact, depth = 0): string {
   limitDepth(depth);
   charge(0.5 + (typeof value === 'string' ? value.length : 0) * COST.copy);
@@ -91,7 +90,7 @@ export function format(value: Json, style: Style = compact, depth = 0): string {
   return `${open}\n${inner}${joinLimited(parts, `,\n${inner}`)}\n${before}${close}`;
 }
 
-/** Large numbers have an exponent from 1e17 on, as C's `%.17g` writes them. */
+/** Numbers from 1e17 up use exponent notation, like C's `%.17g`. */
 function formatNumber(value: number): string {
   if (Math.abs(value) < 1e17) return String(value);
   return Number.isFinite(value)
@@ -99,7 +98,7 @@ function formatNumber(value: number): string {
     : `${value < 0 ? '-' : ''}1.7976931348623157e+308`;
 }
 
-/** A value in an error: its type and its beginning. Shape: `array ([1,2])` */
+/** Describes a value for an error message by its type and truncated JSON: `array ([1,2])`. */
 export function describe(value: Json): string {
   const text = format(value);
   return `${typeOf(value)} (${text.length > 11 ? `${text.slice(0, 10)}...` : text})`;

@@ -2,9 +2,9 @@
  * less: a small pager. Like the real one, it copies its input when the output isn't a terminal.
  *
  * pager.ts has the scrolling and searching; this file connects it to the input and the terminal.
+ * Only the keys in pager.ts work, multiple files are concatenated, and colours are stripped.
  *
- * Source:  less 590
- * Differs: only the keys in pager.ts; several files are shown as one; colours are removed
+ * Source: less 590
  */
 import { Condition, wait, type Stream, type Task } from '../../cluster/kernel/index.ts';
 import { eachInput, openInput } from '../coreutils/input.ts';
@@ -66,7 +66,7 @@ function* page(tool: Tool, inputs: readonly Stream[]): Task<void> {
     ignoresCase: tool.has('ignore-case'),
   });
   const moved = new Condition();
-  // Reading only as far as the reader has scrolled makes an endless writer wait.
+  // Read only as far as the user has scrolled, so a program with endless output blocks.
   function* readText(): Task<void> {
     let size = 0;
     for (const input of inputs) {

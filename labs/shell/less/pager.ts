@@ -11,7 +11,7 @@ export interface PagerOptions {
 
 const KEYS = 'Keys in this lab: q, arrows, Space, b, d, u, g, G, /PATTERN, n, N';
 
-/** The text that less has read, the part on screen, and what each key does. It scrolls by rows. */
+/** The pager's buffered text, scroll position and key handling. It scrolls by screen rows. */
 export class Pager {
   readonly #size: () => WindowSize;
   readonly #options: PagerOptions;
@@ -20,7 +20,7 @@ export class Pager {
   readonly #rows: { readonly line: number; readonly text: string }[] = [];
   #partial = '';
   #isComplete = false;
-  /** May lie beyond the rows that have been read so far. */
+  /** The first visible row. It can be past the rows read so far. */
   #top = 0;
   #left = 0;
   #pattern = '';
@@ -60,7 +60,7 @@ export class Pager {
     this.append(this.#partial === '' ? '' : '\n');
   }
 
-  /** Returns false when the reader quits. */
+  /** Returns false when the user quits. */
   press(key: Key): boolean {
     const names = key.kind === 'text' ? [...key.text] : [key.name];
     return names.every((name) => {

@@ -1,12 +1,12 @@
 /**
- * man: a short page about each program, and about what of it the lab has.
+ * man, with a short page for each program.
  *
- * The real pages are long and tell of much that is not here. These are the lab's own: the name, how
- * it is called, what is modelled (page-table.ts).
+ * The real pages are long and describe many features the lab lacks, so page-table.ts has our own.
+ * Each gives the name, a synopsis and what's modelled.
  *
- * What it leaves out: a pager, the sections 2 to 7, pages of programs that have `--help`.
+ * Not modelled: a pager, sections 2 to 7, and pages for programs that have `--help`.
  *
- * Source: the layout and the messages of man-db 2.11
+ * Source: the layout and messages of man-db 2.11
  */
 import type { Process, Program } from '../../cluster/kernel/index.ts';
 import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
@@ -56,7 +56,7 @@ function format(process: Process, name: string): string | undefined {
   );
 }
 
-/** Lines of at most the page's width. */
+/** Indents and word-wraps text to the page width. */
 function fold(text: string): string {
   let [out, line] = ['', ''];
   for (const word of text.split(' ')) {
@@ -68,7 +68,7 @@ function fold(text: string): string {
   return `${out}${INDENT}${line}\n`;
 }
 
-/** Pages whose name or purpose a pattern matches; `.` matches them all. */
+/** Implements `man -k`, matching a regex against page names and descriptions. */
 function search(process: Process, word: string): string | undefined {
   const pattern = compileRegex(word, 'basic', 'i');
   if ('error' in pattern) return undefined;
@@ -78,12 +78,12 @@ function search(process: Process, word: string): string | undefined {
   return lines.length === 0 ? undefined : lines.join('');
 }
 
-/** A page comes with its program: where etcd runs alone there is no `kubectl`. */
+/** A page exists only if its program is installed: an etcd-only host has none for `kubectl`. */
 function isThere(process: Process, name: string): boolean {
   return surroundingsOf(process).findProgram(name, '/') !== undefined;
 }
 
-/** Shape: `jq (1)               - pick JSON apart` */
+/** Formats a line of `man -k` output. */
 function summary(name: string, { section, what }: Page): string {
   return `${`${name} (${section})`.padEnd(20)} - ${what}\n`;
 }

@@ -1,4 +1,4 @@
-/** One page: what a program is for, how it is called, and what of it the lab has. */
+/** A man page: the program's purpose, its synopsis and which features are modelled. */
 export interface Page {
   readonly section: 1 | 8;
   readonly what: string;
@@ -18,7 +18,6 @@ const page = (
   modelled,
 });
 
-/** The lab's own pages, by name. */
 export const pages: Readonly<Record<string, Page>> = {
   awk: page(
     1,

@@ -1,9 +1,9 @@
 import { reversed } from '../full-screen.ts';
 
-/** A key and what it does, as the two lines at the bottom name them. */
+/** A shortcut and its label, as shown in the two help lines at the bottom. */
 export type Hint = readonly [key: string, what: string];
 
-/** In pairs: one above the other. */
+/** Each consecutive pair forms one column. */
 export const editHints: readonly Hint[] = [
   ['^G', 'Help'],
   ['^X', 'Exit'],
@@ -29,7 +29,7 @@ export const yesNoHints: readonly Hint[] = [
   ['^C', 'Cancel'],
 ];
 
-/** Shape: `  GNU nano 7.2        /etc/haproxy/haproxy.cfg *` over the whole width, reversed */
+/** The full-width title bar in reverse video: version, file name and "Modified" flag. */
 export function titleBar(name: string, isModified: boolean, columns: number): string {
   const left = '  GNU nano 7.2';
   const right = isModified ? 'Modified  ' : '';
@@ -40,19 +40,18 @@ export function titleBar(name: string, isModified: boolean, columns: number): st
   return reversed((middle + right).slice(0, columns));
 }
 
-/** A word about what happened, in the middle. Shape: `[ Wrote 3 lines ]` */
+/** A centred status message, such as `[ Wrote 3 lines ]`. */
 export function statusBar(message: string, columns: number): string {
   if (message === '') return '';
   const text = `[ ${message} ]`.slice(0, columns);
   return ' '.repeat(Math.floor((columns - text.length) / 2)) + reversed(text);
 }
 
-/** The line in which something is asked. */
 export function promptBar(question: string, answer: string, columns: number): string {
   return reversed(`${question}${answer}`.slice(-columns).padEnd(columns));
 }
 
-/** The two lines of hints, as many as fit. */
+/** Renders the two help lines with as many shortcuts as fit. */
 export function hintBars(hints: readonly Hint[], columns: number): readonly [string, string] {
   const most = Math.floor((columns + 40) / 20);
   const count = Math.min(Math.ceil(hints.length / 2), Math.max(1, most));

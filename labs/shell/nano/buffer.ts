@@ -1,14 +1,12 @@
-/** A place in the text: lines and characters from 0. */
+/** A zero-based position in the text. */
 export interface Spot {
   readonly line: number;
   readonly column: number;
 }
 
 /**
- * The text that is edited, as lines, and where the cursor stands in it.
- *
- * Keeps:   there is always a line; the cursor is in the text
- * Units:   columns in UTF-16 code units
+ * The text being edited and its cursor. There's always at least one line, and the cursor is always
+ * within the text. Columns are in UTF-16 code units.
  */
 export class TextBuffer {
   readonly lines: string[];
@@ -19,7 +17,7 @@ export class TextBuffer {
   #cut = '';
   #wasCutting = false;
 
-  /** A last line feed ends the last line; it does not begin another one. */
+  /** A trailing newline terminates the last line rather than starting a new one. */
   constructor(text: string) {
     this.lines = text.replace(/\n$/, '').split('\n');
   }
@@ -33,7 +31,7 @@ export class TextBuffer {
     return this.lines[this.line]!;
   }
 
-  /** Goes somewhere, or as near to it as there is text. */
+  /** Moves the cursor, clamping it to the text. */
   moveTo(line: number, column: number): void {
     this.#wanted = undefined;
     this.#wasCutting = false;
@@ -41,7 +39,7 @@ export class TextBuffer {
     this.column = Math.max(0, Math.min(column, this.current.length));
   }
 
-  /** Up or down, towards the column where the way began. */
+  /** Moves up or down, staying as close as possible to the column where the movement started. */
   moveBy(lines: number): void {
     const wanted = this.#wanted ?? this.column;
     this.moveTo(this.line + lines, wanted);
@@ -58,7 +56,7 @@ export class TextBuffer {
     else if (this.line < this.lines.length - 1) this.moveTo(this.line + 1, 0);
   }
 
-  /** Puts text in at the cursor, which then stands behind it. */
+  /** Inserts text at the cursor and moves the cursor past it. */
   insert(text: string): void {
     const [before, after] = [this.current.slice(0, this.column), this.current.slice(this.column)];
     const pieces = text.split('\n');
@@ -73,7 +71,7 @@ export class TextBuffer {
     this.moveTo(this.line + pieces.length - 1, column);
   }
 
-  /** Takes away the character at the cursor, or the end of its line. */
+  /** Deletes the character at the cursor. At the end of a line, joins it with the next. */
   deleteNext(): void {
     const isAtEnd = this.column === this.current.length;
     if (isAtEnd && this.line === this.lines.length - 1) return;
@@ -91,7 +89,7 @@ export class TextBuffer {
     this.deleteNext();
   }
 
-  /** Cuts a whole line; lines cut one after the other stay together. */
+  /** Cuts the current line. Consecutive cuts accumulate in the cut buffer. */
   cutLine(): void {
     const isLast = this.line === this.lines.length - 1;
     if (isLast && this.current === '') return;
@@ -107,7 +105,7 @@ export class TextBuffer {
     if (this.#cut !== '') this.insert(this.#cut);
   }
 
-  /** Looks behind the cursor, and from the top again. Shape: undefined where there is none */
+  /** Searches forward from the cursor, ignoring case and wrapping around at the end. */
   find(wanted: string): (Spot & { readonly isWrapped: boolean }) | undefined {
     const lower = wanted.toLowerCase();
     for (let step = 0; step <= this.lines.length; step++) {

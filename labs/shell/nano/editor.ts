@@ -21,10 +21,10 @@ import { TextBuffer } from './buffer.ts';
 import type { KeySource } from './key-source.ts';
 import { Viewport } from './view.ts';
 
-/** Rows that are not text: the title, the status, two lines of hints. */
+/** Rows reserved for the title bar, the status bar and the two help lines. */
 const BAR_ROWS = 4;
 
-/** One file being edited. */
+/** An editing session for one file. */
 export class NanoEditor {
   readonly #process: Process;
   readonly #keys: KeySource;
@@ -43,7 +43,7 @@ export class NanoEditor {
     this.#name = name;
   }
 
-  /** Edits until the user leaves. */
+  /** Runs until the user exits. */
   *run(line: number): Task<void> {
     this.#load();
     this.#buffer.moveTo(line - 1, 0);
@@ -158,7 +158,7 @@ export class NanoEditor {
     }
   }
 
-  /** Asks for a name and writes. Shape: true where the file was written */
+  /** Prompts for a file name and saves. Returns true if the file was written. */
   *#writeOut(): Task<boolean> {
     const name = yield* this.#ask('File Name to Write: ', this.#name);
     if (name === undefined || name === '') {
@@ -206,7 +206,7 @@ export class NanoEditor {
     else this.#message = given ? 'Invalid line or column number' : 'Cancelled';
   }
 
-  /** Reads one line at the bottom. Shape: undefined where it was cancelled */
+  /** Prompts for a line in the status bar. Returns undefined if the user cancels. */
   *#ask(question: string, given: string): Task<string | undefined> {
     let answer = given;
     for (;;) {
@@ -240,7 +240,7 @@ export class NanoEditor {
     yield* this.#screen.paint(lines, cursor ?? { row: view.row + 1, column: view.column });
   }
 
-  /** Shape: `line 3/10 (30%), col 1/5 (20%), char 20/100 (20%)` */
+  /** Formats the cursor position for ^C: `line 3/10 (30%), col 1/5 (20%), char 20/100 (20%)`. */
   #place(): string {
     const { column, current, line, lines, text } = this.#buffer;
     const before = lines.slice(0, line).join('\n').length + (line > 0 ? 1 : 0) + column;

@@ -1,14 +1,14 @@
 /**
- * nano: the editor that says at the bottom which keys it knows.
+ * The nano text editor.
  *
- * buffer.ts is the text, view.ts what of it is seen, bars.ts the title and the lines at the bottom,
- * editor.ts what the keys do, key-source.ts turns a raw terminal into keys. The screen is drawn by
- * changed lines (../full-screen.ts), and nothing sleeps, so editing costs no virtual time.
+ * buffer.ts holds the text, view.ts computes the visible part, bars.ts renders the title, status
+ * and help bars, key-source.ts reads keys from the terminal and editor.ts handles them. Only
+ * changed lines are redrawn (../full-screen.ts). Nothing sleeps, so editing takes no virtual time.
  *
- * What it leaves out: undo, replace, justify, execute, help pages, syntax colours, the mouse,
- * backup files, several buffers at once; a line that is too wide scrolls, it does not wrap.
+ * Not modelled: undo, replace, justify, execute, help pages, syntax highlighting, the mouse, backup
+ * files and multiple open buffers. Long lines scroll horizontally instead of wrapping.
  *
- * Source: GNU nano 7.2, its layout and its words
+ * Source: the layout and messages of GNU nano 7.2
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { FullScreen } from '../full-screen.ts';

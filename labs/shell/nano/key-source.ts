@@ -1,7 +1,7 @@
 import { select, type Process, type Task, type Terminal } from '../../cluster/kernel/index.ts';
 import { KeyReader, type Key } from '../editor/keys.ts';
 
-/** The keys that are pressed, one after the other. */
+/** Reads key presses from a terminal in raw mode. */
 export class KeySource {
   readonly #process: Process;
   readonly #terminal: Terminal;
@@ -13,13 +13,14 @@ export class KeySource {
     this.#terminal = terminal;
   }
 
-  /** What was typed and not read: the shell's. */
+  /** Removes and returns unread input, which belongs to the shell. */
   get rest(): string {
     return this.#reader.takeRest();
   }
 
   /**
-   * Waits for a key. Shape: undefined where the terminal is gone; `resize` where its size changed
+   * Waits for the next key. A resize is reported as ^L (redraw).
+   * @returns undefined once the terminal has closed.
    */
   *next(): Task<Key | undefined> {
     for (;;) {

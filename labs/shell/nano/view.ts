@@ -4,10 +4,10 @@ import type { TextBuffer } from './buffer.ts';
 
 const TAB = 8;
 
-/** What a view needs to know of a text. */
+/** The parts of a buffer needed to render it. */
 export type Shown = Pick<TextBuffer, 'column' | 'current' | 'line' | 'lines'>;
 
-/** What is seen of a text, and where the cursor is on the screen. */
+/** The visible lines and the cursor's screen position. */
 export interface View {
   readonly lines: readonly string[];
   readonly row: number;
@@ -15,10 +15,8 @@ export interface View {
 }
 
 /**
- * Lays a text out: a line that is too wide shows a part of itself, with `<` and `>` where it goes
- * on.
- *
- * Keeps:   the cursor is on the screen; the text scrolls by half a screen where it would leave it
+ * Keeps the cursor visible, recentring the text when it would leave the screen. Long lines are
+ * clipped, with `<` and `>` marking the hidden parts.
  */
 export class Viewport {
   #top = 0;
@@ -36,17 +34,17 @@ export class Viewport {
   }
 }
 
-/** Where the visible part of a line begins, so that the cursor is in it. */
+/** The horizontal scroll offset that keeps the cursor visible. */
 function startOf(cursor: number, columns: number): number {
   if (cursor < columns - 1) return 0;
   const step = columns - TAB;
   return Math.floor((cursor - TAB) / step) * step;
 }
 
-/** Drawing shorter lines is ordinary editing, which takes no virtual time. Units: characters */
+/** Only lines with more characters than this cost work to draw, so ordinary editing is free. */
 const LONG_LINE = 65_536;
 
-/** Tabs as blanks, control characters as `^X`. */
+/** Expands tabs to spaces and shows control characters as `^X`. */
 function expand(line: string): string {
   if (line.length > LONG_LINE) charge(line.length * COST.copy);
   const cells = line

@@ -8,9 +8,9 @@ export type Dialect = 'basic' | 'extended' | 'fixed' | 'perl' | 'lenient';
 
 export type Compiled = Regex | { readonly error: string };
 
-/** Units: patterns */
+/** Maximum number of patterns per cache. */
 const CACHED_MAX = 64;
-/** Units: syntax nodes */
+/** Patterns with more syntax nodes than this aren't cached. */
 const CACHED_SIZE_MAX = 2_000;
 
 /**

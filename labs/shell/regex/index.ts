@@ -18,7 +18,10 @@ export function* loadRegexEngine(): Task<void> {
   yield* loadModule('regex');
 }
 
-/** Flags are any of `ims`. Errors: compiling and matching can both throw a LimitError */
+/**
+ * @param flags Any of `ims`.
+ * @throws LimitError if the pattern is too large. Matching can throw it too.
+ */
 export function compileRegex(
   pattern: string,
   dialect: Engine.Dialect,

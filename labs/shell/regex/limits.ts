@@ -1,11 +1,11 @@
 import { charge, LimitError } from '../../cluster/kernel/index.ts';
 
-/** With counted repeats written out. Units: characters, and syntax nodes */
+/** Maximum pattern size, both in characters and in syntax nodes after expanding counted repeats. */
 const PATTERN_SIZE_MAX = 100_000;
 
-/** For all the matches in one line or string. Units: backtracker steps */
+/** Maximum backtracker steps for all the matches in one line or string. */
 const STEPS_MAX = 10_000_000;
-/** Added to that, so that a simple pattern can scan a very long line. */
+/** Extra steps allowed per character, so that a simple pattern can scan a very long line. */
 const STEPS_PER_CHARACTER = 32;
 
 /** Bounds the backtracker's memory, which a long line's step budget does not. */
@@ -13,7 +13,7 @@ const SAVED_STATES_MAX = 10_000_000;
 
 const TOO_COMPLEX = 'regular expression too complex';
 
-/** What one step costs the command. Units: work */
+/** The cost of one step in work units. */
 export const STEP_WORK = 1 / 32;
 
 export function limitPatternSize(size: number): void {
@@ -25,7 +25,7 @@ export function limitSavedStates(count: number): void {
   if (count > SAVED_STATES_MAX) throw new LimitError(TOO_COMPLEX, SAVED_STATES_MAX, 'saved states');
 }
 
-/** The work done on one text. Counting instead of timing keeps replays exact. */
+/** Limits the steps spent on one text. Counting steps instead of time keeps replays exact. */
 export class StepBudget {
   spent = 0;
   searches = 0;

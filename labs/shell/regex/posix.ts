@@ -13,13 +13,12 @@ export function describeProblem(pattern: string, isBasic: boolean): string {
 }
 
 /**
- * Translates a basic or extended POSIX pattern to JavaScript's syntax.
- *
- * Differs: the first alternative that matches wins, not the longest
+ * Translates a basic or extended POSIX pattern to JavaScript's syntax. Unlike in POSIX, the first
+ * matching alternative wins, not the longest.
  */
 export function translatePosix(pattern: string, isExtended: boolean): string {
   let source = '';
-  /** True where a `*` would stand for itself, and a `^` for the start. */
+  /** True at the start of a subexpression, where `*` can't repeat anything and `^` is an anchor. */
   let isStart = true;
   let isInInterval = false;
   for (let at = 0; at < pattern.length; at++) {

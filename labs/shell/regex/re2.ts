@@ -5,14 +5,14 @@ import { canMatchEmpty, type Atom, type RegexNode, type Repeat, type Syntax } fr
 /** Returns the start and end of each group in the first match, with -1 for an unused group. */
 export type LinearSearch = (text: string, from: number) => readonly number[] | undefined;
 
-/** RE2 lacks a construct, or gives it a different meaning. */
+/** Thrown if RE2 lacks a construct or gives it a different meaning. */
 class Unsupported extends Error {}
 
 /** JavaScript's `\s`. RE2's has only the ASCII characters. */
 const SPACES =
   '\\t-\\r \\xa0\\x{1680}\\x{2000}-\\x{200a}\\x{2028}\\x{2029}\\x{202f}\\x{205f}\\x{3000}\\x{feff}';
 
-/** Units: work */
+/** The cost of compiling a pattern, in work units. */
 const COMPILE_WORK = 100;
 
 /** Escapes that mean the same in both dialects. */

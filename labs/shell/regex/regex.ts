@@ -12,14 +12,14 @@ export interface Match {
   readonly groups: readonly (string | undefined)[];
 }
 
-/** RE2 can be slow to compile larger patterns. Units: characters, and syntax nodes */
+/** Maximum pattern size for RE2, in characters and in syntax nodes. Larger ones compile slowly. */
 const LINEAR_SIZE_MAX = 1_000;
 
 /*
  * RE2 can't be stopped midway, and each search may read to the end of the text. So very long texts
  * and long series of matches go to the backtracker, whose steps are counted.
  */
-/** Units: syntax nodes times characters */
+/** Measured in syntax nodes times characters. */
 const LINEAR_STEPS_MAX = 10_000_000;
 const LINEAR_SEARCHES_MAX = 4;
 
@@ -31,7 +31,10 @@ export class Regex {
   readonly #program: RegexProgram;
   readonly #linear: LinearSearch | undefined;
 
-  /** Flags are any of `imsu`. Errors: throws SyntaxError, or LimitError for a huge pattern */
+  /**
+   * @param flags Any of `imsu`.
+   * @throws SyntaxError if the pattern is invalid, or LimitError if it's too large.
+   */
   constructor(source: string, flags: string) {
     const syntax = parseRegex(source, flags);
     this.source = source;
@@ -42,7 +45,7 @@ export class Regex {
     this.#linear = isSmall && !this.#isLiteral ? compileLinear(syntax) : undefined;
   }
 
-  /** Units: syntax nodes */
+  /** The number of syntax nodes. */
   get size(): number {
     return this.#program.size;
   }

@@ -42,7 +42,10 @@ const UNICODE_CHARACTER = /\\[pPu]\{[^}]*\}|\\u[dD][89abAB]..\\u[dD][c-fC-F]..|[
 const OCTAL_ESCAPE = /\\(?:[0-3][0-7]{0,2}|[4-7][0-7]?)/y;
 const GROUP_OR_ESCAPED = /\\[^]|\[(?:[^\]\\]|\\[^])*\]|\((?:\?<(?![=!])([^>]+)>|(?!\?))/g;
 
-/** Parses JavaScript's regular expression syntax. Errors: throws SyntaxError */
+/**
+ * Parses JavaScript's regular expression syntax.
+ * @throws SyntaxError if the pattern is invalid.
+ */
 export function parseRegex(source: string, flags: string): Syntax {
   // Constructing a RegExp validates the pattern without running it.
   RegExp(source, flags);

@@ -2,10 +2,10 @@ import { charge, COST } from '../../cluster/kernel/index.ts';
 import { compilePattern } from './search.ts';
 import type { VimText } from './text.ts';
 
-/** What stands behind a colon wants of the editor. */
+/** The actions that an Ex (`:`) command asks the editor to take. */
 export interface ExOutcome {
   readonly message?: string;
-  /** Writes the text, into another file where it is named. */
+  /** Save the buffer, to `name` if one is given. */
   readonly write?: { readonly name?: string };
   readonly quit?: boolean;
   readonly hasNumbers?: boolean;
@@ -13,7 +13,7 @@ export interface ExOutcome {
 
 const UNSAVED = 'E37: No write since last change (add ! to override)';
 
-/** Does what `:` and a line say. */
+/** Runs the command typed after `:`. */
 export function runExCommand(source: string, text: VimText, lastSearch: string): ExOutcome {
   const { range, rest } = readRange(source.trim(), text);
   const [, name = '', bang = '', argument = ''] = /^([a-z]*)(!?)\s*(.*)$/s.exec(rest) ?? [];
@@ -72,7 +72,7 @@ function set(option: string): ExOutcome {
 
 type Range = readonly [first: number, last: number];
 
-/** Shape: `%`, `3`, `.,$`, `2,5` before a command; the cursor's line where none is given */
+/** Parses a leading range such as `%`, `3`, `.,$` or `2,5`. Defaults to the current line. */
 function readRange(
   source: string,
   text: VimText,
@@ -91,7 +91,7 @@ function readRange(
   return { range: [first, last], rest: source.slice(found[0].length) };
 }
 
-/** `:%s/old/new/g` */
+/** Implements `:s/old/new/flags`. */
 function substitute(
   mark: string,
   rest: string,

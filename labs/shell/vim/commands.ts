@@ -3,27 +3,27 @@ import { findCharacter, moveBy, type Motion } from './motions.ts';
 import { search } from './search.ts';
 import { indentOf, type Spot, type VimText } from './text.ts';
 
-/** What keys need of the editor. */
+/** The editor services that normal-mode commands use. */
 export interface Desk {
   readonly text: VimText;
   readonly page: number;
   next(): Task<string | undefined>;
-  /** Reads a line at the bottom. Errors: undefined where it was given up */
+  /** Prompts on the bottom line. Returns undefined if the user cancels. */
   ask(mark: string): Task<string | undefined>;
-  /** Takes text until Esc. */
+  /** Runs insert mode until Esc. */
   insert(): Task<void>;
   say(message: string): void;
-  /** Types the last change again. */
+  /** Replays the last change, for `.`. */
   repeat(): void;
 }
 
-/** What was searched for last, and in which direction. */
+/** The most recent search. */
 export interface Searched {
   pattern: string;
   isBack: boolean;
 }
 
-/** Short names for what an operator and a motion do together. */
+/** Keys that are shorthand for an operator plus a motion. */
 const shortcuts: Readonly<Record<string, readonly [operator: string, motion: string]>> = {
   ...{ x: ['d', 'l'], delete: ['d', 'l'], X: ['d', 'h'], D: ['d', '$'], C: ['c', '$'] },
   ...{ Y: ['y', 'y'], s: ['c', 'l'], S: ['c', 'c'] },
@@ -31,10 +31,7 @@ const shortcuts: Readonly<Record<string, readonly [operator: string, motion: str
 const OPERATORS = 'dcy<>';
 const SHIFT = 8;
 
-/**
- * One command of the first mode, of which the first key was read. Shape: true where the text was
- * changed by it
- */
+/** Runs the normal-mode command that starts with `key`. Returns true if `.` should repeat it. */
 export function* runCommand(desk: Desk, key: string, searched: Searched): Task<boolean> {
   const { count, first } = yield* readCount(desk, key);
   const { text } = desk;
@@ -60,7 +57,7 @@ function* readCount(desk: Desk, key: string) {
   return { count: digits === '' ? undefined : Number(digits), first };
 }
 
-/** `i`, `a`, `o` and the like: begins to take text. Shape: false where the key is none of them */
+/** Enters insert mode for `i`, `a`, `o` and similar keys. Returns false for any other key. */
 function* maybeInsert({ insert, text }: Desk, key: string): Task<boolean> {
   const { column, current, line } = text;
   const columns: Readonly<Record<string, number>> = {
@@ -118,7 +115,7 @@ function seek({ say, text }: Desk, { pattern }: Searched, isBack: boolean): Moti
   return stay(text);
 }
 
-/** `d`, `c`, `y`, `<` and `>`, with what they are about: `dd`, `d3w`, `y$`, `>G`. */
+/** Applies the operator `d`, `c`, `y`, `<` or `>` to a motion: `dd`, `d3w`, `y$`, `>G`. */
 function* operate(
   desk: Desk,
   searched: Searched,
@@ -132,7 +129,7 @@ function* operate(
   const count =
     outer === undefined && inner === undefined ? undefined : (outer ?? 1) * (inner ?? 1);
   const isTwice = first === operator;
-  // `cw` leaves the blank behind the word.
+  // `cw` acts like `ce`: it keeps the whitespace after the word.
   const isWord =
     operator === 'c' && first.toLowerCase() === 'w' && /\S/.test(text.current[text.column] ?? '');
   const asked = isWord ? (first === 'w' ? 'e' : 'E') : first;
@@ -156,7 +153,7 @@ function* operate(
     return operator !== 'y';
   }
   const end = { line: to.line, column: to.column + (motion.kind === 'inclusive' ? 1 : 0) };
-  // A word's end is on its line, though the next word begins on another.
+  // On a line's last word, `w` stops at the end of the line rather than at the next word.
   const isOverLine =
     first.toLowerCase() === 'w' &&
     end.line > from.line &&
@@ -197,7 +194,7 @@ function* operateOnLines(desk: Desk, operator: string, first: number, last: numb
   }
 }
 
-/** What is left: single keys that change something. */
+/** Handles the remaining normal-mode keys, such as `p`, `u`, `r` and `J`. */
 function* change(desk: Desk, key: string, count: number): Task<boolean> {
   const { text } = desk;
   const { column, current, line } = text;

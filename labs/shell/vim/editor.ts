@@ -13,10 +13,10 @@ import { runCommand, type Desk, type Searched } from './commands.ts';
 import { ESCAPE, PASTE_END, PASTE_START, RESIZED, type VimKeys } from './keys.ts';
 import { VimText } from './text.ts';
 
-/** The lowest line is for messages, and for what stands behind a colon. */
+/** The bottom row is reserved for messages and the `:` command line. */
 const BAR_ROWS = 1;
 
-/** One file being edited. */
+/** An editing session for one file. */
 export class VimEditor {
   readonly #process: Process;
   readonly #keys: VimKeys;
@@ -39,7 +39,7 @@ export class VimEditor {
     this.#name = name;
   }
 
-  /** Edits until the user leaves. Shape: the status, which `:cq` makes 1 */
+  /** Runs until the user quits, and returns the exit status (1 after `:cq`). */
   *run(line: number): Task<number> {
     this.#load();
     this.#text.moveTo(line, 0);
@@ -60,7 +60,7 @@ export class VimEditor {
           this.#lastChange = this.#keys.pressed;
         }
       } catch (error) {
-        // Exiting would lose the reader's edits.
+        // Show the error instead of exiting, which would lose the user's edits.
         if (!(error instanceof LimitError)) throw error;
         this.#message = error.message;
       }
@@ -93,7 +93,7 @@ export class VimEditor {
     }
   }
 
-  /** In the first mode the cursor is on a character, and never behind the last. */
+  /** In normal mode, the cursor can't be past the last character of the line. */
   #keepInLine(): void {
     const { column, current, line } = this.#text;
     if (column > 0 && column >= current.length) this.#text.moveTo(line, current.length - 1);
@@ -151,7 +151,7 @@ export class VimEditor {
     else if (key === '\t' || (key.length <= 2 && key >= ' ')) text.insert(key);
   }
 
-  /** Reads one line at the bottom. */
+  /** Prompts on the bottom line. Returns undefined if the user cancels. */
   *#ask(mark: string): Task<string | undefined> {
     let line = '';
     for (;;) {
@@ -183,7 +183,7 @@ export class VimEditor {
     if (quit) this.#isDone = true;
   }
 
-  /** `ZZ` saves what has changed, `ZQ` does not. */
+  /** Handles `ZZ` (save if modified, then quit) and `ZQ` (quit without saving). */
   *#leave(): Task<void> {
     const key = yield* this.#nextKey();
     if (key === 'Q' || (key === 'Z' && (!this.#text.isModified || this.#save())))
@@ -207,7 +207,7 @@ export class VimEditor {
     }
   }
 
-  /** Shape: false where it could not be written */
+  /** @returns false if the file couldn't be written. */
   #save(other?: string): boolean {
     const name = other ?? this.#name;
     if (name === '') {
@@ -256,7 +256,7 @@ export class VimEditor {
   }
 }
 
-/** Shape: `3L, 24B` */
+/** Formats the line and byte counts, such as `3L, 24B`. */
 function measure(text: string): string {
   return `${text.split('\n').length - (text.endsWith('\n') ? 1 : 0)}L, ${byteLength(text)}B`;
 }

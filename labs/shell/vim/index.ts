@@ -1,15 +1,14 @@
 /**
- * vi: the editor that is on every machine, and that `kubectl edit` opens.
+ * vi, which is installed on every host and is the editor that `kubectl edit` opens.
  *
- * It has two modes. In the first, keys are commands: `i` begins to insert, `dd` deletes a line,
- * `:wq` saves and ends. Esc leads back to it. keys.ts turns what a terminal sends into keys,
- * text.ts is the text with its past, motions.ts goes about in it, commands.ts is what keys do, and
- * command-line.ts what stands behind a colon. editor.ts ties them together and draws.
+ * It has normal mode and insert mode. keys.ts decodes terminal input, text.ts holds the buffer and
+ * undo history, motions.ts moves the cursor, commands.ts has the normal-mode commands and
+ * command-line.ts has the `:` commands. editor.ts runs the main loop and draws the screen.
  *
- * What it leaves out: visual mode, registers with names, macros, marks, windows, several files,
- * settings but `number`, colours, swap files.
+ * Not modelled: visual mode, named registers, macros, marks, windows, multiple files, options other
+ * than `number`, colours and swap files.
  *
- * Source: Vim 9.0, as Debian 12 has it: its keys and its messages
+ * Source: the keys and messages of Vim 9.0 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { FullScreen } from '../full-screen.ts';

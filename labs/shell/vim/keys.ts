@@ -1,7 +1,7 @@
 import { select, type Process, type Task, type Terminal } from '../../cluster/kernel/index.ts';
 
 export const ESCAPE = '\u001b';
-/** The window has another size: only the picture changes. */
+/** A pseudo-key for a terminal resize, which only needs a redraw. */
 export const RESIZED = 'resized';
 /** The markers around pasted text. */
 export const PASTE_START = 'paste-start';
@@ -15,15 +15,15 @@ const sequences: Readonly<Record<string, string>> = {
 const KEY = /^(?:\u001b[[O]([\d;]*[A-Za-z~])|[^])/u;
 
 /**
- * The keys that are pressed: a character each, or a name such as `up`.
+ * Reads key presses, each as a character or a name such as `up`.
  *
- * A terminal sends a key with a name at once, so an Esc with nothing behind it is the key itself.
+ * A terminal sends an escape sequence in one chunk, so an Esc with nothing after it is the Esc key.
  */
 export class VimKeys {
   readonly #process: Process;
   readonly #terminal: Terminal;
   #waiting: string[] = [];
-  /** Those of the command that is being read: `.` types them again. */
+  /** The keys of the current command, recorded so that `.` can replay them. */
   pressed: string[] = [];
 
   constructor(process: Process, terminal: Terminal) {
@@ -31,12 +31,12 @@ export class VimKeys {
     this.#terminal = terminal;
   }
 
-  /** Types keys before all that wait. */
+  /** Queues keys ahead of any pending input. */
   repeat(keys: readonly string[]): void {
     this.#waiting = [...keys, ...this.#waiting];
   }
 
-  /** Shape: undefined where the terminal is gone */
+  /** @returns undefined once the terminal has closed. */
   *next(): Task<string | undefined> {
     while (this.#waiting.length === 0) {
       let text = '';

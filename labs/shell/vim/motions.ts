@@ -1,13 +1,16 @@
 import { charge } from '../../cluster/kernel/index.ts';
 import { indentOf, type Spot, type VimText } from './text.ts';
 
-/** Where a key leads. */
+/** The destination of a cursor motion. */
 export interface Motion extends Spot {
-  /** What is deleted or copied on the way: whole lines, or with the last character. */
+  /** Whether an operator covers whole lines or includes the last character. Exclusive if unset. */
   readonly kind?: 'lines' | 'inclusive';
 }
 
-/** Shape: no `count` where none was typed. Errors: undefined where the key is no motion */
+/**
+ * Returns the motion for a key, or undefined if it isn't a motion key.
+ * @param count The numeric prefix, if one was typed.
+ */
 export function moveBy(
   key: string,
   text: VimText,
@@ -74,7 +77,10 @@ export function moveBy(
   }
 }
 
-/** Words are letters and digits, or other marks side by side; with a capital, all but blanks. */
+/**
+ * Implements `w`, `b` and `e`, where a word is a run of word characters or of punctuation. For `W`,
+ * `B` and `E`, it's any run of non-whitespace.
+ */
 function overWords(key: string, { column, line, lines }: VimText, count: number): Motion {
   const word = key === key.toUpperCase() ? /\S+/g : /\w+|[^\w\s]+/g;
   const isEnd = key.toLowerCase() === 'e';
@@ -99,7 +105,7 @@ function overWords(key: string, { column, line, lines }: VimText, count: number)
   return isEnd ? { ...found, kind: 'inclusive' } : found;
 }
 
-/** `fx`, `tx`, `Fx`, `Tx`: to a character of the line. Errors: undefined where there is none */
+/** Implements `f`, `t`, `F` and `T`. Returns undefined if the character isn't found on the line. */
 export function findCharacter(key: string, char: string, text: VimText, count: number) {
   const { column, current, line } = text;
   const isBack = key === 'F' || key === 'T';

@@ -2,13 +2,13 @@ import { compileRegex, type Regex } from '../regex/index.ts';
 import type { Motion } from './motions.ts';
 import type { VimText } from './text.ts';
 
-/** Errors: undefined where it is no pattern */
+/** @returns undefined if the pattern is invalid. */
 export function compilePattern(pattern: string, flags = ''): Regex | undefined {
   const compiled = compileRegex(pattern, 'basic', flags);
   return 'error' in compiled ? undefined : compiled;
 }
 
-/** The next place that fits, and from the other end again. Errors: undefined where there is none */
+/** Finds the next or previous match, wrapping around the ends of the buffer. */
 export function search(pattern: string, text: VimText, isBack: boolean): Motion | undefined {
   const compiled = compilePattern(pattern);
   if (compiled === undefined) return undefined;

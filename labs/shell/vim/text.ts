@@ -12,10 +12,10 @@ export interface Spot {
   readonly column: number;
 }
 
-/** What was deleted or copied last. */
+/** The most recently deleted or yanked text. */
 export interface Register {
   readonly text: string;
-  /** Whole lines are put below the cursor's, and not into it. */
+  /** True for whole lines, which are pasted above or below the current line instead of into it. */
   readonly isWhole: boolean;
 }
 
@@ -27,10 +27,8 @@ interface Moment extends Spot {
 const PAST_MAX = 1_000;
 
 /**
- * The text that is edited, and what it was before.
- *
- * Keeps:   there is always a line, and the cursor is in the text
- * Units:   lines and columns from 0, columns in UTF-16 code units
+ * The buffer and its undo history. There's always at least one line, and the cursor is always
+ * within the text. Positions are zero-based, with columns in UTF-16 code units.
  */
 export class VimText {
   lines: string[] = [''];
@@ -61,7 +59,7 @@ export class VimText {
     this.column = Math.max(0, Math.min(column, this.current.length));
   }
 
-  /** Remembers the text as it is, before a change. */
+  /** Saves an undo snapshot. Call it before each change. */
   begin(): void {
     this.#past.push(this.#moment());
     charge(this.lines.length * COST.copy);
@@ -72,7 +70,7 @@ export class VimText {
     this.isModified = true;
   }
 
-  /** Errors: false where nothing is left to undo, or to do again */
+  /** Undoes (`isBack`) or redoes one change. Returns false if there is none. */
   travel(isBack: boolean): boolean {
     const [from, to] = isBack ? [this.#past, this.#future] : [this.#future, this.#past];
     const moment = from.pop();
@@ -93,7 +91,7 @@ export class VimText {
     this.moveTo(this.line + pieces.length - 1, last.length);
   }
 
-  /** Takes out what is between two places; the later one stays. */
+  /** Cuts the text from `from` up to, but not including, `to`. */
   cut(from: Spot, to: Spot): void {
     this.copy(from, to);
     const rest =
@@ -148,7 +146,7 @@ export class VimText {
   }
 }
 
-/** Where the first word of a line begins. */
+/** The column of the first non-whitespace character. */
 export function indentOf(line: string): number {
   return /^\s*/.exec(line)![0].length;
 }

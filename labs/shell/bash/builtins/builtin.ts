@@ -3,10 +3,8 @@ import type { Task } from '../../../cluster/kernel/index.ts';
 import type { Shell } from '../shell.ts';
 
 /**
- * A command that is part of the shell.
- *
- * Shape:   `argv[0]` is its name; returns the status. `redirects` is empty but for `exec`: for all
- *          others they are in force already
+ * A shell builtin, which returns its exit status. `argv[0]` is its name. Only `exec` receives
+ * `redirects`; for the others, the shell has already applied them.
  */
 export type Builtin = (
   shell: Shell,
@@ -14,7 +12,7 @@ export type Builtin = (
   redirects: readonly Redirection[],
 ) => Task<number>;
 
-/** Prints `name: -z: invalid option` and how the builtin is used. Shape: 2, the status. */
+/** Prints `name: -z: invalid option` and the usage line, and returns exit status 2. */
 export function* refuseOption(
   shell: Shell,
   name: string,
@@ -26,7 +24,7 @@ export function* refuseOption(
   return 2;
 }
 
-/** In the place of one that the lab has not. */
+/** Placeholder for the bash builtins that aren't implemented. */
 export const notModelled: Builtin = function* (shell, [name]) {
   yield* shell.complain(`${name}: not modelled in this lab`);
   return 2;

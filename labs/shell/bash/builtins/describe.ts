@@ -7,7 +7,7 @@ export const keywords: readonly string[] = (
   'in function time { } ! [[ ]] coproc'
 ).split(' ');
 
-/** What a command's name means, in the words of `type`. */
+/** Classifies a command name as `type -t` does. */
 function kindOf(shell: Shell, name: string): { kind: string; path?: string } | undefined {
   if (shell.aliases.has(name)) return { kind: 'alias' };
   if (keywords.includes(name)) return { kind: 'keyword' };
@@ -22,7 +22,7 @@ function kindOf(shell: Shell, name: string): { kind: string; path?: string } | u
   return path === undefined ? undefined : { kind: 'file', path };
 }
 
-/** `command -v`, `command -V` and `type`. */
+/** Implements `command -v`, `command -V` and `type`. */
 export function* describe(
   shell: Shell,
   names: readonly string[],

@@ -31,7 +31,7 @@ function loopLeaver(kind: 'break' | 'continue'): Builtin {
 export const breakBuiltin = loopLeaver('break');
 export const continueBuiltin = loopLeaver('continue');
 
-/** Reads a status as `exit` and `return` take it. */
+/** Parses the status argument of `exit` or `return`. */
 function* statusWord(shell: Shell, name: string, word: string | undefined): Task<number> {
   if (word === undefined) return shell.status;
   if (/^-?\d+$/.test(word)) return Number(word) & 255;

@@ -1,10 +1,9 @@
 /**
- * The builtins: what a shell must do itself, because a child process could not change the shell
- * for it (`cd`, `export`, `wait`), and a few that are here for speed, as in bash (`echo`, `test`,
- * `printf`).
+ * Shell builtins: commands that change the shell's own state and so can't run in a child process
+ * (`cd`, `export`, `wait`), plus a few that bash builds in for speed (`echo`, `test`, `printf`).
  *
- * A builtin is a generator over the shell. Its redirects are in force when it runs. Those that are
- * left out say so. Messages and usage lines were read off bash 5.2.
+ * Each builtin is a generator that takes the shell and runs with its redirections already applied.
+ * Unimplemented builtins print a "not modelled" error. Messages and usage lines match bash 5.2.
  */
 import { notModelled, type Builtin } from './builtin.ts';
 import { type } from './describe.ts';

@@ -137,7 +137,9 @@ export const kill: Builtin = function* (shell, argv) {
   return status;
 };
 
-/** Which processes a word names. Errors: undefined after a message. */
+/**
+ * Resolves an argument of `kill` to processes. On failure, prints an error and returns undefined.
+ */
 function* killTargets(shell: Shell, word: string): Task<readonly Process[] | undefined> {
   const { processes } = surroundingsOf(shell.process);
   if (word.startsWith('%')) return (yield* findJob(shell, 'kill', word))?.processes;

@@ -61,7 +61,7 @@ export const history: Builtin = function* (shell, argv) {
   return 0;
 };
 
-/** Differs: lists the names only; bash's own texts are not shown. */
+/** Unlike bash's `help`, only lists the builtins' names and has no help text. */
 export const help: Builtin = function* (shell, argv) {
   const [, name] = argv;
   if (name !== undefined && !shell.builtins.has(name)) {

@@ -63,7 +63,6 @@ export const read: Builtin = function* (shell, argv) {
   return line.isEnded ? 0 : 1;
 };
 
-/** `mapfile` reads all lines into an array. */
 export const mapfile: Builtin = function* (shell, argv) {
   const words = argv.slice(1);
   let isTrimmed = false;
@@ -92,7 +91,7 @@ interface Line {
   readonly isEnded: boolean;
 }
 
-/** Reads in a thread of its own, so that `-t` can give up on it. */
+/** Runs the read in a separate thread, so it can be cancelled when the `-t` timeout expires. */
 function* readTimed(
   shell: Shell,
   body: () => Task<Line>,
@@ -114,7 +113,9 @@ function* readTimed(
   return record;
 }
 
-/** Reads up to the delimiter and puts back what came after it. A backslash may hide a newline. */
+/**
+ * Reads up to the delimiter and pushes back the rest. Without `-r`, a backslash continues the line.
+ */
 function* readRecord(
   shell: Shell,
   input: Rewindable,
@@ -129,7 +130,7 @@ function* readRecord(
     if (chunk === '') return { text, isEnded: false };
     if (shell.terminal) limitLength(text.length);
     yield* holdInput(shell.process, text.length);
-    // A long text that grows letter by letter takes many times its size.
+    // Append whole chunks when possible: building a string by character uses far more memory.
     if (limit === undefined && !isEscaped && !chunk.includes(delimiter) && !chunk.includes('\\')) {
       text += chunk;
       continue;

@@ -5,7 +5,9 @@ import type { Builtin } from './builtin.ts';
 
 const binaryOperators = /^(=|==|!=|<|>|-eq|-ne|-lt|-le|-gt|-ge|-nt|-ot|-ef)$/;
 
-/** Evaluates what stands in `[ … ]`, by the number of words as POSIX has it. */
+/**
+ * Evaluates the arguments of `[ … ]`. As POSIX specifies, their count decides how they're parsed.
+ */
 class Expression {
   readonly #shell: Shell;
   readonly #words: readonly string[];

@@ -6,7 +6,10 @@ import type { Shell, ShellOption } from '../shell.ts';
 import { isName, type Variable } from '../variables.ts';
 import { refuseOption, type Builtin } from './builtin.ts';
 
-/** Reads `NAME`, `NAME=value` or `NAME+=value`, and sets it. Errors: false after a message. */
+/**
+ * Declares `NAME`, `NAME=value` or `NAME+=value`.
+ * @returns The name, or undefined after printing an error.
+ */
 function* declare(shell: Shell, command: string, word: string): Task<string | undefined> {
   const [, name = '', operator, value = ''] = /^([^=+]*)(\+?=)?([^]*)$/.exec(word) ?? [];
   if (!isName(name)) {
@@ -30,7 +33,7 @@ function formatDeclared(shell: Shell, mark: keyof Variable, letter: string): str
   return text;
 }
 
-/** `declare -p NAME…` */
+/** Implements `declare -p NAME…`. */
 function* printDeclared(shell: Shell, names: readonly string[]): Task<number> {
   let status = 0;
   for (const name of names) {
@@ -53,7 +56,9 @@ function* printDeclared(shell: Shell, names: readonly string[]): Task<number> {
   return status;
 }
 
-/** `export`, `readonly`, `declare` and `local` in one: they differ in the mark they set. */
+/**
+ * Builds `export`, `readonly`, `declare` or `local`, which differ mainly in the attribute they set.
+ */
 function declarer(command: string, usage: string): Builtin {
   return function* (shell, argv) {
     if (command === 'local' && shell.callDepth === 0) {
