@@ -3,7 +3,7 @@ import type { Cluster } from '../topology/cluster.ts';
 import { seeMachine } from '../topology/scene.ts';
 import type { SeenMachine } from '../topology/scene-shape.ts';
 
-/** Runs a new cluster until it serves, for at most 60 s. Calls `between` every 100 ms. */
+/** Runs a new cluster until it's serving, for at most 60 s. Calls `between` every 100 ms. */
 export function* waitForBoot(cluster: Cluster, between: () => void): HostTask {
   const { kernel, machines, topology } = cluster;
   const isUp = (): boolean =>
@@ -15,7 +15,7 @@ export function* waitForBoot(cluster: Cluster, between: () => void): HostTask {
   }
 }
 
-/** Members know a leader, API servers are ready, the balancer has found its servers. */
+/** True once etcd has a leader, the API server is ready, and all backends and pods are up. */
 function isServing({ units, pods }: SeenMachine): boolean {
   return (
     [...units, ...pods].every(

@@ -5,9 +5,7 @@ import { parts } from './parts.ts';
 import { startMigration } from './records/start-migration.ts';
 import { Session, type SessionOptions } from './session.ts';
 
-/**
- * Opens a lab with all its parts, booted, time standing still: for Node, where nothing is far away.
- */
+/** Opens and boots a lab with its clock stopped. For Node, where every module is preloaded. */
 export async function openSession(options: Omit<SessionOptions, 'profile'>): Promise<Session> {
   const { profile: name } = options.lesson.topology;
   const profile = await parts.profile(name);

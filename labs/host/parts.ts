@@ -9,7 +9,7 @@ import { kubernetesModules } from './modules/kubernetes.ts';
 import type { ModuleTable } from './modules/index.ts';
 import type { Lab } from './session.ts';
 
-/** The parts of a lab that a host brings along: a lab loads what its topology names. */
+/** The lessons and code loaders that a host provides. A lab loads only what its topology needs. */
 export interface Parts {
   readonly labs: readonly Lesson[];
   /** Downloads a lesson that isn't in `labs`. Returns undefined for an unknown id. */
@@ -25,7 +25,7 @@ export interface Parts {
 
 type Observer = (cluster: Cluster) => StateReader;
 
-/** All parts, each read when a lab wants it: for Node, where nothing is far away. */
+/** Every part, imported on demand. For Node, where download size doesn't matter. */
 export const parts: Parts = {
   labs,
   loadLesson: async (id) => (await import('./incident/find-lab.ts')).findIncidentLab(id),

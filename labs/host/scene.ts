@@ -6,15 +6,12 @@ import { openSession } from './open-session.ts';
 import { parts } from './parts.ts';
 import { playStep } from './steps/play-step.ts';
 
-/** Elections and restarts come to rest within this. */
+/** Long enough for elections and restarts to settle. */
 const REST_US = 3 * SECOND;
 
 /**
- * The cluster of a lesson after each of its steps, once the printed solution was played and all has
- * come to rest: what the figures in the text are drawn from. One run gives them all.
- *
- * Shape:   by the step's id
- * Errors:  throws for a lesson that does not exist
+ * Plays a lesson's solutions in one run, and returns the settled cluster after each step, keyed by
+ * step ID. The chapters' figures are drawn from these. Throws for an unknown lesson.
  */
 export async function scenesOf(lessonId: string): Promise<ReadonlyMap<string, Scene>> {
   const lesson = findLesson(lessonId);

@@ -1,12 +1,12 @@
 /**
- * A session: one lab, open. The part that all hosts share.
+ * A session is one open lab. All hosts share this code.
  *
- * It holds the cluster, records the inputs, runs virtual time when it is told to, and hands out
- * what the reader should see. It has no clock of its own: a host calls `advance` with the virtual
- * time to reach and a number of steps to take at most, so a page never blocks.
+ * It owns the cluster, records the inputs, advances virtual time on request, and returns what the
+ * reader should see. It has no clock of its own: a host calls `advance` with a target time and a
+ * step limit, so the page never blocks.
  *
- * Time alone places an input: all that is due at its microsecond runs before it. So the same inputs
- * at the same times give the same run in every host, however it slices time.
+ * An input is applied after every event due at its microsecond. So the same inputs at the same
+ * times give the same run on every host, however that host slices time.
  */
 import {
   Cause,
@@ -42,7 +42,7 @@ import { askCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
 import type { Situation } from './repair/situation.ts';
 
-/** A lesson, or an attempt at an incident, which brings the code that runs it. */
+/** A lesson, or an attempt at an incident together with the code that runs it. */
 export interface Lab extends Lesson {
   readonly incident?: NamedIncident;
   readonly startIncident?: (cluster: Cluster, between?: () => void) => HostTask<IncidentRun>;
@@ -50,11 +50,11 @@ export interface Lab extends Lesson {
 
 export interface SessionOptions {
   readonly lesson: Lab;
-  /** The one that the lesson's topology names. */
+  /** Must be the profile that the lesson's topology names. */
   readonly profile: Profile;
   readonly seed?: string;
   readonly migration?: Migration;
-  /** Steps done on an earlier visit. */
+  /** Steps completed on an earlier visit. */
   readonly passed?: readonly string[];
 }
 
@@ -71,18 +71,18 @@ export class Session {
   beforeInput: ((input: Input) => void) | undefined;
   readonly #start: Seed;
   readonly #log = new InputLog();
-  /** Where the record ends, once an input didn't fit. */
+  /** Where the record ends, if the log has overflowed. */
   #overflow: Pick<Recording, 'endUs' | 'isIncomplete' | 'traceHash'> | undefined;
-  /** What the latest input causes. */
+  /** Attributes the cluster's activity to the latest input. */
   #cause: Cause | undefined;
-  /** The terminal in which something was typed last. */
+  /** The terminal that was typed into last. */
   #typedInto = '';
   readonly #commands: CommandRecord[] = [];
   readonly #scenesBeforeFaults: Scene[] = [];
   readonly #ended = new Map<string, number>();
   readonly #halfTyped = new Set<string>();
   readonly #steps: StepList;
-  /** There once the lab is complete. */
+  /** Set by `complete`. */
   #controls: Controls | undefined;
   readonly #traffic = new TrafficBuffer();
 
@@ -117,34 +117,30 @@ export class Session {
     return this.cluster.kernel.isStalled;
   }
 
-  /** What came in, oldest first. */
+  /** The recorded inputs, oldest first. */
   get record(): readonly RecordedInput[] {
     return this.#log.inputs;
   }
 
-  /** Command lines that ended, oldest first. */
+  /** Finished commands, oldest first. */
   get commands(): readonly CommandRecord[] {
     return this.#commands;
   }
 
-  /** How many command lines ever ended on a machine. */
+  /** The total number of commands that have finished on a host. */
   endedCommands(machine: string): number {
     return this.#ended.get(machine) ?? 0;
   }
 
   /**
-   * Runs a fresh lab until every machine's services are up, 60 s of virtual time at the most.
-   *
-   * Shape:   `between` is called every tenth of a virtual second
+   * Runs a new lab until every host's services are up, for at most 60 s of virtual time. Calls
+   * `between` every 100 ms of virtual time.
    */
   *boot(between: () => void = () => undefined): HostTask {
     yield* waitForBoot(this.cluster, between);
   }
 
-  /**
-   * Completes a lab that has booted: from now on it takes inputs. Every host does both, in this
-   * order.
-   */
+  /** Installs the toolbox and controls. Call it after `boot` and before any input. */
   *complete(toolbox: Toolbox, controls: typeof Controls, between?: () => void): HostTask {
     this.#controls = new controls(this);
     this.cluster.addToolbox(toolbox);
@@ -154,8 +150,8 @@ export class Session {
   }
 
   /**
-   * Gives the cluster an input now, after all that is due now, and runs what follows at once. Not
-   * for what runs in the kernel itself: that waits for `whenSettled`.
+   * Applies an input after all events that are due now, and runs its immediate effects. Code that
+   * runs inside the kernel must call this through `whenSettled`.
    */
   input(input: Input): void {
     const { kernel } = this.cluster;
@@ -178,18 +174,18 @@ export class Session {
     yield* this.cluster.kernel.finishStall();
   }
 
-  /** Runs until a time, all that is due then included. Modules must be preloaded. */
+  /** Runs up to and including `atUs`. Modules must be preloaded. */
   runTo(atUs: number): void {
     runPreloaded(this.cluster.kernel.runTask(atUs));
   }
 
-  /** All that another host needs to go on from here: inputs from number `since` on. */
+  /** What another host needs to continue this run, with the inputs from number `since` on. */
   recording(since: number): Omit<Recording, 'skipUs'> {
     this.#log.seal();
     return this.#recordingFrom(since);
   }
 
-  /** What was recorded since it was last asked; undefined where nothing was. */
+  /** What was recorded since the last call, if anything. */
   takeRecorded(): Omit<Recording, 'skipUs'> | undefined {
     if (!this.#log.hasNews || this.isStalled || !this.cluster.kernel.settle()) return undefined;
     const since = this.#log.takeNews();
@@ -216,23 +212,21 @@ export class Session {
     };
   }
 
-  /** Takes over what is no input: the steps that are done, and what is left to type for one. */
+  /** Restores the state that inputs don't capture: passed steps and the solver's progress. */
   goOn({ passed, solving }: Pick<Recording, 'passed' | 'solving'>): void {
     this.#steps.pass(passed);
     this.#reach.solver.resume(solving);
   }
 
   /**
-   * Runs virtual time.
-   *
-   * Shape:   true where `untilUs` is reached; false where `maxSteps` ended it before
-   * Units:   microseconds of virtual time
+   * Advances virtual time. Returns true if it reached `untilUs`, or false if it hit `maxSteps`
+   * first.
    */
   advance(untilUs: number, maxSteps: number): boolean {
     return this.cluster.kernel.run(untilUs, maxSteps);
   }
 
-  /** Leads the cluster back to where a step starts, and types its printed solution. */
+  /** Repairs the cluster to the step's starting state, then types the step's solution. */
   solve(step: string): void {
     this.#reach.solver.solve(step);
   }
@@ -241,7 +235,7 @@ export class Session {
     return this.#reach.solver.isAtWork;
   }
 
-  /** How the cluster is, and how it should stand when a step begins. */
+  /** The cluster's current state and the step's starting conditions, for a repair. */
   situationOf(step: string): Situation {
     const { cluster, lesson } = this;
     const { firstTerminal: desk } = lesson.words;
@@ -249,7 +243,7 @@ export class Session {
     return { cluster, baseline, view: this.#view, starts: lesson.starts[step] ?? [], desk };
   }
 
-  /** What a terminal has printed since it was last asked. */
+  /** A terminal's output since the last call. */
   takeOutput(terminal: string): string {
     return this.cluster.consoles.get(terminal)?.tty.takeOutput() ?? '';
   }
@@ -258,12 +252,12 @@ export class Session {
     return takeScene(this.cluster);
   }
 
-  /** The latest messages since it was last asked. */
+  /** The latest messages between hosts since the last call. */
   takeTraffic(): Traffic[] {
     return this.#traffic.take();
   }
 
-  /** The pieces of answers to clients outside since it was last asked. */
+  /** The response data for external clients since the last call. */
   takeHttp(): HttpPiece[] {
     return this.#controls?.gateway.take() ?? [];
   }
@@ -272,22 +266,21 @@ export class Session {
     return this.#reach.gateway.isOpen(id);
   }
 
-  /** How clients outside would find each API server. */
+  /** The address and state of each API endpoint, for external clients. */
   seeEntrances(): Entrance[] {
     return this.#reach.seeEntrances();
   }
 
-  /** True where a step's check finds nothing missing, whatever is with the steps before. */
+  /** True if the step's check passes, regardless of earlier steps. */
   isDone(step: string): boolean {
     return askCheck(this.lesson, step, this.#view) === undefined;
   }
 
-  /** Where each step stands. */
   checkSteps(): StepResult[] {
     return this.#steps.check(this.#view, this.#controls?.solver.unsolved);
   }
 
-  /** The command line of a program that runs in front of a terminal; undefined at a prompt. */
+  /** The command line of a terminal's foreground program, or undefined at a prompt. */
   foreground(terminal: string): string | undefined {
     const machine = this.cluster.machines.get(terminal);
     const group = this.cluster.consoles.get(terminal)?.tty.terminal.foregroundGroup;
@@ -295,7 +288,7 @@ export class Session {
     return all.find((process) => process.group === group && !isShell(process.argv))?.argv.join(' ');
   }
 
-  /** Whether a prompt waits, on the machine itself or on one reached over ssh. */
+  /** Whether the terminal is at a prompt, locally or over ssh. */
   hasPrompt(terminal: string): boolean {
     return this.cluster.consoles.get(terminal)?.tty.prompt !== undefined;
   }
@@ -311,17 +304,17 @@ export class Session {
     return { number, isLocal: this.foreground(terminal) === undefined };
   }
 
-  /** True where a shell waits for a command, or for the rest of one. */
+  /** True if the local shell is waiting for a command or a continuation line. */
   isAtPrompt(terminal: string): boolean {
     return this.hasPrompt(terminal) && this.foreground(terminal) === undefined;
   }
 
-  /** True where something was typed since the last command ended. */
+  /** True if anything was typed since the last command finished. */
   isHalfTyped(terminal: string): boolean {
     return this.#halfTyped.has(terminal);
   }
 
-  /** Errors: throws for a lab that is not complete */
+  /** Throws if `complete` hasn't run yet. */
   get #reach(): Controls {
     if (this.#controls === undefined) throw new Error('a lab takes inputs once it is complete');
     return this.#controls;

@@ -1,12 +1,12 @@
 /**
- * A comparison: the same losses, on a cluster with stacked etcd and on one with external etcd.
+ * Runs the same failures against a cluster with stacked etcd and one with external etcd.
  *
- * Each cluster is built, booted and asked by a client, which reads and writes every 0.4 seconds
- * through the balancer, on a fresh connection each time. Then the losses happen, and the client
- * goes on for a minute. What it met is the result: nothing is taken from a recording, so a setting
- * that is changed changes the sums. `tests/drills` holds the same client against real clusters.
+ * Each cluster gets a client that reads and writes through the load balancer every 0.4 seconds, on
+ * a new connection each time. The failures are then injected, and the client runs for another
+ * minute. The results are simulated rather than recorded, so changing a setting changes them.
+ * `tests/drills` compares the same client's results with those from real clusters.
  *
- * What it leaves out: repairs, and clients that try again. `kubectl` repeats a read.
+ * Not modelled: repairs, and client retries (`kubectl` retries reads).
  */
 import { restConfigOf } from '../../cluster/client/rest/kubeconfig.ts';
 import { RestClient, type RestConfig } from '../../cluster/client/rest/rest.ts';
@@ -39,17 +39,15 @@ import { probeProgram, type Probe, type Sample } from './probe.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const CONFIGURATION = '/etc/haproxy/haproxy.cfg';
-/** Units: microseconds */
 const PERIOD_US = 400 * MILLISECOND;
-/** A client's patience. Units: microseconds */
+/** The client's request timeout. */
 const LIMIT_US = 15 * SECOND;
-/** A fresh cluster is left alone until its balancer and its controller manager have settled. */
+/** How long a new cluster gets for its load balancer and controller manager to settle. */
 const SETTLE_US = 15 * SECOND;
 
 /**
- * Lets one cluster go through a trial.
- *
- * Shape:   `lesson` gives the topology, of which machines are lost by their names
+ * Runs a trial on one cluster. `lesson` supplies the topology, whose host names must match those in
+ * `faultsOf`.
  */
 export function* undergo(
   lesson: Lesson,
@@ -96,13 +94,13 @@ export function* undergo(
   for (const loss of trial.losses) {
     for (const fault of faultsOf(loss, layout)) applyFault(cluster, fault);
   }
-  // Requests that began in the last second of the watch have their whole patience.
+  // Run long enough for the last measured request to reach its timeout.
   yield* run(AFTER_S * SECOND + LIMIT_US + SECOND);
   const scene = { ...session.takeScene(), cluster: readState() };
   return { ...sumUp(layout, samples, lostUs), scene };
 }
 
-/** A read and a write each period, half a period apart. */
+/** One read and one write per period, half a period apart. */
 function probesAt(address: string): Probe[] {
   const path = `${CONFIG_MAPS}/client`;
   const common = { address, path, periodUs: PERIOD_US, limitUs: LIMIT_US };
@@ -113,7 +111,7 @@ function probesAt(address: string): Probe[] {
   ];
 }
 
-/** A part that is lost is stopped, as by an administrator; a machine has no power. */
+/** Components are stopped cleanly, whereas hosts are powered off. */
 function faultsOf(loss: Loss, layout: Layout): Fault[] {
   const members = layout === 'stacked' ? ['cp-1', 'cp-2'] : ['etcd-1', 'etcd-2'];
   const stop =
@@ -162,7 +160,7 @@ function sumUp(
   };
 }
 
-/** Each request stands for the time until the next one begins. Units: seconds */
+/** Downtime in seconds. Each failed request counts as one period. */
 function secondsWithout(requests: readonly Request[]): number {
   const lost = requests.filter(({ start, hasWorked }) => start >= 0 && !hasWorked).length;
   return Math.round((lost * PERIOD_US) / (SECOND / 10)) / 10;

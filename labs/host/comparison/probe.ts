@@ -16,9 +16,9 @@ import {
   type Task,
 } from '../../cluster/kernel/index.ts';
 
-/** What is asked, again and again. */
+/** A request that is sent periodically. */
 export interface Probe {
-  /** As the recordings name it: `lb.get`, `a0.readyz`. */
+  /** The probe's name in the recordings of real clusters: `lb.get`, `a0.readyz`. */
   readonly name: string;
   readonly address: string;
   readonly method: 'GET' | 'PATCH';
@@ -27,23 +27,23 @@ export interface Probe {
   readonly body?: (number: number) => string;
   readonly periodUs: number;
   readonly limitUs: number;
-  /** How long after the probes' common start it asks first. */
+  /** The delay before the first request. */
   readonly offsetUs: number;
 }
 
-/** One request: when it began, and what came of it. Both ends in virtual time. */
+/** One request and its outcome. Times are virtual. */
 export interface Sample {
   readonly startUs: number;
   endUs: number | undefined;
-  /** `ok`, or how it failed; undefined while it is under way. */
+  /** `ok` or the error. Undefined while the request is in flight. */
   outcome: string | undefined;
 }
 
 const PORT = 6_443;
 
 /**
- * Asks open-loop: a request begins when it is due, whatever became of the ones before, each on a
- * fresh connection, each with the same patience, none tried again.
+ * Sends requests open-loop: each starts on schedule, even if earlier ones are still waiting. Every
+ * request uses a new connection, and none is retried.
  */
 export function probeProgram(probe: Probe, config: RestConfig, samples: Sample[]): Program {
   return function* (process) {
@@ -58,8 +58,8 @@ export function probeProgram(probe: Probe, config: RestConfig, samples: Sample[]
 }
 
 /**
- * How long the recorder's threads took to get to their first packet, where nothing was wrong: its
- * quickest answers took 5 ms, its slowest 40. Units: microseconds
+ * Random delay before a request's first packet, to match the real recordings. On a healthy cluster,
+ * their response times ranged from 5 to 40 ms.
  */
 const LATENESS_MAX_US = 20 * MILLISECOND;
 
@@ -110,7 +110,10 @@ function* ask(
   }
 }
 
-/** Shape: `ok`; `500 etcdserver: request timed out`; `500 etcd,etcd-readiness` for health checks */
+/**
+ * Examples: `ok`, `500 etcdserver: request timed out`, and for a failed health check, `500
+ * etcd,etcd-readiness`.
+ */
 function describe({ status, body }: HttpResponse): string {
   if (status < 300) return 'ok';
   const failed = [...body.matchAll(/^\[-\](\S+) failed/gm)].map(([, check]) => check);

@@ -130,7 +130,7 @@ export class Check {
     return problem;
   }
 
-  /** Returns what's still wrong when the time is up. */
+  /** Returns the remaining problem if the cluster isn't healthy by the timeout. */
   *#awaitHealth(patienceUs: number): Task<string | undefined> {
     const { kernel } = this.#setting.cluster;
     const deadlineUs = kernel.nowUs + patienceUs;

@@ -24,7 +24,7 @@ const KUBECONFIG = '/root/.kube/config';
 const SETTLE_US = 10 * SECOND;
 const PAGE_AFTER_SECONDS = 90;
 const LINE_TIMEOUT_US = 900 * SECOND;
-/** Once the timeline is this long, it takes no more of the reader's commands or of outages. */
+/** Beyond this many entries, further commands and outages are left out of the timeline. */
 const TIMELINE_ENTRIES_MAX = 500;
 
 const verdictEntries = {

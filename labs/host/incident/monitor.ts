@@ -1,4 +1,4 @@
-/* The customer and API requests of the live strip. They're real traffic on the lab's network. */
+/* Sends the customer and API requests shown in the live monitor, over the simulated network. */
 import {
   decodeBase64,
   decodeCertificates,

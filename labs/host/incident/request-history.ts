@@ -1,7 +1,7 @@
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { SAMPLES_KEPT, type Sample } from '../protocol/incident.ts';
 
-/** Long enough that a failure in one request of three can't hide by chance. */
+/** Long enough to reliably detect that one request in three is failing. */
 export const STEADY_US = 30 * SECOND;
 
 /** The results of one kind of request. */

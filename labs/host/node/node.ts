@@ -1,14 +1,14 @@
 /**
- * The node host: a lab in the reader's own terminal.
+ * The Node.js host, which runs a lab in the reader's own terminal.
  *
- *     npm run lab -- list               which labs there are
+ *     npm run lab -- list               lists the labs
  *     npm run lab -- quorum             opens one
- *     npm run lab -- stacked --serve    the same, for a real kubectl too
+ *     npm run lab -- stacked --serve    also serves its API to a real kubectl
  *     npm run lab -- incident           opens a random incident
  *
- * The terminal is put into raw mode and belongs to the lab's first machine; `ssh` reaches the
- * others. A line at the top of each step says what to do; Ctrl-] leads to the lab's own prompt
- * (prompt.ts), where it also ends. What `--serve` does stands in serve/.
+ * The terminal is put into raw mode and attached to the lab's first host; use `ssh` to reach the
+ * others. Each step's instructions are printed when it starts. Ctrl-] opens the lab's control
+ * prompt (prompt.ts), which is also how to quit. `--serve` is implemented in serve/.
  */
 import { join, resolve } from 'node:path';
 import process from 'node:process';
@@ -20,7 +20,7 @@ import { chooseByShortName, chooseIncident, listOfIncidents } from './incidents.
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
 import { runInTerminal } from './terminal.ts';
 
-/** The package has this file as one program, which its own command runs. */
+/** The command to show in help text. The npm package bundles this file as `quorate lab`. */
 const call = process.argv[1]?.endsWith('.ts') ? 'npm run lab --' : 'quorate lab';
 const runCall = call === 'quorate lab' ? 'quorate run' : 'npm run program --';
 
@@ -98,7 +98,7 @@ function readArguments() {
   }
 }
 
-/** npm runs this in the project's folder, wherever it was started. */
+/** Resolves a path against the user's directory, since npm runs scripts in the project root. */
 function fromCaller(path: string): string {
   return resolve(process.env['INIT_CWD'] ?? '.', path);
 }

@@ -1,7 +1,7 @@
 import { findJumpProblem } from '../protocol/calendar.ts';
 import type { LabRequest } from '../protocol/protocol.ts';
 
-/** What a line at the lab's own prompt asks for: requests, words to show, or the end. */
+/** A parsed line from the control prompt. `words` is text to print. */
 export type PromptCommand =
   | { readonly kind: 'requests'; readonly requests: readonly LabRequest[] }
   | { readonly kind: 'words'; readonly text: string }
@@ -18,10 +18,8 @@ export const HELP = `  off HOST, on HOST          power a host off or on
 `;
 
 /**
- * Reads a line at the prompt that Ctrl-] opens in a terminal: what a page has buttons for.
- *
- * Shape:  `off etcd-1` → a fault; an empty line asks for nothing
- * Errors: words that say what would be right
+ * Parses a line typed at the Ctrl-] prompt, the terminal's equivalent of the page's buttons.
+ * Invalid input returns a usage message.
  */
 export function readPromptCommand(
   line: string,

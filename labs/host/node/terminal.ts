@@ -6,25 +6,26 @@ import type { LabReply, LabRequest, StepResult } from '../protocol/protocol.ts';
 import type { ApiHost } from '../serve/index.ts';
 import { readPromptCommand, type PromptCommand } from './prompt.ts';
 
-/** Ctrl-]: what telnet's own prompt is reached by, and no program of a lab needs. */
+/** Ctrl-], as in telnet. No program in a lab uses it. */
 const ESCAPE = '\u001d';
 const PROMPT = 'lab> ';
 
-/** How long a lab runs on where its input was a pipe that has ended. */
+/** How long the lab keeps running after piped input ends. */
 const LINGER_MS = 20_000;
-/** How often this process looks whether its parent is still there. */
+/** How often to check that the parent process is still alive. */
 const PARENT_MS = 500;
 
-/** What serves the lab's API to other programs, given a way to ask the lab and one to tell. */
+/** Creates the API host for `--serve`. `ask` sends a request to the lab, and `say` prints text. */
 export type MakeApiHost = (
   ...given: [ask: (request: LabRequest) => void, say: (text: string) => void]
 ) => ApiHost;
 
 /**
- * Runs a lab in the terminal that this process was started from, until `quit` or the end of its
- * input. Ctrl-] leads to the lab's own prompt, which has what a page has buttons for. Where
- * standard input is no terminal, its text is typed into the lab and time runs on for 20 s; where
- * the API is served, until this process is told to end.
+ * Runs a lab in this process's terminal until `quit` or end of input. Ctrl-] opens the control
+ * prompt.
+ *
+ * If stdin isn't a TTY, its text is typed into the lab, which then runs for another 20 s. With
+ * `--serve`, it runs until the process is signalled.
  */
 export function runInTerminal(
   words: LessonWords,
@@ -38,11 +39,10 @@ class NodeTerminal {
   readonly #words: LessonWords;
   readonly #server: LabServer;
   readonly #api: ApiHost | undefined;
-  /** The step that was last announced. */
   #announced = '';
-  /** What stands on the terminal's last line: a prompt, as a rule. */
+  /** The terminal's last line, usually a prompt. It's redrawn after each message. */
   #lastLine = '';
-  /** The line at the lab's own prompt; undefined where the reader is in the lab. */
+  /** The line being typed at the control prompt, or undefined if that prompt isn't open. */
   #promptLine: string | undefined;
   #machines: readonly string[] = [];
   #step: StepResult | undefined;
@@ -53,7 +53,7 @@ class NodeTerminal {
   constructor(words: LessonWords, makeApiHost: MakeApiHost | undefined) {
     this.#words = words;
     this.#api = makeApiHost?.(
-      // Closing the ports cancels their requests, by which time the lab has gone.
+      // Closing the ports cancels their requests, but the lab has already shut down by then.
       (request) => void (this.#hasLeft || this.#server.receive(request)),
       (text) => this.#tell(text),
     );
@@ -89,7 +89,7 @@ class NodeTerminal {
     if (process.env['npm_lifecycle_event'] !== undefined) this.#endWithNpm();
   }
 
-  /** Whoever ends `npm run` ends npm and the shell that it has started, and not this process. */
+  /** Killing `npm run` doesn't kill this process, so it exits when its parent goes away. */
   #endWithNpm(): void {
     const { ppid } = process;
     const timer = setInterval(() => {
@@ -113,7 +113,7 @@ class NodeTerminal {
     process.stdout.write(`\r\n${PROMPT}`);
   }
 
-  /** Keys at the lab's own prompt; what follows its line belongs to the lab again. */
+  /** Handles keys at the control prompt. Anything after Enter goes to the lab. */
   #typeAtPrompt(keys: string): void {
     for (const [at, key] of [...keys].entries()) {
       if (key === '\r') {
@@ -195,7 +195,7 @@ class NodeTerminal {
     }
   }
 
-  /** Prints a step once, when its turn comes, above the line that is being typed. */
+  /** Prints each step once, when it becomes the current step. */
   #announce(steps: readonly StepResult[]): void {
     if (steps.length === 0) return;
     const at = steps.findIndex(({ state }) => state === 'current');

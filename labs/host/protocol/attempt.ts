@@ -1,5 +1,5 @@
 /*
- * An attempt code, such as `3k7f2q`, picks an incident's cause and the host it strikes. Its first
+ * An attempt code, such as `3k7f2q`, picks an incident's cause and the affected host. Its first
  * character is the number of causes that the incident had when the code was made, so a shared link
  * keeps its cause after more are appended.
  */

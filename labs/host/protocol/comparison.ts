@@ -1,20 +1,20 @@
 /**
- * What a page and its comparison say to each other: which losses two clusters should go through,
- * and how a client fared in each. See comparison/comparison.ts.
+ * Messages between the page and the comparison worker: which failures to inject into the two
+ * clusters, and what a client saw in each. See comparison/comparison.ts.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 
-/** The two places for etcd. */
+/** The two etcd topologies. */
 export const layouts = ['stacked', 'external'] as const;
 export type Layout = (typeof layouts)[number];
 
-/** The playground cluster that stands for each layout. */
+/** The playground cluster used for each layout. */
 export const topologyNames: Readonly<Record<Layout, string>> = {
   stacked: 'stacked-3-2',
   external: 'external-3-3-2',
 };
 
-/** What may be lost. Several may be lost at once. */
+/** The failures that can be injected, alone or in combination. */
 export const losses = [
   'one-member',
   'two-members',
@@ -28,11 +28,11 @@ export type Loss = (typeof losses)[number];
 
 export interface Trial {
   readonly losses: readonly Loss[];
-  /** How often the balancer asks each API server whether it is well. Units: seconds */
+  /** The interval of the load balancer's API server health check. */
   readonly checkSeconds: number;
 }
 
-/** One request of the client. Units: seconds after the loss; negative before it */
+/** One client request. Times are in seconds since the failure, and negative before it. */
 export interface Request {
   readonly kind: 'read' | 'write';
   readonly start: number;
@@ -40,18 +40,18 @@ export interface Request {
   readonly hasWorked: boolean;
 }
 
-/** How a client fared in one of the clusters. */
+/** The client's results in one cluster. */
 export interface Fate {
   readonly layout: Layout;
   readonly requests: readonly Request[];
-  /** For how long no read, or no write, was begun that worked. Units: seconds */
+  /** Seconds of downtime for reads and for writes. */
   readonly withoutReads: number;
   readonly withoutWrites: number;
   /** The cluster at the end of the run. */
   readonly scene: Scene;
 }
 
-/** How long the client is watched. Units: seconds before and after the loss */
+/** How many seconds are measured before and after the failure. */
 export const BEFORE_S = 5;
 export const AFTER_S = 60;
 

@@ -1,7 +1,7 @@
 /* An incident's debrief as Markdown, for the page's copy button and for `incident debrief`. */
 import type { IncidentBrief, Link, TimelineEntry } from './incident.ts';
 
-/** The time since the page, or before it: `+2:05`, `-0:40`. */
+/** The time relative to when the reader was paged: `+2:05`, `-0:40`. */
 export function formatOffset(atUs: number, pagedUs: number): string {
   const seconds = Math.round((atUs - pagedUs) / 1_000_000);
   const size = Math.abs(seconds);
@@ -47,7 +47,7 @@ function formatEntry({ kind, text, host, exitCode }: TimelineEntry): string {
   return `On ${host}: ${codeSpan(text)}${exitCode ? ` (exit code ${exitCode})` : ''}`;
 }
 
-/** A command stays text whatever it contains, so the delimiter outnumbers its backticks. */
+/** Formats a Markdown code span, with a delimiter longer than any run of backticks in the text. */
 function codeSpan(text: string): string {
   const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
   const delimiter = '`'.repeat(longest + 1);

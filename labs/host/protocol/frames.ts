@@ -1,30 +1,28 @@
 /**
- * Messages on a stream that is no pipe: what a process of a WebContainer reads and writes is one
- * terminal.
+ * Message framing for a WebContainer process, whose stdin and stdout are a single terminal.
  *
- * Such a stream is merged (standard error is in it, and what the runtime itself says), it may echo
- * what was sent, turns a line feed into CR LF, and cuts text into chunks anywhere. So a message
- * travels as a frame, `\x1e` + JSON + `\n`, and everything between two frames is diagnostics.
+ * That stream includes stderr and the runtime's own output. It may also echo input, turn LF into CR
+ * LF and split text anywhere. So each message is sent as a frame, `\x1e` + JSON + `\n`, and
+ * anything between frames is treated as diagnostics.
  *
- *     {"page": …}    a frame that the page has sent
- *     {"lab": …}     a frame that the lab has sent
+ *     {"page": …}    sent by the page
+ *     {"lab": …}     sent by the lab
  *
- * Each names its sender, so that an echo is not taken for an answer. A frame is plain ASCII: the
- * page's side decodes chunk by chunk, which breaks a character that two chunks share.
+ * A frame names its sender so that an echo isn't mistaken for a reply. Frames are pure ASCII,
+ * because the page decodes each chunk separately, which would corrupt a character split across two
+ * chunks.
  *
- * Source:  RFC 7464 (JSON text sequences) for the separator; what the stream does to text was read
- *          in the documentation of WebContainers' `WebContainerProcess`
+ * Sources: RFC 7464 (JSON text sequences) for the separator, and the WebContainers documentation of
+ * `WebContainerProcess` for the stream's behaviour.
  */
 
-/** Who sends. */
 export type Side = 'page' | 'lab';
 
-/** A frame that grows beyond this is no frame. Units: characters. */
+/** An unterminated frame longer than this many characters is treated as diagnostics. */
 const FRAME_MAX = 64 * 1024 * 1024;
 
 const SEPARATOR = '\x1e';
 
-/** Shape: a message of JSON's values, as one frame. */
 export function encodeFrame(sender: Side, message: unknown): string {
   const json = JSON.stringify({ [sender]: message });
   return `${SEPARATOR}${json.replace(/[\x7f-\uffff]/g, escapeUnit)}\n`;
@@ -34,27 +32,24 @@ function escapeUnit(unit: string): string {
   return `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-/** What a piece of the stream held. */
 export interface Decoded {
   readonly messages: readonly unknown[];
-  /** What was no frame, as it came. */
+  /** Text outside any frame, unchanged. */
   readonly diagnostics: string;
 }
 
 /**
- * Takes a stream apart.
- *
- * Keeps:   however the stream is cut, the same messages come out in the same order, each once, and
- *          no echo among them
+ * Extracts one sender's messages from a stream, ignoring echoes. The result doesn't depend on how
+ * the stream is split into chunks.
  */
 export class FrameDecoder {
   readonly #sender: Side;
-  /** A frame that has begun and not ended, with its separator. */
+  /** The incomplete frame received so far, including its separator. */
   #begun = '';
-  /** A frame has just ended: the rest of its line's end belongs to it. */
+  /** True right after a frame, when any further CR or LF is still part of its line ending. */
   #isAfterFrame = false;
 
-  /** Shape: `sender` is whose frames are wanted: the other side's. */
+  /** @param sender The side whose frames to decode, which is the other end of the stream. */
   constructor(sender: Side) {
     this.#sender = sender;
   }
@@ -100,7 +95,7 @@ export class FrameDecoder {
   }
 }
 
-/** Errors: undefined where the text is no frame of either side */
+/** Returns undefined if the text isn't a valid frame from either side. */
 function openFrame(frame: string): Readonly<Record<string, unknown>> | undefined {
   try {
     const value: unknown = JSON.parse(frame.slice(SEPARATOR.length));

@@ -71,7 +71,7 @@ export interface IncidentStatus {
 export const SAMPLES_KEPT = 30;
 
 export type IncidentReply =
-  /** Sent once, before a replay. `scene` is the cluster at the moment of the page. */
+  /** Sent once, before a replay. `scene` is the cluster at the moment the reader was paged. */
   | { readonly type: 'incident-brief'; readonly brief: IncidentBrief; readonly scene: Scene }
   | { readonly type: 'incident-status'; readonly status: IncidentStatus }
   /** Sent whenever it changes. Oldest first; it ends when the check passes. */

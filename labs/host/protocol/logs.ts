@@ -1,6 +1,6 @@
-/** What the inspector can read the latest lines of. */
+/** A log that the inspector can tail. */
 export type LogSource =
-  /** A host's journal, or one unit's part of it. */
+  /** A host's journal, optionally filtered to one unit. */
   | { readonly type: 'journal'; readonly host: string; readonly unit?: string }
   /** The log files of a pod on its node. */
   | {

@@ -1,13 +1,12 @@
 /**
- * The protocol between a page (or a terminal) and a lab, the same for every host.
+ * The protocol between a page (or a terminal) and a lab. It's the same for every host.
  *
- * The page sends requests; the lab answers with a stream of replies. What changes the cluster is an
- * `Input`: a key typed, a window resized, a fault. The lab records each input with the virtual time
- * at which it fell, and that record, with the seed, is all it takes to play a run again. Speed and
- * skipping are not inputs: they say how fast time passes, not what happens in it.
- * With the record a lab can also move from one host to another while it runs: see `Recording`.
+ * The page sends requests, and the lab sends a stream of replies. Anything that changes the cluster
+ * is an `Input`, such as a keystroke, a resize or a fault. The lab records each input with its
+ * virtual time, and that record plus the seed is enough to replay a run or move it to another host
+ * (see `Recording`). Speed changes and skips aren't inputs, because they don't affect what happens.
  *
- * Messages are plain values, so they cross a Web Worker's boundary, a pipe, or a socket alike.
+ * Messages are plain data, so they can be sent to a Web Worker or over a pipe or socket.
  */
 import type { Decision } from '../../cluster/kernel/index.ts';
 import type { SceneReply } from './scene.ts';
@@ -46,13 +45,13 @@ export type {
 } from '../../topology/trace/trace-shape.ts';
 export type { WireBody, WireEnd, WireRow } from '../../topology/wire/wire-shape.ts';
 
-/** Raised with every change that an older page or lab would misread. */
+/** Increment this for any change that an older page or lab would misread. */
 export const PROTOCOL_VERSION = 8;
 
-/** How many inputs a record holds: hours of typing. The lab goes on, what comes later is lost. */
+/** The most inputs in a record: hours of typing. Later inputs still work, but aren't saved. */
 export const INPUTS_KEPT = 10_000;
 
-/** What changes the cluster. A terminal is named after its machine. */
+/** Anything that changes the cluster. A terminal is named after its host. */
 export type Input =
   | { readonly type: 'type'; readonly terminal: string; readonly text: string }
   | {
@@ -63,20 +62,20 @@ export type Input =
     }
   | { readonly type: 'fault'; readonly fault: Fault }
   | WriteFileInput
-  /** A client outside asks an API server, through the workstation. */
+  /** An external client's request to an API server, sent through the workstation. */
   | ({ readonly type: 'http' } & HttpRequest)
-  /** It goes on in a conversation. */
+  /** More data from that client on an upgraded connection, such as `exec`. */
   | ({ readonly type: 'http-word' } & HttpWord)
-  /** It no longer waits for the answer. */
+  /** The client has abandoned its request. */
   | { readonly type: 'http-cancel'; readonly id: number };
 
-/** An input, and when it fell: after all else that is due then. Units: virtual time. */
+/** An input and its virtual time. It's applied after all other events due at that time. */
 export interface RecordedInput {
   readonly atUs: number;
   readonly input: Input;
   /**
-   * A prompt waited, here or over ssh: in the terminal typed into, or for a fault in the one that
-   * was typed into last.
+   * The terminal was at a prompt, locally or over ssh. For a fault, this refers to the terminal
+   * that was typed into last.
    */
   readonly isAtPrompt?: true;
   /** The commands that ended between this input and the next. Format 1 has none. */
@@ -124,26 +123,26 @@ export interface ReplayReport {
   readonly isUnmigrated?: true;
 }
 
-/** A step that is being solved: see solver.ts. */
+/** The solver's progress on a step: see solver.ts. */
 export interface Solving {
-  /** Missing where none is. */
+  /** Absent if no step is being solved. */
   readonly step?: string;
-  /** The state that the step starts from is reached. */
+  /** The cluster has reached the step's starting state. */
   readonly isStarted: boolean;
-  /** What is left of the printed solution. */
+  /** The lines of the solution that have yet to be run. */
   readonly lines: readonly (string | Fault)[];
-  /** How often each thing was tried. */
+  /** How many times each action has been tried. */
   readonly tries: readonly (readonly [what: string, times: number])[];
-  /** The terminal that runs what was typed last. */
+  /** The terminal that is running the solver's last command. */
   readonly busy?: string;
 }
 
 /**
- * All that makes a running lab what it is, but its lesson: whoever replays it has the same lab.
+ * The state of a running lab, apart from its lesson. Replaying it on any host gives the same
+ * `traceHash`.
  *
- * Shape:   `record` begins with input number `since`; `endUs` is how far the lab had come; `skipUs`
- *          is what a skip under way still had to pass
- * Keeps:   the same `traceHash` wherever it is replayed
+ * `record` starts at input number `since`, `endUs` is the virtual time reached, and `skipUs` is
+ * what remains of a skip in progress.
  */
 export interface Recording {
   readonly seed: string;
@@ -158,30 +157,30 @@ export interface Recording {
   readonly isIncomplete?: true;
 }
 
-/** What a lab has become before, for one that comes back. */
+/** A saved run to restore. */
 export interface Replay extends Pick<Recording, 'record' | 'endUs'> {
   /** Set for a rewind, which works out again which steps had passed by then. */
   readonly rechecksSteps?: boolean;
   readonly solving?: Solving;
-  /** Another build of the lab recorded it, in which the same may take longer: see replay.ts */
+  /** It was recorded by another build, whose timing may differ: see replay.ts. */
   readonly isOfOtherBuild?: boolean;
   /** Set by the lab for a record from before format 5. 'inferred': it also supplied the results. */
   readonly migration?: 'done' | 'inferred' | 'failed';
 }
 
-/** Must come first. `passed` names the steps that the reader has done before. */
+/** Must be the first request. `passed` lists the steps that the reader has already completed. */
 export interface OpenRequest {
   readonly type: 'open';
   readonly lesson: string;
   readonly seed?: string;
   readonly passed?: readonly string[];
-  /** A step to begin with: those before it are done first. */
+  /** The step to start at. Earlier steps are solved first. */
   readonly step?: string;
   /** Command lines to run first, unless there is a replay. */
   readonly script?: readonly string[];
-  /** What to play before the reader takes over. */
+  /** A saved run to replay before the reader takes over. */
   readonly replay?: Replay;
-  /** How fast time passes from the start; 1 where left out. */
+  /** The initial speed. Defaults to 1. */
   readonly speed?: number;
 }
 
@@ -193,39 +192,39 @@ export type LabRequest =
   | { readonly type: 'speed'; readonly speed: number }
   /** Whether waits are fast-forwarded. Until this is sent, only those of solutions are. */
   | { readonly type: 'fast-forward'; readonly isOn: boolean }
-  /** Lets virtual time jump ahead, running all that happens in it. */
+  /** Runs the simulation ahead by this much virtual time, as fast as possible. */
   | { readonly type: 'skip'; readonly byUs: number }
   /** Types a step's solution into the terminal, as a reader would. */
   | { readonly type: 'solve'; readonly step: string }
-  /** Whether anybody looks at the picture: without, no scenes are sent. */
+  /** Whether the diagram is visible. No scenes are sent while it isn't. */
   | { readonly type: 'watch'; readonly isWatching: boolean }
   /** The clock stops while the page is hidden, once any wait has finished. */
   | { readonly type: 'visibility'; readonly isHidden: boolean }
   | LogRequest
   | WireRequest
-  /** What the two sides of one row of the wire have said. */
+  /** Asks for the request and response bodies of a row in the Requests pane. */
   | { readonly type: 'ask-body'; readonly row: number }
   /** Arms a trace of the next command, or ends the current trace. */
   | { readonly type: 'trace'; readonly isOn: boolean }
-  /** Clients outside are led to the API servers: says how each can be reached, and stays awake. */
+  /** Subscribes to the API endpoints for external clients, and disables the idle limit. */
   | { readonly type: 'watch-entrances' }
-  /** `since` is how many inputs are known already. */
+  /** `since` is the number of inputs that the caller already has. */
   | { readonly type: 'ask-record'; readonly since?: number }
-  /** Goes on where another host has come to, and answers with 'record'. Time should stand still. */
+  /** Takes over a run from another host, and replies with 'record'. Pause the clock first. */
   | { readonly type: 'replay'; readonly recording: Recording };
 
 /**
- * Whether anybody looks at what passes between the parts of the cluster. 'kept' is for who will
- * come back: nothing is sent meanwhile.
+ * Controls the capture of requests between components. With 'kept', they're captured but not sent
+ * until the pane is shown again.
  */
 export interface WireRequest {
   readonly type: 'wire';
   readonly look: 'shown' | 'kept' | 'off';
-  /** What the members of etcd tell each other, too. */
+  /** Also capture Raft messages between etcd members. */
   readonly hasRaft: boolean;
 }
 
-/** Where a step stands. `why` says what is still missing, for the reader. */
+/** A step's status. `why` tells the reader what is still missing. */
 export interface StepResult {
   readonly id: string;
   /** 'current' is the first step that hasn't passed. */
@@ -237,7 +236,7 @@ export interface StepResult {
   readonly tasksDone?: number;
 }
 
-/** How far opening a lab has come, named for readers. */
+/** The stages of opening a lab, as shown to the reader. */
 export type BootState = 'building' | 'booting' | 'preparing' | 'replaying' | 'ready';
 
 export interface ClockState {
@@ -245,7 +244,7 @@ export interface ClockState {
   /** How far the calendar has jumped. Absent before the first jump. */
   readonly skippedUs?: number;
   readonly speed: number;
-  /** A program that waits for time to pass, where time is paused: its command line. */
+  /** The command line of a program that can't finish because the clock is paused. */
   readonly waiting?: string;
   /** The wait or skip in progress. `untilUs` is its latest end, if that is known. */
   readonly fastForward?: { readonly fromUs: number; readonly untilUs?: number };
@@ -265,9 +264,9 @@ export type LabReply =
   | IncidentReply
   | { readonly type: 'hello'; readonly version: number }
   | { readonly type: 'boot'; readonly state: BootState }
-  /** A sign of life while the lab boots or waits for a download. */
+  /** A heartbeat while the lab boots or waits for a download. */
   | { readonly type: 'loading' }
-  /** The lesson is known: which terminals there are, and which one is shown first. */
+  /** Sent once the lesson has loaded, with its terminals and the one to show first. */
   | {
       readonly type: 'opened';
       readonly lesson: string;
@@ -283,11 +282,11 @@ export type LabReply =
   | { readonly type: 'clock'; readonly clock: ClockState }
   | ({ readonly type: 'record' } & Recording)
   /**
-   * What is new in the record, unasked: it replaces all from input number `since` on, as the line
-   * that is being typed grows.
+   * An unsolicited update to the record. It replaces all inputs from number `since` on, because the
+   * last one grows while a line is being typed.
    */
   | ({ readonly type: 'recorded' } & Omit<Recording, 'skipUs'>)
-  /** How far a replay has come, and how far it goes. `inputs` is how many were played. */
+  /** Replay progress. `inputs` is the number replayed so far. */
   | {
       readonly type: 'replaying';
       readonly inputs: number;
@@ -295,31 +294,31 @@ export type LabReply =
       readonly endUs: number;
     }
   | ({ readonly type: 'replayed' } & ReplayReport)
-  /** Rows that are new, or have news, and the inputs that they name. */
+  /** New and updated rows of the Requests pane, and the inputs they refer to. */
   | {
       readonly type: 'wire';
       readonly rows: readonly WireRow[];
       readonly inputs: readonly (readonly [number: number, input: Input])[];
     }
-  /** Errors: no body where the row is forgotten */
+  /** `body` is absent if the row has been evicted. */
   | { readonly type: 'body'; readonly row: number; readonly body?: WireBody }
   /** The trace so far. It's missing once the trace is closed. */
   | { readonly type: 'trace'; readonly trace?: CommandTrace }
-  /** Of the answer to a client outside. */
+  /** Part of a response to an external client. */
   | { readonly type: 'http'; readonly piece: HttpPiece }
   | { readonly type: 'entrances'; readonly entrances: readonly Entrance[] }
-  /** The lab is gone. The page offers to start it again. */
+  /** The lab has crashed. The page offers to restart it. */
   | { readonly type: 'crash'; readonly message: string; readonly cause?: CrashCause };
 
-/** Why a lab could not be loaded. Any other end is a bug of ours. */
+/** Why a lab failed to load. A crash without a cause is a bug. */
 export type CrashCause = 'no-network' | 'other-version';
 
-/** A running lab, as the page holds it, whatever hosts it. */
+/** The page's handle to a running lab, on any host. */
 export interface LabConnection {
   send(request: LabRequest): void;
-  /** Ends the lab. Nothing arrives afterwards. */
+  /** Stops the lab. No replies arrive afterwards. */
   close(): void;
 }
 
-/** Starts a lab and hands over its replies. */
+/** Starts a lab and passes its replies to `receive`. */
 export type LabHost = (receive: (reply: LabReply) => void) => LabConnection;

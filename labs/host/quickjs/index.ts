@@ -23,7 +23,9 @@ export async function loadNode(): Promise<Program> {
   });
 }
 
-/** The package embeds its binary without exporting it, so this catches it on its way to compile. */
+/**
+ * The package embeds its binary without exporting it, so this intercepts it before it's compiled.
+ */
 function extractBinary(): Promise<Uint8Array> {
   const { instantiate } = WebAssembly;
   return new Promise<Uint8Array>((resolve, reject) => {

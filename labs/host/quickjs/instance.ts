@@ -20,7 +20,7 @@ const CONSTRUCTORS = 'u';
 const PAGE_BYTES = 65_536;
 const INITIAL_PAGES = 256;
 
-/** The glue's loader is async, but it has done all that matters by the time it first waits. */
+/** The glue's loader is async, but everything we need happens before its first `await`. */
 export function instantiate(compiled: WebAssembly.Module, nowMs: () => number): Instance {
   const memory = new WebAssembly.Memory({
     initial: INITIAL_PAGES,
@@ -65,7 +65,7 @@ export function write(memory: WebAssembly.Memory, address: number, value: number
   new DataView(memory.buffer).setInt32(address, value, true);
 }
 
-/** Of `host_promise_rejection_tracker` in `struct JSRuntime`. Units: bytes */
+/** The byte offset of `host_promise_rejection_tracker` in `struct JSRuntime`. */
 const TRACKER_OFFSET = 160;
 
 /** A module that turns a JavaScript function into one of type (i32, i64, i64, i32, i32) → (). */

@@ -8,8 +8,8 @@ import {
 } from '../protocol/protocol.ts';
 
 /**
- * Keys that end a line, or ask for a completion, whose answer depends on the moment. All others
- * mean the same whenever they are typed.
+ * Keys whose effect depends on when they're typed: those that end a line or trigger completion. All
+ * other keys can be merged into one input.
  */
 const CLOSING = /[\r\n\t\u0003\u0004]/;
 
@@ -18,26 +18,26 @@ const LINE_LENGTH_MAX = 120;
 /** Bounds a pasted script, or a program that feeds an interactive shell. */
 const RESULTS_PER_INPUT_MAX = 1_000;
 
-/** Where something is typed: see ScreenTty. */
+/** Identifies the prompt that keys are typed at: see `ScreenTty`. */
 export interface PromptPlace {
   readonly number: number;
-  /** False over ssh, where each key is a packet of its own. */
+  /** False over ssh, where each key is sent as a separate packet. */
   readonly isLocal: boolean;
 }
 
 /**
- * The inputs of a run, oldest first, and no more of them than a replay needs: a line that is typed
- * at a prompt is one, at the time of its last key.
+ * A run's inputs, oldest first. The keys of a line typed at a prompt are merged into one input,
+ * timed at the last key.
  *
- * Keeps:   at most `INPUTS_KEPT`; a run that has more comes back as it was at the last of them
+ * It holds at most `INPUTS_KEPT`. A longer run can be restored only up to that point.
  */
 export class InputLog {
   readonly inputs: RecordedInput[] = [];
   /** The decisions made before the first input, which are stored in the seed. */
   readonly bootDecisions: Decision[] = [];
-  /** From which input on nobody was told yet. */
+  /** The index of the first input that hasn't been reported. */
   #told = 0;
-  /** The prompt at which the last input was typed, while keys may still join it. */
+  /** The prompt where the last input was typed, as long as more keys can be merged into it. */
   #openPrompt: number | undefined;
 
   /** Adds an input, given its terminal's prompt. Returns false if the log is full. */
@@ -101,12 +101,11 @@ export class InputLog {
     this.#openPrompt = undefined;
   }
 
-  /** Ends the line that is being typed: somebody goes on from here who knows only its beginning. */
+  /** Stops merging keys into the last input, because another host will continue from its copy. */
   seal(): void {
     this.#openPrompt = undefined;
   }
 
-  /** The index of the first input that hasn't been reported. */
   get firstUnreported(): number {
     return this.#told;
   }
@@ -115,7 +114,7 @@ export class InputLog {
     return this.#told < this.inputs.length;
   }
 
-  /** From which input on there is news since this was last asked; undefined where there is none. */
+  /** Returns the index of the first input that changed since the last call, if any did. */
   takeNews(): number | undefined {
     const since = this.#told;
     this.#told = this.inputs.length;

@@ -27,8 +27,8 @@ export function usesKubeadm({ hasKubeadm, isEmpty }: TopologySpec): boolean {
 }
 
 /**
- * The files that a repair restores on each host. They start as delivered. In a kubeadm lab, they
- * then follow what kubeadm and apt write or remove, so only changes made by hand are undone.
+ * The files that a repair restores on each host, initially those the lab starts with. In a kubeadm
+ * lab, it tracks what kubeadm and apt write or remove, so only manual changes are undone.
  */
 export class Baseline {
   readonly #cluster: Cluster;

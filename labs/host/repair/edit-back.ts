@@ -1,12 +1,11 @@
 import { baseName } from '../../cluster/machine/index.ts';
 
-/** More changed lines than this, and the file is written anew. */
+/** If more lines than this differ, the whole file is rewritten. */
 const EDITS_MAX = 6;
 
 /**
- * A command line that gives a file its text back, and keeps what stands there in /root.
- *
- * Shape:   `sed` for a few lines, as somebody would who knows what was changed
+ * Returns a command that restores a file's text and backs up the current version in /root. It uses
+ * `sed` if only a few lines differ.
  */
 export function editBack(path: string, current: string | undefined, text: string): string {
   if (current === undefined) return writeAnew(path, text);
@@ -22,9 +21,8 @@ function writeAnew(path: string, text: string): string {
 }
 
 /**
- * What `sed` does to the lines that differ: `27c\text`, `28d`, `28a\text`.
- *
- * Errors:  undefined where they are too many, or stand before the first line
+ * Returns `sed` commands for the lines that differ: `27c\text`, `28d`, `28a\text`. Returns
+ * undefined if there are too many, or if text must be inserted before the first line.
  */
 function findEdits(before: readonly string[], after: readonly string[]): string[] | undefined {
   const shorter = Math.min(before.length, after.length);

@@ -6,13 +6,13 @@ import { editBack } from './edit-back.ts';
 import { enabledUnits } from './services.ts';
 import { command, managedMachines, type Situation } from './situation.ts';
 
-/** Where nobody moves a file of the cluster to, and where there are many. */
+/** Large directories that a reader is unlikely to move a cluster file into. */
 const UNSEARCHED = new Set(['/proc', '/sys', '/usr', '/var/lib/etcd', '/var/log']);
 
-/** After a calendar jump, the delivered version of a renewed credential may have expired. */
+/** After a calendar jump, the original version of a renewed credential may have expired. */
 const CREDENTIAL = /^\/etc\/kubernetes\/(pki\/|[\w-]+\.conf$)|\/kubelet\/pki\/|\/\.kube\/config$/;
 
-/** Who reads a file only when it starts. */
+/** Files that are read only at startup, and the unit to restart after restoring each. */
 const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string][] = [
   [/\/systemd\/system\/([^/]+)\.service(?:$|\.d\/)/, ([, unit]) => unit!],
   [/^\/etc\/(haproxy|keepalived)\//, ([, unit]) => unit!],
@@ -21,7 +21,7 @@ const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string]
   [/^\/etc\/containerd\//, () => 'containerd'],
 ];
 
-/** Every file that a machine was delivered with is in its place, and says what it said. */
+/** Restores each host's baseline files that have been moved, deleted or edited. */
 export function* findFileMoves(situation: Situation): Generator<Move> {
   const hasJumped = situation.cluster.kernel.calendar.skippedUs > 0;
   for (const machine of managedMachines(situation)) {
@@ -30,7 +30,7 @@ export function* findFileMoves(situation: Situation): Generator<Move> {
       if (hasJumped && CREDENTIAL.test(path) && machine.files.isFile(path)) continue;
       const line = findRepair(situation, machine, path, text);
       if (line === undefined) continue;
-      // A here-document's last line must stand alone.
+      // A here-document's terminator must be on a line by itself.
       const restart = line.endsWith('\nEND')
         ? restartOf(path).replace('; ', '\n')
         : restartOf(path);
@@ -41,7 +41,7 @@ export function* findFileMoves(situation: Situation): Generator<Move> {
   }
 }
 
-/** A drop-in overrides a delivered unit, so it's moved to /root unless the step needs it. */
+/** A drop-in overrides the original unit, so it's moved to /root unless the step needs it. */
 function* findDropInMoves(situation: Situation, machine: Machine): Generator<Move> {
   for (const unit of enabledUnits(situation, machine)) {
     for (const { path } of machine.systemd.store.read(`${unit}.service`)?.sources.slice(1) ?? []) {
@@ -55,7 +55,7 @@ function* findDropInMoves(situation: Situation, machine: Machine): Generator<Mov
   }
 }
 
-/** Errors: undefined where nothing is wrong */
+/** Returns the command that restores a file, or undefined if it needs no repair. */
 function findRepair(
   { starts }: Situation,
   { name, files }: Machine,
@@ -86,14 +86,16 @@ function findRepair(
   return editBack(place, current, text);
 }
 
-/** A member that was replaced keeps the flags with which it joined. */
+/**
+ * Ignores the `--initial-cluster` flags, because a replaced etcd member keeps those it joined with.
+ */
 function withoutState(text: string): string {
   return text
     .replace(/^ *- --initial-cluster(-state)?=.*\n/gm, '')
     .replace('--initial-cluster-state existing', '--initial-cluster-state new');
 }
 
-/** Where a file was moved to: it has the same text, or at least the same name. */
+/** Looks for a moved file by its content, then by its name. */
 function findMoved(files: FileSystem, name: string, text: string): string | undefined {
   if (files.isFile(name)) return name;
   const all = [...listFiles(files, '/')];

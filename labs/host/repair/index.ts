@@ -1,20 +1,19 @@
 /**
- * The way back: from whatever a reader has done to a lab to the state that a step starts from.
+ * Repairs a lab, from whatever the reader has done to it back to a step's starting state.
  *
- * An administrator who takes over a broken cluster looks, mends the first thing that is wrong, and
- * looks again. So does this folder. It compares the cluster with how it was delivered and with what
- * the step's `starts` say, and names what could be done, the most urgent first: a command line
- * where there is one, a button for power, cables and disks. The solver does the first, and asks
- * again. So nothing here remembers anything, and what was not foreseen is at worst tried in vain.
+ * It compares the cluster with its original state and with the step's `starts`, and lists possible
+ * actions, most urgent first. An action is a command line, or a button press for power, network
+ * links and disks. The solver runs the first one and asks again, so nothing here keeps state, and
+ * unforeseen damage at worst causes wasted attempts.
  *
- * It never touches what a reader made: objects, keys, files of his own. The exceptions are
- * an object that the lesson needs and that has the wrong spec (lessons/specs.ts), and a Secret that
- * can't be decrypted (encryption.ts). A delivered file that the reader changed is put back, and
- * their version is kept in /root.
+ * The reader's own objects, keys and files are left alone. The exceptions are an object that the
+ * lesson needs but that has the wrong spec (lessons/specs.ts), and a Secret that can't be decrypted
+ * (encryption.ts). An original file that the reader edited is restored, and their version is saved
+ * in /root.
  *
- * What kubeadm and apt change in a kubeadm lab counts as delivered: see baseline.ts.
+ * In a kubeadm lab, changes made by kubeadm and apt count as original: see baseline.ts.
  *
- * What it leaves out: objects of the control plane that were deleted, and the data of most members.
+ * Not repaired: deleted control plane objects, and data loss on a majority of etcd members.
  */
 import type { LabView } from '../../lessons/lesson.ts';
 import type { Fault } from '../../topology/fault.ts';
@@ -34,18 +33,20 @@ import { isSettled } from './settled.ts';
 import type { Situation } from './situation.ts';
 import { findFirstUnmade, findStartMoves } from './starts.ts';
 
-/** One thing to do: a button to press, or a line to type into a machine's terminal. */
+/** One repair action: a button to press, or a line to type into a host's terminal. */
 export type Move =
   | { readonly kind: 'press'; readonly fault: Fault }
   | { readonly kind: 'type'; readonly terminal: string; readonly line: string };
 
-/** What is typed until the cluster has settled. */
+/** The command that is repeated until the cluster has settled. */
 export const WAIT = 'sleep 10';
 
-/** What could be done next, the most urgent first. Shape: empty where the start is reached */
+/**
+ * Yields the possible next actions, most urgent first, or none if the starting state is reached.
+ */
 export function* findMoves(situation: Situation): Generator<Move> {
   const { starts, desk, view } = situation;
-  // What has to be made needs a cluster that works: what breaks it comes afterwards.
+  // Set up whatever needs a working cluster before applying the conditions that break it.
   const unmade = findFirstUnmade(situation);
   const isMade = unmade === -1;
   const kept = needsOthers(situation) ? [] : isMade ? starts : starts.slice(0, unmade);
@@ -67,7 +68,7 @@ export function* findMoves(situation: Situation): Generator<Move> {
   if (changesCluster && !wasSeen(view)) yield { kind: 'type', terminal: desk, line: 'sleep 1' };
 }
 
-/** True where the last command ended while the cluster stood as it does. */
+/** True if the cluster's state hasn't changed since the last command ended. */
 function wasSeen({ scene, commands }: LabView): boolean {
   const standing = ({ machines, links, skippedUs }: Scene): string =>
     JSON.stringify([

@@ -8,14 +8,14 @@ import { command, findProcess, managedMachines, type Situation } from './situati
 const DATA = '/var/lib/etcd/member';
 const UNIT = '/etc/systemd/system/etcd.service';
 
-/** What a machine's etcd lets an onlooker see. Errors: undefined where none runs */
+/** The state of the etcd member on a host, or undefined if none is running. */
 export function viewMember(machine: Machine): EtcdView | undefined {
   return findProcess(machine, 'etcd')?.view?.() as EtcdView | undefined;
 }
 
 /**
- * A member that was removed, or has lost its data, comes back as a new one, as the manual of etcd
- * says: it is added again and joins with an empty disk.
+ * Replaces a member that was removed or lost its data. As in the etcd documentation, it's added
+ * again and joins with an empty data directory.
  */
 export function* findMemberMoves(situation: Situation): Generator<Move> {
   const { cluster } = situation;

@@ -6,8 +6,8 @@ const RENEW_PLUGIN = 'systemctl restart kubelet; sleep 10';
 const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';
 
 /**
- * Packet filters are emptied, network cards stop delaying, cables are mended. A kubelet that starts
- * has the file of the network plugin written where there is none.
+ * Flushes iptables rules, removes netem delays and restores cut links. A missing CNI config is
+ * recreated by restarting the kubelet or the network add-on.
  */
 export function* findNetworkMoves(situation: Situation): Generator<Move> {
   const machines = wantedMachines(situation);

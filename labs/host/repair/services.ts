@@ -13,7 +13,7 @@ import {
 
 const WANTS = /^\/etc\/systemd\/system\/multi-user\.target\.wants\/(.+)\.service$/;
 
-/** Machines get power, and disks work again. */
+/** Powers hosts on and repairs their disks. */
 export function* findPowerMoves(situation: Situation): Generator<Move> {
   const machines = wantedMachines(situation);
   for (const { isOn, name: machine } of machines) {
@@ -26,7 +26,7 @@ export function* findPowerMoves(situation: Situation): Generator<Move> {
   }
 }
 
-/** What was frozen goes on; a job that somebody stopped at a terminal stays as it is. */
+/** Resumes frozen processes, except jobs that were suspended in a terminal. */
 export function* findThawMoves(situation: Situation): Generator<Move> {
   for (const machine of wantedMachines(situation)) {
     const frozen = [...machine.processes.values()].filter(
@@ -50,7 +50,7 @@ export function* findResetMoves(situation: Situation): Generator<Move> {
   }
 }
 
-/** Services that start at boot run. */
+/** Starts enabled services that aren't running. */
 export function* findServiceMoves(situation: Situation): Generator<Move> {
   for (const machine of managedMachines(situation)) {
     if (!machine.systemd.isBooted) continue;
@@ -75,12 +75,15 @@ function hasLingeringTaint({ cluster }: Situation, { disk, name, systemd }: Mach
   return isWorker && view?.hasDiskPressure === true && disk.used < disk.capacity / 2;
 }
 
-/** A member is ready once a majority is there: nobody should wait for the first one. */
+/** etcd isn't ready until it has quorum, so starting the first member must not block. */
 function startLine(unit: string): string {
   return `systemctl start ${unit === 'etcd' ? '--no-block ' : ''}${unit}`;
 }
 
-/** True where a member has to start that cannot do so alone, as the step wants it. */
+/**
+ * True if an etcd member still has to start. That needs quorum, so it may need hosts that the step
+ * wants down.
+ */
 export function needsOthers(situation: Situation): boolean {
   return wantedMachines(situation).some(
     (machine) =>
@@ -89,7 +92,7 @@ export function needsOthers(situation: Situation): boolean {
   );
 }
 
-/** Services that a machine was delivered with and that a step does not start without. */
+/** The host's originally enabled services, except those that the step wants stopped. */
 export function enabledUnits({ baseline, starts }: Situation, machine: Machine): string[] {
   const stopped = starts.flatMap((start) =>
     start.kind === 'stopped' && start.machine === machine.name ? [start.unit] : [],

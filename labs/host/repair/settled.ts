@@ -4,10 +4,10 @@ import { enabledUnits } from './services.ts';
 import { isLeftAlone, managedMachines, type Situation } from './situation.ts';
 
 /**
- * True where all that runs has come to rest: what can serve does serve, and others have noticed.
- *
- * Members that are a majority know a leader; an API server with such a member is ready, and the
- * balancer sends requests to it and to no other; of the controller managers one works.
+ * True once the cluster has converged:
+ * - if a majority of etcd members are running, each knows the leader
+ * - every API server that can reach etcd is ready, and the load balancer uses exactly those
+ * - the controller manager and the scheduler each have one leader
  */
 export function isSettled(situation: Situation): boolean {
   const machines = situation.view.scene.machines.map((one) =>
@@ -26,7 +26,7 @@ export function isSettled(situation: Situation): boolean {
   return isUp && areOthersGone && areMembersServing(machines) && areServersReady(machines);
 }
 
-/** Nothing waits for a static pod that kubeadm hasn't set up, or on a host that is left alone. */
+/** Ignores static pods that kubeadm hasn't set up, and unready ones on a `left-alone` host. */
 function withInstalledPods(situation: Situation, machine: SeenMachine): SeenMachine {
   const files = situation.baseline.filesOf(situation.cluster.machine(machine.name));
   const pods = machine.pods.filter(({ apiserver, etcd, manager, name, scheduler, state }) =>
@@ -37,7 +37,9 @@ function withInstalledPods(situation: Situation, machine: SeenMachine): SeenMach
   return { ...machine, pods };
 }
 
-/** A pod whose manifest the step wants broken is as good as removed: it will never serve. */
+/**
+ * Treats a pod as removed if the step deliberately breaks its manifest, since it will never serve.
+ */
 function withoutBrokenPods({ cluster, starts }: Situation, machine: SeenMachine): SeenMachine {
   const isBroken = (pod: string): boolean =>
     starts.some(
@@ -84,10 +86,10 @@ function areServersReady(machines: readonly SeenMachine[]): boolean {
     ['kube-scheduler', programs.flatMap(({ scheduler }) => scheduler ?? [])],
   ] as const;
   for (const [name, working] of elected) {
-    // Each asks the API server beside it, and gives up without.
+    // Each instance uses its local API server, so it can't work unless that one is ready.
     const wanted = ready.filter((machine) => isWanted(machine, name));
     if (working.length < wanted.length) return false;
-    // One that was cut off or frozen takes itself for the leader until it notices.
+    // A partitioned or frozen instance believes for a while that it's still the leader.
     const leaders = working.filter(({ isLeader }) => isLeader);
     if (wanted.length > 0 && leaders.length !== 1) return false;
   }
@@ -96,7 +98,7 @@ function areServersReady(machines: readonly SeenMachine[]): boolean {
   return servers.every(({ name, isUp }) => isUp === names.includes(name));
 }
 
-/** True where a machine is to run a program: its service, or a static pod with its manifest. */
+/** True if the host should be running a program, as a systemd service or a static pod. */
 function isWanted({ isOn, pods, units }: SeenMachine, program: string): boolean {
   const pod = pods.find(({ name }) => name === program);
   const unit = units.find(({ name }) => name === program);
@@ -104,7 +106,7 @@ function isWanted({ isOn, pods, units }: SeenMachine, program: string): boolean 
   return isOn && isMeant && pod?.isFrozen !== true && unit?.isFrozen !== true;
 }
 
-/** False for a machine whose API server asks a member of its own that is out. */
+/** False if the host's API server depends on a local etcd member that is down or has no leader. */
 function hasStore(machine: SeenMachine): boolean {
   const own = machine.pods.find(({ name }) => name === 'etcd');
   return own === undefined || programsOf(machine).some(({ etcd }) => etcd?.leaderId !== undefined);

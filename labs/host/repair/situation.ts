@@ -6,18 +6,18 @@ import type { Cluster } from '../../topology/cluster.ts';
 import type { Baseline } from './baseline.ts';
 import type { Move } from './index.ts';
 
-/** What the way back is looked for from. */
+/** The context for choosing a repair action. */
 export interface Situation {
   readonly cluster: Cluster;
   readonly baseline: Baseline;
   readonly view: LabView;
-  /** How the cluster should stand. */
+  /** The conditions that the step starts from. */
   readonly starts: readonly Start[];
-  /** The machine whose terminal the reader works at. */
+  /** The host whose terminal the reader uses. */
   readonly desk: string;
 }
 
-/** The machines that are to work: those which a step starts without are left alone. */
+/** The hosts that should be on: all but those that the step wants powered off. */
 export function wantedMachines({ cluster, starts }: Situation): Machine[] {
   const dark = starts.flatMap((start) => (start.kind === 'off' ? [start.machine] : []));
   return [...cluster.machines.values()].filter(({ name }) => !dark.includes(name));
@@ -32,19 +32,20 @@ export function isLeftAlone({ starts }: Situation, name: string): boolean {
   return starts.some((start) => start.kind === 'left-alone' && start.machine === name);
 }
 
-/** The process of a machine that runs a program. */
 export function findProcess(machine: Machine, program: string): Process | undefined {
   return [...machine.processes.values()].find(({ argv }) => baseName(argv[0] ?? '') === program);
 }
 
-/** Sends a signal to a program by name. Linux keeps 15 letters of it: `pkill` looks at those. */
+/**
+ * Signals a program by name. `pkill` matches the process name, which Linux cuts to 15 characters.
+ */
 export function signalLine(signal: 'STOP' | 'CONT', program: string): string {
   return `pkill -${signal} ${program.slice(0, 15)}`;
 }
 
 /**
- * Types a command for a machine: at the desk with `ssh`, as people do, or into the machine's own
- * terminal where `ssh` would not get through.
+ * Runs a command on a host, over `ssh` from the reader's terminal if possible, and otherwise on the
+ * host's own console.
  */
 export function command({ cluster, desk }: Situation, machine: Machine, line: string): Move {
   if (machine.name === desk) return { kind: 'type', terminal: desk, line };
@@ -66,7 +67,7 @@ function answersSsh(desk: Machine, machine: Machine): boolean {
   );
 }
 
-/** Makes one word of a text, for a shell. */
+/** Quotes text as one shell word. */
 function quote(text: string): string {
   return text.includes("'") ? `"${text.replace(/["\\$`]/g, '\\$&')}"` : `'${text}'`;
 }

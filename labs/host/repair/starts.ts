@@ -8,17 +8,17 @@ import { viewMember } from './members.ts';
 import type { Move } from './index.ts';
 import { command, findProcess, signalLine, type Situation } from './situation.ts';
 
-/** What only a cluster that works can be brought to. */
+/** Starting conditions that can be set up only while the cluster is working. */
 const NEEDS_CLUSTER: ReadonlySet<Start['kind']> = new Set(['leads', 'key', 'file', 'seen']);
 
-/** The first thing that needs a cluster that works, and is not so yet. Shape: -1 for none */
+/** The index of the first unmet condition that needs a working cluster, or -1. */
 export function findFirstUnmade(situation: Situation): number {
   return situation.starts.findIndex(
     (start) => NEEDS_CLUSTER.has(start.kind) && !isSo(situation, start),
   );
 }
 
-/** What makes a cluster that is well stand as a step wants it. */
+/** Yields the actions that take a healthy cluster to the step's starting state. */
 export function* findStartMoves(situation: Situation): Generator<Move> {
   for (const start of situation.starts) {
     if (start.kind === 'left-alone' || start.kind === 'outage') continue;
@@ -115,7 +115,9 @@ function isLeading(machine: Machine, program: string): boolean {
   return view?.isLeader === true;
 }
 
-/** A leader of etcd can be asked to step down; a Lease runs out while its holder is frozen. */
+/**
+ * etcd leadership can be transferred. A Lease moves only if the others are frozen until it expires.
+ */
 function leadLine(
   { cluster }: Situation,
   { machine, program }: Extract<Start, { kind: 'leads' }>,

@@ -5,21 +5,21 @@ import type { LabReply } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import type { StateFeed } from './state-feed.ts';
 
-/** A picture needs no more than about this many scenes. Units: milliseconds between two. */
+/** The minimum interval between scenes. The diagram doesn't need them more often. */
 const SCENE_MS = 100;
-/** How often the steps are checked while nothing is typed. Units: milliseconds. */
+/** The minimum interval between step checks. */
 const CHECK_MS = 250;
 
 /**
- * Tells a page what is new in its lab: output at once, scenes and steps at their own pace, and
- * nothing twice.
+ * Sends a lab's changes to the page. Output is sent immediately, scenes and step results are
+ * throttled, and unchanged state isn't sent again.
  */
 export class Reporter {
-  /** Whether anybody looks at the picture. */
+  /** Whether the diagram is visible. */
   isWatched = true;
-  /** What else is reported, where somebody has asked for it: see wire-report.ts */
+  /** Additional reports that the page has asked for, such as wire-report.ts. */
   readonly extras: (() => void)[] = [];
-  /** Whether clients outside are led to the API servers. */
+  /** Whether to report the API endpoints for external clients. */
   areEntrancesWatched = false;
   /** Set for Kubernetes labs. */
   state: StateFeed | undefined;
@@ -29,17 +29,16 @@ export class Reporter {
   #sceneMs = -SCENE_MS;
   #checkMs = -CHECK_MS;
   #lastCommand: CommandRecord | undefined;
-  /** What was last said of each kind. */
+  /** The last report of each kind, for skipping duplicates. */
   readonly #said = new Map<string, string>();
 
-  /** Units: `now` in milliseconds of the host's own clock. */
+  /** @param now The host's real clock, in milliseconds. */
   constructor(session: Session, now: () => number, reply: (reply: LabReply) => void) {
     this.#session = session;
     this.#now = now;
     this.#reply = reply;
   }
 
-  /** Says what was printed. */
   reportOutput(): void {
     const session = this.#session;
     for (const terminal of session.cluster.consoles.keys()) {
@@ -48,10 +47,9 @@ export class Reporter {
     }
   }
 
-  /** Says all that is new. */
   report(pacer: Pacer | undefined): void {
     const session = this.#session;
-    // First of all: where the lab has a bug, what led to it is known.
+    // Send the record first, so that if the lab crashes, the page has the inputs that caused it.
     const recorded = pacer && session.takeRecorded();
     if (recorded) this.#reply({ type: 'recorded', ...recorded });
     this.reportOutput();
@@ -95,7 +93,7 @@ export class Reporter {
     this.#reply({ type: 'incident-brief', brief, scene });
   }
 
-  /** Says a few times a second how far a replay has come, and what it shows. */
+  /** Reports a replay's progress, output and scene, a few times a second. */
   reportReplay(endUs: number): void {
     this.reportOutput();
     const nowMs = this.#now();

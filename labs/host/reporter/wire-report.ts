@@ -3,13 +3,10 @@ import { Wire } from '../../topology/wire/wire.ts';
 import type { Input, LabReply, LabRequest } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 
-/** How often rows are sent. Units: milliseconds */
+/** The minimum interval between batches of rows. */
 const ROWS_MS = 150;
 
-/**
- * Tells a page what passes between the parts of its cluster: only while it is shown, and only what
- * is new.
- */
+/** Sends the page new requests between components, while the Requests pane is visible. */
 export class WireReport {
   readonly #session: Session;
   readonly #tape: WireTape;
@@ -19,7 +16,7 @@ export class WireReport {
   #look: 'shown' | 'kept' | 'off' = 'off';
   #sentMs = -ROWS_MS;
 
-  /** Units: `now` in milliseconds of the host's own clock. */
+  /** @param now The host's real clock, in milliseconds. */
   constructor(
     session: Session,
     tape: WireTape,
@@ -62,7 +59,7 @@ export class WireReport {
     this.#reply({ type: 'wire', rows, inputs });
   }
 
-  /** Listens while anybody wants to know, and no longer. */
+  /** Starts or stops capturing, so that it runs only while the page needs it. */
   #maybeTap(): void {
     const isWanted = this.#look !== 'off';
     if (isWanted === (this.#wire !== undefined)) return;

@@ -14,25 +14,24 @@ import { describeApi } from './openapi.ts';
 import { describeApiV2 } from './openapi-v2.ts';
 import { decodeProtobuf } from './protobuf.ts';
 
-/** What a port needs besides the server that stands behind it. */
 export interface PortOptions {
   readonly exchange: Exchange;
-  /** What the port shows of itself. */
+  /** The serving certificate and its key. */
   readonly pair: KeyPair;
-  /** Who signs for clients, as PEM. */
+  /** The CA certificate that clients are verified against, as PEM. */
   readonly authority: string;
-  /** The certificate, as PEM, by which the lab knows somebody. */
+  /** Returns the simulated client certificate for a subject, as PEM. */
   readonly identify?: (subject: Subject) => string;
-  /** Where left out, clients see the lab's own dates. */
+  /** If omitted, clients see the lab's dates unchanged. */
   readonly offset?: ClockOffset;
-  /** A free one where left out. */
+  /** Defaults to any free port. */
   readonly port?: number;
 }
 
-/** Somewhat more than an API server takes, so that it says so itself. Units: bytes */
+/** In bytes. It's above the API server's own limit, so that clients get the API server's error. */
 const BODY_MAX = 8 * 1024 * 1024;
 
-/** The first byte of whoever greets in TLS. */
+/** The first byte of a TLS handshake. */
 const TLS_HANDSHAKE = 22;
 
 /** Source: Go net/http/server.go `conn.serve` */
@@ -40,19 +39,19 @@ const PLAIN_HTTP =
   'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n';
 
 /**
- * One entrance of the cluster as a port of this machine. It behaves as its server does: where that
- * one is stopped the port is closed, and where its machine has no power nobody answers.
+ * Exposes one of the cluster's API endpoints on a local port, and mirrors its state. The port is
+ * closed while the server is stopped, and doesn't respond while its host is powered off.
  *
- * Differs: the port of a machine without power still takes a connection, and then says nothing
+ * Unlike a real powered-off host, the port still accepts the TCP connection.
  */
 export class ApiPort {
   readonly #exchange: Exchange;
   readonly #identify: (subject: Subject) => string;
   readonly #offset: ClockOffset;
   readonly #speaker: ReturnType<typeof createSecureServer>;
-  /** By the client's port. */
+  /** Keyed by the client's port. */
   readonly #sockets = new Map<number, Socket>();
-  /** Connections that nobody has answered yet. */
+  /** Connections that are left hanging while the endpoint is unreachable. */
   readonly #unheard = new Set<Socket>();
   #entrance: Entrance;
   #listener: Server | undefined;
@@ -81,7 +80,7 @@ export class ApiPort {
       const asked = { ...this.#headOf(request), to: this.#addressFor(request) };
       converse(this.#exchange, asked, request, socket, head);
     });
-    // Clients that leave, or don't trust us, are nobody's fault.
+    // Clients may disconnect or reject our certificate. Neither is an error here.
     for (const event of ['sessionError', 'tlsClientError', 'clientError']) {
       this.#speaker.on(event, (_error: Error, socket?: { destroy?(): void }) =>
         socket?.destroy?.(),
@@ -93,7 +92,7 @@ export class ApiPort {
     return `https://127.0.0.1:${this.#port}`;
   }
 
-  /** Starts to listen, on a free port or on the one that it had. Errors: rejects */
+  /** Starts listening, on the previous port if there was one. Rejects if that fails. */
   async open(): Promise<void> {
     if (this.#listener) return;
     const listener = createServer((socket) => this.#greet(socket));
@@ -108,7 +107,7 @@ export class ApiPort {
     this.#port = (listener.address() as AddressInfo).port;
   }
 
-  /** Follows what has become of the server. */
+  /** Updates the port to match the endpoint's state. */
   async follow(entrance: Entrance): Promise<void> {
     this.#entrance = entrance;
     if (entrance.state === 'refused') {
@@ -169,7 +168,7 @@ export class ApiPort {
         return;
       }
       answer(response, addDescription(head.path, this.#offset.toClient(head.path, piece)));
-      // As where a server has died: HTTP/2 would take leave before.
+      // Drop the socket as a crashed server would. Closing through HTTP/2 would notify the client.
       if (piece.end === 'broken') this.#sockets.get(socketOf(request).remotePort ?? 0)?.destroy();
     });
     response.on('close', () => call.cancel());
@@ -183,7 +182,9 @@ export class ApiPort {
     return { method, path, headers: { host, ...Object.fromEntries(pairs) } };
   }
 
-  /** Who is asked, and by whom: the lab has a certificate of its own for each name. */
+  /**
+   * The target address, and a simulated certificate with the same subject as the client's real one.
+   */
   #addressFor(request: IncomingMessage): NonNullable<HttpRequest['to']> {
     const { address, port } = this.#entrance;
     const socket = socketOf(request);
@@ -196,7 +197,7 @@ export class ApiPort {
   }
 }
 
-/** What a certificate is that an authority has signed which the cluster doesn't know. */
+/** Makes a certificate look as if it were signed by a CA that the cluster doesn't trust. */
 function forge(pem: string): string {
   const [certificate] = decodeCertificates(pem);
   return encodeCertificate({ ...certificate!, authorityKeyId: 'unknown' });
@@ -207,7 +208,7 @@ function socketOf(request: IncomingMessage): TLSSocket {
   return stream?.session?.socket ?? (request.socket as TLSSocket);
 }
 
-/** The lab reads text: what a client sends as protobuf becomes JSON. */
+/** Converts a protobuf request body to JSON, since the lab only handles text. */
 function withText(head: Omit<HttpRequest, 'id'>, bytes: Buffer): Omit<HttpRequest, 'id'> {
   if (bytes.length === 0) return head;
   const object = decodeProtobuf(bytes);
@@ -216,7 +217,7 @@ function withText(head: Omit<HttpRequest, 'id'>, bytes: Buffer): Omit<HttpReques
   return { ...head, headers, body: JSON.stringify(object) };
 }
 
-/** Describes the API to whoever may ask: the lab's servers describe only custom resources. */
+/** Adds the built-in kinds to an OpenAPI v3 response. The lab describes only custom resources. */
 function addDescription(path: string, piece: HttpPiece): HttpPiece {
   if (![200, 404].includes(piece.status ?? 0) || !path.startsWith('/openapi/v3')) return piece;
   let description = describeApi(path.replace(/\/?(\?.*)?$/, '')) as { paths: object } | undefined;
@@ -230,7 +231,7 @@ function addDescription(path: string, piece: HttpPiece): HttpPiece {
   return { ...piece, status: 200, headers: others, text: JSON.stringify(description) };
 }
 
-/** Errors: undefined where it is too long */
+/** Returns undefined if the body exceeds `BODY_MAX`. */
 async function readBody(request: IncomingMessage): Promise<Buffer | undefined> {
   const chunks: Buffer[] = [];
   let length = 0;
@@ -242,7 +243,7 @@ async function readBody(request: IncomingMessage): Promise<Buffer | undefined> {
   return Buffer.concat(chunks);
 }
 
-/** What belongs to one connection, and is none of HTTP/2's. */
+/** Hop-by-hop headers, which HTTP/2 forbids. */
 const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|upgrade)$/;
 
 function answer(response: ServerResponse, piece: HttpPiece): void {

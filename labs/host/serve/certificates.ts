@@ -15,10 +15,8 @@ export interface KeyPair {
 }
 
 /**
- * A certificate authority for one run of a lab. The lab's own certificates are plain values, which
- * no other program could read.
- *
- * Keeps:   its key never leaves this process
+ * A real CA for one run of a lab, since real clients can't read the lab's simulated certificates.
+ * Its private key never leaves this process.
  */
 export class Authority {
   readonly certificate: string;
@@ -41,7 +39,7 @@ export class Authority {
     return new Authority({ certificate, key: keys.privateKey });
   }
 
-  /** Signs for a server on this machine. */
+  /** Issues a serving certificate for localhost. */
   async signServer(): Promise<KeyPair> {
     const altNames = [
       { type: 2, value: 'localhost' },
@@ -54,7 +52,7 @@ export class Authority {
     ]);
   }
 
-  /** Signs for somebody who will be known by this name and these groups. */
+  /** Issues a client certificate for a user name and groups. */
   async signClient(subject: Subject): Promise<KeyPair> {
     return this.#sign(subject, [{ name: 'extKeyUsage', clientAuth: true }]);
   }

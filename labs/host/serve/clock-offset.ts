@@ -4,9 +4,9 @@ import type { ClockState, HttpPiece, HttpRequest } from '../protocol/protocol.ts
 type Request = Omit<HttpRequest, 'id'>;
 
 /**
- * The offset stays fixed within this drift, so that a timestamp reads the same from one request to
- * the next. The lab's dates rather run late than early, as they are cut to whole seconds: its
- * events then sort after the client's own that caused them. Units: seconds
+ * The drift, in seconds, within which the offset stays fixed, so that a timestamp reads the same
+ * from one request to the next. The lab's dates are biased late because they're truncated to whole
+ * seconds, and its events should sort after the client actions that caused them.
  */
 const EARLY_MAX = 0.5;
 const LATE_MAX = 1.5;
@@ -50,7 +50,7 @@ export class ClockOffset {
     return { ...request, path, ...(body !== undefined && { body: shiftFields(body, seconds) }) };
   }
 
-  /** Shape: `path` is that of the request which `piece` answers */
+  /** @param path The path of the request that `piece` responds to. */
   toClient(path: string, piece: HttpPiece): HttpPiece {
     const { headers, text } = piece;
     const date = Date.parse(headers?.['date'] ?? '') + this.#seconds * 1_000;

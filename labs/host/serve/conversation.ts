@@ -8,38 +8,40 @@ import type { Call, Exchange } from './exchange.ts';
 import { PortForwarder, type ByteStream } from './port-forwarder.ts';
 import { SpdySession, type SpdyStream } from './spdy.ts';
 
-/** What clients call a conversation with a command, newest first. */
+/** The subprotocols for `exec` and `attach`, newest first. */
 const CHANNELS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
-/** The same for connections to a pod: SPDY, within a WebSocket or not. */
+/**
+ * The subprotocol for `port-forward`. It uses SPDY, either directly or tunnelled in a WebSocket.
+ */
 const FORWARDING = 'portforward.k8s.io';
 const TUNNEL = `SPDY/3.1+${FORWARDING}`;
-/** What the JavaScript and Python clients forward ports over. */
+/** The subprotocol that the JavaScript and Python clients use for port forwarding. */
 const PORT_CHANNELS = 'v4.channel.k8s.io';
 
 /** Source: apimachinery util/remotecommand/constants.go */
 const channels: readonly ChannelName[] = ['stdin', 'stdout', 'stderr', 'error', 'resize'];
-/** In the place of a channel: the one named by the next byte has ended. */
+/** Sent in place of a channel number, to close the channel named by the next byte. */
 const CLOSED = 255;
 
-/** After so much the lab hears that it was read. Units: characters */
+/** Flow control: output is acknowledged to the lab after this many characters. */
 const CREDIT = 262_144;
 
 const websockets = new WebSocketServer({ noServer: true, perMessageDeflate: false });
-/** What was agreed on with whom: the package would not take a name with a slash. */
+/** The subprotocol negotiated for each request. We set it ourselves, since `ws` rejects a slash. */
 const agreed = new WeakMap<IncomingMessage, string>();
 websockets.on('headers', (headers, request) => {
   headers.push(`Sec-WebSocket-Protocol: ${agreed.get(request)}`);
 });
 
-/** A way to tell a client what comes on each channel. */
+/** Sends each channel's output to the client. */
 interface Listener {
   tell(channel: ChannelName, bytes: Buffer): void;
   close(): void;
 }
 
 /**
- * Answers a request for a conversation: `exec`, `attach` and `port-forward`. kubectl has them over
- * WebSockets, and an older one over SPDY.
+ * Handles a connection upgrade for `exec`, `attach` or `port-forward`. Current versions of kubectl
+ * use WebSockets, and older ones use SPDY.
  */
 export function converse(
   exchange: Exchange,
@@ -64,7 +66,7 @@ function refuse(socket: Duplex, { headers = {}, status = 502, text = '' }: HttpP
   socket.end(`HTTP/1.1 ${status} Refused\r\n${lines.join('')}\r\n${text}`);
 }
 
-/** Shape: what is to be done with each piece that comes from the lab */
+/** Completes the upgrade, and returns the handler for further data from the lab. */
 function begin(
   call: Call,
   request: IncomingMessage,
@@ -186,7 +188,7 @@ function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpPiece) => 
   });
 }
 
-/** Each channel is a stream, which the client opens. */
+/** Each channel is a separate SPDY stream, opened by the client. */
 function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: HttpPiece) => void {
   const input = new Input(call);
   const open = new Map<ChannelName, SpdyStream>();
@@ -218,7 +220,7 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
   });
 }
 
-/** Passes on what the lab says, and tells it how much was read. */
+/** Forwards the lab's output to the client, and acknowledges it for flow control. */
 function hear(call: Call, { close, tell }: Listener): (piece: HttpPiece) => void {
   const stdout = new ByteEncoder();
   let unread = 0;
@@ -236,7 +238,7 @@ function hear(call: Call, { close, tell }: Listener): (piece: HttpPiece) => void
   };
 }
 
-/** What a client sends, as text: a character may come in two pieces. */
+/** Decodes the client's input to text. A character may be split across two messages. */
 class Input {
   readonly #call: Call;
   readonly #decoder = new ByteDecoder();

@@ -1,14 +1,13 @@
 import type { HttpPiece, HttpRequest, LabRequest } from '../protocol/protocol.ts';
 
-/** One request that the lab has, and how to go on with it. */
+/** A request in flight in the lab. */
 export interface Call {
-  /** Goes on in a conversation, with a value as the lab's own programs send it. */
+  /** Sends data on an upgraded connection, in the format that the lab's own programs use. */
   say(data: unknown, isEnd?: boolean): void;
-  /** Nobody waits for the answer any more. */
   cancel(): void;
 }
 
-/** Hands requests to the lab, and the pieces of each answer to who has asked. */
+/** Sends requests to the lab, and routes each piece of a response back to its caller. */
 export class Exchange {
   readonly #ask: (request: LabRequest) => void;
   readonly #waiting = new Map<number, (piece: HttpPiece) => void>();

@@ -1,24 +1,24 @@
 /**
- * The API of a lab for real clients: `npm run lab -- LESSON --serve`.
+ * Serves a lab's API to real clients: `npm run lab -- LESSON --serve`.
  *
- * A lab's programs speak over a network that exists in its memory alone. Here its balancer and each
- * of its API servers gets a port of this machine, on 127.0.0.1, where HTTP is spoken over TLS as
- * anywhere. So `kubectl`, `curl` and whatever a team has written itself can be used on a cluster in
- * which every part may be broken.
+ * A lab's network exists only in memory. This gives the load balancer and each API server a real
+ * HTTPS port on 127.0.0.1, so `kubectl`, `curl` and a team's own tools can be used against a
+ * cluster that is safe to break.
  *
  *     kubectl ══ TLS ══ ApiPort ── Exchange ── LabServer ── Gateway ══ balancer ══ API server
  *
- * `certificates.ts` makes certificates for one run, `kubeconfig.ts` the file that has them, and
- * `api-port.ts` is one port. A request becomes an input of the lab, which the workstation sends.
- * Who it comes from is what the client's certificate says. `conversation.ts` carries `exec`,
- * `attach` and `port-forward`, for which clients speak over WebSockets or SPDY (`spdy.ts`);
- * `port-forwarder.ts` makes requests of the lab out of a connection's bytes.
+ * `certificates.ts` issues certificates for one run, `kubeconfig.ts` puts them in a kubeconfig, and
+ * `api-port.ts` serves one port. Each request becomes a lab input, sent from the workstation with
+ * the identity in the client's certificate. `conversation.ts` handles `exec`, `attach` and
+ * `port-forward` over WebSockets or SPDY (`spdy.ts`), and `port-forwarder.ts` turns a forwarded
+ * connection's bytes into lab requests.
  *
- * The lab speaks JSON and describes nothing. So `protobuf.ts` reads what Go clients send, and
- * `openapi.ts` and `openapi-v2.ts` describe the API for `kubectl explain` and `kubectl apply`.
- * `clock-offset.ts` translates dates, and `binary-text.ts` carries binary files as text.
+ * The lab only speaks JSON and has no OpenAPI for built-in kinds. So `protobuf.ts` decodes what Go
+ * clients send, and `openapi.ts` and `openapi-v2.ts` describe the API for `kubectl explain` and
+ * `kubectl apply`. `clock-offset.ts` translates dates, and `binary-text.ts` carries binary files as
+ * text.
  *
- * What it leaves out: answers in protobuf, and certificates signed by the cluster's own CA.
+ * Not supported: protobuf responses, and certificates signed by the cluster's own CA.
  */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,16 +46,16 @@ export class ApiHost {
   readonly #formatHint: (file: string) => string;
   readonly #ports = new Map<string, ApiPort>();
   readonly #offset = new ClockOffset();
-  /** Made while the lab boots. */
+  /** Generated while the lab boots. */
   readonly #authority = Authority.make();
   readonly #wanted: string | undefined;
-  /** What was written, and is taken away in the end: a file, or the folder that it is in. */
+  /** The kubeconfig, or its temporary directory, to delete on exit. */
   #written: string | undefined;
   #work: Promise<unknown> = Promise.resolve();
   #isClosed = false;
   readonly #remove = (): void => this.#removeFiles();
 
-  /** Shape: `file` is where the kubeconfig goes; left out, it gets a folder of its own */
+  /** @param file Where to write the kubeconfig. Defaults to a new temporary directory. */
   constructor(
     ask: (request: LabRequest) => void,
     say: (text: string) => void,
@@ -77,7 +77,7 @@ export class ApiHost {
     this.#offset.follow(clock, Date.now());
   }
 
-  /** Opens a port for each entrance, and from then on lets it be as its server is. */
+  /** Opens a port for each endpoint on the first call, and updates their state on later calls. */
   follow(entrances: readonly Entrance[]): void {
     this.#work = this.#work
       .then(async () => {
@@ -122,7 +122,7 @@ export class ApiHost {
     this.#say(`Serving the API on localhost only:\n${list}${hint}${this.#formatHint(file)}`);
   }
 
-  /** Errors: throws where the file is there, as somebody else's may be */
+  /** Throws if the file exists, since it may be a real kubeconfig. */
   #write(text: string): string {
     const options = { mode: 0o600, flag: 'wx' };
     if (this.#wanted !== undefined) {
@@ -142,7 +142,7 @@ export class ApiHost {
   }
 }
 
-/** Why a kubeconfig can't be written there; undefined where it can. */
+/** Returns why a kubeconfig can't be written at this path, or undefined if it can. */
 export function checkPlace(file: string): string | undefined {
   if (existsSync(file)) return `${file} already exists. Choose a new file name.`;
   return existsSync(dirname(file)) ? undefined : `No such directory: ${dirname(file)}`;

@@ -1,19 +1,19 @@
 import type { KeyPair } from './certificates.ts';
 
-/** Somebody whom the cluster knows by his certificate. */
+/** A user who authenticates with a client certificate. */
 export interface Person extends KeyPair {
   readonly name: string;
 }
 
-/** A server of the API on this machine. */
+/** An API endpoint on localhost. */
 export interface Place {
   readonly name: string;
   readonly url: string;
 }
 
 /**
- * A file for kubectl: everybody through the first place, which is the cluster's own, and the first
- * of all at each single server too.
+ * Builds a kubeconfig. Every user gets a context for the first endpoint, which is the cluster's
+ * main one. The first user also gets a context for each individual API server.
  */
 export function formatKubeconfig(
   authority: string,
@@ -43,7 +43,7 @@ export function formatKubeconfig(
     contexts,
     'current-context': contexts[0]!.name,
   };
-  // JSON is YAML too, and kubectl reads it as such.
+  // JSON is valid YAML, so kubectl accepts it.
   return `${JSON.stringify(file, undefined, 2)}\n`;
 }
 

@@ -3,10 +3,10 @@ import { describeApi, type Document, type Operation, type Schema } from './opena
 const PROTOBUF = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
 
 /**
- * The whole API as one Swagger 2.0 document. kubectl falls back to it for whatever OpenAPI v3
- * doesn't name, such as a `List`, and asks for it in protobuf.
+ * The whole API as one Swagger 2.0 document. kubectl requests it in protobuf, as a fallback for
+ * anything missing from OpenAPI v3, such as a `List`.
  *
- * Differs: no custom resources, so kubectl doesn't check those inside a `List`
+ * Custom resources are left out, so kubectl doesn't validate those inside a `List`.
  */
 export function describeApiV2(accept: string): { type: string; body: string | Buffer } {
   swagger ??= makeSwagger();
@@ -46,7 +46,9 @@ function toV2Operation({ parameters = [], requestBody, ...extensions }: Operatio
   };
 }
 
-/** Swagger has no `oneOf`, so quantities are strings, and a reference can stand beside a text. */
+/**
+ * Swagger has no `oneOf`, so quantities become strings. A `$ref` can have a description beside it.
+ */
 function toV2Schema(schema: Schema): Schema {
   const { additionalProperties, allOf, enum: _words, items, oneOf, properties, ...rest } = schema;
   const target = allOf?.[0]?.$ref;

@@ -46,12 +46,12 @@ const PATCH_TYPES = [
 ];
 
 /**
- * The description of the API that clients ask for: `kubectl explain` prints it, and `kubectl apply`
- * looks whether the server checks fields itself.
+ * Builds the OpenAPI v3 documents, which the simulated API servers don't publish. `kubectl explain`
+ * prints them, and `kubectl apply` uses them to detect server-side field validation. For each kind,
+ * only the paths that clients look at are included.
  *
- * Shape:   `path` is `/openapi/v3`, or below it a group and version: `/openapi/v3/apis/apps/v1`
- * Errors:  undefined for a path that has none
- * Differs: the lab's own API servers publish nothing; of each kind the paths that clients look at
+ * @param path `/openapi/v3`, or a group and version below it: `/openapi/v3/apis/apps/v1`.
+ * @returns Undefined if there is no document at that path.
  */
 export function describeApi(path: string): { readonly paths: object } | undefined {
   const groups = [...new Set(kinds.map(pathOf))];
@@ -99,7 +99,7 @@ function operationsOf(kind: Kind): object {
   };
 }
 
-/** Source: kube-openapi's names of Go's packages */
+/** A type's schema name, which kube-openapi derives from its Go package. */
 function nameOf(type: string): string {
   const own = type.replace(/^.*\./, '');
   const machinery = 'io.k8s.apimachinery.pkg';
@@ -113,7 +113,7 @@ function nameOf(type: string): string {
   return `${group === 'meta' ? `${machinery}.apis` : 'io.k8s.api'}.${group}.${version}.${bare}`;
 }
 
-/** Describes a type, and all that it is made of. */
+/** Adds the schema of a type and of every type it refers to. */
 function addSchema(schemas: Record<string, object>, type: string): void {
   const name = nameOf(type);
   if (schemas[name]) return;
@@ -147,7 +147,7 @@ function patchStrategyOf(type: string, field: string): object {
   };
 }
 
-/** Types that are no struct, and yet have a name. */
+/** Named types that aren't structs. */
 const plainTypes: Readonly<Record<string, object>> = {
   FieldsV1: { type: 'object' },
   IntOrString: { format: 'int-or-string', oneOf: [{ type: 'integer' }, { type: 'string' }] },

@@ -1,4 +1,4 @@
-/** What is used of two packages that bring no types. */
+/** Minimal declarations for two packages that ship without types. */
 
 declare module 'node-forge' {
   interface Attribute {
@@ -36,7 +36,7 @@ declare module 'ws' {
     on(event: 'message', listener: (data: Buffer) => void): void;
     on(event: 'close' | 'error', listener: () => void): void;
   }
-  /** Only tests are clients. */
+  /** Used only by tests. */
   export default class Client {
     constructor(url: string, protocols: readonly string[], options: object);
     send(data: Uint8Array): void;

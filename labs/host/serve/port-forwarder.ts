@@ -11,7 +11,7 @@ export interface ByteStream {
   send(data: string | Buffer, isEnd?: boolean): void;
 }
 
-/** A connection to a port of the pod, and those who wait for an answer on it. */
+/** A connection to a pod's port, with its pending responses. */
 interface Connection {
   readonly port: number;
   readonly number: number;
@@ -21,12 +21,11 @@ interface Connection {
 }
 
 /**
- * Carries connections of this machine to ports of a pod.
+ * Forwards local connections to a pod's ports.
  *
- * Programs of a lab speak in whole messages and not in bytes. So what comes is read as HTTP here,
- * and goes on as the message that a client in the lab would send.
- *
- * Left out: everything that is not HTTP/1.1 without TLS
+ * Simulated programs exchange whole messages rather than bytes. So incoming bytes are parsed as
+ * HTTP here, and sent on as the messages that a client in the lab would send. Only HTTP/1.1 without
+ * TLS is supported.
  */
 export class PortForwarder {
   readonly #call: Call;
@@ -37,7 +36,7 @@ export class PortForwarder {
     this.#call = call;
   }
 
-  /** A piece has come back from the pod. */
+  /** Handles data from the pod. */
   take(data: unknown): void {
     const { connection: number, error, isEnd, message } = data as ForwardedPiece;
     const connection = this.#connections.get(number);

@@ -7,10 +7,9 @@ import { protoTable } from './proto-table.ts';
 addTypes(moreTypeTable);
 addTypes(apiServiceTypes);
 
-/** A field as protobuf knows it. */
 export interface ProtoField {
   readonly name: string;
-  /** Zero is a value of its own. */
+  /** A pointer in Go, so a zero value is different from an unset field. */
   readonly isPointer: boolean;
 }
 
@@ -22,12 +21,12 @@ interface ProtoType {
 
 let table: ReadonlyMap<string, ProtoType> | undefined;
 
-/** The fields of a type by their numbers. Errors: undefined where there is no such type */
+/** A type's fields by field number, or undefined for an unknown type. */
 export function protoFieldsOf(type: string): ReadonlyMap<number, ProtoField> | undefined {
   return readTable().get(type)?.fields;
 }
 
-/** In which group and version a type stands. Shape: `core/v1`, and `meta/v1` for what all have */
+/** A type's group and version, such as `core/v1`. Shared types are in `meta/v1`. */
 export function placeOf(type: string): string {
   return readTable().get(type)?.place ?? 'meta/v1';
 }
@@ -42,7 +41,7 @@ function readTable(): ReadonlyMap<string, ProtoType> {
   return table;
 }
 
-/** Shape: `name 1`, `spec 2*` */
+/** Parses an entry such as `name 1` or `spec 2*`. */
 function readField(text: string): readonly [number, ProtoField] {
   const [name = '', number = ''] = text.split(' ');
   return [Number.parseInt(number, 10), { name, isPointer: number.endsWith('*') }];

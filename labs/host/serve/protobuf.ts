@@ -1,20 +1,21 @@
 import { kindOf, shapeOf } from '../../cluster/api/index.ts';
 import { protoFieldsOf } from './proto-fields.ts';
 
-/** What stands before every object. Source: apimachinery runtime/serializer/protobuf */
+/** The prefix of every encoded object. Source: apimachinery runtime/serializer/protobuf */
 const MAGIC = Buffer.from('k8s\0');
 
-/** A piece of a message: a number, or bytes. */
+/** One field of a message: its number, and a varint or bytes. */
 type Piece = readonly [number: number, value: bigint | Buffer];
 
 type Fields = Record<string, unknown>;
 
 /**
- * Reads an object that a Go client has sent as protobuf: most of kubectl's commands that make
- * something do.
+ * Decodes an object that a Go client sent as protobuf, as most kubectl commands that create objects
+ * do.
  *
- * Errors:  undefined where it is none, or of a kind that the labs don't know
- * Source:  gogo/protobuf; k8s.io/api generated.proto
+ * Sources: gogo/protobuf; k8s.io/api generated.proto
+ *
+ * @returns Undefined if the bytes aren't protobuf, or the kind is unknown.
  */
 export function decodeProtobuf(bytes: Buffer): object | undefined {
   if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) return undefined;
@@ -30,7 +31,7 @@ export function decodeProtobuf(bytes: Buffer): object | undefined {
   }
 }
 
-/** Errors: throws where the bytes are no message */
+/** Throws if the bytes aren't a valid message. */
 export function* readMessage(bytes: Buffer): Generator<Piece> {
   let at = 0;
   const readVarint = (): bigint => {
@@ -54,7 +55,7 @@ export function* readMessage(bytes: Buffer): Generator<Piece> {
   }
 }
 
-/** Shape: an inlined message has its own field numbers, but the `shape` of the struct around it */
+/** An inlined message has its own field numbers, but uses the `shape` of the enclosing struct. */
 function readStruct(type: string, bytes: Buffer, shape = shapeOf(type)): Fields {
   const fields = protoFieldsOf(type);
   const result: Fields = {};
@@ -75,7 +76,7 @@ function readStruct(type: string, bytes: Buffer, shape = shapeOf(type)): Fields 
   return result;
 }
 
-/** Shape: items of a list and entries of a map come one by one, and join what was there */
+/** List items and map entries arrive one at a time, and are added to `before`. */
 function readField(type: string, value: Piece[1], before: unknown): unknown {
   const shape = shapeOf(type);
   if (type === 'ExtraValue') return readItems(asBytes(value));
@@ -105,7 +106,7 @@ function readValue(type: string, value: Piece[1]): unknown {
   }
 }
 
-/** Types whose JSON is made by a function of theirs. */
+/** Decodes types that have a custom JSON marshaller in Go. */
 function readOwn(type: string, bytes: Buffer): unknown {
   const parts = new Map(readMessage(bytes));
   const name = type.replace(/^\W|.*\./g, '');

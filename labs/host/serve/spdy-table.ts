@@ -1,4 +1,4 @@
-/** Words that stand in headers often, each with its length before it. */
+/** Common header words. In the dictionary, each is prefixed with its length. */
 const words = [
   ...['options', 'head', 'post', 'put', 'delete', 'trace', 'accept', 'accept-charset'],
   ...['accept-encoding', 'accept-language', 'accept-ranges', 'age', 'allow', 'authorization'],
@@ -12,7 +12,7 @@ const words = [
   ...['version', 'HTTP/1.1', 'url', 'public', 'set-cookie', 'keep-alive', 'origin'],
 ];
 
-/** Other pieces, without. */
+/** The rest of the dictionary, which has no length prefixes. */
 const pieces =
   '10010120120220520630030230330430530630740240540640740840941041141241341441541641750250450520' +
   '3 Non-Authoritative Information204 No Content301 Moved Permanently400 Bad Request401 Unauthor' +
@@ -23,7 +23,7 @@ const pieces =
   '9-1,utf-,*,enq=0.';
 
 /**
- * What both ends of SPDY begin to compress headers with.
+ * The preset zlib dictionary for SPDY header compression.
  *
  * Source: SPDY draft 3, 2.6.10.1
  */

@@ -1,7 +1,7 @@
 import { constants, inflateSync } from 'node:zlib';
 import { headerDictionary } from './spdy-table.ts';
 
-/** Frames that say something of the connection, by their number. Source: SPDY draft 3.1, 2.6 */
+/** Control frame types. Source: SPDY draft 3.1, 2.6 */
 const SYN_STREAM = 1;
 const SYN_REPLY = 2;
 const RST_STREAM = 3;
@@ -10,10 +10,10 @@ const PING = 6;
 const VERSION = 0x8003;
 const HEAD = 8;
 const FLAG_FIN = 1;
-/** The most that one frame holds here. Units: bytes */
+/** The largest data frame payload that we send, in bytes. */
 const DATA_MAX = 65_536;
 
-/** One of the conversations on a connection. The client opens it. */
+/** One stream of a SPDY connection, opened by the client. */
 export class SpdyStream {
   readonly id: number;
   readonly headers: Readonly<Record<string, string>>;
@@ -49,17 +49,17 @@ export class SpdyStream {
 }
 
 /**
- * The server's side of SPDY 3.1, by which Kubernetes' clients carry several streams on one
- * connection. No other program speaks it any more.
+ * The server side of SPDY 3.1, which Kubernetes clients use to multiplex streams on one connection.
  *
- * Left out: windows, which Kubernetes' own implementation has not either; priorities, settings
+ * Not implemented: priorities, settings and flow control windows. Kubernetes' own implementation
+ * has no windows either.
  */
 export class SpdySession {
   onStream: (stream: SpdyStream) => void = () => undefined;
   readonly #write: (bytes: Buffer) => void;
   readonly #streams = new Map<number, SpdyStream>();
   #unread: Buffer = Buffer.alloc(0);
-  /** All header blocks so far: each is compressed with what stood in those before it. */
+  /** All header blocks so far. They form one zlib stream, so each depends on the earlier ones. */
   #blocks: Buffer = Buffer.alloc(0);
   #inflated = 0;
   #hasReplied = false;
@@ -107,11 +107,13 @@ export class SpdySession {
     if ((frame[4]! & FLAG_FIN) !== 0) stream.onEnd();
   }
 
-  /** Says that a stream is taken. No headers are four zeros, in a block of their own size. */
+  /**
+   * Accepts a stream. The empty header list is four zero bytes in an uncompressed deflate block.
+   */
   #reply(id: number): void {
     const begin = this.#hasReplied ? [] : [0x78, 0x01];
     this.#hasReplied = true;
-    // Go's reader hands out what it has read when an empty block follows.
+    // The trailing empty block makes Go's decompressor flush its output.
     const block = Buffer.from([...begin, 0, 4, 0, 251, 255, 0, 0, 0, 0, 0, 0, 0, 255, 255]);
     const head = Buffer.alloc(HEAD + 4);
     head.writeUInt16BE(VERSION, 0);

@@ -10,9 +10,9 @@ import type { Session } from '../session.ts';
 import { Solver } from '../steps/solver.ts';
 
 /**
- * What reaches into a lab beside its terminals: faults, clients outside, and who solves a step for
- * the reader. A lab takes none of it before it is complete, so this comes with the programs, and no
- * prompt waits for it.
+ * The ways to act on a lab other than its terminals: faults, external clients and the solver. None
+ * is needed until the lab is complete, so this loads with the toolbox and doesn't delay the first
+ * prompt.
  */
 export class Controls {
   readonly gateway: Gateway;
@@ -20,7 +20,7 @@ export class Controls {
   readonly baseline: Baseline;
   readonly #session: Session;
 
-  /** Errors: throws for a lesson that does not fit together, which is a bug of who wrote it */
+  /** Throws if the lesson is invalid. */
   constructor(session: Session) {
     const { cluster, lesson } = session;
     const fault = findFault(lesson);
@@ -36,7 +36,7 @@ export class Controls {
     injectFault(this.#session.cluster, fault);
   }
 
-  /** How clients outside would find each API server. */
+  /** The address and state of each API endpoint, for external clients. */
   seeEntrances(): Entrance[] {
     return seeEntrances(this.#session.cluster);
   }

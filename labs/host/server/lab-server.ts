@@ -15,10 +15,10 @@ import { Session } from '../session.ts';
 import { StateFeed } from '../reporter/state-feed.ts';
 
 /**
- * Serves one lab over the protocol, for any host that can carry messages and has a clock.
+ * Serves one lab over the protocol, on any host that can pass messages and has a clock.
  *
- * Errors:  a request that makes no sense, and a bug of ours, both answer with 'crash'
- * Keeps:   requests that arrive while the lab is opening or loading a module are queued in order
+ * Requests that arrive while the lab is opening or loading a module are queued in order. An invalid
+ * request or an internal error produces a 'crash' reply.
  */
 export class LabServer {
   readonly #clock: HostClock;
@@ -36,14 +36,14 @@ export class LabServer {
     reply({ type: 'hello', version: PROTOCOL_VERSION });
   }
 
-  /** Carries a request out. Never throws. */
+  /** Never throws. Errors are sent as a 'crash' reply. */
   receive(request: LabRequest): void {
     if (request.type === 'open') {
       this.#isLoading = true;
       this.#open(request).catch((error: unknown) => this.#fail(error));
     } else if (this.#isLoading) {
       this.#queue.push(request);
-      // A sign of life, or the page would give it up: on a slow line programs take their time.
+      // Send a heartbeat, so that the page doesn't give up on the lab during a slow download.
       if (request.type === 'ask-record') this.#reply({ type: 'loading' });
     } else {
       this.#guarded(() => {

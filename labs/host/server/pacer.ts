@@ -5,32 +5,31 @@ import { IdleLimit } from './idle-limit.ts';
 import { OutsidePrograms } from './outside-programs.ts';
 import { deadlineOf, findWait, speedOf, waitForCheck, type Wait } from '../waits/index.ts';
 
-/** The longest that a host works without letting its page, or its process, do anything else. */
+/** The longest that the simulation runs before yielding to the event loop. */
 const SLICE_MS = 8;
-/** How many kernel steps pass between two looks at the clock. */
+/** How many kernel steps run between checks of the real clock. */
 const STEPS_PER_LOOK = 200;
-/** How far virtual time may lag before it gives the lost time up, at any speed. */
+/** If the simulation falls behind by more than this much real time, it doesn't try to catch up. */
 const LAG_MS = 250;
-/** How often an idle lab is brought up to date, and how often while somebody types. */
+/** The tick interval when idle, and while the reader is typing. */
 const IDLE_TICK_MS = 50;
 const BUSY_TICK_MS = 12;
-/** For how long after a key the lab counts as typed at. */
+/** How long after a keystroke the reader still counts as typing. */
 const TYPING_MS = 1_500;
 
 /** The most that is fast-forwarded after one action, because a reload has to replay all of it. */
 const FAST_FORWARD_MAX_US = HOUR;
 
-/** A host's own clock and timers. Units: milliseconds. */
+/** A host's real clock and timers, in milliseconds. */
 export interface HostClock {
   now(): number;
-  /** Calls back after about `ms`; the pacer asks for one at a time. */
+  /** Calls `run` after about `ms`. The pacer has at most one timer pending. */
   later(run: () => void, ms: number): void;
 }
 
 /**
- * Lets a session's virtual time follow the wall clock, times a speed, in short slices.
- *
- * Keeps:   no slice is longer than `SLICE_MS` by more than `STEPS_PER_LOOK` steps
+ * Advances a session's virtual time at a multiple of real time, in short slices. A slice overruns
+ * `SLICE_MS` by at most `STEPS_PER_LOOK` steps.
  */
 export class Pacer {
   readonly outsidePrograms: OutsidePrograms;
@@ -41,14 +40,14 @@ export class Pacer {
   #lastMs: number;
   #typedMs = -TYPING_MS;
   readonly #idle: IdleLimit;
-  /** When somebody last did anything. */
+  /** The virtual time of the reader's last action. */
   #seenUs: number;
-  /** Undefined fast-forwards only the waits of solutions. */
+  /** If undefined, only the waits in solutions and incident checks are fast-forwarded. */
   isFastForwardOn: boolean | undefined;
   #wait: Wait | undefined;
   /** A command, a solution or an outside program needs time to pass, at whatever speed. */
   #isWaiting = false;
-  /** Programs use the lab, whether somebody is there or not. */
+  /** Disables the idle limit, because external programs may be using the lab unattended. */
   isKeptAwake = false;
   /** The virtual time to reach; fractions wait for the next tick. */
   #targetUs: number;
@@ -57,7 +56,7 @@ export class Pacer {
   #isStopped = false;
   #isArmed = false;
 
-  /** Units: `speed` in virtual seconds per second; 0 is paused. */
+  /** @param speed Virtual seconds per real second. 0 is paused. */
   constructor(session: Session, clock: HostClock, speed: number, afterSlice: () => void) {
     this.#session = session;
     this.#clock = clock;
@@ -74,7 +73,7 @@ export class Pacer {
     return this.#speed;
   }
 
-  /** True where time stands still until somebody does something. */
+  /** True if the clock is stopped until the next input. */
   get isAsleep(): boolean {
     return this.sleepCause !== undefined;
   }
@@ -83,7 +82,7 @@ export class Pacer {
     return this.#idle.reached;
   }
 
-  /** True while virtual time is behind where it should be. */
+  /** True while virtual time is behind its target. */
   get isBusy(): boolean {
     return this.#session.nowUs < this.#untilUs;
   }
@@ -92,7 +91,7 @@ export class Pacer {
     return Math.floor(Math.max(this.#targetUs, this.#skipToUs));
   }
 
-  /** What a skip still has to pass. Units: microseconds of virtual time. */
+  /** The virtual time that remains of the current skip. */
   get skipUs(): number {
     return Math.max(0, this.#skipToUs - this.#session.nowUs);
   }
@@ -106,7 +105,7 @@ export class Pacer {
     return { fromUs, untilUs: Math.max(this.#session.nowUs, deadlineOf(wait)) };
   }
 
-  /** Units: virtual seconds per second; 0 pauses. */
+  /** @param speed Virtual seconds per real second. 0 pauses. */
   setSpeed(speed: number): void {
     this.#wake();
     this.#speed = speed;
@@ -114,7 +113,6 @@ export class Pacer {
     this.#arm(0);
   }
 
-  /** Units: microseconds of virtual time. */
   skip(byUs: number): void {
     this.#wake();
     if (this.skipUs === 0) this.#skipFromUs = this.#session.nowUs;
@@ -123,7 +121,7 @@ export class Pacer {
     this.#arm(0);
   }
 
-  /** Somebody typed: what the keys start should show soon. */
+  /** Call after an input. It ticks faster for a while, so that the effects show promptly. */
   hurry(): void {
     this.#wake();
     this.#typedMs = this.#clock.now();
@@ -141,7 +139,7 @@ export class Pacer {
     this.#isStopped = true;
   }
 
-  /** Somebody is there: time goes on from here. */
+  /** Resets the idle limit after an action by the reader. */
   #wake(): void {
     this.#follow();
     this.#idle.noteInput(this.#clock.now(), this.#session.nowUs);
@@ -168,11 +166,11 @@ export class Pacer {
     if (this.#session.isStalled) this.#arm(BUSY_TICK_MS);
     else if (this.isBusy) this.#arm(0);
     else if (this.#speed > 0 && !this.isAsleep) this.#arm(isTyping ? BUSY_TICK_MS : IDLE_TICK_MS);
-    // Paused, but somebody just did something: what is reported at intervals is still to come.
+    // While paused, keep ticking briefly after an input so that throttled reports are still sent.
     else if (isTyping) this.#arm(IDLE_TICK_MS);
   }
 
-  /** What the reader has chosen, unless a wait is fast-forwarded. */
+  /** The reader's chosen speed, unless a wait is being fast-forwarded. */
   get #speedNow(): number {
     return this.#wait ? Math.max(this.#speed, speedOf(this.#wait)) : this.#speed;
   }
@@ -195,7 +193,7 @@ export class Pacer {
     this.#wait = wait;
   }
 
-  /** Moves the target on by what the wall clock has done since the last look. */
+  /** Advances the target by the real time elapsed since the last call, times the speed. */
   #follow(): void {
     this.#updateWait();
     const nowMs = this.#clock.now();

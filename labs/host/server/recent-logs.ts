@@ -5,9 +5,9 @@ import { newestMember, parseObject } from '../../topology/objects.ts';
 import type { LogReply, LogSource } from '../protocol/logs.ts';
 
 const LINES_MAX = 20;
-/** Units: characters */
+/** In characters. */
 const LINE_LENGTH_MAX = 600;
-/** How much of the end of a log file is split into lines. Units: characters */
+/** How many characters at the end of a log file are split into lines. */
 const TAIL_LENGTH = 40_000;
 const POD_LOGS = '/var/log/pods';
 

@@ -22,13 +22,13 @@ import type { Session } from '../session.ts';
 import type * as tracing from '../reporter/trace-report.ts';
 import type { WireReport } from '../reporter/wire-report.ts';
 
-/** What a lab has of its server. */
+/** What `LabServer` provides to a running lab. */
 export interface Surroundings {
   readonly session: Session;
   readonly reporter: Reporter;
   readonly clock: HostClock;
   readonly reply: (reply: LabReply) => void;
-  /** Runs something of the lab's own accord. What it throws ends the lab. */
+  /** Runs a callback from outside a request, such as a timer. If it throws, the lab crashes. */
   readonly guarded: (run: () => void) => void;
 }
 
@@ -37,7 +37,7 @@ export class RunningLab {
   readonly #around: Surroundings;
   readonly #tape: WireTape;
   #pacer: Pacer | undefined;
-  /** There once somebody has looked at the wire. */
+  /** Set when the Requests pane is first opened. */
   #wire: Promise<WireReport> | undefined;
   #trace: tracing.TraceReport | undefined;
 
@@ -51,14 +51,14 @@ export class RunningLab {
     return session.complete(toolbox, Controls, () => reporter.reportLoading());
   }
 
-  /** Brings the lab to where its page wants it to begin. */
+  /** Runs the replay, script or earlier steps that the open request asks for. */
   *prepare({ replay, script, step }: OpenRequest): HostTask {
     if (replay) yield* this.#comeBack(replay);
     else if (script) yield* this.#setUp(scriptTask, script);
     else if (step !== undefined) yield* this.#setUp(stepsBeforeTask, step);
   }
 
-  /** Lets time pass. */
+  /** Starts the clock. */
   start(speed: number): void {
     const { clock, guarded, reporter, session } = this.#around;
     const pacer = new Pacer(session, clock, speed, () => guarded(() => reporter.report(pacer)));
@@ -126,7 +126,7 @@ export class RunningLab {
         break;
       case 'ask-record':
         yield* session.cluster.kernel.runTask(session.nowUs);
-        // Whoever goes on elsewhere has seen what was printed up to here.
+        // Flush pending output first, since the lab may be about to move to another host.
         reporter.report(pacer);
         this.#sayRecord(pacer, request.since ?? 0);
         break;
@@ -177,7 +177,7 @@ export class RunningLab {
     if (startsWork) reply({ type: 'recorded', ...session.peekRecorded() });
   }
 
-  /** Brings back what a lab was before: its reader watches it happen. */
+  /** Restores a saved lab by replaying it, and reports progress. */
   *#comeBack(replay: Replay): HostTask {
     const { reply, reporter, session } = this.#around;
     reply({ type: 'boot', state: 'replaying' });
@@ -204,7 +204,7 @@ export class RunningLab {
     );
   }
 
-  /** Most readers never look at the wire: its code comes when the first one does. */
+  /** Loads the request log's code on first use, since most readers never open that pane. */
   #wireOf(): Promise<WireReport> {
     const { clock, reply, reporter, session } = this.#around;
     this.#wire ??= import('../reporter/wire-report.ts').then(({ WireReport: Report }) => {

@@ -1,14 +1,13 @@
 import { runPreloaded, SECOND, type HostTask } from '../../cluster/kernel/index.ts';
 import type { Session } from '../session.ts';
 
-/** No step takes longer, from whatever state. Units: virtual time. */
+/** The most virtual time that solving a step may take, from any state. */
 const PATIENCE_US = 900 * SECOND;
 
 /**
- * Solves a step and lets time pass until that is done.
+ * Solves a step and runs the cluster until the solver finishes.
  *
- * Errors:  throws where it does not end in a quarter of an hour of virtual time, which is a bug of
- *          the lesson
+ * @throws If that takes longer than `PATIENCE_US`, which indicates a bug in the lesson.
  */
 function* stepTask(
   session: Session,
@@ -28,9 +27,8 @@ function* stepTask(
 }
 
 /**
- * Does all steps before one, as the address of that step promises.
- *
- * Shape:   `between` hears which share is done, from 0 to 1
+ * Solves all steps before `step`, for a link that opens the lab there. `between` receives the
+ * progress, from 0 to 1.
  */
 export function* stepsBeforeTask(
   session: Session,

@@ -4,16 +4,16 @@ import type { Session } from '../session.ts';
 import { findMoves, WAIT, type Move } from '../repair/index.ts';
 import { withRemainingJumps } from '../repair/starts.ts';
 
-/** How often it looks while it waits for a prompt. Units: virtual time */
+/** The polling interval while waiting for a prompt, in virtual time. */
 const LOOK_US = 250 * MILLISECOND;
-/** How often the same is tried before the next best thing is. */
+/** How many times a repair action is tried before moving on to the next one. */
 const TRIES = 3;
-/** How often it waits for a cluster to settle, ten seconds each. */
+/** The most ten-second waits for the cluster to settle. */
 const WAITS = 24;
-/** How often it looks again where the solution was typed and the step is not done yet. */
+/** The most retries if the step still fails its check after the solution has run. */
 const LOOKS = 12;
 
-/** What leaves a program; ^C for all others, then ^\. */
+/** The keys that exit each program. Ctrl-C and then Ctrl-\ are the fallback. */
 const EXITS: Readonly<Record<string, readonly string[]>> = {
   ssh: ['\r~.'],
   nano: ['\u0018', 'y', '\r'],
@@ -23,23 +23,23 @@ const EXITS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Solves a step: leads the cluster back to where the step starts, then types the printed solution
- * into the lesson's first terminal, each line at a prompt.
+ * Solves a step: repairs the cluster to the step's starting state, then types the solution into the
+ * lesson's first terminal, one line per prompt.
  *
- * What it does is an input like any other, so it is recorded and replays. It looks when a command
- * ends and at fixed virtual times, and never at the host's pace: so each machine gets the same run.
+ * Its actions are ordinary inputs, so they're recorded and replayed. It acts only when a command
+ * ends or at fixed virtual times, so the run doesn't depend on the host's speed.
  */
 export class Solver {
   readonly #session: Session;
   #step: string | undefined;
-  /** Asked for while the solution of another one was still being typed. */
+  /** A step that was requested while another was still being solved. */
   #next: string | undefined;
-  /** The state that the step starts from is reached. */
+  /** The cluster has reached the step's starting state. */
   #isStarted = false;
   #lines: (string | Fault)[] = [];
-  /** How often each move was made, and each program was asked to end. */
+  /** Attempt counts for each action, and for exiting each program. */
   #tries = new Map<string, number>();
-  /** The terminal that runs what was typed last. */
+  /** The terminal that is running the solver's last command. */
   #busy: string | undefined;
   #isArmed = false;
   #isLooking = false;
@@ -53,12 +53,11 @@ export class Solver {
     return this.#step !== undefined;
   }
 
-  /** The step that it gave up on, until the next command ends. */
+  /** The step that the solver gave up on. Cleared when the next command ends. */
   get unsolved(): string | undefined {
     return this.#unsolved;
   }
 
-  /** What is left to do. */
   get solving(): Solving {
     return {
       lines: [...this.#lines],
@@ -69,7 +68,7 @@ export class Solver {
     };
   }
 
-  /** Goes on with what another host has left to do. */
+  /** Continues from the solver state of another host. */
   resume({ lines, tries, isStarted, step, busy }: Solving): void {
     this.#isStarted = isStarted;
     this.#lines = [...lines];
@@ -94,14 +93,14 @@ export class Solver {
     this.#look();
   }
 
-  /** A command has ended: the next one can be typed once its prompt is back. */
+  /** Call when a command ends. The next one is typed once the prompt is back. */
   hearEnd(): void {
     this.#unsolved = undefined;
     if (this.isAtWork) this.#session.cluster.kernel.whenSettled(() => this.#look());
   }
 
   #look(): void {
-    // An input runs what follows at once: the end of a command may be heard while it is typed.
+    // An input takes effect immediately, so a command can end and re-enter this while it's typed.
     if (this.#isLooking) return;
     this.#isLooking = true;
     this.#keepActing(true);
@@ -116,7 +115,7 @@ export class Solver {
     this.#arm();
   }
 
-  /** Looks again at the next fixed time: a prompt may come back without a command's end. */
+  /** Schedules the next poll, because a prompt can return without a command ending. */
   #arm(): void {
     if (this.#isArmed || !this.isAtWork) return;
     this.#isArmed = true;
@@ -129,7 +128,7 @@ export class Solver {
     );
   }
 
-  /** Does one thing. Shape: false where it has to wait */
+  /** Takes one action. Returns false if it has to wait. */
   #act(): boolean {
     const { firstTerminal } = this.#session.lesson.words;
     if (this.#busy !== undefined) {
@@ -155,8 +154,8 @@ export class Solver {
   }
 
   /**
-   * What was broken for long takes longer to come back: then the last line is typed once more, and
-   * before it those that failed.
+   * Finishes the step. A cluster that was broken for a long time recovers slowly, so if the check
+   * still fails, this waits, then repeats the failed lines and the last line.
    */
   #end(step: string): boolean {
     const { solution } = this.#session.lesson.words.steps.find(({ id }) => id === step)!;
@@ -173,13 +172,13 @@ export class Solver {
     return true;
   }
 
-  /** How a line ended when it was typed last. */
+  /** True if the line failed the last time it was run. */
   #hasFailed(typed: string): boolean {
     const last = this.#session.commands.findLast(({ line }) => line === typed);
     return last !== undefined && last.code !== 0;
   }
 
-  /** The first thing that was not tried too often. */
+  /** The first repair action that hasn't used up its attempts. */
   #findMove(step: string): Move | undefined {
     for (const move of findMoves(this.#session.situationOf(step))) {
       const key = JSON.stringify(move);
@@ -191,7 +190,7 @@ export class Solver {
     return undefined;
   }
 
-  /** Shape: false where the terminal has no prompt yet */
+  /** Returns false if the terminal isn't at a prompt yet. */
   #make(move: Move): boolean {
     if (move.kind === 'press') {
       this.#count(JSON.stringify(move));
@@ -206,11 +205,13 @@ export class Solver {
     return true;
   }
 
-  /** Ends what runs in front of a terminal. Shape: true where an empty prompt is there */
+  /**
+   * Tries to exit the terminal's foreground program. Returns true once there is an empty prompt.
+   */
   #freeTerminal(terminal: string): boolean {
     const session = this.#session;
     if (session.isAtPrompt(terminal)) {
-      // Ctrl-C: what stands on the line, or above it, must not become part of the command.
+      // Ctrl-C discards half-typed input, which would otherwise become part of the command.
       if (session.isHalfTyped(terminal)) this.#type(terminal, '\u0003');
       return true;
     }

@@ -3,7 +3,7 @@ import type { StepResult } from '../protocol/protocol.ts';
 
 const UNSOLVED = 'The solution didn’t work on this cluster, so you may need to start over.';
 
-/** The steps of a lesson and how far the reader is. A step once passed stays passed. */
+/** Tracks the reader's progress through a lesson's steps. A passed step stays passed. */
 export class StepList {
   readonly #lesson: Lesson;
   readonly #passed: Set<string>;
@@ -17,7 +17,7 @@ export class StepList {
     return [...this.#passed];
   }
 
-  /** Takes steps for done that were done elsewhere. */
+  /** Marks steps as passed without checking them. */
   pass(ids: readonly string[]): void {
     for (const id of ids) this.#passed.add(id);
   }
@@ -52,8 +52,8 @@ export class StepList {
 }
 
 /**
- * What a step still lacks, for the reader. A check with a bug must not end a lab in which somebody
- * works: it says so in its step's place.
+ * Returns what is still missing for a step, or undefined if it passes. A check that throws is
+ * reported as the step's message, so that it doesn't crash the reader's lab.
  */
 export function askCheck(lesson: Lesson, step: string, view: LabView): string | undefined {
   try {

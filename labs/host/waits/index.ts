@@ -37,7 +37,7 @@ export function waitForCheck(check: Process | undefined): Wait | undefined {
   return check && activeWait(check, { ...TIMEOUT_RULE, graceUs: 0 });
 }
 
-/** A wait of unknown length speeds up as it goes on. Units: virtual seconds per second */
+/** In virtual seconds per real second. A wait of unknown length speeds up as it goes on. */
 export function speedOf({ isExact, limitUs = 0, process }: Wait): number {
   const elapsedSeconds = (process.nowUs - process.startedAtUs) / SECOND;
   return Math.max(SPEED_MIN, isExact ? limitUs / SLEEP_REAL_US : 3 * elapsedSeconds);

@@ -2,14 +2,14 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import process from 'node:process';
 import type { HttpPiece, LabRequest } from '../protocol/protocol.ts';
 
-/** The API server itself takes no more. Units: characters. */
+/** In characters. It matches the API server's own limit. */
 const BODY_MAX = 3 * 1024 * 1024;
 
 /**
- * The API of a lab for programs on the machine around it: what they ask on plain HTTP becomes an
- * input of the lab, and what comes back is handed to them piece by piece.
+ * Serves a lab's API over plain HTTP to other programs in the WebContainer. Each request becomes a
+ * lab input, and the response is streamed back.
  *
- * Keeps:   no id is used twice, in this process or in one that replays its record
+ * Request IDs are never reused, even by a later process that replays this one's record.
  */
 export class HttpDoor {
   readonly #ask: (request: LabRequest) => void;
@@ -21,7 +21,7 @@ export class HttpDoor {
     this.#ask = ask;
   }
 
-  /** Serves a port of this machine's own address, and of no other. */
+  /** Listens on localhost only. */
   open(port: number): void {
     if (this.#server) return;
     this.#server = createServer((request, response) => this.#take(request, response));
@@ -31,7 +31,7 @@ export class HttpDoor {
     this.#server.listen(port, 'localhost');
   }
 
-  /** Hands on a piece of an answer. Nobody may wait for it any more. */
+  /** Forwards part of a response, unless the client has gone. */
   answer({ end, headers, id, status, text = '' }: HttpPiece): void {
     const response = this.#waiting.get(id);
     if (!response) return;

@@ -58,7 +58,7 @@ export class FileMirror {
     }
   }
 
-  /** What an earlier lab left in the folder isn't an edit, and goes unless this lab has it too. */
+  /** Files left by an earlier lab aren't edits. They're deleted unless this lab has them too. */
   #start(disk: Files): void {
     const index = join(this.#folder, INDEX);
     const paths = existsSync(index) ? (JSON.parse(readFileSync(index, 'utf8')) as string[]) : [];

@@ -1,11 +1,11 @@
 /**
- * The webcontainer host: a lab as a Node process inside a WebContainer, a Node machine that runs in
- * the reader's browser. The page mounts this program, bundled to one file, and spawns it.
+ * The WebContainer host, which runs a lab as a Node process in the reader's browser. The page
+ * mounts this program as a single bundled file and spawns it.
  *
- * It speaks the protocol in frames (frames.ts) on the one terminal that such a process has, raw
- * where it is a terminal, and ends with its input. To programs beside it on the machine it serves
- * the lab's API servers on plain HTTP (api-port.ts), and mirrors the workstation's source files to
- * its working directory (file-mirror.ts). `run.ts` is a second program, which runs those files.
+ * It exchanges protocol frames (frames.ts) over the process's terminal, in raw mode, and exits when
+ * its input ends. It also serves the lab's API over plain HTTP to other programs in the container
+ * (api-port.ts), and mirrors the workstation's source files to its working directory
+ * (file-mirror.ts). `run.ts` is a separate program that runs those files.
  *
  *     page ══ frames ══ LabServer ── Session ── Gateway ══ kubectl proxy ══ API server
  *                           └────── HttpDoor ══ node run.mjs scheduler.ts
@@ -18,7 +18,7 @@ import type { LabReply, LabRequest } from '../protocol/protocol.ts';
 import { HttpDoor } from './api-port.ts';
 import { FileSync } from './file-sync.ts';
 
-/** Where `kubectl proxy` serves too. Whoever runs several labs on one machine sets PORT. */
+/** The default is `kubectl proxy`'s port. Set PORT to run several labs on one machine. */
 const port = Number(process.env['PORT'] ?? 8001);
 
 const { stdin, stdout } = process;

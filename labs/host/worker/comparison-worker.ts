@@ -1,4 +1,4 @@
-/** The worker that lets two clusters go through the same losses, one after the other. */
+/** The worker that runs the same failures against both etcd topologies, one after the other. */
 import { playgrounds } from '../../lessons/playground/lesson.ts';
 import { profile } from '../../topology/profiles/kubernetes-profile.ts';
 import { undergo } from '../comparison/comparison.ts';
@@ -11,7 +11,9 @@ import {
   type Trial,
 } from '../protocol/comparison.ts';
 
-/** The little of a worker's scope that is used here; the project's types are those of a page. */
+/**
+ * The subset of the worker scope used here. The project compiles with DOM types, not worker types.
+ */
 interface WorkerScope {
   postMessage(reply: ComparisonReply): void;
   onmessage: ((event: { readonly data: Trial }) => void) | null;

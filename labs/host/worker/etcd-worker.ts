@@ -1,4 +1,4 @@
-/** The worker for labs about etcd alone. */
+/** The worker for etcd-only labs. */
 import { etcdLabs as labs } from '../../lessons/about-etcd.ts';
 import * as etcdctl from '../../shell/etcdctl/index.ts';
 import { toolbox } from '../../shell/programs.ts';

@@ -1,9 +1,9 @@
 /**
- * The worker host: a lab in a Web Worker of the reader's browser. The default, because it boots in
- * any current browser and needs no network, no account and no special headers.
+ * The Web Worker host. It's the default, because it works in any current browser and needs no
+ * network, account or special headers.
  *
- * There is one for each profile, `etcd-worker.ts` and so on: each comes as one file with all that
- * the first command needs, and loads the rest afterwards.
+ * Each profile has its own entry point, such as `etcd-worker.ts`. That is bundled into one file
+ * with everything the first command needs, and loads the rest later.
  */
 import { LabServer } from '../server/lab-server.ts';
 import { prefetchModules } from '../modules/index.ts';
@@ -13,7 +13,9 @@ import type { LabReply, LabRequest } from '../protocol/protocol.ts';
 /** Lets a command that was typed during boot finish before the prefetch competes with it. */
 const PREFETCH_AFTER_MS = 3_000;
 
-/** The little of a worker's scope that is used here; the project's types are those of a page. */
+/**
+ * The subset of the worker scope used here. The project compiles with DOM types, not worker types.
+ */
 interface WorkerScope {
   readonly name: string;
   postMessage(reply: LabReply): void;
@@ -21,10 +23,10 @@ interface WorkerScope {
 }
 
 /**
- * Serves labs with these parts to the page that has started this worker.
+ * Serves labs to the page that started this worker.
  *
- * Shape:   the worker's name is its first request, as JSON, or empty. A message would wait until
- *          the page, which is busy then, has heard that the worker is there
+ * The page may pass its first request as JSON in the worker's name. A posted message would be
+ * delayed until the page, which is busy at that point, notices that the worker has started.
  */
 export function serveInWorker(parts: Parts): void {
   const scope = globalThis as unknown as WorkerScope;

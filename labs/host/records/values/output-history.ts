@@ -1,7 +1,7 @@
-/** Around a prompt and the line typed at it: see labs/shell/editor/editor.ts. */
+/** The escape codes before a prompt and after the typed line: see labs/shell/editor/editor.ts. */
 const PROMPT_MARK = /\x1b\[\?2004([hl])/;
 
-/** Units: characters */
+/** Both limits are in characters. */
 const COMMAND_OUTPUT_MAX = 64 * 1_024;
 const HISTORY_MAX = 1_024 * 1_024;
 

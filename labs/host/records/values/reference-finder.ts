@@ -5,7 +5,7 @@ import { findTypedValues, type TypedValue } from './value-kinds.ts';
 
 /** How many values of one input are looked up. Bounds the work and the size of a large paste. */
 const VALUES_PER_INPUT_MAX = 40;
-/** Longer lines aren't searched. Units: characters */
+/** Lines with more characters than this aren't searched. */
 export const LINE_LENGTH_MAX = 4_096;
 
 /** Returns a file's text, or undefined if the host or the file doesn't exist. */
@@ -53,7 +53,7 @@ export class ReferenceFinder {
     });
   }
 
-  /** The first sight of a unique value is its source; later ones may be errors that quote it. */
+  /** Uses a unique value's first appearance, since later ones may be errors that quote it. */
   #findInOutput(value: TypedValue): ValueReference | undefined {
     const { outputs } = this.history;
     const { kind, text } = value;

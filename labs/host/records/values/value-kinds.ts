@@ -61,7 +61,7 @@ const kinds: Readonly<Record<string, ValueKind>> = {
   },
 };
 
-/** How much of a line `typedAfter` sees. Units: characters */
+/** How many preceding characters `typedAfter` is tested against. */
 const LOOK_BEHIND = 80;
 
 /** Finds the values in one typed line, or in one line of a saved file. */
