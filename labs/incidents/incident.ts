@@ -90,7 +90,7 @@ export interface Cause {
   readonly id: string;
   /** Names the cause in the debrief. */
   readonly title: string;
-  /** The hosts it can strike. The attempt code picks one. */
+  /** The hosts it can affect. The attempt code picks one. */
   readonly hosts?: readonly string[];
   readonly inject: readonly Change[];
   /** How long after the last change the reader is paged. Default: 90 */
@@ -109,11 +109,11 @@ export interface Cause {
   /** The reference fix, shown by *Show the solution*. */
   readonly fix: readonly string[];
   readonly restart?: Restart;
-  /** In addition to the incident's. */
+  /** Added to the incident's own. */
   readonly expectations?: readonly Expectation[];
   readonly shortcuts?: readonly Shortcut[];
   readonly prevention: string;
-  /** In place of the incident's. */
+  /** Overrides the incident's own. */
   readonly chapter?: Link;
   readonly source?: Link;
   /** For tests: attempts that the check must reject, and other fixes that it must accept. */
@@ -127,7 +127,7 @@ export interface Incident {
   /** The same for every cause, so it must be true of each. A blank line separates paragraphs. */
   readonly ticket: string;
   readonly difficulty: (typeof difficulties)[number];
-  /** Where its causes are. The list of incidents filters by these. */
+  /** The components that its causes involve. The incident list filters by these. */
   readonly components: readonly (typeof components)[number][];
   /** Default: one control plane node and two workers. CoreDNS and the shop are always added. */
   readonly topology?: TopologySpec;

@@ -1,4 +1,4 @@
-/* Finds mistakes in an incident's file. Node strips types without checking them, so this must. */
+/* Validates an incident's file at run time, because Node strips types without checking them. */
 import { machinesOf } from '../topology/spec.ts';
 import { components, difficulties, type Cause, type Incident, type Link } from './incident.ts';
 import { topologyOf } from './shop.ts';

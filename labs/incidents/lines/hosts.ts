@@ -1,4 +1,4 @@
-/* Lines that put files and services on a host. */
+/* Shell lines that install files and services on a host. */
 
 /** The text ends with a newline. */
 export function writeFile(host: string, path: string, text: string): string {

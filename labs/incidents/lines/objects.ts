@@ -1,4 +1,4 @@
-/* Lines that change or test API objects. */
+/* Shell lines that change or test API objects. */
 
 /** Exits with 0 if a jq filter is true of `kubectl get OBJECTS`. It can't contain single quotes. */
 export function holds(objects: string, filter: string): string {

@@ -1,7 +1,7 @@
 /* Ways to restart what the reader repaired. */
 import type { Restart } from '../incident.ts';
 
-/** The node keeps its `Ready` condition for 50 seconds, so a quicker look would prove nothing. */
+/** The node keeps its `Ready` condition for 50 seconds, so checking sooner would prove nothing. */
 export function reboot(host: string): Restart {
   return { title: `Rebooting ${host}`, run: [{ kind: 'reboot', machine: host }, 'sleep 60'] };
 }

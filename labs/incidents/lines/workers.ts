@@ -1,4 +1,4 @@
-/* Setup lines and checks for incidents that strike the default topology's workers. */
+/* Setup lines and checks for incidents that affect the default topology's workers. */
 import type { Expectation, Shortcut } from '../incident.ts';
 import { writeFile } from './hosts.ts';
 
