@@ -15,10 +15,12 @@ import { releaseOf, writeDurably } from './database.ts';
 
 interface Contents {
   readonly description: string;
-  /** Units: bytes, roughly those of the real package */
+  /** In bytes, roughly the size of the real package. */
   readonly downloadSize: number;
   readonly installedSize: number;
-  /** Besides the program. Those in /etc are configuration, which an upgrade leaves alone. */
+  /**
+   * Files other than the binary. Those in /etc are configuration, which an upgrade leaves alone.
+   */
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -47,7 +49,7 @@ export const contents: Readonly<Record<PackageName, Contents>> = {
   },
 };
 
-/** Debian packages that guides install first, with a program that shows that a host has them. */
+/** Prerequisite Debian packages, each with a program whose presence shows that it's installed. */
 export const basePackages: ReadonlyMap<string, readonly [version: string, path: string]> = new Map([
   ['apt-transport-https', ['2.6.1', '/usr/bin/apt']],
   ['ca-certificates', ['20230311+deb12u1', '/usr/bin/apt']],

@@ -55,7 +55,7 @@ export function indexPath(release: string): string {
   return `${LISTS}/pkgs.k8s.io_core:_stable:_v1.${minorOf(release)}_deb_Packages`;
 }
 
-/** Errors: apt's message about the first line that it can't parse. */
+/** Returns apt's error message for the first line that it can't parse, if any. */
 export function readSources({ files }: Machine): Source[] | string {
   const parts = (files.list(`${SOURCES}.d`) ?? []).filter((name) => name.endsWith('.list'));
   const sources: Source[] = [];

@@ -117,7 +117,7 @@ export function matches(pattern: string, text: string): boolean {
   return ends.includes(text.length);
 }
 
-/** The packages that a name or pattern selects, among those that apt has heard of. */
+/** The known packages that match a name or pattern. */
 export function select(packages: readonly Package[], pattern: string): Package[] {
   return packages.filter(
     ({ name, installed, available }) =>

@@ -47,7 +47,7 @@ export function* install(invocation: Invocation): Task<number> {
   return yield* commit(invocation, wanted);
 }
 
-/** Says why, if the package stays as it is. */
+/** If the package won't change, prints the reason and returns false. */
 function* isChange({ has, say, verb }: Invocation, one: Package, version: string): Task<boolean> {
   const { available, installed, name } = one;
   if (installed === undefined && has('only-upgrade')) {

@@ -19,17 +19,17 @@ export interface Answered {
   readonly tookUs: number;
 }
 
-/** Where a program asks that was told no server: without a file it is the machine itself. */
+/** The resolver configuration. Without /etc/resolv.conf, the name server is localhost. */
 export function resolverOf(process: Process): ResolverConfig {
   const nothing = { search: [], ndots: 1, timeout: TIMEOUT_S, attempts: TRIES };
   return readResolverConfig(process) ?? { servers: ['127.0.0.1'], ...nothing };
 }
 
 /**
- * Asks one server after another, and says which of them gave no answer.
+ * Queries each server in turn, and prints an error for each that doesn't respond.
  *
- * Shape:  a whole name, with its dot
- * Errors: undefined where none answers; all has been said then
+ * @param name A fully qualified name, with its trailing dot.
+ * @returns Undefined if no server responds.
  */
 export function* ask(
   process: Process,
@@ -56,7 +56,7 @@ export function* ask(
   return undefined;
 }
 
-/** Shape: `10.96.0.1` is asked for as `1.0.96.10.in-addr.arpa.` */
+/** `10.96.0.1` → `1.0.96.10.in-addr.arpa.` */
 export function reverseName(address: string): string {
   return `${address.split('.').toReversed().join('.')}.in-addr.arpa.`;
 }

@@ -19,7 +19,7 @@ interface Options {
   port: number;
   name: string;
   type: RecordType;
-  /** What `+word` and `+noword` switch. */
+  /** Query options, set by `+option` and cleared by `+nooption`. */
   readonly switches: Map<string, boolean>;
 }
 
@@ -28,10 +28,9 @@ const switchNames = [
 ];
 
 /**
- * `dig [@SERVER] NAME [TYPE]`: a question to a name server, and its answer whole.
+ * `dig [@SERVER] NAME [TYPE]`. EDNS isn't modelled.
  *
- * Source:  bind9 bin/dig/dig.c
- * Differs: no EDNS
+ * Source: bind9 bin/dig/dig.c
  */
 export const dig: Program = function* (process, argv) {
   const options = readOptions(argv.slice(1));
@@ -167,7 +166,7 @@ function formatRecord({ data, name, ttl, type }: DnsRecord): string {
 }
 
 /**
- * Puts each text at its column, by tabs; behind one that is too long stands a blank.
+ * Aligns each field to its column with tabs. A field that overruns is followed by one space.
  *
  * Source: bind9 lib/dns/masterdump.c `indent`, `dns_master_style_debug`
  */
@@ -183,7 +182,7 @@ function layOut(texts: readonly (readonly [text: string, column: number])[]): st
   return line;
 }
 
-/** Shape: `Mon Nov 02 08:00:01 UTC 2026` */
+/** Example: `Mon Nov 02 08:00:01 UTC 2026` */
 function formatTime(atUs: number): string {
   const { day, hour, minute, month, second, weekday, year } = calendarTime(atUs);
   const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];

@@ -1,14 +1,14 @@
 /**
- * Programs that ask name servers, of Debian's package bind9-dnsutils: `nslookup` and `dig`.
+ * `nslookup` and `dig`, from Debian's bind9-dnsutils package.
  *
- * Both speak to a server themselves, and so they don't look into /etc/hosts. `ask.ts` is what they
- * share: a question goes to one server after another, three times at most.
+ * Both query DNS servers directly, so they ignore /etc/hosts. They share `ask.ts`, which tries each
+ * server in turn, up to three times.
  *
- * What it leaves out: `host`, nslookup's own prompt, TCP, zone transfers, and dig's options but
- * those that people type against a cluster: `+short`, `+search`, `+noall`, `+answer`, `-x`, `-t`
- * and `-p`.
+ * Not modelled: `host`, nslookup's interactive mode, TCP and zone transfers. dig has only the
+ * options commonly used against a cluster, such as `+short`, `+search`, `+noall`, `+answer`, `-x`,
+ * `-t` and `-p`.
  *
- * Source: BIND 9.18 of Debian 12
+ * Source: BIND 9.18 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { dig } from './dig.ts';

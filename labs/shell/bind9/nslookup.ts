@@ -2,11 +2,7 @@ import { candidatesFor, lookUpHost, type RecordType } from '../../cluster/net/dn
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
 import { ask, isAddress, recordTypes, resolverOf, reverseName, type Answered } from './ask.ts';
 
-/**
- * `nslookup NAME [SERVER]`: what a name server says of a name.
- *
- * Source: bind9 bin/dig/nslookup.c
- */
+/** `nslookup NAME [SERVER]`. Source: bind9 bin/dig/nslookup.c */
 export const nslookup: Program = function* (process, argv) {
   const words = argv.slice(1);
   const options = words.filter((word) => word.startsWith('-'));
@@ -37,7 +33,7 @@ export const nslookup: Program = function* (process, argv) {
   return yield* show(process, servers, candidatesFor(name, config), type, given);
 };
 
-/** Asks for each name that may be meant until one is there. */
+/** Tries each candidate name from the search list until one exists, and prints the result. */
 function* show(
   process: Process,
   servers: readonly string[],

@@ -6,18 +6,18 @@ import { resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
 import { connectFailure, tlsFailure, type CurlFailure } from './failure.ts';
 import type { CurlOptions } from './options.ts';
 
-/** Where an address of the web leads. */
+/** A parsed URL. */
 export interface Place {
   readonly isTls: boolean;
   readonly host: string;
   readonly port: number;
-  /** With the query. */
+  /** Includes the query string. */
   readonly path: string;
 }
 
-/** Reads `https://host:port/path?query`; without a scheme it is http. */
+/** Parses `https://host:port/path?query`. The scheme defaults to http. */
 export function readUrl(url: string): Place | CurlFailure {
-  // One slash and three are taken for two: an empty $ip leaves http:///, which names no host.
+  // Like curl, accept one to three slashes. An empty `$ip` leaves `http:///`, which has no host.
   const [, scheme = 'http', rest = ''] = /^(?:(\w+):\/{1,3})?(.*)$/s.exec(url)!;
   const match = /^(\[[\da-fA-F:.]+\]|[^/:?#[]+)(?::(\d+))?([/?][^#]*)?/.exec(rest);
   if (!match) return { code: 3, text: 'URL using bad/illegal format or missing URL' };
@@ -36,14 +36,13 @@ export function readUrl(url: string): Place | CurlFailure {
 export interface Connected {
   readonly link: HttpLink;
   readonly address: string;
-  /** The certificate that the server showed. */
+  /** The server's certificate. */
   readonly peer: Certificate | undefined;
 }
 
-/** Without `--connect-timeout` it is Linux whose patience ends first. */
+/** Effectively no timeout. Without `--connect-timeout`, the kernel's own timeout expires first. */
 const LONG_US = HOUR;
 
-/** Opens a connection. Errors: why there is none */
 export function* connect(
   process: Process,
   options: CurlOptions,

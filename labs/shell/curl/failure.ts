@@ -1,7 +1,7 @@
 import type { DialError } from '../../cluster/kernel/index.ts';
 import type { TlsError } from '../../cluster/net/tls/tls.ts';
 
-/** Why a transfer failed: curl's sentence and its exit code. */
+/** A failed transfer: curl's error message and exit code. */
 export interface CurlFailure {
   readonly code: number;
   readonly text: string;
@@ -18,7 +18,6 @@ curl failed to verify the legitimacy of the server and therefore could not
 establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the web page mentioned above.`;
 
-/** No connection came about. Units: `tookUs` in microseconds */
 export function connectFailure(
   error: DialError,
   host: string,
@@ -52,7 +51,7 @@ export function tlsFailure({ cause, error }: TlsError, host: string, port: numbe
   }
 }
 
-/** OpenSSL's word for what Go says. */
+/** Translates Go's certificate error into OpenSSL's wording. */
 function certificateText(error: string, host: string): string {
   if (error.includes('unknown authority')) {
     return 'SSL certificate problem: unable to get local issuer certificate';
@@ -64,7 +63,7 @@ function certificateText(error: string, host: string): string {
   return `SSL: no alternative certificate subject name matches target host name '${host}'`;
 }
 
-/** What OpenSSL makes of a server's last word. */
+/** Translates the server's TLS alert into OpenSSL's wording. */
 function alertText(error: string): string {
   const [code, alert] = error.includes('certificate required')
     ? ['0A00045C', 'tlsv13 alert certificate required']
@@ -74,7 +73,7 @@ function alertText(error: string): string {
   return `error:${code}:SSL routines::${alert}`;
 }
 
-/** `--max-time` is over. Shape: `received` is undefined before there was a connection */
+/** The error for `--max-time`. `received` is undefined if no connection was made. */
 export function timeoutFailure(tookUs: number, received: number | undefined): CurlFailure {
   const ms = toMs(tookUs);
   const text =

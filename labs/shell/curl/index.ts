@@ -1,16 +1,15 @@
 /**
- * curl: one request, and what the server says to it, byte for byte.
+ * curl: sends an HTTP request and prints the raw response.
  *
- * It is the plainest client there is, so it shows what others hide: the status, the headers, a
- * watch line by line, the way in which a connection fails. options.ts reads the command line,
- * connect.ts opens the connection with or without TLS, transfer.ts sends and receives, failure.ts
- * has curl's sentences and exit codes, verbose.ts and report.ts what `-v`, `-w` and the progress
- * meter print.
+ * It shows what other clients hide: the status, the headers, a watch stream line by line, and
+ * exactly how a connection fails. options.ts parses the command line, connect.ts connects with or
+ * without TLS, transfer.ts sends and receives, and failure.ts has the error messages and exit
+ * codes. verbose.ts and report.ts format `-v`, `-w` and the progress meter.
  *
- * What it leaves out: every protocol but HTTP, redirects, cookies, uploads, several transfers at
- * once; `-v` does not show the messages of the TLS handshake.
+ * Not modelled: protocols other than HTTP, redirects, cookies, uploads, parallel transfers, and the
+ * TLS handshake messages in `-v`.
  *
- * Source: curl 7.88 on Debian 12, whose words were recorded
+ * Source: recorded output of curl 7.88 on Debian 12
  */
 import { Stream, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
 import { openFile } from '../open.ts';
@@ -24,7 +23,9 @@ const VERSION =
   'Release-Date: 2023-02-20, security patched: 7.88.1-10+deb12u12\nProtocols: http https\n';
 
 /**
- * `$?` for an address that it cannot read or has no protocol for: no transfer begins, and no meter.
+ * The exit codes for an unsupported protocol and a malformed URL. No transfer starts, so there is
+ * no progress meter.
+ *
  * Source: curl 7.88 lib/multi.c, where `Curl_connect` fails
  */
 const UNREAD: readonly number[] = [1, 3];
@@ -72,9 +73,7 @@ function* complain(process: Process, options: CurlOptions, { failure }: Outcome)
   if (failure && !isQuiet) yield* process.warn(`curl: (${failure.code}) ${failure.text}\n`);
 }
 
-/**
- * Writes to standard output, or to the file that `-o` names, which is made when there is something.
- */
+/** Writes to stdout, or to the `-o` file, which is created on the first write. */
 function makeWriter(process: Process, target: string | undefined): Write {
   if (target === undefined || target === '-') return (text) => process.writeTo(1, text);
   let stream: Stream | undefined;

@@ -40,7 +40,6 @@ const table: OptionTable = {
   'write-out': 'w:',
 };
 
-/** What a command line asks of curl. */
 export class CurlOptions {
   readonly urls: readonly string[];
   readonly #parsed: ParsedOptions;
@@ -62,14 +61,14 @@ export class CurlOptions {
     return this.#parsed.options.filter(([name]) => names.includes(name)).map(([, value]) => value);
   }
 
-  /** Units: microseconds; undefined where there is no limit */
+  /** Returns undefined if there is no limit. */
   limitUs(name: 'max-time' | 'connect-timeout'): number | undefined {
     const seconds = Number(this.value(name) ?? 0);
     return seconds > 0 ? Math.round(seconds * 1_000_000) : undefined;
   }
 }
 
-/** Reads a command line. Errors: curl's sentence, without `curl:` */
+/** Parses the command line, or returns curl's error message without the `curl:` prefix. */
 export function readOptions(args: readonly string[]): CurlOptions | string {
   const parsed = parseOptions(args, table);
   if ('error' in parsed) return complaint(parsed.error);
@@ -86,7 +85,7 @@ export function readOptions(args: readonly string[]): CurlOptions | string {
   return options;
 }
 
-/** getopt's complaint in curl's words. */
+/** Translates a getopt error into curl's wording. */
 function complaint(error: string): string {
   const name = /'([^']*)'/.exec(error)?.[1] ?? '';
   const shown = name.startsWith('-') ? name : `-${name}`;

@@ -1,6 +1,6 @@
 import type { Outcome } from './transfer.ts';
 
-/** Fills in what `-w` asks for: `%{http_code}`, `%{time_total}` … */
+/** Expands the variables in a `-w` format, such as `%{http_code}` and `%{time_total}`. */
 export function formatWriteOut(format: string, outcome: Outcome): string {
   const values = valuesOf(outcome);
   const marks: Record<string, string> = { n: '\n', t: '\t', r: '\r' };
@@ -34,9 +34,8 @@ const TIMES = '--:--:-- --:--:-- --:--:--     0';
 const NOTHING = `  0     0    0     0    0     0      0      0 ${TIMES}`;
 
 /**
- * The progress meter, as it stands when the transfer is over.
- *
- * Differs: it is not drawn while the transfer goes on, and speeds are 0
+ * The progress meter's final state. Unlike real curl's, it isn't updated during the transfer, and
+ * its speeds are always 0.
  */
 export function formatMeter({ failure, received }: Outcome): string {
   const size = String(received);

@@ -11,7 +11,6 @@ export interface CurlRequest {
   readonly body: string | undefined;
 }
 
-/** What is sent, as the options have it. */
 export function* makeRequest(
   process: Process,
   options: CurlOptions,
@@ -49,9 +48,7 @@ function addHeader(headers: Record<string, string>, line: string): void {
   else headers[name] = value;
 }
 
-/**
- * Several `-d` are joined by `&`; `@file` stands for what is in a file, `@-` for standard input.
- */
+/** Joins multiple `-d` values with `&`. `@file` reads a file, and `@-` reads stdin. */
 function* readBody(process: Process, options: CurlOptions): Task<string | undefined> {
   const pieces: string[] = [...options.all('data-raw')];
   for (const piece of options.all('data', 'data-binary', 'json')) {
@@ -75,7 +72,7 @@ function* readNamed(process: Process, name: string): Task<string> {
   return '';
 }
 
-/** A head as it goes over the wire: HTTP/2 has lower-case names. */
+/** Formats a start line and headers. TLS implies HTTP/2 here, whose header names are lowercase. */
 export function formatHead(first: string, headers: Headers, isTls: boolean): string {
   const lines = Object.entries(headers).map(([name, value]) => {
     const shown = isTls ? name : name.replace(/(^|-)[a-z]/g, (letters) => letters.toUpperCase());
@@ -84,7 +81,7 @@ export function formatHead(first: string, headers: Headers, isTls: boolean): str
   return `${first}\r\n${lines.join('')}\r\n`;
 }
 
-/** Shape: `HTTP/2 200 `, `HTTP/1.1 200 OK`; an answer without any header is HTTP/1.0 */
+/** `HTTP/2 200 ` or `HTTP/1.1 200 OK`. A response without headers is shown as HTTP/1.0. */
 export function statusLine(status: number, headers: Headers, isTls: boolean): string {
   if (isTls) return `HTTP/2 ${status} `;
   const version = Object.keys(headers).length === 0 ? '1.0' : '1.1';

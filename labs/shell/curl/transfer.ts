@@ -8,23 +8,23 @@ import type { CurlOptions } from './options.ts';
 import { formatHead, makeRequest, statusLine, type CurlRequest } from './request.ts';
 import { describePeer, describeRequest, describeResponse } from './verbose.ts';
 
-/** What came of a transfer, for `-w` and the progress meter. */
+/** The result of a transfer, for `-w` and the progress meter. */
 export interface Outcome {
   readonly url: string;
   readonly status: number;
   readonly headers: ResponseHead['headers'];
   readonly address: string;
-  /** Units: characters. */
+  /** In characters. */
   readonly received: number;
   readonly startUs: number;
   readonly endUs: number;
   readonly failure: CurlFailure | undefined;
 }
 
-/** Where the answer goes. Errors: false where it could not be written */
+/** Writes response output. Returns false if the write failed. */
 export type Write = (text: string) => Task<boolean>;
 
-/** Fetches one address. */
+/** Fetches one URL, within `--max-time`. */
 export function* transfer(
   process: Process,
   options: CurlOptions,
@@ -148,7 +148,7 @@ class Transfer {
     return undefined;
   }
 
-  /** Source: curl 7.88 lib/transfer.c, lib/http2.c */
+  /** The error for a connection that closed early. Source: curl 7.88 lib/transfer.c, lib/http2.c */
   #brokenOff({ isTls }: Place): CurlFailure {
     if (this.#response)
       return { code: 18, text: 'transfer closed with outstanding read data remaining' };

@@ -2,7 +2,7 @@ import { calendarTime, EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.
 import type { Connected, Place } from './connect.ts';
 import { formatHead, type CurlRequest } from './request.ts';
 
-/** Differs: the handshake's own messages are left out */
+/** The connection details for `-v`. Unlike real curl, it omits the TLS handshake messages. */
 export function describePeer({ address, peer }: Connected, { host, port }: Place): string {
   const connected = `* Connected to ${host} (${address}) port ${port} (#0)\n`;
   if (!peer) return connected;
@@ -44,7 +44,7 @@ const months = [
   ...['Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'],
 ];
 
-/** Shape: `Nov 25 02:12:19 2026 GMT`. Units: seconds since 1970 */
+/** Formats a Unix time in seconds: `Nov 25 02:12:19 2026 GMT`. */
 function formatDate(seconds: number): string {
   const at = calendarTime((seconds - EPOCH_SECONDS) * SECOND);
   const pad = (value: number): string => String(value).padStart(2, '0');

@@ -23,7 +23,7 @@ function formatInterface(one: Interface, style: IpStyle): string {
   return joinLines([formatHead(one), formatHardware(one), ...pairs.flat()], style);
 }
 
-/** Shape: `    inet 10.0.0.10/24 brd 10.0.0.255 scope global eth0` */
+/** Example: `    inet 10.0.0.10/24 brd 10.0.0.255 scope global eth0` */
 function formatAddress(one: InterfaceAddress, name: string): string {
   const { address, broadcast, isSecondary, prefixLength, scope } = one;
   const brd = broadcast === undefined ? '' : ` brd ${broadcast}`;
@@ -31,11 +31,7 @@ function formatAddress(one: InterfaceAddress, name: string): string {
   return `    inet ${address}/${prefixLength}${brd} scope ${scope}${secondary} ${name}`;
 }
 
-/**
- * `ip address add` and `del`.
- *
- * Differs: only on eth0, and not the address that is the machine's own
- */
+/** `ip address add` and `del`. They work only on eth0, and can't remove the primary address. */
 export function* changeAddress(
   process: Process,
   isAdd: boolean,

@@ -1,19 +1,15 @@
 /**
- * `ip`: the addresses of a machine, and whom it takes to answer at the addresses of others; and
- * `tc`, which makes its network slow or lossy.
+ * `ip` shows a host's addresses, routes and ARP neighbours, and `tc` adds network delay or loss.
+ * `ss` lists sockets, and is installed with the Kubernetes programs.
  *
- * A machine has two interfaces, `lo` and `eth0`, and one address on the latter that is its own. An
- * address that keepalived holds, or that was added by hand, stands behind it; it is held until it
- * is given up, or until the power goes.
+ * A host has `lo` and `eth0`, with one primary address on `eth0`. An address added by keepalived or
+ * by hand is listed after it, and lasts until it's removed or the host loses power.
  *
- * `ss` lists open ports. It comes with the programs of a Kubernetes cluster.
+ * Not modelled: `ip` commands other than `address`, `link show`, `route show` and `neighbour show`;
+ * IPv6; interfaces going down; and any qdisc other than `netem` at the root of eth0. The neighbour
+ * table lists only virtual IPs and the peers of open connections.
  *
- * What it leaves out: everything of `ip` but `address`, `link show` and `neighbour show`; IPv6;
- * interfaces that go down; everything of `tc` but a `netem` at the root of eth0. Of the neighbours
- * those are shown that matter: whom an address that moves leads to, and who is at the other end of
- * a connection.
- *
- * Source:  iproute2 6.1 of Debian 12
+ * Source: iproute2 6.1 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { ip } from './ip.ts';

@@ -1,9 +1,9 @@
 import { addressAt, sizeOfRange, type NetworkNamespace } from '../../cluster/kernel/index.ts';
 
-/** Joins the networks of a machine's pods, and has the machine's address among theirs. */
+/** The bridge that connects a node's pods. It holds their gateway address. */
 export const BRIDGE = 'cni0';
 
-/** The network of every machine is as large. */
+/** Every host is on a /24 network. */
 const PREFIX_LENGTH = 24;
 
 export interface InterfaceAddress {
@@ -11,7 +11,7 @@ export interface InterfaceAddress {
   readonly prefixLength: number;
   readonly broadcast: string | undefined;
   readonly scope: 'host' | 'global';
-  /** In a network in which the interface has another address already. */
+  /** The interface already has another address in the same subnet. */
   readonly isSecondary: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface Interface {
   readonly number: number;
   readonly name: string;
   readonly flags: string;
-  /** What stands behind the flags. */
+  /** The text after the flags, such as `mtu 1500 qdisc noqueue`. */
   readonly settings: string;
   readonly state: 'UNKNOWN' | 'UP';
   readonly kind: 'loopback' | 'ether';
@@ -28,7 +28,6 @@ export interface Interface {
   readonly addresses: readonly InterfaceAddress[];
 }
 
-/** The interfaces of a machine, with all addresses that it has now. */
 export function interfacesOf(netns: NetworkNamespace): Interface[] {
   const network = networkOf(netns.addresses[0]!, PREFIX_LENGTH);
   const own = netns.addresses.map((address) => ({
@@ -70,7 +69,7 @@ function bridgeOf(netns: NetworkNamespace): Interface[] {
   ];
 }
 
-/** The address of a host's network card, made from the one that it has on the network. */
+/** The MAC address, derived from the primary IP address. */
 export function hardwareAddress({ addresses }: NetworkNamespace): string {
   return hardwareOf(addresses[0]!);
 }
@@ -80,7 +79,7 @@ function hardwareOf(address: string): string {
   return ['02', '00', ...parts.map((part) => part.padStart(2, '0'))].join(':');
 }
 
-/** Shape: `10.0.0.100` and 24 give `10.0.0` */
+/** `10.0.0.100`, 24 → `10.0.0` */
 function networkOf(address: string, prefixLength: number): string {
   return address
     .split('.')

@@ -5,7 +5,7 @@ import { formatLinks } from './link.ts';
 import { formatNeighbour, neighboursOf } from './neighbour.ts';
 import { formatRoute, routesOf } from './route.ts';
 
-/** iproute2's exit codes: a wrong word, a wrong command of an object, the kernel's refusal. */
+/** iproute2's exit codes for a bad argument, an unknown command or option, and a kernel error. */
 const WRONG = 1;
 const WRONG_COMMAND = 255;
 export const REFUSED = 2;
@@ -13,7 +13,7 @@ export const REFUSED = 2;
 const objects = ['address', 'link', 'neighbour', 'route', 'rule', 'netns', 'maddress'] as const;
 type IpObject = (typeof objects)[number];
 
-/** What the options before the object ask for. */
+/** The output options, which come before the object name. */
 export interface IpStyle {
   readonly isBrief: boolean;
   readonly isOneLine: boolean;
@@ -27,7 +27,6 @@ const options: ReadonlyMap<string, keyof IpStyle | 'none'> = new Map([
   ...(['-o', '-oneline'] as const).map((word) => [word, 'isOneLine'] as const),
 ]);
 
-/** `ip`: shows and changes the addresses of a machine. */
 export const ip: Program = function* (process, argv) {
   const words = argv.slice(1);
   const style = { isBrief: false, isOneLine: false };
@@ -78,7 +77,7 @@ function* runObject(
   return 0;
 }
 
-/** Shape: `dev eth0` and an address, behind `to` or alone, narrow it down */
+/** Supports the filters `dev NAME` and an address, with or without `to`. */
 function* showNeighbours(
   process: Process,
   words: readonly string[],

@@ -11,7 +11,7 @@ export function formatLinks(interfaces: readonly Interface[], style: IpStyle): s
     .join('');
 }
 
-/** Shape: `eth0             UP             ` */
+/** The name and state columns of `ip -brief`. */
 export function formatBrief({ name, state }: Interface): string {
   return `${name.padEnd(16)} ${state.padEnd(14)} `;
 }
@@ -25,7 +25,7 @@ export function formatHardware({ hardware, hardwareBroadcast, kind }: Interface)
   return `    link/${kind} ${hardware} brd ${hardwareBroadcast}`;
 }
 
-/** With `-o` a backslash stands where a line would end. */
+/** With `-o`, line breaks become backslashes. */
 export function joinLines(lines: readonly string[], { isOneLine }: IpStyle): string {
   return `${lines.join(isOneLine ? '\\' : '\n')}\n`;
 }

@@ -5,11 +5,11 @@ export interface Neighbour {
   readonly address: string;
   readonly hardware: string;
   readonly device: string;
-  /** Somebody is talking to it now. */
+  /** True if there is an open connection to it. */
   readonly isReachable: boolean;
 }
 
-/** Whom a host takes to answer at which address. */
+/** The ARP table: peers of open connections, and cached entries for virtual IPs. */
 export function neighboursOf(netns: NetworkNamespace): Neighbour[] {
   const known = new Map<string, NetworkNamespace>();
   for (const { remote } of netns.connections) {
@@ -26,12 +26,12 @@ export function neighboursOf(netns: NetworkNamespace): Neighbour[] {
   });
 }
 
-/** Another machine's pods are reached through it. */
+/** The next hop. A pod on another node is reached through that node. */
 function nextOnWay({ host }: NetworkNamespace, to: NetworkNamespace): NetworkNamespace {
   return to.host === host ? to : to.host.netns;
 }
 
-/** Shape: `10.0.0.100 dev eth0 lladdr 02:00:0a:00:00:0b STALE ` and a line's end */
+/** Example: `10.0.0.100 dev eth0 lladdr 02:00:0a:00:00:0b STALE ` */
 export function formatNeighbour(
   { address, device, hardware, isReachable }: Neighbour,
   { isBrief, hasDevice }: { readonly isBrief: boolean; readonly hasDevice: boolean },

@@ -16,19 +16,19 @@ export const NETEM_USAGE = `Usage: ... netem [ limit PACKETS ]
                    DELAY JITTER [packets MAX_PACKETS] [bytes MAX_BYTES]]
 `;
 
-/** What tc says where a word is missing at the end. */
+/** tc's error for a missing final argument. */
 export const INCOMPLETE = 'Command line is not complete. Try option "help"';
 
 const NOTHING: Netem = { delayUs: 0, jitterUs: 0, loss: 0 };
 
-/** By what a time's unit is multiplied. Units: microseconds */
+/** Microseconds per time unit. */
 const units: Readonly<Record<string, number>> = { s: 1e6, ms: 1e3, us: 1, '': 1 };
 
 /**
- * Reads what follows `netem`. What is not said is nothing, whatever was there before.
+ * Parses the arguments after `netem`, or returns tc's error message. Omitted settings are reset to
+ * zero.
  *
- * Errors:  tc's own sentence
- * Source:  iproute2 tc/q_netem.c `netem_parse_opt`
+ * Source: iproute2 tc/q_netem.c `netem_parse_opt`
  */
 export function readNetem(words: readonly string[]): Netem | string {
   const rest = [...words];
@@ -67,7 +67,7 @@ function readTime(text: string): number | undefined {
   return digits === undefined || factor === undefined ? undefined : Number(digits) * factor;
 }
 
-/** Shape: `qdisc netem 8001: root refcnt 2 limit 1000 delay 50ms  10ms loss 10%` */
+/** Example: `qdisc netem 8001: root refcnt 2 limit 1000 delay 50ms  10ms loss 10%` */
 export function formatNetem({ delayUs, jitterUs, loss }: Netem): string {
   const jitter = jitterUs > 0 ? `  ${formatTime(jitterUs)}` : '';
   const delay = delayUs > 0 ? ` delay ${formatTime(delayUs)}${jitter}` : '';

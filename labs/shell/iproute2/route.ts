@@ -9,9 +9,8 @@ export interface Route {
 }
 
 /**
- * The routes that describe how the lab delivers packets: each node forwards to its own pods.
- *
- * Differs: the hosts' network has no router, so their default route names no gateway
+ * The routes that describe how the lab delivers packets: each node forwards to its own pods. The
+ * host network has no router, so the default route names no gateway.
  */
 export function routesOf(netns: NetworkNamespace): Route[] {
   const { host } = netns;

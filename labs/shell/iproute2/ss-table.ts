@@ -1,6 +1,6 @@
 interface Column {
   readonly title: string;
-  /** Stands before it. */
+  /** The separator printed before this column. */
   readonly gap: string;
   readonly isRight?: boolean;
 }
@@ -18,14 +18,14 @@ const columns: readonly Column[] = [
 ];
 
 interface Style {
-  /** How wide the terminal is; undefined where there is none. */
+  /** The terminal's width, or undefined if the output isn't a terminal. */
   readonly columns: number | undefined;
   readonly hasHeader: boolean;
-  /** With sockets of several kinds each says of which. */
+  /** True if several socket types are listed, which adds the Netid column. */
   readonly isMixed: boolean;
 }
 
-/** The table of `ss`, which takes the whole width of a terminal. Source: misc/ss.c `render` */
+/** Formats the table, stretched to the terminal's width. Source: misc/ss.c `render` */
 export function formatSockets(
   rows: readonly (readonly string[])[],
   { columns: screen, hasHeader, isMixed }: Style,
@@ -42,7 +42,7 @@ export function formatSockets(
   return lines.map((line) => `${formatLine(line, shown, widths, screen === undefined)}\n`).join('');
 }
 
-/** Hands out the room that is left, line by line where one is not enough. */
+/** Distributes spare width among the columns, separately for each screen line if rows wrap. */
 function spread(widths: number[], screen: number): void {
   let start = 0;
   while (start < widths.length) {

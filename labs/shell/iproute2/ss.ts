@@ -7,12 +7,12 @@ const options = {
   ...{ tcp: 't', udp: 'u', listening: 'l', all: 'a', numeric: 'n', processes: 'p', ipv4: '4' },
   ...{ ipv6: '6', 'no-header': 'H', version: 'V', extended: 'e', options: 'o' },
 };
-/** Source: /etc/services, as far as somebody asks for them here */
+/** The entries of /etc/services that come up in labs. */
 const services: Readonly<Record<string, string>> = {
   ...{ 22: 'ssh', 53: 'domain', 80: 'http', 443: 'https', 8080: 'http-alt' },
 };
 const LISTENING = 'LISTEN';
-/** How many connections may wait to be accepted: Linux's `somaxconn`. */
+/** The accept queue's length: Linux's `somaxconn`. */
 const BACKLOG = 4_096;
 
 interface Socket {
@@ -25,10 +25,10 @@ interface Socket {
 }
 
 /**
- * `ss`: which ports are open here, who has them, and who is connected.
+ * `ss`: lists listening sockets and connections, and the processes that own them. File descriptor
+ * numbers aren't modelled, and always show as 3.
  *
- * Source:  iproute2 6.1 misc/ss.c
- * Differs: the numbers of descriptors are counted out
+ * Source: iproute2 6.1 misc/ss.c
  */
 export const ss: Program = function* (process, argv) {
   const parsed = parseOptions(argv.slice(1), options);
@@ -99,7 +99,7 @@ function udpSockets({ netns }: Process): Socket[] {
   });
 }
 
-/** Shape: `("kubelet",pid=412,fd=3)` */
+/** Example: `("kubelet",pid=412,fd=3)` */
 function formatOwner(process: Process): string {
   const name = baseName(process.argv[0] ?? '')
     .replace(/:$/, '')
@@ -107,7 +107,7 @@ function formatOwner(process: Process): string {
   return `("${name}",pid=${process.pid},fd=3)`;
 }
 
-/** Errors: what it does not know */
+/** Parses a port filter. Returns the filter's text if it isn't supported. */
 function readFilter(words: readonly string[]): ((socket: Socket) => boolean) | string {
   const text = words.join(' ').replace(/[()]/g, '').trim();
   if (text === '') return () => true;

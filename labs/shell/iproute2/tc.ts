@@ -13,7 +13,7 @@ where  OBJECT := { qdisc | class | filter | chain |
 		     -br[ief] }
 `;
 
-/** What a card has where nobody has changed it. */
+/** Each interface's default qdisc. */
 const defaults: Readonly<Record<string, string>> = {
   lo: 'qdisc noqueue 0: root refcnt 2 ',
   [BRIDGE]: 'qdisc noqueue 0: root refcnt 2 ',
@@ -22,7 +22,7 @@ const defaults: Readonly<Record<string, string>> = {
     'interval 100ms memory_limit 32Mb ecn drop_batch 64 ',
 };
 
-/** Exit codes: wrong words, the kernel's refusal, a wrong command of an object. */
+/** Exit codes for a bad argument, a kernel error, and an unknown command or option. */
 const WRONG = 1;
 const REFUSED = 2;
 const WRONG_COMMAND = 255;
@@ -31,9 +31,8 @@ const changes = ['add', 'change', 'replace', 'delete'] as const;
 type Change = (typeof changes)[number];
 
 /**
- * `tc qdisc`: shows what a network card does to what it sends, and has it delay or lose that.
- *
- * Differs: only `netem` at the root of eth0, with `delay` and `loss`
+ * `tc qdisc`: shows an interface's qdisc, and adds delay or loss to outgoing packets. Only `netem`
+ * at the root of eth0 is supported, with `delay` and `loss`.
  */
 export const tc: Program = function* (process, argv) {
   const all = argv.slice(1);
@@ -110,7 +109,7 @@ function readRequest(words: readonly string[]): Request {
 function* carryOut(process: Process, change: Change, words: readonly string[]): Task<number> {
   const request = readRequest(words);
   const { device, kind, options, isRoot } = request;
-  // The words of a netem are read before anything else is looked at.
+  // Errors in the netem arguments are reported before any others.
   const netem = kind === 'netem' ? readNetem(options) : undefined;
   if (typeof netem === 'string') {
     yield* process.warn(netem.startsWith('What is') ? `${netem}\n${NETEM_USAGE}` : `${netem}\n`);
@@ -137,7 +136,7 @@ function* carryOut(process: Process, change: Change, words: readonly string[]): 
   return REFUSED;
 }
 
-/** Errors: what the kernel says. Source: Linux net/sched/sch_api.c */
+/** Returns the kernel's error message on failure. Source: Linux net/sched/sch_api.c */
 function setNetem(
   { host }: Process,
   change: Change,

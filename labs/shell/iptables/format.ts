@@ -6,7 +6,7 @@ import type {
   Ports,
 } from '../../cluster/kernel/index.ts';
 
-/** In the order in which they are listed; nothing passes through a machine here. */
+/** In listing order. FORWARD isn't modelled, so it's always empty. */
 export const chains = ['INPUT', 'FORWARD', 'OUTPUT'] as const;
 
 /** `iptables -S`. */
@@ -19,7 +19,7 @@ export function formatCommands(filter: PacketFilter, only: Chain | undefined): s
   return [...policies, ...rules].join('');
 }
 
-/** Shape: ` -s 10.0.0.12/32 -p tcp -m tcp --dport 22 -j DROP` */
+/** Example: ` -s 10.0.0.12/32 -p tcp -m tcp --dport 22 -j DROP` */
 function formatRule(rule: FilterRule): string {
   const { source, destination, tcp, connection, comment, verdict } = rule;
   const from = source ? ` -s ${source.address}/${source.prefixLength}` : '';
@@ -73,13 +73,13 @@ export function formatHead({ hasNumbers, isVerbose }: ListStyle): string {
   return `${number}${counts}target     prot opt ${devices}${ends.join(' ')}\n`;
 }
 
-/** A rule as `iptables -L` has it. */
+/** A rule as shown by `iptables -L`. */
 export interface Row {
   readonly target: string;
   readonly protocol: keyof typeof protocolNumbers;
   readonly source: AddressRange | undefined;
   readonly destination: AddressRange | undefined;
-  /** All else that it says, after a space. */
+  /** The remaining match details, with a leading space. */
   readonly match: string;
 }
 

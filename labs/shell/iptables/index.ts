@@ -1,17 +1,17 @@
 /**
- * `iptables`: what a machine lets in and out.
+ * `iptables`: a host's packet filter.
  *
- * Rules of the table `filter`, by the addresses of both ends and by ports of TCP. A rule that drops
- * what one machine sends is how an administrator cuts a cable without walking to it. Rules are gone
- * after a restart of the machine, as they are wherever nothing saves them.
+ * Rules in the `filter` table match on source and destination addresses, TCP ports and connection
+ * state. Dropping another host's packets is the usual way to simulate a network partition. As on a
+ * real host, rules are lost on reboot unless something restores them.
  *
- * `iptables-save` prints all rules, those included that kube-proxy has written into the table nat.
- * `iptables` lists that table, too, and does not change it.
+ * `iptables-save` prints all rules, including those that kube-proxy writes to the `nat` table.
+ * `iptables` can list that table but not change it.
  *
- * What it leaves out: other tables and chains of one's own, other protocols, connection states,
- * targets but ACCEPT and DROP, and counters.
+ * Not modelled: other tables, user-defined chains, other protocols, targets other than ACCEPT and
+ * DROP, and counters.
  *
- * Source:  iptables 1.8.9 (nf_tables) of Debian 12, recorded
+ * Source: recorded output of iptables 1.8.9 (nf_tables) on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { iptables } from './iptables.ts';

@@ -29,7 +29,7 @@ const commands = {
 } as const;
 type Command = keyof typeof commands;
 
-/** What a rule may look at besides, on a real machine. Shape: as it is written, for the message */
+/** Real options that aren't modelled. They're parsed so that the error message can name them. */
 const absent = {
   'in-interface': 'i:',
   'out-interface': 'o:',
@@ -59,7 +59,7 @@ const table = {
   help: 'h',
 };
 
-/** What went wrong. The exit code is 2 where the words were wrong, 1 where the rules were. */
+/** An error message and exit code: 2 for bad arguments, and 1 for a failed operation. */
 class Refusal {
   readonly text: string;
   readonly code: number;
@@ -77,7 +77,6 @@ const notModelled = (what: string): Refusal =>
 
 const NO_MATCH = 'Bad rule (does a matching rule exist in that chain?).';
 
-/** `iptables`: shows and changes what a machine lets in and out. */
 export const iptables: Program = function* (process, argv) {
   const result = yield* run(process, joinOptional(argv.slice(1)));
   if (!(result instanceof Refusal)) return 0;
@@ -85,7 +84,7 @@ export const iptables: Program = function* (process, argv) {
   return result.code;
 };
 
-/** A chain behind `-L`, `-S` or `-F` may be left out: getopt wants it in the same word. */
+/** Joins the optional chain name to `-L`, `-S` or `-F`, since getopt needs them in one argument. */
 function joinOptional(words: readonly string[]): string[] {
   const joined: string[] = [];
   for (const word of words) {
@@ -132,7 +131,7 @@ function* run(process: Process, words: readonly string[]): Task<Refusal | undefi
   return change(process, command, name, parsed);
 }
 
-/** What getopt(3) complains of, in iptables' own words. */
+/** Translates a getopt(3) error into iptables' wording. */
 function describe(error: string): string {
   const [, option = ''] = /'([^']*)'/.exec(error) ?? [];
   const letter = /invalid option -- /.test(error) || /an argument -- /.test(error);
@@ -271,7 +270,7 @@ function readMatches(parsed: ParsedOptions): Pick<FilterRule, 'connection' | 'co
   return { connection: { match, states }, ...described };
 }
 
-/** Shape: undefined for a rule that holds for every protocol */
+/** Returns undefined for a rule that matches every protocol. */
 function readPorts(parsed: ParsedOptions): Ports | Refusal | undefined {
   const protocol = lastOption(parsed, 'protocol')?.toLowerCase();
   const given = (['dport', 'sport'] as const).filter((name) => hasOption(parsed, name));
@@ -292,7 +291,7 @@ function readPorts(parsed: ParsedOptions): Ports | Refusal | undefined {
   return ports;
 }
 
-/** Shape: `10.0.0.12`, `10.0.0.0/24`, or a machine's name */
+/** Accepts `10.0.0.12`, `10.0.0.0/24` or a hostname. */
 function readRange(process: Process, text: string | undefined): AddressRange | Refusal | undefined {
   if (text === undefined) return undefined;
   const [name = '', length = '32'] = text.split('/');

@@ -1,10 +1,10 @@
-// The table `nat`, which programs write and people only read.
+// The `nat` table. Programs such as kube-proxy write it, and the reader can only list it.
 import { parseRange, type PacketFilter } from '../../cluster/kernel/index.ts';
 import { formatHead, formatRow, type ListStyle, type Row } from './format.ts';
 
 const builtIn = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'];
 
-/** How `-L` says what `iptables-save` says, in the order in which it is rewritten. */
+/** Replacements that turn an `iptables-save` line into `-L` wording, applied in order. */
 const wordings: readonly (readonly [RegExp, string])[] = [
   [/^-A \S+| -[sdpj] \S+/g, ''],
   [/-m comment --comment "(.*)"/, '/* $1 */'],
@@ -19,7 +19,7 @@ const wordings: readonly (readonly [RegExp, string])[] = [
   [/ -m /g, ' '],
 ];
 
-/** What programs have written into a table, as `iptables-save` prints it. */
+/** The rules that programs have added to a table, in `iptables-save` format. */
 export function writtenLines({ translations }: PacketFilter, table: 'nat' | 'filter'): string[] {
   return [...translations].flatMap((one) => one.list?.(table) ?? []);
 }
@@ -29,9 +29,10 @@ export function natLines(filter: PacketFilter): string[] {
 }
 
 /**
- * `iptables -t nat -L`, or `-S` where there is no style.
+ * `iptables -t nat -L`, or `-S` if `style` is omitted.
  *
- * Shape: `only` is '' for all chains; undefined where there is no such chain
+ * @param only A chain name, or '' for all chains.
+ * @returns Undefined if the chain doesn't exist.
  */
 export function formatNat(
   lines: readonly string[],

@@ -7,9 +7,8 @@ const VERSION = 'v1.8.9 (nf_tables)';
 const table = { table: 't:', counters: 'c', help: 'h', version: 'V' };
 
 /**
- * `iptables-save`: all rules at once, as `iptables-restore` would take them.
- *
- * Differs: the table nat has what programs have written there, and no rules typed by hand
+ * `iptables-save`: prints all rules in the format that `iptables-restore` reads. The `nat` table
+ * has only the rules written by programs, since it can't be edited by hand.
  */
 export const iptablesSave: Program = function* (process, argv) {
   const parsed = parseOptions(argv.slice(1), table);
@@ -49,7 +48,7 @@ const months = [
   ...['Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'],
 ];
 
-/** Shape: `Mon Nov  2 08:00:12 2026` */
+/** Example: `Mon Nov  2 08:00:12 2026` */
 function formatDate(atUs: number): string {
   const { day, hour, minute, month, second, weekday, year } = calendarTime(atUs);
   const time = [hour, minute, second].map((one) => String(one).padStart(2, '0')).join(':');

@@ -6,15 +6,15 @@ import {
   type Process,
 } from '../../cluster/kernel/index.ts';
 
-/** How long a machine asks who has an address, before it says that nobody does. */
+/** How long ARP resolution is tried before a host is reported unreachable. */
 const ASKS_US = 3 * SECOND;
 
-/** What came back. Shape: `from` says so, where nobody has the address */
+/** The response to an echo request. `from` is the host that reports the address as unreachable. */
 export type EchoReply =
   | { readonly kind: 'reply'; readonly timeToLive: number }
   | { readonly kind: 'unreachable'; readonly from: string };
 
-/** Sends one packet that the kernel at the other end sends back. `hear` may never be called. */
+/** Sends one ICMP echo request. If it or the reply is lost, `hear` is never called. */
 export function sendEcho(
   { kernel, netns }: Process,
   address: string,
@@ -35,13 +35,13 @@ export function sendEcho(
   network.noteSent(netns, target, 'icmp/echo request', there);
 }
 
-/** A machine passes on what its pods send and get. */
+/** A node is one routing hop for its pods' traffic to other hosts. */
 function countRouters(from: NetworkNamespace, to: NetworkNamespace): number {
   if (from.host === to.host) return 0;
   return [from, to].filter((end) => end !== end.host.netns).length;
 }
 
-/** Who asks for an address in vain. Errors: undefined where it is none of this network's */
+/** The address that reports "Host Unreachable", or undefined if the target is outside the lab. */
 function whoMisses({ host }: NetworkNamespace, address: string): string | undefined {
   const router = host.kernel.network.routerTo(address);
   if (router) return router.podRange!.gateway;

@@ -1,13 +1,13 @@
 /**
- * `ping`: does a machine or a pod answer, and how long does that take?
+ * `ping`: checks whether a host or pod is reachable, and measures the round-trip time.
  *
- * It needs no program at the other end: the kernel there answers. So it shows whether packets get
- * there, and nothing of what runs. The address of a Service answers to no ping, as in life, for the
- * rules of kube-proxy hold for its ports alone.
+ * The target's kernel replies, so a ping says nothing about the applications running there. As in a
+ * real cluster, a Service's ClusterIP doesn't reply, because kube-proxy's rules match only its
+ * ports.
  *
- * What it leaves out: IPv6, and packets of another size.
+ * Not modelled: IPv6 and other packet sizes.
  *
- * Source: iputils 20221126, as Debian 12 has it
+ * Source: iputils 20221126 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { ping } from './ping.ts';

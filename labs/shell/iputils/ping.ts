@@ -19,7 +19,7 @@ const options = {
   ...{ count: 'c:', interval: 'i:', timeout: 'W:', deadline: 'w:', size: 's:', quiet: 'q' },
   ...{ numeric: 'n', ipv4: '4', interface: 'I:' },
 };
-/** How long it waits for the last answers where none came yet. */
+/** How long to wait after the last request if no reply has arrived at all. */
 const LINGER_US = 10 * SECOND;
 
 export const ping: Program = function* (process, argv) {
@@ -79,7 +79,6 @@ interface Heard {
   readonly tookUs: number;
 }
 
-/** One destination, asked again and again. */
 class PingRun {
   readonly #process: Process;
   readonly #name: string;
@@ -131,7 +130,9 @@ class PingRun {
     });
   }
 
-  /** Prints what comes until then; or, at the end, until nothing more can come. */
+  /**
+   * Prints replies until `untilUs`. With `isEnd`, it returns early once all requests are answered.
+   */
   *#listen(untilUs: number, isEnd: boolean): Task<void> {
     for (;;) {
       for (let one = this.#heard.shift(); one; one = this.#heard.shift()) yield* this.#take(one);
@@ -157,7 +158,7 @@ class PingRun {
     yield* process.print(`64 bytes from ${this.#sender}: ${where} ${time}\n`);
   }
 
-  /** An address that was given as such stays alone; else its name stands before it. */
+  /** The sender as printed: the bare address if one was given, otherwise `name (address)`. */
   get #sender(): string {
     const address = this.#address;
     if (this.#name === address) return address;

@@ -1,17 +1,17 @@
-/** What became of the packets. Units: microseconds */
+/** Packet counts and round-trip times. */
 export interface Tally {
   sent: number;
   errors: number;
   readonly timesUs: number[];
 }
 
-/** Shape: three digits, but no more places than a microsecond has: `0.412`, `12.3`, `120` */
+/** Formats milliseconds to three digits, with at most three decimals: `0.412`, `12.3`, `120`. */
 export function formatTime(us: number): string {
   const places = us >= 100_000 ? 0 : us >= 10_000 ? 1 : us >= 1_000 ? 2 : 3;
   return (Math.floor(us) / 1_000).toFixed(places);
 }
 
-/** What stands at the end. Source: ping_common.c `finish` */
+/** The closing statistics. Source: ping_common.c `finish` */
 export function formatSummary(name: string, { errors, sent, timesUs }: Tally, tookUs: number) {
   const lost = Math.floor(((sent - timesUs.length) * 100) / Math.max(1, sent));
   const parts = [

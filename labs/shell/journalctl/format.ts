@@ -1,26 +1,26 @@
 import { calendarTime, EPOCH_SECONDS, formatRfc3339, SECOND } from '../../cluster/kernel/index.ts';
 import type { JournalEntry, Machine } from '../../cluster/machine/index.ts';
 
-/** One way to print an entry: `journalctl -o NAME`. */
+/** An output format for `journalctl -o NAME`. */
 export type EntryFormat = (entry: JournalEntry, machine: Machine) => string;
 
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
 const pad = (value: number, width = 2): string => String(value).padStart(width, '0');
 
-/** Shape: `Nov 02 08:00:01`. */
+/** Example: `Nov 02 08:00:01` */
 function shortTime(wallUs: number): string {
   const at = calendarTime(wallUs);
   const time = `${pad(at.hour)}:${pad(at.minute)}:${pad(at.second)}`;
   return `${months[at.month - 1]} ${pad(at.day)} ${time}`;
 }
 
-/** Puts what goes before it on an entry's first line; the others stand under the message. */
+/** Prefixes a message's first line, and indents the remaining lines to match. */
 function withPrefix(prefix: string, message: string): string {
   return prefix + message.replaceAll('\n', `\n${' '.repeat(prefix.length)}`);
 }
 
-/** Shape: `Nov 02 08:00:01 etcd-1 etcd[412]: message`, the default of `journalctl`. */
+/** The default format: `Nov 02 08:00:01 etcd-1 etcd[412]: message`. */
 export function formatShort(entry: JournalEntry, host: string, time?: string): string {
   const { identifier, pid, message } = entry;
   return withPrefix(`${time ?? shortTime(entry.wallUs)} ${host} ${identifier}[${pid}]: `, message);
@@ -44,13 +44,13 @@ function formatJson(entry: JournalEntry, machine: Machine): string {
   return JSON.stringify(fields);
 }
 
-/** The formats that the real one has besides. */
+/** Real output formats that aren't modelled. */
 export const absentFormats: ReadonlySet<string> = new Set([
   ...['short-iso-precise', 'short-monotonic', 'short-delta', 'verbose', 'export', 'json-pretty'],
   ...['json-sse', 'json-seq', 'with-unit'],
 ]);
 
-/** The formats that we have, by the names that `-o` takes. */
+/** The supported formats, by their `-o` name. */
 export const entryFormats: Readonly<Record<string, EntryFormat>> = {
   short: (entry, { name }) => formatShort(entry, name),
   'short-full': (entry, { name }) => {

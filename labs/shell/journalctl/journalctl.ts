@@ -1,13 +1,12 @@
 /**
- * journalctl: reads the machine's journal.
+ * journalctl: reads a host's journal.
  *
- * It prints entries oldest first, with a line between two boots, filters by unit, boot and time,
- * and follows what is written. There is no pager; `-e` shows the last 1,000 lines, as it says, and
- * ends.
+ * It prints entries oldest first, with a separator between boots. It can filter by unit, boot and
+ * time, and follow new entries. There is no pager, so `-e` prints the last 1,000 lines and exits.
  *
- * What it leaves out: fields and cursors, the explanations of `-x`, other machines.
+ * Not modelled: fields, cursors, the explanations of `-x`, and other hosts' journals.
  *
- * Source:  systemd 252, journalctl(1)
+ * Source: systemd 252, journalctl(1)
  */
 import { wait, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
 import {
@@ -54,7 +53,7 @@ const options = {
   system: '',
 };
 
-/** What else the real one can be asked. */
+/** Real options that aren't modelled. */
 const absent: OptionTable = {
   facility: ':',
   cursor: 'c:',
@@ -77,7 +76,7 @@ interface Query {
   readonly machine: Machine;
   readonly format: EntryFormat;
   readonly matches: (entry: JournalEntry) => boolean;
-  /** Infinity where no limit was given. */
+  /** Infinity if there is no limit. */
   readonly lines: number;
   readonly isReverse: boolean;
   readonly isQuiet: boolean;
@@ -107,7 +106,7 @@ export const journalctl: Program = function* (process, argv) {
     : yield* printOnce(process, query);
 };
 
-/** `-n 5` and `-b -1`: an optional argument may stand apart where it looks like one. */
+/** Joins `-n 5` and `-b -1` into one argument each, since getopt needs that for optional values. */
 function joinOptionalValues(args: readonly string[]): string[] {
   const joined: string[] = [];
   for (const arg of args) {
@@ -123,7 +122,7 @@ function joinOptionalValues(args: readonly string[]): string[] {
   return joined;
 }
 
-/** Errors: what journalctl says of options that it can't use. */
+/** Returns journalctl's error message if an option is invalid. */
 function makeQuery(machine: Machine, parsed: ParsedOptions): Query | string {
   const { bootCount, kernel } = machine;
   const output = lastOption(parsed, 'output') ?? 'short';
@@ -166,7 +165,7 @@ function makeQuery(machine: Machine, parsed: ParsedOptions): Query | string {
   };
 }
 
-/** Which boot `-b` means; 0 is the present one, -1 the one before, 1 the first that is known. */
+/** Resolves a `-b` offset: 0 is the current boot, -1 the previous one, and 1 the first. */
 function bootOf(
   text: string | undefined,
   present: number,
@@ -178,7 +177,7 @@ function bootOf(
   return boot >= 1 && boot <= present ? boot : 'none';
 }
 
-/** Errors: undefined where `-n` has no number. */
+/** Returns undefined if the value of `-n` is invalid. */
 function linesOf(parsed: ParsedOptions): number | undefined {
   const text = lastOption(parsed, 'lines');
   if (text === 'all' || (text === undefined && hasOption(parsed, 'no-tail'))) return Infinity;
@@ -187,7 +186,7 @@ function linesOf(parsed: ParsedOptions): number | undefined {
   return hasOption(parsed, 'pager-end') ? 1_000 : Infinity;
 }
 
-/** Errors: undefined where `-g` has a pattern that is none. */
+/** Returns undefined if the `-g` pattern is invalid. */
 function matcherOf(parsed: ParsedOptions): ((entry: JournalEntry) => boolean) | undefined {
   const valuesOf = (name: string): string[] =>
     parsed.options.filter(([other]) => other === name).map(([, value]) => value);
@@ -201,7 +200,7 @@ function matcherOf(parsed: ParsedOptions): ((entry: JournalEntry) => boolean) | 
   const isOfKernel = hasOption(parsed, 'dmesg');
   return ({ identifier, message, unit }) =>
     (units.length === 0 || (unit !== undefined && units.includes(unit))) &&
-    // There is no kernel that says anything.
+    // Kernel messages aren't modelled, so `-k` matches nothing.
     !isOfKernel &&
     (identifiers.length === 0 || identifiers.includes(identifier)) &&
     (grep?.test(message) ?? true);
@@ -224,7 +223,7 @@ function* printOnce(process: Process, query: Query): Task<number> {
   return 0;
 }
 
-/** Prints the last lines, then every new one until it is interrupted. */
+/** Prints the latest entries, then each new one until interrupted. */
 function* follow(process: Process, query: Query): Task<number> {
   const { format, lines, machine } = query;
   const { journal } = machine;

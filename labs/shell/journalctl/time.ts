@@ -1,18 +1,17 @@
 import { EPOCH_SECONDS, DAY, SECOND } from '../../cluster/kernel/index.ts';
 import { parseTimeSpan } from '../../cluster/machine/index.ts';
 
-/** A day, a time, or both; the zone can only be ours. */
+/** A date, a time or both. UTC is the only time zone. */
 const DATE = new RegExp(
   String.raw`^(?:(\d{4})-(\d\d)-(\d\d))?[ T]?` +
     String.raw`(?:(\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,6}))?)?)?(?: ?UTC|Z)?$`,
 );
 
 /**
- * Reads a moment as `--since` and `--until` take it: `2026-11-02 08:00:30`, `08:00`, `today`,
+ * Parses a timestamp for `--since` or `--until`: `2026-11-02 08:00:30`, `08:00`, `today`,
  * `yesterday`, `now`, `-5min`, `10 min ago`, `@1793606400`.
  *
- * Units:   microseconds of virtual time; may be before the lab's start
- * Errors:  undefined where it is no moment
+ * @returns Virtual microseconds, possibly before the lab's start, or undefined if it's invalid.
  */
 export function parseMoment(text: string, wallUs: number): number | undefined {
   const startOfDayUs = wallUs - ((EPOCH_SECONDS * SECOND + wallUs) % DAY);

@@ -1,12 +1,12 @@
 /**
- * `nc`: opens a connection, to see whether a port answers (`-z`), or to send text through it.
+ * `nc`: opens a TCP connection, to test a port (`-z`) or to send text.
  *
- * What goes through a connection of the lab is whole messages of the program at its other end, and
- * no bytes. So text is understood by another `nc` alone, one that listens with `-l`.
+ * Simulated connections carry whole protocol messages rather than bytes, so text can only be sent
+ * to another `nc` that is listening with `-l`.
  *
- * What it leaves out: UDP, sockets in files, proxies.
+ * Not modelled: UDP, Unix sockets and proxies.
  *
- * Source: OpenBSD's netcat 1.219, as Debian 12 has it
+ * Source: OpenBSD netcat 1.219 on Debian 12
  */
 import { lookUpHost } from '../../cluster/net/dns/index.ts';
 import {
@@ -28,7 +28,7 @@ const options = {
 const USAGE = 'usage: nc [-klNnvz] [-p source_port] [-w timeout] [destination] [port]\n';
 const KIND = 'tcp/text';
 
-/** Source: /etc/services, as far as somebody asks for them here */
+/** The entries of /etc/services that come up in labs. */
 const services: Readonly<Record<number, string>> = {
   ...{ 22: 'ssh', 53: 'domain', 80: 'http', 443: 'https', 8_080: 'http-alt' },
 };
@@ -78,7 +78,7 @@ interface Target {
   readonly port: number;
 }
 
-/** Shape: true where somebody answered */
+/** Returns true if the connection succeeded. */
 function* connect(
   process: Process,
   parsed: ParsedOptions,
@@ -127,7 +127,7 @@ function* listen(process: Process, parsed: ParsedOptions, port: number): Task<nu
   return 0;
 }
 
-/** Sends what is typed and prints what comes, until the other end closes. */
+/** Sends stdin and prints what it receives, until the other end closes. */
 function* talk(process: Process, connection: Connection, closesAtEnd: boolean): Task<void> {
   const other = baseName(connection.peer?.process.argv[0] ?? '');
   if (other !== 'nc' && other !== 'netcat') {
@@ -145,7 +145,7 @@ function* talk(process: Process, connection: Connection, closesAtEnd: boolean): 
   sending.cancel();
 }
 
-/** Stands in for TCP flow control when the receiver stops reading. Units: messages */
+/** The most unread messages. It stands in for TCP flow control when the receiver stops reading. */
 const BACKLOG_MAX = 256;
 
 function* send(process: Process, connection: Connection, closesAtEnd: boolean): Task<void> {

@@ -20,7 +20,7 @@ import type { Modules } from './modules.ts';
 import { formatLastCalls, formatUncaught } from './report.ts';
 import { LimitReached, type MakeSandbox, type Sandbox } from './sandbox.ts';
 
-/** Only the prelude can make these, but the program can tamper with what the prelude uses. */
+/** Only the prelude sends these, but they're untrusted, since the program can tamper with it. */
 type Request =
   | { op: 'write'; descriptor: number; text: string }
   | { op: 'timer'; id: number; delayMs: number }

@@ -1,4 +1,4 @@
-/* The limits of one program, and what it's told at each. content/limits.mdx lists them. */
+/* A program's resource limits and their error messages. content/limits.mdx lists them. */
 import { LimitError, MIB } from '../../cluster/kernel/index.ts';
 import { MEMORY_MAX, type Limit } from './sandbox.ts';
 

@@ -18,7 +18,7 @@ import {
 } from '../../cluster/machine/index.ts';
 import type { ImportFailure } from './sandbox.ts';
 
-/** Stripping types can't be paused or metered. Units: characters, over all of a program's files */
+/** In characters, across all of a program's files. Stripping types can't be paused or metered. */
 const SOURCE_MAX = MIB;
 
 /** An editor empties a file before it writes it. */

@@ -1,18 +1,18 @@
 /* What `node` needs from a JavaScript engine. The host supplies one: see labs/host/quickjs/. */
 import { MIB } from '../../cluster/kernel/index.ts';
 
-/** For one program, including the engine itself. Units: bytes */
+/** In bytes, for one program including the engine itself. */
 export const MEMORY_MAX = 64 * MIB;
 
 /** An engine that holds one program. Only JSON text passes in and out. */
 export interface Sandbox {
   readonly memoryBytes: number;
-  /** By the last `run`, even if it threw. */
+  /** The fuel used by the last `run`, even if it threw. */
   readonly fuelUsed: number;
   /**
-   * Hands the prelude an event, then runs promise jobs until none is left.
+   * Passes an event to the prelude, then runs promise jobs until none are left.
    *
-   * Errors: a LimitReached, or whatever the host threw. The sandbox is unusable afterwards
+   * @throws `LimitReached`, or whatever the host threw. The sandbox is unusable afterwards.
    */
   run(event: string, fuelMax: number): void;
 }

@@ -3,13 +3,13 @@ import { calendarTime, EPOCH_SECONDS } from '../../cluster/kernel/index.ts';
 
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
-/** Shape: `O = kubeadm:cluster-admins, CN = kubernetes-admin` */
+/** Example: `O = kubeadm:cluster-admins, CN = kubernetes-admin` */
 export function formatName({ commonName, organizations }: Subject): string {
   const names = organizations.map((name) => `O = ${name}`);
   return (commonName === '' ? names : [...names, `CN = ${commonName}`]).join(', ');
 }
 
-/** Shape: `Nov  2 07:50:00 2027 GMT` */
+/** Example: `Nov  2 07:50:00 2027 GMT` */
 export function formatDate(seconds: number): string {
   const at = calendarTime((seconds - EPOCH_SECONDS) * 1_000_000);
   const time = [at.hour, at.minute, at.second].map((part) => String(part).padStart(2, '0'));
@@ -17,7 +17,7 @@ export function formatDate(seconds: number): string {
   return `${MONTHS[at.month - 1]} ${day} ${time.join(':')} ${at.year} GMT`;
 }
 
-/** Shape: `DNS:cp-1, IP Address:10.0.0.21` */
+/** Example: `DNS:cp-1, IP Address:10.0.0.21` */
 function formatNames({ sans }: Pick<Certificate, 'sans'>): string {
   const isAddress = (name: string): boolean => /^[\d.]+$|:/.test(name);
   return sans
@@ -62,7 +62,7 @@ function colons(hex: string): string {
   return hex.toUpperCase().replace(/(..)(?=.)/g, '$1:');
 }
 
-/** All that a certificate says. Differs: the numbers of its key and its signature are missing */
+/** The output of `x509 -text`, without the bytes of the key and the signature. */
 export function formatText(certificate: Certificate): string {
   const { issuer, notAfter, notBefore, serial, subject } = certificate;
   const extensions = listExtensions(certificate).map(

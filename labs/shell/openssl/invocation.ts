@@ -78,7 +78,7 @@ export class Invocation {
     return { text: yield* readAll(stream, process) };
   }
 
-  /** Shape: `what` names the object in error messages, such as `CA private key` */
+  /** `what` names the object in error messages, such as `CA private key`. */
   *load<T extends object>(
     name: string | undefined,
     what: string,

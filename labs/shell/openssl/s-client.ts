@@ -16,8 +16,8 @@ const UNVERIFIED = { code: 21, text: 'unable to verify the first certificate' };
 /**
  * Shows the certificate that a server presents.
  *
- * Differs: disconnects after the handshake, as the real one does with `</dev/null`, and prints no
- *          cipher or session details. It can't show a server that demands a client certificate.
+ * It disconnects after the handshake, as the real one does with `</dev/null`, and prints no cipher
+ * or session details. It doesn't work against a server that requires a client certificate.
  */
 export const sClient: Subcommand = {
   switches: 'showcerts',

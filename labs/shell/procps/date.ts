@@ -24,7 +24,7 @@ const months =
     ' ',
   );
 
-/** `date`: prints the time. Differs: the zone is UTC; `-d` takes `now` and `@SECONDS` alone. */
+/** `date`. The time zone is always UTC, and `-d` accepts only `now` and `@SECONDS`. */
 export const date: Program = function* (process, argv) {
   const parsed = parseOptions(argv.slice(1), options);
   if ('error' in parsed) {
@@ -75,7 +75,7 @@ const pad = (value: number, width = 2, fill = '0'): string => String(value).padS
 
 type Conversion = (at: CalendarTime, atUs: number) => string;
 
-/** strftime(3)'s conversions, as far as somebody asks for them. */
+/** The commonly used strftime(3) conversions. */
 const conversions: Readonly<Record<string, Conversion>> = {
   a: (at) => weekdays[at.weekday]!.slice(0, 3),
   A: (at) => weekdays[at.weekday]!,
@@ -113,7 +113,7 @@ const conversions: Readonly<Record<string, Conversion>> = {
   '%': () => '%',
 };
 
-/** Formats a moment by strftime(3)'s conversions; `%3N` are milliseconds. */
+/** Formats a time like strftime(3). `%3N` gives milliseconds. */
 export function formatDate(format: string, atUs: number): string {
   const at = calendarTime(atUs);
   return format.replace(/%([-_0^]?)(\d*)([a-zA-Z%])/g, (whole, flag: string, width, letter) => {
@@ -127,7 +127,7 @@ export function formatDate(format: string, atUs: number): string {
   });
 }
 
-/** Counts back month by month: the day before a month's first is the last of the month before. */
+/** Adds up the lengths of earlier months, by stepping back to the last day of each. */
 function dayOfYear(at: CalendarTime, atUs: number): number {
   let day = at.day;
   let lastOfMonthUs = atUs - at.day * DAY;

@@ -9,10 +9,9 @@ const unitsUs: Readonly<Record<string, number>> = {
 };
 
 /**
- * Reads a duration as coreutils takes it: `5`, `0.5`, `5s`, `1m`, `2h`, `1d`.
+ * Parses a coreutils duration: `5`, `0.5`, `5s`, `1m`, `2h`, `1d`.
  *
- * Units:   microseconds
- * Errors:  undefined where it is none
+ * @returns Microseconds, or undefined if it's invalid.
  */
 export function parseDuration(text: string): number | undefined {
   const match = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text);

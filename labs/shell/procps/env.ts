@@ -4,7 +4,7 @@ import { spawnChild } from './spawn-child.ts';
 
 const options = { 'ignore-environment': 'i', unset: 'u:', chdir: 'C:', null: '0' };
 
-/** `env`: prints the environment, or runs a command in a changed one. */
+/** `env`: prints the environment, or runs a command with a modified one. */
 export const env: Program = function* (process, argv, environment) {
   const parsed = parseOptions(argv.slice(1), options, { stopsAtOperand: true });
   if ('error' in parsed) {

@@ -5,9 +5,8 @@ const shifts: Readonly<Record<string, number>> = { bytes: 0, kibi: 10, mebi: 20,
 const COLUMNS = ['total', 'used', 'free', 'shared', 'buff/cache', 'available'];
 
 /**
- * The host's memory, even in a container: the real one reads /proc/meminfo, which ignores limits.
- *
- * Differs: there is no page cache, so all available memory is free
+ * Shows the host's memory even in a container, because the real one reads /proc/meminfo, which
+ * ignores limits. There is no page cache, so all available memory is free.
  */
 export const free = makeTool(
   {

@@ -10,7 +10,7 @@ const options = {
   'all-ip-addresses': 'I',
 };
 
-/** `hostname`: the machine's name, or its addresses. Differs: the name can't be changed. */
+/** `hostname`: prints the host's name or IP addresses. It can't change the name. */
 export const hostname: Program = function* (process, argv) {
   const parsed = parseOptions(argv.slice(1), options);
   if ('error' in parsed) {

@@ -1,14 +1,13 @@
 /**
- * Programs about processes and the machine as a whole: `ps`, `kill`, `pgrep`, `timeout`, `date`,
- * `hostname`, `reboot` and their like.
+ * Process and system utilities: `ps`, `kill`, `pgrep`, `timeout`, `date`, `hostname`, `reboot` and
+ * others.
  *
- * On Debian they come from procps, coreutils, hostname and systemd. Ours read the machine's own
- * table of processes; there is no `/proc`.
+ * On Debian they come from procps, coreutils, hostname and systemd. Ours read the host's process
+ * table directly, since there is no `/proc`.
  *
- * What it leaves out: the processor time and memory of each process, which read as 0; users;
- * threads.
+ * Not modelled: per-process CPU time and memory (shown as 0), users and threads.
  *
- * Source:  procps 4.0.2, coreutils 9.1, as they print on Debian 12
+ * Source: procps 4.0.2 and coreutils 9.1 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { date } from './date.ts';

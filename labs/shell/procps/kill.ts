@@ -30,7 +30,7 @@ Options:
 For more details see kill(1).
 `;
 
-/** `kill` as a program of its own; a shell has a builtin that stands before it. */
+/** The standalone `kill`. In a shell, the builtin takes precedence. */
 export const kill: Program = function* (process, argv) {
   const words = argv.slice(1);
   if (words[0] === '-l' || words[0] === '--list' || words[0] === '-L') {
@@ -70,7 +70,7 @@ export const kill: Program = function* (process, argv) {
   return code;
 };
 
-/** Takes `-9`, `-KILL`, `-s KILL` or `--signal=KILL` off the front. */
+/** Removes a leading `-9`, `-KILL`, `-s KILL` or `--signal=KILL`, and returns the signal. */
 function takeSignal(words: string[]): string {
   const first = words.shift()!;
   if (first === '-s' || first === '-n' || first === '--signal') return words.shift() ?? '';
@@ -78,8 +78,8 @@ function takeSignal(words: string[]): string {
 }
 
 /**
- * Whom a number means to kill(2): a process, a group where it is negative, and with -1 everybody
- * but process 1 and the caller.
+ * The processes that a PID selects, as in kill(2). A negative one is a process group, 0 is the
+ * caller's group, and -1 is every process except PID 1 and the caller.
  */
 export function targetsOf(process: Process, pid: number): Process[] {
   const { processes } = surroundingsOf(process);

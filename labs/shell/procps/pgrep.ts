@@ -7,11 +7,10 @@ const matching = { full: 'f', exact: 'x', newest: 'n', oldest: 'o', inverse: 'v'
 const pgrepOptions = { ...matching, 'list-name': 'l', 'list-full': 'a', delimiter: 'd:' };
 const pkillOptions = { ...matching, signal: ':', echo: 'e' };
 
-/** procps' exit codes: none matched, and bad words. */
+/** procps' exit codes for no match and for a usage error. */
 const NONE = 1;
 const USAGE = 2;
 
-/** `pgrep`: finds processes by name. */
 export const pgrep: Program = function* (process, argv) {
   const parsed = parseOptions(argv.slice(1), pgrepOptions);
   if ('error' in parsed) {
@@ -37,7 +36,6 @@ export const pgrep: Program = function* (process, argv) {
   return found.length > 0 ? 0 : NONE;
 };
 
-/** `pkill`: sends a signal to processes by name. */
 export const pkill: Program = function* (process, argv) {
   const words = argv.slice(1);
   const at = words.findIndex((word) => /^-\w+$/.test(word) && parseSignal(word.slice(1)));
@@ -68,7 +66,7 @@ export const pkill: Program = function* (process, argv) {
   return found.length > 0 ? 0 : NONE;
 };
 
-/** `pidof`: the numbers of all processes of that name, newest first. */
+/** `pidof`: prints the PIDs of all processes with a given name, newest first. */
 export const pidof: Program = function* (process, argv) {
   const names = argv.slice(1).filter((word) => !word.startsWith('-'));
   const isOne = argv.includes('-s');
@@ -81,7 +79,7 @@ export const pidof: Program = function* (process, argv) {
   return 0;
 };
 
-/** Errors: what pgrep says where there is no pattern to match. */
+/** Returns pgrep's error message if the pattern is missing or invalid. */
 function* find(process: Process, parsed: ParsedOptions): Task<Process[] | string> {
   const [pattern, extra] = parsed.operands;
   if (extra !== undefined) return 'only one pattern can be provided';

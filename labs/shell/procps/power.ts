@@ -8,10 +8,9 @@ const options = {
   ...{ 'wtmp-only': 'w', 'no-wtmp': 'd', 'no-sync': 'n', 'no-wall': '' },
 };
 
-/** `reboot`: stops everything in order and starts the machine again. */
 export const reboot = makePower('reboot', 'Reboot');
 
-/** `poweroff`, and `halt`, which here is the same. */
+/** Also used for `halt`. */
 export const poweroff = makePower('poweroff', 'Power off');
 
 function makePower(usual: ShutdownKind, what: string): Program {
@@ -26,7 +25,7 @@ function makePower(usual: ShutdownKind, what: string): Program {
       yield* process.print(`${name} [OPTIONS...]\n\n${what} the system.\n`);
       return 0;
     }
-    // It would only note that in a record of logins.
+    // `-w` only writes a wtmp record, which isn't modelled.
     if (hasOption(parsed, 'wtmp-only')) return 0;
     const isOff = hasOption(parsed, 'poweroff') || hasOption(parsed, 'halt');
     const kind = hasOption(parsed, 'reboot') ? 'reboot' : isOff ? 'poweroff' : usual;
@@ -35,7 +34,7 @@ function makePower(usual: ShutdownKind, what: string): Program {
   };
 }
 
-/** `shutdown [-h|-P|-r] now`. Differs: only `now`; there is no later time and nothing to cancel. */
+/** `shutdown [-h|-P|-r] now`. Scheduled shutdowns aren't modelled, so `-c` does nothing. */
 export const shutdown: Program = function* (process, argv) {
   const words = argv.slice(1);
   const time = words.find((word) => !word.startsWith('-')) ?? '+1';

@@ -2,10 +2,9 @@ import { EPOCH_SECONDS, SECOND, type Process } from '../../cluster/kernel/index.
 import { pidOf, processName, terminalOf } from '../../cluster/machine/index.ts';
 import { formatDate } from './date.ts';
 
-/** One column of `ps`. */
 export interface Column {
   readonly header: string;
-  /** Units: characters; the last column of a line is as wide as it gets. */
+  /** In characters. The last column isn't padded. */
   readonly width: number;
   readonly isRight: boolean;
   readonly value: (process: Process, reader: Process) => string;
@@ -30,7 +29,7 @@ const commandLine = (process: Process): string => {
   return line === '' ? `[${processName(process)}]` : line;
 };
 
-/** Whoever has started a container's first process is out of its sight. */
+/** Inside a container, a parent outside its PID namespace shows as 0. */
 function parentOf({ host, parentPid }: Process, reader: Process): string {
   if (reader.isolation === undefined) return String(parentPid);
   const parent = host.processes.get(parentPid);
@@ -39,7 +38,7 @@ function parentOf({ host, parentPid }: Process, reader: Process): string {
 
 const tty = (process: Process): string => terminalOf(process)?.name ?? '?';
 
-/** Shape: `08:00` today, `Nov02` before. */
+/** `08:00` for today, or `Nov02` for an earlier day. */
 function startTime(process: Process, reader: Process): string {
   const dayOf = (atUs: number): number => Math.floor((EPOCH_SECONDS + atUs / SECOND) / 86_400);
   const startedUs = process.kernel.calendar.wallAt(process.startedAtUs);
@@ -47,9 +46,7 @@ function startTime(process: Process, reader: Process): string {
   return formatDate(isToday ? '%H:%M' : '%b%d', startedUs);
 }
 
-/**
- * Shape: the STAT column: what it does, `s` for the first of its session, `+` in the foreground.
- */
+/** The STAT column: the state, then `s` for a session leader and `+` for the foreground group. */
 function state(process: Process, reader: Process): string {
   let letter = 'S';
   if (process === reader) letter = 'R';
@@ -71,7 +68,7 @@ function elapsed(process: Process, reader: Process): string {
   return hours > 0 ? `${pad(hours)}:${clock}` : clock;
 }
 
-/** The columns by the names that `-o` takes. */
+/** The columns, by their `-o` name. */
 export const columns: Readonly<Record<string, Column>> = {
   pid: right('PID', 7, (process, reader) => String(pidOf(process, reader))),
   ppid: right('PPID', 7, parentOf),
@@ -97,7 +94,6 @@ export const columns: Readonly<Record<string, Column>> = {
   rss: right('RSS', 5, () => '0'),
 };
 
-/** Other names for some of them. */
 export const columnAliases: Readonly<Record<string, string>> = {
   command: 'args',
   ucmd: 'comm',

@@ -23,10 +23,10 @@ Usage:
 For more details see ps(1).
 `;
 
-/** What a command line of `ps` asks for. */
+/** The parsed command line. */
 interface Request {
   names: readonly string[];
-  /** Headers that `-o` gives: `pid=NUMBER`. */
+  /** Custom headers from `-o`, as in `pid=NUMBER`. */
   headers: (string | undefined)[];
   selects: (process: Process, reader: Process) => boolean;
   order?: ProcessOrder;
@@ -34,7 +34,6 @@ interface Request {
   isWide: boolean;
 }
 
-/** `ps`: the processes of this machine. */
 export const ps: Program = function* (process, argv) {
   const request = parse(argv.slice(1));
   if (typeof request === 'string') {
@@ -69,7 +68,7 @@ function layOut(row: readonly string[], table: readonly Column[]): string {
 const isOnSameTerminal = (process: Process, reader: Process): boolean =>
   terminalOf(process) === terminalOf(reader);
 
-/** Errors: what ps says of options that it does not know. */
+/** Returns ps's error message for an invalid option. */
 function parse(words: readonly string[]): Request | string {
   const request: Request = {
     names: layouts.short,
@@ -90,7 +89,7 @@ function parse(words: readonly string[]): Request | string {
 
 function takeUnixOption(word: string, rest: string[], request: Request): string | undefined {
   if (word.startsWith('--')) return takeLongOption(word, rest, request);
-  // Like the real one: `-aux` is taken for what was meant.
+  // Like the real ps, treat `-aux` as `aux`.
   if (/^-a?ux/.test(word)) return takeBsdOptions(word.slice(1), request);
   const letters = word.slice(1);
   for (let at = 0; at < letters.length; at++) {
@@ -107,7 +106,7 @@ function takeUnixOption(word: string, rest: string[], request: Request): string 
   return undefined;
 }
 
-/** Differs: no tree is drawn, and there is only one user; `ps` says so. */
+/** Real options that aren't modelled, such as the tree view and selecting by user. */
 const absentOptions = ['cumulative', 'forest', 'group', 'Group', 'tty', 'user', 'User'];
 
 /** Source: procps ps/parser.c `parse_gnu_option` */

@@ -1,15 +1,13 @@
 import type { Environment, Process } from '../../cluster/kernel/index.ts';
 import { resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
 
-/**
- * Why a command could not be started, and the exit code that env, timeout and their like end with.
- */
+/** Why a command couldn't start, and the exit code that wrappers such as `env` return for it. */
 export interface SpawnFailure {
   readonly why: string;
   readonly code: 126 | 127;
 }
 
-/** Starts a command as a child that has its parent's descriptors and process group. */
+/** Starts a child process that inherits its parent's file descriptors and process group. */
 export function spawnChild(
   process: Process,
   words: readonly string[],
@@ -29,7 +27,7 @@ export function spawnChild(
   return process.host.spawn({ program, argv: words, env, streams, group, parent: process });
 }
 
-/** A process and all that descend from it. */
+/** A process and all its descendants. */
 export function familyOf(process: Process): Process[] {
   const pids = new Set([process.pid]);
   return [...process.host.processes.values()].filter(({ parentPid, pid }) => {

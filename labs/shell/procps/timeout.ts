@@ -22,13 +22,12 @@ const options = {
   verbose: 'v',
 };
 
-/** What `timeout` ends with: the time was up, or it could not begin. */
+/** Exit codes for a timeout, and for a failure of `timeout` itself. */
 const TIMED_OUT = 124;
 const FAILED = 125;
 
 const HINT = "Try 'timeout --help' for more information.\n";
 
-/** `timeout`: runs a command, and ends it when its time is up. */
 export const timeout: Program = function* (process, argv, environment) {
   const parsed = parseOptions(argv.slice(1), options, { stopsAtOperand: true });
   if ('error' in parsed) {
@@ -52,7 +51,7 @@ export const timeout: Program = function* (process, argv, environment) {
 
 interface Limits {
   readonly limitUs: number;
-  /** Undefined where nothing follows the first signal. */
+  /** The delay before SIGKILL. Undefined without `--kill-after`. */
   readonly killAfterUs: number | undefined;
   readonly signal: Signal;
   readonly signalText: string;
@@ -60,7 +59,7 @@ interface Limits {
   readonly isVerbose: boolean;
 }
 
-/** Errors: what timeout says of a command line that it can't use. */
+/** Returns timeout's error message if the command line is invalid. */
 function limitsOf(parsed: ParsedOptions): Limits | string {
   const signalText = lastOption(parsed, 'signal') ?? 'TERM';
   const signal = parseSignal(signalText);
@@ -95,7 +94,7 @@ function* watch(process: Process, child: Process, limits: Limits): Task<number> 
   const timer = limitUs === 0 ? never : after(limitUs);
   const first = yield* select({ exited: child.exited, timer });
   if (first.which === 'exited') {
-    // It ends as its command did, so that whoever waits for it can tell.
+    // Die from the same signal as the command, so that the parent can see how it ended.
     const { signal: cause } = first.value;
     if (cause !== undefined) {
       process.onSignal(cause, undefined);
@@ -121,7 +120,7 @@ function* end(process: Process, child: Process, signal: Signal, limits: Limits):
     member.signal(signal);
     member.signal('SIGCONT');
   }
-  // It belongs to the group that it signals, and nothing holds against this one.
+  // The real `timeout` is in the process group that it signals, so SIGKILL kills it too.
   if (signal === 'SIGKILL') process.signal(signal);
 }
 

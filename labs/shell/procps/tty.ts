@@ -1,9 +1,9 @@
 import type { Program } from '../../cluster/kernel/index.ts';
 import { Tty } from '../../cluster/machine/index.ts';
 
-/** `tty`: which terminal stands at the standard input. */
+/** `tty`: prints the name of the terminal on stdin. */
 export const tty: Program = function* (process, argv) {
-  // A shell hands its terminal on within a stream of its own.
+  // The shell wraps its terminal in another stream, so check `terminal` rather than the stream.
   const input = process.streams[0]?.terminal;
   const isTerminal = input instanceof Tty;
   if (!argv.includes('-s')) {

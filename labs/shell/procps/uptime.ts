@@ -5,7 +5,7 @@ import { formatDate } from './date.ts';
 
 const options = { pretty: 'p', since: 's' };
 
-/** `uptime`: since when the machine runs. Differs: load is not modelled, it reads 0.00. */
+/** `uptime`. Load isn't modelled, so the load averages are always 0.00. */
 export const uptime: Program = function* (process, argv) {
   const parsed = parseOptions(argv.slice(1), options);
   if ('error' in parsed) {
@@ -29,7 +29,7 @@ export const uptime: Program = function* (process, argv) {
   return 0;
 };
 
-/** Shape: `2 min`, ` 1:05`, `1 day,  2:03`. Source: procps, library/uptime.c */
+/** Examples: `2 min`, ` 1:05`, `1 day,  2:03`. Source: procps library/uptime.c */
 function brief(upUs: number): string {
   const days = Math.floor(upUs / DAY);
   const hours = Math.floor((upUs % DAY) / HOUR);

@@ -1,12 +1,10 @@
 /**
- * Programs about processes that Debian's psmisc brings: `killall`, by which a keepalived asks
- * whether its HAProxy is there.
+ * `killall` from Debian's psmisc, which keepalived uses to check that HAProxy is running. It reads
+ * the host's process table and, like the real one, matches short process names.
  *
- * Ours reads the machine's own table of processes and matches short names, as the real one does.
+ * Not modelled: `fuser`, `pstree`, `peekfd`, `prtstat`, `pslog`.
  *
- * What it leaves out: `fuser`, `pstree`, `peekfd`, `prtstat`, `pslog`.
- *
- * Source:  psmisc 23.6 of Debian 12
+ * Source: psmisc 23.6 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { killall } from './killall.ts';

@@ -28,9 +28,8 @@ const USAGE = `Usage: killall [OPTION]... [--] NAME...
 `;
 
 /**
- * `killall`: sends a signal to all processes of a name; signal 0 only asks whether there is one.
- *
- * Differs: the options that the usage text here leaves out are not there
+ * `killall`: signals every process with a given name. Signal 0 only checks that one exists. Only
+ * the options in `table` are supported.
  */
 export const killall: Program = function* (process, argv) {
   const words = argv.slice(1);

@@ -1,14 +1,14 @@
 /**
- * `socat`, by which administrators talk to a program's socket in the file system, as HAProxy's:
+ * `socat`, for talking to a Unix socket such as HAProxy's admin socket:
  *
  *     echo "show stat" | socat stdio /run/haproxy/admin.sock
  *
- * Ours takes one line from standard input, passes it on, and writes what comes back. Programs of
- * this lab close such a connection after one answer, so that is all there would be to pass.
+ * It sends one line from stdin and prints the response. That is enough, because the lab's programs
+ * close such a connection after one response.
  *
- * What it leaves out: every other address than `stdio` and a socket's path, and all options.
+ * Not modelled: options, and addresses other than `stdio` and a socket path.
  *
- * Source: socat 1.7.4.4 of Debian 12
+ * Source: socat 1.7.4.4 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { socat } from './socat.ts';

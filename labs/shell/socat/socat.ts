@@ -9,13 +9,12 @@ import {
 import { machineOf, resolvePath, type LineService } from '../../cluster/machine/index.ts';
 import { eachLine, readAll } from '../coreutils/input.ts';
 
-/** How long an answer may take once there is nothing more to pass on: `-t`. */
+/** How long to wait for a response after stdin ends: the default of `-t`. */
 const PATIENCE_US = SECOND / 2;
 
 const STDIO = /^(-|stdio|stdin|stdout)$/i;
 const SOCKET = /^(?:unix(?:-connect)?:|(?=\.{0,2}\/))([^,]*)/i;
 
-/** `socat`: passes a line from standard input to a socket, and the answer back. */
 export const socat: Program = function* (process, argv) {
   const addresses = argv.slice(1).filter((word) => word === '-' || !word.startsWith('-'));
   if (addresses.length !== 2) {
@@ -36,7 +35,7 @@ export const socat: Program = function* (process, argv) {
   }
   if (typeof service === 'string') {
     const why = service === 'ENOENT' ? 'No such file or directory' : 'Connection refused';
-    // The length of the address as the kernel takes it: two bytes, the path, and its end.
+    // socat prints the socket address's length: two bytes for the address family, plus the path.
     return yield* fail(process, `connect(, AF=1 "${path}", ${path.length + 2}): ${why}`);
   }
   let answer = '';
@@ -48,7 +47,7 @@ export const socat: Program = function* (process, argv) {
   return 0;
 };
 
-/** Shape: `2026/11/02 08:00:00 socat[412] E …` */
+/** Logs an error in socat's format: `2026/11/02 08:00:00 socat[412] E …` */
 function* fail(process: Process, why: string): Task<number> {
   const { year, month, day, hour, minute, second } = calendarTime(process.wallUs);
   const pad = (value: number): string => String(value).padStart(2, '0');

@@ -3,10 +3,10 @@ import type { Destination } from './destination.ts';
 import { EscapeFilter } from './escape.ts';
 import { Outlet, type Wire } from './wire.ts';
 
-/** How a session ended: by the remote program, by `~.`, or because the connection did. */
+/** How a session ended: the remote program exited, the user typed `~.`, or the connection ended. */
 type Ending = 'exited' | 'escaped' | 'closed' | 'lost';
 
-/** The client's side of a session, from the moment it was let in. */
+/** The client side of a session, after authentication. */
 export class ClientSession {
   readonly #process: Process;
   readonly #wire: Wire;
@@ -23,7 +23,7 @@ export class ClientSession {
     this.#hasTerminal = hasTerminal;
   }
 
-  /** Shape: the exit code of ssh. */
+  /** Returns ssh's exit code. */
   *run(): Task<number> {
     const process = this.#process;
     const output = new Outlet(this.#wire);
@@ -44,7 +44,7 @@ export class ClientSession {
     return this.#ending === 'exited' ? this.#exitCode : 255;
   }
 
-  /** Makes our own terminal raw while the remote one does the work. Shape: how to undo that */
+  /** Puts the local terminal into raw mode, and returns a function that restores it. */
   #makeRaw(): () => void {
     const terminal = this.#process.streams[0]?.terminal;
     if (!this.#hasTerminal || terminal === undefined) return () => undefined;

@@ -8,27 +8,27 @@ const options = {
   ...{ l: 'l:', m: 'm:', O: 'O:', o: 'o:', p: 'p:', Q: 'Q:', R: 'R:', S: 'S:', W: 'W:', w: 'w:' },
 };
 
-/** What a command line of `ssh` asks for. */
+/** The parsed command line of `ssh`. */
 export interface Destination {
   readonly user: string;
-  /** As it was given, for the messages. */
+  /** As typed, for use in messages. */
   readonly host: string;
   readonly port: number;
   readonly command: string | undefined;
-  /** How often `-t` was given; `-T` is -1. */
+  /** How many times `-t` was given, or -1 for `-T`. */
   readonly ttyRequests: number;
   readonly connectTimeoutSeconds: number | undefined;
   readonly isQuiet: boolean;
   readonly readsNoInput: boolean;
 }
 
-/** Errors: 'usage' where no host is named; else what ssh says of an option. */
+/** Returns 'usage' if no host is given, or an error message for an invalid option. */
 export function parseDestination(args: readonly string[]): Destination | 'usage' | string {
   const first = parseOptions(args, options, { stopsAtOperand: true });
   if ('error' in first) return first.error;
   const [target, ...rest] = first.operands;
   if (target === undefined) return 'usage';
-  // Options may stand behind the host too; what follows them is the command.
+  // Options may also follow the host. Whatever comes after them is the command.
   const second = parseOptions(rest, options, { stopsAtOperand: true });
   if ('error' in second) return second.error;
   const parsed: ParsedOptions = {
@@ -54,7 +54,7 @@ export function parseDestination(args: readonly string[]): Destination | 'usage'
   };
 }
 
-/** The value of `-o Name=value`, whose name may be in any case. */
+/** The value of `-o Name=value`. The name is case-insensitive. */
 function configValue(parsed: ParsedOptions, name: string): string | undefined {
   for (const [option, text] of parsed.options) {
     const match = option === 'o' ? /^\s*(\w+)\s*[= ]\s*(.*)$/.exec(text) : null;

@@ -1,14 +1,12 @@
 /**
- * Looks for `~.` at the start of a line, by which somebody leaves a session that hangs. `~~` is a
- * tilde.
- *
- * Differs: OpenSSH's other escapes (`~^Z`, `~#`, `~?` …) are passed on as they are
+ * Detects `~.` at the start of a line, which disconnects a hung session. `~~` sends one tilde.
+ * OpenSSH's other escapes (`~^Z`, `~#`, `~?` …) are passed through unchanged.
  */
 export class EscapeFilter {
   #isLineStart = true;
   #hasTilde = false;
 
-  /** Shape: what is to be sent, and whether the session is to end. */
+  /** Returns the text to send, and whether to disconnect. */
   filter(text: string): { readonly send: string; readonly isOver: boolean } {
     let send = '';
     for (const key of text) {

@@ -1,8 +1,8 @@
 /**
- * scp: copies files between hosts.
+ * scp: copies files between hosts. SFTP isn't modelled, so each step is a shell command in its own
+ * ssh session.
  *
- * Source:  OpenSSH 9.2 scp.c, sftp-client.c
- * Differs: there is no SFTP, so each step is a shell command in its own ssh session
+ * Source: OpenSSH 9.2 scp.c, sftp-client.c
  */
 import { baseName, machineOf } from '../../cluster/machine/index.ts';
 import { exitStatus, Stream, wait, type Task } from '../../cluster/kernel/index.ts';
@@ -119,7 +119,7 @@ function shellPath({ path }: Location): string {
   return quoteWord(path, true);
 }
 
-/** Reports the reason with which the shell command's last message ends. */
+/** Reports a failure, taking the reason from the end of the shell command's error output. */
 function fail(tool: Tool, result: Result, what: string): Task<number> {
   if (result.code === SSH_FAILED) return connectionClosed(tool, result);
   return tool.complain(`${what}: ${result.errors.trim().split(': ').at(-1)}`);

@@ -54,7 +54,7 @@ export function* serveSession(
   return 0;
 }
 
-/** What stands for the client's key in the log. Shape: 43 characters, the same for each client. */
+/** A fake key fingerprint for the log. It has 43 characters and is stable for each client host. */
 function keyOf(connection: Connection): string {
   const { host } = connection.remote.netns;
   const random = host.kernel.random.fork(`${host.name}/ssh key`);
@@ -83,7 +83,6 @@ function startShell(
   return shell;
 }
 
-/** The variables by which a program sees that it was reached over the network. */
 function connectionEnvironment({ localAddress, remote }: Connection): Environment {
   const client = `${remote.address} ${remote.port}`;
   return {
@@ -117,12 +116,12 @@ function* runOnTerminal(
   return statusOf(exit);
 }
 
-/** OpenSSH's client does not tell signals apart: what one ended comes out as a failure of ssh. */
+/** OpenSSH's client exits with 255 if the remote command was killed by any signal. */
 function statusOf({ code, signal }: Exit): number {
   return signal === undefined ? code : 255;
 }
 
-/** What comes from the client goes into the terminal; its end ends the login. */
+/** Passes client input to the terminal. The login ends when the connection does. */
 function* feedTerminal(process: Process, wire: Wire, tty: Tty): Task<void> {
   for (;;) {
     const packet = yield* wire.receive();
@@ -144,7 +143,7 @@ function* showTerminal(wire: Wire, tty: Tty): Task<void> {
   }
 }
 
-/** Shape: `pts/0`, or the first number that no process of the machine uses. */
+/** The first `pts/N` that no process on the host is using. */
 function freeTerminalName(process: Process): string {
   const used = new Set<string>();
   for (const other of process.host.processes.values()) {

@@ -1,13 +1,14 @@
 /**
- * The SSH client: a shell on another machine, or one command there.
+ * The SSH client: opens a shell or runs one command on another host.
  *
- * From a terminal it asks the server for one of the same size, makes its own raw and passes every
- * key on, so ^C reaches the program over there. A machine that goes dark leaves a session hanging,
- * as the real one does; `~.` at the start of a line ends it.
+ * For an interactive session, it requests a remote terminal of the same size, puts the local one
+ * into raw mode and forwards every key, so Ctrl-C reaches the remote program. As with real ssh, the
+ * session hangs if the host loses power, and `~.` at the start of a line ends it.
  *
- * What it leaves out: see sshd; and the configuration files, agents, multiplexing, keep-alives.
+ * Not modelled: configuration files, agents, multiplexing, keep-alives, and whatever sshd.ts leaves
+ * out.
  *
- * Source:  OpenSSH 9.2: ssh.c, sshconnect.c, clientloop.c
+ * Source: OpenSSH 9.2 ssh.c, sshconnect.c, clientloop.c
  */
 import {
   after,
@@ -30,7 +31,7 @@ export interface SshView {
   readonly client: string;
 }
 
-/** What ssh ends with where it is ssh itself that failed. */
+/** The exit code for a failure of ssh itself, as opposed to the remote command. */
 const FAILED = 255;
 
 export const ssh: Program = function* (process, argv, env) {
@@ -71,7 +72,7 @@ export const ssh: Program = function* (process, argv, env) {
   return FAILED;
 };
 
-/** Errors: says why and gives undefined. */
+/** On failure, prints the error and returns undefined. */
 function* connect(process: Process, destination: Destination): Task<Connection | undefined> {
   const { connectTimeoutSeconds: seconds, host, port } = destination;
   const address = machineOf(process).resolveName(host);
@@ -93,7 +94,7 @@ function* connect(process: Process, destination: Destination): Task<Connection |
   return undefined;
 }
 
-/** Shape: false where the server does not answer as one should, which was then said. */
+/** On failure, prints the error and returns false. */
 function* exchangeVersions(process: Process, wire: Wire, destination: Destination): Task<boolean> {
   const { connectTimeoutSeconds: seconds, port } = destination;
   const { connection } = wire;
@@ -117,7 +118,7 @@ function* exchangeVersions(process: Process, wire: Wire, destination: Destinatio
   return false;
 }
 
-/** The terminal to ask for; undefined where the session is to have none. */
+/** The pseudo-terminal to request, or undefined if the session shouldn't have one. */
 function* askForTerminal(process: Process, destination: Destination, term: string) {
   const { command, ttyRequests } = destination;
   const isWanted = ttyRequests > 0 || (ttyRequests === 0 && command === undefined);

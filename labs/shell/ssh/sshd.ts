@@ -1,15 +1,15 @@
 /**
- * The SSH server: lets root in from the other machines of the lab.
+ * The SSH server, which lets root log in from the lab's other hosts.
  *
- * It listens on port 22 and forks a process for every connection, which opens a login of its own.
- * With a terminal, the client's keys go into a pseudo terminal here, so ^C and the line editor
- * work where the shell runs; without one, a command runs on pipes. Stopping the server leaves
- * logins alive; killing a login's own process hangs its terminal up.
+ * It listens on port 22 and forks a process for each connection. If the client requests a terminal,
+ * its keys go to a local pseudo-terminal, so Ctrl-C and line editing are handled on this host.
+ * Otherwise the command runs on pipes. Stopping the server leaves existing logins running, and
+ * killing a login's sshd process hangs up its terminal.
  *
- * What it leaves out: cryptography and keys (everybody who reaches it as root is let in, and hosts
- * know one another), forwarding, file copies, several channels on one connection.
+ * Not modelled: cryptography and keys (root is always accepted, and every host is trusted),
+ * forwarding, SFTP, and multiple channels on one connection.
  *
- * Source:  RFC 4253, RFC 4254, OpenSSH 9.2 as it logs and behaves on Debian 12
+ * Sources: RFC 4253, RFC 4254, and OpenSSH 9.2 on Debian 12
  */
 import {
   CpuAccount,
@@ -48,7 +48,7 @@ export const sshd: Program = function* (process) {
   }
 };
 
-/** Writes to the journal as sshd does through syslog. */
+/** Returns a logger that writes to the journal, as sshd does through syslog. */
 export function logger(process: Process): (message: string) => void {
   const { journal } = machineOf(process);
   return (message) => {
@@ -57,7 +57,7 @@ export function logger(process: Process): (message: string) => void {
 }
 
 function fork(process: Process, connection: Connection, account: CpuAccount): void {
-  // The title changes as the login goes on, as setproctitle(3) has it.
+  // The process title is updated as the login progresses, as with setproctitle(3).
   const title = ['sshd: [accepted]'];
   const child = machineOf(process).spawn({
     program: (self) => serveSession(self, connection, title),
@@ -71,5 +71,5 @@ function fork(process: Process, connection: Connection, account: CpuAccount): vo
   child.account = account;
 }
 
-/** Stands apart from the client: a machine needs it before anybody types. */
+/** Separate from the client, because hosts need sshd at boot, before other programs load. */
 export const sshdPrograms: ReadonlyMap<string, Program> = new Map([['/usr/sbin/sshd', sshd]]);

@@ -6,18 +6,17 @@ import {
   type Task,
 } from '../../cluster/kernel/index.ts';
 
-/** The port that every sshd listens on. */
 export const SSH_PORT = 22;
 
 export const SSH_VERSION = 'SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u3';
 
 /**
- * How much may be under way in one direction before the other side has read it (OpenSSH's
- * `CHAN_SES_WINDOW_DEFAULT`). Units: characters.
+ * The flow control window: the most unacknowledged characters in one direction. It's OpenSSH's
+ * `CHAN_SES_WINDOW_DEFAULT`.
  */
 const WINDOW = 2_097_152;
 
-/** What a client asks for once it is let in. */
+/** The client's request for a shell or a command. */
 export interface SessionRequest {
   readonly user: string;
   /** Undefined for a login shell. */
@@ -26,7 +25,7 @@ export interface SessionRequest {
     { readonly term: string; readonly columns: number; readonly rows: number } | undefined;
 }
 
-/** What travels on an ssh connection, after the names that RFC 4253 and RFC 4254 give it. */
+/** The messages on an ssh connection, named after those in RFC 4253 and RFC 4254. */
 export type Packet =
   | { readonly type: 'version'; readonly text: string }
   | { readonly type: 'session'; readonly request: SessionRequest }
@@ -38,7 +37,7 @@ export type Packet =
   | { readonly type: 'window-change'; readonly columns: number; readonly rows: number }
   | { readonly type: 'exit-status'; readonly code: number };
 
-/** One side of a session: sends within the window, and opens it again as data is read. */
+/** One end of an ssh connection, with window-based flow control. */
 export class Wire {
   readonly connection: Connection;
   #room = WINDOW;
@@ -49,12 +48,12 @@ export class Wire {
     this.connection = connection;
   }
 
-  /** Sends without waiting. Errors: false where the connection is over. */
+  /** Sends without waiting. Returns false if the connection has closed. */
   send(packet: Packet): boolean {
     return this.connection.send({ kind: `ssh/${packet.type}`, body: packet });
   }
 
-  /** Sends text, waiting for room in the window. Errors: false where the connection is over. */
+  /** Sends text, waiting for room in the window. Returns false if the connection has closed. */
   *sendData(type: 'data' | 'stderr', text: string): Task<boolean> {
     let rest = text;
     while (rest !== '') {
@@ -70,7 +69,7 @@ export class Wire {
     return true;
   }
 
-  /** The next packet that is not about the window. Errors: why there is none. */
+  /** Returns the next packet, or why the connection ended. Window adjustments are handled here. */
   *receive(): Task<Packet | 'EOF' | 'lost'> {
     for (;;) {
       const message = yield* this.connection.receive();
@@ -85,7 +84,7 @@ export class Wire {
     }
   }
 
-  /** Says that this much of what came has been dealt with. */
+  /** Acknowledges received text, which reopens the sender's window. */
   consumed(text: string): void {
     this.#unreported += text.length;
     if (this.#unreported < WINDOW / 2) return;
@@ -95,9 +94,8 @@ export class Wire {
 }
 
 /**
- * Text that came and is still to be written: whoever receives never waits for a slow reader.
- *
- * Keeps:   no more than the window lets the other side send
+ * Buffers received text, so that a slow consumer never blocks the receive loop. The flow control
+ * window bounds its size.
  */
 export class Outlet {
   readonly #wire: Wire;
@@ -111,12 +109,12 @@ export class Outlet {
     this.#texts.offer(text);
   }
 
-  /** Nothing more will be given; what was given is still written. */
+  /** Ends the input. Text that is already buffered is still written. */
   close(): void {
     this.#texts.close();
   }
 
-  /** A thread's work: writes what is given, until the end. */
+  /** Writes buffered text until the outlet is closed. Run it in its own thread. */
   *run(write: (text: string) => Task<unknown>): Task<void> {
     for (;;) {
       const text = yield* this.#texts.take();

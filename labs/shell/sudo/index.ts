@@ -1,12 +1,12 @@
 /**
  * `sudo`: runs a command as root.
  *
- * Guides put it before most of what they type. The machines of a lab have no user but root, who may
- * do everything without it, so that ours has only to start the command.
+ * It exists because guides prefix most commands with it. Root is the only user on a lab's hosts, so
+ * it simply runs the command.
  *
- * What it leaves out: other users, a configuration, passwords, and what is written to a log.
+ * Not modelled: other users, sudoers, passwords and logging.
  *
- * Source:  sudo 1.9.13, as it answers on Debian 12
+ * Source: sudo 1.9.13 on Debian 12
  */
 import {
   exitStatus,

@@ -1,7 +1,7 @@
 import type { Completion } from '../completion.ts';
 import { verbs } from './verbs.ts';
 
-/** Words that may come next on a command line of `systemctl`: a verb, then units. */
+/** Completes a verb, then unit names. */
 export const completeSystemctl: Completion = (words, machine) => {
   const operands = words.slice(1, -1).filter((word) => !word.startsWith('-'));
   if (operands.length === 0) return Object.keys(verbs).sort();

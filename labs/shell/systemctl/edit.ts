@@ -1,9 +1,9 @@
 /**
  * `systemctl edit`: opens a unit's override.conf, or with `--full` a copy of the whole unit file,
- * in an editor, and then reloads systemd.
+ * in an editor, and then reloads systemd. Unlike the real one, it edits multiple units one at a
+ * time.
  *
- * Source:  systemd 252, src/systemctl/systemctl-edit.c
- * Differs: several units are edited one after the other, not in one editor
+ * Source: systemd 252, src/systemctl/systemctl-edit.c
  */
 import { wait, type Environment, type Task } from '../../cluster/kernel/index.ts';
 import { spawnChild } from '../procps/spawn-child.ts';

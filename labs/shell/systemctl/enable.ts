@@ -6,7 +6,7 @@ import type { Request } from './request.ts';
 export const enable = (request: Request): Task<number> => change(request, 'enable');
 export const disable = (request: Request): Task<number> => change(request, 'disable');
 
-/** What the real one says where a unit file has no [Install] that names anything. */
+/** systemctl's message for a unit file with a missing or empty [Install] section. */
 const NOTHING_TO_ENABLE = `\
 The unit files have no installation config (WantedBy=, RequiredBy=, Also=,
 Alias= settings in the [Install] section, and DefaultInstance= for template
@@ -51,7 +51,7 @@ export function* revert(request: Request): Task<number> {
   return 0;
 }
 
-/** Prints whether each unit starts with the machine; 0 where at least one does. */
+/** Prints whether each unit is enabled. Exits with 0 if at least one is enabled or static. */
 export function* isEnabled(request: Request): Task<number> {
   const { store } = request.systemd;
   let code = 1;

@@ -2,7 +2,7 @@ import { wait, type Task } from '../../cluster/kernel/index.ts';
 import type { Job } from '../../cluster/machine/index.ts';
 import type { Request } from './request.ts';
 
-/** The LSB's code for a program that is not installed; systemctl's for a unit that is not there. */
+/** The LSB exit code for "not installed", which systemctl uses for an unknown unit. */
 const NOT_INSTALLED = 5;
 
 export const start = (request: Request): Task<number> => runJobs(request, 'start');
@@ -10,13 +10,13 @@ export const stop = (request: Request): Task<number> => runJobs(request, 'stop')
 export const restart = (request: Request): Task<number> => runJobs(request, 'restart');
 export const startOrRestart = restart;
 
-/** Restarts what runs, and leaves alone what does not. */
+/** Restarts only the units that are active. */
 export function* tryRestart(request: Request): Task<number> {
   const running = request.units.filter((unit) => request.systemd.find(unit)?.state === 'active');
   return yield* runJobs(request, 'restart', running);
 }
 
-/** Asks for a job on each unit, and waits until all have ended. */
+/** Queues a job for each unit and, without `--no-block`, waits for them all to finish. */
 export function* runJobs(
   request: Request,
   kind: Job['kind'],

@@ -2,7 +2,6 @@ import type { Task } from '../../cluster/kernel/index.ts';
 import type { Service } from '../../cluster/machine/index.ts';
 import type { Request } from './request.ts';
 
-/** Lays rows out in columns; the last is as long as it is. */
 function formatTable(rows: readonly (readonly string[])[]): string[] {
   const widths = (rows[0] ?? []).map((_, at) => Math.max(...rows.map((row) => row[at]!.length)));
   return rows.map((row) => row.map((cell, at) => cell.padEnd(widths[at]!)).join(' '));
@@ -33,7 +32,7 @@ export function* listUnits(request: Request): Task<number> {
   return 0;
 }
 
-/** What stands behind the count. Source: systemctl-list-units.c `output_units_list` */
+/** The hint after the unit count. Source: systemctl-list-units.c `output_units_list` */
 function hintOf(request: Request): string {
   const states = statesOf(request);
   const seesAll = request.has('all') || states?.includes('inactive') === true;
@@ -42,7 +41,7 @@ function hintOf(request: Request): string {
   return `${all}\nTo show all installed unit files use 'systemctl list-unit-files'.`;
 }
 
-/** The states that are asked for; `--failed` is short for one of them. */
+/** The states to filter by. `--failed` is short for `--state=failed`. */
 function statesOf(request: Request): readonly string[] | undefined {
   return request.has('failed') ? ['failed'] : request.option('state')?.split(',');
 }

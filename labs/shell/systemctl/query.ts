@@ -2,7 +2,7 @@ import type { Task } from '../../cluster/kernel/index.ts';
 import type { ActiveState } from '../../cluster/machine/index.ts';
 import type { Request } from './request.ts';
 
-/** The LSB's code for a program that does not run. */
+/** The LSB exit code for "not running". */
 const NOT_RUNNING = 3;
 
 export const isActive = (request: Request): Task<number> =>
@@ -13,7 +13,7 @@ export function* isFailed(request: Request): Task<number> {
   return (yield* isSystemRunning(request)) === 0 ? 1 : 0;
 }
 
-/** Prints each unit's state; 0 where at least one is in the wanted state. */
+/** Prints each unit's state. Exits with 0 if at least one is in the wanted state. */
 function* checkStates(request: Request, wanted: ActiveState, otherwise: number): Task<number> {
   let code = otherwise;
   for (const unit of request.units) {

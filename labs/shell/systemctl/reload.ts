@@ -1,11 +1,11 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import type { Request } from './request.ts';
 
-/** The LSB's codes: there is no such thing, or it cannot do that. */
+/** The LSB exit codes for an unknown unit and for an unsupported action. */
 const NOT_INSTALLED = 5;
 const NOT_IMPLEMENTED = 3;
 
-/** Has each unit read its configuration again. Source: systemd 252's words */
+/** Makes each unit reload its configuration. The messages are systemd 252's. */
 export function* reload(request: Request): Task<number> {
   let code = 0;
   for (const unit of request.units) {

@@ -2,12 +2,12 @@ import type { Environment, Process, Task } from '../../cluster/kernel/index.ts';
 import { unitName, type Machine, type Systemd } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, type ParsedOptions } from '../getopt.ts';
 
-/** One call of systemctl: its options, the units it names, and where its answers go. */
+/** One invocation of systemctl: its options, unit names and output streams. */
 export class Request {
   readonly process: Process;
   readonly machine: Machine;
   readonly env: Environment;
-  /** What stands after the verb. */
+  /** The operands after the verb. */
   readonly names: readonly string[];
   readonly #parsed: ParsedOptions;
 
@@ -23,7 +23,7 @@ export class Request {
     return this.machine.systemd;
   }
 
-  /** The units that the call names, each with its kind: `etcd.service`. */
+  /** The operands as full unit names, such as `etcd.service`. */
   get units(): string[] {
     return this.names.map(unitName);
   }
@@ -36,12 +36,12 @@ export class Request {
     return lastOption(this.#parsed, name);
   }
 
-  /** The width at which lines are cut; undefined where they are not. */
+  /** The width at which to truncate lines, or undefined for no limit. */
   get columns(): number | undefined {
     return this.has('full') ? undefined : this.process.streams[1]?.terminal?.size.columns;
   }
 
-  /** Puts text in a colour where the output is a terminal. Shape: `1;32` is a bright green. */
+  /** Colours text if the output is a terminal. `colour` is an SGR code: `1;32` is bright green. */
   paint(text: string, colour: string | undefined): string {
     const isPlain = colour === undefined || this.process.streams[1]?.terminal === undefined;
     return isPlain ? text : `\u001b[0;${colour}m${text}\u001b[0m`;
@@ -55,7 +55,7 @@ export class Request {
     return this.process.warn(text);
   }
 
-  /** Says that a unit file is newer than what systemd read of it. */
+  /** Warns if a unit's files have changed since systemd loaded them. */
   *warnOfChange(unit: string): Task<void> {
     const file = this.systemd.find(unit)?.file;
     if (file === undefined || !this.systemd.store.hasChanged(file)) return;

@@ -5,9 +5,9 @@ const USAGE =
   'Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]\n';
 
 /**
- * `service NAME COMMAND`: the older way to say `systemctl COMMAND NAME`.
+ * `service NAME COMMAND`: the legacy form of `systemctl COMMAND NAME`.
  *
- * Source: Debian's init-system-helpers, which hands it to systemctl
+ * Source: Debian's init-system-helpers, which also delegates to systemctl
  */
 export const service: Program = function* (process, [, name, command], env) {
   if (name === '--status-all') {

@@ -2,7 +2,7 @@ import { signalNumbers, type Task } from '../../cluster/kernel/index.ts';
 import { formatTimeSpan, formatTimestamp, type Service } from '../../cluster/machine/index.ts';
 import type { Request } from './request.ts';
 
-/** Prints each unit's file and drop-ins, each under its path. */
+/** Prints each unit's file and drop-ins, with each path as a header. */
 export function* cat(request: Request): Task<number> {
   let code = 0;
   for (const [at, unit] of request.units.entries()) {
@@ -33,7 +33,7 @@ function outdatedWarning(unit: string): string {
 `;
 }
 
-/** Prints properties as `Name=value`. Differs: only those that we model, and only of units. */
+/** Prints a unit's properties as `Name=value`. Only the properties we model are included. */
 export function* show(request: Request): Task<number> {
   const wanted = request.option('property')?.split(',');
   for (const [at, unit] of request.units.entries()) {

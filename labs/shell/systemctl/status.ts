@@ -18,7 +18,7 @@ import type { Request } from './request.ts';
 /** How many journal lines `status` shows. */
 const DEFAULT_LINES = 10;
 
-/** The LSB's codes: not running, and nobody knows. */
+/** The LSB exit codes for "not running" and "status unknown". */
 const NOT_RUNNING = 3;
 const UNKNOWN = 4;
 
@@ -136,7 +136,7 @@ function formatSince({ process }: Request, atUs: number): string {
   return `${formatTimestamp(thenUs)}; ${formatAgo(process.wallUs - thenUs)}`;
 }
 
-/** How long a service that is not active now was active when it last was. */
+/** How long the service's last run lasted, or undefined if it's still active. */
 function durationUs({ state, times }: Service): number | undefined {
   const { activeEnterUs, activeExitUs } = times;
   if (state === 'active' || activeEnterUs === undefined || activeExitUs === undefined) {
@@ -158,7 +158,7 @@ function processTree(service: Service): Line[] {
   ];
 }
 
-/** The last lines that the unit and systemd wrote since it last left being inactive. */
+/** The unit's latest journal lines since it was last started. */
 function journalLines(request: Request, service: Service): Line[] {
   const { journal, name, bootCount } = request.machine;
   const count = Number(request.option('lines') ?? DEFAULT_LINES);
@@ -173,7 +173,7 @@ function journalLines(request: Request, service: Service): Line[] {
   return ['', ...lines].slice(lines.length === 0 ? 1 : 0).map((text) => ({ text, canBeCut: true }));
 }
 
-/** `systemctl status` without a unit: the machine as a whole. */
+/** `systemctl status` without a unit, which summarizes the whole host. */
 function* systemStatus(request: Request): Task<number> {
   const { machine, systemd } = request;
   const failed = systemd.units.filter(({ state }) => state === 'failed').length;

@@ -1,13 +1,13 @@
 /**
- * systemctl: asks process 1 about its units, and asks it to start and stop them.
+ * systemctl: queries, starts and stops systemd units.
  *
- * The real one talks to systemd over D-Bus; ours calls the machine's systemd. A job that it asks
- * for goes on when systemctl is gone. Only services are known. There is no pager: on a terminal,
- * long lines of `status` are cut at its width, as with `--no-pager`, and `-l` shows them whole.
+ * The real one talks to systemd over D-Bus, whereas ours calls the host's systemd directly. A job
+ * keeps running after systemctl exits. There is no pager, so on a terminal, `status` truncates long
+ * lines as with `--no-pager`, and `-l` shows them in full.
  *
- * What it leaves out: targets, sockets and timers, `isolate`, other hosts.
+ * Only services are modelled: no targets, sockets, timers, `isolate` or remote hosts.
  *
- * Source:  systemd 252, src/systemctl/, and what it prints on Debian 12
+ * Source: systemd 252, src/systemctl/, and its output on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';

@@ -11,9 +11,9 @@ import { cat, show } from './show.ts';
 import { status } from './status.ts';
 
 export interface Verb {
-  /** How many units it needs at least. */
+  /** The minimum number of unit names. */
   readonly minimum: number;
-  /** Shape: the exit code. */
+  /** Returns the exit code. */
   readonly run: (request: Request) => Task<number>;
 }
 
@@ -22,7 +22,7 @@ function* daemonReload(request: Request): Task<number> {
   return 0;
 }
 
-/** What else the real one can be told. */
+/** Real verbs that aren't modelled. */
 export const absentVerbs: ReadonlySet<string> = new Set([
   ...['add-requires', 'add-wants', 'cancel', 'clean', 'condrestart', 'default'],
   ...['emergency', 'freeze', 'get-default', 'halt', 'isolate', 'kexec', 'link'],

@@ -2,17 +2,17 @@ import { charge, COST, EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.
 import { utf8 } from '../../cluster/encoding/utf8.ts';
 import { byteLength, takeBytes } from '../coreutils/input.ts';
 
-/** Units: bytes. An archive is made of such blocks, and ends with two that are empty. */
+/** The block size in bytes. An archive ends with two zero-filled blocks. */
 const BLOCK = 512;
-/** What is written at a time: GNU tar fills up the last one. */
+/** GNU tar pads an archive to a multiple of this record size. */
 const RECORD = 20 * BLOCK;
 
-/** A longer name stands in an entry of its own before. Units: bytes */
+/** In bytes. A longer name is stored in a separate entry before the file's own. */
 const NAME_MAX = 100;
 
-/** A file or a folder, as an archive has it. */
+/** A file or directory in an archive. */
 export interface Member {
-  /** A folder's ends in a slash. */
+  /** A directory's name ends with a slash. */
   readonly name: string;
   readonly mode: number;
   readonly modifiedAtUs: number;
@@ -44,7 +44,7 @@ function writeEntry({ mode, modifiedAtUs, name, text }: Member, kind: string): s
   return head(`${octal(sumOf(head(' '.repeat(8))), 7)} `) + pad(text, BLOCK);
 }
 
-/** Errors: undefined where the text isn't an archive */
+/** Returns undefined if the text isn't a tar archive. */
 export function readArchive(archive: string): Member[] | undefined {
   const members: Member[] = [];
   let rest = archive;
@@ -59,7 +59,7 @@ export function readArchive(archive: string): Member[] | undefined {
     charge(30 + text.length * COST.copy);
     rest = rest.slice(head.length + text.length + ((BLOCK - (size % BLOCK)) % BLOCK));
     const kind = head[156];
-    // A name that does not fit stands before its file.
+    // A long name comes in a pax (`x`) or GNU (`L`) entry before its file.
     if (kind === 'x') long = /(?:^|\n)\d+ path=(.*)\n/.exec(text)?.[1];
     if (kind === 'L') long = text.replace(/\0.*$/s, '');
     if (kind !== '0' && kind !== '\0' && kind !== '5') continue;

@@ -1,12 +1,12 @@
 /**
- * `tar`: many files in one text.
+ * `tar`: creates, lists and extracts archives. The format is in archive.ts.
  *
- * `kubectl cp` needs it: it runs `tar` in the container, and reads what that writes, or writes what
- * that reads. An image without it can't be copied from. archive.ts knows the format.
+ * `kubectl cp` runs `tar` in the container and streams an archive to or from it, so it doesn't work
+ * with an image that lacks `tar`.
  *
- * What it leaves out: compression, links and appending.
+ * Not modelled: compression, links and appending.
  *
- * Source: GNU tar 1.34 of Debian 12
+ * Source: GNU tar 1.34 on Debian 12
  */
 import { formatRfc3339, type Program, type Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts, parentPath, resolvePath } from '../../cluster/machine/index.ts';
@@ -15,7 +15,7 @@ import { formatMode } from '../coreutils/ls-format.ts';
 import { makeTool, type Tool } from '../coreutils/tool.ts';
 import { readArchive, writeArchive, type Member } from './archive.ts';
 
-/** What GNU's tar ends with where something went wrong. */
+/** GNU tar's exit code for an error. */
 const FAILURE = 2;
 /** Source: sysexits.h `EX_USAGE` */
 const WRONG_USE = 64;
@@ -32,7 +32,7 @@ const tar = makeTool(
       ...{ touch: 'm', 'preserve-permissions': 'p', gzip: 'z', bzip2: 'j', xz: 'J' },
       ...{ 'no-same-owner': '', 'no-same-permissions': '' },
     },
-    // Its letters may stand without a dash: `tar cf -`.
+    // The dash before the first options is optional: `tar cf -`.
     rewrite: ([first = '', ...rest]) => [/^\w/.test(first) ? `-${first}` : first, ...rest],
   },
   function* (tool) {
@@ -138,7 +138,7 @@ function isWithin(name: string, folder: string): boolean {
   return name === start || name.startsWith(`${start}/`);
 }
 
-/** Shape: `-rw-r--r-- root/root         7 2026-11-02 09:00 a/x.txt` */
+/** Example: `-rw-r--r-- root/root         7 2026-11-02 09:00 a/x.txt` */
 function formatMember({ mode, modifiedAtUs, name, text }: Member): string {
   const size = String(byteLength(text)).padStart(10);
   const time = formatRfc3339(modifiedAtUs).slice(0, 16).replace('T', ' ');

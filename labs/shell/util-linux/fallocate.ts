@@ -4,7 +4,7 @@ import { lastOption, parseOptions } from '../getopt.ts';
 
 const UNITS = 'KMGTPE';
 
-/** `fallocate -l LENGTH FILE`: reserves room on the disk. */
+/** `fallocate -l LENGTH FILE`: reserves disk space. */
 export const fallocate: Program = function* (process, argv) {
   const why = allocate(process, argv.slice(1));
   if (why === undefined) return 0;
@@ -29,7 +29,9 @@ function allocate(process: Process, words: readonly string[]): string | undefine
     : `cannot open ${name}: ${fileErrorTexts[error]}`;
 }
 
-/** Shape: `5`, `1.5M`, `1MiB` by powers of 1,024; `1MB` by powers of 1,000. Errors: undefined. */
+/**
+ * Parses a size, or returns undefined. `1.5M` and `1MiB` are binary units, and `1MB` is decimal.
+ */
 export function readSize(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)(?:([KMGTPE])(iB|B)?)?$/.exec(text);
   if (match === null) return undefined;

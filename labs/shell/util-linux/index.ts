@@ -1,9 +1,9 @@
 /**
- * Programs that Debian's util-linux brings: `fallocate`, by which a disk is filled in no time.
+ * `fallocate` from Debian's util-linux, which labs use to fill a disk instantly.
  *
- * What it leaves out: the rest of util-linux, and of `fallocate` all but `-l`.
+ * Not modelled: the rest of util-linux, and any `fallocate` option other than `-l`.
  *
- * Source:  util-linux 2.38 of Debian 12, recorded
+ * Source: recorded output of util-linux 2.38 on Debian 12
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { fallocate } from './fallocate.ts';

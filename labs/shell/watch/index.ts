@@ -1,12 +1,12 @@
 /**
- * watch: a command again and again, on the whole screen.
+ * watch: runs a command repeatedly and shows its output full-screen.
  *
- * The command runs under `sh -c` with its output in a pipe; when it has ended, what it wrote is
- * drawn (screen.ts), and the next run begins an interval later.
+ * The command runs under `sh -c` with its output piped. When it exits, the output is drawn
+ * (screen.ts), and the next run starts one interval later.
  *
- * What it leaves out: colours in the output (`-c`), `-e`, `-q` and `-p`.
+ * Not modelled: coloured output (`-c`), `-e`, `-q` and `-p`.
  *
- * Source: procps 4.0.2, as it prints on Debian 12
+ * Source: procps 4.0.2 on Debian 12
  */
 import {
   after,
@@ -56,7 +56,6 @@ Options:
 For more details see watch(1).
 `;
 
-/** Shorter intervals are not allowed. Units: seconds */
 const SHORTEST_SECONDS = 0.1;
 
 export const watch: Program = function* (process, argv, env) {

@@ -24,7 +24,7 @@ export function drawRun(
   return [...title, ...lines].slice(0, size.rows);
 }
 
-/** Shape: `Every 2.0s: kubectl get nodes          cp-1: Mon Nov  2 08:00:12 2026` */
+/** Example: `Every 2.0s: kubectl get nodes          cp-1: Mon Nov  2 08:00:12 2026` */
 function formatTitle(process: Process, { command, seconds }: WatchStyle, columns: number): string {
   const left = `Every ${seconds.toFixed(1)}s: `;
   const right = `${process.host.name}: ${formatTime(process.wallUs)}`;
@@ -40,7 +40,7 @@ const months = [
   ...['Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'],
 ];
 
-/** Shape: as ctime(3): `Mon Nov  2 08:00:12 2026` */
+/** The ctime(3) format: `Mon Nov  2 08:00:12 2026`. */
 function formatTime(atUs: number): string {
   const at = calendarTime(atUs);
   const pad = (value: number): string => String(value).padStart(2, '0');
@@ -49,7 +49,7 @@ function formatTime(atUs: number): string {
   return `${weekdays[at.weekday]} ${months[at.month - 1]} ${day} ${time} ${at.year}`;
 }
 
-/** Long lines go on below; tabs become blanks, other control characters go. */
+/** Wraps long lines, expands tabs and removes other control characters. */
 function fold(text: string, { columns, rows }: WindowSize): string[] {
   const folded: string[] = [];
   for (const line of text.replace(/\n$/, '').split('\n', rows)) {
@@ -70,7 +70,7 @@ function fold(text: string, { columns, rows }: WindowSize): string[] {
   return folded;
 }
 
-/** Reverses what differs from the line before. */
+/** Highlights in reverse video the characters that changed since the previous run. */
 function markChanges(line: string, before: string): string {
   const then = [...before];
   let [out, run] = ['', ''];

@@ -1,10 +1,12 @@
 /**
- * GNU Wget, as the hosts have it. Containers have busybox's, in cluster/images/wget.ts.
+ * GNU Wget, as installed on the hosts. Containers have BusyBox's, in cluster/images/wget.ts.
  *
- * fetch.ts sends one request and logs its steps; this file retries, follows redirects and saves.
+ * fetch.ts sends one request and logs its steps. This file retries, follows redirects and saves.
  *
- * Source:  Wget 1.21.3
- * Differs: no recursion and no progress bar; options missing from the table below say so
+ * Not modelled: recursion and the progress bar. Options missing from the table below are reported
+ * as unsupported.
+ *
+ * Source: Wget 1.21.3
  */
 import { formatRfc3339, SECOND, sleep, type Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts } from '../../cluster/machine/files.ts';

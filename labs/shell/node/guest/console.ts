@@ -1,4 +1,3 @@
-/** `console`. */
 export const consoleSource = String.raw`
 const plain = (value) => (typeof value === 'string' ? value : inspect(value));
 
