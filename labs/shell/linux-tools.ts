@@ -17,7 +17,6 @@ import { manCompletions, manPrograms } from './man/index.ts';
 import { nanoPrograms } from './nano/index.ts';
 import { netcatPrograms } from './netcat/index.ts';
 import { lazyPrograms } from './on-demand.ts';
-import type * as openssl from './openssl/index.ts';
 import { procpsPrograms } from './procps/index.ts';
 import { psmiscPrograms } from './psmisc/index.ts';
 import { socatPrograms } from './socat/index.ts';
@@ -52,7 +51,7 @@ export const programs: ReadonlyMap<string, Program> = new Map([
   ...bindPrograms,
   ...iputilsPrograms,
   ...netcatPrograms,
-  ...lazyPrograms<typeof openssl>('openssl', (code) => code.opensslPrograms, ['/usr/bin/openssl']),
+  ...lazyPrograms('openssl', (code) => code.opensslPrograms, ['/usr/bin/openssl']),
   ['/usr/bin/dd', dd],
   ['/usr/bin/getent', getent],
   ['/usr/bin/less', less],

@@ -15,11 +15,7 @@ import type { Program } from '../cluster/kernel/index.ts';
 import type { ProgramTable } from '../cluster/machine/index.ts';
 import { language, type Language } from './bash/language.ts';
 import type { CompletionSource } from './completion.ts';
-import type * as awk from './awk/index.ts';
-import type * as etcdctl from './etcdctl/index.ts';
-import type * as etcdutl from './etcdutl/index.ts';
 import { linuxToolPaths } from './linux-tool-paths.ts';
-import type * as linuxTools from './linux-tools.ts';
 import { lazyCompletions, lazyPrograms } from './on-demand.ts';
 
 /** The shell interpreter, the programs by path, and Tab completions by command name. */
@@ -32,25 +28,18 @@ export interface Toolbox {
 export const toolbox: Toolbox = {
   language,
   programs: new Map<string, Program>([
-    ...lazyPrograms<typeof linuxTools>('linux-tools', (code) => code.programs, linuxToolPaths),
-    ...lazyPrograms<typeof etcdctl>('etcdctl', (code) => code.etcdctlPrograms, [
-      '/usr/bin/etcdctl',
-    ]),
-    ...lazyPrograms<typeof etcdutl>('etcdutl', (code) => code.etcdutlPrograms, [
-      '/usr/bin/etcdutl',
-    ]),
-    ...lazyPrograms<typeof awk>('awk', (code) => code.awkPrograms, [
-      '/usr/bin/awk',
-      '/usr/bin/mawk',
-    ]),
+    ...lazyPrograms('linux-tools', (code) => code.programs, linuxToolPaths),
+    ...lazyPrograms('etcdctl', (code) => code.etcdctlPrograms, ['/usr/bin/etcdctl']),
+    ...lazyPrograms('etcdutl', (code) => code.etcdutlPrograms, ['/usr/bin/etcdutl']),
+    ...lazyPrograms('awk', (code) => code.awkPrograms, ['/usr/bin/awk', '/usr/bin/mawk']),
   ]),
   completions: new Map([
-    ...lazyCompletions<typeof linuxTools>('linux-tools', (code) => code.completions, [
+    ...lazyCompletions('linux-tools', (code) => code.completions, [
       'ssh',
       'systemctl',
       'journalctl',
       'man',
     ]),
-    ...lazyCompletions<typeof etcdctl>('etcdctl', (code) => code.etcdctlCompletions, ['etcdctl']),
+    ...lazyCompletions('etcdctl', (code) => code.etcdctlCompletions, ['etcdctl']),
   ]),
 };

@@ -19,7 +19,6 @@ import type {
   ServiceFault,
   ZoneFault,
 } from './fault.ts';
-import type * as credentials from './kubernetes/rotate-credentials.ts';
 import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
 
 /** The file that takes up the free space in a `fill-disk` fault. */
@@ -61,7 +60,7 @@ function jumpCalendar({ kernel, machines, topology }: Cluster, byUs: number): vo
   const running = [...machines.values()].filter(({ isOn }) => isOn);
   const fromUs = kernel.wallUs;
   function* rotate(): Task<void> {
-    const module = yield* loadModule<typeof credentials>('rotate-credentials');
+    const module = yield* loadModule('rotate-credentials');
     module.rotateCredentials(running, fromUs, fromUs + byUs);
   }
   // Started first, so that programs woken by the jump find their new credentials.

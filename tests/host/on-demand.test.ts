@@ -1,6 +1,7 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
-import { loadedModules, loadModule, SECOND } from '../../labs/cluster/kernel/index.ts';
+import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
+import { loadedModules, loadModule, SECOND, type Task } from '../../labs/cluster/kernel/index.ts';
 import { runLoading, type ModuleTable } from '../../labs/host/modules/index.ts';
+import type * as awk from '../../labs/shell/awk/index.ts';
 import { parts } from '../../labs/host/parts.ts';
 import type { OpenRequest, Recording } from '../../labs/host/protocol/protocol.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
@@ -48,12 +49,20 @@ async function expectSameRun(play: () => Promise<LabDesk>): Promise<void> {
   expect(loadedModules.has('awk')).toBe(true);
 }
 
+// Checked by `npm run check`, not at run time.
+it('infers the exports of a module from its name', () => {
+  expectTypeOf(loadModule('awk')).toEqualTypeOf<Task<typeof awk>>();
+  // @ts-expect-error: no module has this name
+  loadModule('gawk');
+});
+
 describe('a missing module', () => {
   it('stops the clock and every other thread until it is supplied', async () => {
     const { kernel, hosts } = makeHosts(1);
-    const order: string[] = [];
+    const order: unknown[] = [];
+    loadedModules.clear();
     spawn(hosts[0], function* () {
-      order.push(yield* loadModule<string>('a'), yield* loadModule<string>('b'));
+      order.push(yield* loadModule('awk'), yield* loadModule('regex'));
     });
     spawn(hosts[0], function* () {
       order.push('other thread');
@@ -61,8 +70,8 @@ describe('a missing module', () => {
     expect(kernel.run(SECOND)).toBe(false);
     kernel.afterStall(() => order.push('input'));
     expect([kernel.nowUs, order]).toEqual([0, []]);
-    expect(() => kernel.run(SECOND)).toThrow("Module 'a' isn't loaded");
-    const table = { a: () => Promise.resolve('a'), b: () => Promise.resolve('b') };
+    expect(() => kernel.run(SECOND)).toThrow("Module 'awk' isn't loaded");
+    const table = { awk: () => Promise.resolve('a'), regex: () => Promise.resolve('b') };
     await runLoading(table, kernel.runTask(SECOND));
     expect([kernel.nowUs, order]).toEqual([SECOND, ['a', 'b', 'other thread', 'input']]);
   });

@@ -39,6 +39,10 @@ export interface SubresourceRule {
   validate(draft: KubeObject, old: KubeObject): FieldError[];
 }
 
+/** The on-demand modules that export `kindRules`. The compiler checks them in `loadKind`. */
+type RulesModule =
+  'custom-resources' | 'derived-kinds' | 'more-kinds' | 'stateful-set-kind' | 'storage-kinds';
+
 /**
  * Everything the API server knows about one kind.
  *
@@ -81,7 +85,7 @@ export interface Kind<T extends KubeObject = KubeObject> {
   /** Most labs never have one, so its watch cache starts at the first request, not at boot. */
   readonly isCachedOnDemand?: boolean;
   /** The on-demand module with the kind's rules. Until `loadKind` has run, it has only names. */
-  readonly module?: string;
+  readonly module?: RulesModule;
   /** Replaces the type table for CRDs and custom resources. */
   readonly schema?: {
     decode(json: unknown): Decoded<Partial<KubeObject>> | string;

@@ -36,7 +36,6 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { releaseImages, runningVersion } from '../machine/index.ts';
-import type * as encryption from './encryption/index.ts';
 import { identity } from './storage/transformer.ts';
 import { dialEtcd } from './storage/etcd-client.ts';
 import { parseFlags, type ApiServerConfig } from './flags.ts';
@@ -127,7 +126,7 @@ function* run(
   const transformer =
     config.encryptionFile === ''
       ? identity
-      : (yield* loadModule<typeof encryption>('encryption')).loadEncryption(process, config, log);
+      : (yield* loadModule('encryption')).loadEncryption(process, config, log);
   if (typeof transformer === 'string') return transformer;
   yield* sleep(process.random.int(BOOT_MIN_US, BOOT_MAX_US));
   const client = dialEtcd(process, config, log);

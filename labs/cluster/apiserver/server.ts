@@ -31,7 +31,6 @@ import { compactor } from './storage/compactor.ts';
 import { checkTimeout, timeoutOf } from './pipeline/deadline.ts';
 import { runningVersion } from '../machine/index.ts';
 import { CustomResourceGate, type ServerParts } from './custom-resources/gate.ts';
-import type * as derived from './derived/index.ts';
 import { discover } from './discovery.ts';
 import { fairness, type InFlight } from './pipeline/fairness.ts';
 import type { ApiServerConfig } from './flags.ts';
@@ -264,7 +263,7 @@ export class ApiServer {
     if (tunnel) return yield* tunnel(request, this.#tunnel);
     const kind = findResource(info.group, info.version, info.resource);
     if (kind && derivedKinds.includes(kind)) {
-      const { handleDerived } = yield* loadModule<typeof derived>('derived-kinds');
+      const { handleDerived } = yield* loadModule('derived-kinds');
       const customKinds = this.#custom.loaded?.kinds ?? [];
       return yield* handleDerived(kind, request, { registries: this.registries, customKinds });
     }

@@ -18,7 +18,6 @@ import { Condition, loadModule, wait, type Task } from '../kernel/index.ts';
 import type * as bootstrap from './bootstrap/index.ts';
 import type * as certificates from './certificates/index.ts';
 import type * as volumes from './persistent-volume/index.ts';
-import type * as statefulSets from './statefulset/index.ts';
 
 type Trigger = readonly [Kind, (object: KubeObject) => boolean];
 
@@ -45,7 +44,7 @@ export const onDemandControllers: readonly Controller[] = [
     account: 'statefulset-controller',
     *start(context) {
       yield* awaitKindUsed(context.informers, statefulSetKind);
-      const { start } = yield* loadModule<typeof statefulSets>('statefulset-controller');
+      const { start } = yield* loadModule('statefulset-controller');
       yield* start(context);
     },
   },
@@ -63,7 +62,7 @@ function volumeController(name: string, account: keyof typeof volumes.starters):
     account,
     *start(context) {
       yield* awaitKindUsed(context.informers, persistentVolumeClaimKind, persistentVolumeKind);
-      const { starters } = yield* loadModule<typeof volumes>('volume-controllers');
+      const { starters } = yield* loadModule('volume-controllers');
       yield* starters[account](context, name);
     },
   };
@@ -76,7 +75,7 @@ function csrController(job: keyof typeof certificates.starters): Controller {
     account: 'certificate-controller',
     *start(context) {
       yield* awaitWork(context, [anyCsr]);
-      const { starters } = yield* loadModule<typeof certificates>('csr-controllers');
+      const { starters } = yield* loadModule('csr-controllers');
       yield* starters[job](context, name);
     },
   };
@@ -92,7 +91,7 @@ function tokenController(
     account,
     *start(context) {
       yield* awaitWork(context, triggers);
-      const { starters } = yield* loadModule<typeof bootstrap>('token-controllers');
+      const { starters } = yield* loadModule('token-controllers');
       yield* starters[account](context, name);
     },
   };

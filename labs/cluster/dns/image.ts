@@ -1,12 +1,11 @@
 import { loadModule, type Program } from '../kernel/index.ts';
 import type { Image } from '../machine/index.ts';
-import type * as server from './coredns.ts';
 
 const VERSION = '1.14.2';
 
 /** Most labs run without cluster DNS, so the server is loaded on demand. */
 const program: Program = function* (process, argv) {
-  const { runCoredns } = yield* loadModule<typeof server>('coredns');
+  const { runCoredns } = yield* loadModule('coredns');
   return yield* runCoredns(process, argv, VERSION);
 };
 

@@ -86,6 +86,6 @@ export const registry = {
     return baseImages.get(whole);
   },
   *loadExtra(): Task<typeof extra.extraCatalogue> {
-    return (yield* loadModule<typeof extra>('extra-images')).extraCatalogue;
+    return (yield* loadModule('extra-images')).extraCatalogue;
   },
 };

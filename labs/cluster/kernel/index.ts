@@ -29,7 +29,13 @@ export { Kernel, type Panic } from './kernel.ts';
 export * from './limits.ts';
 export { LAN, LOOPBACK, type Link, type Netem } from './link.ts';
 export { Listener } from './listener.ts';
-export { loadedModules, loadModule, runPreloaded, type HostTask } from './modules.ts';
+export {
+  loadedModules,
+  loadModule,
+  runPreloaded,
+  type HostTask,
+  type OnDemandModules,
+} from './modules.ts';
 export { Network } from './network.ts';
 export { NetworkNamespace } from './network-namespace.ts';
 export { makePipe } from './pipe.ts';

@@ -6,6 +6,12 @@
 import { startOperation } from './cpu.ts';
 import type { Task, Wait } from './wait.ts';
 
+/**
+ * Each module's exports, by name. labs/host/modules/kubernetes.ts adds the members by declaration
+ * merging, so lower layers get the types without importing the host.
+ */
+export interface OnDemandModules {}
+
 /** Filled by the host. Modules hold no state, so every kernel in a process shares them. */
 export const loadedModules = new Map<string, unknown>();
 
@@ -22,11 +28,13 @@ export class ModuleRequest implements Wait<void> {
 }
 
 /** Returns the exports of a module listed in `labs/host/modules/`. */
-export function* loadModule<T>(name: string): Task<T> {
+export function* loadModule<Name extends keyof OnDemandModules>(
+  name: Name,
+): Task<OnDemandModules[Name]> {
   while (!loadedModules.has(name)) yield new ModuleRequest(name);
   // Resuming from a stall does this too, and limits must not depend on whether there was one.
   startOperation();
-  return loadedModules.get(name) as T;
+  return loadedModules.get(name) as OnDemandModules[Name];
 }
 
 /** Host code that runs the kernel. It yields the name of each module it needs to continue. */

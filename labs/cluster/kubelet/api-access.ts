@@ -2,11 +2,18 @@
 import { decodeCertificates, type Certificate } from '../api/index.ts';
 import { restConfigOf } from '../client/rest/kubeconfig.ts';
 import { RestClient, type RestConfig } from '../client/rest/rest.ts';
-import { after, loadModule, SECOND, select, type Process, type Task } from '../kernel/index.ts';
+import {
+  after,
+  loadModule,
+  SECOND,
+  select,
+  type OnDemandModules,
+  type Process,
+  type Task,
+} from '../kernel/index.ts';
 import type { Klog } from '../logging/klog.ts';
 import { machineOf } from '../machine/index.ts';
 import { wallSeconds } from '../net/tls/tls.ts';
-import type * as certificates from './certificates/index.ts';
 import type { Settings } from './settings.ts';
 
 /** The kubelet's two connections to the API server, which share one certificate. */
@@ -83,6 +90,6 @@ function* rotateLater(context: CredentialContext, access: ApiAccess, own: Certif
   yield* (yield* loadCertificates()).keepRotating(context, access);
 }
 
-function loadCertificates(): Task<typeof certificates> {
-  return loadModule<typeof certificates>('kubelet-certificates');
+function loadCertificates(): Task<OnDemandModules['kubelet-certificates']> {
+  return loadModule('kubelet-certificates');
 }

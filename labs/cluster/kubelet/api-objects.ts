@@ -3,7 +3,6 @@ import type { Klog } from '../logging/klog.ts';
 import type { RestClient } from '../client/rest/rest.ts';
 import { loadModule, type Process, type Task } from '../kernel/index.ts';
 import type { Machine } from '../machine/index.ts';
-import type * as persistent from './volumes/persistent.ts';
 import { Tokens, type TokenSource } from './volumes/tokens.ts';
 import type { Place } from './volumes/volumes.ts';
 import { WatchedObjects, type DataObject } from './volumes/watched-objects.ts';
@@ -40,7 +39,7 @@ export class ApiObjects {
   /** Mounts a claim or an NFS volume, once for each pod. */
   *mount(machine: Machine, pod: Pod, volume: Volume): Task<string | undefined> {
     if (this.placeOf(pod, volume)) return undefined;
-    const { mountPersistent } = yield* loadModule<typeof persistent>('kubelet-volumes');
+    const { mountPersistent } = yield* loadModule('kubelet-volumes');
     const place = yield* mountPersistent(machine, this.#client, pod, volume);
     if (typeof place === 'string') return place;
     const { uid = '' } = pod.metadata;

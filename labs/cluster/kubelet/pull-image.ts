@@ -2,7 +2,6 @@ import type { Container as ContainerSpec } from '../api/index.ts';
 import { formatDuration } from '../logging/zap.ts';
 import { loadModule, MILLISECOND, type Task } from '../kernel/index.ts';
 import { canBePlaceholder, placeholdersOf, type Image } from '../machine/index.ts';
-import type * as placeholder from './placeholder/index.ts';
 import { checkImageName } from './runtime/index.ts';
 import { startFault, type Note } from './start-container.ts';
 import { isStatic } from './static-pods.ts';
@@ -77,5 +76,5 @@ export function* maybeUsePlaceholder(
   if (checkImageName(image) !== undefined || !canBePlaceholder(image)) return undefined;
   if ((yield* runtime.images.find(image)) !== undefined) return undefined;
   note('Warning', 'Placeholder', `Running a placeholder: this lab doesn't have image "${image}"`);
-  return (yield* loadModule<typeof placeholder>('placeholder')).makePlaceholder(pod, spec);
+  return (yield* loadModule('placeholder')).makePlaceholder(pod, spec);
 }

@@ -39,11 +39,7 @@ export function* readSettings(
   if (word !== undefined) return { problem: `unknown command ${word}` };
   const config =
     readUnchanged(machine, flags) ??
-    (yield* loadModule<typeof loader>('kubelet-config')).loadConfiguration(
-      machine.files,
-      flags,
-      log,
-    );
+    (yield* loadModule('kubelet-config')).loadConfiguration(machine.files, flags, log);
   if ('problem' in config) return config;
   const settings = applyDefaults(machine, flags, config);
   const error = checkClientCa(machine, settings.clientCaFile);

@@ -35,7 +35,6 @@ import { SchedulingQueue, type QueuedPod } from './queue.ts';
 import { Reporter } from './reporter.ts';
 import { affectsScheduling, shouldRequeue, type Change } from './requeue.ts';
 import { Snapshot } from './snapshot.ts';
-import type * as volumeBinding from './volumes/index.ts';
 
 export const SCHEDULER_NAME = 'default-scheduler';
 /** The simulated duration of one scheduling cycle. */
@@ -112,7 +111,7 @@ export class Scheduler {
   }
 
   *#watchVolumes(): Task<Volumes> {
-    const { watchVolumes } = yield* loadModule<typeof volumeBinding>('scheduler-volumes');
+    const { watchVolumes } = yield* loadModule('scheduler-volumes');
     const onChange = (): void => this.#requeue({ event: 'storage-changed' });
     return yield* watchVolumes(this.#process, this.#client, this.#log, onChange);
   }

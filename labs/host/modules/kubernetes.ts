@@ -1,8 +1,9 @@
+import type { Program } from '../../cluster/kernel/index.ts';
 import { shellModules } from './shell.ts';
 import type { ModuleTable } from './index.ts';
 
 /** On-demand modules of Kubernetes labs. A separate table keeps them out of the etcd worker. */
-export const kubernetesModules: ModuleTable = {
+export const kubernetesModules = {
   ...shellModules,
   'kubectl-commands': () => import('../../shell/kubectl/cli/commands.ts'),
   'kubectl-complete': () => import('../../shell/kubectl/cli/complete.ts'),
@@ -43,7 +44,14 @@ export const kubernetesModules: ModuleTable = {
   coredns: () => import('../../cluster/dns/coredns.ts'),
   kubeadm: () => import('../../shell/kubeadm/index.ts'),
   apt: () => import('../../shell/apt/index.ts'),
-  node: () => import('../quickjs/index.ts').then(({ loadNode }) => loadNode()),
+  node: (): Promise<Program> => import('../quickjs/index.ts').then(({ loadNode }) => loadNode()),
   'node-packages': () => import('../records/releases/node-packages.ts'),
   crictl: () => import('../../shell/crictl/index.ts'),
-};
+} satisfies ModuleTable;
+
+type Loaders = typeof kubernetesModules;
+type Exports = { [Name in keyof Loaders]: Awaited<ReturnType<Loaders[Name]>> };
+
+declare module '../../cluster/kernel/modules.ts' {
+  interface OnDemandModules extends Exports {}
+}

@@ -1,7 +1,7 @@
 import type { ModuleTable } from './index.ts';
 
 /** On-demand modules that any lab may ask for, in the order they are prefetched. */
-export const shellModules: ModuleTable = {
+export const shellModules = {
   'linux-tools': () => import('../../shell/linux-tools.ts'),
   awk: () => import('../../shell/awk/index.ts'),
   regex: () => import('../../shell/regex/compile.ts'),
@@ -9,4 +9,4 @@ export const shellModules: ModuleTable = {
   openssl: () => import('../../shell/openssl/index.ts'),
   'value-replacer': () => import('../records/values/index.ts'),
   trace: () => import('../reporter/trace-report.ts'),
-};
+} satisfies ModuleTable;

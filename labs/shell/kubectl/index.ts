@@ -26,7 +26,6 @@ import { bootCommands } from './cli/boot-commands.ts';
 import { usageFailure } from './objects/change.ts';
 import type { Command } from './cli/command.ts';
 import { findParent, isAbsent, isKnown, rootHelp } from './cli/command-names.ts';
-import type * as commandTable from './cli/commands.ts';
 import type { Failure } from './cli/failure.ts';
 import { globalFlags } from './cli/flags.ts';
 import { formatHelp, formatOptions } from './cli/help.ts';
@@ -69,7 +68,7 @@ export const kubectl: Program = function* (process, argv, env) {
 };
 
 function* loadCommands(): Task<readonly Command[]> {
-  return (yield* loadModule<typeof commandTable>('kubectl-commands')).commands;
+  return (yield* loadModule('kubectl-commands')).commands;
 }
 
 function* complain(process: Process, session: Session, failed: Failure): Task<void> {

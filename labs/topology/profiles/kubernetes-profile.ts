@@ -86,7 +86,7 @@ const SETTLE_US = 20 * SECOND;
 
 /** The environment that hosts the simulation supplies `node`, using its own JavaScript engine. */
 const node: Program = function* (...args) {
-  return yield* (yield* loadModule<Program>('node'))(...args);
+  return yield* (yield* loadModule('node'))(...args);
 };
 
 export const profile: Profile = {

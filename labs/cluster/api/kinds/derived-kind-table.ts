@@ -3,7 +3,7 @@ import { eventKind } from './event.ts';
 import { horizontalPodAutoscalerKind } from './pod-autoscaler.ts';
 import { bindingKind } from './pod-subresources.ts';
 
-const clusterWide = { module: 'derived-kinds', isNamespaced: false };
+const clusterWide = { module: 'derived-kinds', isNamespaced: false } as const;
 
 export const apiServiceKind: Kind = declareKind({
   ...clusterWide,
@@ -42,7 +42,7 @@ export const componentStatusKind: Kind = defineKind({
   checkName: () => [],
 });
 
-const converted = { module: 'derived-kinds', isStored: false };
+const converted = { module: 'derived-kinds', isStored: false } as const;
 
 export const eventsV1Kind: Kind = {
   ...(eventKind as Kind),

@@ -8,7 +8,7 @@ function storagePlugin(name: keyof typeof rules.plugins, ...others: string[]): P
     name,
     kinds: ['PersistentVolumeClaim', ...others],
     *admit(admission) {
-      const { plugins } = yield* loadModule<typeof rules>('storage-admission');
+      const { plugins } = yield* loadModule('storage-admission');
       return yield* plugins[name](admission);
     },
   };

@@ -63,7 +63,7 @@ export class CustomResourceGate {
   *#load(): Task<void> {
     if (this.loaded) return;
     yield* loadKind(crdKind);
-    const { CustomResources } = yield* loadModule<typeof extension>('custom-resources');
+    const { CustomResources } = yield* loadModule('custom-resources');
     this.loaded ??= new CustomResources(this.#parts);
   }
 }

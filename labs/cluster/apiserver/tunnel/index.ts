@@ -60,6 +60,6 @@ export function findTunnel({
   const handler = group === '' && name !== '' && HANDLER_NAMES[`${resource}/${subresource}`];
   if (!handler) return undefined;
   return function* (request, context) {
-    return yield* (yield* loadModule<typeof handlers>('tunnel'))[handler](request, context);
+    return yield* (yield* loadModule('tunnel'))[handler](request, context);
   };
 }

@@ -15,20 +15,14 @@ import {
   type Kind,
   type KindRules,
 } from '../../api/index.ts';
-import type * as moreTypes from '../../api/more-type-table.ts';
 import { Condition, loadModule, wait, type Task } from '../../kernel/index.ts';
 import type { SharedInformers } from '../informer/shared-informers.ts';
-
-/** What the module of a kind exports: rules by the name of the kind. */
-interface RulesModule {
-  readonly kindRules: Readonly<Record<string, KindRules>>;
-}
 
 /** Call it before decoding, merging, validating or printing an object of any kind. */
 export function* loadKind(kind: Kind | undefined): Task<void> {
   if (kind?.module === undefined) return;
-  addTypes((yield* loadModule<typeof moreTypes>('more-types')).moreTypeTable);
-  const { kindRules } = yield* loadModule<RulesModule>(kind.module);
+  addTypes((yield* loadModule('more-types')).moreTypeTable);
+  const { kindRules }: { kindRules: Record<string, KindRules> } = yield* loadModule(kind.module);
   completeKind(kind, kindRules[kind.kind]!);
 }
 

@@ -13,13 +13,12 @@ import { resourceQuotaKind } from '../../api/index.ts';
 import type { Controller } from '../../client/controller/index.ts';
 import { awaitKindUsed } from '../../client/on-demand-kinds/index.ts';
 import { loadModule } from '../../kernel/index.ts';
-import type * as recount from './recount.ts';
 
 export const resourceQuotaController: Controller = {
   name: 'resourcequota-controller',
   account: 'resourcequota-controller',
   *start(context) {
     yield* awaitKindUsed(context.informers, resourceQuotaKind);
-    yield* (yield* loadModule<typeof recount>('quota-controller')).start(context, this.name);
+    yield* (yield* loadModule('quota-controller')).start(context, this.name);
   },
 };

@@ -7,12 +7,11 @@
  */
 import { loadModule, type Program } from '../../kernel/index.ts';
 import type { Image } from '../../machine/index.ts';
-import type * as agent from './agent.ts';
 
 export const CNI_IMAGE = 'registry.example.com/lab-cni:1.0';
 
 const program: Program = function* (process) {
-  const { runAgent } = yield* loadModule<typeof agent>('lab-cni');
+  const { runAgent } = yield* loadModule('lab-cni');
   return yield* runAgent(process);
 };
 

@@ -9,12 +9,11 @@
  */
 import { loadModule, type Program } from '../../kernel/index.ts';
 import type { Image } from '../../machine/index.ts';
-import type * as provisioner from './provisioner.ts';
 
 export const PROVISIONER_IMAGE = 'registry.example.com/lab-provisioner:1.0';
 
 const program: Program = function* (process) {
-  const { runProvisioner } = yield* loadModule<typeof provisioner>('lab-provisioner');
+  const { runProvisioner } = yield* loadModule('lab-provisioner');
   return yield* runProvisioner(process);
 };
 

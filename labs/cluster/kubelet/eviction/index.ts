@@ -13,7 +13,6 @@ import { loadModule, SECOND, type Task } from '../../kernel/index.ts';
 import { machineOf } from '../../machine/index.ts';
 import type { KubeletContext } from '../kubelet-context.ts';
 import type { PodWorkers } from '../pod-workers.ts';
-import type * as reclaim from './reclaim.ts';
 import type { Observations, Threshold } from './thresholds.ts';
 
 /** Source: kubelet.go `evictionMonitoringPeriod` */
@@ -44,7 +43,7 @@ export class EvictionManager {
 
   *#reclaim(): Task<void> {
     const { process } = this.#context;
-    const { evictOnePod } = yield* loadModule<typeof reclaim>('kubelet-eviction');
+    const { evictOnePod } = yield* loadModule('kubelet-eviction');
     for (;;) {
       const observations = this.#measure();
       const [threshold] = this.#observe(observations);

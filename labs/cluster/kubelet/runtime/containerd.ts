@@ -91,7 +91,7 @@ function* readConfig(
   const { files } = machineOf(process);
   const text = files.read(CONFIG_PATH) ?? containerdConfig;
   if (args.length === 0 && text === containerdConfig) return {};
-  const { loadRuntimeConfig } = yield* loadModule<typeof configLoader>('containerd-config');
+  const { loadRuntimeConfig } = yield* loadModule('containerd-config');
   return loadRuntimeConfig(files, args);
 }
 

@@ -76,7 +76,7 @@ export function serveNode(
     const [, first = '', ...words] = path.split('/');
     const name = STREAMS.find((one) => one === first);
     if (name) {
-      const handlers = yield* loadModule<typeof streams>('kubelet-streams');
+      const handlers = yield* loadModule('kubelet-streams');
       yield* handlers[name]({ context, stream, query, words, find });
     } else if (path === '/healthz') answerText(stream, 200, 'ok');
     else if (path === '/pods') answerPods(stream, workers.all);

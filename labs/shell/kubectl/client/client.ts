@@ -23,7 +23,6 @@ import {
 } from '../../../cluster/client/rest/rest.ts';
 import { loadModule, SECOND, type Task } from '../../../cluster/kernel/index.ts';
 import { connectionFailure, Failure, statusFailure } from '../cli/failure.ts';
-import type * as requestLog from './request-log.ts';
 
 export type Query = Readonly<Record<string, string>>;
 
@@ -202,7 +201,7 @@ export class Client {
   ): Task<void> {
     if (this.#verbosity < 6) return;
     const { process } = this.#rest;
-    const { formatRequestLog } = yield* loadModule<typeof requestLog>('kubectl-request-log');
+    const { formatRequestLog } = yield* loadModule('kubectl-request-log');
     const { body: sent = '', query } = options;
     const lines = formatRequestLog(this.#verbosity, {
       method,

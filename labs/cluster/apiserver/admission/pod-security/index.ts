@@ -11,7 +11,6 @@
 import { isStatus, namespaceKind } from '../../../api/index.ts';
 import { loadModule } from '../../../kernel/index.ts';
 import type { Plugin } from '../plugin.ts';
-import type * as review from './review.ts';
 
 export const podSecurity: Plugin = {
   name: 'PodSecurity',
@@ -38,7 +37,7 @@ export const podSecurity: Plugin = {
       key.startsWith('pod-security.kubernetes.io/'),
     );
     if (!hasPolicy) return undefined;
-    const { reviewRequest } = yield* loadModule<typeof review>('pod-security');
+    const { reviewRequest } = yield* loadModule('pod-security');
     return reviewRequest(admission, labels);
   },
 };

@@ -11,8 +11,6 @@
 import { isStatus, limitRangeKind, resourceQuotaKind } from '../../../api/index.ts';
 import { loadModule } from '../../../kernel/index.ts';
 import type { Plugin } from '../plugin.ts';
-import type * as charge from './charge.ts';
-import type * as limitRanger from './limit-ranger.ts';
 
 function limitRangerPhase(phase: 'setDefaults' | 'checkBounds', kinds: string[]): Plugin {
   return {
@@ -27,7 +25,7 @@ function limitRangerPhase(phase: 'setDefaults' | 'checkBounds', kinds: string[])
       const ranges = yield* admission.surroundings.listUsed(limitRangeKind, namespace, deadlineUs);
       if (isStatus(ranges)) return ranges;
       if (ranges.length === 0) return undefined;
-      return (yield* loadModule<typeof limitRanger>('limit-ranger'))[phase](admission, ranges);
+      return (yield* loadModule('limit-ranger'))[phase](admission, ranges);
     },
   };
 }
@@ -45,6 +43,6 @@ export const resourceQuota: Plugin = {
     const quotas = yield* surroundings.listUsed(resourceQuotaKind, namespace, deadlineUs);
     if (isStatus(quotas)) return quotas;
     if (quotas.length === 0) return undefined;
-    return yield* (yield* loadModule<typeof charge>('quota-admission')).chargeQuotas(admission);
+    return yield* (yield* loadModule('quota-admission')).chargeQuotas(admission);
   },
 };

@@ -2,7 +2,6 @@ import { loadModule, type Task } from '../../../../cluster/kernel/index.ts';
 import type { Failure } from '../../cli/failure.ts';
 import { fileFlags, make, selectorFlags, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
-import type * as describers from './index.ts';
 
 export const describeFlags: readonly Flag[] = [
   ...selectorFlags,
@@ -13,5 +12,5 @@ export const describeFlags: readonly Flag[] = [
 
 /** The describers are large, so they load on demand. */
 export function* describe(session: Session): Task<number | Failure> {
-  return yield* (yield* loadModule<typeof describers>('kubectl-describe')).describe(session);
+  return yield* (yield* loadModule('kubectl-describe')).describe(session);
 }

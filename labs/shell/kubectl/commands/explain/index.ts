@@ -18,7 +18,6 @@ import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { fieldsOf, structWithin } from './fields.ts';
-import type * as format from './format.ts';
 
 export const explainFlags: readonly Flag[] = [
   make.choice('recursive', 'R'),
@@ -48,8 +47,7 @@ export function* explain(session: Session): Task<number | Failure> {
   if (resource instanceof Failure) return new Failure(resource.text, resource.text);
   const path = readPath(asked, resource);
   yield* session.process.print(formatHead(resource));
-  const { builtInTypes, formatPage, typesOfSchema } =
-    yield* loadModule<typeof format>('kubectl-explain');
+  const { builtInTypes, formatPage, typesOfSchema } = yield* loadModule('kubectl-explain');
   const { type } = patchTypeOf(resource);
   const schema = type === UNSTRUCTURED ? yield* fetchSchema(session, resource) : undefined;
   if (schema instanceof Failure) return schema;
