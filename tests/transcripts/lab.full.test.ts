@@ -1,7 +1,8 @@
 import { LabDriver } from './lab-driver.ts';
+import { withMasks } from './mask.ts';
 import { testTranscripts } from './script.ts';
 
 testTranscripts('Lab transcripts', new URL('lab/', import.meta.url), () => {
   const driver = new LabDriver();
-  return (line) => driver.run(line);
+  return withMasks((line) => driver.run(line));
 });
