@@ -136,7 +136,7 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await lab.expectLastLine(/deleted[^#]*~#$/);
 
   await page.goto('/essentials/');
-  await page.goto(`${CONTROL_PLANE}#step-nodes`);
+  await page.goto(`${CONTROL_PLANE}#a-cluster-has-a-control-plane-and-workers`);
   await expect(shown(page).locator('.q-checklist-static li.is-done')).toHaveCount(2);
 
   // Without an anchor, it resumes after the last finished step.

@@ -14,6 +14,8 @@ const MARGIN_COLUMNS = 8;
 /** For estimating the width of a terminal that hasn't been visible yet, as on a phone. */
 const ESTIMATE = { cellPx: 7.3, marginsPx: 50 };
 const READER_EVENTS = ['wheel', 'pointerdown', 'touchstart', 'keydown'];
+/** Each correction causes a render, so one that never works would otherwise repeat forever. */
+const CORRECTIONS_MAX = 30;
 
 export interface TerminalSize {
   /** The size that programs are told. */
@@ -37,6 +39,7 @@ export function keepFitting(
   // For a few frames after a resize, xterm.js scrolls by the old height and treats the result as
   // the reader's choice. So the terminal is held at its end until the reader next touches it.
   let staysAtEnd = false;
+  let corrections = 0;
   const release = (): void => void (staysAtEnd = false);
   const listening = new AbortController();
   const options = { capture: true, passive: true, signal: listening.signal };
@@ -48,6 +51,7 @@ export function keepFitting(
     const { type, viewportY, baseY } = terminal.buffer.active;
     const isFilled = type === 'alternate';
     staysAtEnd ||= viewportY === baseY;
+    corrections = 0;
     terminal.resize(isFilled ? columnsInView : BUFFER_COLUMNS, rows);
     // The last column is left for the cursor.
     const wrapColumns = Math.min(columnsInView, BUFFER_COLUMNS) - 1;
@@ -64,8 +68,7 @@ export function keepFitting(
     terminal.onCursorMove(() => (hasMoved = true)),
     terminal.onRender(() => {
       widen(terminal, columnsInView);
-      const { baseY, viewportY } = terminal.buffer.active;
-      if (staysAtEnd && viewportY < baseY) terminal.scrollToBottom();
+      if (staysAtEnd && corrections < CORRECTIONS_MAX && scrollToEnd(terminal)) corrections++;
       // A screen reader scrolls without any of `READER_EVENTS`.
       if (terminal.options.screenReaderMode) release();
       if (hasMoved) follow(place, terminal, columnsInView);
@@ -78,6 +81,16 @@ export function keepFitting(
     listening.abort();
     for (const listener of listeners) listener.dispose();
   };
+}
+
+/** Returns false if the end was already in view. */
+function scrollToEnd(terminal: Terminal): boolean {
+  const { baseY, viewportY } = terminal.buffer.active;
+  if (viewportY === baseY) return false;
+  // The scroll bar can be at its end while the rows aren't. Moving it makes xterm.js resync them.
+  terminal.scrollLines(-1);
+  terminal.scrollToBottom();
+  return true;
 }
 
 /** Makes the paper as wide as its longest line, so that nothing scrolls without need. */
