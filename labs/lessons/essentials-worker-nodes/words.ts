@@ -46,7 +46,7 @@ export const words: LessonWords = {
           solution: ['kubectl run hello --image=nginx', 'sleep 10'],
         },
         {
-          text: 'Once it’s running, make its container exit: `kubectl exec hello -- nginx -s stop`.',
+          text: 'Once it runs, make its container exit: `kubectl exec hello -- nginx -s stop`.',
           hint: '`kubectl exec` runs a command inside the container, once the pod is running.',
           command: 'kubectl exec hello -- nginx -s stop',
           solution: ['kubectl exec hello -- nginx -s stop', 'sleep 5'],
