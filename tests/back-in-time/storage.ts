@@ -1,4 +1,4 @@
-/** A browser's storage, with as much room as it is given. Units: characters */
+/** A fake `localStorage` that rejects any value longer than `room` characters. */
 export class Storage {
   readonly texts = new Map<string, string>();
   room = Number.MAX_SAFE_INTEGER;

@@ -1,4 +1,4 @@
-/* A reader goes back in a lab, does it otherwise, and returns: on a real lab, without a browser. */
+/* Rewinding, branching and returning to a previous run, on a real lab without a browser. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { words } from '../../labs/lessons/quorum/words.ts';
 import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
@@ -61,7 +61,7 @@ it('goes back before a fault, does it otherwise, and returns to what was left', 
   expect(reader.lab.running).toBe(1);
   await reader.run('etcdctl put colour green');
 
-  // After a reload both are there.
+  // Both runs survive a reload.
   reader.session.close();
   const later = new Reader();
   await vi.waitFor(() => expect(later.session.boot.value).toBe('ready'), 20_000);

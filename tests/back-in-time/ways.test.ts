@@ -1,4 +1,4 @@
-/* The ways that were left: which are kept, and how a browser keeps them. */
+/* Previous runs of a lab: which ones are kept, and how they are stored in the browser. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
@@ -22,7 +22,7 @@ function way(...lines: string[]): LabRecord {
   return { head: head as LabRecord['head'], inputs };
 }
 
-/** What a page finds that opens now, named by the last that was done. */
+/** The runs that a newly opened page would load, each as the first letter of its last command. */
 function stored(): string[] {
   return new Ways('quorum').all.value.map(({ inputs }) => actionsOf(inputs).at(-1)!.name[1]!);
 }

@@ -24,7 +24,7 @@ import { sign } from '../api/certificates.ts';
 
 const PORT = 6443;
 
-/** The file of the drills: nothing is passed on to another server once one was chosen. */
+/** The drills' configuration. Without `option redispatch`, retries go to the same server. */
 export const configuration = `global
     log /dev/log local0
     maxconn 4000
@@ -52,10 +52,10 @@ backend kube-apiserver
     server cp-3 10.0.0.23:6443
 `;
 
-/** Three servers that answer /healthz over TLS, a balancer before them, and a client. */
+/** Three servers that serve /healthz over TLS, HAProxy in front of them, and a client. */
 export function makeBalanced(text = configuration, dead: readonly number[] = []) {
   const kernel = new Kernel('balancer');
-  /** What a server answers; 0: nothing. */
+  /** The HTTP status that each server returns. 0 means that it never responds. */
   const statuses = new Map<string, number>();
   const api: Program = function* (process) {
     const listener = Listener.open(process, PORT);
@@ -99,13 +99,12 @@ export function makeBalanced(text = configuration, dead: readonly number[] = [])
     servers,
     statuses,
     run,
-    /** Runs a command on the balancer. Shape: what it printed, and its code */
+    /** Runs a command on the load balancer's host, and returns its output and exit code. */
     command: (line: string) => command(kernel, lb, line),
-    /** Starts a server again. */
     revive: (at: number) => (servers[at] = spawn(machines[at]!, api)),
-    /** Asks through the balancer. Shape: who answered, or how it ended; and the seconds it took */
+    /** Connects through HAProxy. Returns `answered` or the error, and the seconds it took. */
     ask: (limit = 15) => ask(kernel, client, limit),
-    /** Opens a connection through the balancer and keeps it. */
+    /** Opens a connection through HAProxy and keeps it open. */
     hold: () => hold(kernel, client),
     journal: () => lb.journal.since().map(({ message }) => message),
   };
@@ -184,7 +183,7 @@ function* converse(connection: Connection) {
   return typeof answer === 'string' ? answer : 'answered';
 }
 
-/** What the balancer lets an onlooker see. */
+/** The state that HAProxy exposes to the diagram. */
 export function viewOf({ lb }: ReturnType<typeof makeBalanced>): BalancerView {
   return lb.systemd.find('haproxy.service')!.mainProcess!.view!() as BalancerView;
 }

@@ -24,7 +24,7 @@ test('three failures two seconds apart take a server down, two successes bring i
   );
 });
 
-// Measured with HAProxy 2.6.12: frozen, a server went down after 11.3 s, at 4 s for a failed check.
+// Measured with HAProxy 2.6.12: a frozen server went down after 11.3 s, at 4 s per failed check.
 test('a frozen server is found out by checks that run out of time', () => {
   const lab = makeBalanced();
   const frozenUs = lab.kernel.nowUs;
@@ -36,7 +36,7 @@ test('a frozen server is found out by checks that run out of time', () => {
   expect(lab.journal().join('\n')).toContain('reason: Layer6 timeout, check duration: 2000ms.');
 });
 
-// Measured with HAProxy 2.6.12: a handshake had 2 s, an answer 5 s.
+// Measured with HAProxy 2.6.12: the handshake timed out after 2 s, the response after 5 s.
 test('timeout check counts for the answer alone', () => {
   const lab = makeBalanced(configuration.replace('retries 3', 'retries 3\n    timeout check 5s'));
   lab.statuses.set('cp-1', 0);
@@ -47,7 +47,7 @@ test('timeout check counts for the answer alone', () => {
   expect(journal).toContain('cp-2 is DOWN, reason: Layer6 timeout, check duration: 2000ms');
 });
 
-/** When a server was checked, in seconds since `fromUs`. */
+/** Starts recording a server's health checks, in seconds from now. */
 function checksOf(lab: ReturnType<typeof makeBalanced>, server: string): () => number[] {
   const fromUs = lab.kernel.nowUs;
   const times: number[] = [];
@@ -75,7 +75,8 @@ test('a server that is dead at the start is down after one check', () => {
   expect(viewOf(lab).servers.map(({ isUp }) => isUp)).toEqual([true, false, true]);
 });
 
-// Measured with HAProxy 2.6.12: 500s at 3.6, 4.7, 5.7 (down), 9.7, 13.7 s; after that 1 s to be up.
+// For the fastinter test below, measured with HAProxy 2.6.12: checks returned 500 at 3.6, 4.7, 5.7
+// (marked down), 9.7 and 13.7 s. Once they passed again, the server was up in 1 s.
 test('a server is asked at the port that its line names for that', () => {
   const text = configuration
     .replace('10.0.0.21:6443', '10.0.0.21:6443 port 8443')

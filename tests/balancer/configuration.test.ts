@@ -7,12 +7,12 @@ import { Kernel, NullStream, SECOND, Stream } from '../../labs/cluster/kernel/in
 import { Machine } from '../../labs/cluster/machine/index.ts';
 import { kubeadmConfiguration } from './kubeadm-configuration.ts';
 
-/** What HAProxy 2.6.12 said of a file; each change is a pattern and what stands in its place. */
+/** HAProxy 2.6.12's output for an edited file. Each change is a pattern and its replacement. */
 interface Recorded {
   readonly changes: readonly [string, string][];
   readonly code: number;
   readonly stdout: string;
-  /** Without the two lines that name the program, and `PID` for the process. */
+  /** Omits the version and path lines, and has `PID` in place of the process ID. */
   readonly stderr: readonly string[];
 }
 
@@ -28,7 +28,7 @@ class Collector extends Stream {
   }
 }
 
-/** Runs `haproxy` in a folder that holds wrong.cfg. */
+/** Runs `haproxy` in a directory where wrong.cfg contains `text`. */
 function run(text: string, argv: readonly string[]) {
   const kernel = new Kernel('configuration');
   const machine = new Machine(kernel, {

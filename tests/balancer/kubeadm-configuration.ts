@@ -1,4 +1,4 @@
-/** HAProxy before API servers, as kubeadm's guide has it; the recordings were made with it. */
+/** The HAProxy configuration from kubeadm's guide. The recordings were made with it. */
 export const kubeadmConfiguration = `\
 global
     log stdout format raw local0

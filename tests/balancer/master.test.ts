@@ -16,7 +16,7 @@ function workersOf(lab: Lab) {
   return [...lab.lb.processes.values()].filter(({ parentPid }) => parentPid === mainOf(lab).pid);
 }
 
-/** What the unit's journal has gained. */
+/** The journal lines written while `act` runs. */
 function newLines(lab: Lab, act: () => void): string[] {
   const { length } = lab.journal();
   act();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { configuration, makeBalanced } from './balanced.ts';
 
-/** What the log says of sessions, without client and time. */
+/** The session log lines, without the client address and timestamp. */
 function sessionsOf(lab: ReturnType<typeof makeBalanced>): string[] {
   return lab.journal().flatMap((line) => {
     return /\d{3}\] kube-apiserver (?:kube-apiserver\/)?(.*)/.exec(line)?.[1] ?? [];
@@ -56,7 +56,7 @@ test('with redispatch only the last try goes elsewhere, where the client chooses
   expect(seconds).toBeCloseTo(3, 1);
 });
 
-// Measured with HAProxy 2.6.12: four times 2 s, no pauses between, `1/-1/8006 0 sC 1/1/0/0/3 0/0`
+// Measured with HAProxy 2.6.12: four 2 s attempts with no pause, `1/-1/8006 0 sC 1/1/0/0/3 0/0`
 test('a silent server costs four times timeout connect', () => {
   const lab = makeBalanced(
     configuration.replace('connect 5s', 'connect 2s').replace('server check', 'server'),

@@ -6,11 +6,11 @@ import { NullStream, SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { LineService } from '../../labs/cluster/machine/index.ts';
 import { makeBalanced } from './balanced.ts';
 
-/* What HAProxy 2.6.12 said on loopback, step by step: three servers fail and come back. */
+/* HAProxy 2.6.12's statistics, recorded on loopback while its three servers fail and recover. */
 interface Recorded {
   readonly columns: string;
   readonly moments: readonly { readonly name: string; readonly rows: readonly string[] }[];
-  /** What it said when servers were maintained, drained and made ready. */
+  /** Its log while servers were set to maint, drain and ready. */
   readonly journal: readonly string[];
 }
 
@@ -82,7 +82,7 @@ function open(level = ' level admin') {
   return { ...lab, tell, get };
 }
 
-/** Waits, bytes and rates are the machine's; the ports were loopback's. */
+/** Columns that depend on the recording host: timings, byte counts, rates and addresses. */
 const VARYING = new RegExp(
   '^(bin|bout|rate.*|conn_rate.*|lastchg|lastsess|downtime|check_duration|[cqrt]time.*|' +
     'need_conn_est|h1_.*|addr|-)$',
@@ -97,7 +97,7 @@ function fixed(line: string): Record<string, string> {
   );
 }
 
-/** What was done before each recorded moment. */
+/** The action that preceded each recorded snapshot. */
 const steps: Readonly<Record<string, (lab: ReturnType<typeof open>) => void>> = {
   'cp-2 answers 500': ({ statuses, run }) => {
     statuses.set('cp-2', 500);

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
-/** What npm would pack, without making anything. */
+/** The files that `npm pack` would include. */
 function listPacked(): string[] {
   const npm = process.env['npm_execpath'] ?? '';
   const args = ['pack', '--dry-run', '--json', '--ignore-scripts'];

@@ -125,7 +125,7 @@ test('an export says at once what to do where nothing can be written', () => {
       './site': "the directory can't be created. Choose another location.",
     }),
   };
-  // In a process of its own: it gives up the rights of root, and is ended if it hangs.
+  // A child process, so that it can drop root privileges and be killed if it hangs.
   const script = `
     import { rmdirSync } from 'node:fs';
     import { exportSite } from '${new URL('../../command/export.mjs', import.meta.url).href}';

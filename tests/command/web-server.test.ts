@@ -1,4 +1,4 @@
-// What a site says to the web server that holds it, and to a device that keeps it.
+// The generated nginx configuration, and the list of files to save for offline use.
 import { expect, test } from 'vitest';
 import { describeToNginx } from '../../command/nginx.mjs';
 import { listForOffline } from '../../command/offline.mjs';

@@ -1,15 +1,14 @@
 import { mask } from './mask.ts';
 import type { RecordedCase } from './recorded-case.ts';
 
-/** What a run printed, how it ended and how long it took. */
 export type Outcome = Required<Pick<RecordedCase, 'stdout' | 'stderr' | 'code' | 'seconds'>>;
 
-/** True for a case whose output can be compared: it is known, and two real runs agree on it. */
+/** Whether the recording includes its output, and two real runs agreed on that output. */
 export function isComparable({ held, volatile, stdout }: RecordedCase): boolean {
   return !held && !volatile && stdout !== undefined;
 }
 
-/** What is compared of an outcome; waits shorter than 3 s are not. */
+/** Normalizes an outcome for comparison. Durations under 3 s are ignored. */
 export function comparable(recorded: RecordedCase, outcome: Partial<Outcome>): unknown {
   const isOrdered = /etcdctl (watch|txn)|--prev-kv|get .*--order/.test(recorded.cmd);
   return {

@@ -4,7 +4,7 @@ const silent = 'the recorded kubelets, which run no containers, tell of none';
 
 const hollow = 'a recorded pod runs no program, so it is ready at once';
 
-/** Cases in which the lab differs from what was recorded, and why that is so. */
+/** Known differences between the lab and the recordings, with the reason for each. */
 export const differing: Readonly<Record<string, string>> = {
   'etcd-076-member-add': order,
   'etcd-078-member-add-again-while-unstarted': order,

@@ -4,15 +4,15 @@ import { comparable } from './compare.ts';
 import type { RecordedCase } from './recorded-case.ts';
 import { ReferenceEtcd } from './reference-etcd.ts';
 
-/** Many command lines and what the real programs answered, one after the other. */
+/** A sequence of commands, with the output of the real programs. */
 interface Recording {
   readonly note: string;
-  /** Stands in the help of every command: `{{GLOBAL OPTIONS}}`. */
+  /** The text that replaces `{{GLOBAL OPTIONS}}` in each command's help. */
   readonly globalOptions: string;
   readonly cases: readonly Line[];
 }
 
-/** A line that is only run, for those after it, has no output but the reason why. */
+/** A case with `differs` has that reason instead of output. It runs because later cases need it. */
 type Line = RecordedCase & { readonly differs?: string };
 
 const folder = new URL('./lines/', import.meta.url);

@@ -1,8 +1,6 @@
 /**
- * What two runs of the real programs differ in, and what the model need not repeat: times, waits,
- * random ids, addresses, sizes, the width of a column.
- *
- * Shape: the masks of the project's comparison of recordings
+ * Values that vary between two runs of the real programs, so the simulator needn't reproduce them:
+ * timestamps, durations, random IDs, IP addresses, sizes and column widths.
  */
 const masks: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, '<uid>'],
@@ -53,7 +51,7 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/-{4,}/g, '----'],
 ];
 
-/** Masks a text; its lines are sorted where their order may follow what is random. */
+/** Applies the masks. Unless `isOrdered`, also sorts the lines, whose order may be random. */
 export function mask(text: string, isOrdered = false): string {
   let masked = text;
   for (const [pattern, to] of masks) masked = masked.replace(pattern, to);

@@ -15,16 +15,15 @@ import { largeFile, ReferenceKubectl, SERVER, users } from './reference-kubectl.
 
 const ADDRESS = '127.0.0.1';
 const PORT = 16_443;
-/** How often virtual time follows the clock. Units: milliseconds */
+/** How often virtual time catches up with the wall clock. */
 const TICK_MS = 4;
-/** The longest that a case may take. Units: milliseconds */
 const CASE_MAX_MS = 150_000;
 
 /**
- * The cluster of the recordings, with its API server at a port of this machine, and a folder in
- * which a real kubectl finds what it found then.
+ * Runs a real kubectl against the simulated reference cluster. The API server listens on a local
+ * port, and a temporary directory holds the files that the recordings used.
  *
- * Keeps:   what a case says is run as it stands, by this machine's shell
+ * Each recorded command is run unchanged by the host's own shell.
  */
 export class RealKubectl {
   readonly #reference = new ReferenceKubectl();

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** A recorded command of a real program; without output where that is withheld. */
+/** A recorded command of a real program. The output is missing if it is withheld (`held`). */
 export interface RecordedCase {
   readonly id: string;
   readonly cmd: string;
   readonly stdin?: string | null;
-  /** What lies in the folder where it is run, by name. */
+  /** The files in the working directory, by name. */
   readonly files?: Readonly<Record<string, string>>;
   readonly stdout?: string;
   readonly stderr?: string;
@@ -17,7 +17,7 @@ export interface RecordedCase {
   readonly env?: { readonly ETCDCTL_ENDPOINTS: string };
 }
 
-/** The cases of a folder by file name, in the order in which they were recorded. */
+/** The cases in a directory by file name, in recording order. */
 export function readCases(folder: string | URL): ReadonlyMap<string, RecordedCase> {
   const base = folder instanceof URL ? fileURLToPath(folder) : folder;
   const files = readdirSync(base).filter((name) => name.endsWith('.json'));
@@ -29,7 +29,7 @@ export function readCases(folder: string | URL): ReadonlyMap<string, RecordedCas
   );
 }
 
-/** Shape: `etcd-049-lease-expire` is 49. */
+/** For example, 49 for `etcd-049-lease-expire`. */
 export function numberOf({ id }: RecordedCase): number {
   return Number(/\d+/.exec(id)![0]);
 }

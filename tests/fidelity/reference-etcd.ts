@@ -3,27 +3,27 @@ import { shellPrograms } from '../shell/run.ts';
 import { numberOf, type RecordedCase } from './recorded-case.ts';
 import { Roles } from './roles.ts';
 
-/** Where the cases are run; the members keep their data below. */
+/** The working directory of the cases. The members' data directories are under it. */
 const FOLDER = '/root/reference';
-/** Members must have been connected for 5 s before another one may be added. Units: seconds. */
+/** etcd accepts a new member only after the existing ones have been connected for 5 s. */
 const SETTLED_S = 8;
-/** What a real shell takes to start the next command: followers have applied the last one then. */
+/** A real shell's delay between commands, which is enough for followers to apply a write. */
 const BETWEEN_S = 0.02;
 const bash = shellPrograms.get('/bin/bash')!;
 
 /**
- * The machine on which the cases of etcdctl were recorded, and what its owner did between them:
- * three members, of which etcd-2 leads in the beginning; later one with a small quota; later three
- * others, which a learner joins.
+ * Reproduces the host on which the etcdctl cases were recorded, and the changes made between them.
+ * It starts with three members led by etcd-2. Later cases use one member with a small quota, and
+ * then a new three-member cluster that a learner joins.
  */
 export class ReferenceEtcd {
   cluster = ofThree();
   readonly #roles = new Roles();
   readonly #killed: TestMember[] = [];
-  /** What `member add` said that the new member is to be told. */
+  /** The output of `member add`, which has the new member's environment variables. */
   #newMember = '';
 
-  /** Does what happened before a case. Source: the recordings' notes */
+  /** Repeats what was done before a case, according to the recordings' notes. */
   #prepare(recorded: RecordedCase): void {
     const { cluster } = this;
     const steps: Readonly<Record<number, () => void>> = {
@@ -82,7 +82,7 @@ export class ReferenceEtcd {
     member.process!.signal('SIGKILL');
   }
 
-  /** The learner is told what `member add` printed, and writes its log to a file. */
+  /** Starts the learner with the variables that `member add` printed, logging to a file. */
   #startLearner(): void {
     const settings = this.#newMember.split('\n').filter((line) => line.startsWith('ETCD_'));
     const [client, peer] = ['http://127.0.0.1:24294', 'http://127.0.0.1:24304'];
@@ -96,7 +96,7 @@ export class ReferenceEtcd {
     this.cluster.runFor(2);
   }
 
-  /** `E0` and its like: where clients reach a member; `P0`: where the others do. */
+  /** Environment variables with each member's client URL (`E0`…) and peer URL (`P0`…). */
   #addresses(): Record<string, string> {
     return Object.fromEntries(
       this.cluster.members.flatMap((member, at) => [
@@ -106,7 +106,7 @@ export class ReferenceEtcd {
     );
   }
 
-  /** A role, such as the living member, in the place of an address. */
+  /** Resolves a placeholder in the recording, such as the killed member, to client URLs. */
   #endpoints(role: string | undefined): string {
     const { members } = this.cluster;
     const address = (member: TestMember): string => urlOf(member, '--listen-client-urls');

@@ -23,15 +23,15 @@ import { shellPrograms, Sink, textStream } from '../shell/run.ts';
 import type { RunResult } from '../etcd/harness.ts';
 import type { RecordedCase } from './recorded-case.ts';
 
-/** Where the commands are run; kubeconfigs and certificates lie there. */
+/** The working directory of the commands, with the kubeconfigs and certificates. */
 const FOLDER = '/root/reference';
 export const SERVER = 'https://127.0.0.1:16443';
 const ADDRESS = '10.0.0.11';
-/** The longest that a case may take. Units: seconds. */
+/** The time limit for one case, in seconds. */
 const CASE_MAX = 150;
-/** What a real shell takes to start the next command. Units: seconds. */
+/** A real shell's delay between commands, in seconds. */
 const BETWEEN = 0.05;
-/** Until all nodes are Ready, and no pod of theirs is new. Units: seconds. */
+/** Seconds until every node is Ready and its pods have settled. */
 const SETTLED = 40;
 
 export const users: Readonly<Record<string, Subject>> = {
@@ -41,7 +41,7 @@ export const users: Readonly<Record<string, Subject>> = {
   scheduler: { commonName: 'system:kube-scheduler', organizations: [] },
 };
 
-/** A container of the recorded cluster did nothing, whatever its image was called. */
+/** Containers in the recorded cluster ran nothing, whatever their image. */
 const hollow: Program = () => wait(never) as ReturnType<Program>;
 
 class AnyImage extends Map<string, Program> {
@@ -53,7 +53,7 @@ class AnyImage extends Map<string, Program> {
   }
 }
 
-/** A hollow kubelet serves what a real one does, without TLS. */
+/** A hollow kubelet serves the kubelet port without TLS. */
 function speakPlainly(machine: Machine): void {
   const [served, plain] = [10_250, 10_255];
   machine.netns.filter.translations.add((to) =>
@@ -73,9 +73,9 @@ function speakPlainly(machine: Machine): void {
 }
 
 /**
- * The cluster on which the cases of kubectl were recorded: one machine with etcd, an API server, a
- * controller manager and a scheduler as plain processes, and three nodes whose containers do
- * nothing.
+ * Reproduces the cluster on which the kubectl cases were recorded: one host that runs etcd, the API
+ * server, the controller manager and the scheduler as plain processes, and three hollow nodes whose
+ * containers do nothing.
  */
 export class ReferenceKubectl {
   readonly kernel = new Kernel('reference-kubectl');
@@ -119,7 +119,6 @@ export class ReferenceKubectl {
     this.kernel.run(this.kernel.nowUs + seconds * SECOND);
   }
 
-  /** Runs until something holds, or the time is up. */
   #runUntil(holds: () => boolean, seconds: number): void {
     const endUs = this.kernel.nowUs + seconds * SECOND;
     while (!holds() && this.kernel.nowUs < endUs) this.kernel.run(this.kernel.nowUs + 1_000);
@@ -178,7 +177,7 @@ const apiserverFlags = [
   ...[`--advertise-address=${ADDRESS}`, '--secure-port=16443', '--authorization-mode=Node,RBAC'],
   ...['--etcd-servers=http://127.0.0.1:2379', '--enable-admission-plugins=NodeRestriction'],
   ...['--service-cluster-ip-range=10.96.0.0/16', '--enable-bootstrap-token-auth'],
-  // The recorded nodes had no host names but their address.
+  // The recorded nodes had only IP addresses, no hostnames.
   '--kubelet-preferred-address-types=InternalIP',
   `--client-ca-file=${FOLDER}/pki/ca.crt`,
   `--tls-cert-file=${FOLDER}/pki/apiserver.crt`,
@@ -191,7 +190,7 @@ const managerFlags = [
   ...['--cluster-cidr=10.244.0.0/16', '--allocate-node-cidrs'],
 ];
 
-/** ConfigMaps that are larger than an object may be, and than a request. */
+/** A ConfigMap with `size` bytes of data, for exceeding the object and request size limits. */
 export function largeFile(name: string, size: number): string {
   const metadata = { name };
   const data = { big: 'x'.repeat(size) };

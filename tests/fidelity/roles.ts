@@ -1,17 +1,17 @@
-/** How a program says that it has made something with an id of its own. */
+/** Matches etcdctl's output for a new lease or member, and captures its ID. */
 const CREATED = /(?:lease|Member) +([0-9a-f]{15,16}) (?:granted|added)/g;
 const ID = /\b[0-9a-f]{15,16}\b/g;
 
 /**
- * Which of our ids plays the part of a recorded one: the first lease that was granted then is the
- * first that is granted now.
+ * Maps the random IDs in a recording to those of this run, by order of creation: the first recorded
+ * lease corresponds to the first lease granted now.
  */
 export class Roles {
   readonly #ours = new Map<string, string>();
-  /** What was made where the recording does not say under which id. */
+  /** IDs created by cases whose output is withheld, so their recorded IDs aren't known yet. */
   #unclaimed: string[] = [];
 
-  /** The command line with our ids in it. */
+  /** Replaces the recorded IDs in a command line with this run's. */
   translate(line: string): string {
     return line.replace(ID, (recorded) => {
       const known = this.#ours.get(recorded) ?? this.#unclaimed.shift();
@@ -21,7 +21,7 @@ export class Roles {
     });
   }
 
-  /** Notes what a command made. `recorded` is undefined where its output is withheld. */
+  /** Registers the IDs that a command created. `recorded` is undefined if it is withheld. */
   note(got: string, recorded: string | undefined): void {
     const made = idsIn(got);
     if (recorded === undefined) this.#unclaimed.push(...made);

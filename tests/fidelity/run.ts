@@ -78,7 +78,7 @@ function judge(recorded: RecordedCase, got: RecordedCase): void {
   all.compared++;
   if (isSame) all.matched++;
   const reason = differing[id];
-  // The reasons are those of the lab's own kubectl: the real one may do better.
+  // The listed reasons are about the lab's kubectl, so the real one may match anyway.
   if (isSame && (reason === undefined || values.with)) return;
   const said = isSame ? `matches, and is listed: ${reason}` : (reason ?? 'differs');
   process.stdout.write(`${id}: ${said}\n`);

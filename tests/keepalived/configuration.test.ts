@@ -6,7 +6,7 @@ import { Machine } from '../../labs/cluster/machine/index.ts';
 import { coreutilsPrograms } from '../../labs/shell/coreutils/index.ts';
 import { psmiscPrograms } from '../../labs/shell/psmisc/index.ts';
 
-/** What keepalived 2.2.7 said of a file; each change is a pattern and what stands in its place. */
+/** keepalived 2.2.7's output for an edited file. Each change is a pattern and its replacement. */
 interface Recorded {
   readonly changes: readonly [string, string][];
   readonly code: number;
@@ -63,7 +63,7 @@ class Collector extends Stream {
   }
 }
 
-/** Runs `keepalived` in a folder that holds wrong.conf. */
+/** Runs `keepalived` in a directory where wrong.conf contains `text`. */
 function run(text: string, argv: readonly string[]) {
   const kernel = new Kernel('configuration');
   const machine = new Machine(kernel, {
@@ -86,7 +86,10 @@ function run(text: string, argv: readonly string[]) {
   return { code: process.exit?.code, stdout: stdout.text, stderr: said };
 }
 
-/** As Python's `re.sub` with `re.M` was used; `(?s)` at the start and `$` at the end without it. */
+/**
+ * Mimics the Python `re.sub` call that made the recordings. It used `re.M`, except for patterns
+ * that start with `(?s)` or end with `$`.
+ */
 function change(text: string, [from, to]: readonly [string, string]): string {
   const isWhole = from.startsWith('(?s)');
   const flags = isWhole ? 's' : from.endsWith('$') ? '' : 'm';

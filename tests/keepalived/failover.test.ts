@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { journal, makeTwo, viewOf, type Lab } from './two-balancers.ts';
 
-/** Master_Down_Interval of a router: three times a second, and the skew. */
+/** VRRP's Master_Down_Interval: three advert intervals of one second, plus the skew. */
 const downSeconds = (priority: number): number => 3 + (256 - priority) / 256;
 
-/** Lets the first balancer take the address, and a few adverts pass. */
+/** Waits until the first load balancer holds the VIP and has sent a few adverts. */
 function settled(...settings: Parameters<typeof makeTwo>): Lab {
   const lab = makeTwo(...settings);
   lab.until(lab.one);
@@ -12,14 +12,14 @@ function settled(...settings: Parameters<typeof makeTwo>): Lab {
   return lab;
 }
 
-/** What the process that speaks VRRP has added to both journals. */
+/** The lines that each host's VRRP process logs while `act` runs. */
 function newLines({ one, two }: Lab, act: () => void): [string[], string[]] {
   const before = [one, two].map((machine) => journal(machine).length);
   act();
   return [journal(one).slice(before[0]), journal(two).slice(before[1])];
 }
 
-/** The cable between the two balancers, both ways. */
+/** Partitions or reconnects the two load balancers, in both directions. */
 function setCable({ network, one, two }: Lab, change: { readonly isCut: boolean }): void {
   network.setLink(one, two, change);
   network.setLink(two, one, change);

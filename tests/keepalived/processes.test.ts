@@ -11,7 +11,7 @@ function settled(...settings: Parameters<typeof makeTwo>): Lab {
   return lab;
 }
 
-/** What one of keepalived's processes has added to the journal of a machine. */
+/** The lines that one of keepalived's two processes logs while `act` runs. */
 function newLines(machine: Machine, who: 'main' | 'vrrp', act: () => void): string[] {
   const { length } = journal(machine, who);
   act();

@@ -38,13 +38,13 @@ export interface Settings {
   readonly state?: 'MASTER' | 'BACKUP';
   readonly priority?: number;
   readonly script?: string;
-  /** Lines more for the instance and for the script. */
+  /** Extra lines for the `vrrp_instance` block. `scriptMore` is the same for `vrrp_script`. */
   readonly more?: string;
   readonly scriptMore?: string;
   readonly globals?: string;
 }
 
-/** kubeadm's file, but that a lost HAProxy is noticed within two seconds. */
+/** The configuration from kubeadm's guide, changed to detect a dead HAProxy in two seconds. */
 export function configuration(number: 1 | 2, settings: Settings = {}): string {
   const isFirst = number === 1;
   const { state = isFirst ? 'MASTER' : 'BACKUP', priority = isFirst ? 101 : 100 } = settings;
@@ -83,7 +83,7 @@ vrrp_instance VI_1 {
 `;
 }
 
-/** Two balancers with one address before a server, and a client. */
+/** Two load balancers that share a VIP in front of one server, and a client. */
 export function makeTwo(first: Settings = {}, second: Settings = {}) {
   const kernel = new Kernel('keepalived');
   const make = (name: string, address: string, files = {}): Machine => {
@@ -123,7 +123,7 @@ export function makeTwo(first: Settings = {}, second: Settings = {}) {
     two,
     client,
     run,
-    /** Runs on until a machine holds the address, or gives up. Shape: the seconds that it took */
+    /** Waits until a host holds (or releases) the VIP. Returns the seconds, or NaN on timeout. */
     until: (machine: Machine, isHeld = true, limit = 60): number => {
       const startUs = kernel.nowUs;
       while (machine.netns.movableAddresses.has(VIP) !== isHeld) {
@@ -132,15 +132,14 @@ export function makeTwo(first: Settings = {}, second: Settings = {}) {
       }
       return (kernel.nowUs - startUs) / SECOND;
     },
-    /** Who of the two holds the address. */
+    /** The names of the hosts that hold the VIP. */
     holders: () => [one, two].filter(holds).map(({ name }) => name),
-    /** Runs a command line. */
     command: (machine: Machine, line: string): void => {
       const argv = ['bash', '-c', line];
       spawn(machine, machine.findProgram('bash', '/')!.program, argv);
       run(0.01);
     },
-    /** Who answers at the address, or how the call ended. */
+    /** Connects to the VIP, and returns the name of the host that responded, or the error. */
     ask: () => ask(kernel, client),
     hold: () => hold(kernel, client),
   };
@@ -157,7 +156,7 @@ function spawn(machine: Machine, program: Program, argv: readonly string[] = ['t
   machine.spawn({ program, argv, streams });
 }
 
-/** Says back whatever it is told. */
+/** An echo server. */
 const serve: Program = function* (process) {
   const listener = Listener.open(process, 6443);
   if (listener === 'EADDRINUSE') return 1;
@@ -178,7 +177,7 @@ function ask(kernel: Kernel, client: Machine): string {
   return answer;
 }
 
-/** Opens a connection to the address and says something on it. */
+/** Opens a connection to the VIP, sends one message and keeps the connection open. */
 function hold(kernel: Kernel, client: Machine) {
   const held: { connection?: Connection; heard: string[]; say: () => void } = {
     heard: [],
@@ -202,7 +201,7 @@ function hold(kernel: Kernel, client: Machine) {
   return held;
 }
 
-/** What keepalived has written to a machine's journal: `vrrp` for the process that speaks VRRP. */
+/** The journal messages of keepalived's main process or its VRRP child. */
 export function journal(machine: Machine, who: 'main' | 'vrrp' = 'vrrp'): string[] {
   const identifier = who === 'main' ? 'Keepalived' : 'Keepalived_vrrp';
   const lines = machine.journal.since().filter((entry) => entry.identifier === identifier);

@@ -8,7 +8,7 @@ beforeAll(() => {
   desk = new Desk(new ApiLab('apply').start());
 });
 
-/** Writes a pod's manifest, applies it, and says what kubectl printed. */
+/** Applies a pod manifest and returns kubectl's output. */
 function applyPod(fields: string, spec = ''): string {
   const pod = `apiVersion: v1
 kind: Pod

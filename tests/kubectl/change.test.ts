@@ -9,7 +9,7 @@ beforeAll(() => {
   desk.run('kubectl create -f -', 'apiVersion: v1\nkind: Node\nmetadata: {name: n1}\n');
 });
 
-/** What a line printed, on either stream. */
+/** Returns standard output followed by standard error. */
 function say(line: string, stdin = ''): string {
   const { stderr, stdout } = desk.run(line, stdin);
   return stdout + stderr;

@@ -4,8 +4,8 @@ import { ApiLab } from '../apiserver/harness.ts';
 import { Desk } from './desk.ts';
 
 /*
- * The recorded layout, blank by blank. The objects are made so that every cell is as wide as it was
- * when it was recorded: only the times differ.
+ * Compares the output with a recording, including whitespace. The objects are built so that every
+ * cell has its recorded width, and only the timestamps differ.
  */
 const recorded = (name: string): string[] =>
   readFileSync(new URL(`./${name}.txt`, import.meta.url), 'utf8').split('\n');
@@ -165,7 +165,7 @@ describe('kubectl describe', () => {
     const of = { kind: 'Node', name: 'worker-1', uid };
     const what = 'Node worker-1 event: Registered Node worker-1 in Controller';
     const body = event('n1', of, 'RegisteredNode', 'node-controller', what);
-    // An event of a node stands in the default namespace and names none.
+    // A node's events are in the default namespace, but their involvedObject has no namespace.
     lab.request('POST', events, { body });
     lab.run(1.2);
     const { stdout } = desk.run('kubectl describe node worker-1');

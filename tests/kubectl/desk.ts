@@ -7,7 +7,6 @@ import { kubeconfig } from '../api/kubeconfig.ts';
 import { type ApiLab, users } from '../apiserver/harness.ts';
 import { shellPrograms, Sink, textStream } from '../shell/run.ts';
 
-/** What a command line printed, its status, and how long it took. */
 export interface DeskRun {
   readonly stdout: string;
   readonly stderr: string;
@@ -15,9 +14,7 @@ export interface DeskRun {
   readonly seconds: number;
 }
 
-/**
- * A machine to sit at, next to a control plane: with a shell, kubectl, curl and kubeconfig files.
- */
+/** A test workstation next to a control plane, with a shell, kubectl, curl and kubeconfig files. */
 export class Desk {
   readonly lab: ApiLab;
   readonly machine: Machine;
@@ -40,7 +37,7 @@ export class Desk {
     this.machine.boot();
   }
 
-  /** Starts a line of bash in the folder that has the kubeconfig files. */
+  /** Starts a bash command in the directory that has the kubeconfig files. */
   start(line: string, stdin = ''): { process: Process; out: Sink; err: Sink } {
     const [out, err] = [new Sink(), new Sink()];
     const process = this.machine.spawn({
@@ -58,7 +55,7 @@ export class Desk {
     return { process, out, err };
   }
 
-  /** Runs a line to its end. Errors: throws where it does not end within `limit` seconds */
+  /** Runs a command to completion. Throws if it takes more than `limit` seconds. */
   run(line: string, stdin = '', limit = 120): DeskRun {
     const { kernel } = this.lab;
     const startUs = kernel.nowUs;

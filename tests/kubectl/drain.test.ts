@@ -3,7 +3,7 @@ import { ApiLab } from '../apiserver/harness.ts';
 import { Desk } from './desk.ts';
 import { makeNodes } from './nodes.ts';
 
-/** No kubelet runs here: a pod that is to end with grace never does. */
+/** There are no kubelets here, so a pod that is deleted with a grace period never goes away. */
 let desk: Desk;
 
 beforeEach(() => {

@@ -41,7 +41,7 @@ describe('kubectl events', () => {
         '60s                 Warning   Noticed   Pod/web          b was noticed\n' +
         '30s (x3 over 60s)   Normal    Noticed   Deployment/web   a was noticed\n',
     );
-    // A table of the server has no room for how often.
+    // The server-side table doesn't include the repeat count.
     expect(desk.run('kubectl get events').stdout).toMatch(/^30s +Normal/m);
   });
 

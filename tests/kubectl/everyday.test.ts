@@ -8,7 +8,7 @@ beforeAll(() => {
   desk = new Desk(new ApiLab('everyday').start());
 });
 
-/** What a line printed, on either stream. */
+/** Returns standard output followed by standard error. */
 function say(line: string, stdin = ''): string {
   const { stderr, stdout } = desk.run(line, stdin);
   return stdout + stderr;

@@ -1,6 +1,6 @@
 import type { Desk } from './desk.ts';
 
-/** Makes the nodes and Leases that kubelets would, as the recorded cluster had them. */
+/** Creates Nodes and Leases like those of the recorded cluster, without running kubelets. */
 export function makeNodes(desk: Desk, count: number): void {
   const { lab } = desk;
   for (let at = 1; at <= count; at++) {

@@ -3,7 +3,7 @@ import type { ApiServerView } from '../../labs/cluster/apiserver/apiserver.ts';
 import { ApiLab } from '../apiserver/harness.ts';
 import { Desk } from './desk.ts';
 
-/** A desk whose proxy serves already. */
+/** A workstation with `kubectl proxy` already running. */
 function withProxy(seed: string, flags = ''): Desk {
   const desk = new Desk(new ApiLab(seed).start());
   desk.start(`kubectl proxy ${flags} > proxy.out 2> proxy.err`);

@@ -5,7 +5,7 @@ import { Desk, type DeskRun } from './desk.ts';
 import { mask } from '../fidelity/mask.ts';
 import { makeNodes } from './nodes.ts';
 
-/** A recorded command of the real kubectl or curl; without output where that is withheld. */
+/** A recorded command of the real kubectl or curl. The output is missing if it is withheld. */
 interface Case {
   readonly id: string;
   readonly cmd: string;
@@ -44,7 +44,7 @@ function check(desk: Desk, recorded: Case): void {
   }
 }
 
-/** A pod that an earlier case of the recording left. */
+/** A pod that an earlier case in the recording had created. */
 const hugecpu = `apiVersion: v1
 kind: Pod
 metadata: {name: hugecpu}

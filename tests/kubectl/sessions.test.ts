@@ -1,5 +1,5 @@
-// Each file of sessions/ has what kubectl 1.36.4 printed, line after line, against a served lab and
-// in the namespace that the file is named after.
+// Each file in sessions/ has commands and the output of kubectl 1.36.4, recorded against a served
+// lab in the namespace that the file is named after.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';

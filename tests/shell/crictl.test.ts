@@ -24,7 +24,7 @@ const etcd: Program = function* (process) {
   return yield* wait(never);
 };
 
-/** A machine with containerd, and a pod of one container. */
+/** A host that runs containerd and one single-container pod. */
 function makeLab() {
   const kernel = new Kernel('crictl');
   const programs = new Map([...shellPrograms, ...crictlPrograms]);

@@ -5,7 +5,7 @@ import { makeMachine, runBash, shellPrograms } from './run.ts';
 
 const LIFETIMES = '       valid_lft forever preferred_lft forever';
 
-/** A machine that holds an address which may move. */
+/** A host that holds a virtual IP. */
 function makeHolder(): Machine {
   const machine = makeMachine();
   machine.netns.takeAddress('10.0.0.100');

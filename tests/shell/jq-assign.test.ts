@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { toolbox } from '../../labs/shell/kubernetes-programs.ts';
 import { makeMachine, runBash } from './run.ts';
 
-/** What jq 1.6 prints. */
+/** The expected output is from jq 1.6. */
 const cases: readonly (readonly [filter: string, input: string, output: string])[] = [
   ['.spec.finalizers=[]', '{"spec":{"finalizers":["kubernetes"]}}', '{"spec":{"finalizers":[]}}'],
   ['.a.b = .c', '{"c":1}', '{"c":1,"a":{"b":1}}'],

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { makeMachine, runBash } from './run.ts';
 
-/** As root's login has it. */
+/** Runs a command with /usr/sbin on the PATH, as in root's login shell. */
 const run = (line: string, machine = makeMachine()) =>
   runBash(`PATH=/usr/sbin:$PATH; ${line}`, machine);
 
 /*
- * `iptables` and `tc` against what the real ones printed, one line after the other on one machine.
- * A recording holds `$ command`, what it printed on both outputs, and `= code`.
+ * Recordings of the real `iptables` and `tc`, replayed in order on one host. Each entry has `$
+ * command`, its standard output and error, and `= code`.
  */
 function readRecording(name: string) {
   const text = readFileSync(new URL(`recorded-network/${name}.txt`, import.meta.url), 'utf8');

@@ -4,7 +4,7 @@ import { EPOCH_SECONDS, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { Machine } from '../../labs/cluster/machine/index.ts';
 import { makeMachine, runBash, shellPrograms } from './run.ts';
 
-/* ping, nc, ss and openssl: what people look with when something does not answer. */
+/* Network troubleshooting tools: ping, nc, ss and openssl. */
 
 function makePair(): { here: Machine; there: Machine } {
   const here = makeMachine({ '/etc/hosts': '127.0.0.1 localhost\n10.0.0.2 there\n' });

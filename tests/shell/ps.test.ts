@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makeMachine, runBash } from './run.ts';
 
-/* How scripts count processes: each way of leaving the header away, and each that selects. */
+/* Scripts count processes with these ways of selecting them and omitting the header. */
 test.each([
   'ps -C sleep --no-header',
   'ps -C sleep --no-headers',

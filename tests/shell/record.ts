@@ -1,6 +1,4 @@
-/**
- * Runs the recorded commands with the real bash and GNU tools of this machine: see recording.ts.
- */
+/** Re-records every case with the host's real bash and GNU tools. See recording.ts. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,14 +1,14 @@
 /**
- * Recordings of the real bash and GNU tools, as text that reads like a session:
+ * Recordings of the real bash and GNU tools, in a format that reads like a terminal session:
  *
  *     # prose
- *     $ command          a line for `bash -c`; `> ` goes on with it
+ *     $ command          run with `bash -c`; continuation lines start with `> `
  *     output
- *     ! message          what came on standard error
- *     ? 1                the status, where it is not 0
- *     …\                 stands after output that does not end with a newline
+ *     ! message          standard error
+ *     ? 1                the exit status, unless it is 0
+ *     …\                 follows output that has no final newline
  *
- * `node tests/shell/record.ts` runs every command with the real programs and writes the files anew.
+ * `node tests/shell/record.ts` runs every command with the real programs and rewrites the files.
  */
 export interface Case {
   readonly comment: string;
@@ -18,7 +18,7 @@ export interface Case {
   readonly code: number;
 }
 
-/** Files that every case finds in its folder. */
+/** The files in every case's working directory. */
 export const startFiles: Readonly<Record<string, string>> = {
   'fruit.txt': 'apple 3\nbanana 12\ncherry 7\napple 3\nDate 1\n',
   'log.txt': 'INFO start\nWARN disk slow\nERROR lost leader\nINFO retry\nINFO retry\nerror again\n',

@@ -11,14 +11,13 @@ import { Machine } from '../../labs/cluster/machine/index.ts';
 import { makeBashPrograms } from '../../labs/shell/bash/index.ts';
 import { toolbox } from '../../labs/shell/kubernetes-programs.ts';
 
-/** What a command line printed, and its status. */
 export interface Run {
   readonly out: string;
   readonly err: string;
   readonly code: number;
 }
 
-/** Keeps all that is written to it. */
+/** A stream that collects everything written to it. */
 export class Sink extends Stream {
   text = '';
   override *write(text: string): Task<undefined> {
@@ -27,23 +26,22 @@ export class Sink extends Stream {
   }
 }
 
-/** A stream that gives a text and then ends. */
+/** A stream that yields `text`, then EOF. */
 export function textStream(text: string): Stream {
   const { reader, writer } = makePipe();
   writer.retain();
-  // Less than a pipe holds, so that the write never waits.
+  // The text must fit in the pipe's buffer, so that the write doesn't block.
   if (!writer.write(text).next().done) throw new Error('the text is too long');
   writer.release();
   return reader;
 }
 
-/** The shell and all that it can run. */
 export const shellPrograms = new Map([
   ...makeBashPrograms({ language: () => toolbox.language, completions: toolbox.completions }),
   ...toolbox.programs,
 ]);
 
-/** A machine with nothing on it but the shell and its tools. */
+/** A host with only the shell and its tools installed. */
 export function makeMachine(files: Readonly<Record<string, string>> = {}): Machine {
   const kernel = new Kernel('shell');
   const programs = shellPrograms;
@@ -53,7 +51,7 @@ export function makeMachine(files: Readonly<Record<string, string>> = {}): Machi
   return machine;
 }
 
-/** Runs `bash -c 'line'` in /srv. Errors: throws on an exception in a program */
+/** Runs `bash -c 'line'` in /srv. Rethrows any exception from a simulated program. */
 export function runBash(line: string, machine = makeMachine(), forUs = 3_600 * SECOND): Run {
   const [out, err] = [new Sink(), new Sink()];
   const { kernel } = machine;

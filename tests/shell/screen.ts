@@ -1,4 +1,4 @@
-/** A terminal's screen, small: what the editor's output looks like. */
+/** A minimal terminal emulator, for checking what a program's output looks like on screen. */
 import { charWidth } from '../../labs/shell/editor/width.ts';
 
 export class Screen {
@@ -6,7 +6,6 @@ export class Screen {
   readonly rows: number;
   row = 0;
   column = 0;
-  /** How often the bell rang. */
   bells = 0;
   isPasteBracketed = false;
   #lines: string[][] = [[]];
@@ -17,7 +16,7 @@ export class Screen {
     this.rows = rows;
   }
 
-  /** What stands on the screen, without the blanks at the ends. */
+  /** The screen's contents, without trailing whitespace. */
   get text(): string {
     const lines = this.#lines.map((line) =>
       Array.from(line, (cell) => cell ?? ' ')
@@ -60,7 +59,7 @@ export class Screen {
     [this.row, this.column] = [row - 1, column - 1];
   }
 
-  /** The second screen, on which programs draw; the first one comes back as it was. */
+  /** Switches to the alternate screen, or restores the normal one. */
   #swap(isSecond: boolean): void {
     if (isSecond) this.#first = { lines: this.#lines, row: this.row, column: this.column };
     this.#lines = isSecond ? [[]] : this.#first.lines;

@@ -7,7 +7,7 @@ import { coreutilsPrograms } from '../../labs/shell/coreutils/index.ts';
 import { procpsPrograms } from '../../labs/shell/procps/index.ts';
 import { Screen } from './screen.ts';
 
-/** A machine with a console, and somebody who types at it. */
+/** A host with a console that tests can type into and read from. */
 export class Seat {
   readonly kernel = new Kernel('seat');
   readonly machine: Machine;
@@ -36,7 +36,7 @@ export class Seat {
     this.wait(1);
   }
 
-  /** Types keys and lets what can happen at once happen. `\n` stands for Enter. */
+  /** Types keys, then runs everything that needs no virtual time. `\n` stands for Enter. */
   type(keys: string): this {
     this.console.tty.input(keys.replaceAll('\n', '\r'));
     this.kernel.settle(1_000_000);

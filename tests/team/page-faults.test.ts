@@ -1,4 +1,4 @@
-// Astro's own Markdown processor: Astro itself would take seconds to load.
+// Uses Astro's Markdown processor directly, because Astro itself takes seconds to load.
 import { satteri } from '@astrojs/markdown-satteri';
 import { expect, test } from 'vitest';
 import { pageFaults } from '../../scripts/site/page-faults.mjs';

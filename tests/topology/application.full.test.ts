@@ -3,7 +3,7 @@ import type { Fault } from '../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { open, run } from './playground-lab.ts';
 
-/** The workers whose web server answers. */
+/** The workers whose web server is responding. */
 function answering(session: Session): string[] {
   const { machines } = session.takeScene();
   return machines.filter(({ application }) => application?.isAnswering).map(({ name }) => name);
@@ -19,7 +19,7 @@ const losses: readonly (readonly [what: string, fault: Fault])[] = [
   ['frozen', { kind: 'kill', machine: 'worker-1', unit: 'nginx', signal: 'SIGSTOP' }],
 ];
 
-/* An onlooker sees of each worker whether the cluster's application answers there. */
+/* For each worker, the scene shows whether the application responds there. */
 test.each(losses)('a web server that is %s does not answer', async (_what, fault) => {
   const session = await open('stacked-1-2');
   expect(answering(session)).toEqual(['worker-1', 'worker-2']);

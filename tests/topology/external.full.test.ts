@@ -12,7 +12,7 @@ const losses: readonly (readonly [what: string, fault: (member: string) => Fault
 const parts = ['follower', 'leader'] as const;
 const cases = losses.flatMap(([what, fault]) => parts.map((role) => ({ what, role, fault })));
 
-/* External etcd: whatever becomes of one member, each API server has two others to ask. */
+/* With external etcd, each API server can still use two members when the third fails. */
 test.each(cases)(
   "no API server goes out of rotation for a $role's $what",
   async ({ role, fault }) => {
@@ -30,7 +30,7 @@ test.each(cases)(
   },
 );
 
-/** The machine of a member with a part in Raft. */
+/** The host of an etcd member that has this Raft role. */
 function memberThat(session: Session, role: 'follower' | 'leader'): string {
   const { machines } = session.takeScene();
   const found = machines.find(({ units }) => units.some(({ etcd }) => etcd?.role === role));

@@ -1,4 +1,4 @@
-/* A cluster of the playground, without a page: its time passes when a test says so. */
+/* A playground cluster without a page. Time advances only when the test calls `run`. */
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
@@ -14,7 +14,7 @@ export function run(session: Session, seconds: number): void {
   session.advance(session.nowUs + seconds * SECOND, Number.MAX_SAFE_INTEGER);
 }
 
-/** The API servers that the balancer passes requests on to. */
+/** The API servers that the load balancer has marked as up. */
 export function serversUp(session: Session): string[] {
   const units = session.takeScene().machines.flatMap((machine) => machine.units);
   const servers = units.flatMap(({ balancer }) => balancer?.servers ?? []);

@@ -3,7 +3,7 @@ import { playRecord } from '../../labs/host/replay.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { open, run, serversUp } from './playground-lab.ts';
 
-/* A zone of a region is lost, with all of its machines, and comes back. */
+/* Every host in one availability zone loses power, then recovers. */
 test.each([
   { lab: 'stacked-2-zones', zone: 'zone-a', survives: false, left: ['cp-3'] },
   { lab: 'stacked-2-zones', zone: 'zone-b', survives: true, left: ['cp-1', 'cp-2'] },
@@ -54,7 +54,7 @@ test('packets take longer between zones, and no link counts as slow for it', asy
   expect(session.takeScene().links).toEqual([]);
 });
 
-/** The control-plane machines that have power. */
+/** The control-plane nodes that are powered on. */
 function nodesOn(session: Session): string[] {
   const { machines } = session.takeScene();
   const planes = machines.filter(({ role, isOn }) => role === 'control-plane' && isOn);
