@@ -46,7 +46,7 @@ class Reader {
   }
 }
 
-it('goes back before a fault, does it otherwise, and returns to what was left', async () => {
+it('rewinds to before a fault, branches, and returns to the previous run', async () => {
   const reader = new Reader();
   await reader.run('etcdctl put colour blue');
   reader.session.fault({ kind: 'stop', machine: 'etcd-2', unit: 'etcd' }, '');

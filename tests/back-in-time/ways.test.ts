@@ -27,7 +27,7 @@ function stored(): string[] {
   return new Ways('quorum').all.value.map(({ inputs }) => actionsOf(inputs).at(-1)!.name[1]!);
 }
 
-describe('the ways that were left', () => {
+describe('previous runs', () => {
   const samples = readdirSync('tests/host/stored').filter((file) => file.startsWith('ways'));
 
   it.each(samples)('%s still opens', (file) => {
@@ -40,14 +40,14 @@ describe('the ways that were left', () => {
     expect(left!.head.passed).toEqual(['leader', 'write']);
   });
 
-  it('are the latest ones, and the reader hears when the oldest is gone', () => {
+  it('are limited to the newest, and dropping the oldest is reported', () => {
     const ways = new Ways('quorum');
     const heard = [...'abcdef'].map((line) => ways.leave(way(line)));
     expect(heard).toEqual([...Array(WAYS_KEPT).fill('kept'), 'many']);
     expect(stored()).toEqual([...'fedcb']);
   });
 
-  it('are as many as a browser has room for, and the page has the others until it is left', () => {
+  it('that do not fit in storage are still kept in memory', () => {
     const ways = new Ways('quorum');
     for (const line of 'ab') ways.leave(way(line));
     storage.room = storage.getItem('quorate:ways:quorum')!.length;
@@ -56,14 +56,14 @@ describe('the ways that were left', () => {
     expect(stored()).toEqual(['c', 'b']);
   });
 
-  it('are left alone where a newer version of the site has kept them', () => {
+  it('stored by a newer version of the site are not overwritten', () => {
     const newer = '{"format":2,"paths":"elsewhere"}';
     storage.setItem('quorate:ways:quorum', newer);
     expect(new Ways('quorum').leave(way('a'))).toBe('full');
     expect(storage.getItem('quorate:ways:quorum')).toBe(newer);
   });
 
-  it('have nothing twice, and nothing of the run that the reader goes on with', () => {
+  it('exclude duplicates and runs that the current one contains', () => {
     const ways = new Ways('quorum');
     ways.leave(way('a', 'b'));
     expect(ways.leave(way('a'), way())).toBe('kept');
@@ -73,7 +73,7 @@ describe('the ways that were left', () => {
     expect(stored()).toEqual(['c']);
   });
 
-  it('are those of all tabs', () => {
+  it('are merged across tabs', () => {
     const [one, other] = [new Ways('quorum'), new Ways('quorum')];
     one.leave(way('a'));
     other.leave(way('b'));
@@ -81,11 +81,11 @@ describe('the ways that were left', () => {
   });
 });
 
-describe('what was done', () => {
+describe('an action in the timeline', () => {
   const namesOf = (...inputs: RecordedInput[]): string[] =>
     actionsOf(inputs).map(({ name }) => name);
 
-  it('is named as it was typed, over ssh and with the keys of a line editor', () => {
+  it('is named after the typed command, with line editing applied', () => {
     const keys = [...'hostx\x7fname\r'].map((key, at) => typed(at, key));
     expect(namesOf(...keys)).toEqual(['`hostname` on workstation']);
     expect(
@@ -96,13 +96,13 @@ describe('what was done', () => {
     ).toEqual(['`/bin/ls` on workstation']);
   });
 
-  it('is no text that a program was given', () => {
+  it('is not created for input typed into a running program', () => {
     expect(namesOf(typed(1, 'nano a\r'), typed(2, 'b\r', false))).toEqual([
       '`nano a` on workstation',
     ]);
   });
 
-  it('can be gone back to before, with all of its line', () => {
+  it('rewinds to before the first keystroke of its line', () => {
     const inputs = [typed(1, 'ls\r'), typed(4, 'e'), typed(5, 'cho\t'), typed(9, '\r')];
     expect(actionsOf(inputs).at(-1)).toMatchObject({ before: 1, atUs: 4 });
   });

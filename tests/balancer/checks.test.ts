@@ -25,7 +25,7 @@ test('three failures two seconds apart take a server down, two successes bring i
 });
 
 // Measured with HAProxy 2.6.12: a frozen server went down after 11.3 s, at 4 s per failed check.
-test('a frozen server is found out by checks that run out of time', () => {
+test('a frozen server is marked down when its health checks time out', () => {
   const lab = makeBalanced();
   const frozenUs = lab.kernel.nowUs;
   lab.servers[0]!.signal('SIGSTOP');
@@ -37,7 +37,7 @@ test('a frozen server is found out by checks that run out of time', () => {
 });
 
 // Measured with HAProxy 2.6.12: the handshake timed out after 2 s, the response after 5 s.
-test('timeout check counts for the answer alone', () => {
+test('timeout check applies to the response, not to the handshake', () => {
   const lab = makeBalanced(configuration.replace('retries 3', 'retries 3\n    timeout check 5s'));
   lab.statuses.set('cp-1', 0);
   lab.servers[1]!.signal('SIGSTOP');
@@ -62,7 +62,7 @@ function pausesOf(times: readonly number[]): number[] {
   return times.slice(1).map((at, index) => Math.round((at - times[index]!) * 10) / 10);
 }
 
-test('checks of three servers fall two thirds of a second apart', () => {
+test('the checks of three servers are staggered by two thirds of a second', () => {
   const lab = makeBalanced();
   const checks = ['cp-1', 'cp-2', 'cp-3'].map((name) => checksOf(lab, name));
   lab.run(2);
@@ -77,7 +77,7 @@ test('a server that is dead at the start is down after one check', () => {
 
 // For the fastinter test below, measured with HAProxy 2.6.12: checks returned 500 at 3.6, 4.7, 5.7
 // (marked down), 9.7 and 13.7 s. Once they passed again, the server was up in 1 s.
-test('a server is asked at the port that its line names for that', () => {
+test('the port option sets the port for health checks', () => {
   const text = configuration
     .replace('10.0.0.21:6443', '10.0.0.21:6443 port 8443')
     .replace('10.0.0.22:6443', '10.0.0.22:9999 port 6443');
@@ -86,7 +86,7 @@ test('a server is asked at the port that its line names for that', () => {
   expect(viewOf(lab).servers.map(({ isUp }) => isUp)).toEqual([false, true, true]);
 });
 
-test('fastinter on the way up or down, downinter below', () => {
+test('fastinter applies during a transition, and downinter while a server is down', () => {
   const times = 'inter 3s fastinter 1s downinter 4s';
   const lab = makeBalanced(configuration.replace('inter 2s', times));
   lab.run(3);
@@ -98,7 +98,7 @@ test('fastinter on the way up or down, downinter below', () => {
   expect(pausesOf(checks())).toEqual([1, 1, 4, 4, 4, 1, 3, 3]);
 });
 
-test('option log-health-checks tells of each step', () => {
+test('option log-health-checks logs each step of a transition', () => {
   const lab = makeBalanced(
     configuration.replace('option httpchk', 'option log-health-checks\n    option httpchk'),
   );
@@ -117,7 +117,7 @@ test('option log-health-checks tells of each step', () => {
   ]);
 });
 
-test('a spare server takes over when the others are down', () => {
+test('a backup server takes over when the others are down', () => {
   const lab = makeBalanced(configuration.replace('22:6443', '22:6443 backup'));
   lab.servers[0]!.signal('SIGKILL');
   lab.servers[2]!.signal('SIGKILL');
@@ -128,7 +128,7 @@ test('a spare server takes over when the others are down', () => {
   expect(lab.ask(1).answer).toBe('answered');
 });
 
-test('an idle balancer costs little', () => {
+test('an idle load balancer takes few simulation steps', () => {
   const lab = makeBalanced();
   const { steps } = lab.kernel;
   lab.run(60);

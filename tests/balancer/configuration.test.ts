@@ -52,7 +52,7 @@ function run(text: string, argv: readonly string[]) {
 }
 
 test.each(recorded<Recorded>('wrong-files').map((it) => ({ ...it, to: it.changes[0]?.[1] })))(
-  'says what the real one says of $to',
+  'matches the real HAProxy’s output for $to',
   ({ changes, code, stdout, stderr }) => {
     let text = kubeadmConfiguration;
     for (const [from, to] of changes) text = text.replace(new RegExp(from, 'gm'), to);
@@ -73,7 +73,7 @@ test.each(recorded<Recorded>('wrong-files').map((it) => ({ ...it, to: it.changes
 test.each([
   ['tcplog', 0],
   ['httplog', 1],
-])('of two formats the later one counts, as option %s does in a frontend', (format, warnings) => {
+])('option %s in a frontend overrides the log format from defaults', (format, warnings) => {
   const section = 'frontend apiserver';
   const other = format === 'tcplog' ? 'httplog' : 'tcplog';
   const text = kubeadmConfiguration
@@ -85,7 +85,7 @@ test.each([
   expect(found).toHaveLength(warnings);
 });
 
-test('knows which word was meant as the real one does', () => {
+test('suggests the same keyword for a typo as the real HAProxy', () => {
   const known = {
     backend: words.proxyKeywords,
     option: words.optionNames,
@@ -99,7 +99,7 @@ test('knows which word was meant as the real one does', () => {
   expect(guesses).toEqual(all);
 });
 
-test('a file that is not there, one that is cut off, an empty one', () => {
+test('reports a missing, a truncated and an empty configuration file', () => {
   expect(run('', ['-c', '-f', 'nope.cfg']).said.at(-1)).toBe(
     '[ALERT]    (PID) : config : Cannot open configuration file/directory nope.cfg : ' +
       'No such file or directory',
@@ -119,7 +119,7 @@ test('a file that is not there, one that is cut off, an empty one', () => {
   });
 });
 
-test('-q is silent about a good file, and an unknown option gets the usage', () => {
+test('-q prints nothing for a valid file, and an unknown option prints the usage', () => {
   const good = { code: 0, stdout: '', said: [] };
   expect(run(kubeadmConfiguration, ['-c', '-q', '-f', 'wrong.cfg'])).toEqual(good);
   const { code, stdout, said } = run('', ['-Z']);

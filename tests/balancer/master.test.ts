@@ -23,7 +23,7 @@ function newLines(lab: Lab, act: () => void): string[] {
   return lab.journal().slice(length);
 }
 
-test('a start, as the journal shows it', () => {
+test('logs its startup to the journal', () => {
   const lab = makeBalanced();
   const [worker] = workersOf(lab);
   const { pid } = mainOf(lab);
@@ -38,7 +38,7 @@ test('a start, as the journal shows it', () => {
   expect(lab.journal().some((line) => line.includes('ignoring'))).toBe(false);
 });
 
-test('systemctl reload takes the new file, and old connections stay until they end', () => {
+test('systemctl reload loads the new file and lets existing connections finish', () => {
   const lab = makeBalanced();
   const held = [lab.hold(), lab.hold(), lab.hold()];
   const [former] = workersOf(lab);
@@ -72,7 +72,7 @@ test('systemctl reload takes the new file, and old connections stay until they e
   expect(workersOf(lab)).toEqual([present]);
 });
 
-test('a wrong file changes nothing, whether systemctl asks or a signal', () => {
+test('reloading an invalid file changes nothing, with systemctl or SIGUSR2', () => {
   const lab = makeBalanced();
   const workers = workersOf(lab);
   const { pid } = mainOf(lab);
@@ -104,7 +104,7 @@ test('a wrong file changes nothing, whether systemctl asks or a signal', () => {
   expect(lab.ask(1).answer).toBe('answered');
 });
 
-test('a port that somebody else has leaves the old worker at its work', () => {
+test('the old worker keeps serving if a reload cannot bind a port', () => {
   const lab = makeBalanced();
   lab.lb.spawn({
     argv: ['other'],
@@ -125,7 +125,7 @@ test('a port that somebody else has leaves the old worker at its work', () => {
   expect(lab.ask(1).answer).toBe('answered');
 });
 
-test('a stop, as the journal shows it', () => {
+test('systemctl stop closes connections and logs the shutdown', () => {
   const lab = makeBalanced();
   const { pid } = mainOf(lab);
   const [worker] = workersOf(lab);
@@ -144,7 +144,7 @@ test('a stop, as the journal shows it', () => {
   expect(lab.ask(0.1).answer).toBe('ECONNREFUSED');
 });
 
-test('a killed worker takes the master with it, and systemd starts both again', () => {
+test('the master exits when its worker is killed, and systemd restarts both', () => {
   const lab = makeBalanced();
   const { pid } = mainOf(lab);
   const [worker] = workersOf(lab);
@@ -162,7 +162,7 @@ test('a killed worker takes the master with it, and systemd starts both again', 
   expect(lab.ask(1).answer).toBe('answered');
 });
 
-test('a killed master takes its worker with it: refused, and then started again', () => {
+test('connections are refused after the master is killed, until it restarts', () => {
   const lab = makeBalanced();
   mainOf(lab).signal('SIGKILL');
   expect(lab.ask(0.05).answer).toBe('ECONNREFUSED');

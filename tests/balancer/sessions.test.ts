@@ -10,7 +10,7 @@ function sessionsOf(lab: ReturnType<typeof makeBalanced>): string[] {
 
 const redispatch = configuration.replace('retries 3', 'retries 3\n    option redispatch');
 
-test('passes connections on, to one server after the other', () => {
+test('forwards connections round-robin', () => {
   const lab = makeBalanced();
   expect([1, 2, 3].map(() => lab.ask(1).answer)).toEqual(['answered', 'answered', 'answered']);
   const targets = lab
@@ -20,7 +20,7 @@ test('passes connections on, to one server after the other', () => {
   expect(lab.kernel.panics).toEqual([]);
 });
 
-test('a dead server costs a client three seconds and then its connection', () => {
+test('a connection to a dead server is closed after three seconds of retries', () => {
   const lab = makeBalanced();
   lab.servers[0]!.signal('SIGKILL');
   const { answer, seconds } = lab.ask();
@@ -29,7 +29,7 @@ test('a dead server costs a client three seconds and then its connection', () =>
 });
 
 // Measured with HAProxy 2.6.12: `1/-1/3005 0 SC 1/1/0/0/3 0/0`
-test('the log says how often and how long it was tried', () => {
+test('the session log shows the retry count and the total time', () => {
   const lab = makeBalanced();
   lab.servers[0]!.signal('SIGKILL');
   lab.ask(4);
@@ -37,7 +37,7 @@ test('the log says how often and how long it was tried', () => {
 });
 
 // Measured with HAProxy 2.6.12: 9 ms, and `1/1/0/0/+1` in the log
-test('with redispatch another server is tried at once, where servers take turns', () => {
+test('with redispatch and roundrobin, another server is tried immediately', () => {
   const lab = makeBalanced(redispatch);
   lab.servers[0]!.signal('SIGKILL');
   const { answer, seconds } = lab.ask(1);
@@ -46,7 +46,7 @@ test('with redispatch another server is tried at once, where servers take turns'
   expect(sessionsOf(lab)[0]).toMatch(/^cp-2 1\/\d\/.* -- 1\/1\/0\/0\/\+1 0\/0$/);
 });
 
-test('with redispatch only the last try goes elsewhere, where the client chooses', () => {
+test('with redispatch and balance source, only the last retry changes server', () => {
   const lab = makeBalanced(redispatch.replace('balance roundrobin', 'balance source'));
   lab.ask(1);
   const chosen = Number(sessionsOf(lab)[0]![3]) - 1;
@@ -57,7 +57,7 @@ test('with redispatch only the last try goes elsewhere, where the client chooses
 });
 
 // Measured with HAProxy 2.6.12: four 2 s attempts with no pause, `1/-1/8006 0 sC 1/1/0/0/3 0/0`
-test('a silent server costs four times timeout connect', () => {
+test('connecting to an unreachable server fails after four times timeout connect', () => {
   const lab = makeBalanced(
     configuration.replace('connect 5s', 'connect 2s').replace('server check', 'server'),
   );
@@ -68,7 +68,7 @@ test('a silent server costs four times timeout connect', () => {
   expect(sessionsOf(lab)[0]).toMatch(/^cp-1 1\/-1\/800\d 0 sC 1\/1\/0\/0\/3 0\/0$/);
 });
 
-test('a connection that is silent for too long is closed', () => {
+test('an idle connection is closed after its timeout', () => {
   const lab = makeBalanced();
   const held = lab.hold();
   lab.run(50);
@@ -82,7 +82,7 @@ test('a connection that is silent for too long is closed', () => {
   expect(sessionsOf(lab)[0]).toContain(' cD ');
 });
 
-test('a server that dies takes its connections with it, the others stay', () => {
+test('when a server dies, only its own connections are closed', () => {
   const lab = makeBalanced();
   const held = [lab.hold(), lab.hold(), lab.hold()];
   lab.servers[1]!.signal('SIGKILL');
@@ -91,7 +91,7 @@ test('a server that dies takes its connections with it, the others stay', () => 
   expect(sessionsOf(lab)[0]).toMatch(/^cp-2 .* -- 3\/3\/2\/0\/0 0\/0$/);
 });
 
-test('on-marked-down shutdown-sessions ends what a frozen server holds', () => {
+test('on-marked-down shutdown-sessions closes the connections to a frozen server', () => {
   const lab = makeBalanced(
     configuration.replace('21:6443', '21:6443 on-marked-down shutdown-sessions'),
   );
@@ -102,7 +102,7 @@ test('on-marked-down shutdown-sessions ends what a frozen server holds', () => {
   expect(sessionsOf(lab)[0]).toContain(' DD ');
 });
 
-test('leastconn fills the emptiest server, weights are kept', () => {
+test('leastconn picks the least loaded server, and roundrobin honours weights', () => {
   const least = makeBalanced(configuration.replace('roundrobin', 'leastconn'));
   const serversOf = (lab: typeof least) => sessionsOf(lab).map((line) => line.slice(0, 4));
   const first = least.hold();
@@ -119,7 +119,7 @@ test('leastconn fills the emptiest server, weights are kept', () => {
   expect(serversOf(weighted).sort()).toEqual(['cp-1', 'cp-1', 'cp-2', 'cp-3']);
 });
 
-test('without any server a client is closed at once', () => {
+test('a connection is closed immediately if no server is available', () => {
   const lab = makeBalanced();
   for (const server of lab.servers) lab.statuses.set(server.host.name, 500);
   lab.run(8);

@@ -120,7 +120,7 @@ const steps: Readonly<Record<string, (lab: ReturnType<typeof open>) => void>> = 
   'three seconds later': ({ run }) => void run(3),
 };
 
-test('has the columns and the values of the real one, through failures and maintenance', () => {
+test('show stat matches the real HAProxy through failures and maintenance', () => {
   const lab = open();
   for (let at = 0; at < 6; at++) lab.ask(0.05);
   for (const { name, rows } of recorded.moments) {
@@ -132,7 +132,7 @@ test('has the columns and the values of the real one, through failures and maint
   }
 });
 
-test('says in the journal what an administrator has done', () => {
+test('logs the state changes made through the admin socket', () => {
   const lab = open();
   for (const line of [
     'set server apiserverbackend/cp-1 state maint',
@@ -151,7 +151,7 @@ test('says in the journal what an administrator has done', () => {
   expect(said.filter((line) => line !== undefined)).toEqual(recorded.journal);
 });
 
-test('a server that is drained or maintained gets no new connection and keeps the old ones', () => {
+test('a server in drain or maint gets no new connections, but keeps existing ones', () => {
   const lab = open();
   const held = [lab.hold(), lab.hold(), lab.hold()];
   lab.tell('set server apiserverbackend/cp-1 state drain; disable server apiserverbackend/cp-2');
@@ -169,7 +169,7 @@ test('a server that is drained or maintained gets no new connection and keeps th
   expect(held.map(({ end }) => end)).toEqual(['', 'EOF', '']);
 });
 
-test('a server in maintenance is not asked whether it works', () => {
+test('a server in maintenance gets no health checks', () => {
   const lab = open();
   lab.tell('disable server apiserverbackend/cp-1');
   lab.run(1);
@@ -186,7 +186,7 @@ const usage =
   'usage: set server <backend>/<server> addr | agent | agent-addr | agent-port | agent-send | ' +
   'check-addr | check-port | fqdn | health | ssl | state | weight\n\n';
 
-describe('answers as the real one does', () => {
+describe('the admin socket responds like the real one', () => {
   test.each([
     ['disable server', "Require 'backend/server'.\n\n"],
     ['disable server nope/cp-1', 'No such backend.\n\n'],
@@ -210,12 +210,12 @@ describe('answers as the real one does', () => {
     'disable server nope/x',
     'clear counters all',
     'shutdown sessions server a/b',
-  ])('to %s below the level of an administrator', (line) => {
+  ])('to %s without admin level', (line) => {
     expect(open('').tell(line)).toBe('Permission denied\n\n');
   });
 });
 
-test('a worker that takes over answers at the socket, and without one nobody does', () => {
+test('the new worker serves the socket after a reload, and a stop closes it', () => {
   const lab = open();
   lab.tell('disable server apiserverbackend/cp-1');
   lab.command('systemctl reload haproxy');
@@ -225,13 +225,13 @@ test('a worker that takes over answers at the socket, and without one nobody doe
   expect(() => lab.tell('show stat')).toThrow('ECONNREFUSED');
 });
 
-describe('the page', () => {
+describe('the stats page', () => {
   const noServer =
     '<html><body><h1>503 Service Unavailable</h1>\n' +
     'No server is available to handle this request.\n</body></html>\n';
   const cache = { 'cache-control': 'no-cache' };
 
-  test('gives the figures as text', () => {
+  test('returns the statistics as CSV', () => {
     const { body, headers, status } = open().get(8404, '/stats;csv');
     const chunked = { 'transfer-encoding': 'chunked' };
     expect(status).toBe(200);
@@ -240,7 +240,7 @@ describe('the page', () => {
     expect(body).toContain('\nstats,FRONTEND,,,1,1,4000,1,');
   });
 
-  test('counts what it has answered', () => {
+  test('counts its own requests and responses', () => {
     const lab = open();
     lab.get(8404, '/stats;csv');
     lab.get(8404, '/nope');
@@ -248,14 +248,14 @@ describe('the page', () => {
     expect(row).toMatchObject({ scur: '0', stot: '2', req_tot: '2', hrsp_2xx: '1', hrsp_5xx: '1' });
   });
 
-  test('is at its own address alone', () => {
+  test('is served only at its configured URI', () => {
     const length = { 'content-length': '107' };
     const headers = { ...length, ...cache, 'content-type': 'text/html' };
     expect(open().get(8404, '/')).toEqual({ status: 503, headers, body: noServer });
     expect(open().get(8404, '/statsx').status).toBe(503);
   });
 
-  test('asks for a password where it has one', () => {
+  test('requires a password if stats auth is set', () => {
     const lab = open();
     const path = '/haproxy?stats;csv';
     const { headers, status } = lab.get(8405, path);
@@ -266,13 +266,13 @@ describe('the page', () => {
     expect(lab.get(8405, path, 'GET', as('admin:secret')).status).toBe(200);
   });
 
-  test('changes nothing', () => {
+  test('denies POST requests', () => {
     const { headers, status } = open().get(8404, '/stats', 'POST');
     expect([status, headers['location']]).toEqual([303, '/stats;st=DENY']);
   });
 });
 
-test('counts a second of connections as the real one does', () => {
+test('reports the per-second connection rate like the real HAProxy', () => {
   const lab = open();
   for (let at = 0; at < 6; at++) lab.ask(0.01);
   const rates = () => {

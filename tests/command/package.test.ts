@@ -20,13 +20,13 @@ function listPacked(): string[] {
 
 const paths = listPacked();
 
-test('the package is its command, what was packed, and the words about it', () => {
+test('the package contains only the command, the packed site and its documents', () => {
   const others = paths.filter((path) => !/^(command|packed)\//.test(path));
   expect(others.sort()).toEqual(['LICENSE', 'NOTICE', 'README.md', 'package.json']);
   expect(paths).toContain('command/quorate.mjs');
 });
 
-test('and it needs no other package', () => {
+test('the package has no runtime dependencies', () => {
   const manifest = JSON.parse(readFileSync(`${root}package.json`, 'utf8')) as object;
   const kinds = ['dependencies', 'optionalDependencies', 'peerDependencies'];
   expect(Object.keys(manifest).filter((key) => kinds.includes(key))).toEqual([]);

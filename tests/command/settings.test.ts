@@ -15,7 +15,7 @@ function save(content: string | Buffer): string {
   return file;
 }
 
-test('what a team may set is taken', () => {
+test('valid settings are accepted', () => {
   const settings = {
     $schema: '../command/settings.schema.json',
     name: 'Cluster school',
@@ -48,13 +48,13 @@ test.each([
   [{ webContainer: false }, /"on" or "off"/],
   [{ webContainer: 'off', firstHost: 'webcontainer' }, /Remove one of them/],
   [['name'], /^the file must be a JSON object/],
-])('%j is refused with a way out', (settings, message) => {
+])('%j is rejected with a hint on how to fix it', (settings, message) => {
   const findings = checkSettings(settings);
   expect(findings).toHaveLength(1);
   expect(findings[0]).toMatch(message);
 });
 
-test('a file is read as Windows saves it', () => {
+test('a file with a BOM and CRLF is read in UTF-8 or UTF-16, but not in Latin-1', () => {
   const text = '{\r\n  "name": "Grüße"\r\n}\r\n';
   for (const encoding of ['utf8', 'utf16le'] as const) {
     expect(readSettings(save(Buffer.from(`\uFEFF${text}`, encoding)))).toEqual({ name: 'Grüße' });
@@ -73,6 +73,6 @@ test.each([
   ['\uFEFF\r\n', /the file is empty/],
   ['{ "mark": "gone.svg" }', /the mark file gone\.svg doesn't exist/],
   ['{\n  // ours\n  "name": "x"\n}', /line 2: JSON doesn't allow comments/],
-])('%j is refused with what to write instead', (text, message) => {
+])('the file %j is rejected with a specific message', (text, message) => {
   expect(() => readSettings(save(text))).toThrow(message);
 });

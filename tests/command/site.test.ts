@@ -33,7 +33,7 @@ for (const [path, text] of Object.entries(packed)) writeFileSync(`${folder}packe
 type Open = Parameters<typeof openSite>;
 const open = (settings: Open[0], place: Open[1]) => openSite(settings, place, `${folder}packed/`);
 
-test('a site is exported for its address', () => {
+test('an export fills in the origin and base path', () => {
   exportSite(open({}, { base: '/k8s/', site: 'https://learn.example' }), `${folder}whole`);
   const read = (path: string): string => readFileSync(`${folder}whole/${path}`, 'utf8');
   expect(read('quorum/index.html')).toBe(
@@ -47,14 +47,14 @@ test('a site is exported for its address', () => {
   expect(readFileSync(`${folder}whole/picture.png`)).toEqual(packed['picture.png']);
 });
 
-test('without an origin no page names one', () => {
+test('without an origin, the sitemap and canonical URLs are left out', () => {
   const files = open({}, { base: '/' });
   expect(files.has('sitemap-0.xml')).toBe(false);
   const html = files.get('quorum/index.html')?.().toString();
   expect(html).toBe('<title>Quorate</title><svg></svg><a href="/raft/">é</a><p></p>');
 });
 
-test('a team finds its name, its mark and its addresses', () => {
+test('a team’s name, logo, and report and edit links appear in the site', () => {
   const settings = {
     name: 'Us & <them>',
     mark: '<svg id="ours"/>',
@@ -98,14 +98,14 @@ test("a mark in currentColor has the text's colour in both themes", () => {
   expect(open({ mark: own }, { base: '/' }).get('favicon.svg')?.().toString()).toBe(own);
 });
 
-test("an export leaves a folder alone that holds somebody's files", () => {
+test('an export refuses a directory that contains other files', () => {
   mkdirSync(`${folder}theirs`);
   writeFileSync(`${folder}theirs/index.html`, 'theirs');
   expect(() => exportSite(open({}, { base: '/' }), `${folder}theirs`)).toThrow(/is not empty/);
   expect(readFileSync(`${folder}theirs/index.html`, 'utf8')).toBe('theirs');
 });
 
-test('an export says at once what to do where nothing can be written', () => {
+test('an export to an unwritable path fails immediately, with advice', () => {
   chmodSync(folder, 0o755);
   mkdirSync(`${folder}closed`, { mode: 0o555 });
   mkdirSync(`${folder}deleted`);
@@ -146,7 +146,7 @@ test('an export says at once what to do where nothing can be written', () => {
   expect(advice).toEqual(Object.values(expected));
 });
 
-test('the server sends what _headers asks for, and leaves a taken port alone', async () => {
+test('the server applies _headers, and fails if its port is in use', async () => {
   const files = open({}, { base: '/' });
   const { address, close } = await serveSite(files, 0);
   try {
@@ -180,7 +180,7 @@ test('characters that nginx would interpret are rejected in the origin and base 
   expect(parseOrigin('https://bücher.example')).toBe('https://xn--bcher-kva.example');
 });
 
-test('addresses that cannot be are no addresses', () => {
+test('base paths and origins are normalized, and invalid ones are rejected', () => {
   expect(['/', '/k8s', '/learn/k8s/'].map(parseBase)).toEqual(['/', '/k8s/', '/learn/k8s/']);
   expect(['k8s', '//k8s/', '/a b/', '/../', 'https://a.example/'].map(parseBase)).toEqual(
     Array.from({ length: 5 }),

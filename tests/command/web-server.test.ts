@@ -15,7 +15,7 @@ const site = (extra: Record<string, string> = {}): Map<string, () => Buffer> => 
   return new Map(Object.entries(files).map(([path, text]) => [path, () => Buffer.from(text)]));
 };
 
-test('nginx is told the path, the headers, and which scripts stand in the pages', () => {
+test('the nginx configuration has the base path, headers and inline script hashes', () => {
   const config = describeToNginx(site(), { base: '/k8s/', site: 'https://learn.example' });
   expect(config).toContain('server_name learn.example;');
   expect(config).toContain('location ^~ /k8s/ {');
@@ -28,7 +28,7 @@ test('nginx is told the path, the headers, and which scripts stand in the pages'
   );
 });
 
-test('the policy allows the frame of a WebContainer, unless the settings turn it off', () => {
+test('the CSP allows the WebContainer frame unless the settings turn it off', () => {
   expect(describeToNginx(site(), { base: '/' })).toContain(
     "frame-src 'self' https://stackblitz.com;",
   );
@@ -36,14 +36,14 @@ test('the policy allows the frame of a WebContainer, unless the settings turn it
   expect(off).not.toContain('stackblitz');
 });
 
-test('nginx knows the path without its last slash, and a name without its port', () => {
+test('nginx adds the base path’s trailing slash, and server_name has no port', () => {
   const config = describeToNginx(site(), { base: '/k8s/', site: 'https://learn.example:8443' });
   expect(config).toMatch(/location = \/k8s \{[^}]*return 301 \/k8s\//);
   expect(config).toContain('server_name learn.example;');
   expect(describeToNginx(site(), { base: '/' })).not.toContain('location = ');
 });
 
-test('nginx sends the headers with these pages alone', () => {
+test('nginx sends the headers only under the base path', () => {
   const config = describeToNginx(site(), { base: '/k8s/' });
   const [before, within] = config.split('location ^~ /k8s/ {');
   expect(before).not.toContain('add_header');
@@ -61,7 +61,7 @@ test('headers are quoted for nginx, or rejected if they cannot be', () => {
   }
 });
 
-test('a device keeps the pages, and notices when one of them has changed', () => {
+test('the offline list has the site’s files, and a build ID that changes with them', () => {
   const list = JSON.parse(listForOffline(site())) as { build: string; files: string[] };
   expect(list.files).toEqual(['', 'quorum/', '_astro/a.js']);
   const changed = JSON.parse(listForOffline(site({ 'index.html': 'new' }))) as typeof list;

@@ -6,7 +6,7 @@ import { ReferenceEtcd } from './reference-etcd.ts';
 
 const cases = [...readCases(new URL('./etcdctl', import.meta.url)).values()];
 
-describe('etcdctl against what the real one did', () => {
+describe('etcdctl compared with recordings of the real one', () => {
   const reference = new ReferenceEtcd();
   for (const recorded of cases) {
     const reason = differing[recorded.id];
@@ -19,7 +19,7 @@ describe('etcdctl against what the real one did', () => {
     });
   }
 
-  it('matches in 95 of 100 cases at least', () => {
+  it('matches in at least 95% of the cases', () => {
     const compared = cases.filter(isComparable);
     const same = compared.filter(({ id }) => differing[id] === undefined);
     expect(same.length / compared.length).toBeGreaterThanOrEqual(0.95);

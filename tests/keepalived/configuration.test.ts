@@ -98,14 +98,14 @@ function change(text: string, [from, to]: readonly [string, string]): string {
 }
 
 test.each(recorded.map((it) => ({ ...it, what: it.changes.map(([, to]) => to).join() })))(
-  'says what the real one says of $what',
+  'matches the real keepalived’s output for $what',
   ({ changes, code, stderr }) => {
     const text = changes.reduce(change, good);
     expect(run(text, ['-t', '-f', 'wrong.conf'])).toEqual({ code, stdout: '', stderr });
   },
 );
 
-test('a file that is not there, and options', () => {
+test('reports a missing file and bad options, and prints its version', () => {
   const said = (...argv: string[]) => {
     const { code, stderr } = run(good, argv);
     return [code, ...stderr];

@@ -25,7 +25,7 @@ function setCable({ network, one, two }: Lab, change: { readonly isCut: boolean 
   network.setLink(two, one, change);
 }
 
-test('a start: both are backups, and the one of higher priority takes the address first', () => {
+test('both start as BACKUP, and the one with the higher priority takes the VIP', () => {
   const lab = makeTwo();
   expect(lab.ask()).toBe('ETIMEDOUT');
   expect(lab.until(lab.one) + 0.61).toBeCloseTo(downSeconds(101), 1);
@@ -48,7 +48,7 @@ test('a start: both are backups, and the one of higher priority takes the addres
   expect(lab.kernel.panics).toEqual([]);
 });
 
-test('killed: the backup waits three adverts and its skew, and then both hold the address', () => {
+test('after SIGKILL, the backup waits three adverts plus skew, then both hold the VIP', () => {
   const lab = settled();
   const [, lines] = newLines(lab, () => {
     lab.command(lab.one, 'pkill -9 keepalived');
@@ -60,7 +60,7 @@ test('killed: the backup waits three adverts and its skew, and then both hold th
   expect(lab.ask()).toBe('lb-2');
 });
 
-test('stopped: it says so with priority 0, and the backup waits for its skew alone', () => {
+test('a clean stop advertises priority 0, so the backup waits only for its skew', () => {
   const lab = settled();
   const held = lab.hold();
   const [lines] = newLines(lab, () => {
@@ -83,7 +83,7 @@ test('stopped: it says so with priority 0, and the backup waits for its skew alo
   expect(lab.ask()).toBe('lb-2');
 });
 
-test('HAProxy stops: its priority falls below the other, and comes back with it', () => {
+test('the VIP moves away when HAProxy stops, and back when it starts', () => {
   const lab = settled();
   const [away, taken] = newLines(lab, () => {
     lab.one.systemd.request('stop', 'haproxy.service');
@@ -114,7 +114,7 @@ test('HAProxy stops: its priority falls below the other, and comes back with it'
   expect([lab.holders(), lab.ask()]).toEqual([['lb-1'], 'lb-1']);
 });
 
-test('a first failure counts at once, and a backup that gains priority waits less', () => {
+test('a failed first check counts immediately, and a higher priority fails over sooner', () => {
   const lab = makeTwo({}, { scriptMore: 'weight 100' });
   lab.two.systemd.request('stop', 'haproxy.service');
   lab.two.systemd.request('restart', 'keepalived.service');
@@ -130,7 +130,7 @@ test('a first failure counts at once, and a backup that gains priority waits les
   expect(lab.until(lab.two) + 0.21).toBeCloseTo(downSeconds(200), 1);
 });
 
-test('without a weight the instance falls with its script: FAULT, and at once', () => {
+test('with weight 0, a failed script puts the instance in FAULT and releases the VIP', () => {
   const lab = settled({ scriptMore: 'weight 0' });
   const [away] = newLines(lab, () => {
     lab.one.systemd.request('stop', 'haproxy.service');
@@ -152,7 +152,7 @@ test('without a weight the instance falls with its script: FAULT, and at once', 
   expect(lab.holders()).toEqual(['lb-1']);
 });
 
-test('who comes back with a higher priority takes the address again', () => {
+test('a rebooted host with a higher priority preempts the master', () => {
   const lab = settled();
   lab.one.powerOff();
   lab.until(lab.two);
@@ -177,7 +177,7 @@ test('who comes back with a higher priority takes the address again', () => {
 test.each([
   { more: 'nopreempt', seconds: Number.NaN },
   { more: 'preempt_delay 20', seconds: 20 + downSeconds(101) },
-])('with $more it waits', ({ more, seconds }) => {
+])('with $more, a returning host does not preempt immediately', ({ more, seconds }) => {
   const lab = settled({ state: 'BACKUP', more });
   lab.one.systemd.request('stop', 'keepalived.service');
   lab.run(5);
@@ -187,7 +187,7 @@ test.each([
   else expect(Math.abs(took - seconds)).toBeLessThan(1.5);
 });
 
-test('split brain: both hold the address, and each client goes to whom it heard last', () => {
+test('in a split brain both hold the VIP, and clients follow the latest announcement', () => {
   const lab = settled();
   expect(lab.ask()).toBe('lb-1');
   setCable(lab, { isCut: true });
@@ -211,7 +211,7 @@ test('split brain: both hold the address, and each client goes to whom it heard 
   }
 });
 
-test('a cut in one direction: the master hears of the other, and nothing ends', () => {
+test('in a one-way partition both keep the VIP, and the master logs the other’s adverts', () => {
   const lab = settled();
   expect(lab.ask()).toBe('lb-1');
   lab.network.setLink(lab.one, lab.two, { isCut: true });
@@ -222,7 +222,7 @@ test('a cut in one direction: the master hears of the other, and nothing ends', 
   expect(lab.ask()).toBe('lb-1');
 });
 
-test('frozen: the other takes over; when it goes on, it takes the address again', () => {
+test('a frozen master loses the VIP, and takes it back when it resumes', () => {
   const lab = settled();
   lab.one.systemd.kill('keepalived.service', 'SIGSTOP');
   lab.until(lab.two);
@@ -232,7 +232,7 @@ test('frozen: the other takes over; when it goes on, it takes the address again'
   expect([lab.holders(), lab.ask()]).toEqual([['lb-1'], 'lb-1']);
 });
 
-test('adverts are traced: each second one, lost where the cable is cut', () => {
+test('the trace shows one advert per second, and drops during a partition', () => {
   const lab = settled();
   const adverts = (): string[] => {
     const { count } = lab.kernel.trace;

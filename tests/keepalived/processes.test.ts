@@ -27,14 +27,14 @@ function childOf(machine: Machine) {
   return [...machine.processes.values()].find(({ parentPid }) => parentPid === pid)!;
 }
 
-test('the first process killed: the other one hears of it and says goodbye', () => {
+test('when the main process is killed, the VRRP child hands over the VIP', () => {
   const lab = settled();
   mainOf(lab.one).signal('SIGKILL');
   expect(lab.until(lab.two)).toBeCloseTo(156 / 256, 2);
   expect(lab.holders()).toEqual(['lb-2']);
 });
 
-test('the other one killed: it is started again, gives up what was left, and begins anew', () => {
+test('a killed VRRP child is respawned, removes the stale VIP and starts as BACKUP', () => {
   const lab = settled();
   lab.run(60);
   const child = childOf(lab.one);
@@ -55,7 +55,7 @@ test('the other one killed: it is started again, gives up what was left, and beg
   expect(lab.holders()).toEqual(['lb-1']);
 });
 
-test('killed soon after its start, it is started again later each time', () => {
+test('respawns are delayed more each time the child dies soon after starting', () => {
   const lab = settled();
   const lines = newLines(lab.one, 'main', () => {
     for (let round = 0; round < 3; round++) {
@@ -70,7 +70,7 @@ test('killed soon after its start, it is started again later each time', () => {
   );
 });
 
-test('a reload: the master stays master, and an address moves within its machine', () => {
+test('a reload adds and removes virtual IPs while the master stays master', () => {
   const lab = settled();
   const held = lab.hold();
   lab.one.files.write(FILE, configuration(1).replace(VIP, `${VIP}\n        10.0.0.101/24`));
@@ -96,7 +96,7 @@ test('a reload: the master stays master, and an address moves within its machine
   expect([...lab.one.netns.movableAddresses.keys()]).toEqual([VIP]);
 });
 
-test('a reload keeps what is known of a script', () => {
+test('a reload keeps a track script’s state', () => {
   const lab = settled();
   lab.one.systemd.request('stop', 'haproxy.service');
   lab.until(lab.two);
@@ -113,7 +113,7 @@ test('a reload keeps what is known of a script', () => {
   expect(lab.holders()).toEqual(['lb-2']);
 });
 
-test('a file that it cannot run with ends it, and the address moves', () => {
+test('a fatal configuration error stops keepalived, and the VIP fails over', () => {
   const lab = settled();
   lab.one.files.write(FILE, configuration(1).replace('virtual_router_id 51', ''));
   const main = newLines(lab.one, 'main', () => {
@@ -134,7 +134,7 @@ test('a file that it cannot run with ends it, and the address moves', () => {
   expect([state, lastRun?.exit]).toEqual(['failed', { code: 2 }]);
 });
 
-test('a file with a smaller mistake is used, and the journal says what was made of it', () => {
+test('non-fatal configuration errors are logged, and keepalived still runs', () => {
   const lab = makeTwo({ priority: 300, scriptMore: 'timeout 3s' });
   lab.until(lab.one);
   expect(journal(lab.one).slice(0, 3)).toEqual([
@@ -144,7 +144,7 @@ test('a file with a smaller mistake is used, and the journal says what was made 
   ]);
 });
 
-test('a file that is not there', () => {
+test('keepalived exits if its configuration file is missing', () => {
   const lab = settled();
   lab.one.systemd.request('stop', 'keepalived.service');
   lab.run(2);
@@ -159,7 +159,7 @@ test('a file that is not there', () => {
   ]);
 });
 
-test('two passwords, two intervals, two lists: nobody listens to the other', () => {
+test('a mismatched password, IP list, interval or version causes a split brain', () => {
   for (const [from, to, said] of [
     ['auth_pass 42', 'auth_pass 43', 'received an invalid passwd!'],
     [VIP, `${VIP} \n 10.0.0.101`, 'received an unexpected ip number count 1, expected 2!'],
@@ -175,14 +175,14 @@ test('two passwords, two intervals, two lists: nobody listens to the other', () 
   }
 });
 
-test('version 3 with adverts each half second: half the wait', () => {
+test('VRRPv3 with a 0.5 s advert interval halves the failover time', () => {
   const more = 'version 3\n advert_int 0.5';
   const lab = settled({ more }, { more });
   lab.command(lab.one, 'pkill -9 keepalived');
   expect(Math.abs(lab.until(lab.two) - (1.5 + 78 / 256))).toBeLessThan(0.51);
 });
 
-test('unicast: adverts go to the peers alone', () => {
+test('unicast peers elect a master, and reject multicast adverts', () => {
   const lab = settled(
     { more: 'unicast_src_ip 10.0.0.10\n unicast_peer {\n 10.0.0.11\n }' },
     { more: 'unicast_src_ip 10.0.0.11\n unicast_peer {\n 10.0.0.10\n }' },
@@ -196,7 +196,7 @@ test('unicast: adverts go to the peers alone', () => {
 
 const exitsWith = '#!/bin/sh\nexit "$(cat /etc/keepalived/code)"\n';
 
-test('a script: who its first line names, its exit code, its end when it takes too long', () => {
+test('a track script is reported when it is missing, fails or times out', () => {
   const lab = settled({ script: '/etc/keepalived/check.sh', scriptMore: 'timeout 1' });
   expect(journal(lab.one).slice(0, 2)).toEqual([
     'Script /etc/keepalived/check.sh cannot be accessed - No such file or directory',
@@ -221,7 +221,7 @@ test('a script: who its first line names, its exit code, its end when it takes t
   expect(names.filter((name) => name.includes('sleep')).length).toBeLessThan(2);
 });
 
-test('with --log-detail it says more', () => {
+test('--log-detail also logs advert timeouts and gratuitous ARPs', () => {
   const lab = settled();
   lab.two.install('/etc/default/keepalived', 'DAEMON_ARGS="-D"\n');
   lab.two.systemd.request('restart', 'keepalived.service');
@@ -239,7 +239,7 @@ test('with --log-detail it says more', () => {
   ]);
 });
 
-test('an onlooker sees the state and the priority', () => {
+test('the process view exposes each instance’s state and priority', () => {
   const lab = settled();
   const name = 'VI_1';
   expect([viewOf(lab.one).instances, viewOf(lab.two).instances]).toEqual([

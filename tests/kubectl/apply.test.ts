@@ -21,7 +21,7 @@ spec: {containers: [{name: c, image: "nginx:1.27", ports: [{containerPort: 80}]}
 
 const read = (path: string): string => desk.run(`kubectl get pod p -o jsonpath='{${path}}'`).stdout;
 
-test('the same file applied twice changes nothing, and one that changed only what it says', () => {
+test('apply is idempotent, and leaves fields that the manifest never set', () => {
   expect(applyPod('labels: {a: b, c: d}')).toBe('pod/p created\n');
   const tolerations = read('.spec.tolerations');
   expect(tolerations).toContain('node.kubernetes.io/not-ready');
@@ -33,7 +33,7 @@ test('the same file applied twice changes nothing, and one that changed only wha
   expect(applyPod('labels: {a: b}')).toBe('pod/p unchanged\n');
 });
 
-test('what a file said last time can be read back', () => {
+test('view-last-applied prints the last applied manifest', () => {
   desk.run('kubectl apply -f -', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: v}\n');
   expect(desk.run('kubectl apply view-last-applied cm/v').stdout).toBe(
     'apiVersion: v1\nkind: ConfigMap\n' +
@@ -43,7 +43,7 @@ test('what a file said last time can be read back', () => {
   expect(absent).toBe('error: kubectl apply edit-last-applied is not part of this lab\n');
 });
 
-test('who goes on with --server-side manages what apply has set before', () => {
+test('--server-side takes over the fields of an earlier client-side apply', () => {
   const apply = (data: string, how: string): string => {
     const file = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: s}\ndata: ${data}\n`;
     const { stderr, stdout } = desk.run(`kubectl apply ${how} -f -`, file);
@@ -59,7 +59,7 @@ test('who goes on with --server-side manages what apply has set before', () => {
   expect(refused).toContain('re-run the apply\n  command with the `--force-conflicts` flag');
 });
 
-test('a toleration is added to those that are there only with them', () => {
+test('apply rejects empty input, and tolerations that drop a pod’s existing ones', () => {
   const added = ', tolerations: [{key: k, operator: Exists}]';
   const { stderr, stdout } = desk.run('kubectl apply -f - --dry-run=client', '');
   expect(stdout + stderr).toBe('error: no objects passed to apply\n');
@@ -69,7 +69,7 @@ test('a toleration is added to those that are there only with them', () => {
   );
 });
 
-test('what can not be changed is made anew where that is asked for', () => {
+test('apply --force recreates an immutable object', () => {
   const file = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m}\nimmutable: true\ndata: ';
   desk.run('kubectl apply -f -', `${file}{a: b}`);
   const uid = desk.run('kubectl get cm m -o jsonpath={.metadata.uid}').stdout;

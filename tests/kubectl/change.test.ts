@@ -17,7 +17,7 @@ function say(line: string, stdin = ''): string {
 
 const data = (name: string): string => say(`kubectl get cm ${name} -o jsonpath={.data}`);
 
-test('patch takes all three kinds of patches, and says when nothing changed', () => {
+test('patch supports all three patch types, and reports when nothing changed', () => {
   say('kubectl create cm p --from-literal=a=b');
   expect(say(`kubectl patch cm p -p '{"data":{"c":"d"}}'`)).toBe('configmap/p patched\n');
   expect(say(`kubectl patch cm p -p 'data: {c: d}'`)).toBe('configmap/p patched (no change)\n');
@@ -39,7 +39,7 @@ test('patch takes all three kinds of patches, and says when nothing changed', ()
   );
 });
 
-test('taint adds a taint once, changes it where that is asked for, and takes it away', () => {
+test('taint adds, overwrites and removes a taint, and rejects a duplicate', () => {
   const set = 'kubectl taint node n1 dedicated=db:NoSchedule';
   expect(say(set)).toBe('node/n1 tainted\n');
   expect(say(set)).toBe(
@@ -58,7 +58,7 @@ test('taint adds a taint once, changes it where that is asked for, and takes it 
   );
 });
 
-test('wait ends when it is so, when time is up, and at once where nothing is there', () => {
+test('wait returns when the condition is met, on timeout, or if the object is missing', () => {
   say('kubectl create cm w');
   const later = (line: string): string => `(sleep 3; ${line} >/dev/null) &`;
   const become = later(`kubectl patch cm w -p '{"data":{"a":"b"}}'`);
@@ -83,7 +83,7 @@ test('wait ends when it is so, when time is up, and at once where nothing is the
   expect(say('kubectl wait cm/new')).toBe('error: unrecognized condition: []\n');
 });
 
-test('replace takes the place of what is there, and not of what has changed meanwhile', () => {
+test('replace overwrites an object, but not with a stale resourceVersion', () => {
   say('kubectl create cm r --from-literal=a=b; kubectl get cm r -o yaml > r.yaml');
   expect(say('kubectl replace -f r.yaml')).toBe('configmap/r replaced\n');
   say('kubectl label cm r z=1');
@@ -103,7 +103,7 @@ test('replace takes the place of what is there, and not of what has changed mean
   );
 });
 
-test('edit sends what the editor has changed, and opens again what was refused', () => {
+test('edit saves valid changes, and keeps a copy of rejected ones', () => {
   say('kubectl create cm e --from-literal=a=b');
   const edit = (editor: string): string => say(`EDITOR='${editor}' kubectl edit cm e`);
   expect(edit('sed -i s/a:.b/a:\\ c/')).toBe('configmap/e edited\n');

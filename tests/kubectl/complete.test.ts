@@ -6,7 +6,7 @@ import { Screen } from '../shell/screen.ts';
 import { Desk } from './desk.ts';
 import { makeNodes } from './nodes.ts';
 
-test('Tab asks the server for the names of objects', () => {
+test('Tab completes object names from the API server', () => {
   const lab = new ApiLab('complete').start();
   const desk = new Desk(lab);
   makeNodes(desk, 2);
@@ -29,7 +29,7 @@ test('Tab asks the server for the names of objects', () => {
   expect(type('\u0003kubectl get lease -n kube-no\t')).toMatch(/-n kube-node-lease$/);
 });
 
-test('what a line says of the cluster is asked there', () => {
+test('completion queries the resource type and namespace in the command line', () => {
   const machine = undefined as never;
   const complete = (line: string) => completeKubectl(line.split(' '), machine);
   expect(complete('kubectl -n kube-system delete pods web-1 w')).toMatchObject({

@@ -13,7 +13,7 @@ const elsewhere =
   'The connection to the server localhost:8080 was refused' +
   ' - did you specify the right host or port?\n';
 
-test('a kubeconfig that names no server leads to this machine', () => {
+test('without a server in the kubeconfig, kubectl tries localhost:8080', () => {
   expect(say('kubectl --kubeconfig /dev/null version')).toContain(elsewhere);
   expect(say('kubectl --kubeconfig /dev/null config view')).toContain('\nclusters: null\n');
   expect(say('kubectl config unset current-context')).toBe('Property "current-context" unset.\n');
@@ -21,7 +21,7 @@ test('a kubeconfig that names no server leads to this machine', () => {
   expect(say(`kubectl config use-context ${admin}`)).toMatch(/^Switched/);
 });
 
-test('a context is renamed, and stays the current one', () => {
+test('a renamed context stays the current one', () => {
   const rename = 'kubectl config rename-context';
   expect(say(`${rename} ${admin} prod`)).toBe(`Context "${admin}" renamed to "prod".\n`);
   expect(say('kubectl config current-context')).toBe('prod\n');
@@ -37,11 +37,11 @@ test.each([
   ['contexts.a.b.user', 'current map key `a.b` is invalid'],
   ['current-context.a', 'unable to parse one or more field values of current-context.a'],
   ['context', 'unable to parse context after [] at api.Config'],
-])('%s is no property to unset', (path, why) => {
+])('config unset rejects the path %s', (path, why) => {
   expect(say(`kubectl config unset ${path}`)).toBe(`error: ${why}\n`);
 });
 
-test.each(['unset', 'rename-context', 'use-context'])('config %s needs its words', (name) => {
+test.each(['unset', 'rename-context', 'use-context'])('config %s requires arguments', (name) => {
   expect(desk.run(`kubectl config ${name}`)).toMatchObject({
     stdout: desk.run(`kubectl config ${name} --help`).stdout,
     stderr: 'error: Unexpected args: []\n',
@@ -49,7 +49,7 @@ test.each(['unset', 'rename-context', 'use-context'])('config %s needs its words
   });
 });
 
-test('one field of a context is unset, whatever its name has in it', () => {
+test('config unset handles a context name that contains a dot', () => {
   say('kubectl config set-context a.b --cluster=c --user=u --namespace=n');
   say('kubectl config unset contexts.a.b.namespace');
   expect(say('kubectl config get-contexts a.b --no-headers')).toMatch(/^ +a\.b +c +u +\n$/);
@@ -68,7 +68,7 @@ test('set-credentials adds a user, and replaces its token', () => {
   say('kubectl config delete-user ci');
 });
 
-test('what is deleted is gone, and kubectl says what it misses', () => {
+test('delete-context warns about the active context, and unknown names are errors', () => {
   expect(say(`kubectl config delete-context ${admin}`)).toBe(
     `deleted context ${admin} from ${file}\nwarning: this removed your active context, use` +
       ' "kubectl config use-context" to select a different one\n',

@@ -40,24 +40,29 @@ test.each([
   ['baseline', undefined, undefined, undefined, false],
   ['netadmin', { capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }, 'same', true, false],
   ['sysadmin', { privileged: true }, 'same', true, true],
-])('the profile %s says what a debugger may do', (profile, inPod, onNode, joins, hasFiles) => {
-  const how = `--image=busybox --profile=${profile} -q -c ${profile}`;
-  const { stdout } = desk.run(
-    `kubectl debug web node/worker-1 ${how} --env=A=b -- date -u; kubectl get pods -o json`,
-  );
-  const { items } = JSON.parse(stdout) as { items: Pod[] };
-  const web = items.find(({ metadata }) => metadata.name === 'web')!.spec;
-  const added = web.ephemeralContainers!.find(({ name }) => name === profile)!;
-  expect(added).toMatchObject({ command: ['date', '-u'], env: [{ name: 'A', value: 'b' }] });
-  expect(added.securityContext).toEqual(inPod);
-  const node = items.find(({ spec }) => spec.containers[0]!.name === profile)!;
-  expect(node.metadata.name).toMatch(/^node-debugger-worker-1-\w{5}$/);
-  expect(node.spec.containers[0]!.securityContext).toEqual(onNode && inPod);
-  expect([node.spec.hostNetwork, node.spec.hostPID]).toEqual([joins, joins]);
-  expect(node.spec.volumes?.some(({ hostPath }) => hostPath?.path === '/') ?? false).toBe(hasFiles);
-});
+])(
+  'the %s profile sets the debug container’s privileges',
+  (profile, inPod, onNode, joins, hasFiles) => {
+    const how = `--image=busybox --profile=${profile} -q -c ${profile}`;
+    const { stdout } = desk.run(
+      `kubectl debug web node/worker-1 ${how} --env=A=b -- date -u; kubectl get pods -o json`,
+    );
+    const { items } = JSON.parse(stdout) as { items: Pod[] };
+    const web = items.find(({ metadata }) => metadata.name === 'web')!.spec;
+    const added = web.ephemeralContainers!.find(({ name }) => name === profile)!;
+    expect(added).toMatchObject({ command: ['date', '-u'], env: [{ name: 'A', value: 'b' }] });
+    expect(added.securityContext).toEqual(inPod);
+    const node = items.find(({ spec }) => spec.containers[0]!.name === profile)!;
+    expect(node.metadata.name).toMatch(/^node-debugger-worker-1-\w{5}$/);
+    expect(node.spec.containers[0]!.securityContext).toEqual(onNode && inPod);
+    expect([node.spec.hostNetwork, node.spec.hostPID]).toEqual([joins, joins]);
+    expect(node.spec.volumes?.some(({ hostPath }) => hostPath?.path === '/') ?? false).toBe(
+      hasFiles,
+    );
+  },
+);
 
-test('a copy is left alone by Services and probes, and one with other images alone is not', () => {
+test('--copy-to drops labels and probes, unless only --set-image is used', () => {
   const livenessProbe = { tcpSocket: { port: 80 } };
   const containers = [{ name: 'app', image: 'nginx', args: ['-t'], livenessProbe }];
   const metadata = { name: 'app', labels: { app: 'shop' } };

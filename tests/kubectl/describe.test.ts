@@ -154,7 +154,7 @@ describe('kubectl describe', () => {
   const pods = '/api/v1/namespaces/default/pods';
   const events = '/api/v1/namespaces/default/events';
 
-  it('lays a node out as it was recorded', () => {
+  it('matches the recording for a node', () => {
     lab.run(190 - lab.kernel.nowUs / 1_000_000);
     lab.request('POST', pods, { body: pod });
     lab.request('PATCH', `${pods}/${POD}/status`, {
@@ -172,7 +172,7 @@ describe('kubectl describe', () => {
     expect(stdout.split('\n').map(masked)).toEqual(recorded('describe-node').map(masked));
   });
 
-  it('lays a pod out as it was recorded, but for its volumes', () => {
+  it('matches the recording for a pod, apart from its volumes', () => {
     const uid = uidOf(`${pods}/${POD}`);
     const of = { kind: 'Pod', name: POD, namespace: 'default', uid };
     const what = `Successfully assigned default/${POD} to worker-1`;
@@ -194,7 +194,7 @@ describe('kubectl describe', () => {
     ]);
   });
 
-  it('describes what begins with a name, and says that there is none', () => {
+  it('matches a name prefix, and reports a missing object', () => {
     expect(desk.run('kubectl describe pod web-').stdout).toContain(`Name:             ${POD}\n`);
     expect(desk.run('kubectl describe pod nosuch').stderr).toBe(
       'Error from server (NotFound): pods "nosuch" not found\n',

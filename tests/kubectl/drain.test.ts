@@ -23,7 +23,7 @@ function makePod(name: string, node: string, spec: object = {}): void {
 
 const scratch = { volumes: [{ name: 'tmp', emptyDir: {} }] };
 
-test('what would be lost stays until a flag says that it may go', () => {
+test('unmanaged pods and emptyDir data block a drain unless flags allow it', () => {
   makePod('bare', 'worker-1');
   makePod('cache', 'worker-1', scratch);
   makePod('other', 'worker-2');
@@ -50,7 +50,7 @@ test('what would be lost stays until a flag says that it may go', () => {
   expect(desk.run('kubectl get pods -o name').stdout).toBe('pod/other\n');
 });
 
-test('a pod that does not end keeps the command waiting, until its time is up', () => {
+test('drain times out on a pod that does not terminate', () => {
   makePod('slow', 'worker-1');
   const why =
     'error when waiting for pod "slow" in namespace "default" to terminate: ' +
@@ -71,7 +71,7 @@ test('a pod that does not end keeps the command waiting, until its time is up', 
   );
 });
 
-test('a selector leaves the other pods where they are, and deletion asks nobody', () => {
+test('--pod-selector limits the drain, and --disable-eviction deletes directly', () => {
   makePod('a', 'worker-1');
   makePod('b', 'worker-1');
   const flags = '--force --disable-eviction --grace-period=0 --pod-selector=app=b';
@@ -81,7 +81,7 @@ test('a selector leaves the other pods where they are, and deletion asks nobody'
   expect(desk.run('kubectl get pods -o name').stdout).toBe('pod/a\n');
 });
 
-test('command lines that name no node, or two ways to find one', () => {
+test('drain rejects missing, conflicting and invalid arguments', () => {
   const say = (line: string): string => desk.run(line).stderr;
   const help = "See 'kubectl drain -h' for help and examples\n";
   expect(say('kubectl drain')).toBe(`error: USAGE: drain NODE [flags]\n${help}`);

@@ -27,12 +27,12 @@ describe('kubectl events', () => {
   const post = (name: string, noticed: Noticed): unknown =>
     lab.request('POST', path, { body: event(name, noticed) });
 
-  it('says where there are none', () => {
+  it('reports when there are no events', () => {
     expect(desk.run('kubectl events').stderr).toBe('No events found in default namespace.\n');
     expect(desk.run('kubectl events -A').stderr).toBe('No events found.\n');
   });
 
-  it('shows the newest last, and how often', () => {
+  it('lists the newest last, with repeat counts', () => {
     lab.run(60 - lab.kernel.nowUs / 1_000_000);
     post('a', { kind: 'Deployment', type: 'Normal', at: '30', count: 3 });
     post('b', { kind: 'Pod', type: 'Warning', at: '00' });
@@ -45,14 +45,14 @@ describe('kubectl events', () => {
     expect(desk.run('kubectl get events').stdout).toMatch(/^30s +Normal/m);
   });
 
-  it('picks those of one object, and of one type', () => {
+  it('filters by object and by type', () => {
     expect(desk.run('kubectl events --for deploy/web --no-headers').stdout).toContain('a was');
     expect(desk.run('kubectl events --for deploy/web').stdout).not.toContain('b was');
     expect(desk.run('kubectl events --types=warning -o name').stdout).toBe('event/b\n');
     expect(desk.run('kubectl events -o jsonpath={.kind}').stdout).toBe('EventList');
   });
 
-  it('refuses what makes no sense', () => {
+  it('rejects invalid --for and --types values', () => {
     const said = (line: string): string => desk.run(line).stderr;
     expect(said('kubectl events --for web')).toBe('error: --for must be in resource/name form\n');
     expect(said('kubectl events --types=Bad')).toBe('error: valid --types are Normal or Warning\n');
@@ -61,7 +61,7 @@ describe('kubectl events', () => {
     );
   });
 
-  it('goes on with what happens', () => {
+  it('streams new events with --watch', () => {
     const { out, process } = desk.start('kubectl events --watch --types=Normal');
     lab.run(1);
     post('c', { kind: 'Pod', type: 'Normal', at: '59' });

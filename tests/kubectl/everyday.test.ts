@@ -14,7 +14,7 @@ function say(line: string, stdin = ''): string {
   return stdout + stderr;
 }
 
-test('a manifest that Windows saved is read as the clean one', () => {
+test('a manifest with a BOM and CRLF line endings is accepted', () => {
   const file = 'apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: windows}\r\n';
   expect(say('kubectl apply -f -', `\ufeff${file}`)).toBe('configmap/windows created\n');
   desk.machine.files.write('/srv/w.yaml', `\ufeff${file}`);
@@ -25,7 +25,7 @@ test('a manifest that Windows saved is read as the clean one', () => {
   );
 });
 
-test('a rehearsal is refused as the real thing would be', () => {
+test('a server dry run fails as the real request would, and stores nothing', () => {
   expect(say('kubectl create ns default --dry-run=server')).toBe(
     'Error from server (AlreadyExists): namespaces "default" already exists\n',
   );
@@ -38,7 +38,7 @@ test('a rehearsal is refused as the real thing would be', () => {
   );
 });
 
-test('a watch ends when its time is up', () => {
+test('a watch ends at --request-timeout', () => {
   const { code, seconds, stdout } = desk.run('kubectl get ns default -w --request-timeout=2s');
   expect(stdout).toContain('default   Active');
   expect(seconds).toBeGreaterThan(1.9);
@@ -46,7 +46,7 @@ test('a watch ends when its time is up', () => {
   expect(code).toBe(0);
 });
 
-test('a watch shows what is there once, and what leaves the selection as deleted', () => {
+test('a watch lists existing objects once, and shows one that stops matching as DELETED', () => {
   say('kubectl create cm a; kubectl create cm b; kubectl label cm a b x=y');
   const meanwhile = '(sleep 1; kubectl label cm a x-; kubectl create cm c) >/dev/null &';
   const watch = 'timeout 3 kubectl get cm -l x=y -w --output-watch-events --no-headers';
@@ -58,7 +58,7 @@ test('a watch shows what is there once, and what leaves the selection as deleted
   ]);
 });
 
-test('numbers within names are sorted as numbers', () => {
+test('--sort-by compares the numbers in names numerically', () => {
   for (const name of ['w-10', 'w-2', 'w-1']) say(`kubectl create cm ${name}`);
   say('kubectl label cm w-10 w-2 w-1 sort=it');
   expect(say('kubectl get cm -l sort=it --sort-by=.metadata.name -o name')).toBe(
@@ -66,7 +66,7 @@ test('numbers within names are sorted as numbers', () => {
   );
 });
 
-test('what is wrong in a file does not keep the rest of it', () => {
+test('an unknown kind skips one document, and a YAML error stops at that document', () => {
   const map = (name: string): string => {
     return `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n---\n`;
   };
@@ -93,7 +93,7 @@ test('what is wrong in a file does not keep the rest of it', () => {
   );
 });
 
-test('a patch with the wrong quotes is refused as the server refuses it', () => {
+test('a single-quoted JSON patch gets the server’s BadRequest error', () => {
   say('kubectl create cm patched');
   expect(say(`kubectl patch cm patched -p "{'data':{'a':'b'}}"`)).toBe(
     String.raw`Error from server (BadRequest): invalid character '\'' looking for beginning of ` +
@@ -101,7 +101,7 @@ test('a patch with the wrong quotes is refused as the server refuses it', () => 
   );
 });
 
-test('a namespace that does not end says what holds it', () => {
+test('describe shows the conditions that block a namespace’s deletion', () => {
   say('kubectl create ns held');
   const condition = {
     type: 'NamespaceFinalizersRemaining',
@@ -119,7 +119,7 @@ test('a namespace that does not end says what holds it', () => {
   expect(said).toContain(`SomeFinalizersRemain  ${condition.message}\n`);
 });
 
-test('a template without labels has null for them', () => {
+test('missing template labels are reported as null', () => {
   const file =
     'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bare}\nspec: {template: {}}';
   expect(say('kubectl apply -f -', file)).toContain(
@@ -127,7 +127,7 @@ test('a template without labels has null for them', () => {
   );
 });
 
-test('a context is changed, and kubectl works in its namespace from then on', () => {
+test('set-context creates a context or changes its default namespace', () => {
   expect(say('kubectl config set-context --current --namespace=kube-system')).toMatch(
     /^Context ".+" modified\.\n$/,
   );
@@ -144,7 +144,7 @@ test('a context is changed, and kubectl works in its namespace from then on', ()
   );
 });
 
-test('what no cluster serves is not blamed on the lab', () => {
+test('errors for APIs that no real cluster serves do not mention the lab', () => {
   const old = 'apiVersion: extensions/v1beta1\nkind: Ingress\n';
   expect(say('kubectl apply -f -; kubectl get sts.batch', old)).not.toContain('this lab');
 });

@@ -9,7 +9,7 @@ beforeAll(() => {
   desk = new Desk(new ApiLab('explain').start());
 });
 
-test('explains a field with its type, its words and what is below it', () => {
+test('shows a field’s type, description and subfields', () => {
   const { code, stdout } = desk.run('kubectl explain pod.spec.restartPolicy');
   expect(code).toBe(0);
   expect(stdout).toContain(
@@ -21,14 +21,14 @@ test('explains a field with its type, its words and what is below it', () => {
   expect(all).not.toContain('\n      ');
 });
 
-test('takes the group behind the whole name of a resource, and not behind a short one', () => {
+test('accepts an API group after a full resource name, but not after a short name', () => {
   const { stdout } = desk.run('kubectl explain daemonsets.apps.spec.minReadySeconds');
   expect(stdout).toContain('FIELD: minReadySeconds <integer>');
   expect(desk.run('kubectl explain daemonsets.apps').code).toBe(0);
   expect(desk.run('kubectl explain ds.apps').stderr).toBe('error: field "apps" does not exist\n');
 });
 
-test('completes the names of fields', () => {
+test('completes field names', () => {
   const complete = (word: string): readonly string[] =>
     completeKubectl(['kubectl', 'explain', word], desk.machine) as readonly string[];
   expect(complete('pod.spec.host')).toEqual([
@@ -38,7 +38,7 @@ test('completes the names of fields', () => {
   expect(complete('deploy')).toContain('deployments');
 });
 
-test('has words for every kind that the API servers serve, and for its fields', () => {
+test('has a description for every served kind and its metadata', () => {
   const names = desk.run('kubectl api-resources -o name').stdout.trim().split('\n');
   expect(names).toContain('endpointslices.discovery.k8s.io');
   const silent = names.filter((name) => {

@@ -8,7 +8,7 @@ const desk = new Desk(new ApiLab('flags').start());
 /** What `--help` of kubectl 1.36.4 lists for each command, and the hidden `--record`. */
 const real = readFileSync(new URL('real-flags.txt', import.meta.url), 'utf8');
 
-test('no flag of the real kubectl is called unknown', () => {
+test('no flag of the real kubectl is reported as unknown', () => {
   for (const row of real.trim().split('\n')) {
     const [command, flags = ''] = row.replace(/^options/, 'get').split(': ');
     for (const flag of flags.split(' ')) {
@@ -23,16 +23,16 @@ test.each([
   ['get -k folder', 'get --kustomize'],
   ['--profile cpu get ns', 'get --profile'],
   ['create cm a --append-hash', 'create configmap --append-hash'],
-])('kubectl %s says what the lab has not, and does nothing', (line, what) => {
+])('kubectl %s reports the unsupported flag and does nothing', (line, what) => {
   const stderr = `error: kubectl ${what} is not part of this lab\n`;
   expect(desk.run(`kubectl ${line}`)).toMatchObject({ stdout: '', stderr, code: 1 });
 });
 
-test('such a flag may ask for what happens anyway', () => {
+test('an unsupported flag is accepted if it requests the default behaviour', () => {
   expect(desk.run('kubectl config view --merge').code).toBe(0);
 });
 
-test('--certificate-authority says whom to trust', () => {
+test('--certificate-authority sets the trusted CA', () => {
   const line = 'kubectl get ns --certificate-authority';
   expect(desk.run(`${line} pki/ca.crt`).code).toBe(0);
   expect(desk.run(`${line} pki/alice.crt`).stderr).toContain('signed by unknown authority');

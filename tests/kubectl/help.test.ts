@@ -11,7 +11,7 @@ test.each([
   ['help create secret tls', /--cert=/],
   ['rollout -h', /Commands:\s+history/],
   ['options', /-n, --namespace=''/],
-])('kubectl %s lists what there is', (line, listed) => {
+])('kubectl %s lists the available commands or options', (line, listed) => {
   const { code, stdout } = desk.run(`kubectl ${line}`);
   expect(stdout).toMatch(listed);
   expect(code).toBe(0);
@@ -21,7 +21,7 @@ test.each([
   ['set', 'Available Commands:\n  env\n'],
   ['create svc frob', 'unknown command "frob"\nSee \'kubectl create service -h\''],
   ['create secret docker-registry a', 'kubectl create secret docker-registry is not part'],
-])('kubectl %s has nothing to run, and says why', (line, said) => {
+])('kubectl %s fails with an explanation', (line, said) => {
   const { code, stderr } = desk.run(`kubectl ${line}`);
   expect(stderr).toContain(said);
   expect(code).toBe(1);

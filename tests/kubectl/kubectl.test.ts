@@ -7,8 +7,8 @@ import { makeNodes } from './nodes.ts';
 const refused =
   'The connection to the server cp-1:6443 was refused - did you specify the right host or port?\n';
 
-describe('the way to the server', () => {
-  it('asks what there is once, and then no more', () => {
+describe('connecting to the API server', () => {
+  it('caches API discovery', () => {
     const desk = new Desk(new ApiLab('cache').start());
     const paths = (line: string): string[] =>
       [...desk.run(line).stderr.matchAll(/url="https:\/\/cp-1:6443([^"]*)"/g)].map(
@@ -22,7 +22,7 @@ describe('the way to the server', () => {
     expect(paths('kubectl get pods -v=6')).toEqual(['/api/v1/namespaces/default/pods?limit=500']);
   });
 
-  it('asks who one is where the kubeconfig does not say', () => {
+  it('prompts for a username if the kubeconfig has no credentials', () => {
     const desk = new Desk(new ApiLab('nobody').start());
     desk.run('kubectl config set-context --current --user=nobody');
     const ask = (input: string): string => {
@@ -36,12 +36,12 @@ describe('the way to the server', () => {
   it.each([
     ['--user=jane', 'auth info "jane" does not exist'],
     ['--cluster=far', 'cluster "far" does not exist'],
-  ])('asks nothing where %s is not in the kubeconfig', (flag, why) => {
+  ])('fails without prompting if %s is not in the kubeconfig', (flag, why) => {
     const { stdout, stderr } = new Desk(new ApiLab('nobody')).run(`kubectl ${flag} get pods`);
     expect(stdout + stderr).toBe(`error: ${why}\n`);
   });
 
-  it('says five times that it can not learn what there is, where nothing is cached', () => {
+  it('logs five discovery errors if the server is down and nothing is cached', () => {
     const { code, seconds, stderr } = new Desk(new ApiLab('dead')).run('kubectl get nodes');
     const lines = stderr.split('\n');
     const url = 'Get \\\\"https://cp-1:6443/api\\?timeout=32s\\\\"';
@@ -62,7 +62,7 @@ describe('the way to the server', () => {
     expect([code, Math.round(seconds)]).toEqual([1, 10]);
   });
 
-  it('does not wait longer than it is told', () => {
+  it('gives up after --request-timeout', () => {
     const desk = new Desk(new ApiLab('hurry').start());
     desk.run('kubectl get nodes');
     desk.lab.node.etcd!.signal('SIGKILL');
@@ -73,12 +73,12 @@ describe('the way to the server', () => {
     );
   });
 
-  it('looks for a server on its own machine where there is no kubeconfig', () => {
+  it('falls back to localhost:8080 without a kubeconfig', () => {
     const { stderr } = new Desk(new ApiLab('none')).run('unset KUBECONFIG; kubectl version');
     expect(stderr).toBe(refused.replace('cp-1:6443', 'localhost:8080'));
   });
 
-  it('knows its contexts', () => {
+  it('switches contexts, and rejects an unknown context or kubeconfig', () => {
     const desk = new Desk(new ApiLab('contexts').start());
     expect(desk.run('kubectl --context nosuch get pods').stderr).toBe(
       'error: context "nosuch" does not exist\n',
@@ -96,7 +96,7 @@ describe('the way to the server', () => {
   });
 });
 
-describe('what it prints', () => {
+describe('output', () => {
   const desk = new Desk(new ApiLab('prints').start());
   makeNodes(desk, 2);
   const told = (line: string, stdin = ''): string => {
@@ -104,7 +104,7 @@ describe('what it prints', () => {
     return stdout + stderr;
   };
 
-  it('keeps columns as wide as they were while it watches', () => {
+  it('never narrows a column during a watch', () => {
     const { out, process } = desk.start('timeout 5 kubectl get cm -w');
     desk.lab.run(1);
     desk.run('kubectl create cm a --from-literal=x=1');
@@ -120,7 +120,7 @@ describe('what it prints', () => {
     expect(process.exit!.code).toBe(124);
   });
 
-  it('quotes in YAML only what would be read as something else', () => {
+  it('quotes only the YAML strings that would be ambiguous', () => {
     const data = {
       plain: 'two words',
       number: '12',
@@ -156,7 +156,7 @@ describe('what it prints', () => {
 `);
   });
 
-  it('walks over objects with JSONPath', () => {
+  it('evaluates JSONPath templates', () => {
     const path = (template: string): string => told(`kubectl get nodes -o jsonpath='${template}'`);
     expect(path('{.items[*].metadata.name}')).toBe('worker-1 worker-2');
     expect(path('{range .items[*]}{.metadata.name}{"\\t"}{.spec.podCIDR}{"\\n"}{end}')).toBe(
@@ -173,7 +173,7 @@ describe('what it prints', () => {
     );
   });
 
-  it('sorts, names its columns and its labels', () => {
+  it('supports --sort-by, label columns and custom columns', () => {
     const args = '--sort-by=.metadata.name --no-headers';
     expect(told(`kubectl get nodes ${args} --show-labels`).replace(/\d+s /g, '0s ')).toBe(
       'worker-1   Ready   <none>   0s    v1.36.3   kubernetes.io/hostname=worker-1\n' +
@@ -186,7 +186,7 @@ describe('what it prints', () => {
     expect(told('kubectl get nodes -L kubernetes.io/hostname')).toContain('HOSTNAME\n');
   });
 
-  it('refuses what it does not know, and says what the lab has not', () => {
+  it('rejects invalid arguments, and reports unsupported commands', () => {
     expect(told('kubectl get nodes -o foo')).toMatch(
       /^error: unable to match a printer suitable .* "foo", allowed formats are: /,
     );
@@ -212,7 +212,7 @@ describe('apply and delete', () => {
     JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data });
   const apply = (data: object): string => desk.run('kubectl apply -f -', manifest(data)).stdout;
 
-  it('creates, leaves alone, changes, and takes away what has gone from the file', () => {
+  it('apply creates and updates an object, and removes fields that left the manifest', () => {
     expect(apply({ x: '1', y: '2' })).toBe('configmap/a created\n');
     expect(apply({ x: '1', y: '2' })).toBe('configmap/a unchanged\n');
     desk.run('kubectl get cm a -o yaml | sed \'s/x: .1.$/z: "9"/\' > b.yaml');
@@ -220,7 +220,7 @@ describe('apply and delete', () => {
     expect(desk.run("kubectl get cm a -o jsonpath='{.data}'").stdout).toBe('{"x":"3"}');
   });
 
-  it('waits for what it deletes', () => {
+  it('delete waits for finalizers', () => {
     desk.run('kubectl label cm a x=y');
     const object = {
       apiVersion: 'v1',
@@ -242,7 +242,7 @@ describe('apply and delete', () => {
     expect(process.exit!.code).toBe(0);
   });
 
-  it('deletes by label, and says where there is nothing', () => {
+  it('delete selects by label, and reports when nothing matches', () => {
     expect(desk.run('kubectl delete cm -l x=y').stdout).toBe(
       'configmap "a" deleted from default namespace\n',
     );

@@ -13,7 +13,7 @@ beforeAll(() => {
   desk = new Desk(new ApiLab('odd-manifests').start());
 });
 
-test('whatever a file says, kubectl applies it or says why not', () => {
+test('kubectl accepts a corrupted manifest or prints an error, and never panics', () => {
   const text = fc.constantFrom(...validObjects).chain(({ object }) => spoiled(object));
   const command = fc.constantFrom('apply', 'create', 'replace', 'diff', 'delete --wait=false');
   fc.assert(

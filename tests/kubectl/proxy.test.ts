@@ -12,7 +12,7 @@ function withProxy(seed: string, flags = ''): Desk {
 }
 
 describe('kubectl proxy', () => {
-  it('serves the API on plain HTTP, as whoever the kubeconfig names', () => {
+  it('serves the API over plain HTTP as the kubeconfig’s user', () => {
     const desk = withProxy('proxy');
     expect(desk.run('cat proxy.out').stdout).toBe('Starting to serve on 127.0.0.1:8001\n');
     const nodes = desk.run('curl -s localhost:8001/api/v1/namespaces');
@@ -23,7 +23,7 @@ describe('kubectl proxy', () => {
     expect(desk.run('kubectl get ns made -o name').stdout).toBe('namespace/made\n');
   });
 
-  it('passes a watch on as it comes, and lets go of it', () => {
+  it('streams a watch, and closes it when the client disconnects', () => {
     const desk = withProxy('watch');
     const watches = (): number => (desk.lab.node.apiserver!.view!() as ApiServerView).watches;
     const before = watches();
@@ -37,7 +37,7 @@ describe('kubectl proxy', () => {
     expect(watches()).toBe(before);
   });
 
-  it('lets only this machine in, and no shell', () => {
+  it('rejects other Host headers and exec, unless the filter is disabled', () => {
     const desk = withProxy('filter');
     const asked = (line: string): string => desk.run(`curl -s -w '%{http_code}' ${line}`).stdout;
     expect(asked(`-H 'Host: evil.example' localhost:8001/version`)).toBe('Forbidden\n403');
@@ -48,13 +48,13 @@ describe('kubectl proxy', () => {
     expect(open.run('cat proxy.err').stdout).toMatch(/^W.*Request filter disabled/);
   });
 
-  it('serves below a prefix', () => {
+  it('serves under --api-prefix', () => {
     const desk = withProxy('prefix', '--api-prefix=/custom');
     expect(desk.run('curl -s localhost:8001/custom/livez').stdout).toBe('ok');
     expect(desk.run('curl -s localhost:8001/livez').stdout).toBe('404 page not found\n');
   });
 
-  it('says why there is no answer', () => {
+  it('returns 500 with the cause when the API server is down', () => {
     const desk = withProxy('dead');
     desk.lab.node.apiserver!.signal('SIGKILL');
     const why = 'dial tcp 10.0.0.21:6443: connect: connection refused\n';
@@ -62,7 +62,7 @@ describe('kubectl proxy', () => {
     expect(desk.run('cat proxy.err').stdout).toContain(`Error while proxying request: ${why}`);
   });
 
-  it('does not start where it cannot serve', () => {
+  it('fails on a port that is in use, and on an unsupported flag', () => {
     const desk = withProxy('twice');
     const { code, stderr } = desk.run('kubectl proxy');
     expect(stderr).toBe('error: listen tcp 127.0.0.1:8001: bind: address already in use\n');

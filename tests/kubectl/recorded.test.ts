@@ -51,7 +51,7 @@ metadata: {name: hugecpu}
 spec: {containers: [{name: c, image: nginx}]}
 `;
 
-describe('kubectl and curl against what the real ones did', () => {
+describe('kubectl and curl compared with recordings of the real ones', () => {
   const desk = new Desk(new ApiLab('recorded').start());
   makeNodes(desk, 3);
   desk.run('kubectl create cm kube-root-ca.crt --from-literal=ca.crt=x');

@@ -4,7 +4,7 @@ import { putOnPaper } from '../../src/components/print/on-paper.ts';
 const slugs = ['quorum', 'glossary'];
 const paper = (html: string): string => putOnPaper(html, 'quorum', slugs);
 
-test('links stay in the document where it has their page', () => {
+test('links to pages in the printed document become internal anchors', () => {
   const links = ['#stop-one', '/glossary/#member', '/learn/k8s/glossary/', '/quorum/#step-write'];
   expect(links.map((href) => paper(`<a href="${href}">`))).toEqual([
     '<a href="#quorum-stop-one">',
@@ -16,13 +16,13 @@ test('links stay in the document where it has their page', () => {
   for (const href of others) expect(paper(`<a href="${href}">`)).toBe(`<a href="${href}">`);
 });
 
-test('a heading is one of a chapter, and its place says of which', () => {
+test('a heading is demoted one level, and its anchor gets the chapter’s prefix', () => {
   expect(paper('<h2 id="stop-one">Stop one</h2>')).toBe(
     '<span id="quorum-stop-one"></span><h3>Stop one</h3>',
   );
 });
 
-test('answers are open, and nothing asks for a press', () => {
+test('quiz answers are expanded, and inputs and scripts are removed', () => {
   const question =
     '<q-choice class="choice"><label><input type="radio" name="a" required><span>Yes.</span>' +
     '</label><details><summary>What happens</summary></details></q-choice>' +

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makeMachine, runBash } from './run.ts';
 
-test('bytes that are one letter become one, wherever they are written', () => {
+test('escaped UTF-8 byte sequences are decoded into characters', () => {
   const say = (line: string): string => runBash(line, makeMachine()).out;
   expect(say(String.raw`printf 'caf\xc3\xa9 \303\251 \x41\102'`)).toBe('café é AB');
   expect(say(String.raw`echo -e '\xe2\x82\xac \0303\0251 \\x41'`)).toBe('€ é \\x41\n');

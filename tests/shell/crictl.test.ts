@@ -107,7 +107,7 @@ describe('crictl', () => {
     expect(lab.run('crictl images').out).toMatch(/registry\.k8s\.io\/etcd +3\.5\.30-0 /);
   });
 
-  it('shows what a container wrote, each on its stream', () => {
+  it('prints a container’s logs on their original streams', () => {
     const { err, out } = lab.run('crictl logs $(crictl ps -q)');
     expect([out, err]).toEqual(['ready\n', 'a warning\n']);
     expect(lab.run('crictl logs --tail 1 $(crictl ps -q)').err).toBe('a warning\n');
@@ -116,14 +116,14 @@ describe('crictl', () => {
     expect(inspected).toBe('CONTAINER_RUNNING\n');
   });
 
-  it('shows a dead container only where it is asked to', () => {
+  it('lists an exited container only with -a', () => {
     const id = lab.run('crictl ps -q').out.trim();
     expect(lab.run(`crictl stop ${id}`).out).toBe(`${id}\n`);
     expect(lab.run('crictl ps -q').out).toBe('');
     expect(lab.run('crictl ps -a').out).toContain(' Exited ');
   });
 
-  it('says why nobody answers', () => {
+  it('reports a frozen or dead containerd', () => {
     lab.containerd.signal('SIGSTOP');
     const { code, err, seconds } = lab.run('crictl ps');
     expect(err).toMatch(

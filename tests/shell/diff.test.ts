@@ -5,7 +5,7 @@ import { runBash } from './run.ts';
 
 const files = 'printf "a\\nb\\nc\\nd\\ne\\n" > x; printf "a\\nB\\nc\\nd\\ne\\nf" > y;';
 
-test('prints what differs as GNU diff does', () => {
+test('prints the normal and unified formats like GNU diff', () => {
   const normal = runBash(`${files} diff x y`);
   expect(normal.code).toBe(1);
   expect(normal.out).toBe('2c2\n< b\n---\n> B\n5a6\n> f\n\\ No newline at end of file\n');
@@ -20,7 +20,7 @@ test('prints what differs as GNU diff does', () => {
   });
 });
 
-test('compares the files of two folders', () => {
+test('compares two directories', () => {
   const made = 'mkdir p q; echo 1 > p/a; echo 2 > q/a; echo 3 > q/b;';
   expect(runBash(`${made} diff p q`).out).toBe('diff p/a q/a\n1c1\n< 1\n---\n> 2\nOnly in q: b\n');
   expect(runBash(`${made} diff -qN p q`).out).toBe(
@@ -28,7 +28,7 @@ test('compares the files of two folders', () => {
   );
 });
 
-test('the changes that it finds lead from one text to the other, and none is needless', () => {
+test('the changes turn the old text into the new one, and none is a no-op', () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 12 });
   fc.assert(
     fc.property(lines, lines, (old, next) => {

@@ -49,7 +49,7 @@ describe('keys', () => {
     expect(seat.screen.column).toBe(P.length + width);
   });
 
-  it('costs no virtual time', () => {
+  it('editing takes no virtual time', () => {
     const seat = new Seat();
     const before = seat.kernel.nowUs;
     seat.type('echo a b c').type('\n').type('\t\t').type(UP);
@@ -60,13 +60,13 @@ describe('keys', () => {
     expect(new Seat().type('echo hi\nabc').type(ctrl('L')).text).toBe(`${P}abc`);
   });
 
-  it('^C gives a fresh prompt, and 130', () => {
+  it('^C gives a fresh prompt and exit status 130', () => {
     expect(new Seat().type(`abc${ctrl('C')}`).type('echo $?\n').text).toBe(
       `${P}abc^C\n${P}echo $?\n130\n${P.trimEnd()}`,
     );
   });
 
-  it('^D on an empty line logs out, and another shell comes', () => {
+  it('^D on an empty line logs out, and a new shell starts', () => {
     const seat = new Seat().type(ctrl('D'));
     expect(seat.text).toBe('root@box:~#\nlogout');
     expect(seat.wait(1).lastLine).toBe(P.trimEnd());
@@ -74,7 +74,7 @@ describe('keys', () => {
 });
 
 describe('history', () => {
-  it('up and down walk through it, and bring back what was begun', () => {
+  it('Up and Down move through it, and restore the unfinished line', () => {
     const seat = new Seat().type('echo one\necho two\nbegun');
     expect(seat.type(UP).lastLine).toBe(`${P}echo two`);
     expect(seat.type(UP).lastLine).toBe(`${P}echo one`);
@@ -83,14 +83,14 @@ describe('history', () => {
     expect(seat.type(DOWN).lastLine).toBe(`${P}begun`);
   });
 
-  it('keeps equal lines, numbers them, and joins the lines of one command', () => {
+  it('keeps duplicates, numbers its entries, and joins multi-line commands', () => {
     const seat = new Seat().type('true\ntrue\nfor i in 1\ndo echo $i\ndone\nhistory\n');
     expect(seat.text).toContain(
       '    1  true\n    2  true\n    3  for i in 1; do echo $i; done\n    4  history',
     );
   });
 
-  it('^R finds, ^R again goes further back, Enter runs it', () => {
+  it('^R searches, a second ^R finds an older match, and Enter runs it', () => {
     const seat = new Seat().type('echo first\necho second\n').type(`${ctrl('R')}ech`);
     expect(seat.lastLine).toBe("(reverse-i-search)`ech': echo second");
     seat.type(ctrl('R'));
@@ -98,7 +98,7 @@ describe('history', () => {
     expect(seat.type('\n').text.endsWith(`${P}echo first\nfirst\n${P.trimEnd()}`)).toBe(true);
   });
 
-  it('^R says where nothing is found, and ^G gives it up', () => {
+  it('^R reports a failed search, and ^G cancels it', () => {
     const seat = new Seat().type('echo a\nxy').type(`${ctrl('R')}q`);
     expect(seat.lastLine).toMatch(/^\(failed reverse-i-search\)`q': /);
     expect(seat.type(ctrl('G')).lastLine).toBe(`${P}xy`);
@@ -108,7 +108,7 @@ describe('history', () => {
 describe('lines longer than the screen', () => {
   const long = 'echo 0123456789abcdefghij';
 
-  it('wrap, and are edited across the edge', () => {
+  it('wrap, and can be edited across rows', () => {
     const seat = new Seat(20).type(long);
     expect(seat.text).toBe('root@box:~# echo 012\n3456789abcdefghij');
     seat.type(`${HOME}X`);
@@ -118,7 +118,7 @@ describe('lines longer than the screen', () => {
     expect(seat.text).toBe('root@box:~# Xecho 01\n23456789abcdefgh');
   });
 
-  it('put the cursor on the next row where the last column is filled', () => {
+  it('put the cursor on the next row once the last column is filled', () => {
     const seat = new Seat(20).type('12345678');
     expect([seat.screen.row, seat.screen.column]).toEqual([1, 0]);
     expect(seat.type('9').text).toBe('root@box:~# 12345678\n9');
@@ -126,7 +126,7 @@ describe('lines longer than the screen', () => {
     expect([seat.screen.row, seat.screen.column]).toEqual([0, 19]);
   });
 
-  it('put a wide character whole on the next row', () => {
+  it('move a wide character to the next row instead of splitting it', () => {
     const seat = new Seat(20).type('1234567你x');
     expect(seat.text).toBe('root@box:~# 1234567\n你x');
     expect(seat.type(`${LEFT}${LEFT}${LEFT}\u007f`).text).toBe(
@@ -134,16 +134,16 @@ describe('lines longer than the screen', () => {
     );
   });
 
-  it('shrink to nothing with ^U', () => {
+  it('are fully erased by ^U', () => {
     expect(new Seat(20).type(`${long}${ctrl('U')}`).text).toBe(P.trimEnd());
   });
 
-  it('give way to a short line of the history', () => {
+  it('are fully replaced by a shorter history entry', () => {
     const seat = new Seat(20).type(`true\n${long}`).type(UP);
     expect(seat.text).toBe(`${P}true\n${P}true`);
   });
 
-  it('print nothing over the line when Enter is pressed in its middle', () => {
+  it('are not overwritten by output when Enter is pressed mid-line', () => {
     const seat = new Seat(20).type(`${long}${HOME}\n`);
     expect(seat.text).toBe(
       `root@box:~# echo 012\n3456789abcdefghij\n0123456789abcdefghij\n\n${P}`
@@ -152,7 +152,7 @@ describe('lines longer than the screen', () => {
     );
   });
 
-  it('are drawn anew after a resize', () => {
+  it('are redrawn after a resize', () => {
     const seat = new Seat(40).type('echo 0123456789').resize(20);
     expect(seat.lastLine.startsWith('3456789')).toBe(true);
     seat.type('x\n');
@@ -160,8 +160,8 @@ describe('lines longer than the screen', () => {
   });
 });
 
-describe('several lines', () => {
-  it('asks for more where a command is not whole', () => {
+describe('multi-line input', () => {
+  it('shows a continuation prompt for an incomplete command', () => {
     const seat = new Seat().type('if true\n');
     expect(seat.lastLine).toBe('>');
     expect(seat.type('then echo yes\nfi\n').text).toContain('> fi\nyes\n');
@@ -180,19 +180,19 @@ describe('several lines', () => {
     expect(seat.text.endsWith(`\n${expected}\n${P.trimEnd()}`)).toBe(true);
   });
 
-  it('^C leaves the continuation', () => {
+  it('^C cancels a continuation prompt', () => {
     const seat = new Seat().type(`for i in 1\n${ctrl('C')}`);
     expect(seat.lastLine).toBe(P.trimEnd());
     expect(seat.type('echo ok\n').text).toContain('ok\n');
   });
 
-  it('says what is no syntax, and goes on', () => {
+  it('reports a syntax error and keeps running', () => {
     const seat = new Seat().type('echo )\n');
     expect(seat.text).toContain("-bash: syntax error near unexpected token `)'");
     expect(seat.type('echo $?\n').text).toContain('\n2\n');
   });
 
-  it('runs line by line what is pasted plainly', () => {
+  it('runs an unbracketed paste line by line', () => {
     expect(new Seat().type('echo one\necho two\n').text).toBe(
       `${P}echo one\none\n${P}echo two\ntwo\n${P.trimEnd()}`,
     );
@@ -206,23 +206,23 @@ describe('several lines', () => {
     expect(seat.type('\n').text).toContain('echo two\none\ntwo\n');
   });
 
-  it('takes a paste that comes in pieces', () => {
+  it('accepts a paste that arrives in chunks', () => {
     const seat = new Seat().type('\u001b[200~ech').type('o hi\u001b[20').type('1~');
     expect(seat.type('\n').text).toContain('\nhi\n');
   });
 });
 
 describe('completion', () => {
-  it('finishes a command, with a blank', () => {
+  it('completes a command and adds a space', () => {
     expect(new Seat().type('unali\tx').lastLine).toBe(`${P}unalias x`);
   });
 
-  it('finishes files, with a slash after a folder', () => {
+  it('completes paths, with a slash after a directory', () => {
     const seat = new Seat().type('cat /etc/profi\tla\t');
     expect(seat.lastLine).toBe(`${P}cat /etc/profile.d/lab.sh`);
   });
 
-  it('goes as far as all agree, rings, and lists at the second Tab', () => {
+  it('completes the common prefix, and lists the candidates on a second Tab', () => {
     const seat = new Seat().type('cd /tmp; touch notes-a notes-b; cat no\t');
     seat.type(ctrl('U')).type('cd /tmp; touch notes-a notes-b\ncat no').type('\t');
     expect(seat.lastLine).toBe('root@box:/tmp# cat notes-');
@@ -232,30 +232,30 @@ describe('completion', () => {
     expect(seat.text.endsWith('notes-a  notes-b\nroot@box:/tmp# cat notes-')).toBe(true);
   });
 
-  it('quotes what needs it', () => {
+  it('escapes a space in a file name', () => {
     const seat = new Seat().type("touch 'a b'\ncat a\t");
     expect(seat.lastLine).toBe(`${P}cat a\\ b`);
   });
 
-  it('knows variables, folders for cd, and words after a pipe', () => {
+  it('completes variables, directories for cd, and commands after a pipe', () => {
     expect(new Seat().type('echo $QUOR\t').lastLine).toBe(`${P}echo $QUORATE`);
     expect(new Seat().type('true | unali\t').lastLine).toBe(`${P}true | unalias`);
     expect(new Seat().type('cd /etc/pro\t').lastLine).toBe(`${P}cd /etc/profile.d/`);
   });
 
-  it("offers a program's own words", () => {
+  it('uses a program’s own completions', () => {
     const words = new Map([['ctl', () => ['status', 'start', 'stop']]]);
     expect(new Seat(80, words).type('ctl stat\t').lastLine).toBe(`${P}ctl status`);
   });
 
-  it('asks before it lists very many', () => {
+  it('asks before listing a large number of candidates', () => {
     const seat = new Seat().type('\t\t');
     expect(seat.lastLine).toMatch(/^Display all \d+ possibilities\? \(y or n\)$/);
     expect(seat.type('n').lastLine).toBe(P.trimEnd());
   });
 });
 
-it('writes every line into the trace, with its status', () => {
+it('records every command in the trace, with its exit status', () => {
   const seat = new Seat().type('false\n').type('sleep 2\n').wait(3);
   const commands = seat.kernel.trace.since(0).filter(({ kind }) => kind === 'command');
   expect(commands.map(({ what, code, from }) => [from, what, code])).toEqual([

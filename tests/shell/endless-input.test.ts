@@ -16,19 +16,22 @@ test.each([
   expect(type(`sleep 5; kubectl get pod ${name}`)).toContain('OOMKilled');
 });
 
-test.each(['sort', 'bash', 'jq -R .'])('without a limit %s is killed, and says why', (line) => {
-  expect(type(`${line} < /dev/zero; echo $?`)).toMatch(/out of memory: .* this lab.*137/s);
-});
+test.each(['sort', 'bash', 'jq -R .'])(
+  'without a memory limit, %s is killed with an explanation',
+  (line) => {
+    expect(type(`${line} < /dev/zero; echo $?`)).toMatch(/out of memory: .* this lab.*137/s);
+  },
+);
 
-test('a line without an end reaches the log', () => {
+test('output without a newline still reaches the container log', () => {
   run('long', { command: ['sh', '-c', 'head -c 65536 /dev/zero; sleep 99'] });
   expect(type('sleep 4; kubectl logs long | wc -c')).toContain('65536');
 });
 
-test('tail follows /dev/null for ever', () => {
+test('tail -f /dev/null never exits', () => {
   expect(type('timeout 3 tail -f /dev/null; echo $?')).toContain('124');
 });
 
-test('endless output into a file comes to an end', () => {
+test('endless output to a file stops when the disk is full', () => {
   expect(type('timeout 60 cat /dev/zero > f; rm f')).toContain('No space left on device');
 });

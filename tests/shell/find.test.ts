@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { HOUR } from '../../labs/cluster/kernel/index.ts';
 import { makeMachine, runBash } from './run.ts';
 
-test('old backups are found by their age, and removed', () => {
+test('find selects files by size and age, and removes them with -exec', () => {
   const machine = makeMachine();
   runBash('mkdir -p /backup; touch /backup/old.db /backup/old.txt', machine, HOUR);
   machine.kernel.run(22 * 24 * HOUR + HOUR);

@@ -26,7 +26,7 @@ it.each([
   expect(fillTemplate(template, list)).toBe(text);
 });
 
-it('says what is wrong with a template', () => {
+it('reports errors in a template', () => {
   expect(fillTemplate('{{range .items}}', list)).toEqual({
     error: 'error parsing template {{range .items}}, template: output:1: unexpected EOF',
   });

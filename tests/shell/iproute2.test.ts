@@ -12,7 +12,7 @@ function makeHolder(): Machine {
   return machine;
 }
 
-test('ip addr shows the interfaces, and the address that moves behind the own one', () => {
+test('ip addr lists the interfaces, with the virtual IP after the host’s own', () => {
   expect(runBash('ip addr', makeHolder()).out.split('\n')).toEqual([
     '1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN group default qlen 1000',
     '    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00',
@@ -38,7 +38,7 @@ test('ip addr shows the interfaces, and the address that moves behind the own on
   expect(runBash('hostname -I', makeHolder()).out).toBe('10.0.0.1 10.0.0.100 \n');
 });
 
-test('a machine with pods has a bridge, and an address among theirs', () => {
+test('a host with a pod CIDR has a cni0 bridge with the gateway IP', () => {
   const machine = makeMachine();
   const { network } = machine.kernel;
   const range = { address: '10.244.1.0', prefixLength: 24 };
@@ -53,7 +53,7 @@ test('a machine with pods has a bridge, and an address among theirs', () => {
   ]);
 });
 
-test('an address is added and deleted by hand', () => {
+test('ip addr adds and deletes an address', () => {
   const machine = makeMachine();
   const add = 'ip addr add 10.0.0.101/24 dev eth0';
   expect(runBash(`${add}; ${add}; ip -4 addr show eth0 | grep 101`, machine)).toEqual({
@@ -70,7 +70,7 @@ test('an address is added and deleted by hand', () => {
   expect(machine.netns.movableAddresses.size).toBe(0);
 });
 
-test('the neighbours: whom an address that moves leads to', () => {
+test('ip neigh shows the MAC address of the virtual IP’s current holder', () => {
   const machine = makeMachine();
   const { kernel } = machine;
   const make = (name: string, address: string): Machine => {
@@ -129,7 +129,7 @@ test('ip route shows the local network and the pod range of each node', () => {
   );
 });
 
-test('killall finds processes by name, and signal 0 only asks', () => {
+test('killall finds processes by name, and signal 0 only checks that they exist', () => {
   expect(runBash('killall -0 haproxy')).toEqual({
     out: '',
     err: 'haproxy: no process found\n',

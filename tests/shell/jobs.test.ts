@@ -7,7 +7,7 @@ const P = 'root@box:~#';
 const [INTERRUPT, STOP] = ['\u0003', '\u001a'];
 
 describe('jobs at a terminal', () => {
-  it('^C ends what runs, and takes the rest of the line with it', () => {
+  it('^C interrupts the running command and skips the rest of the line', () => {
     const seat = new Seat().type('sleep 100; echo never\n').wait(1).type(INTERRUPT);
     expect(seat.type('echo $?\n').text).toBe(
       `${P} sleep 100; echo never\n^C\n${P} echo $?\n130\n${P}`,
@@ -26,7 +26,7 @@ describe('jobs at a terminal', () => {
     ['a subshell', '(sleep 100; echo never)'],
     ['a function', 'f() { sleep 100; echo never; }; f'],
     ['wait', 'sleep 100 & wait'],
-  ])('^C ends %s', (_, line) => {
+  ])('^C interrupts %s', (_, line) => {
     const seat = new Seat().type(`${line}\n`).wait(3);
     expect(seat.lastLine).not.toBe(P);
     seat.type(INTERRUPT);
@@ -35,7 +35,7 @@ describe('jobs at a terminal', () => {
     expect(seat.text).not.toContain('\nnever');
   });
 
-  it('runs in the background, and tells at the next prompt that it is done', () => {
+  it('a finished background job is reported at the next prompt', () => {
     const seat = new Seat().type('sleep 2 &\n');
     expect(seat.text).toMatch(/^\[1\] \d+$/m);
     expect(seat.type('jobs\n').text).toContain('[1]+  Running                 sleep 2 &');
@@ -44,23 +44,23 @@ describe('jobs at a terminal', () => {
     expect(seat.type('jobs\n').text.endsWith(`jobs\n${P}`)).toBe(true);
   });
 
-  it('runs an alias in the background, with its words', () => {
+  it('an alias runs in the background with its arguments', () => {
     const seat = new Seat().type("alias e='echo said'\n").type('e hello &\n').wait(1).type('\n');
     expect(seat.text).toContain('said hello\n');
   });
 
-  it('gives each process what the shell knew when it was started', () => {
+  it('each background job gets a copy of the variables at its start', () => {
     const seat = new Seat().type('for i in 1 2 3; do (echo "got $i") & done; i=9\n').wait(1);
     expect(seat.text.match(/got \d/g)).toEqual(['got 1', 'got 2', 'got 3']);
   });
 
-  it('tells of what was killed and of what failed', () => {
+  it('killed and failed jobs are reported', () => {
     const seat = new Seat().type('sleep 9 &\nkill %1\nfalse &\n').wait(1).type('\n');
     expect(seat.text).toContain('[1]+  Terminated              sleep 9\n');
     expect(seat.text).toContain('Exit 1                  false\n');
   });
 
-  it('^Z stops, fg goes on, bg lets it run', () => {
+  it('^Z stops a job, and fg or bg resumes it', () => {
     const seat = new Seat().type('sleep 20\n').wait(1).type(STOP);
     expect(seat.text).toContain('^Z\n[1]+  Stopped                 sleep 20\n');
     expect(seat.wait(10).type('jobs\n').text).toContain('[1]+  Stopped                 sleep 20\n');
@@ -72,36 +72,36 @@ describe('jobs at a terminal', () => {
     expect(seat.wait(6).type('\n').text).toContain('[1]+  Done                    sleep 5\n');
   });
 
-  it('warns once of stopped jobs before it goes', () => {
+  it('exit warns once about stopped jobs', () => {
     const seat = new Seat().type('sleep 50\n').wait(1).type(STOP).type('exit\n');
     expect(seat.text.endsWith(`exit\nlogout\nThere are stopped jobs.\n${P}`)).toBe(true);
     expect(seat.type('exit\n').text.endsWith(`${P} exit\nlogout`)).toBe(true);
   });
 
-  it('gives keys to the job that reads, with echo, and none to the editor', () => {
+  it('keystrokes go to the foreground job and are echoed', () => {
     const seat = new Seat().type('cat\n').type('hello\n');
     expect(seat.text).toBe(`${P} cat\nhello\nhello`);
     expect(seat.type('\u0004').lastLine).toBe(P);
   });
 
-  it('gives to the job what was typed ahead, ^C too', () => {
+  it('type-ahead reaches the job, including ^C', () => {
     expect(new Seat().type(`sleep 100\n${INTERRUPT}`).wait(1).lastLine).toBe(P);
   });
 
-  it('keeps for the next prompt what is typed while a job runs', () => {
+  it('input that a job does not read is kept for the next prompt', () => {
     const seat = new Seat().type('sleep 2\n').wait(1).type('echo later\n');
     expect(seat.wait(3).text.endsWith(`later\n${P}`)).toBe(true);
   });
 
-  it('reads the login files', () => {
+  it('the login shell reads the profile scripts', () => {
     expect(new Seat().type('echo $QUORATE $0\n').text).toContain('\nquorate -bash\n');
   });
 
-  it('answers an unknown command as a login shell does', () => {
+  it('an unknown command is reported with the -bash prefix', () => {
     expect(new Seat().type('nope\n').text).toContain('\n-bash: nope: command not found\n');
   });
 
-  it('expands an alias, also behind a pipe, but not itself', () => {
+  it('aliases expand after a pipe too, but not recursively', () => {
     const seat = new Seat().type("alias ls='ls -d' e=echo\nls /etc\ntrue | e hi\n");
     expect(seat.text).toContain('# ls /etc\n/etc\n');
     expect(seat.text).toContain('\nhi\n');
@@ -122,7 +122,7 @@ describe('streams', () => {
     expect(seat.type(INTERRUPT).lastLine).toBe(P);
   });
 
-  it('a slow reader holds up its writer', () => {
+  it('a slow reader blocks its writer', () => {
     const machine = makeMachine();
     const run = runBash('yes | (sleep 3; head -1)', machine, 2 * SECOND);
     expect(run).toEqual({ out: '', err: '', code: -1 });
@@ -132,13 +132,13 @@ describe('streams', () => {
     expect([...machine.processes.values()].some(({ argv }) => argv[0] === 'yes')).toBe(false);
   });
 
-  it('an endless loop lets time go on, and a fork bomb ends', () => {
+  it('an endless loop lets time advance, and a fork bomb hits a limit', () => {
     expect(runBash('while :; do :; done', makeMachine(), SECOND / 10).code).toBe(-1);
     const { err } = runBash('f() { f | f; }; f', makeMachine(), 60 * SECOND);
     expect(err).toMatch(/Resource temporarily unavailable|maximum function nesting level/);
   });
 
-  it('leaves no process behind', () => {
+  it('finished pipelines leave no processes behind', () => {
     const machine = makeMachine();
     runBash(
       'yes | head -1; seq 10 | while read x; do echo $x; done | tail -1; (exit 3) | cat',

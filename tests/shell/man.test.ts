@@ -4,7 +4,7 @@ import { pages } from '../../labs/shell/man/page-table.ts';
 import { runBash, shellPrograms } from './run.ts';
 
 describe('man', () => {
-  it('has a page with name, synopsis and what is modelled', () => {
+  it('prints a page with a header and a NAME section, within 80 columns', () => {
     const { code, out } = runBash('man jq');
     expect(code).toBe(0);
     expect(out).toMatch(
@@ -13,7 +13,7 @@ describe('man', () => {
     expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80);
   });
 
-  it('says that there is none', () => {
+  it('reports a missing page and a search without matches', () => {
     expect(runBash('man nosuch')).toEqual({
       out: '',
       err: 'No manual entry for nosuch\n',
@@ -24,13 +24,13 @@ describe('man', () => {
     expect(runBash('man -k nosuch').err).toBe('nosuch: nothing appropriate.\n');
   });
 
-  it('finds pages by a pattern, and all of them by a dot', () => {
+  it('searches by regular expression with -k', () => {
     const found = runBash('man -k .').out.trimEnd().split('\n');
     expect(found).toHaveLength(Object.keys(pages).length);
     expect(runBash("man -k '^jq'").out).toBe(runBash('man -k JSON').out);
   });
 
-  it('tells only of programs that there are', () => {
+  it('has pages only for programs that exist', () => {
     const there = new Set([...shellPrograms.keys()].map(baseName));
     const elsewhere = ['kubectl', 'crictl'];
     const unknown = Object.keys(pages).filter((name) => !there.has(name));

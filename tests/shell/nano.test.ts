@@ -30,7 +30,7 @@ describe('nano', () => {
     expect(shown[23]).toMatch(/^\^X Exit {6}\^R Read File \^\\ Replace/);
   });
 
-  it('writes what was typed, and the shell is as it was', () => {
+  it('saves the typed text and returns to the shell', () => {
     const seat = open();
     expect(lines(seat)[21]!.trim()).toBe('[ New File ]');
     seat.type('hello\nworld');
@@ -45,7 +45,7 @@ describe('nano', () => {
     expect(seat.type('echo back\n').text).toContain('back');
   });
 
-  it('asks before it throws changes away', () => {
+  it('asks before discarding changes', () => {
     const seat = open('x\n').type(`y${CTRL_X}`);
     expect(lines(seat)[21]!.trim()).toBe('Save modified buffer?');
     seat.type(CTRL_C);
@@ -55,7 +55,7 @@ describe('nano', () => {
     expect(seat.lastLine).toBe('root@box:~#');
   });
 
-  it('cuts lines together and pastes them', () => {
+  it('cuts consecutive lines and pastes them together', () => {
     const seat = open('one\ntwo\nthree\n').type(`${CTRL_K}${CTRL_K}`);
     expect(lines(seat).slice(1, 3)).toEqual(['three', '']);
     seat.type(`${DOWN}${CTRL_U}`);
@@ -64,7 +64,7 @@ describe('nano', () => {
     expect(seat.machine.files.read('/etc/a.txt')).toBe('one\none\ntwo\ntwo\nthree\n');
   });
 
-  it('searches from the cursor on, and from the top again', () => {
+  it('searches from the cursor and wraps around', () => {
     const seat = open('apple\nbanana\napple pie\n').type(`${CTRL_W}apple\n`);
     seat.type(CTRL_C);
     expect(lines(seat)[21]!.trim()).toMatch(/^\[ line 3\/3 \(100%\), col 1\/10 \(10%\)/);
@@ -74,14 +74,14 @@ describe('nano', () => {
     expect(lines(seat)[21]!.trim()).toBe('[ "cherry" not found ]');
   });
 
-  it('shows a part of a line that is too wide', () => {
+  it('scrolls a long line horizontally', () => {
     const seat = open(`${'0123456789'.repeat(10)}\n`);
     expect(lines(seat)[1]).toBe(`${'0123456789'.repeat(8).slice(0, 79)}>`);
     seat.type('\u001b[F');
     expect(lines(seat)[1]).toMatch(/^<.*9$/);
   });
 
-  it('scrolls', () => {
+  it('scrolls with Page Down', () => {
     const text = Array.from({ length: 60 }, (_, at) => `line ${at + 1}\n`).join('');
     const seat = open(text).type('\u001b[6~\u001b[6~');
     expect(seat.text).toContain('line 37');

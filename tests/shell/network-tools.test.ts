@@ -27,7 +27,7 @@ describe.each(['iptables', 'tc'])('%s', (name) => {
   });
 });
 
-test('tc delays, loses, changes and gives up', () => {
+test('tc adds, changes and deletes a netem qdisc', () => {
   const machine = makeMachine();
   const tc = (words: string) => run(`tc qdisc ${words}`, machine);
   expect(tc('show dev eth0').out).toMatch(/^qdisc fq_codel 0: root refcnt 2 /);
@@ -58,14 +58,14 @@ test.each([
   expect(run(line)).toEqual({ out: '', err: `fallocate: ${why}\n`, code: 1 });
 });
 
-test('sizes of fallocate are of 1,024, or of 1,000 with a B', () => {
+test('fallocate’s size suffixes are powers of 1,024, or of 1,000 with a B', () => {
   const sizes = ['10M', '3MB', '1.5G', '20KiB', '7'];
   const line = sizes.map((size) => `fallocate -l ${size} f${size}; stat -c %s f${size}`).join('; ');
   const bytes = '10485760 3000000 1610612736 20480 7 ';
   expect(run(line).out).toBe(bytes.replaceAll(' ', '\n'));
 });
 
-test('fallocate fills a disk, and nothing more fits until the file is gone', () => {
+test('fallocate fills the disk, and writes fail until the file is removed', () => {
   const machine = makeMachine();
   const free = machine.disk.capacity - machine.disk.used;
   expect(run(`fallocate -l ${free + 1} /srv/big`, machine).err).toBe(

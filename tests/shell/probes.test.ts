@@ -14,7 +14,7 @@ function makePair(): { here: Machine; there: Machine } {
   return { here, there };
 }
 
-test('ping hears a machine that is on, and no other', () => {
+test('ping gets replies only from a host that is powered on', () => {
   const { here, there } = makePair();
   const { code, out } = runBash('ping -c 2 there', here);
   expect(out.replaceAll(/0\.\d{3}/g, 'N')).toBe(
@@ -35,7 +35,7 @@ test('ping hears a machine that is on, and no other', () => {
   expect(nobody.err).toBe('ping: nosuch: Name or service not known\n');
 });
 
-test('nc tells open ports from closed ones, and carries text to another nc', () => {
+test('nc sends text to a listener, and reports a closed port', () => {
   const { here, there } = makePair();
   const start = (line: string): void => void runBash(line, there, SECOND);
   start('(nc -l 8080 > /srv/got &); sleep 0.1');

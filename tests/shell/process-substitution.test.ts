@@ -14,7 +14,7 @@ test.each([
   expect(runBash(line)).toEqual({ out, err: '', code: 0 });
 });
 
-test('an endless writer ends with the command that read from it', () => {
+test('an endless writer exits once its reader does', () => {
   const { out } = runBash('head -1 <(yes); sleep 1; pgrep yes || echo gone');
   expect(out).toBe('y\ngone\n');
 });

@@ -12,7 +12,7 @@ test.each([
   expect(runBash(`sleep 9 & ${line} | wc -l`)).toMatchObject({ out: '1\n', err: '' });
 });
 
-test('ps refuses what it does not know, and says what the lab lacks', () => {
+test('ps distinguishes unknown options from unsupported ones', () => {
   expect(runBash('ps --frob').err).toMatch(/^error: unknown gnu long option\n/);
   expect(runBash('ps --forest').err).toMatch(/^error: --forest is not part of this lab\n/);
 });
@@ -35,7 +35,7 @@ test.each([
   expect(runBash(`ps ${options}`).err.split('\n')[0]).toBe(`error: ${error}`);
 });
 
-test('who asks what reboot does still has a machine', () => {
+test('reboot --help and an invalid poweroff option leave the host running', () => {
   const machine = makeMachine();
   machine.powerOff();
   machine.boot();

@@ -10,7 +10,7 @@ const files = Object.fromEntries(
 );
 
 for (const name of readdirSync(folder)) {
-  describe(`as the real programs: ${name}`, () => {
+  describe(`matches the real programs: ${name}`, () => {
     const cases = parseRecording(readFileSync(join(folder, name), 'utf8'));
     it('has cases', () => expect(cases.length).toBeGreaterThan(10));
     it.each(cases)('$line', ({ line, out, err, code }) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makeMachine, runBash } from './run.ts';
 
-test('sudo runs what stands behind it, with its streams, variables and exit code', () => {
+test('sudo runs a command, passing on its streams, variables and exit code', () => {
   const say = (line: string): string => {
     const { err, out } = runBash(line, makeMachine());
     return out + err;

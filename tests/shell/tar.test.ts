@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makeMachine, runBash } from './run.ts';
 
-test('what tar has put together it takes apart', () => {
+test('tar creates, lists and extracts an archive, and reports errors', () => {
   const machine = makeMachine({ '/srv/a/hällo.txt': 'ü\n', '/srv/a/b/no-end': 'x' });
   const say = (line: string): string => {
     const { err, out } = runBash(line, machine);
@@ -18,7 +18,7 @@ test('what tar has put together it takes apart', () => {
   expect(say('echo frob | tar x')).toContain('This does not look like a tar archive');
 });
 
-test('tar reads a long name, which stands before its file', () => {
+test('tar handles a file name of more than 100 characters', () => {
   const name = 'n'.repeat(120);
   const machine = makeMachine();
   machine.files.write(`/srv/${name}`, 'x');

@@ -20,7 +20,7 @@ function edit(text: string, ...keys: readonly string[]): string | undefined {
   return seat.machine.files.read('/etc/a.txt');
 }
 
-it("has vi's layout, and says what it read and wrote", () => {
+it('has vi’s layout, and reports the size of what it read and wrote', () => {
   const seat = open('one\ntwo\n');
   const shown = seat.text.split('\n');
   expect(shown.slice(0, 4)).toEqual(['one', 'two', '~', '~']);
@@ -31,7 +31,7 @@ it("has vi's layout, and says what it read and wrote", () => {
   expect(seat.lastLine).toMatch(/^"\/etc\/a\.txt" 2L, 9B written/);
 });
 
-it('does not throw changes away unasked', () => {
+it('refuses :q with unsaved changes, and rejects unknown commands', () => {
   const seat = open('a\n').type('x').type(':q\n');
   expect(seat.lastLine).toContain('E37: No write since last change (add ! to override)');
   seat.type(':q!\n');

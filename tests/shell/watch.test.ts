@@ -5,7 +5,7 @@ import { Seat } from './terminal.ts';
 const CTRL_C = '\u0003';
 
 describe('watch', () => {
-  it('shows a command again and again under a title', () => {
+  it('reruns a command at an interval, under a title', () => {
     const seat = new Seat(80, new Map(), watchPrograms).type("watch -n 5 'date +%S; echo done'\n");
     const [title, empty, first, last] = seat.text.split('\n');
     expect(title).toMatch(/^Every 5\.0s: date \+%S; echo done +box: Mon Nov {2}2 08:00:0\d 2026$/);
@@ -17,7 +17,7 @@ describe('watch', () => {
     expect(seat.type('echo $?\n').text).toContain('\n0\n');
   });
 
-  it('cuts a long command in the title, and leaves the title out', () => {
+  it('truncates a long command in the title, and omits the title with -t', () => {
     const seat = new Seat(60, new Map(), watchPrograms).type(
       "watch 'echo 1234567890 1234567890'\n",
     );
@@ -26,7 +26,7 @@ describe('watch', () => {
     expect(seat.text.split('\n')[0]).toBe('hello');
   });
 
-  it('ends when the output changes', () => {
+  it('exits with -g when the output changes', () => {
     const seat = new Seat(80, new Map(), watchPrograms).type('watch -g -n 1 cat /etc/hostname\n');
     seat.wait(3);
     seat.machine.files.write('/etc/hostname', 'other\n');
@@ -34,7 +34,7 @@ describe('watch', () => {
     expect(seat.lastLine).toBe('root@box:~#');
   });
 
-  it('says what is wrong with its command line', () => {
+  it('rejects an invalid interval', () => {
     const seat = new Seat(80, new Map(), watchPrograms).type('watch -n x ls\n');
     expect(seat.text).toContain("watch: failed to parse argument: 'x': Invalid argument");
   });

@@ -22,7 +22,7 @@ function report(...errors: Error[]): string[] {
   return lines;
 }
 
-test('whoever tests a lab reads what was tried, and in a sentence what is wrong', () => {
+test('the report lists each test, with a one-sentence reason for a failure', () => {
   expect(report()).toEqual(['✓ The lab opens', '\n1 passed, 0 failed']);
   const fault = catchError(() => {
     expect("Step 'a' is not done.").toBe('');
@@ -34,7 +34,7 @@ test('whoever tests a lab reads what was tried, and in a sentence what is wrong'
   ]);
 });
 
-test('what has no sentence comes in full, with its place', () => {
+test('an unexpected error is printed in full, with its location', () => {
   const [, bug] = report(catchError(() => JSON.parse('{')));
   expect(bug).toMatch(/JSON[^]*lab-report\.test\.ts:\d+/);
 });

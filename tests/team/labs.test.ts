@@ -49,7 +49,7 @@ const lesson: Lesson = {
   starts: {},
 };
 
-test('a lab may begin with files and a past, and its checks look objects up', async () => {
+test('a lab can start with files and setup commands, and its checks can find objects', async () => {
   const session = await openSession({ lesson });
   expect(session.checkSteps()).toEqual([
     { id: 'first', state: 'passed' },
@@ -57,21 +57,21 @@ test('a lab may begin with files and a past, and its checks look objects up', as
   ]);
 });
 
-test('a past that fails is named, with what was said', async () => {
+test('a failed setup command is reported with its output', async () => {
   const topology = withPast(ready, 'cat nothing.yaml');
   await expect(openSession({ lesson: { ...lesson, topology } })).rejects.toThrow(
     /`cat nothing\.yaml` exited with code 1\. Output: cat: nothing\.yaml: No such file/,
   );
 });
 
-test('the past of a lab about etcd knows its members, as a login does', async () => {
+test('setup commands in an etcd lab have the etcdctl endpoints configured', async () => {
   const words = { ...lesson.words, profile: 'etcd' as const };
   const topology = withPast(etcdTopology(1), 'etcdctl put colour blue');
   const session = await openSession({ lesson: { ...lesson, words, topology } });
   expect(session.cluster.kernel.panics).toEqual([]);
 });
 
-test('what does not fit together in a lesson is named', () => {
+test('inconsistencies in a lesson are reported', () => {
   const { checks, words } = lesson;
   const faults = [
     lesson,

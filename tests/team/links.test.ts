@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { findIncident } from '../../labs/incidents/index.ts';
 import { checkIncidentLinks, checkTeamLinks } from '../../scripts/team/team-links.mjs';
 
-test("a dead link of a team's page is named, with its page", () => {
+test('a broken link on a team’s page is reported with the page’s path', () => {
   const site = mkdtempSync(join(tmpdir(), 'quorate-links-'));
   onTestFinished(() => rmSync(site, { recursive: true }));
   mkdirSync(`${site}/team/pager`, { recursive: true });

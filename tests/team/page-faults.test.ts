@@ -7,7 +7,7 @@ test.each([
   ['<div>\n\nopen\n', 'Line 7: Expected a closing tag for `<div>`.'],
   ['Words.\n\nA <b> word\n', 'Line 9: Expected a closing tag for `<b>` before the end of'],
   ['{a\n', 'Line 7: Unexpected end of file in expression, expected a corresponding closing brace'],
-])('%j in a page is told with its file, its line, and what is wrong', async (text, message) => {
+])('%j in a page is reported with its file, line and cause', async (text, message) => {
   const processor = satteri();
   const config = { root: new URL('file:///course/'), markdown: { processor } };
   const setup = pageFaults().hooks['astro:config:setup'] as (given: object) => void;

@@ -4,7 +4,7 @@ import { findTextFault } from '../../src/own-text.ts';
 const names = ['#course/Run.astro', '#course/Quiz.astro'];
 const fault = (text: string): string => findTextFault(new TextEncoder().encode(text), names);
 
-test('a page with typographic quotes in its code is told which line has them', () => {
+test('typographic quotes in a page’s code are reported with their line', () => {
   const page = "---\ntitle: “Us”\n---\n\nimport Run from '#course/Run.astro';\n\n";
   expect(fault(`${page}<Run command="echo “hi”" />\n\nWe say “hi”.\n`)).toBe('');
   expect(fault(`${page}<Run command=“ls” />\n`)).toMatch(/^Line 7 has typographic quotes/);
@@ -12,7 +12,7 @@ test('a page with typographic quotes in its code is told which line has them', (
   expect(fault('---\n---\nimport Run from ‘#course/Run.astro’;\n')).toMatch(/^Line 3 /);
 });
 
-test('a page in another encoding than UTF-8 is told so', () => {
+test('a page that is not UTF-8 is rejected', () => {
   expect(fault('\u{feff}Lübeck')).toBe('');
   expect(findTextFault(new Uint8Array([0x4c, 0xfc, 0x62]), names)).toMatch(
     /^This file is not in UTF-8/,
@@ -22,13 +22,13 @@ test('a page in another encoding than UTF-8 is told so', () => {
   );
 });
 
-test('a page that imports what the course does not have is told so', () => {
+test('an unknown #course import is reported with the valid ones', () => {
   expect(fault("---\n---\nimport Run from '#course/Runn.astro';\n")).toBe(
     "Line 3 imports '#course/Runn.astro'. The course has #course/Run.astro, #course/Quiz.astro.",
   );
 });
 
-test('a page that has a tag and does not import it is told so', () => {
+test('a component that is used without an import is reported', () => {
   const page = '---\n---\n`<Quiz />`\n\n```mdx\n<Run />\n```\n';
   expect(fault(page)).toBe('');
   expect(fault(`${page}<Run command="ls" />\n`)).toBe(

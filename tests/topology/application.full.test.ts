@@ -20,14 +20,14 @@ const losses: readonly (readonly [what: string, fault: Fault])[] = [
 ];
 
 /* For each worker, the scene shows whether the application responds there. */
-test.each(losses)('a web server that is %s does not answer', async (_what, fault) => {
+test.each(losses)('a web server that is %s is shown as not responding', async (_what, fault) => {
   const session = await open('stacked-1-2');
   expect(answering(session)).toEqual(['worker-1', 'worker-2']);
   session.input({ type: 'fault', fault });
   expect(answering(session)).toEqual(['worker-2']);
 });
 
-test('a web server answers again when its pod does', async () => {
+test('a web server responds again once its pod is recreated', async () => {
   const session = await open('stacked-1-2');
   runLine(session, 'kubectl delete pod web-2');
   expect(answering(session)).toEqual(['worker-1']);
@@ -35,7 +35,7 @@ test('a web server answers again when its pod does', async () => {
   expect(answering(session)).toEqual(['worker-1', 'worker-2']);
 });
 
-test('the pods that a reader makes are seen where they run, copies under one name', async () => {
+test('the scene lists the user’s pods by node, with replicas grouped by name', async () => {
   const session = await open('stacked-1-2');
   const seen = () =>
     session
@@ -52,7 +52,7 @@ test('the pods that a reader makes are seen where they run, copies under one nam
   expect(seen()).toEqual([{ name: 'front', count: 1 }]);
 });
 
-test('a frozen kube-proxy is seen, one that works is not', async () => {
+test('the scene flags kube-proxy only while it is frozen', async () => {
   const session = await open('stacked-1-2');
   const frozen = () => session.takeScene().machines.filter(({ isProxyFrozen }) => isProxyFrozen);
   runLine(session, 'ssh worker-1 pkill -STOP kube-proxy');
@@ -61,7 +61,7 @@ test('a frozen kube-proxy is seen, one that works is not', async () => {
   expect(frozen()).toEqual([]);
 });
 
-test('a port that drops everybody is seen, until it is opened', async () => {
+test('the scene shows a port as closed only while it drops all traffic', async () => {
   const session = await open('stacked-1-2');
   const closed = () =>
     session
@@ -75,7 +75,7 @@ test('a port that drops everybody is seen, until it is opened', async () => {
   expect(closed()).toEqual([]);
 });
 
-test('a container runtime that is stopped is seen, while its machine has power', async () => {
+test('the scene flags a stopped container runtime until it restarts', async () => {
   const session = await open('stacked-1-2');
   const stopped = () =>
     session.takeScene().machines.flatMap((one) => (one.isRuntimeStopped ? [one.name] : []));

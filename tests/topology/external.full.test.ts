@@ -14,7 +14,7 @@ const cases = losses.flatMap(([what, fault]) => parts.map((role) => ({ what, rol
 
 /* With external etcd, each API server can still use two members when the third fails. */
 test.each(cases)(
-  "no API server goes out of rotation for a $role's $what",
+  'every API server stays in rotation when the etcd $role loses its $what',
   async ({ role, fault }) => {
     for (const seed of ['one', 'two']) {
       const session = await open('external-3-3-2', seed);

@@ -25,7 +25,7 @@ test.each([
   expect(session.cluster.kernel.panics).toEqual([]);
 });
 
-test('a zone that is lost is one input, and replays', async () => {
+test('a zone outage is recorded as one input, and replays exactly', async () => {
   const session = await open('stacked-3-zones');
   session.input({ type: 'fault', fault: { kind: 'zone-off', zone: 'zone-b' } });
   run(session, 5);
@@ -37,7 +37,7 @@ test('a zone that is lost is one input, and replays', async () => {
   expect(again.cluster.kernel.trace.hash).toBe(session.cluster.kernel.trace.hash);
 });
 
-test('packets take longer between zones, and no link counts as slow for it', async () => {
+test('latency is higher between zones, but those links are not shown as slow', async () => {
   const session = await open('stacked-2-zones');
   const { cluster } = session;
   const { network } = cluster.kernel;
