@@ -16,20 +16,20 @@ import { attempt } from './your-turn.ts';
 const isDeep = process.env['DEEP'] === '1';
 const SEEDS = isDeep ? 24 : 1;
 
-/** How long a reader looks at what he has done. Units: virtual time */
+/** How long a fault gets to take effect before the step is solved. */
 const LOOKS_US = 12 * SECOND;
 
 /** A power cut loses what was written this recently, and nothing can bring back a CA's key. */
 const WRITEBACK_US = 30 * SECOND;
 
 /*
- * *Solve this step* works whatever the reader did before: in a cluster that is as new, as after a
- * reload, and in one that he has broken. What he made himself is still there.
+ * *Solve this step* must work whatever the reader did before, both in a fresh cluster (as after a
+ * reload) and in a broken one. It must also keep the reader's own objects.
  */
 describe.each(chosenLessons)('$words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 
-  // lessons.test.ts opens the last one at its address.
+  // lessons.test.ts covers the last step, as opened from its link.
   const chosen = ids.slice(0, -1).filter((_, at) => isDeep || at % 4 === 1);
 
   test.each(chosen)('%s is solved in a new cluster', async (id) => {

@@ -1,20 +1,19 @@
-/* A reader who does what a chapter says, line by line, and compares what it says with the lab. */
+/* Follows a chapter's commands as a reader would, and checks its claims against the lab. */
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Session } from '../../labs/host/session.ts';
 import type { Action, RunTag } from './chapter-text.ts';
 
-/** No command of a chapter takes longer. Units: virtual time. */
+/** The timeout for one command, in virtual time. */
 const PATIENCE_US = 600 * SECOND;
 
-/** What a shell prints before its prompt, and once a line has been entered. */
+/** The shell turns bracketed paste on before each prompt, and off once a line is entered. */
 const PROMPT = '\u001b[?2004h';
 const ENTERED = '\u001b[?2004l';
 
 /**
- * Does all that the text asks for, with a pause before each.
+ * Performs each action after a pause of `pauseS` virtual seconds.
  *
- * Shape:   a sentence for each command that did otherwise than the text says
- * Units:   `pauseS` in seconds of virtual time
+ * @returns a message for each way in which a command didn't behave as the text says
  */
 export function followText(session: Session, actions: readonly Action[], pauseS: number): string[] {
   return actions.flatMap((action) => {

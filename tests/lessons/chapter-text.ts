@@ -1,9 +1,9 @@
-/* What the text of a chapter asks its reader to do, read from the MDX. */
+/* Extracts the commands and faults from a chapter's MDX. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
 import { teamPages } from '../../scripts/team/team.mjs';
 
-/** A Run of the text; see src/components/Run.astro for what its props mean. */
+/** The props of a `<Run>` tag. See src/components/Run.astro. */
 export interface RunTag {
   readonly command: string;
   readonly machine?: string;
@@ -16,7 +16,7 @@ export type Action = { readonly run: RunTag } | { readonly fault: Fault };
 
 export interface Chapter {
   readonly name: string;
-  /** The lesson whose lab stands beside it. */
+  /** The ID of the lesson whose lab is shown next to the chapter. */
   readonly lab: string;
   readonly actions: readonly Action[];
   /** The actions under *Your turn*, which set up its task. They are also in `actions`. */
@@ -32,7 +32,7 @@ const TAG = new RegExp(
 const PROP = new RegExp(String.raw`(\w+)(?:=(${VALUE}))?`, 'g');
 const entities = { '&quot;': '"', '&apos;': "'", '&lt;': '<', '&gt;': '>', '&amp;': '&' };
 
-/** Every chapter that has a lab with something to do beside it. */
+/** Every chapter that has at least one command or fault. */
 export function readChapters(): Chapter[] {
   return FOLDERS.filter((folder) => existsSync(folder))
     .flatMap((folder) =>
@@ -43,7 +43,7 @@ export function readChapters(): Chapter[] {
     .filter(({ actions }) => actions.length > 0);
 }
 
-/** One for the chapter's lab, and one for each cluster that its text goes on with. */
+/** Splits a chapter at each `<ChangeCluster>`, so that each part has one lab. */
 function readParts(file: string, text: string): Chapter[] {
   const [first = '', ...rest] = text.split(/<ChangeCluster\s+lesson="([^"]+)"/);
   const others = rest.flatMap((lab, at) =>
@@ -52,7 +52,7 @@ function readParts(file: string, text: string): Chapter[] {
   return [readChapter(file, first), ...others];
 }
 
-/** Errors: throws for a tag that it cannot read, so that none is passed over. */
+/** @throws if a tag can't be parsed, so that none is silently skipped. */
 export function readChapter(file: string, text: string): Chapter {
   const actions = readActions(text);
   const tags = text.match(/^\s*<(Run|Fault|OpenFile(?=[^>]* solution=))\b/gm)?.length ?? 0;
@@ -92,7 +92,7 @@ function readActions(text: string): Action[] {
   });
 }
 
-/** Shape: what JSX makes of a value: a string with its entities, or what stands in braces */
+/** Parses a JSX attribute value: a string with HTML entities, or JSON in braces. */
 function readValue(value: string | undefined): unknown {
   if (value === undefined) return true;
   const inside = value.slice(1, -1);

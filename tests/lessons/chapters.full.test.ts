@@ -6,12 +6,13 @@ import { readChapters } from './chapter-text.ts';
 import { isChosen } from './chosen.ts';
 import { attempt } from './your-turn.ts';
 
-/** Steps of a chapter that are done in the picture: on which machine, only the lab can tell. */
+/** Steps that the reader does in the diagram, because the host isn't known until the lab runs. */
 const inPicture: Readonly<Record<string, readonly string[]>> = { leases: ['holder-off'] };
 
 /*
- * Whoever does what a chapter says sees what it says, at once or after a pause before each command,
- * and has then done its lab, apart from the unguided task: only its solution may pass that.
+ * Following a chapter must produce the output it describes, with or without pauses between
+ * commands. It must also pass every step except the unguided task, which only its own solution may
+ * pass.
  */
 const isDeep = process.env['DEEP'] === '1';
 const chapters = readChapters()

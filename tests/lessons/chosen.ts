@@ -3,20 +3,16 @@ import type { Session } from '../../labs/host/session.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { teamLessons } from '../../labs/lessons/team.ts';
 
-/** `npm run test:lab -- NAME` tests this lab alone. */
+/** `npm run test:lab -- NAME` tests only that lab. */
 const name = process.env['QUORATE_LAB'];
 const one = name === undefined ? undefined : findLesson(name);
 
-/** The lessons to test: those of the course and of the team, or the one that was named. */
+/** The lessons to test: the course's and the team's, or only the named one. */
 export const chosenLessons: readonly Lesson[] = one ? [one] : [...lessons, ...teamLessons];
 
 export const isChosen = (lab: string): boolean => one === undefined || lab === name;
 
-/**
- * What a step lacks after its solution.
- *
- * Shape:   a sentence for whoever writes the lab, empty where the step is done
- */
+/** Tells the lab's author why a solution didn't pass its step. Returns '' if it did. */
 export function findLack(session: Session, id: string): string {
   const step = session.checkSteps().find((one) => one.id === id);
   if (step?.state === 'passed') return '';

@@ -6,10 +6,10 @@ import { staticPodsOf } from '../../labs/topology/static-pods.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 
-/** What a reader may have done before he asks for help: faults, and lines typed on a machine. */
+/** Something a reader may have done before using *Solve this step*: a fault or a command. */
 type Action = Fault | { readonly on: string; readonly line: string };
 
-/** Every kind of thing that can be wrong, each on a machine drawn by seed. */
+/** One disturbance of each kind, on hosts chosen from the seed. */
 export function drawActions(session: Session, seed: string): Readonly<Record<string, Action>> {
   const random = new Random(seed);
   const { topology } = session.cluster;
@@ -69,7 +69,6 @@ function manifestActions(on: string, pod: string): Record<string, Action> {
   };
 }
 
-/** Does it as a reader does. */
 export function doAction(session: Session, action: Action): void {
   const input: Input =
     'on' in action

@@ -10,8 +10,8 @@ import { attempt } from './your-turn.ts';
 const chapters = readChapters();
 
 /*
- * Every lab is a test: nothing is done when it opens, its printed solution does it all, each step
- * in its turn and none before it.
+ * Every lab is a test: no step is passed when it opens, and each printed solution passes its own
+ * step but no later one.
  */
 describe.each(chosenLessons)('$words.id', (lesson) => {
   const { steps } = lesson.words;

@@ -7,7 +7,7 @@ import { findLesson } from '../../labs/lessons/index.ts';
 import { followText } from './chapter-reader.ts';
 import type { RunTag } from './chapter-text.ts';
 
-/** What a reader does otherwise than the printed solution, and the step that it is about. */
+/** Commands that differ from a step's printed solution. */
 interface Way {
   readonly what: string;
   readonly lesson: string;
@@ -384,7 +384,7 @@ const tooLittle: readonly Way[] = [
   },
 ];
 
-/** What a reader tried before he asks for the solution. */
+/** What a reader may have tried before using *Solve this step*. */
 const before: readonly Way[] = [
   ...(
     [

@@ -31,7 +31,7 @@ const sizes: Readonly<Record<string, Size>> = {
   'etcd-5': { members: 5 },
 };
 
-/* Every cluster of the playground works from the start, and is the one that its link says. */
+/* Every playground cluster is healthy when it opens, and has the size that its ID implies. */
 describe.each(choices)('$id', ({ id, profile, title }) => {
   const lab = findLesson(`playground/${id}`);
 

@@ -7,7 +7,7 @@ import { findLesson } from '../../labs/lessons/index.ts';
 import type { CommandRecord } from '../../labs/lessons/lesson.ts';
 import { followText } from './chapter-reader.ts';
 
-/** What looks like the step and is not: the lesson, the step, the faults, a command, the advice. */
+/** A near miss: the lesson, the step, hosts to power off, a command, and the expected advice. */
 type WrongWay = readonly [string, string, readonly string[], string, string];
 
 const wrongWays: readonly WrongWay[] = [

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { inOrder, parts, sidebarOf, unprinted, withOwn } from '../../src/chapters.ts';
 
-/** The landing page, and the page for what is not found. */
+/** Pages that don't belong in the chapter list. */
 const outside = ['index', '404'];
 
 test('every page has a line in src/chapters.ts, and no slug has two', () => {

@@ -1,7 +1,8 @@
 /*
- * Same seed and same inputs, same trace, byte for byte, in Node and in every browser. So the labs
- * take time and randomness from the kernel, and use nothing that the machine, the locale or the
- * engine decides. Only labs/host may use real time. Each ban names what to use in its place.
+ * The same seed and inputs must produce the same trace, byte for byte, in Node and in every
+ * browser. So lab code takes time and randomness from the kernel, and uses nothing that depends on
+ * the host, the locale or the JavaScript engine. Only labs/host may use real time. Each finding
+ * names the replacement.
  */
 import ts from 'typescript';
 import { at, visit } from './source.ts';
@@ -37,7 +38,7 @@ const bannedMath = new Map([
 
 const byUnits = 'compare by code units with < and >';
 
-/** Findings: whatever could make two runs of one seed differ. */
+/** Reports anything that could make two runs with the same seed differ. */
 export const checkDeterminism: Rule = (source) => {
   const { path } = source;
   if (!/^labs\/.*\.tsx?$/.test(path) || path.startsWith('labs/host/')) return [];
@@ -81,14 +82,14 @@ function isPower(kind: ts.SyntaxKind): boolean {
   );
 }
 
-/** Between two numbers that are written out, or in a statement that reckons with big integers. */
+/** `**` is allowed between two numeric literals, or in a statement that uses BigInts. */
 function isExactPower(node: ts.BinaryExpression): boolean {
   if (ts.isNumericLiteral(node.left) && ts.isNumericLiteral(node.right)) return true;
   const statement = ts.findAncestor(node, ts.isStatement);
   return statement !== undefined && /\b\d+n\b/.test(statement.getText());
 }
 
-/** A property called `Date`, such as the header of a response, names nothing global. */
+/** Whether this is only a property name, such as a `Date` header, rather than the global. */
 function isOnlyALabel(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isPropertyAccessExpression(parent)) return parent.name === node;

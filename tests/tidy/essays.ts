@@ -1,12 +1,12 @@
 /*
- * The main file of each folder of labs/ opens with an essay: what this part is in Kubernetes, how
- * ours works, what it leaves out, where the truth was read. The essays lead a newcomer through the
- * tree. A folder that only groups files has a README.md instead.
+ * The main file of each folder in labs/ must open with an overview (an "essay"): what the component
+ * is in Kubernetes, how ours works, what it leaves out, and its sources. These guide a newcomer
+ * through the tree. A folder that only groups files has a README.md instead.
  */
 import { posix } from 'node:path';
 import type { Source } from './source.ts';
 
-/** Folders whose main file has its own name. */
+/** Folders whose main file isn't index.ts or named after the folder. */
 const mainFiles: [folder: RegExp, file: string][] = [
   [/^labs\/shell$/, 'programs.ts'],
   [/^labs\/topology$/, 'cluster.ts'],
@@ -15,7 +15,7 @@ const mainFiles: [folder: RegExp, file: string][] = [
 
 const essayLines = 3;
 
-/** Findings: folders of labs/ with code but without an essay. */
+/** Reports folders in labs/ that have code but no overview. */
 export function checkEssays(sources: Source[]): string[] {
   const code = sources.filter(({ path }) => /^labs\/.*\.tsx?$/.test(path));
   const texts = new Map(code.map(({ path, text }) => [path, text]));
@@ -38,7 +38,7 @@ function mainFilesOf(folder: string): string[] {
   return names.filter((name) => name !== undefined).map((name) => `${folder}/${name}`);
 }
 
-/** A block comment of three lines of words, before any code. */
+/** Whether the file starts with a block comment that has at least three lines of text. */
 function opensWithEssay(text: string): boolean {
   const comment = /^\/\*(.*?)\*\//s.exec(text.replace(/^#!.*\n/, '').trimStart())?.[1] ?? '';
   return countLines(comment) >= essayLines;

@@ -1,13 +1,14 @@
 /*
- * The layers of the code, lowest first:
+ * The layers ("floors") of the code, lowest first:
  *
  *   kernel, api → encoding, logging → machine, flags → net → client → components → shell
  *     → topology → lessons → incidents → host → src → content
  *
- * An import may only go down. Components never import each other, and nobody but
- * topology/cluster.ts imports a component's code: everybody else meets it on the network, so that
- * a cut cable really cuts. Types may be taken from any lower floor, since they vanish when run.
- * What the page may load of the labs is listed by name, so that no engine slips into a text page.
+ * A file may import only from lower layers. Components never import each other, and only the wiring
+ * in labs/topology imports a component's code. Everything else reaches it over the simulated
+ * network, so that a partition really isolates it. Types may be imported from any lower layer,
+ * because they don't exist at run time. The site may import only the listed lab modules, so that
+ * the simulator never ends up in a text page's bundle.
  */
 import { posix } from 'node:path';
 import ts from 'typescript';
@@ -16,7 +17,7 @@ import type { Rule, Source } from './source.ts';
 
 interface Place {
   floor: number;
-  /** What may import within itself: `kernel`, `controllers/deployment`, `shell` … */
+  /** The unit whose files may import each other: `kernel`, `controllers/deployment`, `shell`… */
   part: string;
 }
 
@@ -24,11 +25,11 @@ interface Import {
   node: ts.Node;
   specifier: string;
   typeOnly: boolean;
-  /** An address alone, `?worker&url`: runs elsewhere and loads nothing here. */
+  /** A `?worker&url` import, which yields only a URL and loads no code into the importer. */
   worker: boolean;
 }
 
-/** The folders of labs/cluster/ below the components, lowest floor first. */
+/** The folders of labs/cluster/ below the components, lowest layer first. */
 const libraries = [
   ['kernel', 'api'],
   ['encoding', 'logging'],
@@ -46,7 +47,7 @@ const componentNames = [
   ...['keepalived', 'images', 'dns'],
 ];
 
-/** What the page speaks with a lab, and how it travels. */
+/** The messages between the page and a lab, and their framing. */
 const protocol = /^labs\/host\/protocol\//;
 const words = /^labs\/lessons\/(?:[\w*-]+\/)?words\.ts$/;
 /** The one exception: figures are drawn while the site is built, by running the node host. */
@@ -58,13 +59,13 @@ const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)
 /** The diagram explains scheduling, eviction and proxy rules with the code that decides them. */
 const observer = /^labs\/topology\/state\/(?:scheduling|services)\.ts$/;
 const worker = /^labs\/host\/worker\/[\w-]+-worker\.ts$/;
-/** A program that works on a stopped member's files has nobody to meet: it has their code. */
+/** etcdutl works on a stopped member's files, not over the network, so it needs etcd's code. */
 const offline: [folder: RegExp, file: string] = [
   /^labs\/shell\/etcdutl\//,
   'labs/cluster/etcd/offline.ts',
 ];
 
-/** Packages that the labs may bring along, by the folder that may. Everything else is ours. */
+/** The npm packages that lab code may import, by folder. All others are banned. */
 const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/shell\//, /^unbash$/],
   [/^labs\/shell\/regex\//, /^re2js$/],
@@ -142,7 +143,7 @@ function checkPackage(path: string, specifier: string): string | undefined {
   return allowed ? undefined : `the labs bring no package but those listed: not ${specifier}`;
 }
 
-/** The files directly in controllers/ make one program of the loops below them. */
+/** Files directly in controllers/ may import the individual controllers, which they assemble. */
 function isWithin(from: Place, to: Place): boolean {
   return (
     from.part === to.part || (from.part === 'controllers' && to.part.startsWith('controllers/'))
@@ -170,7 +171,7 @@ function locate(path: string): Place | undefined {
   return { floor: components, part };
 }
 
-/** Undefined for a package. */
+/** Returns the project-relative path, or undefined for a package. */
 function resolve(path: string, specifier: string): string | undefined {
   // A glob may exclude a path with a leading '!'.
   const plain = specifier.replace(/^!|\?.*$/g, '');
@@ -179,7 +180,7 @@ function resolve(path: string, specifier: string): string | undefined {
   return posix.join(posix.dirname(path), plain);
 }
 
-/** Everything by which a module names another: statements, `import()`, globs, worker addresses. */
+/** Finds import and export statements, `import()`, globs and `new URL(…, import.meta.url)`. */
 function findImports(source: Source): Import[] {
   const found: Import[] = [];
   visit(source, (node) => {

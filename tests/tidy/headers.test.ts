@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { isolation } from '../../scripts/site/isolation.mjs';
 import { root } from './source.ts';
 
-/** The headers of each rule, by the addresses that it is for. */
+/** The headers of each rule in public/_headers, by URL pattern. */
 function readRules(): Record<string, Record<string, string>> {
   const rules = readFileSync(`${root}public/_headers`, 'utf8').trim().split('\n\n');
   return Object.fromEntries(

@@ -1,13 +1,13 @@
 /*
- * Files are kebab-case, one noun or verb; components PascalCase. A name says what is inside, so
- * those that could hold anything are refused.
+ * File names are kebab-case, one noun or verb, and components are PascalCase. Catch-all names such
+ * as `utils` are rejected, because they don't say what is inside.
  */
 import type { Rule } from './source.ts';
 
 const kebab = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const pascal = /^([A-Z][a-z0-9]*)+$/;
 const empty = /^(utils?|helpers?|managers?|common|misc|shared|lib)$/;
-/** What a reader finds on a lab's machines has the names that Unix gives it. */
+/** Files that are copied to a lab's hosts keep their usual Unix names. */
 const onMachines = /^labs\/lessons\/[^/]+\/files\//;
 
 export const checkNames: Rule = ({ path }) => {

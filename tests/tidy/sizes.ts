@@ -1,6 +1,6 @@
 /*
- * A file is one noun, a function one screen, a line one glance. Tables of data are the exception:
- * a file named `…-table.ts`, or one that is listed here with its reason.
+ * Length limits for files, functions and lines. Data tables are exempt: files named `…-table.ts`,
+ * and any that are listed in `exempt`.
  */
 import ts from 'typescript';
 import { at, parse, visit } from './source.ts';
@@ -10,7 +10,7 @@ const linesPerFile = 400;
 const linesPerFunction = 70;
 const columnsPerLine = 100;
 
-/** Path → why it may be as long as it is. */
+/** Exempt paths, each with its reason. */
 const exempt = new Map<string, string>([]);
 
 const measured = /\.(astro|css|mjs|ts|tsx)$/;
@@ -51,7 +51,7 @@ function isTable(path: string): boolean {
   return path.endsWith('-table.ts') || exempt.has(path);
 }
 
-/** Addresses and the outlines of drawings cannot be broken. */
+/** URLs and SVG path data can't be wrapped, so they don't count. */
 function withoutUnbreakable(line: string): string {
   return line.replace(/https?:\/\/\S+|\bd="[^"]*"/g, '');
 }

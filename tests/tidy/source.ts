@@ -1,4 +1,4 @@
-// The project's own files as the rules see them: a path, a text, and the syntax tree of its code.
+// Reads and parses the project's files for the tidy rules.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
@@ -7,12 +7,12 @@ import { listFiles } from '../../scripts/site/built-site.mjs';
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 
 export interface Source {
-  /** From the project's root, with `/` between its parts. */
+  /** Relative to the project root, with forward slashes. */
   path: string;
   text: string;
 }
 
-/** What a rule has to say, as `path:line: message`; a rule that has nothing to say returns none. */
+/** Returns one `path:line: message` for each violation. */
 export type Rule = (source: Source) => string[];
 
 const folders = [
@@ -34,7 +34,7 @@ const rootFiles = [
 const textual =
   /\.(astro|css|html|json|md|mdx|mjs|svg|ts|tsx|txt|ya?ml)$|^\.ci\/|NOTICE$|_headers$/;
 
-/** Every text file that people wrote for this project; a team has its own rules. */
+/** The project's text files, apart from the team fixture, which follows its own conventions. */
 export function readSources(): Source[] {
   const inFolders = folders.flatMap((folder) => listFiles(root, `${folder}/`));
   const paths = [...inFolders, ...rootFiles].filter(
@@ -49,7 +49,7 @@ export function isCode({ path }: Source): boolean {
 
 const trees = new WeakMap<Source, ts.SourceFile>();
 
-/** The syntax tree of a source, parsed once. */
+/** Returns the syntax tree, which is cached. */
 export function parse(source: Source): ts.SourceFile {
   const known = trees.get(source);
   if (known !== undefined) return known;
@@ -75,7 +75,7 @@ export function at(source: Source, node: ts.Node, message: string): string {
   return `${source.path}:${line + 1}: ${message}`;
 }
 
-/** The TypeScript in a file, everything else blanked, so that line numbers stay true. */
+/** Blanks everything in a file except its TypeScript, which preserves the line numbers. */
 function codeOf({ path, text }: Source): string {
   if (path.endsWith('.astro')) {
     const parts = /^---\n.*?\n---$|<script\b[^>]*>.*?<\/script>/gms;

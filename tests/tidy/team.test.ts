@@ -5,8 +5,8 @@ import { teamFolder } from '../../scripts/team/team.mjs';
 import { nameOf } from '../../src/page-name.ts';
 
 /*
- * The folder of a team joins the site by itself. `npm run check` builds with the one in
- * tests/team/kept: it was written for an earlier release, and is never changed.
+ * A team's folder is added to the site automatically. `npm run check` builds with the one in
+ * tests/team/kept, which was written for an earlier release and is never changed.
  */
 const files = listFiles(`${teamFolder}/`);
 
@@ -40,7 +40,7 @@ test('each of its labs is in what the page loads of it, and in the program that 
   const isIn = (text: string): boolean => scripts.some((script) => script.includes(text));
   for (const file of files.filter((path) => /^labs\/[^/]+\/(words|lesson)\.ts$/.test(path))) {
     const text = readFileSync(`${teamFolder}/${file}`, 'utf8');
-    // Its longest text of plain words survives every minifier.
+    // Search for the file's longest plain string, which any minifier leaves intact.
     const code = text.replaceAll(/^\s*(\/\/|\/?\*).*$/gm, '');
     const texts = [...code.matchAll(/'(\w[\w ,.`-]{11,})'/g)].map(([, inside = '']) => inside);
     const [longest = ''] = texts.sort((a, b) => b.length - a.length);

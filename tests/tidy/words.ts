@@ -1,12 +1,12 @@
 /*
- * What does not belong in the project's text: work left undone, tests switched off, and the places
- * where somebody happened to build it.
+ * Text that doesn't belong in the project: notes about unfinished work, disabled tests, and
+ * absolute paths from a developer's machine.
  */
 import type { Rule } from './source.ts';
 
-/** These rules and their tests have to spell out what they refuse. */
+/** The rules and their tests are exempt, because they have to contain the banned text. */
 const own = /^tests\/tidy\//;
-/** A lab's machines have a /tmp and a /root of their own. */
+/** These files describe the lab's hosts, which have their own /tmp and /root. */
 const aboutMachines =
   /^(labs|content|tests\/(transcripts|fidelity|lessons|records|browser|simulation))\//;
 
@@ -27,13 +27,13 @@ export const checkPlaces: Rule = (source) => {
   return scan(source, places, 'a path of one machine: write it from the root of the project');
 };
 
-/** With them one letter in a terminal had the browser look at each element of the page again. */
+/** With `:has()`, each character in a terminal makes the browser restyle the whole page. */
 export const checkStyles: Rule = (source) =>
   /\.(css|astro)$/.test(source.path)
     ? scan(source, /:has\(.*\{$/, 'a class or an attribute says it, and costs nothing')
     : [];
 
-/** A lockfile holds names and hashes; the server that they came from is the reader's choice. */
+/** The lockfile must not pin a registry URL, so that users can install from their own. */
 export function checkLockfile(text: string): string[] {
   const lock = JSON.parse(text) as {
     packages: Record<string, { resolved?: string; link?: boolean }>;

@@ -7,7 +7,7 @@ import type {
 } from '../../labs/topology/scene-shape.ts';
 
 /**
- * What `! cluster` prints: a line for each machine that holds a part of the control plane.
+ * The output of `! cluster`: one line for each control-plane node, etcd host and load balancer.
  *
  *     etcd-1: leader@2 commit 8
  *     cp-1: etcd leader@2, API server ready, controller manager leads

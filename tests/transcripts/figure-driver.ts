@@ -1,12 +1,12 @@
 /*
- * Reads the figures of a built page, as a reader gets them: the caption, what is said to those who
- * cannot see, and what is drawn. The transcripts hold it against what each lab's solution leads to.
+ * Describes the figures of a built page as text: the caption, the screen reader label, and the
+ * boxes and lines. The transcripts compare that with the state that each lab's solution produces.
  */
 import { readPages } from '../../scripts/site/built-site.mjs';
 
 type Verb = (argument: string) => readonly string[];
 
-/** Runs the lines of one transcript, first of all `! open /address/`. */
+/** Runs the lines of one transcript, which must start with `! open /address/`. */
 export class FigureDriver {
   #figures: readonly string[] = [];
 

@@ -1,20 +1,20 @@
 /*
- * Drives a lab for a transcript, as a reader would: by its terminals, by faults, by waiting.
+ * Drives a lab for a transcript as a reader would, with terminals, faults and waits.
  *
- *     ! open quorum [seed]        opens the lesson and boots its machines
- *     ! on etcd-1                 the terminal that the next commands are typed into
- *     $ etcdctl put a b           types a line, waits for the prompt, prints what came between;
- *                                 `… 5.0 s` closes it where that took a tenth of a second or more
- *     ! type etcdctl put a b      types a line and does not wait
+ *     ! open quorum [seed]        opens the lesson and boots its hosts
+ *     ! on etcd-1                 selects the terminal for the following commands
+ *     $ etcdctl put a b           types a line, waits for the prompt and prints the output,
+ *                                 followed by `… 5.0 s` if it took 0.1 s or more
+ *     ! type etcdctl put a b      types a line without waiting
  *     ! keys ^C                   presses a key: ^C, ^D
- *     ! wait 10s                  lets time pass, and prints what the terminal printed meanwhile
+ *     ! wait 10s                  advances time and prints any new terminal output
  *     ! power-off etcd-1          any fault: stop|start|restart|kill|freeze|thaw MACHINE UNIT,
  *                                 power-off|power-on|reboot|fill-disk|repair-disk MACHINE,
  *                                 remove-member MACHINE, slow-disk MACHINE MILLISECONDS,
  *                                 zone-off|zone-on ZONE, cut|mend FROM TO [one-way],
  *                                 slow FROM TO MILLISECONDS, lossy FROM TO PERCENT
  *     ! jump-calendar 366         moves the date on every host by that many days
- *     ! cluster                   prints one line for each machine of the control plane
+ *     ! cluster                   prints one line for each control-plane host
  */
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
@@ -34,7 +34,7 @@ import { clusterLines } from './cluster-lines.ts';
 
 const MILLISECOND = 1_000;
 const SECOND = 1_000 * MILLISECOND;
-/** No command of a transcript may take longer. */
+/** The timeout for one command, in virtual time. */
 const PATIENCE_US = 1_200 * SECOND;
 
 const parts = {
@@ -136,14 +136,13 @@ export class LabDriver {
     return this.#output().filter((line) => line !== '');
   }
 
-  /** What the terminal printed since the last look, without colours, one string a line. */
+  /** The terminal's output since the last call, as lines without escape sequences. */
   #output(): string[] {
     const text = this.#opened.takeOutput(this.#terminal);
     return stripControls(text).split('\n');
   }
 }
 
-/** Takes escape sequences and carriage returns out of what a terminal printed. */
 function stripControls(text: string): string {
   // eslint-disable-next-line no-control-regex -- escape sequences are what is to be removed
   return text.replace(/\u001b(\[[0-9;?]*[A-Za-z]|\][^\u0007]*\u0007|[=>])/g, '').replace(/\r/g, '');

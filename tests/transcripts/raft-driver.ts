@@ -1,27 +1,27 @@
 /*
- * Runs the `!` lines of a Raft transcript against a group of members on a network that delivers
- * nothing by itself. Member nK draws the election timeout 10 + 3 × (K - 1) ticks (n5 begins
- * again at 12), so a transcript can count on who campaigns first.
+ * Runs the `!` lines of a Raft transcript. The network delivers messages only when told to. Member
+ * nK has a fixed election timeout of 10 + 3 × (K - 1) ticks (n5 wraps around to 12), so a
+ * transcript can rely on which member campaigns first.
  *
- *     nodes 3                  n1 to n3, with empty disks
- *     node n1 term=3 log=1,1,2 commit=1    one member, with what its disk holds; then: start
- *     one-by-one · bug commit-old-term     before the start: one entry a message; a broken rule
- *     elect n1                 campaigns and delivers all, without printing: see election.txt
- *     quietly deliver n1       any line, without its output
- *     tick [n1] [10]           ticks, of one member or of all in turn
- *     run 10                   that many times: tick all, deliver all
+ *     nodes 3                  starts n1 to n3 with empty disks
+ *     node n1 term=3 log=1,1,2 commit=1    adds a member with this disk state; follow with `start`
+ *     one-by-one · bug commit-old-term     before `start`: one entry per message; injects a bug
+ *     elect n1                 campaigns and delivers everything silently; see election.txt
+ *     quietly deliver n1       runs any line without printing its output
+ *     tick [n1] [10]           ticks one member, or all of them in turn
+ *     run 10                   ticks all members and delivers everything, that many times
  *     campaign n1 · propose n1 x=1 · read n1 · transfer n1 n2 · compact n1 5
- *     deliver [from] [to]      all until none is left; or what is queued from one to another
- *     drop [from] [to]         loses what is queued; `*` stands for anyone
- *     copy n1 n2 · replay      keeps a copy of what is queued; sends the copies again
- *     cut n3 · heal n3         from now on loses everything from and to n3
- *     stop n2 · restart n2     a crash: only what is on the disk remains
- *     slow n1 · fsync n1 · fast n1         n1's disk finishes a write only when told to; as before
- *     status · progress n1 · journal n1    the last: what etcd would have logged since last asked
+ *     deliver [from] [to]      delivers until the queue is empty, or only the matching messages
+ *     drop [from] [to]         drops queued messages; `*` matches any member
+ *     copy n1 n2 · replay      saves a copy of the queued messages; sends the copies again
+ *     cut n3 · heal n3         partitions n3 from the others; reconnects it
+ *     stop n2 · restart n2     crashes n2, keeping only its disk; starts it again
+ *     slow n1 · fsync n1 · fast n1         holds n1's disk writes; completes one; back to normal
+ *     status · progress n1 · journal n1    `journal` prints the etcd log lines since the last call
  *
- * An entry that a disk is given holds a letter for its term and its index: `b3` is 3@2.
- * What a member does is printed when it does it: ⇨ a role, `append` to its disk, `apply`, → sent,
- * ⇥ lost. Heartbeats that carry no read are left out.
+ * The data of a preloaded entry is a letter for its term, then its index: `b3` is 3@2. Events are
+ * printed as they happen: ⇨ role change, `append` to disk, `apply`, → sent, ⇥ dropped. Heartbeats
+ * are omitted unless they carry a read request.
  */
 
 import { Raft, withPeers } from '../../labs/cluster/etcd/raft/index.ts';
@@ -35,7 +35,7 @@ import type {
 } from '../../labs/cluster/etcd/raft/index.ts';
 import { formatEntries, formatMessage, formatStatus, isRoutine } from './raft/notation.ts';
 
-/** A message queue or a `run` that does not come to rest is a bug. */
+/** A queue that doesn't drain within this many deliveries indicates a bug. */
 const DELIVERIES_MAX = 10_000;
 
 interface Disk {
@@ -57,7 +57,6 @@ interface Member {
 
 type Verb = (words: readonly string[]) => void;
 
-/** The members of one transcript, their network, and what is to be printed. */
 export class RaftDriver {
   readonly #members = new Map<string, Member>();
   readonly #bugs = new Set<Bug>();
@@ -159,7 +158,7 @@ export class RaftDriver {
     member.writing = undefined;
   }
 
-  /** Keeps what etcd would log, and prints transitions; a follower's is printed with its Ready. */
+  /** Records etcd's log lines and prints role changes. `#printFollower` covers followers. */
   #log(member: Member, level: string, text: string): void {
     member.journal.push(`${level.padEnd(5)} ${text}`);
     const became = / became (leader|candidate|pre-candidate) at term (\d+)$/.exec(text);
@@ -252,7 +251,7 @@ export class RaftDriver {
     return [message.from, message.to].some((id) => this.#members.get(id)!.isCut);
   }
 
-  /** The caller's side of the contract in ready.ts. */
+  /** Implements the caller's side of the Ready contract in ready.ts. */
   #handleReady(member: Member): void {
     for (let ready = member.raft?.ready(); ready !== undefined; ready = member.raft?.ready()) {
       this.#printFollower(member, ready);
@@ -343,7 +342,7 @@ export class RaftDriver {
     this.#print(`${this.#nameOf(member)} ⇨ follower${lead}`);
   }
 
-  /** The sender's term is printed, which a pre-vote's own term is not. */
+  /** Prints the sender's current term, which differs from the message's term in a pre-vote. */
   #printMessage(arrow: '→' | '⇥', message: Message): void {
     const sender = this.#members.get(message.from)!;
     this.#print(`${this.#nameOf(sender)} ${arrow} n${message.to} ${formatMessage(message)}`);
@@ -364,7 +363,7 @@ export class RaftDriver {
   }
 }
 
-/** Log Matching holds for disks that are given, too: same index and term, same data. */
+/** Data for a preloaded entry. Deriving it from term and index preserves Log Matching. */
 function formatGiven(term: number, index: number): string {
   return `${String.fromCharCode(96 + term)}${index}`;
 }

@@ -1,7 +1,7 @@
 /*
- * Renders each transcript in raft/ anew and compares it with what is there. `#` lines and empty
- * lines are prose, `!` lines are run, everything else is their output. UPDATE_TRANSCRIPTS=1
- * rewrites the files instead: read the difference, it is a claim about Raft.
+ * Re-renders each transcript in raft/ and compares it with the file. `#` lines and empty lines are
+ * prose, `!` lines are run, and everything else is their output. UPDATE_TRANSCRIPTS=1 rewrites the
+ * files instead. Review that diff, because it is a claim about how Raft behaves.
  */
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

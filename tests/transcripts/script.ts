@@ -1,14 +1,13 @@
 /*
- * The form that all transcripts share: `#` lines and empty lines are prose, `!` and `$` lines are
- * run, everything else is what running them printed, without its empty lines. A file is rendered
- * anew and compared as a whole, so a change of behaviour is a difference to read.
- * UPDATE_TRANSCRIPTS=1 rewrites the files instead: read that difference too, it is a claim about
- * Kubernetes.
+ * The format shared by all transcripts: `#` lines and empty lines are prose, `!` and `$` lines are
+ * run, and everything else is their output, without empty lines. Each file is re-rendered and
+ * compared as a whole, so a change in behaviour shows up as a diff. UPDATE_TRANSCRIPTS=1 rewrites
+ * the files instead. Review that diff, because it is a claim about how Kubernetes behaves.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 
-/** Runs one line of a transcript; what it printed, line by line. */
+/** Runs one line of a transcript and returns its output lines. */
 export type RunLine = (line: string) => readonly string[];
 
 export function render(text: string, run: RunLine): string {
@@ -22,7 +21,7 @@ export function render(text: string, run: RunLine): string {
     .join('\n');
 }
 
-/** Declares a test for each `.txt` of a folder. `driver` makes a fresh runner for each file. */
+/** Defines a test for each `.txt` file in a folder, each with a fresh runner from `driver`. */
 export function testTranscripts(title: string, folder: URL, driver: () => RunLine): void {
   const isUpdate = process.env['UPDATE_TRANSCRIPTS'] === '1';
   const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));

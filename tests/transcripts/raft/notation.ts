@@ -1,8 +1,8 @@
 import type { Entry, Message, Status } from '../../../labs/cluster/etcd/raft/index.ts';
 
 /*
- * How a transcript writes what a member does. `n1@2` is member 1 in term 2, `5@2` the entry at
- * index 5 from term 2; `∅` is the empty entry that a leader begins its term with.
+ * The notation of Raft transcripts. `n1@2` is member 1 in term 2, and `5@2` is the entry at index 5
+ * from term 2. `∅` is the empty entry that a leader appends at the start of its term.
  */
 
 /** Formats an entry: `5@2 x=1`. */
@@ -10,12 +10,11 @@ export function formatEntry(entry: Entry): string {
   return `${entry.index}@${entry.term} ${formatData(entry.data)}`;
 }
 
-/** Formats the place of several entries and what they hold. */
 export function formatEntries(entries: readonly Entry[]): string {
   return entries.map(formatEntry).join(', ');
 }
 
-/** True for the heartbeats that only keep a leader in office; a transcript leaves them out. */
+/** Whether this is a heartbeat without a read request. Transcripts omit those. */
 export function isRoutine(message: Message): boolean {
   const { type } = message;
   return (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') && message.context === '';
@@ -61,7 +60,7 @@ export function formatMessage(message: Message): string {
   }
 }
 
-/** Formats one member's line of `! status`, the log as the paper draws it: one term per entry. */
+/** Formats one line of `! status`. As in the Raft paper, the log shows each entry's term. */
 export function formatStatus(status: Status, entries: readonly Entry[]): string {
   const { id, term, role, vote, commit } = status;
   const terms = entries.map((entry) => entry.term).join(' ');
