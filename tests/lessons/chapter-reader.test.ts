@@ -4,12 +4,12 @@ import { findLesson } from '../../labs/lessons/index.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapter } from './chapter-text.ts';
 
-test('a tag that cannot be read is named', () => {
+test('a tag that cannot be parsed is reported', () => {
   const text = '<Run command="ls" />\n<Run {...props} />\n';
   expect(() => readChapter('a.mdx', text)).toThrow('a.mdx: 2 tags Run or Fault, of which 1');
 });
 
-test('a command that does otherwise than the text says is named', async () => {
+test('a command that behaves differently from the text is reported', async () => {
   const session = await openSession({ lesson: findLesson('quorum')! });
   const { actions } = readChapter(
     'a.mdx',

@@ -20,7 +20,7 @@ const chapters = readChapters()
   .filter(({ lab }) => isChosen(lab));
 
 describe.each(chapters)('$name', ({ name, lab, actions, pauses }) => {
-  test.each(pauses)('does what its text says, with pauses of %i s', async (pauseS) => {
+  test.each(pauses)('behaves as its text says, with pauses of %i s', async (pauseS) => {
     const session = await openSession({ lesson: findLesson(lab)! });
     expect(followText(session, actions, pauseS).join('\n')).toBe('');
     const task = session.lesson.words.steps.find(({ isUnguided }) => isUnguided);
@@ -38,6 +38,6 @@ describe.each(chapters)('$name', ({ name, lab, actions, pauses }) => {
   });
 });
 
-test('each names a lab that there is', () => {
+test('every chapter refers to a lab that exists', () => {
   expect(chapters.filter(({ lab }) => findLesson(lab) === undefined)).toEqual([]);
 });

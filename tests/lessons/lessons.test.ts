@@ -16,16 +16,16 @@ const chapters = readChapters();
 describe.each(chosenLessons)('$words.id', (lesson) => {
   const { steps } = lesson.words;
 
-  test('has a check for each step, and no other', () => {
+  test('has exactly one check for each step', () => {
     expect(Object.keys(lesson.checks)).toEqual(steps.map(({ id }) => id));
   });
 
-  test('says how the cluster stands at the start of its own steps, and of no others', () => {
+  test('defines starting states only for its own steps', () => {
     const ids = steps.map(({ id }) => id);
     expect(ids).toEqual(expect.arrayContaining(Object.keys(lesson.starts)));
   });
 
-  test('says what was seen when a step is done, as it follows “Done: ”', () => {
+  test('has `done` texts that read as a sentence after “Done: ”', () => {
     const odd = steps.filter(({ done }) => !/^(?![A-Z][a-z])\S.*\.$/.test(done));
     const how = 'begins with a small letter and ends with a full stop';
     const faults = odd.map(({ id, done }) => `\`done\` of step '${id}' ${how}, not '${done}'`);
@@ -36,14 +36,14 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
     expect(steps.map(({ title }) => title).filter((one) => /^Your turn/i.test(one))).toEqual([]);
   });
 
-  test('tells the page which program to load', () => {
+  test('declares the same profile as its topology', () => {
     expect(lesson.words.profile).toBe(lesson.topology.profile);
   });
 
   // Booting is slow and the first test changes nothing, so it hands its cluster to the second.
   let untouched: Session | undefined;
 
-  test('opens with every step still to do', async () => {
+  test('opens with no step passed', async () => {
     const session = await openSession({ lesson });
     untouched = session;
     const view = { scene: session.takeScene(), commands: session.commands };
@@ -52,7 +52,7 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
     expect(faults.join('\n')).toBe('');
   });
 
-  test('is passed by its printed solution, step by step, and says what is missing', async () => {
+  test('explains each open step, and passes it with the printed solution', async () => {
     const session = untouched ?? (await openSession({ lesson }));
     untouched = undefined;
     for (const [at, { id, isUnguided, solution }] of steps.entries()) {

@@ -488,7 +488,7 @@ test.each(before)('after $what, $lesson/$step can still be solved', async (way) 
   expect(stateOf(session, way.step)).toBe('passed');
 });
 
-test('backup/forgotten can be solved after a kubelet has ended the forgotten pod', async () => {
+test('backup/forgotten can be solved after a kubelet has killed the forgotten pod', async () => {
   const session = await openSession({ lesson: findLesson('backup')! });
   playUpTo(session, 'forgotten', () => undefined);
   const restart = type('ssh worker-2 systemctl restart kubelet; sleep 30')[0]!;
@@ -498,7 +498,7 @@ test('backup/forgotten can be solved after a kubelet has ended the forgotten pod
   expect(stateOf(session, 'forgotten')).toBe('passed');
 });
 
-test('a watch that ^C has ended is a look at the pods', async () => {
+test('a watch interrupted with ^C counts as listing the pods', async () => {
   const session = await openSession({ lesson: findLesson('wish')! });
   expect(followText(session, [{ run: type(shop)[0]! }], 0)).toEqual([]);
   for (const text of ['kubectl get pods -w\r', '\u0003']) {

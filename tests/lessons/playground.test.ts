@@ -35,12 +35,12 @@ const sizes: Readonly<Record<string, Size>> = {
 describe.each(choices)('$id', ({ id, profile, title }) => {
   const lab = findLesson(`playground/${id}`);
 
-  test('is a lab with nothing to pass', () => {
+  test('is a lab without steps', () => {
     expect(lab?.words).toMatchObject({ id: `playground/${id}`, title, profile, steps: [] });
     expect(lab?.topology).toMatchObject({ name: id, profile });
   });
 
-  test('serves', async () => {
+  test('boots healthy, with the expected size', async () => {
     const session = await openSession({ lesson: lab! });
     const scene = session.takeScene();
     const { balancers = 1, members, servers = 0, workers = 0 } = sizes[id]!;

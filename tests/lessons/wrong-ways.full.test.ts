@@ -74,7 +74,7 @@ const wrongWays: readonly WrongWay[] = [
 ];
 
 test.each(wrongWays)(
-  '%s, %s: power off %j does not do it',
+  '%s, %s: a near miss with %j powered off gets advice instead of passing',
   async (id, step, off, command, advice) => {
     const session = await openSession({ lesson: findLesson(id)! });
     playUpTo(session, step, () => undefined);
@@ -86,7 +86,7 @@ test.each(wrongWays)(
   },
 );
 
-test('balancer, returned: a web site that still answers does not do it', async () => {
+test('balancer, returned: the step stays open while the website still responds', async () => {
   const lesson = findLesson('balancer')!;
   const session = await openSession({ lesson });
   const runAfter = (kind: 'power-on' | 'power-off', line: string): CommandRecord => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
 import { expectSampleOpens, quickSamples, samples } from './replay-sample.ts';
 
-it.each(quickSamples)('the saved lab %s opens whole', expectSampleOpens);
+it.each(quickSamples)('the saved lab %s is fully restored', expectSampleOpens);
 
 it('has a sample of every lesson', () => {
   const ids = lessons.map(({ words }) => words.id);

@@ -4,24 +4,24 @@ import { addressesOf, checkKept, listFile, parseAddresses } from '../../scripts/
 import { parsePage, readPages } from '../../scripts/site/built-site.mjs';
 import { readBase } from '../../scripts/site/site-base.mjs';
 
-describe('addresses and anchors are permanent', () => {
+describe('URLs and anchors are permanent', () => {
   const listed = parseAddresses(readFileSync(listFile, 'utf8'));
 
-  test('each that was ever listed still leads somewhere', () => {
+  test('every listed one still resolves', () => {
     expect(checkKept(listed, readPages())).toEqual([]);
   });
 
-  test('each that the site offers is listed (npm run addresses adds what is new)', () => {
+  test('every one on the site is listed (npm run addresses adds new ones)', () => {
     const unlisted = addressesOf(readPages()).filter((address) => !listed.includes(address));
     expect(unlisted).toEqual([]);
   });
 
-  test('no line is written twice', () => {
+  test('the list has no duplicates', () => {
     expect(listed.filter((line, index) => listed.indexOf(line) !== index)).toEqual([]);
   });
 });
 
-describe('what counts as kept', () => {
+describe('the permanence check', () => {
   const moved = `<meta http-equiv="refresh" content="0;url=${readBase()}quorum/">`;
   const ring = `<meta http-equiv="refresh" content="0;url=${readBase()}ring/">`;
   const pages = [
@@ -30,17 +30,17 @@ describe('what counts as kept', () => {
     parsePage('/ring/', ring),
   ];
 
-  test('a page, a heading, an old id that stays, a redirect', () => {
+  test('accepts a page, a heading, a retained ID and a redirect', () => {
     const kept = ['/quorum/', '/quorum/#majority', '/quorum/#why', '/etcd/quorum/#majority'];
     expect(checkKept(kept, pages)).toEqual([]);
   });
 
-  test('but no page that is gone, no heading that is gone, no ring of redirects', () => {
+  test('reports a missing page, a missing anchor and a redirect loop', () => {
     const lost = ['/raft/', '/quorum/#gone', '/etcd/quorum/#gone', '/ring/'];
     expect(checkKept(lost, pages)).toEqual(lost);
   });
 
-  test('only pages with words of their own have an address', () => {
+  test('does not list redirect pages', () => {
     expect(addressesOf(pages)).toEqual(['/quorum/', '/quorum/#majority']);
   });
 

@@ -5,7 +5,7 @@ import { inOrder, parts, sidebarOf, unprinted, withOwn } from '../../src/chapter
 /** Pages that don't belong in the chapter list. */
 const outside = ['index', '404'];
 
-test('every page has a line in src/chapters.ts, and no slug has two', () => {
+test('every page is listed exactly once in src/chapters.ts', () => {
   const listed = parts.flatMap(({ pages }) => pages);
   const written = readdirSync('content', { recursive: true })
     .map((file) => String(file).replaceAll('\\', '/'))
@@ -22,7 +22,7 @@ test('reference pages are left out of the printable course', () => {
   expect(unprinted).toEqual(expect.arrayContaining(reference));
 });
 
-test('the pages of a team come after the chapters of the course', () => {
+test('a team’s pages come after the course’s chapters', () => {
   const labels = withOwn(parts, { label: 'Ours', pages: [] }).map(({ label }) => label);
   expect(labels.slice(-5)).toEqual([
     'Write your own',
@@ -33,7 +33,7 @@ test('the pages of a team come after the chapters of the course', () => {
   ]);
 });
 
-test('the pages of a folder stay together, where the first of them belongs', () => {
+test('a folder’s pages stay together, at the position of the first one', () => {
   const pages = Object.entries({
     'team/on-call': undefined,
     'team/b': 2,
@@ -50,7 +50,7 @@ test('the pages of a folder stay together, where the first of them belongs', () 
   expect(sorted.map(({ id }) => id)).toEqual(names.map((name) => `team/${name}`));
 });
 
-test('the sidebar has what is written, and no part without a page', () => {
+test('the sidebar lists only existing pages, and omits empty sections', () => {
   expect(sidebarOf((slug) => ['start', 'leases', 'quorum'].includes(slug))).toEqual([
     { label: 'Going deeper', items: ['start'], collapsed: true },
     { label: 'High availability', items: ['quorum', 'leases'], collapsed: true },

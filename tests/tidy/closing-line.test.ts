@@ -5,7 +5,7 @@ const loaded = { status: 'failed', assertionResults: [{ status: 'failed' }] };
 const unloaded = { status: 'failed', assertionResults: [] };
 
 describe('the closing line counts', () => {
-  test('what vitest reports', () => {
+  test('the totals that Vitest reports', () => {
     const report = { numPassedTests: 3, numFailedTests: 1, testResults: [loaded] };
     expect(countVitest(report)).toEqual({ passed: 3, failed: 1 });
   });
@@ -20,7 +20,7 @@ describe('the closing line counts', () => {
     expect(countPlaywright({ stats })).toEqual({ passed: 5, failed: 2 });
   });
 
-  test('a runner that failed without a counted failure as one', () => {
+  test('a runner that crashed or ran no tests as one failure', () => {
     expect(settle({ passed: 4, failed: 0 }, 0)).toEqual({ passed: 4, failed: 0 });
     expect(settle({ passed: 4, failed: 2 }, 1)).toEqual({ passed: 4, failed: 2 });
     expect(settle({ passed: 4, failed: 0 }, 1)).toEqual({ passed: 4, failed: 1 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkFloors } from './floors.ts';
 import { isCode, readSources } from './source.ts';
 
-test('every import of labs, src and content keeps to the floors', () => {
+test('every import in labs, src and content respects the layers', () => {
   expect(readSources().filter(isCode).flatMap(checkFloors)).toEqual([]);
 });
 

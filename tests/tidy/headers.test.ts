@@ -14,10 +14,10 @@ function readRules(): Record<string, Record<string, string>> {
   );
 }
 
-test('static hosts are told the same headers as dev and preview', () => {
+test('static hosts get the same headers as the dev and preview servers', () => {
   expect(readRules()['/*']).toEqual(isolation);
 });
 
-test('what has its hash in its name is fetched once', () => {
+test('hashed assets are cached as immutable', () => {
   expect(readRules()['/_astro/*']?.['Cache-Control']).toContain('immutable');
 });

@@ -43,17 +43,17 @@ const broken: [html: string, why: RegExp][] = [
   ['<meta http-equiv="refresh" content="0;url=/raft/">', /broken link/],
 ];
 
-describe('a link that is sound', () => {
+describe('a valid link is accepted', () => {
   test.each(sound)('%s', (html) => expect(check(html)).toEqual([]));
 });
 
-describe('a link that is not, with the reason', () => {
+describe('a broken link is reported with the reason', () => {
   test.each(broken)('%s', (html, why) => {
     expect(check(html)).toEqual([expect.stringMatching(why)]);
   });
 });
 
-test('a site below a path links to itself with that path', () => {
+test('links must include the site’s base path', () => {
   const below = (html: string): string[] =>
     checkLinks([parsePage('/', ''), parsePage('/quorum/', html)], files, `${site}/learn/k8s/`);
   expect(below('<a href="/learn/k8s/quorum/">')).toEqual([]);
@@ -62,7 +62,7 @@ test('a site below a path links to itself with that path', () => {
   expect(below('<img src="/mark.svg" alt="">')).toEqual([expect.stringMatching(/not in dist/)]);
 });
 
-test('stylesheets are read too', () => {
+test('URLs in stylesheets are checked too', () => {
   expect(check('', "@font-face { src: url('/_astro/text.woff2') }")).toEqual([]);
   expect(check('', 'a { background: url(https://elsewhere.example/a.png) }')).toHaveLength(1);
 });

@@ -10,7 +10,7 @@ import { nameOf } from '../../src/page-name.ts';
  */
 const files = listFiles(`${teamFolder}/`);
 
-test("each page of a team's folder is in the site, its sidebar and its landing page", () => {
+test('each team page is built, and linked from the sidebar and the landing page', () => {
   const pages = new Map(readPages().map((page) => [page.address, page]));
   const written = files
     .filter((file) => /^pages\/(.*\/)?[^_/][^/]*\.mdx?$/.test(file))
@@ -22,7 +22,7 @@ test("each page of a team's folder is in the site, its sidebar and its landing p
   }
 });
 
-test('each of its incidents has a page, which the list and the progress page link to', () => {
+test('each team incident has a page, which the list and the progress page link to', () => {
   const pages = new Map(readPages().map((page) => [page.address, page]));
   for (const file of files.filter((path) => /^incidents\/[^._/][^/]*\.ts$/.test(path))) {
     const address = file.replace(/^incidents\/(.*)\.ts$/, '/incidents/team/$1/');
@@ -33,7 +33,7 @@ test('each of its incidents has a page, which the list and the progress page lin
   }
 });
 
-test('each of its labs is in what the page loads of it, and in the program that runs it', () => {
+test('each team lab’s words.ts and lesson.ts are in the built scripts', () => {
   const scripts = listFiles(dist)
     .filter((file) => file.endsWith('.js'))
     .map((file) => readFileSync(dist + file, 'utf8'));

@@ -204,25 +204,25 @@ const examples: Example[] = [
 const sources = readSources();
 
 describe.each(examples)('$about', ({ rule, good, bad }) => {
-  test('everywhere in the project', () => {
+  test('throughout the project', () => {
     expect(sources.flatMap(rule)).toEqual([]);
   });
 
-  test('and the rule says nothing where nothing is wrong', () => {
+  test('and the rule accepts the good examples', () => {
     for (const [path, text] of good) expect(rule({ path, text }), text).toEqual([]);
   });
 
-  test('and the rule speaks up where something is', () => {
+  test('and the rule reports the bad examples', () => {
     for (const [path, text] of bad) {
       expect(rule({ path, text }).length, `${path}: ${text.slice(0, 60)}`).toBeGreaterThan(0);
     }
   });
 });
 
-describe('each folder of labs/ opens with an essay', () => {
+describe('each folder in labs/ opens with an overview', () => {
   const essay = '/*\n * What it is.\n * How ours works.\n * What it leaves out.\n */\nexport {};\n';
 
-  test('everywhere in the project', () => {
+  test('throughout the project', () => {
     expect(checkEssays(sources)).toEqual([]);
   });
 
@@ -232,7 +232,7 @@ describe('each folder of labs/ opens with an essay', () => {
     expect(checkEssays([...paths, ...more].map((path) => ({ path, text: essay })))).toEqual([]);
   });
 
-  test('or has a README that is more than a title', () => {
+  test('and the rule accepts a README that has more than a title', () => {
     const check = (text: string): string[] =>
       checkEssays([
         { path: 'labs/cluster/logging/klog.ts', text: 'export {};' },
@@ -242,7 +242,7 @@ describe('each folder of labs/ opens with an essay', () => {
     expect(check('# Logs\n')).toHaveLength(1);
   });
 
-  test('and the rule misses it where it is not', () => {
+  test('and the rule reports an overview that is missing, short or misplaced', () => {
     const path = 'labs/cluster/etcd/etcd.ts';
     expect(checkEssays([{ path, text: 'export {};' }])).toHaveLength(1);
     expect(checkEssays([{ path, text: '/* etcd. */\nexport {};' }])).toHaveLength(1);
@@ -250,12 +250,12 @@ describe('each folder of labs/ opens with an essay', () => {
   });
 });
 
-describe('the lockfile names no server', () => {
-  test('ours does not', () => {
+describe('the lockfile has no registry URLs', () => {
+  test('in this project', () => {
     expect(checkLockfile(readFileSync(`${root}package-lock.json`, 'utf8'))).toEqual([]);
   });
 
-  test('and one that does is found', () => {
+  test('and the rule reports one that does', () => {
     const packages = { 'node_modules/a': { resolved: 'https://example.com/a.tgz' } };
     expect(checkLockfile(JSON.stringify({ packages }))).toHaveLength(1);
   });
