@@ -8,7 +8,7 @@ import { EPOCH_SECONDS } from '../../labs/cluster/kernel/index.ts';
 
 const YEAR_SECONDS = 365 * 86_400;
 
-/** An authority for tests, and what it signs. */
+/** The test CA. `sign` issues certificates from it. */
 export const authority: Certificate = {
   subject: { commonName: 'kubernetes', organizations: [] },
   sans: [],
@@ -34,7 +34,7 @@ export function sign(subject: Subject, sans: readonly string[] = []): Certificat
   };
 }
 
-/** The files of a certificate and its key, as kubeadm names them. */
+/** Returns a certificate and its key as `PATH.crt` and `PATH.key`, following kubeadm's naming. */
 export function pemFiles(path: string, certificate: Certificate): Record<string, string> {
   return {
     [`${path}.crt`]: encodeCertificate(certificate),
@@ -42,7 +42,7 @@ export function pemFiles(path: string, certificate: Certificate): Record<string,
   };
 }
 
-/** What an API server has to be told of service accounts. Shape: `key` is a file of `pemFiles` */
+/** The API server's required service account flags. `key` is the path of a key from `pemFiles`. */
 export function accountFlags(key: string): string[] {
   const issuer = 'https://kubernetes.default.svc.cluster.local';
   return [`--service-account-issuer=${issuer}`, `--service-account-signing-key-file=${key}`];

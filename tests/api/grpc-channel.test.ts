@@ -14,7 +14,7 @@ import {
 } from '../../labs/cluster/kernel/index.ts';
 import { Machine } from '../../labs/cluster/machine/index.ts';
 
-/** When a channel finds a port that opens late. Units: microseconds of virtual time */
+/** Returns when a channel connects to a port that opens at `opensUs`, in virtual microseconds. */
 function findsAt(seed: string, opensUs: number): number {
   const machine = new Machine(new Kernel(seed), {
     name: 'cp-1',

@@ -1,7 +1,7 @@
 /**
- * A kubeconfig next to a folder `pki`, for somebody who has a certificate there.
+ * Builds a kubeconfig that reads the CA and the user's client certificate from `pki/` beside it.
  *
- * Shape: without a certificate, `credentials` says who one is
+ * @param credentials YAML fields to use instead of the client certificate, such as a token.
  */
 export function kubeconfig(user: string, server: string, credentials?: string): string {
   const own = `client-certificate: pki/${user}.crt, client-key: pki/${user}.key`;

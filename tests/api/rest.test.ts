@@ -62,7 +62,7 @@ function machines(certificate: Certificate | undefined) {
   return { kernel, client, cp, serving };
 }
 
-/** What a client gets, or how it fails, and after how many seconds. */
+/** Gets a Lease, and returns the elapsed seconds with the Lease's holder or the error. */
 function ask(lab: ReturnType<typeof machines>): string {
   const { kernel, client } = lab;
   let told = '';

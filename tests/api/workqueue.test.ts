@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { WorkQueue } from '../../labs/cluster/client/controller/workqueue.ts';
 import { Host, Kernel, sleep, type Process, type Task } from '../../labs/cluster/kernel/index.ts';
 
-/** Runs a program on a bare host and tells what it noted, with the time in milliseconds. */
+/** Runs `work` on a bare host and returns its notes, each prefixed with the time in ms. */
 function run(
   work: (queue: WorkQueue, process: Process, note: (text: string) => void) => Task<void>,
 ) {

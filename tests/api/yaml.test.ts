@@ -58,7 +58,7 @@ test('an alias stands neither for itself nor for too much', () => {
   expect(parseDocuments('day: 2026-11-02')).toEqual({ values: [{ day: '2026-11-02' }] });
 });
 
-/** What `kubectl label --local -f` (v1.32) said of manifests that people paste. */
+/** Common paste mistakes, with the errors from `kubectl label --local -f` (v1.32). */
 const refusals: readonly (readonly [text: string, why: string])[] = [
   ['a:\n\tb: c', 'line 2: found character that cannot start any token'],
   ['a:\n  b: c\n\td: e', 'line 3: found a tab character that violates indentation'],

@@ -12,7 +12,7 @@ beforeAll(() => {
   lab = new ApiLab('access kinds').start();
 });
 
-/** What is wrong with an object, field by field. */
+/** Sends an object and returns its validation errors as `field: message`. */
 function complaints(method: 'POST' | 'PUT', path: string, body: object): string[] {
   const status = JSON.parse(lab.request(method, path, { body }).body) as Status;
   return (status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`);

@@ -26,7 +26,7 @@ interface Answer {
   readonly said: Partial<KubeObject> & { readonly message?: string };
 }
 
-/** Asks on one connection, and holds the answer against what every answer must be. */
+/** Sends a request on the shared connection. Asserts no panic, no 5xx, and a Status on errors. */
 function ask(method: Method, path: string, options: RestOptions = {}): Answer {
   let answer: { status: number; body: string } | undefined;
   asking.go(
@@ -37,7 +37,7 @@ function ask(method: Method, path: string, options: RestOptions = {}): Answer {
     })(),
   );
   lab.runUntil(() => answer !== undefined || lab.kernel.panics.length > 0);
-  // Taken away, so that each input answers for itself alone.
+  // Remove the panic so that it doesn't also fail later inputs.
   const [panic] = lab.kernel.panics.splice(0);
   if (panic) throw panic.error;
   const { body, status: code } = answer!;

@@ -6,7 +6,7 @@ import { SECOND } from '../../labs/cluster/kernel/index.ts';
 
 const PATH = '/api/v1/namespaces/default/pods';
 
-/** What a server with these flags gives a request. Units: seconds */
+/** Returns the timeout, in seconds, that a server with these flags gives a request. */
 function limit(method: string, timeout: string, ...flags: string[]): number {
   const config = parseFlags(['kube-apiserver', ...flags]);
   if (!('requestTimeoutUs' in config)) throw new Error('flags');

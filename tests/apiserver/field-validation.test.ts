@@ -12,7 +12,7 @@ beforeAll(() => {
 
 const container = { name: 'c', image: 'nginx:1.27' };
 
-/** What the server says of a pod whose spec has these fields, too. */
+/** Dry-runs a pod with extra spec and container fields. Returns the errors, or 'created'. */
 function refusal(spec: object, first: object = {}): string {
   const containers = [{ ...container, ...first }];
   const body = { metadata: { name: 'p' }, spec: { containers, ...spec } };

@@ -8,8 +8,8 @@ import { ApiLab } from './harness.ts';
 const maps = '/api/v1/namespaces/default/configmaps';
 
 /*
- * After a restore a client may know a revision that was undone. Its watch is accepted, and says
- * nothing until that revision has come again: neither what changes nor where the server is.
+ * After an etcd restore, a client may hold a revision that was rolled back. Its watch is accepted,
+ * but gets no events or bookmarks until the cluster reaches that revision again.
  */
 test('a watch that begins in the future is silent until then', () => {
   const lab = new ApiLab('future').start();

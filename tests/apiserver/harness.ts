@@ -32,7 +32,7 @@ class Log extends NullStream {
   }
 }
 
-/** One control-plane machine: etcd and an API server as plain processes that nobody restarts. */
+/** A control-plane host. etcd and the API server are plain processes that aren't restarted. */
 export interface ControlPlane {
   readonly machine: Machine;
   etcd: Process | undefined;
@@ -44,7 +44,7 @@ export class ApiLab {
   readonly kernel: Kernel;
   readonly nodes: ControlPlane[] = [];
   readonly workstation: Machine;
-  /** Set where a test has planted an exception. */
+  /** Set by tests that cause a panic on purpose. */
   arePanicsExpected = false;
   /** Added to the API server's command line. */
   extraFlags: readonly string[] = [];
@@ -114,8 +114,8 @@ export class ApiLab {
   }
 
   /**
-   * Starts everything and waits until all servers are ready. Pods run as the service account
-   * `default`, which a controller manager would make.
+   * Starts etcd and the API servers and waits until they are ready. Also creates the `default`
+   * ServiceAccount, which pods need, because there is no controller manager to create it.
    */
   start(): this {
     this.startEtcd();
@@ -135,7 +135,7 @@ export class ApiLab {
     this.#checkPanics();
   }
 
-  /** Runs until something holds. Errors: throws when it does not within `seconds`. */
+  /** Runs the simulation until `holds` returns true. Throws if that takes more than `seconds`. */
   runUntil(holds: () => boolean, seconds = 60): void {
     const endUs = this.kernel.nowUs + seconds * SECOND;
     while (!holds()) {
@@ -145,7 +145,7 @@ export class ApiLab {
     }
   }
 
-  /** Runs a piece of a client's program to its end. */
+  /** Runs `work` as a client of the given user. Returns its result and how long it took. */
   as<T>(
     user: keyof typeof users | 'nobody',
     work: (client: RestClient, process: Process) => Task<T>,
@@ -169,7 +169,7 @@ export class ApiLab {
     return { result: done!.result, seconds: (endUs - startUs) / SECOND };
   }
 
-  /** Sends one request. Errors: throws where there was no answer. */
+  /** Sends one request. Throws if there is no HTTP response. */
   request(
     method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE',
     path: string,

@@ -14,7 +14,7 @@ import { ApiLab } from './harness.ts';
 
 const maps = '/api/v1/namespaces/default/configmaps';
 
-/** Runs a program on the workstation until it is ended. */
+/** Starts `work` in a process on the workstation, with an admin client. */
 function spawn(lab: ApiLab, work: (client: RestClient, process: Process) => Task<void>): Process {
   return lab.workstation.spawn({
     argv: ['client'],
@@ -74,7 +74,7 @@ describe('an index', () => {
     spawn(lab, function* (client, process): Task<void> {
       informer = new Informer(process, client, configMapKind);
       yield* informer.synced();
-      // There are objects already when it is asked for.
+      // The index is added after the cache already holds objects.
       informer.indexedBy(colorKey);
       yield* sleep(1_000_000 * SECOND);
     });
@@ -99,7 +99,7 @@ describe('an index', () => {
   });
 });
 
-/** Notes what an informer of ConfigMaps hears at the first server. */
+/** Starts a ConfigMap informer on the first API server, and records its adds and deletes. */
 function listen(lab: ApiLab): string[] {
   const heard: string[] = [];
   spawn(lab, function* (client, process): Task<void> {
@@ -116,7 +116,7 @@ function listen(lab: ApiLab): string[] {
 }
 
 describe('what an informer misses', () => {
-  /** Its server is away, or has no member, while others write for so long. */
+  /** The last column is how many seconds the outage continues after the writes. */
   it.each([
     ['its server is away', 'apiserver', 30],
     ['its server has no member, and the others forget', 'etcd', 900],

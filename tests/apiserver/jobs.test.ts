@@ -15,7 +15,7 @@ function create(name: string, spec: object = {}, template: object = {}): Job & S
   return JSON.parse(lab.request('POST', jobs, { body }).body) as Job & Status;
 }
 
-/** What is said of a change. */
+/** Patches a Job's spec and returns the error message, or '' on success. */
 function change(name: string, spec: object): string {
   const contentType = 'application/merge-patch+json';
   const { body } = lab.request('PATCH', `${jobs}/${name}`, { body: { spec }, contentType });

@@ -14,7 +14,7 @@ import { ApiLab } from './harness.ts';
 const slice = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes';
 const older = '/api/v1/namespaces/default/endpoints/kubernetes';
 
-/** The servers' addresses, as the slice and the older Endpoints have them. */
+/** Returns the API server IPs in the EndpointSlice and in the legacy Endpoints. */
 function listed(lab: ApiLab): readonly (readonly string[])[] {
   const read = <T>(path: string): T => JSON.parse(lab.request('GET', path).body) as T;
   const { endpoints = [] } = read<EndpointSlice>(slice);
@@ -35,7 +35,7 @@ test('pods are led to every API server that lives, and to no other', () => {
   lab.nodes[1]!.apiserver!.signal('SIGTERM');
   lab.run(0.5);
   expect(listed(lab)).toEqual(twice(first!, third!));
-  // Who is killed says nothing: its key in etcd has to end, and then somebody has to look.
+  // A killed server can't deregister. It stays until its etcd key expires and another reconciles.
   lab.nodes[2]!.apiserver!.signal('SIGKILL');
   lab.run(5);
   expect(listed(lab)).toEqual(twice(first!, third!));

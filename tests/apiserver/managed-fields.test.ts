@@ -14,7 +14,7 @@ function read<T = ConfigMap>(path: string): T {
   return JSON.parse(lab.request('GET', path).body) as T;
 }
 
-/** Who manages what. Shape: `{ 'kubectl Apply': { 'f:data': … } }` */
+/** Returns the managed fields by manager, e.g. `{ 'kubectl Apply': { 'f:data': … } }`. */
 function managers(path: string): Record<string, ManagedFieldsEntry['fieldsV1']> {
   const { metadata } = read(path);
   return Object.fromEntries(

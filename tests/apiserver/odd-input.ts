@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 
 const deep = (levels: number): unknown => JSON.parse('['.repeat(levels) + ']'.repeat(levels));
 
-/** What may stand where something else is expected. */
+/** Values of unexpected types and sizes, to substitute for valid ones. */
 export const odd = fc.oneof(
   fc.constantFrom<unknown>(null, '', 'text', 0, -1, 1.5, 1e21, true, [], {}, [null], { a: null }),
   fc.constantFrom('x'.repeat(300_000), '__proto__', 'constructor', '\0', '\ud800', '🎈'),
@@ -14,7 +14,7 @@ const field = fc.constantFrom(
   ...['spec', 'status', 'data', '__proto__', 'constructor', 'toString', 'x'],
 );
 
-/** Every place in an object. Shape: `[['metadata'], ['metadata', 'name'], …]` */
+/** Returns the path of every nested field: `[['metadata'], ['metadata', 'name'], …]`. */
 export function placesIn(value: unknown, path: readonly string[] = []): (readonly string[])[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => [
@@ -31,7 +31,7 @@ function withChange(object: object, path: readonly string[], value: unknown): ob
   return copy;
 }
 
-/** The JSON of an object with one thing changed or added, sent whole or cut short. */
+/** Generates an object's JSON with one field changed or added, sometimes truncated. */
 export function spoiled(object: object): fc.Arbitrary<string> {
   return fc
     .tuple(fc.constantFrom(...placesIn(object)), fc.option(field), odd)
@@ -45,7 +45,7 @@ function cut(text: string): fc.Arbitrary<string> {
   return fc.nat(text.length).map((length) => text.slice(0, length));
 }
 
-/** A JSON patch that may fit an object, or not. */
+/** Generates JSON patches for an object, both valid and invalid. */
 export function operations(object: object): fc.Arbitrary<string> {
   const path = fc.oneof(
     fc.constantFrom(...placesIn(object)).map((place) => `/${place.join('/')}`),
@@ -56,7 +56,7 @@ export function operations(object: object): fc.Arbitrary<string> {
   return fc.array(one, { maxLength: 4 }).map((all) => JSON.stringify(all));
 }
 
-/** Words of a selector in any order. */
+/** Random sequences of selector tokens. */
 export const selector = fc
   .array(
     fc.constantFrom(

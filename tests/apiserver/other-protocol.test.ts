@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 
-/* Somebody speaks the wrong protocol to a port: the connection ends, the server does not. */
 test('a server outlives a client that speaks another protocol', async () => {
   const session = await openSession({ lesson: findLesson('quorum')! });
   const type = (text: string): void => {

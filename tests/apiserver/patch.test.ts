@@ -14,7 +14,7 @@ beforeAll(() => {
   lab = new ApiLab('patch', 3).start();
 });
 
-/** What each server says of an object: out of etcd, and out of its memory. */
+/** Reads an object from every API server, both from etcd and from the watch cache. */
 function seenBy(path: string): ConfigMap[] {
   lab.run(0.5);
   return lab.nodes.flatMap((node) =>

@@ -18,7 +18,7 @@ describe('an API server that starts', () => {
 });
 
 describe('the two looks at etcd', () => {
-  /** Units: microseconds between the moments when they find etcd again */
+  /** Restarts etcd, and returns the microseconds between the two checks passing again. */
   const measureApart = (seed: string): number => {
     const lab = new ApiLab(seed).start();
     lab.node.etcd!.signal('SIGKILL');

@@ -11,7 +11,7 @@ beforeAll(() => {
 const maps = '/api/v1/namespaces/default/configmaps';
 const leases = '/apis/coordination.k8s.io/v1/namespaces/default/leases';
 
-/** An object, or a Status in its place. */
+/** A response body: either an object or a Status. */
 type Said = Omit<KubeObject, 'status'> & { readonly status?: unknown; readonly code?: number };
 
 function ask(...request: Parameters<ApiLab['request']>): Said {

@@ -7,10 +7,10 @@ import { ApiLab } from './harness.ts';
 
 const services = '/api/v1/namespaces/default/services';
 
-/** As long as a server takes for one request: so they overlap in any order. */
+/** About the time one request takes, so that the requests overlap in varying order. */
 const APART_US = 3 * MILLISECOND;
 
-/** Asks each API server for a Service of its own at nearly the same moment. Shape: status codes */
+/** Creates a Service on each API server almost at once, and returns the sorted status codes. */
 function createTogether(lab: ApiLab, name: string, spec: object): number[] {
   const { result } = lab.as('admin', (_client, process) => {
     const makers = lab.nodes.map(function* (node, at): Task<number> {

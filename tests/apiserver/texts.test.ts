@@ -10,7 +10,7 @@ beforeAll(() => {
   lab = new ApiLab('texts').start();
 });
 
-/** The status, with its code, that a request is answered with. */
+/** Sends a request and formats the returned Status as `code reason: message`. */
 function say(...args: Parameters<ApiLab['request']>): string {
   const response = lab.request(...args);
   const { code, message, reason } = JSON.parse(response.body) as Status;
@@ -268,7 +268,7 @@ describe('what must be asked with care', () => {
     );
     expect(say('PUT', path, { body: {}, query: { dryRun: 'true' } })).toContain('UpdateOptions');
     expect(create()).toBe(409);
-    // Without a garbage collector nobody takes the note away that holds it.
+    // No garbage collector is running, so the orphan finalizer stays.
     expect(lab.request('DELETE', path, { body: { propagationPolicy: 'Orphan' } }).body).toContain(
       '"finalizers":["orphan"]',
     );
@@ -289,7 +289,7 @@ describe('what must be asked with care', () => {
     expect(patch(`${node}/status`, { status })).toHaveProperty('status.conditions');
     const pressure = { conditions: [{ type: 'DiskPressure', status: 'False' }] };
     const merged = patch(`${node}/status`, { status: pressure }).status as typeof status;
-    // What a patch brings comes first, as in the real server.
+    // Items from the patch come first, as in the real API server.
     expect(merged.conditions.map(({ type }) => type)).toEqual(['DiskPressure', 'Ready']);
   });
 });

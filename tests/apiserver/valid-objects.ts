@@ -40,7 +40,7 @@ const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }];
 const subjects = [{ kind: 'User', name: 'u', apiGroup: 'rbac.authorization.k8s.io' }];
 const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'r' };
 
-/** What makes a valid object of each kind, besides its metadata. */
+/** The fields, besides metadata, of a valid object of each kind. */
 const fields: Readonly<Record<string, object>> = {
   ...Object.fromEntries(Object.entries(samples).map(([kind, [own]]) => [kind, own])),
   ClusterRole: { rules },
@@ -126,10 +126,10 @@ const fields: Readonly<Record<string, object>> = {
   StorageClass: { provisioner: 'example.com/p' },
 };
 
-/** Reviews are answered and not kept. */
+/** Leaves out the review kinds, which aren't stored. */
 const kept = kinds.filter(({ verbs }) => verbs.includes('list'));
 
-/** A valid object of every kind that is kept, and the path of its collection. */
+/** A valid object of every stored kind, with the path of its collection. */
 export const validObjects = kept.map((kind) => {
   const own = fields[kind.kind];
   if (own === undefined) throw new Error(`no valid ${kind.kind} here yet: add what makes one`);

@@ -9,7 +9,7 @@ const pod = (nodeName?: string): KubeObject => ({
   spec: { ...(nodeName !== undefined && { nodeName }) },
 });
 
-/** Who is told of a pod's change, where two kubelets, a scheduler and a controller watch. */
+/** Returns the watchers notified of a pod change, in order. `gone` is removed beforehand. */
 function toldOf(object: KubeObject, previous?: KubeObject, gone?: string): string[] {
   const told: string[] = [];
   const watchers = new Watchers();

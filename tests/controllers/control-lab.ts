@@ -29,7 +29,7 @@ import { ApiLab, type ControlPlane } from '../apiserver/harness.ts';
 const KUBECONFIG = '/etc/kubernetes/controller-manager.conf';
 const manager = sign({ commonName: 'system:kube-controller-manager', organizations: [] });
 
-/** Collects what a program says. */
+/** Collects a process's output. */
 class Log extends NullStream {
   text = '';
   override *write(text: string): Task<undefined> {
@@ -43,18 +43,18 @@ export interface Manager {
   readonly log: Log;
 }
 
-/** A kubelet as far as others can see: a Node and a Lease that is renewed. */
+/** A fake kubelet that only maintains a Node and renews its Lease. */
 export interface Kubelet {
-  /** False: it says nothing any more. */
+  /** Set to false to stop heartbeats. */
   isAlive: boolean;
-  /** What it reports while it is alive. */
+  /** The status of the Ready condition that it reports. */
   status: 'True' | 'False';
   readonly process: Process;
 }
 
-/** API servers with controller managers beside them, and kubelets that are mere voices. */
+/** An `ApiLab` that can also run controller managers and fake kubelets. */
 export class ControlLab extends ApiLab {
-  /** Starts a controller manager that asks its own machine's API server. */
+  /** Starts a controller manager that connects to the API server on the same host. */
   startManager(at: ControlPlane = this.node, ...flags: string[]): Manager {
     const pem = (text: string): string => encodeBase64(text);
     at.machine.install(
@@ -114,13 +114,13 @@ current-context: x
     return this.nodeNamed(name).status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   }
 
-  /** Shape: `node.kubernetes.io/unreachable:NoExecute`, sorted */
+  /** Returns the node's taints as sorted `key:effect` strings. */
   taints(name: string): string[] {
     const taints = this.nodeNamed(name).spec?.taints ?? [];
     return taints.map(({ key, effect }) => `${key}:${effect}`).sort();
   }
 
-  /** Units: seconds until it held, to 0.1 s. Asks by requests. */
+  /** Polls `holds` every 0.1 s, and returns the seconds until it is true. Throws after `limit`. */
   secondsUntil(holds: () => boolean, limit: number): number {
     const startUs = this.kernel.nowUs;
     while (!holds()) {

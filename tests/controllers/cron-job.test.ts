@@ -32,7 +32,7 @@ const reasons = (): string[] =>
     .filter(({ involvedObject }) => involvedObject.kind === 'CronJob')
     .map(({ reason = '' }) => reason);
 
-/** Lets every job's pods end well. */
+/** Marks every pod as Succeeded. */
 function finishAll(): void {
   const contentType = 'application/merge-patch+json';
   const pods = '/api/v1/namespaces/default/pods';

@@ -20,7 +20,7 @@ test('a DaemonSet that is deleted early and made anew gets its pods', () => {
       };
       const body = { metadata: { name }, spec: { selector: { matchLabels: labels }, template } };
       yield* client.request('POST', sets, { body });
-      // The pod comes a few milliseconds later: at one of these moments nobody has seen it yet.
+      // Vary the delay so that some deletes land before the controller has seen the new pod.
       yield* sleep((at * MILLISECOND) / 4);
       yield* client.request('DELETE', `${sets}/${name}`);
       yield* client.request('POST', sets, { body });
@@ -76,7 +76,7 @@ test('a new template comes node by node, as many at once as may be missing, or w
       .map((pod) => pod.spec.containers[0]!.image)
       .sort()
       .join(' ');
-  /** What kubelets would do: what is new turns ready. */
+  /** Marks every pod ready, as the kubelets would. */
   const makeReady = (): void => {
     for (const { metadata } of all()) {
       const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };

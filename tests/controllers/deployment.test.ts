@@ -35,7 +35,7 @@ function setImage(image: string): void {
   change(`${deployments}/web`, { spec: { template: { spec: { containers } } } });
 }
 
-/** What kubelets would do: every new pod runs and can be used. */
+/** Marks pending pods as running and ready, as the kubelets would. */
 function runPods(isReady: (pod: Pod) => boolean = () => true): void {
   for (const pod of lab.list<Pod>(pods)) {
     if (pod.status?.phase !== 'Pending' || !isReady(pod)) continue;
@@ -91,7 +91,7 @@ test('a new version comes in steps: never more than one is missing or too many',
   lab.run(2);
   setImage('nginx:1.28');
   lab.run(1);
-  // Three old ones go on, two new ones start: one more than wanted, one less that can be used.
+  // 3 old and 2 new pods: one over the desired count, and one short of it available.
   expect(sizes()).toEqual({ 'nginx:1.27': 3, 'nginx:1.28': 2 });
   lab.run(30);
   expect(sizes()).toEqual({ 'nginx:1.27': 3, 'nginx:1.28': 2 });
@@ -104,7 +104,7 @@ test('a new version comes in steps: never more than one is missing or too many',
   }
   expect(sizes()).toEqual({ 'nginx:1.27': 0, 'nginx:1.28': 4 });
   expect(get().metadata.annotations).toMatchObject({ 'deployment.kubernetes.io/revision': '2' });
-  // The old version again is the third one, in the old set.
+  // Going back to the old template reuses its ReplicaSet, as revision 3.
   setImage('nginx:1.27');
   lab.run(2);
   expect(lab.list(replicaSets)).toHaveLength(2);
@@ -125,7 +125,7 @@ test('a version that never runs holds the rollout, and the deadline says so', ()
 });
 
 test('Recreate ends every old pod before it starts a new one', () => {
-  // Nobody there tells the API server that a pod has ended.
+  // This node has no kubelet, so deleted pods stay Terminating.
   deploy({ strategy: { type: 'Recreate' } }, 'silent');
   lab.run(2);
   runPods();
@@ -146,7 +146,7 @@ test('scale is read and written the same way for all that has copies', () => {
   expect(scale.status).toEqual({ replicas: 4, selector: 'app=web' });
   scale.spec.replicas = 1;
   expect(lab.request('PUT', `${deployments}/web/scale`, { body: scale }).status).toBe(200);
-  // What was read before is old now.
+  // The resourceVersion is now stale.
   expect(lab.request('PUT', `${deployments}/web/scale`, { body: scale }).status).toBe(409);
   lab.run(2);
   expect(lab.list<Pod>(pods)).toHaveLength(1);
@@ -154,7 +154,7 @@ test('scale is read and written the same way for all that has copies', () => {
     spec: { replicas: 3 },
   });
   lab.run(2);
-  // Somebody scaled the set behind the Deployment's back: it takes that back.
+  // The Deployment reverts a direct scale of its ReplicaSet.
   expect(sizes()).toEqual({ 'nginx:1.27': 1 });
   expect(messages()).toContainEqual(
     expect.stringMatching(/^Scaled down replica set .* from 3 to 1$/),

@@ -14,7 +14,7 @@ beforeEach(() => {
   lab.startKubelet('worker-1');
 });
 
-/** Makes a ReplicaSet of pods that run, as kubelets would report it. */
+/** Creates a ReplicaSet, marks its pods as running, and marks the first `ready` as ready. */
 function runSet(replicas: number, ready = replicas): void {
   const spec = { nodeName: 'worker-1', containers: [{ name: 'nginx', image: 'nginx' }] };
   const template = { metadata: { labels }, spec };

@@ -5,7 +5,7 @@ import { ControlLab, type Manager } from './control-lab.ts';
 
 const LEASE = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-controller-manager';
 
-/** Three of each, and who leads. */
+/** Starts three control-plane hosts with a controller manager each, and waits for a leader. */
 function three(seed: string): { lab: ControlLab; managers: Manager[]; leader: Manager } {
   const lab = new ControlLab(seed, 3).start();
   const managers = lab.nodes.map((node) => lab.startManager(node));

@@ -19,7 +19,7 @@ beforeEach(() => {
   lab.run(3);
 });
 
-/** A pod as a kubelet would have it: it runs, and has an address. */
+/** Creates a running, ready pod with the label `app=web` and the given IP. */
 function addPod(name: string, podIP: string): void {
   lab.createPod(name, 'worker-1');
   lab.request('PATCH', `${pods}/${name}`, {

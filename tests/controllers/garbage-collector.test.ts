@@ -11,7 +11,7 @@ beforeAll(() => {
   lab.run(5);
 });
 
-/** Makes an object that is owned by others. Shape: its uid */
+/** Creates a ConfigMap and returns its UID. `owners` maps each owner's name to its UID. */
 function make(
   name: string,
   owners: Record<string, string> = {},
@@ -25,7 +25,7 @@ function make(
   return (JSON.parse(lab.request('POST', MAPS, { body }).body) as KubeObject).metadata.uid!;
 }
 
-/** All but the one that each namespace has. */
+/** Lists the ConfigMap names, except kube-root-ca.crt, which every namespace has. */
 function names(): string[] {
   const all = lab.list(MAPS).map(({ metadata }) => metadata.name!);
   return all.filter((name) => name !== 'kube-root-ca.crt');

@@ -26,7 +26,7 @@ function patch(path: string, body: object): void {
   expect(lab.request('PATCH', path, { body, contentType }).status).toBe(200);
 }
 
-/** What a kubelet would say of a pod now. */
+/** Patches a pod's status, as its kubelet would. */
 function tell({ metadata }: Pod, status: object): void {
   patch(`${pods}/${metadata.name}/status`, { status });
 }
@@ -38,7 +38,7 @@ const conditions = (): string[] =>
 const reasons = (): string[] =>
   lab.list<Event>('/api/v1/namespaces/default/events').map(({ reason = '' }) => reason);
 
-/** Lets all pods that there are end in one way, and gives the controller time. */
+/** Moves every pending pod to `phase`, then gives the controller time to react. */
 function end(phase: 'Succeeded' | 'Failed', seconds = 3): void {
   for (const pod of active()) tell(pod, { phase });
   lab.run(seconds);
@@ -77,7 +77,7 @@ test('after each failure it waits for twice as long, and past the limit it gives
   expect(active()).toHaveLength(0);
 });
 
-/** A container that has just ended badly. */
+/** The status of a pod whose container has just exited with code 1. */
 function failedNow(): object {
   const now = formatRfc3339(lab.kernel.nowUs);
   const terminated = { exitCode: 1, startedAt: now, finishedAt: now };

@@ -34,7 +34,7 @@ test('pods go first, and the namespace says what it waits for', () => {
   expect(lab.request('GET', `${inside}/configmaps/settings`).status).toBe(200);
   const { body } = lab.request('GET', inside);
   expect(body).toContain('Some resources are remaining: pods. has 1 resource instances');
-  // Long after, the node comes back and lets its pod go: no retry is more than a minute away.
+  // The pod is finally removed much later. The retry delay is capped at a minute.
   lab.run(700);
   lab.request('DELETE', `${inside}/pods/web`, { body: { gracePeriodSeconds: 0 } });
   lab.run(65);

@@ -3,7 +3,7 @@ import type { Event } from '../../labs/cluster/api/index.ts';
 import { parseFlags } from '../../labs/cluster/controllers/flags.ts';
 import { ControlLab } from './control-lab.ts';
 
-/* Each node gets a part of the cluster's range for its pods. */
+/* Flags that make the controller manager give each node a pod CIDR from `range`. */
 
 const flags = (range: string): string[] => ['--allocate-node-cidrs', `--cluster-cidr=${range}`];
 
@@ -27,7 +27,7 @@ test('nodes get their ranges as they come, and a new manager knows them', () => 
   ]);
   expect(manager.log.text).toContain('"Set node PodCIDR" logger="node-ipam-controller" node="n1"');
   manager.process.signal('SIGKILL');
-  // It comes while nobody gives out ranges, and by its name it is the first that is looked at.
+  // n0 joins while the controller is down. It sorts first, so it is processed first.
   lab.startKubelet('n0');
   lab.run(2);
   lab.startManager(lab.node, ...flags('10.244.0.0/16'));

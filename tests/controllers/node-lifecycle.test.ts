@@ -8,7 +8,7 @@ function nodeOf(cluster: SmallCluster, name: string): Node {
 
 const readyOf = (node: Node) => node.status?.conditions?.find(({ type }) => type === 'Ready');
 
-/** The worker's kubelet is frozen: the machine itself is needed, to ask from. */
+/** Freezes the worker's kubelet. The host stays up because the test sends requests from it. */
 function loseWorker(): SmallCluster {
   const cluster = new SmallCluster();
   cluster.run(40);
@@ -22,7 +22,7 @@ test('a node that is silent for 50 seconds turns Unknown, and is tainted', () =>
   const cluster = loseWorker();
   let seconds = 0;
   while (readyOf(nodeOf(cluster, 'worker-1'))?.status === 'True' && seconds < 90) seconds++;
-  // The last sign of life is up to 10 s old; the loop looks every 5 s.
+  // The last heartbeat is up to 10 s old, and the controller checks every 5 s.
   expect(seconds).toBeGreaterThanOrEqual(39);
   expect(seconds).toBeLessThanOrEqual(57);
   cluster.run(5);

@@ -7,7 +7,7 @@ import type { Lease } from '../../labs/cluster/api/index.ts';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { ControlLab } from './control-lab.ts';
 
-/** Asks port 10257 of the first machine from itself, as a kubelet's probe does. */
+/** Sends a GET to port 10257 on the first host over loopback, as a kubelet probe does. */
 function ask(lab: ControlLab, path: string): HttpResponse | undefined {
   let answer: HttpResponse | undefined;
   lab.node.machine.spawn({

@@ -6,7 +6,7 @@ import { ControlLab } from './control-lab.ts';
 
 const NAME = 'kube-root-ca.crt';
 
-/** The certificate that a namespace has. Shape: undefined where it has none */
+/** Returns `ca.crt` from the namespace's kube-root-ca.crt ConfigMap, if there is one. */
 function certificateIn(lab: ControlLab, namespace: string): string | undefined {
   const maps = lab.list<ConfigMap>(`/api/v1/namespaces/${namespace}/configmaps`);
   return maps.find(({ metadata }) => metadata.name === NAME)?.data?.['ca.crt'];

@@ -6,7 +6,7 @@ import { ControlLab, type Kubelet } from './control-lab.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
-/** A control plane, one leader, and some nodes that are well. */
+/** Starts a control plane, one controller manager and healthy nodes with the given names. */
 function started(seed: string, names: readonly string[]): { lab: ControlLab; kubelets: Kubelet[] } {
   const lab = new ControlLab(seed).start();
   lab.startManager();
@@ -18,7 +18,7 @@ function started(seed: string, names: readonly string[]): { lab: ControlLab; kub
 const pods = '/api/v1/namespaces/default/pods';
 const events = '/api/v1/namespaces/default/events';
 
-/** What was told of an object, as `reason: message`. */
+/** Returns an object's events as `reason: message`. */
 function toldOf(lab: ControlLab, name: string): string[] {
   return lab
     .list<Event>(events)
@@ -115,7 +115,7 @@ test('as recorded: the only node has no Lease, and reported nothing but Ready', 
     'DiskPressure NodeStatusNeverUpdated Kubelet never posted node status.',
     'PIDPressure NodeStatusNeverUpdated Kubelet never posted node status.',
   ]);
-  // Every node is silent, so none is given up: no NoExecute.
+  // Every node is unreachable, so evictions are off and there is no NoExecute taint.
   expect(lab.taints('n1')).toEqual([`${UNREACHABLE}:NoSchedule`]);
 });
 

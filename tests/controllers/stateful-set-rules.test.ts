@@ -6,7 +6,7 @@ import { statefulSet } from './stateful-sets.ts';
 const READY_SINCE = '2026-01-01T00:00:00Z';
 const NOW_SECONDS = Date.parse(READY_SINCE) / 1_000 + 5;
 
-/** `1:old,unready` is the pod db-1, with the old template, and not ready. */
+/** Parses a shorthand: `1:old,unready` is the pod db-1, on the old template and not ready. */
 function podOf(text: string): Pod {
   const [ordinal, states = ''] = text.split(':');
   const isReady = !/unready|failed/.test(states);

@@ -14,7 +14,7 @@ function run(cluster: TestCluster, line: string): string {
   return stdout + stderr.replace(/^\{.*\n/gm, '');
 }
 
-/** A cluster where alice may write below app/ and read what is below shared/. */
+/** Starts a cluster with auth enabled, where alice can read and write app/ and read shared/. */
 function withAlice(seed: string): TestCluster {
   const cluster = new TestCluster(seed, shellPrograms, 'loopback');
   cluster.start();

@@ -76,7 +76,7 @@ describe('a snapshot', () => {
 });
 
 describe('a cluster that is restored', () => {
-  /** What an administrator does on each machine: the data goes, and comes from the snapshot. */
+  /** Stops every member, replaces its data directory from the snapshot, and restarts it. */
   function restore(cluster: TestCluster, flags = ''): void {
     for (const { process } of cluster.members) process!.signal('SIGKILL');
     for (const { argv } of cluster.members) {

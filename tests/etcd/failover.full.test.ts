@@ -34,19 +34,19 @@ const kills: readonly Row[] = [
   },
 ];
 
-/** How many medians make an interval, and in how many of a hundred the truth lies outside. */
+/** The number of simulated medians, and the share of them outside the accepted interval. */
 const MEDIANS = 1_000;
 const OUTSIDE_PERCENT = 5;
-/** So many trials are drawn from, where there is no time for one of its own for each draw. */
+/** Unless DEEP=1, medians are resampled from a pool of this many trials, to save time. */
 const POOL = 240;
 
-/** Seconds from the leader's death to the next leader. */
+/** Returns the seconds from signalling the leader until there is a new one. */
 function electionTime({ signal, heartbeatMs, electionMs }: Omit<Row, 'recorded'>, seed: number) {
   const flags = [`--heartbeat-interval=${heartbeatMs}`, `--election-timeout=${electionMs}`];
   const cluster = new TestCluster(`failover-${seed}`, new Map(), 'loopback', { flags });
   cluster.start();
   cluster.runUntil(() => cluster.leader !== undefined);
-  // Not at the same place within a heartbeat every time.
+  // Vary where in the heartbeat interval the leader dies.
   cluster.runFor(3 + ((seed * 37) % heartbeatMs) / 1_000);
   const old = cluster.leader!;
   const startUs = cluster.kernel.nowUs;
@@ -59,7 +59,10 @@ function median(times: readonly number[]): number {
   return times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)]!;
 }
 
-/** Medians of as many trials as were recorded: each of its own in a deep run, else drawn. */
+/**
+ * Returns medians of simulated samples, each as large as the recorded sample. A deep run uses fresh
+ * trials for every sample; otherwise samples are drawn from a shared pool.
+ */
 function simulatedMedians(row: Row): number[] {
   const size = row.recorded.length;
   const trials = Array.from({ length: isDeep ? MEDIANS * size : POOL }, (_, seed) =>

@@ -4,13 +4,13 @@ import { Machine } from '../../labs/cluster/machine/machine.ts';
 import { etcdPrograms, type EtcdView } from '../../labs/cluster/etcd/member.ts';
 import { textStream } from '../shell/run.ts';
 
-/** One member of a test's cluster: where it runs and how it is started again. */
+/** An etcd member, with the host and command line needed to restart it. */
 export interface TestMember {
   readonly name: string;
   readonly machine: Machine;
   readonly argv: readonly string[];
   process: Process | undefined;
-  /** All that it has written to standard error. */
+  /** Its stderr, accumulated across restarts. */
   log: string;
 }
 
@@ -28,7 +28,7 @@ interface SpawnChoice {
   readonly cwd?: string;
 }
 
-/** Collects what is written to it. */
+/** Collects output in `text`, or passes it to a callback if given one. */
 class Sink extends NullStream {
   text = '';
   readonly #seen: ((text: string) => void) | undefined;
@@ -45,13 +45,13 @@ class Sink extends NullStream {
   }
 }
 
-/** How members on one machine are told apart, and what they are told besides. */
+/** Names, ports and extra flags for members that share one host. */
 export interface LoopbackShape {
   readonly names: readonly string[];
-  /** The first member's ports; the next ones follow. */
+  /** The first member's ports. Each further member adds one. */
   readonly clientPort: number;
   readonly peerPort: number;
-  /** Where their folders are, each of its member's name. */
+  /** The parent of the data directories, which are named after the members. */
   readonly dataFolder: string;
   readonly flags: readonly string[];
 }
@@ -64,7 +64,7 @@ const REFERENCE: LoopbackShape = {
   flags: [],
 };
 
-/** A cluster of etcd processes, started by hand: no systemd, nobody restarts them. */
+/** An etcd cluster of plain processes. There is no systemd unit, so nothing restarts them. */
 export class TestCluster {
   readonly kernel: Kernel;
   readonly members: TestMember[] = [];
@@ -140,7 +140,7 @@ export class TestCluster {
     this.kernel.run(this.kernel.nowUs + seconds * SECOND);
   }
 
-  /** Runs until something holds. Errors: throws when it does not within `seconds`. */
+  /** Runs the simulation until `holds` returns true. Throws if that takes more than `seconds`. */
   runUntil(holds: () => boolean, seconds = 30): void {
     const endUs = this.kernel.nowUs + seconds * SECOND;
     while (!holds()) {
@@ -149,7 +149,7 @@ export class TestCluster {
     }
   }
 
-  /** Runs a program to its end on a machine, and tells what it printed. */
+  /** Runs a program to completion, and returns its output, exit code and duration. */
   run(program: Program, argv: readonly string[], options: SpawnChoice = {}): RunResult {
     const { process, out, err } = this.spawn(program, argv, options);
     const startUs = this.kernel.nowUs;

@@ -13,7 +13,7 @@ function started(seed: string): TestCluster {
   return cluster;
 }
 
-/** Runs etcdctl against one member, or against all. */
+/** Runs etcdctl against `member`, or against all members if it is omitted. */
 function run(cluster: TestCluster, line: string, member?: TestMember): string {
   const all = cluster.members.map(({ name }) => `http://${name}:2379`);
   const endpoints = member ? `http://${member.name}:2379` : all.join(',');
@@ -116,8 +116,8 @@ describe('leases of three members', () => {
     const leader = cluster.leader!;
     const [other, third] = cluster.followers();
     for (const { process } of [other!, third!]) process!.signal('SIGKILL');
-    // Nobody can confirm either. The proof of leadership has to wait for the end of the read, and
-    // whoever lacks the write can't win against the one who has it.
+    // Neither request can reach quorum. The pending read delays the next leadership check, and the
+    // uncommitted write ensures that this member wins the next election.
     const env = { ETCDCTL_ENDPOINTS: `http://${leader.name}:2379` };
     for (const words of [
       ['get', 'k'],
@@ -126,7 +126,7 @@ describe('leases of three members', () => {
       cluster.spawn(etcdctl, ['etcdctl', ...words], { env });
     }
     cluster.runFor(0.1);
-    // The lease runs out while its leader stands still, which therefore has to prove that it leads.
+    // The lease expires while the leader is frozen. It must confirm its leadership before revoking.
     leader.process!.signal('SIGSTOP');
     cluster.runFor(1.5);
     leader.process!.signal('SIGCONT');

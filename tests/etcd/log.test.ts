@@ -4,9 +4,9 @@ import { etcdPrograms } from '../../labs/cluster/etcd/member.ts';
 import { shellPrograms } from '../shell/run.ts';
 import { TestCluster, type LoopbackShape, type TestMember } from './harness.ts';
 
-/** What is logged for certain, by the scenario and the member. */
+/** The lines that real etcd always logs, by scenario and member. */
 const recorded = new Map<string, readonly string[]>();
-/** All that any member has logged: what comes besides is random. */
+/** Every line in the recordings, including those that only appear in some runs. */
 const known = new Set<string>();
 
 for (const section of readFileSync('tests/etcd/recorded-log.txt', 'utf8').split('== ').slice(1)) {
@@ -19,10 +19,10 @@ for (const section of readFileSync('tests/etcd/recorded-log.txt', 'utf8').split(
   for (const line of lines) known.add(line.slice(2));
 }
 
-/** Longer in real etcd, which adds the hash of what is left. */
+/** Real etcd's version of this line also has the hash of the remaining keys. */
 const SHORTENED = 'mvcc/kvstore_compaction.go:72';
 
-/** A line without what differs from one run to the next. */
+/** Masks the parts of a log line that vary between runs. */
 function mask(line: string): string {
   if (!line.startsWith('{')) return line;
   const {
@@ -47,11 +47,14 @@ function mask(line: string): string {
   return `${level} ${caller} ${logger ? `${logger} ` : ''}${shown}${keys}`;
 }
 
-/** What etcd says in one thread, so that its order is not random. */
+/** Lines that etcd logs from a single goroutine, so their order is fixed. */
 const ORDERED =
   /^\w+ (etcdmain\/etcd|embed\/etcd|etcdserver\/(backend|raft))\.go:\d+ (?!cmux|now|serving)/;
 
-/** Raft's lines are upstream's word for word; which of them come is random. */
+/**
+ * Checks a log against the recording. Extra Raft lines are allowed: their text is upstream's, and
+ * which ones appear varies between runs.
+ */
 function checkLog(name: string, text: string): void {
   const always = recorded.get(name)!;
   const lines = new Set(text.trimEnd().split('\n').map(mask));
@@ -81,7 +84,7 @@ class Recording {
     return this.cluster.leader!;
   }
 
-  /** Does something, waits, and gives what a member has logged meanwhile. */
+  /** Calls `act`, waits `seconds`, and returns what the member logged in that time. */
   during(member: TestMember, seconds: number, act: () => void): string {
     for (const other of this.cluster.members) this.#from.set(other, other.log.length);
     act();
@@ -93,14 +96,14 @@ class Recording {
     return member.log.slice(this.#from.get(member));
   }
 
-  /** Asks a member by etcdctl. */
+  /** Runs a shell command with etcdctl pointed at a member, by default the leader. */
   ask(command: string, { argv } = this.leader): string {
     const at = argv.indexOf('--listen-client-urls') + 1;
     const env = { PATH: '/usr/bin:/bin', ETCDCTL_ENDPOINTS: argv[at]! };
     return this.cluster.run(bash, ['bash', '-c', command], { env }).stdout;
   }
 
-  /** Starts an etcd besides the members, and gives its log. */
+  /** Starts an extra etcd process and returns its log after 5 s. */
   startEtcd(...flags: readonly string[]): string {
     const { err } = this.cluster.spawn(etcdPrograms.get('/usr/bin/etcd')!, ['etcd', ...flags]);
     this.cluster.runFor(5);

@@ -4,7 +4,7 @@ import { TestCluster, type RunResult, type TestMember } from './harness.ts';
 
 const etcdctl = etcdctlPrograms.get('/usr/bin/etcdctl')!;
 
-/** Three members that have been connected for long enough to let others in. */
+/** Starts three members, and waits until they have been connected long enough to add another. */
 function settled(seed: string, flags: readonly string[] = []): TestCluster {
   const cluster = new TestCluster(seed, etcdctlPrograms, 'loopback', { flags });
   cluster.start();
@@ -31,7 +31,7 @@ function idOf(cluster: TestCluster, name: string): string {
   return list.find((line) => line.includes(`, ${name},`))!.split(',')[0]!;
 }
 
-/** Starts a member with what `member add` has printed for it. */
+/** Starts a member with the settings that `etcdctl member add` printed. */
 function startAdded(cluster: TestCluster, at: number, printed: string): TestMember {
   const setting = (name: string): string => new RegExp(`${name}="(.*)"`).exec(printed)![1]!;
   const name = setting('ETCD_NAME');
@@ -66,7 +66,7 @@ describe('a member that joins', () => {
     expect(run(cluster, 'member list').stdout).toContain(
       `, started, etcd-3, ${peerUrl(3)}, ${clientUrl(3)}, false`,
     );
-    // It counts: with one of four dead three are a quorum, with two dead there is none.
+    // The new member counts towards quorum, which is now three of four.
     cluster.followers()[0]!.process!.signal('SIGKILL');
     cluster.runFor(2);
     expect(run(cluster, 'put with-one-dead 1', 3).code).toBe(0);
@@ -222,7 +222,7 @@ describe('a learner', () => {
     expect(run(cluster, 'endpoint status', 3).stdout).toMatch(/, false, true, \d+, \d+, \d+, $/m);
     const toLearner = run(cluster, `move-leader ${id}`);
     expect(toLearner.stderr).toContain('Error: etcdserver: bad leader transferee\n');
-    // Whichever member is asked: only the leader knows.
+    // Only the leader knows whether the learner has caught up, but a follower forwards the request.
     const follower = cluster.members.indexOf(cluster.followers()[0]!);
     const promoted = run(cluster, `member promote ${id}`, follower);
     expect(promoted.stdout).toMatch(/^Member +[0-9a-f]+ promoted in cluster/);

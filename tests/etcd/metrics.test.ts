@@ -14,13 +14,13 @@ function started(seed: string, flags: readonly string[] = []): TestCluster {
   return cluster;
 }
 
-/** What a line prints on the workstation. */
+/** Runs a shell command on the workstation and returns its stdout. */
 function run(cluster: TestCluster, line: string): string {
   const env = { PATH: '/usr/bin:/bin', ETCDCTL_ENDPOINTS: 'http://10.0.0.11:2379' };
   return cluster.run(bash, ['bash', '-c', line], { env }).stdout;
 }
 
-/** Of the first member. */
+/** Returns a sample's value from the first member's /metrics. */
 function value(cluster: TestCluster, sample: string): number {
   const line = run(cluster, curl)
     .split('\n')

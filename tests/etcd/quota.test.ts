@@ -19,7 +19,7 @@ function run(cluster: TestCluster, line: string): string {
   return stdout + stderr.replace(/^\{.*\n/gm, '');
 }
 
-/** With time for all members to see how large they are. */
+/** Writes large values, pausing so that every member can update its database size. */
 const fill =
   'for i in 1 2 3 4 5 6 7 8; do head -c 100000 /dev/zero | tr "\\0" x | ' +
   'etcdctl put k$i || break; sleep 0.2; done';

@@ -12,7 +12,7 @@ import { makeHosts, spawn } from '../kernel/bare-lab.ts';
 
 const normal = (index: number): Entry => ({ term: 1, index, kind: 'EntryNormal', data: '' });
 
-/** What a member applies of what it is given at these milliseconds: `index@ms, waited ms`. */
+/** Pushes entries at the given times. Returns each applied batch as `indexes@ms, waited ms`. */
 function applied(syncMs: number, pushes: readonly (readonly [ms: number, ...Entry[]])[]): string[] {
   const { hosts, kernel } = makeHosts(1);
   const [host] = hosts;
@@ -41,19 +41,19 @@ test('a good disk keeps nobody waiting', () => {
 test('on a slow disk what comes while the database is written waits, in its order', () => {
   const done = applied(200, [
     [0, normal(1)],
-    // Within the 100 ms in which the next commit is collected.
+    // Arrives within the 100 ms batch interval, before the commit starts.
     [50, normal(2)],
-    // While it is written: from 100 ms to 500 ms.
+    // These arrive during the commit, which runs from 100 ms to 500 ms.
     [150, normal(3)],
     [200, normal(4), normal(5)],
-    // A change of the members does not wait, and nothing that is before it.
+    // A membership change is applied immediately, along with the entries queued before it.
     [650, normal(6)],
     [700, { ...normal(7), kind: 'EntryConfChange' }],
   ]);
   expect(done).toEqual(['1@0, 0', '2@50, 0', '3+4+5@500, 350', '6+7@700, 0']);
 });
 
-/** A request as etcd's log shows it, without its header, and its response. */
+/** Formats a request as etcd logs it, minus the header, followed by the response size. */
 function shown(request: InternalRequest, result: Record<string, unknown>): string {
   const proposal = { id: '694d7f3a1b2c3d4e', request, who: { username: 'root', revision: 7 } };
   const ids = { cluster_id: 'cdf818194e3a8c32', member_id: '8e9e05c52164694d' };

@@ -29,7 +29,7 @@ function put(cluster: TestCluster, count: number, prefix = 'k'): void {
   }
 }
 
-/** What lies in a member's folder. */
+/** Lists a subdirectory of the member's data directory. */
 function filesOf({ machine, name }: TestMember, folder: 'wal' | 'snap'): string[] {
   return machine.files.list(`/var/lib/${name}/member/${folder}`)!;
 }
@@ -40,7 +40,7 @@ function hashes(cluster: TestCluster): string[] {
   });
 }
 
-/** Cuts a member off from the others, not from its clients, while something happens. */
+/** Partitions a member from its peers, but not from clients, while `happen` runs. */
 function withoutOthers(cluster: TestCluster, member: TestMember, happen: () => void): void {
   const { network } = cluster.kernel;
   const others = cluster.members.filter((other) => other !== member);
@@ -57,7 +57,10 @@ function withoutOthers(cluster: TestCluster, member: TestMember, happen: () => v
   cluster.runFor(5);
 }
 
-/** The keys that a watch on one member tells of, and why it ends: for whoever needs no leader. */
+/**
+ * Starts a watch on one member that doesn't require a leader. The returned array collects the
+ * changed keys, and finally the error that ends the watch.
+ */
 function watchKeys(cluster: TestCluster, member: TestMember): string[] {
   const seen: string[] = [];
   const program = function* (process: Process): Task<number> {
@@ -194,7 +197,7 @@ describe('--force-new-cluster', () => {
       expect(run(cluster, 'member list', alone).stdout.trim().split('\n')).toHaveLength(1);
       expect(alone.log).toContain('"forcing restart member"');
       expect(alone.log.match(/"removed member"/g)).toHaveLength(2);
-      // Once is enough: it stays alone.
+      // The change is permanent, so the next start doesn't need the flag.
       alone.process!.signal('SIGKILL');
       cluster.members.splice(0, 1, { ...alone, argv: kept!.argv });
       cluster.start();

@@ -7,8 +7,8 @@ import { authorities, pairFiles } from '../../labs/topology/kubernetes/pki.ts';
 import { runBash, shellPrograms, Sink } from '../shell/run.ts';
 
 /*
- * A member that speaks TLS and asks for certificates. What it, etcdctl and curl say of wrong ones
- * was recorded from etcd 3.5.30 and curl 7.88.
+ * etcd with TLS and client certificate authentication. The expected errors from etcd, etcdctl and
+ * curl were recorded from etcd 3.5.30 and curl 7.88.
  */
 const sans = ['cp-1', 'localhost', '127.0.0.1'];
 const files = {
@@ -43,7 +43,7 @@ class Lab {
     this.machine.powerOn();
   }
 
-  /** Starts a member, and waits until it serves or has ended. */
+  /** Starts a member, and gives it 5 s to either start serving or exit. */
   start(flags: string): Process {
     const process = this.machine.spawn({
       program: etcdPrograms.get('/usr/bin/etcd')!,
@@ -56,7 +56,7 @@ class Lab {
     return process;
   }
 
-  /** What of the log is no information: the message and the error of each line. */
+  /** The log entries above info level that have an error, as `msg: error`. */
   get complaints(): string[] {
     return this.log.text
       .trimEnd()

@@ -13,7 +13,7 @@ import { TestCluster, type RunResult } from '../etcd/harness.ts';
 
 const machine = new TestCluster('flags', new Map(), 'hosts');
 
-/** Runs a daemon on a machine where it finds nothing that it needs, so that it ends by itself. */
+/** Runs a daemon on a host that has none of the files it needs, so it exits on its own. */
 function run(program: Program, ...argv: string[]): RunResult {
   return machine.run(program, argv);
 }
@@ -29,7 +29,7 @@ const daemons = [
   { name: 'etcd', program: etcd, table: etcdFlags },
 ];
 
-/** A value that each type takes. */
+/** A valid value for each flag type. */
 const values: Readonly<Record<FlagType, string>> = {
   bool: 'true',
   string: 'x',

@@ -22,7 +22,7 @@ it.each([
   expect(checkDuration(text)).toBeUndefined();
 });
 
-/** What `time.ParseDuration` of Go 1.26 says. */
+/** The errors are those of `time.ParseDuration` in Go 1.26. */
 it.each([
   ['', 'time: invalid duration ""'],
   ['-', 'time: invalid duration "-"'],

@@ -25,7 +25,7 @@ function start(line: string, env = {}): { process: Process; out: Sink } {
   return { process: machine.spawn({ program, argv, env, streams, isolation }), out };
 }
 
-/** What a client says, and how it ends. */
+/** Runs a client command, and returns its output followed by its exit code. */
 function ask(line: string): string {
   const { out, process } = start(line);
   kernel.run(kernel.nowUs + SECOND / 10);
@@ -72,7 +72,10 @@ test.each([
   expect(ask(line)).toBe(said);
 });
 
-/** What a server says that is started with these variables, and how it ends within 15 seconds. */
+/**
+ * Starts a server with these environment variables. Returns its output after 15 s, followed by its
+ * exit code, or by `runs` if it is still running.
+ */
 function tryVariables(env: Record<string, string>, secret?: string): string {
   const netns = machine.addNamespace(`10.244.1.${++databases}`);
   isolation = new ContainerRoot({ machine, hostName: 'db', netns, mounts: [], image });

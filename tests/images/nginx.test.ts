@@ -11,7 +11,7 @@ class Sink extends Stream {
   }
 }
 
-/** A machine, and a way to start a web server on it. */
+/** Returns a host and a function that starts nginx on it. */
 function make() {
   const kernel = new Kernel('nginx');
   const at = { name: 'worker-1', addresses: ['10.0.0.31'], programs: new Map() };

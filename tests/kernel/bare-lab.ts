@@ -7,7 +7,7 @@ import {
   type Task,
 } from '../../labs/cluster/kernel/index.ts';
 
-/** Hosts without systemd, files or a shell: what the kernel alone gives. */
+/** Creates bare kernel hosts, with no systemd, files or shell. */
 export function makeHosts(count: number, seed = 'test') {
   const kernel = new Kernel(seed);
   const hosts = Array.from({ length: count }, (_, at) => {
@@ -18,7 +18,7 @@ export function makeHosts(count: number, seed = 'test') {
   return { kernel, hosts: hosts as [Host, Host, ...Host[]] };
 }
 
-/** Runs a body as a process. */
+/** Runs `body` as a process that exits with 0 when it returns. */
 export function spawn(
   host: Host,
   body: (process: Process) => Task<unknown>,

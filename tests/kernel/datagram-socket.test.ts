@@ -12,7 +12,7 @@ import {
 
 const message = { kind: 'question', body: 'who?' };
 
-/** Two hosts, of which the second answers at port 53 whatever it is asked. */
+/** Creates a client host, and a server host that replies to every datagram on port 53. */
 function setUp() {
   const kernel = new Kernel('datagrams');
   const [client, server] = ['10.0.0.1', '10.0.0.2'].map((address, at) => {

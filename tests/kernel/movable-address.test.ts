@@ -13,7 +13,7 @@ import { makeHosts, spawn } from './bare-lab.ts';
 
 const VIP = '10.0.0.100';
 
-/** Hosts h1 and h2 that both serve port 80 and say their names, and h3, a client. */
+/** Creates h1 and h2, which reply on port 80 with their names, and two client hosts. */
 function makeLab() {
   const { kernel, hosts } = makeHosts(4);
   const [one, two, client, other] = hosts as unknown as [Host, Host, Host, Host];
@@ -35,7 +35,7 @@ function makeLab() {
   return { kernel, network: kernel.network, one, two, client, other, run };
 }
 
-/** Opens a connection to the address that moves. Shape: who answers what is said on it */
+/** Connects to the VIP and sends a message. The result collects the replies, or the error. */
 function dial(lab: ReturnType<typeof makeLab>, from = lab.client) {
   const held: { connection?: Connection; heard: unknown[]; failed?: string } = { heard: [] };
   spawn(from, function* (process) {

@@ -9,7 +9,7 @@ import {
 } from '../../labs/cluster/kernel/index.ts';
 import { makeHosts, spawn } from './bare-lab.ts';
 
-/** Sends packets from the first host to the second, and says how long each was on its way. */
+/** Sends 200 packets from the host with netem (to it if `isBack`), and returns their latencies. */
 function flightsOf(netem: { delayUs: number; jitterUs: number; loss: number }, isBack = false) {
   const { kernel, hosts } = makeHosts(2);
   const [from, to] = isBack ? [hosts[1], hosts[0]] : hosts;
@@ -119,6 +119,6 @@ test('what was lost is sent again at once where the next message gets through', 
   kernel.run(20 * SECOND);
   expect(late).toHaveLength(400);
   const typical = late.toSorted((a, b) => a - b)[390]!;
-  // A timer of TCP's would have taken 200 ms.
+  // TCP's retransmission timer would have taken 200 ms.
   expect(typical).toBeLessThan(20 * MILLISECOND);
 });

@@ -11,7 +11,7 @@ import {
 } from '../../labs/cluster/kernel/index.ts';
 import { makeHosts, spawn } from './bare-lab.ts';
 
-/** A server that takes note of all that it gets on port 80. */
+/** Starts a server on port 80 that records everything it receives in `got`. */
 function listen(host: Host, got: unknown[]): Process {
   return spawn(host, function* (process) {
     const listener = Listener.open(process, 80);
@@ -32,7 +32,7 @@ function* noteAll(connection: Connection, got: unknown[]): Task<void> {
   }
 }
 
-/** Dials port 80 of the second host, and says what came of it and when. */
+/** Dials port 80, by default on the second host. The result gets the outcome and its time. */
 function dial(from: Host, timeoutUs?: number, address = '10.0.0.2') {
   const result: { value?: unknown; atUs?: number; connection?: Connection; process?: Process } = {};
   result.process = spawn(from, function* (process) {
@@ -131,7 +131,7 @@ test('what was lost is sent again as soon as something later gets through', () =
   }
   kernel.run(kernel.nowUs + 10 * SECOND);
   expect(got).toEqual(Array.from({ length: 200 }, (_, at) => at));
-  // Without it one loss holds up four messages, and losses add up.
+  // Without fast retransmit, each loss would hold up four messages and the delays would add up.
   expect(late.filter((count) => count === 0).length).toBeGreaterThan(120);
   expect(Math.max(...late)).toBeLessThan(10);
 });

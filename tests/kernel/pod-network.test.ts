@@ -8,9 +8,9 @@ import {
 } from '../../labs/cluster/kernel/index.ts';
 import { makeHosts } from './bare-lab.ts';
 
-/* Pods have networks of their own, on machines that pass their packets on. */
+/* Each pod has its own network namespace, and its host forwards its packets. */
 
-/** Two hosts: on the first two pods, on the second one. */
+/** Creates a host with pods `a` and `b`, a host with pod `far`, and a host with no pods. */
 function makeLab() {
   const { kernel, hosts } = makeHosts(3);
   const [one, two, outside] = hosts;
@@ -32,7 +32,7 @@ function makeLab() {
       streams: [],
       isolation: { netns, mounts: [] },
     });
-  /** Whom a server on each network's port 80 has heard from. */
+  /** Accepted connections, as `SERVER from CLIENT`. */
   const heard: string[] = [];
   const serve = (netns: NetworkNamespace, port = 80): Listener => {
     let listener: Listener | undefined;
@@ -47,7 +47,7 @@ function makeLab() {
     kernel.settle();
     return listener!;
   };
-  /** Shape: who was reached, and from where it seemed to come; or the error and its seconds */
+  /** Returns `SERVER from CLIENT` as the server saw it, or the error and the seconds it took. */
   const dial = (from: NetworkNamespace, address: string, port = 80): string => {
     let result: Connection | string | undefined;
     const startUs = kernel.nowUs;
@@ -74,7 +74,7 @@ test('each network has its own port 80, and sees from where it is asked', () => 
   expect(dial(a, '10.244.2.2')).toBe('10.244.2.2 from 10.244.1.2');
   expect(dial(a, '10.0.0.1')).toBe('10.0.0.1 from 10.244.1.2');
   expect(dial(a, '127.0.0.1')).toBe('10.244.1.2 from 127.0.0.1');
-  // A machine has an address among its own pods, and uses it with them alone.
+  // A host uses its bridge address only with its own pods.
   expect(dial(one.netns, '10.244.1.2')).toBe('10.244.1.2 from 10.244.1.1');
   expect(dial(a, '10.244.1.1')).toBe('10.0.0.1 from 10.244.1.2');
   expect(dial(two.netns, '10.244.1.2')).toBe('10.244.1.2 from 10.0.0.2');
@@ -146,10 +146,10 @@ test('a rule leads connections elsewhere, and those that there are keep their wa
   });
   expect(dial(one.netns, '10.96.0.10')).toBe('10.244.1.2 from 10.244.1.1');
   expect(dial(b, '10.96.0.10')).toBe('10.244.1.2 from 10.244.1.3');
-  // Who reaches itself so seems to be its machine.
+  // Hairpin traffic is masqueraded to the host's bridge address.
   expect(dial(a, '10.96.0.10')).toBe('10.244.1.2 from 10.244.1.1');
   expect(asked).toEqual(['10.0.0.1', '10.244.1.3', '10.244.1.2']);
-  // The rule is this machine's alone.
+  // The rule applies only on this host.
   expect(dial(outside.netns, '10.96.0.10')).toBe('EHOSTUNREACH 3');
   const held: Connection[] = [];
   start(b, function* (process) {
@@ -183,7 +183,7 @@ test('a port of every machine may lead to a pod of one of them, by way of that m
   });
   kernel.run(kernel.nowUs + 10 * SECOND);
   expect(ends).toEqual(['ETIMEDOUT']);
-  // The client reaches the pod's machine, and yet not the pod by this way.
+  // The client can still reach the pod directly, but not through the node port.
   expect(dial(outside.netns, '10.244.2.2')).toBe('10.244.2.2 from 10.0.0.3');
   expect(dial(outside.netns, '10.0.0.1', 30_080)).toBe('ETIMEDOUT 10');
 });

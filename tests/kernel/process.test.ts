@@ -163,7 +163,6 @@ test('an orphan belongs to process 1, and process 1 is not killed', () => {
   expect([child.parentPid, init.state]).toEqual([1, 'running']);
 });
 
-/** Keeps what is written to it. */
 class Written extends NullStream {
   text = '';
   override *write(text: string): Task<undefined> {

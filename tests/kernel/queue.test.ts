@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EventQueue } from '../../labs/cluster/kernel/queue.ts';
 
-/** What is done to a queue: an event so much later, one given up, or taking what is due by then. */
+/** A queue operation: add an event after a delay, cancel one, or take the next one due. */
 const step = fc.oneof(
   fc.record({ add: fc.oneof(fc.nat(2), fc.nat(20_000), fc.nat(3_000_000)) }),
   fc.record({ cancel: fc.nat(60) }),
@@ -19,7 +19,7 @@ test('events happen by their time, then by their turn, packets and patient timer
         if ('add' in does) {
           const atUs = nowUs + does.add;
           const event = queue.add(atUs, () => undefined);
-          // Behind all that are due no later: as a list in order would have it.
+          // The model is a sorted list: insert after every event that is due at or before this one.
           const place = waiting.findIndex((other) => other.atUs > atUs);
           waiting.splice(place < 0 ? waiting.length : place, 0, { atUs, event });
         } else if ('cancel' in does) {

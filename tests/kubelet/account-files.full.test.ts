@@ -12,7 +12,7 @@ import { SmallCluster } from './cluster.ts';
 
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-/** A cluster with some pods of the same image on its worker. */
+/** Starts a cluster and runs the given nginx pods on its worker. */
 function started(...pods: readonly (readonly [name: string, spec: object])[]): SmallCluster {
   const cluster = new SmallCluster();
   cluster.run(30);
@@ -31,14 +31,14 @@ function podNamed(cluster: SmallCluster, wanted: string): Pod {
   return cluster.list<Pod>('pods', 'default')!.find(({ metadata }) => metadata.name === wanted)!;
 }
 
-/** A file of the volume with which a pod proves who it is, as it lies on the worker. */
+/** Reads a file of the pod's service account volume from the worker's disk. */
 function read(cluster: SmallCluster, { metadata, spec }: Pod, file: string): string | undefined {
   const [mount] = spec.containers[0]!.volumeMounts ?? [];
   const folder = `/var/lib/kubelet/pods/${metadata.uid}/volumes/kubernetes.io~projected`;
   return cluster.worker.files.read(`${folder}/${mount?.name}/${file}`);
 }
 
-/** When a token ends. Units: seconds */
+/** Returns a token's `exp` claim, in seconds since 1970. */
 function endOf(token = ''): number {
   const claims = token.split('.')[1]!.replaceAll('-', '+').replaceAll('_', '/');
   return (JSON.parse(decodeBase64(claims)!) as { exp: number }).exp;
@@ -66,7 +66,7 @@ test('whoever refuses the token gets no volume, and a thousand pods share one wa
   const cluster = started(['a', {}], ['b', {}], ['none', { automountServiceAccountToken: false }]);
   expect(podNamed(cluster, 'none').spec.volumes).toBeUndefined();
   expect(podNamed(cluster, 'none').status?.phase).toBe('Running');
-  // What a file says follows the API, for all of them.
+  // Each pod's ca.crt matches the ConfigMap.
   const [map] = cluster
     .list<ConfigMap>('configmaps', 'default')!
     .filter(({ metadata }) => metadata.name === 'kube-root-ca.crt');

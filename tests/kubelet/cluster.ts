@@ -100,7 +100,7 @@ current-context: c
 `;
 }
 
-/** One control-plane machine that runs everything as static pods, and one worker. */
+/** A cluster with one control-plane node, whose components are static pods, and one worker. */
 export class SmallCluster {
   readonly kernel = new Kernel('small cluster');
   readonly cp: Machine;
@@ -118,7 +118,7 @@ export class SmallCluster {
     if (this.kernel.panics.length > 0) throw this.kernel.panics[0]!.error;
   }
 
-  /** Shape: seconds until it held. Errors: throws where that did not come */
+  /** Runs until `holds` returns true, and returns the seconds it took. Throws after `limit`. */
   until(holds: () => boolean, limit: number): number {
     const startUs = this.kernel.nowUs;
     while (!holds()) {
@@ -128,7 +128,7 @@ export class SmallCluster {
     return (this.kernel.nowUs - startUs) / SECOND;
   }
 
-  /** A container's process on the control-plane machine. */
+  /** Finds a process on the control-plane node by its `argv[0]`. */
   process(name: string) {
     return [...this.cp.processes.values()].find(({ argv }) => argv[0] === name);
   }
@@ -140,7 +140,7 @@ export class SmallCluster {
       .join('\n');
   }
 
-  /** Reads a collection as the cluster's admin. Errors: undefined where no server answered */
+  /** Lists a resource as admin, which takes one second. Returns undefined if the request fails. */
   list<T extends KubeObject>(plural: string, namespace?: string): T[] | undefined {
     let found: T[] | undefined;
     const kind = kinds.find((one) => one.plural === plural)!;
@@ -151,7 +151,7 @@ export class SmallCluster {
     return found;
   }
 
-  /** Makes calls as the cluster's admin, for one second. */
+  /** Starts `call` with an admin client, and runs the simulation for one second. */
   asAdmin(call: (client: RestClient) => Task<void>): void {
     const certificate = sign({ commonName: 'admin', organizations: ['system:masters'] });
     const options = { userAgent: 'test', authorities: [authority], isInsecure: false, certificate };

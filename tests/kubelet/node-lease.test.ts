@@ -4,7 +4,7 @@ import { manifests, SmallCluster } from './cluster.ts';
 test('a kubelet whose lease can be read and not written waits between its tries', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
-  // So small a quota that etcd takes no write any more, and still answers reads.
+  // With this tiny quota, etcd rejects writes but still serves reads.
   const full = manifests['etcd.yaml']!.replace('"--name=', '"--quota-backend-bytes=1000","--name=');
   cluster.cp.files.write('/etc/kubernetes/manifests/etcd.yaml', full);
   cluster.run(90);
@@ -13,7 +13,7 @@ test('a kubelet whose lease can be read and not written waits between its tries'
     if ('what' in event && /PUT .*\/leases\/worker-1$/.test(event.what)) renewals += 1;
   });
   cluster.run(60);
-  // Twice five tries each ten seconds.
+  // Two rounds of five attempts every 10 s.
   expect(renewals).toBeGreaterThan(20);
   expect(renewals).toBeLessThan(80);
 });

@@ -13,17 +13,17 @@ import { Machine } from '../../labs/cluster/machine/index.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 
-/** What a test may tell the container that it runs. */
+/** Lets a test control how the container behaves. */
 export interface Behaviour {
-  /** What /livez answers. */
+  /** The HTTP status of /livez. */
   status: number;
-  /** Exits with this as soon as it has started. */
+  /** If set, the container exits immediately with this code. */
   exitCode: number | undefined;
-  /** True where SIGTERM is not heard. */
+  /** Whether the container ignores SIGTERM. */
   isDeaf: boolean;
 }
 
-/** A program that serves HTTP on 8080, as long as it is told to. */
+/** Returns an HTTP server on port 8080 that follows `behaviour`. */
 function makeServer(behaviour: Behaviour): Program {
   return function* (process) {
     yield* process.print('hello from the container\n');
@@ -38,7 +38,7 @@ function makeServer(behaviour: Behaviour): Program {
   };
 }
 
-/** A manifest of one container, with lines of probes. */
+/** A static pod manifest with one container. `probes` is YAML to append to it. */
 export function manifest(probes = '', image = 'registry.k8s.io/web:1'): string {
   return `apiVersion: v1
 kind: Pod
@@ -54,7 +54,7 @@ spec:
 ${probes}`;
 }
 
-/** A machine with containerd and a kubelet that knows no API server, switched on. */
+/** Boots a host with containerd and a standalone kubelet. `files` are its static pod manifests. */
 export function makeNode(files: Readonly<Record<string, string>>) {
   const kernel = new Kernel('kubelet');
   const behaviour: Behaviour = { status: 200, exitCode: undefined, isDeaf: false };

@@ -6,8 +6,8 @@ import type { Machine } from '../../labs/cluster/machine/index.ts';
 import { SmallCluster } from './cluster.ts';
 
 /*
- * While no kubelet runs, its containers run on. One that starts again ends those that nobody wants
- * any more, and no others.
+ * Containers keep running while the kubelet is down. When it restarts, it stops only those whose
+ * pods no longer exist.
  */
 
 const pod: Pod = {
@@ -25,7 +25,7 @@ function containersOn({ processes }: Machine): string[] {
   return names.filter((name) => ['etcd', 'kube-apiserver'].includes(name));
 }
 
-/** A pod on the worker that was deleted by force while no kubelet ran there. */
+/** Returns a cluster where a pod was force-deleted while its kubelet was stopped. */
 function withForgottenPod(): SmallCluster {
   const cluster = new SmallCluster();
   cluster.run(30);

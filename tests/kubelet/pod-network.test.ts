@@ -3,7 +3,7 @@ import type { Container, Event, Node, Pod, PodSpec } from '../../labs/cluster/ap
 import { runBash } from '../shell/run.ts';
 import { SmallCluster } from './cluster.ts';
 
-/* A pod that doesn't use its machine's network has an address out of its node's range. */
+/* A pod without hostNetwork gets an IP from its node's pod CIDR. */
 
 const PODS = '/api/v1/namespaces/default/pods';
 const CONFIGURATION = '/etc/cni/net.d/10-containerd-net.conflist';
@@ -37,7 +37,7 @@ function addressOf(name: string): string | undefined {
   return podIP;
 }
 
-/** Shape: the status; '000' where nobody answered */
+/** Returns the HTTP status code, or '000' if there was no response. */
 function curl(url: string, machine = cluster.cp): string {
   return runBash(`curl -s -o /dev/null -m 5 -w '%{http_code}' ${url}`, machine, 6_000_000).out;
 }
@@ -158,7 +158,7 @@ test('without the file a node is not ready, its pods wait, and those that should
         'sandbox \\\\"[0-9a-f]{64}\\\\": cni plugin not initialized"',
     ),
   );
-  // containerd does not notice what is moved there from elsewhere, and reads it when it starts.
+  // containerd doesn't notice a file moved in from another directory until it restarts.
   cluster.worker.files.rename('/srv/cni', CONFIGURATION);
   cluster.run(15);
   expect(podNamed('early').status?.phase).toBe('Pending');

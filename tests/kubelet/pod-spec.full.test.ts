@@ -4,8 +4,8 @@ import type { RestOptions } from '../../labs/cluster/client/rest/rest.ts';
 import { SmallCluster } from './cluster.ts';
 
 /*
- * What a pod's spec asks for is what its machine does. One cluster for all: each test has a pod of
- * its own.
+ * Checks that the kubelet implements each part of the pod spec. The tests share one cluster, and
+ * each uses its own pod.
  */
 
 const PODS = '/api/v1/namespaces/default/pods';
@@ -16,7 +16,7 @@ beforeAll(() => {
   cluster.run(30);
 });
 
-/** One request as the cluster's admin. Errors: throws where it is refused */
+/** Sends a request as admin, and asserts that it isn't rejected. */
 function send(method: 'POST' | 'PATCH', path: string, body: object, rest: RestOptions = {}): void {
   let status = 0;
   cluster.asAdmin(function* (client) {
@@ -26,7 +26,7 @@ function send(method: 'POST' | 'PATCH', path: string, body: object, rest: RestOp
   expect(status).toBeLessThan(300);
 }
 
-/** A container that does what the words say: see task-image.ts. */
+/** A container that runs the steps in `words`. See task-image.ts. */
 function task(name: string, words: string, rest: Partial<Container> = {}): Container {
   return { name, image: 'task', command: ['task', ...words.split(' ')], ...rest };
 }
@@ -44,7 +44,7 @@ function conditionOf(name: string, type: string) {
   return podNamed(name).status?.conditions?.find((one) => one.type === type);
 }
 
-/** All that a container has said, over its starts. */
+/** Returns a container's log lines, across restarts. */
 function said(pod: string, container: string): string[] {
   const { files } = cluster.worker;
   const folder = `/var/log/pods/default_${pod}_${podNamed(pod).metadata.uid}/${container}`;
@@ -95,7 +95,7 @@ test('a condition that somebody else writes stays, and opens the gate that waits
 
 describe('probes', () => {
   const quick = { periodSeconds: 1, failureThreshold: 1 };
-  // The pods share their machine's ports.
+  // The pods use hostNetwork, so each needs its own port.
   let port = 8100;
   test.each([
     ['a command that fails', { exec: { command: ['false'] } }, false, /probe failed: $/],
@@ -132,7 +132,7 @@ test('a container that fails its liveness probe again and again waits longer and
   const grace = { terminationGracePeriodSeconds: 0 };
   run('sick', [task('c', 'say:up', { livenessProbe })], grace);
   cluster.run(55);
-  // At once, at once, after 10 s, after 20 s.
+  // Two immediate restarts, then back-offs of 10 s and 20 s.
   const [status] = podNamed('sick').status!.containerStatuses!;
   expect(status!.restartCount).toBe(4);
   expect(status!.state?.waiting?.reason).toBe('CrashLoopBackOff');

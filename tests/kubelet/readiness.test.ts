@@ -3,7 +3,7 @@ import { openPlayground } from './playground.ts';
 
 test('a new container is asked whether it is ready at once, but not before its delay', () => {
   const { run, type } = openPlayground();
-  // A kubelet that is younger than a probe's period spreads its first probes over that period.
+  // A kubelet that started less than one probe period ago staggers its first probes.
   type('sleep 30');
   const probe = { httpGet: { path: '/', port: 80 }, periodSeconds: 30 };
   run('quick', { readinessProbe: probe });

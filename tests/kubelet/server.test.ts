@@ -4,7 +4,7 @@ import type { Subject } from '../../labs/cluster/api/index.ts';
 import { sign } from '../api/certificates.ts';
 import { SmallCluster } from './cluster.ts';
 
-/** Asks the kubelet of the control-plane machine. Shape: `200 ok` */
+/** Sends a GET to the control-plane node's kubelet. Returns the status and body: `200 ok`. */
 function ask(cluster: SmallCluster, path: string, subject?: Subject, token?: string): string {
   let said = 'nothing';
   cluster.worker.spawn({

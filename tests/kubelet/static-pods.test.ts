@@ -8,7 +8,7 @@ const liveness = `    livenessProbe:
       failureThreshold: 3
 `;
 
-/** When containers of the pod were started, in seconds. */
+/** Returns the times at which the pod's container started, in seconds. */
 function startsOf(node: ReturnType<typeof makeNode>): number[] {
   return node.kernel.trace
     .since(0)

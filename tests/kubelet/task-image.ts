@@ -9,7 +9,7 @@ import {
 import { readerOf } from '../../labs/cluster/machine/index.ts';
 
 /**
- * An image whose program does what its arguments say, one after the other, and then stays:
+ * A test image that runs its arguments as steps, in order, and then sleeps forever:
  *
  *     task say:hello show:/etc/motd wait:3 listen:8080 exit:1
  */

@@ -1,7 +1,7 @@
 import { Condition, Kernel, sleep, wait, type Program } from '../../labs/cluster/kernel/index.ts';
 import { Machine, machineOf } from '../../labs/cluster/machine/index.ts';
 
-/** A daemon that is ready after 10 ms and ends 50 ms after SIGTERM, as it should. */
+/** A well-behaved daemon: ready after 10 ms, and exits 50 ms after SIGTERM. */
 const daemon: Program = function* (process) {
   const asked = new Condition();
   process.onSignal('SIGTERM', () => asked.notify());
@@ -13,19 +13,19 @@ const daemon: Program = function* (process) {
   return 0;
 };
 
-/** Exits with 1 as soon as it runs. */
+/** Prints an error and exits with 1. */
 const broken: Program = function* (process) {
   yield* process.warn('cannot go on\n');
   return 1;
 };
 
-/** Does not care for SIGTERM. */
+/** Ignores SIGTERM. */
 const stubborn: Program = function* (process) {
   process.onSignal('SIGTERM', 'ignore');
   for (;;) yield* sleep(1_000_000);
 };
 
-/** Writes back what it reads, with `> ` before it. */
+/** Echoes its input with a `> ` prefix. */
 const parrot: Program = function* (process) {
   for (let text = yield* process.read(); text !== ''; text = yield* process.read()) {
     yield* process.print(`> ${text}`);
@@ -40,13 +40,13 @@ export const fakePrograms = new Map<string, Program>([
   ['/bin/bash', parrot],
 ]);
 
-/** A unit file with a few lines of [Service]. */
+/** Builds a unit file. `lines` is added to its [Service] section. */
 export function unit(execStart: string, lines = ''): string {
   return `[Unit]\nDescription=A test\n[Service]\nExecStart=${execStart}\n${lines}
 [Install]\nWantedBy=multi-user.target\n`;
 }
 
-/** A machine with units that are enabled, not yet switched on. */
+/** Creates a powered-off host with the given units enabled. */
 export function makeMachine(units: Readonly<Record<string, string>>, kernel = new Kernel('test')) {
   const folder = '/etc/systemd/system';
   const files: Record<string, string> = {};
@@ -63,7 +63,7 @@ export function makeMachine(units: Readonly<Record<string, string>>, kernel = ne
   return { kernel, machine };
 }
 
-/** What the journal holds, one string a line: `systemd: Started …`. */
+/** Returns the journal as lines such as `systemd: Started …`, optionally for one unit. */
 export function journalLines(machine: Machine, unitName?: string): string[] {
   return machine.journal
     .since()

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { journalLines, makeMachine, unit } from './fake-lab.ts';
 
-/** Asks for a reload, and waits a second. */
+/** Reloads box.service, waits a second, and returns the result. */
 function reload(lab: ReturnType<typeof makeMachine>): string {
   let told = 'nothing';
   lab.machine.spawn({

@@ -5,7 +5,7 @@ import { makeMachine } from './fake-lab.ts';
 
 const size = { columns: 80, rows: 24 };
 
-/** A machine that is on, with a program in front of a terminal. */
+/** Boots a host and runs `program` in the foreground of a terminal. */
 function withTerminal(program: Program) {
   const { kernel, machine } = makeMachine({});
   machine.boot();
@@ -23,7 +23,7 @@ function withTerminal(program: Program) {
   return { kernel, machine, process, tty, type };
 }
 
-/** Prints every piece of text that it reads, in brackets. */
+/** Prints each chunk that it reads, in brackets. */
 const reader: Program = function* (process) {
   for (let text = yield* process.read(); text !== ''; text = yield* process.read()) {
     yield* process.print(`[${text.replace('\n', '')}]\n`);

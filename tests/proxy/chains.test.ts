@@ -1,5 +1,5 @@
-// recorded/ has what kube-proxy 1.34.3 on `worker-1` made of services.json, as iptables 1.8.9
-// printed it: `iptables-save`, and `iptables -t nat -L -n`.
+// recorded/ holds the rules that kube-proxy 1.34.3 on `worker-1` wrote for services.json, printed
+// by iptables 1.8.9 with `iptables-save` and `iptables -t nat -L -n`.
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { LabDriver } from '../transcripts/lab-driver.ts';
@@ -7,7 +7,9 @@ import { LabDriver } from '../transcripts/lab-driver.ts';
 const recorded = (name: string): string =>
   readFileSync(new URL(`recorded/${name}`, import.meta.url), 'utf8');
 
-/** The rules of these Services, but for those that masquerade or count. Their order is random. */
+/**
+ * Keeps these Services' rules, minus masquerade and nfacct rules. Sorted, as their order varies.
+ */
 function comparable(lines: readonly string[]): string[] {
   return lines
     .filter((line) => /default\/(?!kubernetes)|KUBE-(EXT|SVL)-/.test(line))

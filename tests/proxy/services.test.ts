@@ -2,8 +2,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { LabDriver } from '../transcripts/lab-driver.ts';
 
 /*
- * Services in a whole cluster: kube-proxy reads what controllers have made of pods that kubelets
- * have started, and machines follow what it has written.
+ * End-to-end Service tests: kubelets start the pods, controllers write the EndpointSlices, and
+ * kube-proxy turns those into the rules that route each node's traffic.
  */
 describe('a Service', () => {
   const lab = new LabDriver();

@@ -14,7 +14,7 @@ function change(spec: object): void {
   expect($(`kubectl patch svc web -p '${JSON.stringify({ spec })}'; sleep 2`)).toContain('patched');
 }
 
-// The only pod of the Service is on worker-1.
+// The Service's only pod is on worker-1.
 beforeAll(() => {
   lab.run('! open proxy');
   const on = (nodeName: string): string =>

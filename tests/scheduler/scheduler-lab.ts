@@ -16,7 +16,7 @@ const KUBECONFIG = '/etc/kubernetes/scheduler.conf';
 const scheduler = sign({ commonName: 'system:kube-scheduler', organizations: [] });
 const pods = '/api/v1/namespaces/default/pods';
 
-/** An API server, a scheduler, and nodes that are mere objects: nothing ever runs on them. */
+/** An API server and a scheduler. Nodes are only API objects, so pods never run. */
 export class SchedulerLab extends ApiLab {
   startScheduler(...flags: string[]): Process {
     const { machine } = this.node;
@@ -52,7 +52,7 @@ current-context: x
     this.#patch(`/api/v1/nodes/${name}/status`, { status: { capacity: allocatable, allocatable } });
   }
 
-  /** Sets labels, taints or `unschedulable` of a node. */
+  /** Patches a node, for example its labels, taints or `unschedulable`. */
   changeNode(name: string, body: object): void {
     this.#patch(`/api/v1/nodes/${name}`, body);
   }
@@ -62,7 +62,7 @@ current-context: x
     this.#expect('POST', pods, { metadata: { name, labels }, spec: { containers, ...spec } });
   }
 
-  /** A pod that asks for so much of a processor. */
+  /** Adds a pod with a CPU request. */
   addBusyPod(
     name: string,
     cpu: string,
@@ -77,7 +77,7 @@ current-context: x
     this.request('DELETE', `${pods}/${name}`, { body: { gracePeriodSeconds: 0 } });
   }
 
-  /** Shape: pods by name, with their node or '' */
+  /** Maps each pod's name to its node, or to '' if it isn't scheduled. */
   get places(): Record<string, string> {
     const list = JSON.parse(this.request('GET', pods).body) as KubeList<Pod>;
     return Object.fromEntries(
@@ -85,7 +85,7 @@ current-context: x
     );
   }
 
-  /** What was said of a pod, the latest last. */
+  /** Returns the messages of a pod's events, oldest first. */
   messagesOf(name: string): string[] {
     const path = '/api/v1/namespaces/default/events';
     const query = { fieldSelector: `involvedObject.name=${name}` };

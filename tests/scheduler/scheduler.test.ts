@@ -74,7 +74,7 @@ describe('kube-scheduler', () => {
     lab.deletePod('one');
     lab.run(2);
     expect(lab.places).toEqual({ two: 'a', three: 'a' });
-    // More than any node has: it would not help to end others.
+    // The request exceeds the node's capacity, so preemption can't help.
     lab.addBusyPod('huge', '64');
     lab.run(2);
     expect(lab.messagesOf('huge').join()).toContain('1 Preemption is not helpful');
@@ -95,7 +95,7 @@ describe('kube-scheduler', () => {
     lab.run(2);
     expect(lab.messagesOf('plain').join()).toContain('Preempted by pod');
     expect(lab.messagesOf('guarded').join()).not.toContain('Preempted');
-    // Where nothing else is left, the budget does not help.
+    // With no other victim left, the budget is violated.
     lab.addBusyPod('more', '900m', { priorityClassName: 'system-cluster-critical' });
     lab.deletePod('plain');
     lab.run(2);
@@ -219,7 +219,7 @@ describe('kube-scheduler', () => {
     lab.addBusyPod('vital', '800m', { priorityClassName: 'system-cluster-critical' });
     lab.run(2);
     expect(lab.messagesOf('small').join()).toMatch(/Preempted by pod \S+ on node a/);
-    // Nobody is there who would end the pod.
+    // There is no kubelet to finish deleting the pod.
     lab.deletePod('small');
     lab.run(2);
     expect(lab.places).toEqual({ vital: 'a' });
