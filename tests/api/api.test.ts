@@ -36,15 +36,15 @@ const ca: Certificate = {
 };
 const leaf: Certificate = { ...ca, isAuthority: false, keyId: 'leaf', notAfter: 500 };
 
-describe('times', () => {
-  it('are read in UTC and with an offset', () => {
+describe('timestamps and durations', () => {
+  it('parses timestamps in UTC and with an offset', () => {
     expect(parseTimestamp('2026-11-02T08:00:00Z')).toBe(1_793_606_400);
     expect(parseTimestamp('2026-11-02T09:00:00.5+01:00')).toBe(1_793_606_400.5);
     expect(parseTimestamp('1969-12-31T23:59:59Z')).toBe(-1);
     expect(parseTimestamp('soon')).toBeUndefined();
   });
 
-  it('are told as kubectl tells ages', () => {
+  it('formats durations like kubectl’s AGE column', () => {
     const spans = [0, 119, 120, 122, 600, 10_799, 10_800, 11_400, 180_000, 86_400 * 9];
     expect(spans.map((span) => humanDuration(span))).toEqual([
       '0s',
@@ -71,7 +71,7 @@ describe('selectors', () => {
     expect(matchesLabels(selector, { app: 'web', old: '' })).toBe(false);
   });
 
-  it('say what is wrong with them', () => {
+  it('report a syntax error', () => {
     expect(parseLabelSelector('a=b=c')).toBe("found '=', expected: ',' or 'end of string'");
   });
 
@@ -80,7 +80,7 @@ describe('selectors', () => {
     expect(fieldOf(pod({}), 'spec.nodeName')).toBe('');
   });
 
-  it('find what is not said to be false, and the component that an event comes from', () => {
+  it('default unset boolean fields to false, and read an event’s source component', () => {
     expect(podKind.readField(pod({}), 'spec.hostNetwork')).toBe('false');
     expect(podKind.readField(pod({ nodeName: 'worker-1' }), 'spec.nodeName')).toBe('worker-1');
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' } };
@@ -95,7 +95,7 @@ describe('selectors', () => {
 });
 
 describe('validation', () => {
-  it('speaks in the real sentences', () => {
+  it('uses upstream’s error messages', () => {
     const bad = pod({});
     bad.metadata.name = 'Bad_Name';
     podKind.setDefaults(bad);
@@ -141,11 +141,11 @@ describe('validation', () => {
 });
 
 describe('certificates', () => {
-  it('survive their PEM', () => {
+  it('round-trip through PEM', () => {
     expect(decodeCertificates(encodeCertificate(ca) + encodeCertificate(leaf))).toEqual([ca, leaf]);
   });
 
-  it('are valid for a time, from one authority', () => {
+  it('verify only within their validity period and against their own CA', () => {
     expect(verify(leaf, [ca], 200)).toBeUndefined();
     expect(verify(leaf, [ca], 501)).toBe('expired');
     expect(verify(leaf, [ca], 99)).toBe('not yet valid');
@@ -153,8 +153,8 @@ describe('certificates', () => {
   });
 });
 
-describe('the rest', () => {
-  it('reads quantities in thousandths', () => {
+describe('quantities, base64 and error messages', () => {
+  it('parses quantities into milli-units', () => {
     expect(parseQuantity('250m')).toBe(250n);
     expect(parseQuantity('1.5')).toBe(1_500n);
     expect(parseQuantity('1Ki')).toBe(1_024_000n);
@@ -168,7 +168,7 @@ describe('the rest', () => {
     }
   });
 
-  it('names resources with their group', () => {
+  it('includes the API group in a NotFound message', () => {
     const of = { group: 'coordination.k8s.io', resource: 'leases' };
     expect(notFound(of, 'n1').message).toBe('leases.coordination.k8s.io "n1" not found');
     expect(kinds.map(({ plural }) => plural)).toContain('nodes');

@@ -12,7 +12,7 @@ test.each([
   ['@monthly', '2026-12-01T00:00:00Z'],
   ['@every 90s', '2026-11-01T00:01:30Z'],
   ['0 0 31 2 *', undefined],
-])('%s comes next at %s', (text, expected) => {
+])('%s next runs at %s', (text, expected) => {
   const schedule = parseSchedule(text);
   if (typeof schedule === 'string') throw new Error(schedule);
   const next = schedule.next(START);
@@ -27,6 +27,6 @@ test.each([
   ['5-1 * * * *', 'beginning of range (5) beyond end of range (1): 5-1'],
   ['*/0 * * * *', 'step of range should be a positive number: */0'],
   ['@often', 'unrecognized descriptor: @often'],
-])('%s is no schedule', (text, why) => {
+])('rejects the schedule %s', (text, why) => {
   expect(parseSchedule(text)).toBe(why);
 });

@@ -11,14 +11,14 @@ const notice = (message: string, name = message): Event => ({
   ...{ message, reason: 'ScalingReplicaSet', type: 'Normal', count: 1 },
 });
 
-test('what repeats is counted in the event that is there', () => {
+test('a repeated event increments the count of the existing one', () => {
   const correlator = new EventCorrelator();
   correlator.correlate(notice('up', 'first'), 0);
   const again = correlator.correlate(notice('up', 'second'), SECOND);
   expect(again).toMatchObject({ count: 2, metadata: { name: 'first' } });
 });
 
-test('from the tenth message on, those of one reason are one event', () => {
+test('events with the same reason are combined from the tenth message on', () => {
   const correlator = new EventCorrelator();
   const seen = Array.from({ length: 12 }, (_, at) => {
     const { count, message } = correlator.correlate(notice(`to ${at}`), at * SECOND)!;
@@ -32,7 +32,7 @@ test('from the tenth message on, those of one reason are one event', () => {
   ]);
 });
 
-test('of one object 25 events are told, and then one in five minutes', () => {
+test('an object is limited to a burst of 25 events, then one every five minutes', () => {
   const correlator = new EventCorrelator();
   const told = (atUs: number): boolean => correlator.correlate(notice('up'), atUs) !== undefined;
   const burst = Array.from({ length: 30 }, () => told(0));

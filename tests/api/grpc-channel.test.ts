@@ -41,7 +41,7 @@ function findsAt(seed: string, opensUs: number): number {
   return foundUs;
 }
 
-test('a channel tries again after a second sharp, then later and later, at random', () => {
+test('a channel reconnects after exactly one second, then backs off with jitter', () => {
   const seeds = ['1', '2', '3', '4', '5'];
   for (const seed of seeds) {
     const foundUs = findsAt(seed, 500 * MILLISECOND);
@@ -54,7 +54,7 @@ test('a channel tries again after a second sharp, then later and later, at rando
   expect(new Set(second).size).toBe(seeds.length);
 });
 
-test('a server that was frozen is left alone once its silence was noticed', () => {
+test('a channel stops using a frozen server once its keepalive times out', () => {
   const machine = new Machine(new Kernel('frozen'), {
     name: 'cp-1',
     addresses: ['10.0.0.21'],

@@ -13,7 +13,7 @@ import { Machine } from '../../labs/cluster/machine/index.ts';
 
 const TEXT = { 'Content-Type': 'text/plain; charset=utf-8' };
 
-test('a web server’s answer ends a gRPC call, and not the program', () => {
+test('a plain HTTP response fails a gRPC call without crashing the client', () => {
   const programs = new Map();
   const at = { name: 'cp-1', addresses: ['10.0.0.21'], programs, files: {} };
   const machine = new Machine(new Kernel('plain'), at);

@@ -89,24 +89,24 @@ const prefix =
   'Get "https://cp:6443/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/x": ';
 
 describe('a REST client over TLS', () => {
-  it('is known by its certificate', () => {
+  it('authenticates with its client certificate', () => {
     expect(ask(machines(server))).toBe('0 s: kubernetes-admin');
   });
 
-  it('is refused where nobody listens', () => {
+  it('reports connection refused when nothing is listening', () => {
     expect(ask(machines(undefined))).toBe(
       `0 s: ${prefix}dial tcp 10.0.0.21:6443: connect: connection refused`,
     );
   });
 
-  it('waits ten seconds for the hello of a frozen server', () => {
+  it('times out the TLS handshake with a frozen server after 10 s', () => {
     const lab = machines(server);
     lab.kernel.run(SECOND);
     lab.serving.signal('SIGSTOP');
     expect(ask(lab)).toBe(`10 s: ${prefix}net/http: TLS handshake timeout`);
   });
 
-  it('leaves no connection open where its own patience ends before the hello comes', () => {
+  it('closes the connection when the request times out during the handshake', () => {
     const lab = machines(server);
     lab.kernel.run(SECOND);
     lab.serving.signal('SIGSTOP');
@@ -134,13 +134,13 @@ describe('a REST client over TLS', () => {
     expect(lab.client.netns.connections.size).toBe(0);
   });
 
-  it('waits thirty seconds for a machine without power', () => {
+  it('times out dialing a powered-off host after 30 s', () => {
     const lab = machines(server);
     lab.cp.powerOff();
     expect(ask(lab)).toBe(`30 s: ${prefix}dial tcp 10.0.0.21:6443: i/o timeout`);
   });
 
-  it('connects for those who wait, though the one who began has been cancelled', () => {
+  it('keeps dialing for other requests when the first one is cancelled', () => {
     const lab = machines(server);
     lab.cp.powerOff();
     let told = '';
@@ -167,7 +167,7 @@ describe('a REST client over TLS', () => {
     expect(told).toBe('Get "https://cp:6443/version": dial tcp 10.0.0.21:6443: i/o timeout');
   });
 
-  it('does not trust a stranger, a wrong name or yesterday', () => {
+  it('rejects an unknown CA, a wrong hostname and an expired certificate', () => {
     const verdict = (certificate: Certificate): string => {
       const told = ask(machines(certificate));
       return told.slice(told.indexOf('x509: '));

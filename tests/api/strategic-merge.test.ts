@@ -23,7 +23,7 @@ const patched = (patch: JsonFields): typeof pod => {
 const namesOf = (items: readonly { readonly name: string }[]): string =>
   items.map(({ name }) => name).join(' ');
 
-test('merges the items of a list by their key, and what is new comes first', () => {
+test('merges list items by their merge key, and puts new items first', () => {
   const containers = [{ name: 'two', image: 'i:2' }, { name: 'new' }];
   const { spec } = patched({ spec: { containers } });
   expect(namesOf(spec.containers)).toBe('one two new');
@@ -34,7 +34,7 @@ test('merges the items of a list by their key, and what is new comes first', () 
   );
 });
 
-test('tells ports apart by their number, and replaces a list that has no key', () => {
+test('merges ports by port number, and replaces a list that has no merge key', () => {
   const ports = [{ containerPort: 81 }, { containerPort: 80, name: 'web' }];
   const { spec } = patched({
     spec: { containers: [{ name: 'one', ports, args: ['-q'] }], tolerations: [] },
@@ -43,7 +43,7 @@ test('tells ports apart by their number, and replaces a list that has no key', (
   expect(spec.tolerations).toEqual([]);
 });
 
-test('does what directives say', () => {
+test('applies the $patch, $retainKeys and list directives', () => {
   const gone = { name: 'one', $patch: 'delete' };
   expect(namesOf(patched({ spec: { containers: [gone] } }).spec.containers)).toBe('two');
   const only = [{ $patch: 'replace' }, { name: 'new' }];

@@ -25,7 +25,7 @@ function run(
 }
 
 describe('a work queue', () => {
-  it('hands a key out once, and again if it was added meanwhile', () => {
+  it('deduplicates a key, and requeues it if it was added during processing', () => {
     const notes = run(function* (queue, _process, note): Task<void> {
       queue.add('a');
       queue.add('a');
@@ -38,7 +38,7 @@ describe('a work queue', () => {
     expect(notes).toEqual(['0 a', '0 waiting 0', '0 a']);
   });
 
-  it('waits longer after each failure', () => {
+  it('backs off exponentially after each failure', () => {
     const notes = run(function* (queue, process, note): Task<void> {
       for (let round = 0; round < 4; round++) {
         queue.addRateLimited('a');
@@ -53,7 +53,7 @@ describe('a work queue', () => {
     expect(notes).toEqual(['5 a', '15 a', '35 a', '75 a', '76 retries 0 of 1']);
   });
 
-  it('keeps the earliest of several times', () => {
+  it('uses the shortest delay when a key is added with several', () => {
     const notes = run(function* (queue, _process, note): Task<void> {
       queue.addAfter('a', 50_000);
       queue.addAfter('a', 20_000);

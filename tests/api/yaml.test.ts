@@ -21,7 +21,7 @@ spec:
       text
 `;
 
-test('a manifest that is cut short, or has something odd in it, is read or refused', () => {
+test('a truncated or corrupted manifest either parses or gives a parse error', () => {
   const odd = fc.constantFrom(
     '&a *a',
     '*meta',
@@ -48,7 +48,7 @@ test('a manifest that is cut short, or has something odd in it, is read or refus
   );
 });
 
-test('an alias stands neither for itself nor for too much', () => {
+test('rejects recursive aliases and excessive alias expansion', () => {
   expect(parseOneYaml('a: &a [*a]')).toBe("yaml: anchor 'a' value contains itself");
   const levels = Array.from({ length: 9 }, (_, at) => {
     return `l${at + 1}: &l${at + 1} [${Array(9).fill(`*l${at}`).join(', ')}]`;
@@ -82,11 +82,11 @@ const refusals: readonly (readonly [text: string, why: string])[] = [
   ],
 ];
 
-test.each(refusals)('%j is refused as go-yaml refuses it', (text, why) => {
+test.each(refusals)('%j is rejected with go-yaml’s error', (text, why) => {
   expect(parseOneYaml(text)).toBe(`yaml: ${why}`);
 });
 
-test('a word means what it meant in YAML 1.1', () => {
+test('plain scalars resolve as in YAML 1.1', () => {
   const said =
     '[yes, off, y, ~, 0400, 0o17, 089, 1_000, 0x1F, 0b11, 1e3, .5, 12:30, 2026-01-01, -1]';
   const meant = [
@@ -109,7 +109,7 @@ test('a word means what it meant in YAML 1.1', () => {
   expect(parseOneYaml('["yes", \'0400\', !!str 0400]')).toEqual({ value: ['yes', '0400', '0400'] });
 });
 
-test('documents are read one by one, up to the first that is wrong', () => {
+test('documents are parsed in order, up to the first invalid one', () => {
   const text = '---\n# none\n---\na: 1\na: 2\n--- # next\nb: |\r\n  c\r\n';
   expect(parseDocuments(text)).toEqual({ values: [{ a: 2 }, { b: 'c\n' }] });
   expect(parseDocuments('a: 1\n---\nb: 1\nc: d: e\n---\nf: 1')).toEqual({
@@ -121,7 +121,7 @@ test('documents are read one by one, up to the first that is wrong', () => {
   expect(parseDocuments('a: 1\n--- b: 1')).toEqual({ values: [], fault });
 });
 
-test('what begins with a brace is JSON or YAML; where it is neither, JSON has the fault', () => {
+test('input starting with a brace is JSON or YAML, or else gets the JSON error', () => {
   expect(parseDocuments('{"a":1}\n{"a":2}')).toEqual({ values: [{ a: 1 }, { a: 2 }] });
   expect(parseDocuments('{"a":1}\n---\na: 2')).toEqual({ values: [{ a: 1 }, { a: 2 }] });
   expect(parseDocuments('{a: 1, b: [2,]}\n---\n{c: 3}')).toEqual({

@@ -21,7 +21,7 @@ function complaints(method: 'POST' | 'PUT', path: string, body: object): string[
 describe('a Secret', () => {
   const make = (secret: Partial<Secret>): object => ({ metadata: { name: 's' }, ...secret });
 
-  it('stores plain text as base64, and says its type', () => {
+  it('stores stringData as base64, and defaults to type Opaque', () => {
     const body = make({ stringData: { password: 'hunter2' }, data: { a: 'Yg==' } });
     const stored = JSON.parse(lab.request('POST', secrets, { body }).body) as Secret;
     expect(stored.data).toEqual({ a: 'Yg==', password: 'aHVudGVyMg==' });
@@ -29,7 +29,7 @@ describe('a Secret', () => {
     expect(stored.type).toBe('Opaque');
   });
 
-  it('is refused without the keys of its type, and with what is no base64', () => {
+  it('is rejected if it lacks its type’s required keys or has invalid base64', () => {
     const tls = make({ type: 'kubernetes.io/tls', data: { 'tls.crt': '' } });
     expect(complaints('POST', secrets, tls)).toEqual(['data[tls.key]: Required value']);
     const login = make({ type: 'kubernetes.io/basic-auth' });
@@ -42,7 +42,7 @@ describe('a Secret', () => {
     expect(bad.body).toContain('illegal base64 data at input byte 1');
   });
 
-  it('keeps its type, and its data once it is immutable', () => {
+  it('can’t change its type, nor its data once it is immutable', () => {
     expect(complaints('PUT', `${secrets}/s`, make({ type: 'other' }))).toEqual([
       'type: Invalid value: "other": field is immutable',
     ]);
@@ -56,7 +56,7 @@ describe('a Secret', () => {
 });
 
 describe('roles and their bindings', () => {
-  it('say what a rule lacks', () => {
+  it('report the missing fields of a rule', () => {
     const rules = [
       { verbs: [], apiGroups: [''], resources: ['pods'] },
       { verbs: ['get'], resources: [] },
@@ -74,7 +74,7 @@ describe('roles and their bindings', () => {
     ]);
   });
 
-  it('fill in groups, and stay with their role', () => {
+  it('default apiGroup, and reject a change to roleRef', () => {
     const roleRef = { kind: 'ClusterRole', name: 'view' };
     const subjects = [{ kind: 'User', name: 'alice' }];
     const body = { metadata: { name: 'b' }, roleRef, subjects };
@@ -89,7 +89,7 @@ describe('roles and their bindings', () => {
     ]);
   });
 
-  it('refuse a subject that is none', () => {
+  it('reject an invalid subject or roleRef kind', () => {
     const roleRef = { kind: 'Role', name: 'r' };
     const subjects = [{ kind: 'Robot', name: 'x' }, { kind: 'ServiceAccount' }];
     const body = { metadata: { name: 'c' }, roleRef, subjects };

@@ -49,7 +49,7 @@ function ask(method: Method, path: string, options: RestOptions = {}): Answer {
 
 const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 
-test('a valid object of each kind is taken as it is', () => {
+test('a valid object of each kind passes strict validation', () => {
   for (const { path, object } of validObjects) {
     const query = { fieldValidation: 'Strict', dryRun: 'All' };
     const { code, said } = ask('POST', path, { body: object, query });
@@ -70,7 +70,7 @@ const changes = fc.constantFrom(...validObjects).chain(({ object, path }) =>
   }),
 );
 
-test('whatever is sent gets an answer, and what is refused leaves nothing behind', () => {
+test('malformed writes never cause a 5xx, and rejected ones change nothing', () => {
   let runs = 0;
   fc.assert(
     fc.property(changes, ({ body: text, patch, path, valid }) => {
@@ -102,7 +102,7 @@ test('whatever is sent gets an answer, and what is refused leaves nothing behind
   for (const { path } of validObjects) expect(ask('GET', path, { accept }).code).toBe(200);
 }, 3_600_000);
 
-test('a list is given or refused, whatever its query says', () => {
+test('a list request with any query succeeds or fails with a 4xx', () => {
   const path = fc.constantFrom(...validObjects.map((one) => one.path));
   const names = ['labelSelector', 'fieldSelector', 'limit', 'continue', 'resourceVersion'];
   const more = ['resourceVersionMatch', 'pretty', 'timeout', 'timeoutSeconds', 'x'];

@@ -23,11 +23,11 @@ test.each([
   ['GET', '0', [], 60],
   ['GET', '', ['--request-timeout=1m30s'], 90],
   ['POST', '', ['--request-timeout=10s'], 10],
-])('%s with timeout=%s and %j may take %d s', (method, timeout, flags, seconds) => {
+])('%s with timeout=%s and %j times out after %d s', (method, timeout, flags, seconds) => {
   expect(limit(method, timeout, ...flags)).toBe(seconds);
 });
 
-test('a timeout that is no duration is refused, but for a watch, which has no end', () => {
+test('an invalid timeout parameter is rejected, except on a watch', () => {
   const judge = (query: ReadonlyMap<string, string>): unknown =>
     checkTimeout.judge({ query, info: readRequestInfo('GET', PATH, query) } as ApiRequest);
   const message =

@@ -26,7 +26,7 @@ function refusal(spec: object, first: object = {}): string {
 const twice = '{"metadata": {"name": "a", "labels": {"a": "b", "a": "c"}}, "dta": {}}';
 const faults = ['duplicate field "metadata.labels.a"', 'unknown field "dta"'];
 
-test('a field that does not exist, or stands twice, is refused, warned of, or overlooked', () => {
+test('fieldValidation rejects, warns about or ignores unknown and duplicate fields', () => {
   const post = (fieldValidation?: string): { status: number; said: string; warning: string } => {
     const query = { dryRun: 'All', ...(fieldValidation !== undefined && { fieldValidation }) };
     const { body, headers, status } = lab.request('POST', maps, { body: twice, query });
@@ -46,7 +46,7 @@ test('a field that does not exist, or stands twice, is refused, warned of, or ov
   );
 });
 
-test.each(['merge', 'strategic-merge', 'json'])('a patch (%s) is held against the same', (kind) => {
+test.each(['merge', 'strategic-merge', 'json'])('fieldValidation applies to a %s patch', (kind) => {
   lab.request('POST', maps, { body: { metadata: { name: kind }, data: { a: 'b' } } });
   const contentType = `application/${kind}-patch+json`;
   const operations = [{ op: 'add', path: '/dta', value: {} }];
@@ -74,7 +74,7 @@ test.each([
       '`tolerationSeconds` is set',
   ],
   [{ volumes: [{ name: 'v' }] }, 'created'],
-] as const)('a pod with %j is held against the rules', (spec, why) => {
+] as const)('validates a pod with %j', (spec, why) => {
   expect(refusal(spec)).toMatch(why);
 });
 
@@ -89,11 +89,11 @@ test.each([
   [{ livenessProbe: {} }, 'spec.containers[0].livenessProbe: Required value: must specify a handl'],
   [{ resources: { limits: { cpus: 1 } } }, /limits\[cpus\]: Invalid value: "cpus": must be a stan/],
   [{ resources: { requests: { cpu: -1 } } }, /\[cpu\]: Invalid value: "-1": must be greater than/],
-] as const)('a container with %j is held against the rules', (fields, why) => {
+] as const)('validates a container with %j', (fields, why) => {
   expect(refusal({}, fields)).toMatch(why);
 });
 
-test('takes YAML as it takes JSON', () => {
+test('accepts a YAML request body', () => {
   const body = 'metadata: {name: yaml}\ndata:\n  a: b\n';
   const answer = lab.request('POST', maps, { body, contentType: 'application/yaml' });
   expect(JSON.parse(answer.body)).toMatchObject({ kind: 'ConfigMap', data: { a: 'b' } });

@@ -11,7 +11,7 @@ const maps = '/api/v1/namespaces/default/configmaps';
  * After an etcd restore, a client may hold a revision that was rolled back. Its watch is accepted,
  * but gets no events or bookmarks until the cluster reaches that revision again.
  */
-test('a watch that begins in the future is silent until then', () => {
+test('a watch from a future resourceVersion sends nothing until it is reached', () => {
   const lab = new ApiLab('future').start();
   const create = (name: string): number => {
     const { body } = lab.request('POST', maps, { body: { metadata: { name } } });

@@ -27,7 +27,7 @@ function spawn(lab: ApiLab, work: (client: RestClient, process: Process) => Task
 }
 
 describe('an informer', () => {
-  it('follows, also across a restart of the server', () => {
+  it('receives changes, including across an API server restart', () => {
     const lab = new ApiLab('informer').start();
     lab.request('POST', maps, { body: { metadata: { name: 'a' } } });
     const heard: string[] = [];
@@ -62,7 +62,7 @@ describe('an informer', () => {
 describe('an index', () => {
   const colorKey = ({ data }: ConfigMap): string | undefined => data?.['color'];
 
-  it('finds objects by what they are now, and a lister those of one namespace', () => {
+  it('tracks updates and deletions, and a lister filters by namespace', () => {
     const lab = new ApiLab('index').start();
     const make = (name: string, color: string, namespace = 'default'): unknown => {
       const path = `/api/v1/namespaces/${namespace}/configmaps`;
@@ -115,12 +115,12 @@ function listen(lab: ApiLab): string[] {
   return heard;
 }
 
-describe('what an informer misses', () => {
+describe('an informer catches up', () => {
   /** The last column is how many seconds the outage continues after the writes. */
   it.each([
     ['its server is away', 'apiserver', 30],
     ['its server has no member, and the others forget', 'etcd', 900],
-  ] as const)('while %s is made good', (_why, part, seconds) => {
+  ] as const)('on changes missed while %s', (_why, part, seconds) => {
     const lab = new ApiLab(`missed ${part}`, 3).start();
     const [first, second] = lab.nodes;
     const at = { node: second! };
@@ -145,7 +145,7 @@ describe('what an informer misses', () => {
 });
 
 describe('leader election', () => {
-  it('gives the lock to another 15 to 20 s after its holder died', () => {
+  it('fails over within 20 s after the leader is killed', () => {
     const lab = new ApiLab('election').start();
     const holders: string[] = [];
     const candidate = (identity: string): Process =>

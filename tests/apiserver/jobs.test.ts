@@ -22,8 +22,8 @@ function change(name: string, spec: object): string {
   return (JSON.parse(body) as Status).message ?? '';
 }
 
-describe('what the API server says of jobs', () => {
-  it('fills in what is left out, and labels by which the pods are found', () => {
+describe('Job defaulting and validation', () => {
+  it('sets defaults, and generates the selector and pod labels', () => {
     const { metadata, spec } = create('plain');
     const { uid = '' } = metadata;
     expect(spec).toMatchObject({ completions: 1, parallelism: 1, backoffLimit: 6, suspend: false });
@@ -56,14 +56,14 @@ describe('what the API server says of jobs', () => {
     expect(message).toContain(`Job.batch "bad" is invalid: ${text}`);
   });
 
-  it('refuses labels that belong to another job, and names that are too long for one', () => {
+  it('rejects another Job’s job-name label, and a name over 63 bytes', () => {
     const { message } = create('mine', {}, { metadata: { labels: { 'job-name': 'other' } } });
     expect(message).toContain('spec.template.metadata.labels[job-name]: Invalid value');
     expect(message).toContain("must be 'mine'");
     expect(create('x'.repeat(64)).message).toContain('must be no more than 63 bytes');
   });
 
-  it('keeps what a job is to do, but for one that rests', () => {
+  it('keeps the template immutable, except a suspended Job’s nodeSelector', () => {
     create('kept');
     const containers = [{ name: 'c', image: 'other' }];
     expect(change('kept', { completions: 2 })).toContain(
@@ -76,14 +76,14 @@ describe('what the API server says of jobs', () => {
     expect(change('rests', { template: { spec: { containers } } })).toContain('is immutable');
   });
 
-  it('lets the parts of an Indexed job change with how many run at a time', () => {
+  it('lets an Indexed Job change completions only together with parallelism', () => {
     create('parts', { completionMode: 'Indexed', completions: 2, parallelism: 2 });
     const why = 'can only be modified in tandem with spec.parallelism';
     expect(change('parts', { completions: 3 })).toContain(why);
     expect(change('parts', { completions: 3, parallelism: 3 })).toBe('');
   });
 
-  it('holds what a CronJob is to make against the rules of jobs', () => {
+  it('validates a CronJob’s job template, schedule and name', () => {
     const make = (name: string, restartPolicy: string, more: object = {}): string => {
       const template = { spec: { ...podSpec, restartPolicy } };
       const spec = { schedule: '@daily', jobTemplate: { spec: { template } }, ...more };

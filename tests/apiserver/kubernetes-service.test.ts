@@ -27,7 +27,7 @@ function listed(lab: ApiLab): readonly (readonly string[])[] {
 
 const twice = (...addresses: string[]): string[][] => [addresses, addresses];
 
-test('pods are led to every API server that lives, and to no other', () => {
+test('the kubernetes Service lists exactly the running API servers', () => {
   const lab = new ApiLab('servers', 3).start();
   const [first, second, third] = lab.nodes.map(({ machine }) => machine.addresses[0]!);
   lab.run(12);
@@ -46,7 +46,7 @@ test('pods are led to every API server that lives, and to no other', () => {
   expect(listed(lab)).toEqual(twice(first!, second!));
 });
 
-test('a server whose place cannot be written down tries again every ten seconds', () => {
+test('an API server that can’t write its endpoints retries every 10 s', () => {
   const lab = new ApiLab('full');
   let tries = 0;
   const full = {

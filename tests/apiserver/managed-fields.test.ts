@@ -38,7 +38,7 @@ function apply(name: string, fieldManager: string, fields: object, force?: strin
   };
 }
 
-test('an ordinary write notes who brought which fields', () => {
+test('creates and patches record which manager set each field', () => {
   const query = { fieldManager: 'one' };
   const body = { metadata: { name: 'u', labels: { l: 'm' } }, data: { a: 'b' } };
   lab.request('POST', maps, { body, query });
@@ -60,7 +60,7 @@ test('an ordinary write notes who brought which fields', () => {
   expect(read(`${maps}/u`).metadata.resourceVersion).toBe(version);
 });
 
-test('a pod says for each container what its writer has set', () => {
+test('a pod’s managed fields are keyed by container name and port', () => {
   const container = { name: 'c', image: 'nginx:1.27', ports: [{ containerPort: 80 }] };
   const body = { metadata: { name: 'p' }, spec: { containers: [container] } };
   const path = '/api/v1/namespaces/default/pods';
@@ -77,7 +77,7 @@ test('a pod says for each container what its writer has set', () => {
   expect(spec!['f:containers']).not.toHaveProperty(['.']);
 });
 
-test('server-side apply makes an object, changes it, and takes away what is gone', () => {
+test('server-side apply creates, updates, and removes fields no longer applied', () => {
   expect(apply('a', 'one', { data: { a: 'b', c: 'd' } }).status).toBe(201);
   lab.request('PATCH', `${maps}/a`, {
     body: { data: { other: 'x' } },
@@ -90,7 +90,7 @@ test('server-side apply makes an object, changes it, and takes away what is gone
   expect(apply('a', 'one', { data: { a: 'e' } }).said.metadata.resourceVersion).toBe(version);
 });
 
-test('what others manage is only taken by force; the same value is shared', () => {
+test('changing another manager’s field needs force; an equal value is shared', () => {
   apply('c', 'one', { data: { a: 'b', c: 'd' } });
   expect(apply('c', 'two', { data: { a: 'b' } }).status).toBe(200);
   const refused = apply('c', 'three', { data: { a: 'x' } });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 
-test('a server outlives a client that speaks another protocol', async () => {
+test('a server keeps running when a client speaks the wrong protocol', async () => {
   const session = await openSession({ lesson: findLesson('quorum')! });
   const type = (text: string): void => {
     session.input({ type: 'type', terminal: 'workstation', text: `${text}\r` });

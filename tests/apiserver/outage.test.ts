@@ -12,7 +12,7 @@ describe('an API server whose etcd is dead', () => {
   lab.node.etcd!.signal('SIGKILL');
   lab.run(3);
 
-  it('is neither ready nor live, and says what fails', () => {
+  it('fails /readyz and /livez, and names the failing checks', () => {
     const ready = lab.request('GET', '/readyz?verbose', { timeoutUs: 10 * SECOND });
     expect(ready.status).toBe(500);
     expect(ready.body.split('\n').filter((line) => !line.startsWith('[+]'))).toEqual([
@@ -26,7 +26,7 @@ describe('an API server whose etcd is dead', () => {
     expect(lab.request('GET', '/version').status).toBe(200);
   });
 
-  it('lets a read hang for 60 s and a write for 34', () => {
+  it('times out a read after 60 s and a write after 34 s', () => {
     const read = lab.as('admin', (client) =>
       client.request('GET', '/api/v1/namespaces/default/pods'),
     );
@@ -44,13 +44,13 @@ describe('an API server whose etcd is dead', () => {
     expect(Math.round(gone.seconds)).toBe(34);
   });
 
-  it('still answers a list that may be old', () => {
+  it('still serves a list at resourceVersion=0 from its cache', () => {
     const { status, body } = lab.request('GET', maps, { query: { resourceVersion: '0' } });
     expect(status).toBe(200);
     expect(body).toContain('"name":"c1"');
   });
 
-  it('serves again after etcd does', () => {
+  it('recovers when etcd is back', () => {
     lab.startEtcd();
     const startUs = lab.kernel.nowUs;
     lab.runUntil(() => lab.request('GET', '/readyz').status === 200, 130);
@@ -74,8 +74,8 @@ describe('an API server that is started without etcd', () => {
   });
 });
 
-describe('three API servers, each with its own member', () => {
-  it('lose one with its member, and all with the majority', () => {
+describe('three API servers, each with a local etcd member', () => {
+  it('turn unready when their own member dies, and all do when quorum is lost', () => {
     const lab = new ApiLab('three', 3).start();
     const [one, two, three] = lab.nodes as [typeof lab.node, typeof lab.node, typeof lab.node];
     const isReady = (node: typeof one): boolean => {
@@ -90,7 +90,7 @@ describe('three API servers, each with its own member', () => {
     expect([one, two, three].map(isReady)).toEqual([false, false, false]);
   });
 
-  it('stop when they are told to', () => {
+  it('exit with code 0 on SIGTERM', () => {
     const lab = new ApiLab('stop').start();
     lab.node.apiserver!.signal('SIGTERM');
     lab.runUntil(() => lab.node.apiserver?.state === 'exited', 5);

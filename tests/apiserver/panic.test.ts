@@ -11,7 +11,7 @@ const planted: Filter = {
   },
 };
 
-test('an exception costs its request, and is in the log', () => {
+test('a panic fails only its own request, and is logged', () => {
   const lab = new ApiLab('panic', 1, makeKubeApiserver([planted])).start();
   lab.arePanicsExpected = true;
   const maps = '/api/v1/namespaces/default/configmaps';

@@ -29,7 +29,7 @@ test.each([
   ['json', [{ op: 'add', path: '/metadata/labels', value: { z: 'y' } }]],
   ['merge', { data: { a: '2', b: null } }],
   ['strategic', { data: { a: '2' }, metadata: { finalizers: null } }],
-] as const)('what a patch (%s) answered is what every server says next', (type, body) => {
+] as const)('every API server returns the result of a %s patch', (type, body) => {
   const path = `${maps}/${type}-${JSON.stringify(body).length}`;
   const data = { a: '1', b: '1' };
   lab.request('POST', maps, { body: { metadata: { name: path.split('/').at(-1) }, data } });
@@ -72,7 +72,7 @@ test.each([
     /metadata\.name: Invalid value: "other": field is imm/,
   ],
   ['merge', { metadata: { resourceVersion: '1' }, data: { a: '2' } }, /object has been modified/],
-] as const)('a patch that is refused (%s) leaves nothing behind: %j', (type, body, why) => {
+] as const)('a rejected %s patch changes nothing: %j', (type, body, why) => {
   const path = `${maps}/kept`;
   lab.request('POST', maps, { body: { metadata: { name: 'kept' }, data: { a: '1' } } });
   const before = seenBy(path);

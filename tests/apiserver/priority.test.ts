@@ -22,7 +22,7 @@ function createClass(name: string, fields: object): string | undefined {
   return answer.kind === 'Status' ? answer.message : undefined;
 }
 
-test('a pod is given what its class stands for, and keeps it when the class goes', () => {
+test('a pod gets its PriorityClass’s values, and outlives the class', () => {
   expect(createClass('idle', { value: -5, preemptionPolicy: 'Never' })).toBeUndefined();
   const pod = createPod('a', { priorityClassName: 'idle' });
   expect(pod.spec).toMatchObject({ priority: -5, preemptionPolicy: 'Never' });
@@ -35,7 +35,7 @@ test('a pod is given what its class stands for, and keeps it when the class goes
   );
 });
 
-test('one class may be the default, for pods that name none', () => {
+test('only one class can be the global default, used by pods that name none', () => {
   expect(createPod('before').spec).toMatchObject({ priority: 0 });
   expect(createClass('usual', { value: 10, globalDefault: true })).toBeUndefined();
   expect(createClass('more', { value: 20, globalDefault: true })).toContain(
@@ -48,7 +48,7 @@ test('one class may be the default, for pods that name none', () => {
   );
 });
 
-test('names and values that are kept for the cluster itself', () => {
+test('rejects reserved names and values, and an unknown preemptionPolicy', () => {
   const reserved = "priority class names with 'system-' prefix are reserved for system use only";
   expect(createClass('system-mine', { value: 1 })).toContain(
     `${reserved}. error: system-mine is not a known system priority class`,

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { ApiLab } from './harness.ts';
 
-describe('an API server that starts', () => {
-  it('serves at once, and is ready no sooner than its hooks have looked, a second later', () => {
+describe('a starting API server', () => {
+  it('serves immediately, and turns ready a second later, after its hooks run', () => {
     const lab = new ApiLab('start');
     lab.startEtcd();
     lab.startApiserver();
@@ -17,7 +17,7 @@ describe('an API server that starts', () => {
   });
 });
 
-describe('the two looks at etcd', () => {
+describe('the etcd and etcd-readiness checks', () => {
   /** Restarts etcd, and returns the microseconds between the two checks passing again. */
   const measureApart = (seed: string): number => {
     const lab = new ApiLab(seed).start();
@@ -35,7 +35,7 @@ describe('the two looks at etcd', () => {
     return Math.abs(passes.etcd - passes['etcd-readiness']);
   };
 
-  it('each have a connection, so one may find etcd again before the other', () => {
+  it('use separate connections, so one can recover before the other', () => {
     const apartUs = ['one', 'two', 'three', 'four', 'five'].map(measureApart);
     expect(Math.max(...apartUs)).toBeGreaterThan(100 * MILLISECOND);
   });

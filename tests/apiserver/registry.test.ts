@@ -26,7 +26,7 @@ describe('an API server over etcd', () => {
     expect(list.items.map((item) => item.metadata.name)).toEqual(['c1']);
   });
 
-  it('watches', () => {
+  it('streams watch events and bookmarks', () => {
     const seen: string[] = [];
     lab.as('admin', function* (client, process): Task<void> {
       const query = { resourceVersion: '0', allowWatchBookmarks: 'true', timeoutSeconds: '70' };
@@ -52,7 +52,7 @@ describe('an API server over etcd', () => {
     expect(seen).toEqual(['ADDED c1', 'ADDED w', 'MODIFIED w', 'DELETED w', 'BOOKMARK ']);
   });
 
-  it('lets events go after an hour, those of one minute together', () => {
+  it('expires events after an hour, in batches of one minute', () => {
     const events = '/api/v1/namespaces/default/events';
     const make = (name: string): void => {
       const involvedObject = { kind: 'Pod', namespace: 'default', name: 'web' };

@@ -34,7 +34,7 @@ function makePod(name: string, nodeName: string, more: object = {}): void {
 }
 
 describe('roles and bindings', () => {
-  it('give what they say in their namespace, as long as they are there', () => {
+  it('grant their rules only in their namespace, until the binding is deleted', () => {
     const rules = [{ verbs: ['list'], apiGroups: [''], resources: ['pods'] }];
     create(roles, { metadata: { name: 'reader' }, rules });
     const look = (path = pods): number => lab.request('GET', path, { user: 'alice' }).status;
@@ -49,7 +49,7 @@ describe('roles and bindings', () => {
     expect(look()).toBe(403);
   });
 
-  it('name a role that may be missing', () => {
+  it('report a binding’s missing role in the Forbidden message', () => {
     bind('nothing', 'Role/nothing');
     lab.run(0.1);
     const { message } = JSON.parse(lab.request('GET', pods, { user: 'alice' }).body) as Status;
@@ -57,7 +57,7 @@ describe('roles and bindings', () => {
     lab.request('DELETE', `${bindings}/nothing`);
   });
 
-  it('can only be handed on by who has them', () => {
+  it('let users grant only permissions that they hold', () => {
     const rules = [
       { verbs: ['create'], apiGroups: ['rbac.authorization.k8s.io'], resources: ['*'] },
     ];
@@ -80,7 +80,7 @@ describe('roles and bindings', () => {
   });
 });
 
-it('a default role that lost a rule has it again when the server has restarted', () => {
+it('restarting the API server restores the rules of a default role', () => {
   const own = new ApiLab('mended').start();
   const path = `${rbac}/clusterroles/system:basic-user`;
   const read = (): ClusterRole => JSON.parse(own.request('GET', path).body) as ClusterRole;
@@ -113,7 +113,7 @@ describe('a node', () => {
     expect([get(`${pods}/here`), get(`${pods}/there`)]).toEqual([200, 403]);
   });
 
-  it('sees its own Lease, and no others', () => {
+  it('can read its own Lease, and no others', () => {
     const leases = (namespace: string): string =>
       `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`;
     const own = leases('kube-node-lease');
@@ -130,7 +130,7 @@ describe('a node', () => {
     }
   });
 
-  it('makes no pods but mirrors, and gives itself no label that draws work', () => {
+  it('can create only mirror pods, and can’t set a node-role label on itself', () => {
     const spec = { nodeName: 'cp-1', containers: [{ name: 'c', image: 'nginx' }] };
     const pod = create(pods, { metadata: { name: 'own' }, spec }, 'kubelet');
     expect(pod.message).toContain('node "cp-1" can only create mirror pods');
@@ -140,7 +140,7 @@ describe('a node', () => {
   });
 });
 
-describe('the token of a service account', () => {
+describe('a ServiceAccount token', () => {
   const account = `${core}/serviceaccounts/builder`;
   const ask = (spec: object = {}): TokenRequest => {
     return JSON.parse(lab.request('POST', `${account}/token`, { body: { spec } }).body);
@@ -150,7 +150,7 @@ describe('the token of a service account', () => {
     return lab.request('GET', pods, { user: 'nobody', headers }).status;
   };
 
-  it('proves who comes, until its time is over', () => {
+  it('authenticates until it expires', () => {
     create(`${core}/serviceaccounts`, { metadata: { name: 'builder' } });
     const { token } = ask({ expirationSeconds: 600 }).status!;
     expect(statusWith(token)).toBe(403);
@@ -162,7 +162,7 @@ describe('the token of a service account', () => {
     expect(statusWith(token)).toBe(401);
   });
 
-  it('says whose it is, and for whom it is meant', () => {
+  it('passes a TokenReview only for its own audience', () => {
     const reviews = '/apis/authentication.k8s.io/v1/tokenreviews';
     const review = (spec: object): TokenReview => create(reviews, { spec }) as never;
     const { token } = ask({ audiences: ['vault'] }).status!;
@@ -174,7 +174,7 @@ describe('the token of a service account', () => {
     expect(statusWith(token)).toBe(401);
   });
 
-  it('ends with the object that it is bound to, and with its account', () => {
+  it('is invalidated by deleting its bound object or its ServiceAccount', () => {
     create(`${core}/secrets`, { metadata: { name: 'leash' } });
     const boundObjectRef = { kind: 'Secret', apiVersion: 'v1', name: 'leash' };
     const bound = ask({ boundObjectRef }).status!.token;
@@ -188,7 +188,7 @@ describe('the token of a service account', () => {
     expect(statusWith(free)).toBe(401);
   });
 
-  it('is not given for less than ten minutes', () => {
+  it('can’t be requested for less than ten minutes', () => {
     create(`${core}/serviceaccounts`, { metadata: { name: 'builder' } });
     const refused = ask({ expirationSeconds: 60 }) as unknown as Status;
     expect(refused.message).toContain('may not specify a duration less than 10 minutes');

@@ -18,7 +18,7 @@ function ask(...request: Parameters<ApiLab['request']>): Said {
   return JSON.parse(lab.request(...request).body) as Said;
 }
 
-test('kinds that are locks are never overwritten unseen; others may be', () => {
+test('updating a Lease requires a resourceVersion, unlike a ConfigMap', () => {
   const lease = { metadata: { name: 'l' }, spec: { holderIdentity: 'a' } };
   ask('POST', leases, { body: lease });
   const refused = ask('PUT', `${leases}/l`, { body: lease });
@@ -35,13 +35,13 @@ test('kinds that are locks are never overwritten unseen; others may be', () => {
   expect(ask('PUT', `${maps}/m`, { body: { metadata: { name: 'm' } } }).kind).toBe('ConfigMap');
 });
 
-test('a PUT makes a Lease that is not there, and no ConfigMap', () => {
+test('PUT creates a missing Lease, but not a missing ConfigMap', () => {
   const made = lab.request('PUT', `${leases}/new`, { body: { metadata: { name: 'new' } } });
   expect(made.status).toBe(201);
   expect(ask('PUT', `${maps}/none`, { body: { metadata: { name: 'none' } } }).code).toBe(404);
 });
 
-test('who may change an object and not make one makes none by changing it', () => {
+test('creating an object with server-side apply requires the create permission', () => {
   const apiGroup = 'rbac.authorization.k8s.io';
   const access = `/apis/${apiGroup}/v1`;
   const metadata = { name: 'changes-nodes' };
@@ -62,7 +62,7 @@ test('who may change an object and not make one makes none by changing it', () =
   expect(ask('PATCH', '/api/v1/nodes/n', { ...apply, ...as }).kind).toBe('Node');
 });
 
-test('a list says that it goes on only where it does', () => {
+test('a list has a continue token only if more items remain', () => {
   for (const name of ['p1', 'p2', 'p3']) {
     ask('POST', maps, { body: { metadata: { name, labels: { page: 'p' } } } });
   }
@@ -79,7 +79,7 @@ test('a list says that it goes on only where it does', () => {
   expect(whole.metadata.continue).toBeUndefined();
 });
 
-test('a later delete can only shorten the grace of one before', () => {
+test('a second delete can only shorten the grace period', () => {
   const pods = '/api/v1/namespaces/default/pods';
   const spec = { nodeName: 'n', containers: [{ name: 'c', image: 'nginx:1.27' }] };
   ask('POST', pods, { body: { metadata: { name: 'g' }, spec } });
@@ -94,7 +94,7 @@ test('a later delete can only shorten the grace of one before', () => {
   expect(ask('GET', `${pods}/g`).metadata.deletionGracePeriodSeconds).toBe(5);
 });
 
-test('options of a delete may stand in the body or in the query', () => {
+test('delete options are read from the body or the query', () => {
   const make = (name: string): Said => ask('POST', maps, { body: { metadata: { name } } });
   const { uid } = make('d').metadata;
   const dry = lab.request('DELETE', `${maps}/d`, { query: { dryRun: 'All' } });
@@ -107,7 +107,7 @@ test('options of a delete may stand in the body or in the query', () => {
   expect(ask('GET', `${maps}/d`).code).toBe(404);
 });
 
-test('a Service gets no address and no port outside their ranges', () => {
+test('rejects a Service whose cluster IP or node port is out of range', () => {
   const services = '/api/v1/namespaces/default/services';
   const ask80 = (spec: object, port: object = {}): string => {
     const body = { metadata: { name: 's' }, spec: { ...spec, ports: [{ port: 80, ...port }] } };
@@ -127,7 +127,7 @@ test('a Service gets no address and no port outside their ranges', () => {
   );
 });
 
-test('a pod gets ephemeral containers by their own path alone, and keeps them', () => {
+test('ephemeral containers are added only by subresource, and can’t be changed', () => {
   const pods = '/api/v1/namespaces/default/pods';
   const image = 'busybox';
   const containers = [{ name: 'web', image }];

@@ -28,7 +28,7 @@ function createTogether(lab: ApiLab, name: string, spec: object): number[] {
   return result.toSorted();
 }
 
-test('an address or a port that several ask for at several servers goes to one of them', () => {
+test('of concurrent requests for one cluster IP or node port, only one succeeds', () => {
   const lab = new ApiLab('same moment', 3).start();
   for (let number = 10; number < 30; number++) {
     const clusterIP = `10.96.0.${number}`;
@@ -43,7 +43,7 @@ test('an address or a port that several ask for at several servers goes to one o
   expect(new Set(addresses).size).toBe(addresses.length);
 });
 
-test('a Service whose name is taken is told so, and not that its address is', () => {
+test('a duplicate Service name gives AlreadyExists, not an IP allocation error', () => {
   const lab = new ApiLab('names').start();
   const body = { metadata: { name: 'a' }, spec: { ports: [{ port: 80 }] } };
   expect(lab.request('POST', services, { body }).status).toBe(201);

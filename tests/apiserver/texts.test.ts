@@ -18,8 +18,8 @@ function say(...args: Parameters<ApiLab['request']>): string {
   return `${code} ${reason}: ${message}`;
 }
 
-describe('what the server says', () => {
-  it('of what is not there', () => {
+describe('the API server', () => {
+  it('returns 404 for a missing object, path or namespace', () => {
     expect(say('GET', `${pods}/nosuch`)).toBe('404 NotFound: pods "nosuch" not found');
     expect(say('GET', '/nosuch')).toBe(
       '404 NotFound: the server could not find the requested resource',
@@ -32,7 +32,7 @@ describe('what the server says', () => {
     expect(list).toMatchObject({ kind: 'PodList', apiVersion: 'v1', items: [] });
   });
 
-  it('of bodies that it cannot read', () => {
+  it('rejects malformed, unsupported and oversized requests', () => {
     expect(say('POST', maps, { body: '{"kind":' })).toBe(
       '400 BadRequest: the object provided is unrecognized (must be of type ConfigMap): ' +
         `couldn't get version/kind; json parse error: unexpected end of JSON input ({"kind":)`,
@@ -55,7 +55,7 @@ describe('what the server says', () => {
     );
   });
 
-  it('of writers who were too late', () => {
+  it('returns 409 for a duplicate name or a stale resourceVersion', () => {
     const create = { body: { metadata: { name: 'late' } } };
     const first = JSON.parse(lab.request('POST', maps, create).body) as KubeObject;
     expect(say('POST', maps, create)).toBe('409 AlreadyExists: configmaps "late" already exists');
@@ -74,7 +74,7 @@ describe('what the server says', () => {
     );
   });
 
-  it('of a name that a terminating object still has', () => {
+  it('returns 409 for the name of an object that is being deleted', () => {
     const create = { body: { metadata: { name: 'held', finalizers: ['example.com/hold'] } } };
     const publicMaps = '/api/v1/namespaces/kube-public/configmaps';
     lab.request('POST', publicMaps, create);
@@ -84,7 +84,7 @@ describe('what the server says', () => {
     );
   });
 
-  it('of those who may not', () => {
+  it('returns 403 to users without permission', () => {
     expect(say('GET', pods, { user: 'alice' })).toBe(
       '403 Forbidden: pods is forbidden: User "alice" cannot list resource "pods" in API group ' +
         '"" in the namespace "default"',
@@ -100,7 +100,7 @@ describe('what the server says', () => {
     expect(lab.request('GET', '/healthz', { user: 'nobody' }).body).toBe('ok');
   });
 
-  it('to a kubelet that meddles', () => {
+  it('forbids a kubelet to create another node’s Node object', () => {
     const node = { metadata: { name: 'cp-2' } };
     expect(say('POST', '/api/v1/nodes', { user: 'kubelet', body: node })).toBe(
       '403 Forbidden: nodes "cp-2" is forbidden: node "cp-1" is not allowed to modify node "cp-2"',
@@ -109,7 +109,7 @@ describe('what the server says', () => {
     expect(lab.request('POST', '/api/v1/nodes', { user: 'kubelet', body: own }).status).toBe(201);
   });
 
-  it('of objects that are not valid', () => {
+  it('returns 422 for an invalid object', () => {
     const spec = { containers: [{ name: 'c' }] };
     const noImage = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'ni' }, spec };
     expect(say('POST', pods, { body: noImage })).toBe(
@@ -117,7 +117,7 @@ describe('what the server says', () => {
     );
   });
 
-  it('of fields that have another shape, or that do not exist', () => {
+  it('rejects fields of the wrong type, and unknown fields in strict mode', () => {
     const refuse = (spec: unknown, query = {}): string => {
       return say('POST', pods, { body: { metadata: { name: 'odd' }, spec }, query });
     };
@@ -142,7 +142,7 @@ describe('what the server says', () => {
     expect(refuse(null)).toBe('422 Invalid: Pod "odd" is invalid: spec.containers: Required value');
   });
 
-  it('nothing of a null', () => {
+  it('accepts null values', () => {
     const body = { metadata: { name: 'nulls', labels: null }, data: null, binaryData: null };
     const { data, metadata } = JSON.parse(lab.request('POST', maps, { body }).body) as ConfigMap;
     expect([data, metadata.name, metadata.labels]).toEqual([undefined, 'nulls', undefined]);
@@ -155,7 +155,7 @@ describe('what the server says', () => {
 });
 
 describe('lists', () => {
-  it('come in pages', () => {
+  it('are paginated', () => {
     for (let at = 1; at <= 7; at++) {
       lab.request('POST', maps, { body: { metadata: { name: `page-${at}`, labels: { p: '' } } } });
     }
@@ -177,7 +177,7 @@ describe('lists', () => {
     expect(remaining).toEqual([5, 2, undefined]);
   });
 
-  it('know old and future revisions', () => {
+  it('serve an exact old resourceVersion, and time out on a future one', () => {
     const exact = { resourceVersion: '2', resourceVersionMatch: 'Exact', limit: '1' };
     expect(JSON.parse(lab.request('GET', maps, { query: exact }).body)).toEqual({
       kind: 'ConfigMapList',
@@ -193,7 +193,7 @@ describe('lists', () => {
     expect(message).toMatch(/^Too large resource version: 99999999, current: \d+$/);
   });
 
-  it('are tables for kubectl', () => {
+  it('are returned as Tables when kubectl asks for that', () => {
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
     const nodes = JSON.parse(lab.request('GET', '/api/v1/nodes', { accept }).body) as {
       columnDefinitions: { name: string }[];
@@ -211,7 +211,7 @@ describe('lists', () => {
 });
 
 describe('watches', () => {
-  it('tell one who asks for the forgotten', () => {
+  it('send 410 Expired for a resourceVersion that is too old', () => {
     lab.node.apiserver!.signal('SIGKILL');
     lab.startApiserver();
     lab.runUntil(() => lab.view(lab.node)?.isReady === true);
@@ -226,8 +226,8 @@ describe('watches', () => {
   });
 });
 
-describe('what must be asked with care', () => {
-  it('deletes a pod in two steps, and a namespace never without its controller', () => {
+describe('deletion and status updates', () => {
+  it('a pod is deleted gracefully, and a namespace waits for its controller', () => {
     const spec = { containers: [{ name: 'c', image: 'a' }], nodeName: 'cp-1' };
     lab.request('POST', pods, { body: { metadata: { name: 'p' }, spec } });
     lab.request('DELETE', `${pods}/p`);
@@ -244,7 +244,7 @@ describe('what must be asked with care', () => {
     );
   });
 
-  it('reads the options of a delete, and rehearses where it is told to', () => {
+  it('DeleteOptions are validated, and dryRun deletes nothing', () => {
     const create = (): number =>
       lab.request('POST', maps, { body: { metadata: { name: 'kept' } } }).status;
     expect(create()).toBe(201);
@@ -279,7 +279,7 @@ describe('what must be asked with care', () => {
     expect(create()).toBe(201);
   });
 
-  it('changes a status only by its subresource', () => {
+  it('status can be changed only through its subresource', () => {
     const status = { conditions: [{ type: 'Ready', status: 'True' }] };
     const contentType = 'application/strategic-merge-patch+json';
     const patch = (path: string, body: object): KubeObject =>

@@ -29,16 +29,16 @@ function toldOf(object: KubeObject, previous?: KubeObject, gone?: string): strin
   return told;
 }
 
-test('a kubelet is told of its own pods alone, and whoever came first is told first', () => {
+test('a kubelet gets only its own pods, and watchers are notified oldest first', () => {
   expect(toldOf(pod('a'), pod('a'))).toEqual(['kubelet a', 'controller']);
   expect(toldOf(pod('b'), pod('b'))).toEqual(['controller', 'kubelet b']);
   expect(toldOf(pod('c'))).toEqual(['controller']);
 });
 
-test('a pod that gets a node concerns whoever looked for pods without one', () => {
+test('binding a pod notifies the watchers of unscheduled pods', () => {
   expect(toldOf(pod('b'), pod())).toEqual(['controller', 'kubelet b', 'waiting']);
 });
 
-test('a watch that is over hears nothing more', () => {
+test('a removed watcher gets no more events', () => {
   expect(toldOf(pod('a'), pod('a'), 'a')).toEqual(['controller']);
 });

@@ -43,7 +43,7 @@ function finishAll(): void {
   lab.run(4);
 }
 
-test('each minute has its job, and of those that ended a few are kept', () => {
+test('creates a Job every minute, and prunes finished Jobs to the history limit', () => {
   create({ successfulJobsHistoryLimit: 2 });
   lab.secondsUntil(() => names().length === 1, 61);
   const [job] = lab.list<Job>(jobs);
@@ -66,7 +66,7 @@ test.each([
   ['Allow', 3],
   ['Forbid', 1],
   ['Replace', 1],
-] as const)('a job that still runs when the next is due: %s', (concurrencyPolicy, count) => {
+] as const)('a Job still running at the next schedule: %s', (concurrencyPolicy, count) => {
   create({ concurrencyPolicy });
   lab.secondsUntil(() => names().length === 1, 61);
   const [first] = names();
@@ -76,7 +76,7 @@ test.each([
   expect(reasons().includes('JobAlreadyActive')).toBe(concurrencyPolicy === 'Forbid');
 });
 
-test('of the times without a controller manager only the last is made up for', () => {
+test('after a controller manager outage, only the latest missed run starts', () => {
   create();
   lab.secondsUntil(() => names().length === 1, 61);
   manager.process.signal('SIGKILL');
@@ -87,7 +87,7 @@ test('of the times without a controller manager only the last is made up for', (
   expect(names()).toHaveLength(2);
 });
 
-test('a suspended one makes no jobs', () => {
+test('a suspended CronJob creates no Jobs', () => {
   create({ suspend: true });
   lab.run(130);
   expect(names()).toEqual([]);

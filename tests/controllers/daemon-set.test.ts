@@ -5,7 +5,7 @@ import { ControlLab } from './control-lab.ts';
 
 const sets = '/apis/apps/v1/namespaces/default/daemonsets';
 
-test('a DaemonSet that is deleted early and made anew gets its pods', () => {
+test('a DaemonSet that is deleted right away and recreated gets its pods', () => {
   const lab = new ControlLab('daemons').start();
   lab.startManager();
   lab.startKubelet('worker-1');
@@ -34,7 +34,7 @@ test('a DaemonSet that is deleted early and made anew gets its pods', () => {
   expect(lacking).toEqual([]);
 });
 
-test('a template that never worked is replaced by the next one', () => {
+test('pods that never became ready are all replaced when the template changes', () => {
   const lab = new ControlLab('daemons').start();
   lab.startManager();
   for (const name of ['worker-1', 'worker-2']) lab.startKubelet(name);
@@ -56,7 +56,7 @@ test('a template that never worked is replaced by the next one', () => {
   expect(images()).toEqual(['right', 'right']);
 });
 
-test('a new template comes node by node, as many at once as may be missing, or when asked', () => {
+test('a rolling update respects maxUnavailable, and OnDelete waits for a delete', () => {
   const lab = new ControlLab('rolling').start();
   lab.startManager();
   const workers = Array.from({ length: 5 }, (_, at) => `worker-${at + 1}`);

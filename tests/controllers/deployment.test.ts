@@ -74,7 +74,7 @@ test('a Deployment of four replicas becomes four pods, and a lost one is replace
   expect(names).not.toContain(lost!.metadata.name);
 });
 
-test('a loop whose service account is deleted makes it anew, and goes on', () => {
+test('a controller recreates its deleted ServiceAccount and keeps working', () => {
   deploy();
   lab.run(2);
   const accounts = '/api/v1/namespaces/kube-system/serviceaccounts';
@@ -84,7 +84,7 @@ test('a loop whose service account is deleted makes it anew, and goes on', () =>
   expect(lab.list<Pod>(pods)).toHaveLength(6);
 });
 
-test('a new version comes in steps: never more than one is missing or too many', () => {
+test('a rolling update stays within maxSurge and maxUnavailable', () => {
   deploy();
   lab.run(2);
   runPods();
@@ -111,7 +111,7 @@ test('a new version comes in steps: never more than one is missing or too many',
   expect(get().metadata.annotations).toMatchObject({ 'deployment.kubernetes.io/revision': '3' });
 });
 
-test('a version that never runs holds the rollout, and the deadline says so', () => {
+test('a rollout whose pods never get ready stalls with ProgressDeadlineExceeded', () => {
   deploy({ progressDeadlineSeconds: 60 });
   lab.run(2);
   runPods();
@@ -124,7 +124,7 @@ test('a version that never runs holds the rollout, and the deadline says so', ()
   expect(get().status).toMatchObject({ availableReplicas: 3 });
 });
 
-test('Recreate ends every old pod before it starts a new one', () => {
+test('Recreate waits for every old pod to go before it creates a new one', () => {
   // This node has no kubelet, so deleted pods stay Terminating.
   deploy({ strategy: { type: 'Recreate' } }, 'silent');
   lab.run(2);
@@ -138,7 +138,7 @@ test('Recreate ends every old pod before it starts a new one', () => {
   expect(sizes()).toEqual({ 'nginx:1.27': 0, 'nginx:1.28': 4 });
 });
 
-test('scale is read and written the same way for all that has copies', () => {
+test('the scale subresource works for Deployments and ReplicaSets', () => {
   deploy();
   lab.run(2);
   const scale = JSON.parse(lab.request('GET', `${deployments}/web/scale`).body) as Scale;
@@ -161,7 +161,7 @@ test('scale is read and written the same way for all that has copies', () => {
   );
 });
 
-test('a paused Deployment keeps its version, and takes a new number of copies', () => {
+test('a paused Deployment scales, but doesn’t roll out a new template', () => {
   deploy();
   lab.run(2);
   runPods();
@@ -176,7 +176,7 @@ test('a paused Deployment keeps its version, and takes a new number of copies', 
   expect(Object.keys(sizes())).toContain('nginx:1.28');
 });
 
-test('a set takes in a pod that matches, and lets go of one that no longer does', () => {
+test('a ReplicaSet adopts a matching pod, and releases one that stops matching', () => {
   deploy({ replicas: 2 });
   lab.run(2);
   const [first] = lab.list<Pod>(pods);

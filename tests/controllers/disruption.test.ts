@@ -54,7 +54,7 @@ function evict(pod: Pod | undefined, options: object = {}): Status {
 
 const REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
 
-test('a budget counts the pods that work, and what their owner wants', () => {
+test('a budget counts healthy pods against their owner’s replicas', () => {
   runSet(5, 4);
   guard({ minAvailable: '50%' });
   expect(statusOf()).toMatchObject({
@@ -66,7 +66,7 @@ test('a budget counts the pods that work, and what their owner wants', () => {
   expect(statusOf('one')?.conditions?.[0]?.reason).toBe('InsufficientPods');
 });
 
-test('evictions take no more than there is, also while nobody counts', () => {
+test('evictions stay within the budget, even while the controller is down', () => {
   runSet(4);
   guard({ minAvailable: 2 });
   manager.process.signal('SIGKILL');
@@ -90,7 +90,7 @@ test('evictions take no more than there is, also while nobody counts', () => {
   expect(statusOf()?.disruptedPods).toBeUndefined();
 });
 
-test('a pod that does no work may go where the others are enough, or the budget says so', () => {
+test('an unready pod can be evicted if the budget is met, or with AlwaysAllow', () => {
   runSet(3, 2);
   guard({ minAvailable: 3 });
   const idle = lab.list<Pod>(pods)[2];
@@ -107,7 +107,7 @@ test('a pod that does no work may go where the others are enough, or the budget 
   expect(evict(second).code).toBe(201);
 });
 
-test('a rehearsal takes nothing from the budget and leaves the pod', () => {
+test('a dry-run eviction changes neither the budget nor the pod', () => {
   runSet(2);
   guard({ minAvailable: 1 });
   const [pod] = lab.list<Pod>(pods);
@@ -116,7 +116,7 @@ test('a rehearsal takes nothing from the budget and leaves the pod', () => {
   expect(lab.list<Pod>(pods).some(({ metadata }) => metadata.deletionTimestamp)).toBe(false);
 });
 
-test('two budgets for one pod, a share of what nobody owns, and numbers that cannot be', () => {
+test('handles unowned pods, overlapping budgets and invalid specs', () => {
   const spec = { nodeName: 'worker-1', containers: [{ name: 'c', image: 'c' }] };
   lab.request('POST', pods, { body: { metadata: { name: 'bare', labels }, spec } });
   const [pod] = lab.list<Pod>(pods);
@@ -140,7 +140,7 @@ test('two budgets for one pod, a share of what nobody owns, and numbers that can
   expect(refuse({ minAvailable: 1, selector })).toContain('"Has": not a valid selector operator');
 });
 
-test('a pod that was to go and did not counts again after two minutes', () => {
+test('a pod in disruptedPods that isn’t deleted counts again after two minutes', () => {
   runSet(2);
   guard({ minAvailable: 1 });
   const { name } = lab.list<Pod>(pods)[0]!.metadata;

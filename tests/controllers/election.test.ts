@@ -14,7 +14,7 @@ function three(seed: string): { lab: ControlLab; managers: Manager[]; leader: Ma
   return { lab, managers, leader: managers.find((manager) => lab.isLeader(manager))! };
 }
 
-test('one leads; killed, it is replaced after 13 to 20 s, and never are there two', () => {
+test('a killed leader is replaced in 13 to 20 s, and there are never two', () => {
   for (const seed of ['a', 'b', 'c']) {
     const { lab, managers, leader } = three(seed);
     const leaders = (): number => managers.filter((manager) => lab.isLeader(manager)).length;
@@ -37,7 +37,7 @@ test('one leads; killed, it is replaced after 13 to 20 s, and never are there tw
   }
 });
 
-test('on SIGTERM the lease is not given back', () => {
+test('the leader doesn’t release its Lease on SIGTERM', () => {
   const { lab, managers, leader } = three('term');
   leader.process.signal('SIGTERM');
   lab.run(12);
@@ -46,7 +46,7 @@ test('on SIGTERM the lease is not given back', () => {
   expect(managers.filter((manager) => lab.isLeader(manager))).toHaveLength(1);
 });
 
-test('without a quorum the leader exits, and so does one that must look up its CA', () => {
+test('without quorum the leader exits, as does a new instance that looks up its CA', () => {
   const { lab, managers, leader } = three('quorum');
   for (const node of lab.nodes.slice(0, 2)) node.etcd!.signal('SIGKILL');
   const lostUs = lab.kernel.nowUs;
@@ -76,7 +76,7 @@ test('without a quorum the leader exits, and so does one that must look up its C
   expect(logged).toEqual([false, false, true]);
 });
 
-test('a leader that was frozen for long finds another in its place, and ends', () => {
+test('a leader that was frozen past its lease exits when it resumes', () => {
   const { lab, managers, leader } = three('frozen');
   leader.process.signal('SIGSTOP');
   lab.run(25);

@@ -39,7 +39,7 @@ const ownSlices = (): EndpointSlice[] =>
 const addresses = (): string[][] =>
   ownSlices().map(({ endpoints = [] }) => endpoints.flatMap((endpoint) => endpoint.addresses));
 
-test('a slice that somebody deletes or changes is put right', () => {
+test('a deleted or edited EndpointSlice is restored', () => {
   addPod('web-1', '10.244.1.2');
   expect(lab.request('POST', services, { body: service }).status).toBe(201);
   lab.run(1);
@@ -75,7 +75,7 @@ test('a Service gets one slice, however fast it changes', () => {
   expect(owners.filter(Boolean).sort()).toEqual(names.sort());
 });
 
-test('a pod that is over serves nobody', () => {
+test('a failed pod is removed from the slice', () => {
   addPod('web-1', '10.244.1.2');
   addPod('web-2', '10.244.1.3');
   lab.request('POST', services, { body: service });
@@ -86,7 +86,7 @@ test('a pod that is over serves nobody', () => {
   expect(addresses()).toEqual([['10.244.1.3']]);
 });
 
-test('a slice has the labels of its Service, and unready pods if that asks for them', () => {
+test('a slice copies its Service’s labels and honours publishNotReadyAddresses', () => {
   addPod('web-1', '10.244.1.2');
   setStatus('web-1', { conditions: [{ type: 'Ready', status: 'False' }] });
   lab.request('POST', services, { body: service });

@@ -6,7 +6,7 @@ const services = '/api/v1/namespaces/default/services';
 const endpoints = '/api/v1/namespaces/default/endpoints';
 const pods = '/api/v1/namespaces/default/pods';
 
-test('Endpoints name a Service’s pods, those that are not ready apart, and go with it', () => {
+test('Endpoints list ready and unready pods, and are deleted with their Service', () => {
   const lab = new ControlLab('endpoints').start();
   lab.startManager();
   lab.run(5);

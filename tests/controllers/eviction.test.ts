@@ -6,7 +6,7 @@ import { ControlLab } from './control-lab.ts';
 const KEY = 'node.kubernetes.io/unreachable';
 const taint = { key: KEY, effect: 'NoExecute' } as const;
 
-test('how long a pod may stay', () => {
+test('computes how long a pod tolerates NoExecute taints', () => {
   expect(secondsTolerated([taint], [])).toBe(0);
   expect(secondsTolerated([taint], [{ operator: 'Exists' }])).toBeUndefined();
   const short = { key: KEY, operator: 'Exists', tolerationSeconds: 60 } as const;
@@ -19,7 +19,7 @@ test('how long a pod may stay', () => {
   expect(secondsTolerated([{ key: 'own', effect: 'NoExecute' }], [equal])).toBe(0);
 });
 
-test('of a silent node pods go after 300 s; those that tolerate it stay', () => {
+test('pods on an unreachable node are evicted after 300 s, or as they tolerate', () => {
   const lab = new ControlLab('evict').start();
   lab.startManager();
   const [first] = ['n1', 'n2', 'n3'].map((name) => lab.startKubelet(name));

@@ -35,8 +35,8 @@ function remove(name: string, propagationPolicy?: string): void {
   lab.request('DELETE', `${MAPS}/${name}`, { body: { kind: 'DeleteOptions', propagationPolicy } });
 }
 
-describe('what an owner leaves behind', () => {
-  test('goes after it, and what that owned, too', () => {
+describe('a dependent', () => {
+  test('is deleted after its owner, along with its own dependents', () => {
     const child = make('child', { parent: make('parent') });
     make('grandchild', { child });
     remove('parent');
@@ -44,7 +44,7 @@ describe('what an owner leaves behind', () => {
     expect(names()).toEqual([]);
   });
 
-  test('stays while there is another owner, which it keeps', () => {
+  test('stays while another owner exists, and loses only the stale reference', () => {
     make('shared', { one: make('one'), two: make('two') });
     remove('one');
     lab.run(2);
@@ -56,15 +56,15 @@ describe('what an owner leaves behind', () => {
     expect(names()).toEqual([]);
   });
 
-  test('goes at once where the owner never was', () => {
+  test('is deleted immediately if its owner never existed', () => {
     make('lost', { nobody: 'no-such-uid' });
     lab.run(2);
     expect(names()).toEqual([]);
   });
 });
 
-describe('who deletes an owner', () => {
-  test('may want it to wait for what it owns', () => {
+describe('deleting an owner', () => {
+  test('with Foreground waits for its dependents', () => {
     make('slow', { waiting: make('waiting') }, ['example.com/hold']);
     remove('waiting', 'Foreground');
     lab.run(5);
@@ -75,7 +75,7 @@ describe('who deletes an owner', () => {
     expect(names()).toEqual([]);
   });
 
-  test('may want to keep what it owns', () => {
+  test('with Orphan keeps its dependents', () => {
     make('kept', { gone: make('gone') });
     remove('gone', 'Orphan');
     lab.run(2);
@@ -86,7 +86,7 @@ describe('who deletes an owner', () => {
   });
 });
 
-test('a pod of a node that was deleted goes within a minute and a half', () => {
+test('a pod on a deleted node is removed within 90 s', () => {
   const pods = '/api/v1/namespaces/default/pods';
   lab.startKubelet('worker-1');
   lab.run(2);

@@ -44,7 +44,7 @@ function end(phase: 'Succeeded' | 'Failed', seconds = 3): void {
   lab.run(seconds);
 }
 
-test('a job makes so many pods at a time until enough have succeeded', () => {
+test('a Job runs pods up to its parallelism until it has enough completions', () => {
   create({ completions: 3, parallelism: 2 });
   lab.run(2);
   expect(active()).toHaveLength(2);
@@ -59,7 +59,7 @@ test('a job makes so many pods at a time until enough have succeeded', () => {
   expect(reasons()).toEqual([...Array(3).fill('SuccessfulCreate'), 'Completed']);
 });
 
-test('after each failure it waits for twice as long, and past the limit it gives up', () => {
+test('the back-off doubles after each failure, and the Job fails past backoffLimit', () => {
   create({ backoffLimit: 2 });
   lab.run(2);
   const waits = [10, 20].map((seconds) => {
@@ -85,7 +85,7 @@ function failedNow(): object {
   return { phase: 'Failed', containerStatuses: [{ ...container, state: { terminated } }] };
 }
 
-test('with OnFailure the restarts of a pod count, and the pod is ended at the limit', () => {
+test('with OnFailure, restarts count towards backoffLimit and the pod is deleted', () => {
   create({ backoffLimit: 2 }, 'OnFailure');
   lab.run(2);
   const container = { name: 'c', image: 'pi', imageID: '', ready: true, restartCount: 2 };
@@ -95,7 +95,7 @@ test('with OnFailure the restarts of a pod count, and the pod is ended at the li
   expect(lab.list<Pod>(pods)).toHaveLength(0);
 });
 
-test('a job that takes too long is ended with its pods', () => {
+test('a Job past activeDeadlineSeconds fails, and its pods are deleted', () => {
   create({ activeDeadlineSeconds: 30 });
   lab.run(25);
   expect(active()).toHaveLength(1);
@@ -107,7 +107,7 @@ test('a job that takes too long is ended with its pods', () => {
   expect(lab.list<Pod>(pods)).toHaveLength(0);
 });
 
-test('the pods of an Indexed job know their numbers, and one that failed is made anew', () => {
+test('an Indexed Job gives each pod its index, and retries a failed index', () => {
   create({ completions: 3, parallelism: 3, completionMode: 'Indexed' });
   lab.run(2);
   const indexes = (): (string | undefined)[] =>
@@ -126,7 +126,7 @@ test('the pods of an Indexed job know their numbers, and one that failed is made
   expect(conditions()).toContain('Complete=True');
 });
 
-test('a suspended job has no pods, and these do not count as failed', () => {
+test('suspending a Job deletes its pods without counting them as failed', () => {
   create({ parallelism: 2, completions: 2 });
   lab.run(2);
   patch(`${jobs}/pi`, { spec: { suspend: true } });
@@ -161,7 +161,7 @@ test.each([
   expect(reasons()).toContain('DeadlineExceeded');
 });
 
-test('a finished job with a time to live is deleted after it, with its pods', () => {
+test('a finished Job and its pods are deleted after ttlSecondsAfterFinished', () => {
   create({ ttlSecondsAfterFinished: 20 });
   lab.run(2);
   end('Succeeded', 15);
@@ -171,7 +171,7 @@ test('a finished job with a time to live is deleted after it, with its pods', ()
   expect(lab.list<Pod>(pods)).toHaveLength(0);
 });
 
-test('without a controller manager nothing is counted, and the next one counts all once', () => {
+test('pods that finish while the controller manager is down are counted once', () => {
   create({ completions: 4, parallelism: 2 });
   lab.run(2);
   manager.process.signal('SIGKILL');
@@ -184,7 +184,7 @@ test('without a controller manager nothing is counted, and the next one counts a
   expect(active()).toHaveLength(2);
 });
 
-test.each([0, 1, 2, 3, 4, 5, 6, 7])('a pod counts once, whenever the manager dies (%s)', (at) => {
+test.each([0, 1, 2, 3, 4, 5, 6, 7])('a pod counts once if the manager is killed (%s)', (at) => {
   create({ completions: 2 });
   lab.run(2);
   for (const pod of active()) tell(pod, { phase: 'Succeeded' });
@@ -195,7 +195,7 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7])('a pod counts once, whenever the manager die
   expect(get().status).toMatchObject({ succeeded: 1, active: 1, uncountedTerminatedPods: {} });
 });
 
-test('pods of a deleted job go with it', () => {
+test('deleting a Job deletes its pods', () => {
   create({ parallelism: 2, completions: 2 });
   lab.run(2);
   lab.request('DELETE', `${jobs}/pi`, { body: { propagationPolicy: 'Background' } });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ControlLab } from './control-lab.ts';
 
-test('a deleted namespace goes with all that lives in it, once somebody works', () => {
+test('a deleted namespace is emptied and removed once the controller runs', () => {
   const lab = new ControlLab('namespace').start();
   lab.request('POST', '/api/v1/namespaces', { body: { metadata: { name: 'shop' } } });
   const maps = '/api/v1/namespaces/shop/configmaps';
@@ -21,7 +21,7 @@ test('a deleted namespace goes with all that lives in it, once somebody works', 
   expect(phase()).toContain('"reason":"NotFound"');
 });
 
-test('pods go first, and the namespace says what it waits for', () => {
+test('pods are deleted first, and the namespace reports what remains', () => {
   const lab = new ControlLab('namespace with a pod').start();
   lab.startManager();
   lab.request('POST', '/api/v1/namespaces', { body: { metadata: { name: 'shop' } } });

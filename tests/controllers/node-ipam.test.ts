@@ -13,7 +13,7 @@ function rangeOf(lab: ControlLab, name: string): string | undefined {
   return podCIDR;
 }
 
-test('nodes get their ranges as they come, and a new manager knows them', () => {
+test('nodes get pod CIDRs in order, and keep them across a controller restart', () => {
   const lab = new ControlLab('ranges').start();
   const manager = lab.startManager(lab.node, ...flags('10.244.0.0/16'));
   lab.run(5);
@@ -39,7 +39,7 @@ test('nodes get their ranges as they come, and a new manager knows them', () => 
   ]);
 });
 
-test('where all parts are taken a node waits until another is deleted', () => {
+test('when no CIDR is free, a node waits until another is deleted', () => {
   const lab = new ControlLab('few ranges').start();
   lab.startManager(lab.node, ...flags('10.244.0.0/23'));
   lab.run(5);
@@ -55,7 +55,7 @@ test('where all parts are taken a node waits until another is deleted', () => {
   expect(rangeOf(lab, 'n3')).toBe('10.244.0.0/24');
 });
 
-test('without its flag nodes get none', () => {
+test('nodes get no pod CIDR without --allocate-node-cidrs', () => {
   const lab = new ControlLab('no ranges').start();
   lab.startManager();
   lab.startKubelet('n1');
@@ -63,7 +63,7 @@ test('without its flag nodes get none', () => {
   expect(rangeOf(lab, 'n1')).toBeUndefined();
 });
 
-test('flags', () => {
+test('parses and validates the CIDR flags', () => {
   const parse = (...words: string[]) => parseFlags(['kube-controller-manager', ...words]);
   expect(parse(...flags('10.244.0.0/16'), '--node-cidr-mask-size=26')).toMatchObject({
     nodeRanges: { cluster: { address: '10.244.0.0', prefixLength: 16 }, prefixLength: 26 },

@@ -18,7 +18,7 @@ function loseWorker(): SmallCluster {
   return cluster;
 }
 
-test('a node that is silent for 50 seconds turns Unknown, and is tainted', () => {
+test('a node with no heartbeat for 50 s turns Unknown and is tainted', () => {
   const cluster = loseWorker();
   let seconds = 0;
   while (readyOf(nodeOf(cluster, 'worker-1'))?.status === 'True' && seconds < 90) seconds++;
@@ -55,7 +55,7 @@ test('a node that comes back is ready and untainted', () => {
   expect(node.spec?.taints ?? []).toEqual([]);
 });
 
-test('a leader that cannot renew its lease ends with 1, and is started again', () => {
+test('a leader that can’t renew its Lease exits with code 1', () => {
   const cluster = new SmallCluster();
   cluster.run(40);
   const leader = cluster.process('kube-controller-manager')!;

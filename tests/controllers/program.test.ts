@@ -26,7 +26,7 @@ function ask(lab: ControlLab, path: string): HttpResponse | undefined {
   return answer;
 }
 
-test('it tells that it is well, and nothing else to those it does not know', () => {
+test('serves health checks to anonymous clients, but not /metrics', () => {
   const lab = new ControlLab('health').start();
   lab.startManager();
   lab.run(5);
@@ -69,7 +69,7 @@ healthz check passed
   expect(ask(lab, '/metrics')?.body).toContain(why);
 });
 
-test('flags', () => {
+test('parses flags, and rejects arguments and missing values', () => {
   const parse = (...words: string[]) => parseFlags(['kube-controller-manager', ...words]);
   const problem = '"kube-controller-manager" does not take any arguments, got ["now"]';
   expect(parse('now')).toEqual({ problem });
@@ -80,7 +80,7 @@ test('flags', () => {
   });
 });
 
-test('its Lease says how long the flags let a holder be silent', () => {
+test('the leader election flags set the Lease’s name, namespace and duration', () => {
   const lab = new ControlLab('times').start();
   const body = {
     metadata: { name: 'lock' },
@@ -101,7 +101,7 @@ test('its Lease says how long the flags let a holder be silent', () => {
 test.each([
   ['--leader-elect-lease-duration=10s', 'leaseDuration must be greater than renewDeadline'],
   ['--leader-elect-retry-period=9s', 'renewDeadline must be greater than retryPeriod*JitterFactor'],
-])('with %s no election can be held', (flag, why) => {
+])('panics on the invalid timing %s', (flag, why) => {
   const lab = new ControlLab('no times').start();
   const { log, process } = lab.startManager(lab.node, flag);
   lab.run(5);
@@ -109,7 +109,7 @@ test.each([
   expect(log.text).toContain(`panic: ${why}\n`);
 });
 
-test('without its kubeconfig, or where its port is taken, it ends with 1', () => {
+test('exits with code 1 if its kubeconfig is missing or its port is in use', () => {
   const lab = new ControlLab('faults').start();
   const first = lab.startManager(lab.node, '--leader-elect=false');
   lab.run(3);

@@ -12,7 +12,7 @@ function certificateIn(lab: ControlLab, namespace: string): string | undefined {
   return maps.find(({ metadata }) => metadata.name === NAME)?.data?.['ca.crt'];
 }
 
-test('each namespace has the authority in a ConfigMap, and has it back when it is lost', () => {
+test('every namespace gets kube-root-ca.crt, restored if edited or deleted', () => {
   const lab = new ControlLab('root ca').start();
   const wanted = encodeCertificate(authority);
   lab.startManager();
@@ -39,7 +39,7 @@ test('each namespace has the authority in a ConfigMap, and has it back when it i
   expect(lab.request('GET', '/api/v1/namespaces/shop').status).toBe(404);
 });
 
-test('a flag names the file with the authority, and the program ends without it', () => {
+test('the controller manager exits if --root-ca-file doesn’t exist', () => {
   const lab = new ControlLab('root ca file').start();
   const path = '/pki/none.crt';
   const { log, process } = lab.startManager(lab.node, `--root-ca-file=${path}`);

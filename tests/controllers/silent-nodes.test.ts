@@ -26,7 +26,7 @@ function toldOf(lab: ControlLab, name: string): string[] {
     .map(({ reason, message }) => `${reason}: ${message}`);
 }
 
-test('one of three falls silent, and speaks again', () => {
+test('a node that stops sending heartbeats is tainted, and recovers when they resume', () => {
   const { lab, kubelets } = started('one of three', ['n1', 'n2', 'n3']);
   expect(toldOf(lab, 'n1')).toEqual([
     'RegisteredNode: Node n1 event: Registered Node n1 in Controller',
@@ -61,7 +61,7 @@ test('one of three falls silent, and speaks again', () => {
   );
 });
 
-test('a pod that could not be marked is marked at the next look', () => {
+test('marking a pod unready is retried after an API error', () => {
   let refusals = 0;
   const refusing: Filter = {
     name: 'refusing',
@@ -85,7 +85,7 @@ test('a pod that could not be marked is marked at the next look', () => {
   expect(lab.list<Pod>(pods)[0]?.status?.conditions).toMatchObject([{ status: 'False' }]);
 });
 
-test('a kubelet that says it is not ready gets the other taint', () => {
+test('a NotReady node is tainted not-ready, then unreachable if heartbeats stop', () => {
   const { lab, kubelets } = started('not ready', ['n1', 'n2', 'n3']);
   kubelets[0]!.status = 'False';
   lab.run(25);
@@ -96,7 +96,7 @@ test('a kubelet that says it is not ready gets the other taint', () => {
   expect(lab.taints('n1')).toEqual([`${UNREACHABLE}:NoExecute`, `${UNREACHABLE}:NoSchedule`]);
 });
 
-test('as recorded: the only node has no Lease, and reported nothing but Ready', () => {
+test('matches a real cluster for a lone node with no Lease and only a Ready condition', () => {
   const lab = new ControlLab('recorded').start();
   lab.startManager();
   lab.run(5);
@@ -119,7 +119,7 @@ test('as recorded: the only node has no Lease, and reported nothing but Ready', 
   expect(lab.taints('n1')).toEqual([`${UNREACHABLE}:NoSchedule`]);
 });
 
-test('where all fall silent no pod is driven out, and all begin anew when one speaks', () => {
+test('evictions stop while all nodes are unreachable, and resume when one recovers', () => {
   const { lab, kubelets } = started('all', ['n1', 'n2']);
   for (const kubelet of kubelets) kubelet.isAlive = false;
   lab.run(120);
@@ -134,7 +134,7 @@ test('where all fall silent no pod is driven out, and all begin anew when one sp
   expect(lab.taints('n2')).toEqual([`${UNREACHABLE}:NoExecute`, `${UNREACHABLE}:NoSchedule`]);
 });
 
-test('two silent nodes of three are both given up', () => {
+test('two unreachable nodes out of three both get the NoExecute taint', () => {
   const { lab, kubelets } = started('two of three', ['n1', 'n2', 'n3']);
   for (const kubelet of kubelets.slice(0, 2)) kubelet.isAlive = false;
   lab.run(90);
@@ -142,7 +142,7 @@ test('two silent nodes of three are both given up', () => {
   for (const name of ['n1', 'n2']) expect(lab.taints(name)).toEqual(both);
 });
 
-test('of a small zone that is mostly silent, nodes keep their pods', () => {
+test('a small zone that is mostly unreachable gets no NoExecute taints', () => {
   const { lab, kubelets } = started('mostly', ['n1', 'n2', 'n3', 'n4', 'n5']);
   for (const kubelet of kubelets.slice(0, 3)) kubelet.isAlive = false;
   lab.run(90);
@@ -151,7 +151,7 @@ test('of a small zone that is mostly silent, nodes keep their pods', () => {
   expect(lab.taints('n4')).toEqual([]);
 });
 
-test('nodes are given up one in ten seconds', () => {
+test('NoExecute taints are added to one node every 10 s', () => {
   const { lab, kubelets } = started('rate', ['n1', 'n2', 'n3', 'n4', 'n5']);
   for (const kubelet of kubelets.slice(0, 2)) kubelet.isAlive = false;
   const tainted = (): number =>

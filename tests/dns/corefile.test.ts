@@ -3,7 +3,7 @@ import { candidatesFor, parseResolverConfig } from '../../labs/cluster/net/dns/r
 import { parseCorefile } from '../../labs/cluster/dns/corefile.ts';
 
 describe('a Corefile', () => {
-  it('has blocks of plugins, which see a question in an order of their own', () => {
+  it('is parsed into server blocks, with plugins sorted into execution order', () => {
     const text = [
       ...['# names\r', '.:53 example.org:1053 {\r', '  forward . 10.0.0.1', '  log'],
       ...['  cache 30 {', '    disable success a.b', '  }', '}', ''],
@@ -22,7 +22,7 @@ describe('a Corefile', () => {
     ]);
   });
 
-  it('is refused with the place of the mistake', () => {
+  it('is rejected with the line number of the error', () => {
     expect(parseCorefile('.:53 {\n  lgo\n}\n', '/etc/coredns/Corefile')).toBe(
       "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'lgo'",
     );
@@ -32,7 +32,7 @@ describe('a Corefile', () => {
   });
 });
 
-describe('a name', () => {
+describe('a DNS name', () => {
   const config = parseResolverConfig(
     [
       'nameserver 10.96.0.10',
@@ -41,7 +41,7 @@ describe('a name', () => {
     ].join('\n'),
   );
 
-  it('is tried with each ending first where it has few dots', () => {
+  it('with fewer than ndots dots is tried with each search domain first', () => {
     expect(candidatesFor('example.com', config)).toEqual([
       'example.com.default.svc.cluster.local.',
       'example.com.svc.cluster.local.',
@@ -57,11 +57,11 @@ describe('a name', () => {
     expect(candidatesFor(name, config)[0]).toBe(first);
   });
 
-  it('is whole with a dot at its end', () => {
+  it('with a trailing dot skips the search domains', () => {
     expect(candidatesFor('example.com.', config)).toEqual(['example.com.']);
   });
 
-  it('is tried as it is first where it has enough dots', () => {
+  it('with at least ndots dots is tried as an absolute name first', () => {
     const plain = parseResolverConfig('nameserver 10.0.0.1\nsearch lab\n');
     expect(candidatesFor('web.default', plain)).toEqual(['web.default.', 'web.default.lab.']);
   });

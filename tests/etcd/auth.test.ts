@@ -37,7 +37,7 @@ const permission = (permType: Permission['permType'], key: string, range_end = '
 });
 
 describe('permissions', () => {
-  it('cover a range together, if nothing is left out between them', () => {
+  it('combine to cover a range only if they leave no gap', () => {
     const two = [permission('READ', 'a', 'c'), permission('READWRITE', 'c', 'e')];
     expect(isCovered(two, 'READ', { key: 'a', range_end: 'e' })).toBe(true);
     expect(isCovered(two, 'WRITE', { key: 'a', range_end: 'e' })).toBe(false);
@@ -47,7 +47,7 @@ describe('permissions', () => {
     expect(isCovered(gap, 'READ', { key: 'd' })).toBe(true);
   });
 
-  it('of one key are of that key alone, and open ones have no end', () => {
+  it('cover either a single key or an open-ended range', () => {
     expect(isCovered([permission('READ', 'a')], 'READ', { key: 'a' })).toBe(true);
     expect(isCovered([permission('READ', 'a')], 'READ', { key: 'a', range_end: 'b' })).toBe(false);
     const open = [permission('READ', 'm', '\0')];
@@ -57,7 +57,7 @@ describe('permissions', () => {
 });
 
 describe('users and roles', () => {
-  it('are refused in the words of etcd', () => {
+  it('reject invalid changes with etcd’s errors', () => {
     const auth = new AuthStore();
     expect(auth.apply({ auth_enable: {} })).toBe('rootUserNotExist');
     auth.apply({ auth_user_add: { name: 'root' } });
@@ -70,7 +70,7 @@ describe('users and roles', () => {
     expect(auth.apply({ auth_user_delete: { name: 'root' } })).toBe('invalidAuthMgmt');
   });
 
-  it('lose their tokens with the password, and when they go', () => {
+  it('lose their tokens on a password change or deletion', () => {
     const auth = new AuthStore();
     for (const name of ['alice', 'bob']) {
       auth.apply({ auth_user_add: { name } });
@@ -83,7 +83,7 @@ describe('users and roles', () => {
     expect(auth.tokens.userOf('bob.1')).toBeUndefined();
   });
 
-  it('make a request of an older revision void', () => {
+  it('reject a request made at an older auth revision', () => {
     const auth = new AuthStore();
     for (const name of ['root', 'alice']) auth.apply({ auth_user_add: { name } });
     auth.apply({ auth_user_grant_role: { user: 'root', role: 'root' } });
@@ -96,10 +96,10 @@ describe('users and roles', () => {
   });
 });
 
-describe('a cluster that asks who one is', () => {
+describe('a cluster with authentication enabled', () => {
   const denied = 'Error: etcdserver: permission denied\n';
 
-  it('lets a user do what the roles say, through any member', () => {
+  it('enforces a user’s roles on every member', () => {
     const cluster = withAlice('alice');
     const alice = 'etcdctl --user alice:pw';
     expect(run(cluster, `${alice} put app/x 1; ${alice} get app/ --prefix`)).toBe('OK\napp/x\n1\n');
@@ -117,7 +117,7 @@ describe('a cluster that asks who one is', () => {
     expect(run(cluster, 'curl -s http://127.0.0.1:23791/health')).toContain('"health":"true"');
   });
 
-  it('forgets tokens with the password, and asks nobody once it is told not to', () => {
+  it('rejects an old password, and needs no login after auth disable', () => {
     const cluster = withAlice('forgets');
     const root = 'etcdctl --user root:rootpw';
     expect(run(cluster, `echo new | ${root} user passwd alice --interactive=false`)).toBe(
@@ -130,7 +130,7 @@ describe('a cluster that asks who one is', () => {
     );
   });
 
-  it('keeps users, roles and leases that run out over a restart', () => {
+  it('keeps users and roles across a restart, and still expires leases', () => {
     const cluster = withAlice('restart');
     const alice = 'etcdctl --user alice:pw';
     run(cluster, `L=$(${alice} lease grant 3 | cut -d' ' -f2); ${alice} put app/l 1 --lease=$L`);

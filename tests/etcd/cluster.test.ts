@@ -39,7 +39,7 @@ function ask(cluster: TestCluster, member: TestMember, path: string): HttpRespon
 }
 
 describe('three members', () => {
-  it('elect one leader, with the log lines of etcd in their order', () => {
+  it('elect one leader, and log etcd’s messages in order', () => {
     const cluster = started('one');
     const { leader } = cluster;
     expect(cluster.followers()).toHaveLength(2);
@@ -60,7 +60,7 @@ describe('three members', () => {
     expect(cluster.kernel.panics).toEqual([]);
   });
 
-  it('keep what was written, whichever member is asked', () => {
+  it('return a written value from every member', () => {
     const cluster = started('two');
     expect(run(cluster, 'put foo bar')).toMatchObject({ stdout: 'OK\n', stderr: '', code: 0 });
     for (const member of cluster.members) {
@@ -71,7 +71,7 @@ describe('three members', () => {
     expect(views).toEqual([2, 2, 2]);
   });
 
-  it('are the same twice for the same seed', () => {
+  it('behave identically for the same seed', () => {
     const hashes = [0, 1].map(() => {
       const cluster = started('same');
       run(cluster, 'put a b');
@@ -80,7 +80,7 @@ describe('three members', () => {
     expect(hashes[0]).toBe(hashes[1]);
   });
 
-  it('go on with one follower dead; looking at it takes 5 s', () => {
+  it('keep working with one follower down, whose status times out after 5 s', () => {
     const cluster = started('three');
     const [dead] = cluster.followers();
     dead!.process!.signal('SIGKILL');
@@ -94,7 +94,7 @@ describe('three members', () => {
     expect(status.stderr.endsWith(failed)).toBe(true);
   });
 
-  it('stop with two dead: no writes, no linearizable reads, but serializable ones', () => {
+  it('serve only serializable reads when two are down', () => {
     const cluster = started('four');
     run(cluster, 'put foo 1');
     const alive = cluster.leader!;
@@ -131,7 +131,7 @@ describe('three members', () => {
     expect(cluster.kernel.panics).toEqual([]);
   });
 
-  it('a read that waits for a leader longer is told so every 7 s', () => {
+  it('time out a read every 7 s while there is no leader', () => {
     const cluster = started('five');
     const alive = cluster.leader!;
     for (const member of cluster.followers()) member.process!.signal('SIGKILL');
@@ -143,7 +143,7 @@ describe('three members', () => {
     expect(result.seconds).toBeCloseTo(16, 1);
   });
 
-  it('a write sent to a follower as the leader dies is lost, and says so after 7 s', () => {
+  it('time out a write sent to a follower as the leader dies, after 7 s', () => {
     const cluster = started('six');
     const [follower] = cluster.followers();
     const url = urlOf(cluster, follower!);
@@ -155,7 +155,7 @@ describe('three members', () => {
 });
 
 describe('a member', () => {
-  it('finds everything again after a loss of power', () => {
+  it('recovers its data after a power loss', () => {
     const cluster = started('seven');
     run(cluster, 'put foo bar');
     for (const { machine } of cluster.members) machine.powerOff();
@@ -165,7 +165,7 @@ describe('a member', () => {
     expect(run(cluster, 'get foo').stdout).toBe('foo\nbar\n');
   });
 
-  it('hands leadership over on SIGTERM, in under 50 ms, and ends by it', () => {
+  it('transfers leadership within 50 ms of SIGTERM, then exits', () => {
     const cluster = started('eight');
     const old = cluster.leader!;
     const startUs = cluster.kernel.nowUs;
@@ -178,7 +178,7 @@ describe('a member', () => {
     expect(old.log.trim().split('\n').at(-1)).toContain('"msg":"closed etcd server"');
   });
 
-  it('cut off from the others steps down, and follows again when it is back', () => {
+  it('steps down as leader when partitioned, and rejoins as a follower', () => {
     const cluster = started('nine');
     const old = cluster.leader!;
     const setCut = (isCut: boolean): void => {
@@ -201,7 +201,7 @@ describe('a member', () => {
     expect(cluster.view(old)).toMatchObject({ role: 'follower', term: cluster.view(next!)!.term });
   });
 
-  it('tells watchers each change once, across the loss of the member that serves them', () => {
+  it('can fail without watchers missing or repeating an event', () => {
     const cluster = started('ten');
     const argv = ['etcdctl', 'watch', '--prefix', 'k'];
     const watch = cluster.spawn(etcdctl, argv, { env: { ETCDCTL_ENDPOINTS } });
@@ -218,7 +218,7 @@ describe('a member', () => {
     expect(watch.out.text).toBe(expected);
   });
 
-  it('refuses flags as etcd does', () => {
+  it('rejects invalid flags as etcd does', () => {
     const cluster = new TestCluster('eleven', etcdctlPrograms, 'hosts');
     const [member] = cluster.members;
     const etcd = member!.machine.programs.get('/usr/bin/etcd')!;
@@ -230,7 +230,7 @@ describe('a member', () => {
     expect(cluster.run(etcd, ['etcd', '--version']).stdout).toContain('etcd Version: 3.5.30\n');
   });
 
-  it('take as large a transaction as they are told to', () => {
+  it('enforces --max-txn-ops', () => {
     const puts = 'put a 1\nput b 1\nput c 1\n';
     const outcome = (flags: readonly string[]): RunResult => {
       const cluster = new TestCluster('txn', etcdctlPrograms, 'hosts', { flags });
@@ -247,7 +247,7 @@ describe('a member', () => {
 });
 
 describe('the client', () => {
-  it('repeats a read on another member, and never a write that was sent', () => {
+  it('retries a read on another member when one dies', () => {
     const cluster = started('twelve');
     const answers: string[] = [];
     const lines: string[] = [];

@@ -24,7 +24,7 @@ function run(cluster: TestCluster, line: string, stdin = ''): string {
 }
 
 describe('etcdctl lock', () => {
-  it('lets one after the other have it, in the order in which they came', () => {
+  it('grants the lock to one client at a time, in request order', () => {
     const cluster = started('lock');
     const waiting = [1, 2, 3].map((nth) => {
       const one = spawn(cluster, `etcdctl lock job -- bash -c 'echo ${nth}; sleep 2'`);
@@ -41,7 +41,7 @@ describe('etcdctl lock', () => {
     expect(run(cluster, 'etcdctl get job --prefix --keys-only')).toBe('');
   });
 
-  it('is free again when its holder is killed, as soon as the lease ends', () => {
+  it('releases a killed holder’s lock when its lease expires', () => {
     const cluster = started('killed');
     const holder = spawn(cluster, 'exec etcdctl lock job --ttl=5');
     cluster.runFor(1);
@@ -55,7 +55,7 @@ describe('etcdctl lock', () => {
     expect(next.out.text).toBe('mine\n');
   });
 
-  it('gives the command the key, and ends as the command does', () => {
+  it('passes ETCD_LOCK_KEY to the command, and returns its exit code', () => {
     const cluster = started('status');
     const line = `etcdctl lock job -- bash -c 'echo $ETCD_LOCK_KEY; exit 7'; echo $?`;
     expect(run(cluster, line)).toMatch(/^job\/[0-9a-f]+\n7\nError: exit status 7\n$/);
@@ -65,7 +65,7 @@ describe('etcdctl lock', () => {
 });
 
 describe('etcdctl elect', () => {
-  it('has one leader, whom others see, and the next one when it resigns', () => {
+  it('elects one leader, then the next when it resigns, and notifies observers', () => {
     const cluster = started('elect');
     const observer = spawn(cluster, 'exec etcdctl elect -l e');
     const first = spawn(cluster, 'exec etcdctl elect e one');
@@ -86,7 +86,7 @@ describe('etcdctl elect', () => {
 });
 
 describe('etcdctl watch', () => {
-  it('takes orders on standard input', () => {
+  it('reads commands from stdin with -i', () => {
     const cluster = started('interactive');
     const lines = 'watch a\nwatch b --prefix --prev-kv\nprogress\nfrob\n\n';
     const watching = spawn(cluster, `(printf '${lines}'; sleep 9) | etcdctl watch -i`);

@@ -22,7 +22,7 @@ function started(seed: string): TestCluster {
 }
 
 describe('SHA-256', () => {
-  it('is that of everybody else, whatever the length', () => {
+  it('matches node:crypto for lengths around the block boundaries', () => {
     for (const length of [0, 1, 55, 56, 63, 64, 65, 1_000]) {
       const text = 'etcd'.repeat(length).slice(0, length);
       const wanted = createHash('sha256').update(text).digest().toString('latin1');
@@ -32,7 +32,7 @@ describe('SHA-256', () => {
 });
 
 describe('a snapshot', () => {
-  it('is fetched from one member, and is the same from each', () => {
+  it('has the same hash and revision from every member', () => {
     const cluster = started('same');
     run(cluster, 'etcdctl put a 1; etcdctl put b 2; etcdctl del a; etcdctl lease grant 60');
     cluster.runFor(0.5);
@@ -48,7 +48,7 @@ describe('a snapshot', () => {
     expect(run(cluster, 'stat -c %s later.db')).toBe(`${20_480 + 32}\n`);
   });
 
-  it('is had of a member without a leader too', () => {
+  it('can be saved from a member that has no leader, but not a dead one', () => {
     const cluster = started('alone');
     const [first] = cluster.members;
     for (const other of cluster.members.slice(1)) other.process!.signal('SIGKILL');
@@ -60,7 +60,7 @@ describe('a snapshot', () => {
     expect(late).toContain("cannot access 't.db*'");
   });
 
-  it('is told from what is none', () => {
+  it('that is missing or invalid is reported, as are extra arguments', () => {
     const cluster = started('none');
     expect(run(cluster, 'etcdutl snapshot status nowhere')).toBe(
       'Error: stat nowhere: no such file or directory\n',
@@ -75,7 +75,7 @@ describe('a snapshot', () => {
   });
 });
 
-describe('a cluster that is restored', () => {
+describe('a restored cluster', () => {
   /** Stops every member, replaces its data directory from the snapshot, and restarts it. */
   function restore(cluster: TestCluster, flags = ''): void {
     for (const { process } of cluster.members) process!.signal('SIGKILL');
@@ -93,7 +93,7 @@ describe('a cluster that is restored', () => {
     cluster.runFor(5);
   }
 
-  it('has the keys, leases and users of the snapshot, and nothing that came after it', () => {
+  it('has the snapshot’s keys, leases and users, and no later writes', () => {
     const cluster = started('restored');
     const lease = /lease (\w+)/.exec(run(cluster, 'etcdctl lease grant 300'))![1]!;
     run(cluster, `etcdctl put a 1; etcdctl put a 2; etcdctl put b 1 --lease=${lease}`);
@@ -129,7 +129,7 @@ describe('a cluster that is restored', () => {
     expect(run(cluster, 'etcdctl get a')).toBe('a\n1\n');
   });
 
-  it('goes on beyond the revisions that clients have seen, if it is told to', () => {
+  it('skips ahead with --bump-revision and --mark-compacted', () => {
     const cluster = started('bumped');
     run(cluster, 'etcdctl put a 1; etcdctl put b 1; etcdctl del b');
     cluster.runFor(0.5);
@@ -141,7 +141,7 @@ describe('a cluster that is restored', () => {
     expect(run(cluster, 'etcdctl get a; etcdctl get b; etcdctl put a 2')).toBe('a\n1\nOK\n');
   });
 
-  it('is not made of a file that was changed, nor over another member', () => {
+  it('can’t be made from a corrupt snapshot, or in a non-empty data directory', () => {
     const cluster = started('refused');
     run(cluster, 'etcdctl snapshot save s.db');
     const restoreTo = (file: string): string =>

@@ -78,9 +78,9 @@ function simulatedMedians(row: Row): number[] {
   );
 }
 
-describe('a killed leader is replaced as fast as the recordings say', () => {
+describe('failover after a leader is killed takes as long as in real etcd', () => {
   for (const row of kills) {
-    it(`${row.what}: the recorded median is one of those that are likely`, () => {
+    it(`${row.what}: the recorded median is within the simulated interval`, () => {
       const medians = simulatedMedians(row).toSorted((a, b) => a - b);
       const tail = Math.floor((MEDIANS * OUTSIDE_PERCENT) / 200);
       const recorded = median(row.recorded);
@@ -90,7 +90,7 @@ describe('a killed leader is replaced as fast as the recordings say', () => {
   }
 });
 
-it('a leader that is asked to go hands over in a few milliseconds', () => {
+it('a leader hands over within 50 ms of SIGTERM', () => {
   const row = { what: '', signal: 'SIGTERM', heartbeatMs: 100, electionMs: 1_000 } as const;
   for (let seed = 1; seed <= (isDeep ? 1_000 : 20); seed++) {
     expect(electionTime(row, seed)).toBeLessThan(0.05);

@@ -3,12 +3,12 @@ import { parseFlags } from '../../labs/cluster/etcd/flags.ts';
 import { clusterIdOf, initialMembers } from '../../labs/cluster/etcd/membership/membership.ts';
 import { sha1IdOfText } from '../../labs/cluster/etcd/membership/sha1.ts';
 
-it('hashes as SHA-1 does', () => {
+it('derives IDs from the SHA-1 hash', () => {
   expect(sha1IdOfText('abc')).toBe('a9993e364706816a');
   expect(sha1IdOfText('a'.repeat(64))).toBe('98ba824b5c1642');
 });
 
-it('gives the ids that the real cluster of the recordings had', () => {
+it('computes the same member and cluster IDs as real etcd', () => {
   const peers = [0, 1, 2].map((at) => `etcd-${at}=http://127.0.0.1:${23_801 + at}`).join(',');
   const config = parseFlags(
     [

@@ -27,7 +27,7 @@ function grant(cluster: TestCluster, seconds: number): string {
 }
 
 describe('a lessor', () => {
-  it('counts only while it is the primary, and anew when it becomes that', () => {
+  it('expires leases only while primary, and restarts their TTLs on promotion', () => {
     let nowUs = 0;
     const lessor = new Lessor({ ttlMin: 2, nowUs: () => nowUs });
     lessor.grant('a', 1);
@@ -45,7 +45,7 @@ describe('a lessor', () => {
     expect(lessor.nextEndUs).toBe(Infinity);
   });
 
-  it('loses a key to a later lease, to a put without one and to a deletion', () => {
+  it('detaches a key that is put with another lease or none, or is deleted', () => {
     const store = new Store();
     for (const id of ['a', 'b']) store.leases.grant(id, 10);
     const keysOf = (id: string): string[] => [...store.leases.lookup(id)!.keys];
@@ -66,8 +66,8 @@ describe('a lessor', () => {
   });
 });
 
-describe('leases of three members', () => {
-  it('end half a second late at most, with their keys, on all members at one revision', () => {
+describe('leases in a three-member cluster', () => {
+  it('expire at most 0.5 s late, and delete their keys in one revision', () => {
     const cluster = started('one');
     const id = grant(cluster, 3);
     run(cluster, `put b 1 --lease=${id}`);
@@ -81,7 +81,7 @@ describe('leases of three members', () => {
     expect(run(cluster, 'lease list')).toBe('found 0 leases\n');
   });
 
-  it('are renewed and looked at through any member, by the leader alone', () => {
+  it('can be renewed and queried through any member', () => {
     const cluster = started('two');
     const id = grant(cluster, 10);
     cluster.runFor(6);
@@ -93,7 +93,7 @@ describe('leases of three members', () => {
     expect(run(cluster, `lease timetolive ${id}`, cluster.leader)).toBe(`${granted}(9s)\n`);
   });
 
-  it('last their whole length again, and an election more, under a new leader', () => {
+  it('get their full TTL plus an election timeout under a new leader', () => {
     const cluster = started('three');
     const id = grant(cluster, 5);
     run(cluster, `put k v --lease=${id}`);
@@ -108,7 +108,7 @@ describe('leases of three members', () => {
     expect(run(cluster, 'get k', survivor)).toBe('');
   });
 
-  it('do not end on an old word of a leader that lost its place and won it back', () => {
+  it('aren’t revoked by a re-elected leader’s expiry check from its old term', () => {
     const cluster = started('six');
     const id = grant(cluster, 3);
     run(cluster, `put k v --lease=${id}`);
@@ -153,7 +153,7 @@ describe('leases of three members', () => {
     expect(run(cluster, 'get k')).toBe('');
   });
 
-  it('are kept alive by a client, which says so when they are gone', () => {
+  it('stay alive under keep-alive, which exits once they are revoked', () => {
     const cluster = started('five');
     const id = grant(cluster, 3);
     const env = { ETCDCTL_ENDPOINTS: 'http://etcd-1:2379,http://etcd-2:2379' };

@@ -118,7 +118,7 @@ const addresses = ([client, peer]: readonly [string, string]): string[] => [
   ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
 ];
 
-describe('what a member logs is what real members log', () => {
+describe('a member’s log matches real etcd’s', () => {
   it('when the cluster starts, and a follower is killed and comes back', () => {
     const run = new Recording();
     const { leader, cluster } = run;
@@ -204,7 +204,7 @@ describe('what a member logs is what real members log', () => {
     tend('alarm disarm', 'etcdctl alarm disarm');
   });
 
-  it('when a member makes a cluster of its own', () => {
+  it('when a member restarts with --force-new-cluster', () => {
     const run = new Recording();
     const { cluster } = run;
     const follower = cluster.followers()[0]!;
@@ -217,7 +217,7 @@ describe('what a member logs is what real members log', () => {
     checkLog('force-new-cluster: follower', log);
   });
 
-  it('when it can not start', () => {
+  it('when it fails to start', () => {
     const run = new Recording();
     const own = addresses(NEW);
     const fresh = ['--name', 'etcd-9', '--data-dir', '/fresh'];

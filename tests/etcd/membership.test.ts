@@ -56,7 +56,7 @@ function add(cluster: TestCluster, at: number, how = ''): TestMember {
 }
 
 describe('a member that joins', () => {
-  it('gets the log, its name and a vote', () => {
+  it('replicates the log, publishes its name and becomes a voter', () => {
     const cluster = settled('join');
     run(cluster, 'put before 1');
     const newcomer = add(cluster, 3);
@@ -73,7 +73,7 @@ describe('a member that joins', () => {
     expect(cluster.kernel.panics).toEqual([]);
   });
 
-  it('may be known to the cluster by a name, and to itself by its address', () => {
+  it('can be added by hostname and advertise its IP address', () => {
     const cluster = settled('names');
     cluster.client.files.append('/etc/hosts', '127.0.0.1 newcomer\n');
     const named = peerUrl(3).replace('127.0.0.1', 'newcomer');
@@ -83,7 +83,7 @@ describe('a member that joins', () => {
     expect(cluster.view(newcomer)?.role).toBe('follower');
   });
 
-  it('is refused where it and the cluster do not know the same members', () => {
+  it('exits if its --initial-cluster doesn’t match the cluster’s members', () => {
     const cluster = settled('mismatch');
     const printed = run(cluster, `member add etcd-3 --peer-urls=${peerUrl(3)}`).stdout;
     const wrong = printed.replace(`,etcd-2=${peerUrl(2)}`, '').replace(`etcd-2=${peerUrl(2)},`, '');
@@ -94,7 +94,7 @@ describe('a member that joins', () => {
     expect(newcomer.log).toContain('member count is unequal');
   });
 
-  it('is refused where nobody answers', () => {
+  it('exits if no peer responds', () => {
     const cluster = settled('alone');
     const { stdout } = run(cluster, `member add etcd-3 --peer-urls=${peerUrl(3)}`);
     for (const { process } of cluster.members) process!.signal('SIGKILL');
@@ -108,7 +108,7 @@ describe('a member that joins', () => {
   });
 });
 
-describe('with one of three down', () => {
+describe('with one of three members down', () => {
   const addWithOneDown = (flags: readonly string[]): RunResult => {
     const cluster = settled('one-down', flags);
     cluster.followers()[0]!.process!.signal('SIGKILL');
@@ -117,17 +117,17 @@ describe('with one of three down', () => {
     return run(cluster, `member add x --peer-urls=${peerUrl(9)}`, at);
   };
 
-  it('nobody is added', () => {
+  it('member add is rejected', () => {
     expect(addWithOneDown([]).stderr).toContain('Error: etcdserver: unhealthy cluster\n');
   });
 
-  it('somebody is, where nobody checks', () => {
+  it('member add succeeds with --strict-reconfig-check=false', () => {
     expect(addWithOneDown(['--strict-reconfig-check=false']).code).toBe(0);
   });
 });
 
-describe('a member that goes', () => {
-  it('stops itself, in the words of etcd, and does not come back', () => {
+describe('a member that is removed', () => {
+  it('logs its removal and exits, and exits again if restarted', () => {
     const cluster = settled('remove');
     const gone = cluster.followers()[0]!;
     const removed = run(cluster, `member remove ${idOf(cluster, gone.name)}`);
@@ -145,7 +145,7 @@ describe('a member that goes', () => {
     expect(cluster.kernel.panics).toEqual([]);
   });
 
-  it('ends on its return where it was off, though the others have begun anew since', () => {
+  it('while it is down exits when it returns, even after the others restarted', () => {
     const cluster = settled('remove-absent', ['--snapshot-count=20']);
     const [gone, other] = cluster.followers();
     const id = idOf(cluster, gone!.name);
@@ -165,7 +165,7 @@ describe('a member that goes', () => {
     expect(run(cluster, 'get 39 --print-value-only', at).stdout).toBe('x\n');
   });
 
-  it('may be the leader: another one leads soon', () => {
+  it('can be the leader, and a new one is elected', () => {
     const cluster = settled('remove-leader');
     const old = cluster.leader!;
     expect(run(cluster, `member remove ${idOf(cluster, old.name)}`).code).toBe(0);
@@ -176,7 +176,7 @@ describe('a member that goes', () => {
     expect(run(cluster, 'put after 1', cluster.members.indexOf(other!)).code).toBe(0);
   });
 
-  it('stays where the rest would have no quorum', () => {
+  it('stays if the remaining members would lose quorum', () => {
     const cluster = settled('too-few');
     const [down] = cluster.followers();
     const [leader, well] = [cluster.leader!, cluster.followers()[1]!];
@@ -204,7 +204,7 @@ it('a member that rejoins without its data panics as real etcd does', () => {
 });
 
 describe('a learner', () => {
-  it('reads what it has and does no more, until it is promoted', () => {
+  it('serves only serializable reads until it is promoted', () => {
     const cluster = settled('learner');
     run(cluster, 'put x 1');
     const learner = add(cluster, 3, ' --learner');
@@ -249,7 +249,7 @@ describe('a learner', () => {
 });
 
 describe('etcdctl member', () => {
-  it('says why it can not', () => {
+  it('reports invalid arguments and unknown members', () => {
     const cluster = settled('errors');
     const failed = (line: string): string =>
       run(cluster, line).stderr.trimEnd().split('\n').at(-1)!;
@@ -274,7 +274,7 @@ describe('etcdctl member', () => {
     );
   });
 
-  it('updates where a member is reached', () => {
+  it('updates a member’s peer URLs', () => {
     const cluster = settled('update');
     const [member] = cluster.followers();
     const id = idOf(cluster, member!.name);
@@ -285,7 +285,7 @@ describe('etcdctl member', () => {
 });
 
 describe('a member that has lost its disk', () => {
-  it('may not found the cluster anew, in which it is known', () => {
+  it('can’t bootstrap again while its peers still know it', () => {
     const cluster = settled('wiped');
     const [member] = cluster.members;
     const id = idOf(cluster, member!.name);
@@ -300,7 +300,7 @@ describe('a member that has lost its disk', () => {
     expect(last).toMatchObject({ level: 'fatal', msg: 'discovery failed', error });
   });
 
-  it('may where nobody answers who knows it', () => {
+  it('can bootstrap again if no running peer knows it', () => {
     const cluster = settled('wiped alone');
     const [member, ...others] = cluster.members;
     for (const { process } of cluster.members) process!.signal('SIGKILL');

@@ -29,7 +29,7 @@ function value(cluster: TestCluster, sample: string): number {
 }
 
 describe('a histogram', () => {
-  it('counts what is at most as large as each of its bounds', () => {
+  it('has cumulative buckets with inclusive upper bounds', () => {
     const histogram = new Histogram(exponentialBounds(100, 2, 3));
     for (const us of [0, 100, 101, 400, 401, 10_000]) histogram.observe(us);
     expect(histogram.samples('To="x"')).toEqual([
@@ -44,7 +44,7 @@ describe('a histogram', () => {
 });
 
 describe('/metrics', () => {
-  it('has a histogram as Prometheus writes it', () => {
+  it('writes histograms in the Prometheus text format', () => {
     const cluster = started('format');
     run(cluster, put);
     const lines = run(cluster, `${curl} | grep wal_fsync`).split('\n');
@@ -59,7 +59,7 @@ describe('/metrics', () => {
     expect(lines).toHaveLength(2 + 15 + 2 + 1);
   });
 
-  it('tells a slow disk by the log and by the database', () => {
+  it('shows a slow disk in the WAL fsync and backend commit histograms', () => {
     const cluster = started('slow');
     const log = 'etcd_disk_wal_fsync_duration_seconds';
     const database = 'etcd_disk_backend_commit_duration_seconds';
@@ -77,7 +77,7 @@ describe('/metrics', () => {
     expect(value(cluster, `${database}_bucket{le="0.128"}`)).toBe(before[1]);
   });
 
-  it('measures the way to the other members, and says where there is none', () => {
+  it('measures peer round-trip time, and the prober logs an unreachable peer', () => {
     const cluster = started('prober');
     const other = cluster.view(cluster.members[1]!)!.memberId;
     const name = 'etcd_network_peer_round_trip_time_seconds';
@@ -108,7 +108,7 @@ describe('/metrics', () => {
     });
   });
 
-  it('measures calls where it is to be extensive', () => {
+  it('measures gRPC latency only with --metrics=extensive', () => {
     expect(run(started('basic'), `${curl} | grep grpc_server_handling`)).toBe('');
     const cluster = started('extensive', ['--metrics=extensive']);
     for (let nth = 0; nth < 3; nth++) run(cluster, put);

@@ -26,7 +26,7 @@ const fill =
 const FULL = 'Error: etcdserver: mvcc: database space exceeded\n';
 
 describe('a cluster out of space', () => {
-  it('takes no writes on any member, but reads and deletions', () => {
+  it('rejects writes on every member, but allows reads and deletes', () => {
     const cluster = started('full', '700000');
     expect(run(cluster, fill)).toBe(`${'OK\n'.repeat(3)}${FULL}`);
     for (const [at] of cluster.members.entries()) {
@@ -42,7 +42,7 @@ describe('a cluster out of space', () => {
     expect(run(cluster, 'etcdctl del k --prefix')).toBe('3\n');
   });
 
-  it('goes on after compaction, defragmentation and disarming, in this order', () => {
+  it('recovers after compact, defrag and alarm disarm, in that order', () => {
     const cluster = started('recovers', '618600');
     run(cluster, fill);
     cluster.runFor(0.5);

@@ -33,12 +33,12 @@ function applied(syncMs: number, pushes: readonly (readonly [ms: number, ...Entr
   return done;
 }
 
-test('a good disk keeps nobody waiting', () => {
+test('on a fast disk, entries are applied without waiting', () => {
   const pushes = [1, 2, 3].map((index) => [index * 101, normal(index)] as const);
   expect(applied(2, pushes)).toEqual(['1@101, 0', '2@202, 0', '3@303, 0']);
 });
 
-test('on a slow disk what comes while the database is written waits, in its order', () => {
+test('on a slow disk, entries wait in order for the backend commit', () => {
   const done = applied(200, [
     [0, normal(1)],
     // Arrives within the 100 ms batch interval, before the commit starts.
@@ -64,7 +64,7 @@ function shown(request: InternalRequest, result: Record<string, unknown>): strin
   return `${text.slice(head.length)} size:${size}`;
 }
 
-test('expensive requests in the words of etcd, and how long their responses are', () => {
+test('slow requests and their response sizes are logged in etcd’s format', () => {
   const lease = '694d7f3a1b2c3d4f';
   expect(shown({ put: { key: 'foo', value: 'bär', lease } }, {})).toBe(
     'put:<key:"foo" value_size:4 lease:7587860834729868623 > size:5',

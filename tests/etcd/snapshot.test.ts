@@ -80,8 +80,8 @@ function watchKeys(cluster: TestCluster, member: TestMember): string[] {
   return seen;
 }
 
-describe('a log that has grown', () => {
-  it('is cut at a snapshot, in memory and on the disk', () => {
+describe('a long Raft log', () => {
+  it('is truncated after a snapshot, in memory and on disk', () => {
     const cluster = started('cut');
     put(cluster, 200);
     cluster.runFor(1);
@@ -98,7 +98,7 @@ describe('a log that has grown', () => {
     expect(places).toEqual([...places].sort((a, b) => a - b));
   });
 
-  it('gives the same state to a member that starts again', () => {
+  it('restores the same state after a restart', () => {
     const cluster = started('restart');
     run(cluster, 'lease grant 6000');
     put(cluster, 47);
@@ -119,7 +119,7 @@ describe('a log that has grown', () => {
     expect(cluster.kernel.panics).toEqual([]);
   });
 
-  it('survives a loss of power at any moment', () => {
+  it('survives repeated power losses', () => {
     const cluster = started('power');
     for (let round = 0; round < 12; round++) {
       put(cluster, 7, `r${round}.`);
@@ -136,8 +136,8 @@ describe('a log that has grown', () => {
   });
 });
 
-describe('a follower that lacks what is compacted', () => {
-  it('gets a snapshot, and watches on it miss nothing', () => {
+describe('a follower that needs compacted log entries', () => {
+  it('catches up from a snapshot', () => {
     const cluster = started('behind');
     const [follower] = cluster.followers();
     put(cluster, 3);
@@ -156,7 +156,7 @@ describe('a follower that lacks what is compacted', () => {
     expect(cluster.kernel.panics).toEqual([]);
   });
 
-  it('tells a watch of what it has missed itself', () => {
+  it('sends its watchers the events that it missed', () => {
     const cluster = started('watch');
     const [follower] = cluster.followers();
     const seen = watchKeys(cluster, follower!);
@@ -167,7 +167,7 @@ describe('a follower that lacks what is compacted', () => {
     expect(seen).toEqual(Array.from({ length: 30 }, (_, at) => `k${at}`));
   });
 
-  it('ends a watch whose events are compacted', () => {
+  it('cancels a watch whose missed events were compacted', () => {
     const cluster = started('watch-compacted');
     const [follower] = cluster.followers();
     const seen = watchKeys(cluster, follower!);
@@ -182,7 +182,7 @@ describe('a follower that lacks what is compacted', () => {
 
 describe('--force-new-cluster', () => {
   for (const flags of [FEW, []]) {
-    it(`makes a cluster of one ${flags.length > 0 ? 'of a snapshot' : 'of a log'}`, () => {
+    it(`forms a one-member cluster out ${flags.length > 0 ? 'of a snapshot' : 'of a log'}`, () => {
       const cluster = started('force', flags);
       put(cluster, 25);
       const [kept, ...gone] = cluster.members;

@@ -14,7 +14,7 @@ const get = (store: Store, request: Parameters<Store['range']>[0]): string[] => 
   return result.kvs.map(({ key, value }) => (value === '' ? key : `${key}=${value}`));
 };
 
-describe('the revisioned store', () => {
+describe('the MVCC store', () => {
   it('counts revisions, versions and generations', () => {
     const store = new Store();
     put(store, 'foo', 'bar');
@@ -31,7 +31,7 @@ describe('the revisioned store', () => {
     expect(get(store, { key: 'foo', revision: 6 })).toEqual(['futureRev']);
   });
 
-  it('makes no revision where nothing changes', () => {
+  it('doesn’t add a revision for a delete that matches nothing', () => {
     const store = new Store();
     expect(del(store, 'nosuch')).toBe(0);
     expect(store.revision).toBe(1);
@@ -57,7 +57,7 @@ describe('the revisioned store', () => {
     );
   });
 
-  it('forgets by compaction what only older revisions see', () => {
+  it('drops superseded versions on compaction', () => {
     const store = new Store();
     put(store, 'a', '1');
     put(store, 'a', '2');
@@ -74,7 +74,7 @@ describe('the revisioned store', () => {
     expect(store.keyCount).toBe(2);
   });
 
-  it('stays as large as it is where as much is compacted as comes', () => {
+  it('stays the same size when compaction keeps up with writes', () => {
     const store = new Store();
     const cycle = (): readonly [file: number, versions: number] => {
       for (let nth = 0; nth < 100; nth++) put(store, `lease-${nth % 9}`, 'renewed'.repeat(50));
@@ -89,7 +89,7 @@ describe('the revisioned store', () => {
     expect(cycle()).toEqual(early);
   });
 
-  it('tells watchers, from an earlier revision too, unless it is compacted', () => {
+  it('notifies watchers, and replays from a past revision unless compacted', () => {
     const store = new Store();
     put(store, 'w/a', '1');
     const seen: string[] = [];

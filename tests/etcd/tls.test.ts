@@ -67,7 +67,7 @@ class Lab {
   }
 }
 
-describe('a member that asks for certificates', () => {
+describe('a member that requires client certificates', () => {
   const lab = new Lab();
   const type = (line: string): ReturnType<typeof runBash> => runBash(line, lab.machine, 8 * SECOND);
 
@@ -101,7 +101,7 @@ describe('a member that asks for certificates', () => {
       `${E} --cacert ca.crt --cert wrong.crt --key wrong.key get a`,
       `${PREFACE}: remote error: tls: unknown certificate authority`,
     ],
-  ])('etcdctl %s waits in vain', (words, why) => {
+  ])('etcdctl %s times out', (words, why) => {
     const { code, err } = type(`etcdctl ${words}`);
     expect(err).toContain(`latest balancer error: connection error: desc = \\"${why}`);
     expect(err).toMatch(/\nError: context deadline exceeded\n$/);
@@ -118,7 +118,7 @@ describe('a member that asks for certificates', () => {
       'tls: failed to find certificate PEM data in certificate input, but did find a private ' +
         'key; PEM inputs may have been switched',
     ],
-  ])('etcdctl %s does not even try', (words, why) => {
+  ])('etcdctl %s fails before connecting', (words, why) => {
     const { code, err } = type(`etcdctl ${E} ${words} get a`);
     expect({ code, err }).toEqual({ code: 128, err: `Error: ${why}\n` });
   });
@@ -131,13 +131,13 @@ describe('a member that asks for certificates', () => {
       56,
       'error:0A000418:SSL routines::tlsv1 alert unknown ca, errno 0',
     ],
-  ])('curl %s ends with %i', (words, status, why) => {
+  ])('curl %s exits with %i', (words, status, why) => {
     const { code, err } = type(`curl -sS ${words}/health`);
     expect(err).toContain(why);
     expect(code).toBe(status);
   });
 
-  test('its log names those whom it has refused, and why', () => {
+  test('logs each rejected connection with the reason', () => {
     const what = 'rejected connection on client endpoint';
     expect(new Set(lab.complaints)).toEqual(
       new Set([
@@ -176,14 +176,14 @@ test.each([
     'discovery failed',
     'open nope.crt: no such file or directory',
   ],
-])('etcd %s ends', (flags, message, why) => {
+])('etcd %s exits with an error', (flags, message, why) => {
   const lab = new Lab();
   const { exit } = lab.start(flags);
   expect(lab.complaints.at(-1)).toBe(`${message}: ${why}`);
   expect(exit).toMatchObject({ code: 1 });
 });
 
-test('certificates for a port without TLS are named in the log, and passed over', () => {
+test('certificates for a plain HTTP port are ignored with a warning', () => {
   const lab = new Lab();
   lab.start(`${SERVER} --client-cert-auth`);
   const what = 'scheme is http or unix while';
@@ -192,7 +192,7 @@ test('certificates for a port without TLS are named in the log, and passed over'
   expect(runBash('etcdctl put a b', lab.machine, 8 * SECOND).out).toBe('OK\n');
 });
 
-test('a member whose certificate another authority has signed is not let in', () => {
+test('a peer whose certificate is from another CA is rejected', () => {
   const kernel = new Kernel('peers');
   const cluster = 'cp-1=https://10.0.0.21:2380,cp-2=https://10.0.0.22:2380';
   const logs = [1, 2].map((at) => {

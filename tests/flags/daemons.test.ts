@@ -47,7 +47,7 @@ const values: Readonly<Record<FlagType, string>> = {
 describe.each(daemons)('$name', ({ name, program, table }) => {
   const all = listFlags(table);
 
-  it('takes every flag of the real program, with a value of its type', () => {
+  it('accepts every flag of the real program', () => {
     expect(new Set(all.map((flag) => flag.name)).size).toBe(all.length);
     expect(all.length).toBeGreaterThan(100);
     const words = all
@@ -60,7 +60,7 @@ describe.each(daemons)('$name', ({ name, program, table }) => {
     });
   });
 
-  it('ends on a flag that it has not', () => {
+  it('exits on an unknown flag', () => {
     const { stderr, code } = run(program, name, '--no-such-flag=1');
     const why = name === 'etcd' ? 'flag provided but not defined: -' : 'unknown flag: --';
     expect(stderr).toContain(`${why}no-such-flag`);
@@ -72,7 +72,7 @@ describe.each(daemons)('$name', ({ name, program, table }) => {
   });
 });
 
-it('a flag without effect is named in the log', () => {
+it('a flag that isn’t modelled is logged as ignored', () => {
   const goaway = ['--goaway-chance=0.01', '--audit-policy-file=/etc/kubernetes/audit.yaml'];
   expect(run(apiserver, 'kube-apiserver', '--allow_privileged=true', ...goaway).stderr).toContain(
     ' lab] This lab does not model --goaway-chance, --audit-policy-file: ignored\n',
@@ -94,19 +94,19 @@ it.each([
   ['--goaway-chance=rare', 'strconv.ParseFloat: parsing "rare": invalid syntax'],
   ['--request-timeout=60', 'time: missing unit in duration "60"'],
   ['--runtime-config=api/all', 'malformed pair, expect string=string'],
-])('%s is refused in the words of pflag', (flag, why) => {
+])('%s is rejected with pflag’s error message', (flag, why) => {
   const [name = '', value = ''] = flag.split('=');
   const { stderr, code } = run(apiserver, 'kube-apiserver', flag);
   expect(stderr).toBe(`Error: invalid argument "${value}" for "${name}" flag: ${why}\n`);
   expect(code).toBe(1);
 });
 
-it('an integer has the size of its type', () => {
+it('an integer flag is range-checked for its type', () => {
   const { stderr } = run(manager, 'kube-controller-manager', '--kube-api-burst=3000000000');
   expect(stderr).toContain('strconv.ParseInt: parsing "3000000000": value out of range');
 });
 
-it('etcd takes variables in place of flags, and refuses them as flags', () => {
+it('etcd reads flags from environment variables, and validates them', () => {
   const env = { ETCD_HEARTBEAT_INTERVAL: 'x' };
   const { stderr, code } = machine.run(etcd, ['etcd'], { env });
   expect(stderr).toContain('invalid value \\"x\\" for ETCD_HEARTBEAT_INTERVAL: parse error');

@@ -46,7 +46,7 @@ beforeAll(() => {
   });
 });
 
-test('the server that prepares the database answers by its socket alone', () => {
+test('during initialization the server listens only on its Unix socket', () => {
   kernel.run(3 * SECOND);
   expect(ask('mysqladmin ping')).toMatch(/through socket '.*' \(2\)'\n.* exists!\n1$/);
   kernel.run(6 * SECOND);
@@ -67,7 +67,7 @@ test.each([
   ['mysqladmin ping --user root --password=secret', `${warning('mysqladmin')}mysqld is alive\n0`],
   ['mysql -psecret --execute=select+1', `${warning('mysql')}1\n1\n0`],
   ['mysql -h 127.0.0.1 -pwrong', `${warning('mysql')}ERROR 1045 (28000): ${denied('YES')}\n1`],
-])('once it serves, %s is told whether it may come in', (line, said) => {
+])('once the server is up, %s is authenticated', (line, said) => {
   kernel.run(15 * SECOND);
   expect(ask(line)).toBe(said);
 });
@@ -106,11 +106,11 @@ test.each([
     { MYSQL_ROOT_PASSWORD: 'a', MYSQL_USER: 'shop' },
     /\[Warn\] \[Entrypoint\]: MYSQL_USER specified, but missing MYSQL_PASSWORD;[^]*runs$/,
   ],
-])('%j is answered as the script does', (env, said) => {
+])('handles %j like the real entrypoint script', (env, said) => {
   expect(tryVariables(env)).toMatch(said);
 });
 
-test('the root password may stand in a file, or be drawn and said in the log', () => {
+test('the root password can come from a file, or be generated and logged', () => {
   const env = { MYSQL_ROOT_PASSWORD_FILE: '/run/secrets/root' };
   expect(tryVariables(env, 'hidden\n')).toMatch(/runs$/);
   expect(ask('mysql -phidden --execute=select+1')).toMatch(/1\n1\n0$/);

@@ -33,7 +33,7 @@ function make() {
   return { machine, start };
 }
 
-test('a second server on the machine’s network finds its port taken, and ends', () => {
+test('a second nginx on the host network can’t bind port 80, and exits', () => {
   const { start } = make();
   expect(start().process.state).toBe('running');
   const { log, process } = start();
@@ -42,7 +42,7 @@ test('a second server on the machine’s network finds its port taken, and ends'
   expect(log.text).toMatch(/nginx: \[emerg\] still could not bind\(\)\n$/);
 });
 
-test('servers on networks of their own are not in the way of one another', () => {
+test('servers in separate network namespaces can both use port 80', () => {
   const { machine, start } = make();
   const networks = [machine.netns, machine.addNamespace('10.244.1.2')];
   const servers = networks.map((netns) => start(netns).process);

@@ -3,7 +3,7 @@ import { openPlayground } from '../kubelet/playground.ts';
 
 const { run, type } = openPlayground();
 
-test('nginx with an option starts no second server', () => {
+test('nginx -v, -t and -s work without starting a second server', () => {
   run('web', {});
   const nginx = (words: string): string => type(`sleep 3; kubectl exec web -- nginx ${words}`);
   expect(nginx('-v')).toMatch(/^nginx version: nginx\/1/);
@@ -19,7 +19,7 @@ test('nginx with an option starts no second server', () => {
 test.each([
   ['nginx', '/etc/nginx/conf.d'],
   ['httpd', '/usr/local/apache2/conf'],
-])('%s names a configuration that it does not read', (image, mountPath) => {
+])('%s reports that a mounted config file has no effect', (image, mountPath) => {
   type(`kubectl create configmap ${image} --from-literal=default.conf=wrong`);
   const volumes = [{ name: 'v', configMap: { name: image } }];
   run(image, { image, volumeMounts: [{ name: 'v', mountPath }] }, { volumes });

@@ -17,7 +17,7 @@ test.each([
   expect(type(`sleep 16; kubectl logs ${name}`)).toMatch(said);
 });
 
-test('a tag that the lab lacks may be real, so the lab speaks for itself', () => {
+test('pulling an unknown tag explains that the lab has no registry', () => {
   run('old', { image: 'debian:8' });
   expect(type('sleep 3; kubectl events --for pod/old')).toContain('this lab has no registry');
 });

@@ -48,7 +48,7 @@ function setUp() {
 }
 
 describe('a datagram', () => {
-  it('is answered by who listens', () => {
+  it('gets a reply from the listener', () => {
     const { ask, got } = setUp();
     ask('10.0.0.2', 53);
     expect(got).toEqual([
@@ -56,7 +56,7 @@ describe('a datagram', () => {
     ]);
   });
 
-  it('is refused where nobody listens, and lost where the cable is cut', () => {
+  it('is refused on a closed port, and dropped on a cut link', () => {
     const { ask, client, got, kernel, server } = setUp();
     ask('10.0.0.2', 54);
     expect(got).toEqual([{ from: { address: '10.0.0.2', port: 54 }, message: undefined }]);
@@ -65,7 +65,7 @@ describe('a datagram', () => {
     expect(got).toHaveLength(1);
   });
 
-  it('seems to be answered from where it was sent to, whoever a rule led it to', () => {
+  it('sent through DNAT gets its reply from the original destination', () => {
     const { ask, client, got } = setUp();
     client.netns.filter.translations.add(({ address, port, protocol }) =>
       address === '10.96.0.10' && protocol === 'UDP' ? { address: '10.0.0.2', port } : undefined,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { makeHosts, spawn } from './bare-lab.ts';
 
-test('power loss takes what was not synced, and nothing else', () => {
+test('a power loss discards only unsynced writes', () => {
   const { kernel, hosts } = makeHosts(1);
   const [host] = hosts;
   const { disk } = host;
@@ -18,7 +18,7 @@ test('power loss takes what was not synced, and nothing else', () => {
   expect([disk.read('/log'), disk.has('/new'), disk.used]).toEqual(['kept ', false, 5]);
 });
 
-test('power loss in the middle of a sync: the old content stays', () => {
+test('a power loss during a sync keeps the old content', () => {
   const { kernel, hosts } = makeHosts(1);
   const [host] = hosts;
   host.disk.syncUs = 10 * MILLISECOND;
@@ -48,7 +48,7 @@ test('syncs queue up: two take twice as long as one', () => {
   expect(endedUs).toEqual([2 * MILLISECOND, 4 * MILLISECOND]);
 });
 
-test('what lay dirty for half a minute is safe, what replaced it just now is not', () => {
+test('dirty data is written back after 30 s, but a newer overwrite is lost', () => {
   const { kernel, hosts } = makeHosts(1);
   const [host] = hosts;
   host.disk.write('/file', 'old');
@@ -59,7 +59,7 @@ test('what lay dirty for half a minute is safe, what replaced it just now is not
   expect(host.disk.read('/file')).toBe('old');
 });
 
-test('reads on from where one has read before', () => {
+test('reads a file from an offset', () => {
   const { hosts } = makeHosts(1);
   const [{ disk }] = hosts;
   for (const text of ['one ', 'two ', 'three']) disk.append('/log', text);

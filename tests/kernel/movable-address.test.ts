@@ -62,7 +62,7 @@ function take(lab: ReturnType<typeof makeLab>, host: Host): void {
   lab.run(0.01);
 }
 
-test('an address leads to who holds it now, and to silence before and after', () => {
+test('a VIP reaches its current holder, and times out when there is none', () => {
   const lab = makeLab();
   expect(dial(lab).failed).toBe('ETIMEDOUT');
   take(lab, lab.one);
@@ -78,7 +78,7 @@ test('an address leads to who holds it now, and to silence before and after', ()
   expect(dial(lab).failed).toBe('ETIMEDOUT');
 });
 
-test('an old connection is reset by the new holder once the client speaks, and not before', () => {
+test('the new holder resets an old connection when the client retransmits', () => {
   const lab = makeLab();
   take(lab, lab.one);
   const held = dial(lab);
@@ -91,7 +91,7 @@ test('an old connection is reset by the new holder once the client speaks, and n
   expect(held.heard).toEqual(['h1', 'ECONNRESET']);
 });
 
-test('a connection goes on where the address comes back before anybody spoke', () => {
+test('an idle connection survives the VIP moving away and back', () => {
   const lab = makeLab();
   take(lab, lab.one);
   const held = dial(lab);
@@ -104,7 +104,7 @@ test('a connection goes on where the address comes back before anybody spoke', (
   expect(held.heard).toEqual(['h1', 'h1']);
 });
 
-test('the old holder cannot speak from an address that it gave up', () => {
+test('a host can’t send from a VIP that it has released', () => {
   const lab = makeLab();
   take(lab, lab.one);
   const held = dial(lab);
@@ -114,7 +114,7 @@ test('the old holder cannot speak from an address that it gave up', () => {
   expect(held.heard).toEqual(['h1']);
 });
 
-test('two holders: each client stays with whom it heard last', () => {
+test('with two holders, each client uses the last announcement it received', () => {
   const lab = makeLab();
   const { client, network, one, other, two } = lab;
   take(lab, one);
@@ -130,7 +130,7 @@ test('two holders: each client stays with whom it heard last', () => {
 });
 
 test.each(['one', 'two'] as const)(
-  'a client that knows nobody hears the nearest, not %s',
+  'a client with no ARP entry picks the nearer holder, not %s',
   (far) => {
     const lab = makeLab();
     take(lab, lab.one);
@@ -140,7 +140,7 @@ test.each(['one', 'two'] as const)(
   },
 );
 
-test('a packet to the group reaches all who listen, and none beyond a cut', () => {
+test('a multicast reaches every listener except those behind a cut link', () => {
   const { kernel, network, one, two, client, run } = makeLab();
   const heard: string[] = [];
   for (const host of [one, two, client]) {

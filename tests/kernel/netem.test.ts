@@ -27,14 +27,14 @@ function flightsOf(netem: { delayUs: number; jitterUs: number; loss: number }, i
 
 const none = { delayUs: 0, jitterUs: 0, loss: 0 };
 
-test('what a host sends is delayed, and what it gets is not', () => {
+test('delay applies to outgoing packets only', () => {
   const delay = { ...none, delayUs: 100 * MILLISECOND };
   expect(Math.min(...flightsOf(delay))).toBeGreaterThanOrEqual(100 * MILLISECOND + LAN.latencyUs);
   expect(Math.max(...flightsOf(delay))).toBeLessThan(101 * MILLISECOND);
   expect(Math.max(...flightsOf(delay, true))).toBeLessThan(MILLISECOND);
 });
 
-test('jitter goes both ways from the delay', () => {
+test('jitter varies the delay in both directions', () => {
   const flights = flightsOf({ ...none, delayUs: 100 * MILLISECOND, jitterUs: 20 * MILLISECOND });
   expect(Math.min(...flights)).toBeGreaterThan(80 * MILLISECOND);
   expect(Math.min(...flights)).toBeLessThan(85 * MILLISECOND);
@@ -42,13 +42,13 @@ test('jitter goes both ways from the delay', () => {
   expect(Math.max(...flights)).toBeLessThan(121 * MILLISECOND);
 });
 
-test('loss takes as many as it says, in one direction', () => {
+test('loss drops the configured share of outgoing packets only', () => {
   expect(flightsOf({ ...none, loss: 0.3 }).length).toBeGreaterThan(115);
   expect(flightsOf({ ...none, loss: 0.3 }).length).toBeLessThan(165);
   expect(flightsOf({ ...none, loss: 0.3 }, true)).toHaveLength(200);
 });
 
-test('the loopback is spared, and the power takes it all away', () => {
+test('netem doesn’t affect loopback, and is cleared by a power cycle', () => {
   const { kernel, hosts } = makeHosts(2);
   const [host, other] = hosts;
   host.netem = { ...none, delayUs: SECOND };
@@ -59,7 +59,7 @@ test('the loopback is spared, and the power takes it all away', () => {
   expect(kernel.network.link(host, other)).toEqual(LAN);
 });
 
-test('a mended link is as it was at first, whatever was done to it', () => {
+test('restoring a link resets all of its settings', () => {
   const { kernel, hosts } = makeHosts(2);
   const [host, other] = hosts;
   const { network } = kernel;
@@ -70,7 +70,7 @@ test('a mended link is as it was at first, whatever was done to it', () => {
   expect(network.link(host, other)).toEqual(LAN);
 });
 
-test('a filter drops what comes from a host, or goes to it, and nothing else', () => {
+test('INPUT and OUTPUT rules drop only the matching traffic', () => {
   const { kernel, hosts } = makeHosts(3);
   const [host, other] = hosts;
   const third = hosts[2]!;
@@ -93,7 +93,7 @@ test('a filter drops what comes from a host, or goes to it, and nothing else', (
   expect(isCut(host, other)).toBe(false);
 });
 
-test('what was lost is sent again at once where the next message gets through', () => {
+test('fast retransmit recovers from loss without waiting for the timer', () => {
   const { kernel, hosts } = makeHosts(2);
   kernel.network.setLink(hosts[0], hosts[1], { loss: 0.3 });
   const late: number[] = [];

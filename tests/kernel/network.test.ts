@@ -46,7 +46,7 @@ function dial(from: Host, timeoutUs?: number, address = '10.0.0.2') {
   return result;
 }
 
-test('a dead process refuses at once; a dead host is silence until patience ends', () => {
+test('dialing a dead process is refused, and dialing a dead host times out', () => {
   const { kernel, hosts } = makeHosts(2);
   const server = listen(hosts[1], []);
   kernel.run(SECOND);
@@ -61,7 +61,7 @@ test('a dead process refuses at once; a dead host is silence until patience ends
   expect([silent.value, silent.atUs]).toEqual(['ETIMEDOUT', 7 * SECOND]);
 });
 
-test('an address that nobody has is unreachable after three seconds, unless patience ends', () => {
+test('an unassigned IP is unreachable after 3 s, unless the dial times out first', () => {
   const { kernel, hosts } = makeHosts(2);
   const patient = dial(hosts[0], undefined, '10.0.0.99');
   const hasty = dial(hosts[0], 2 * SECOND, '10.0.0.99');
@@ -70,7 +70,7 @@ test('an address that nobody has is unreachable after three seconds, unless pati
   expect([hasty.value, hasty.atUs]).toEqual(['ETIMEDOUT', 2 * SECOND]);
 });
 
-test('what was sent into a cut arrives after it heals, in order and once', () => {
+test('data sent during a partition arrives afterwards, in order and once', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   listen(hosts[1], got);
@@ -88,7 +88,7 @@ test('what was sent into a cut arrives after it heals, in order and once', () =>
   expect(got).toEqual([0, 1, 2, 3, 4]);
 });
 
-test('data that nobody acknowledges ends a connection at its user timeout', () => {
+test('unacknowledged data closes a connection at its user timeout', () => {
   const { kernel, hosts } = makeHosts(2);
   listen(hosts[1], []);
   const client = dial(hosts[0]);
@@ -104,7 +104,7 @@ test('data that nobody acknowledges ends a connection at its user timeout', () =
   expect(connection.ended).toBe('ETIMEDOUT');
 });
 
-test('half of the packets lost: all arrive, in order', () => {
+test('all messages arrive in order when half the packets are lost', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   listen(hosts[1], got);
@@ -116,7 +116,7 @@ test('half of the packets lost: all arrive, in order', () => {
   expect(got).toEqual(Array.from({ length: 50 }, (_, at) => at));
 });
 
-test('what was lost is sent again as soon as something later gets through', () => {
+test('a lost message is retransmitted as soon as a later one arrives', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   listen(hosts[1], got);
@@ -136,7 +136,7 @@ test('what was lost is sent again as soon as something later gets through', () =
   expect(Math.max(...late)).toBeLessThan(10);
 });
 
-test('a cable that is cut tells of no gap: what was sent comes when it is mended', () => {
+test('after a partition, data waits for the retransmission timer', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   listen(hosts[1], got);
@@ -153,7 +153,7 @@ test('a cable that is cut tells of no gap: what was sent comes when it is mended
   expect(got).toEqual([1, 2]);
 });
 
-test('a process that dies says goodbye; a host that lost power resets what it forgot', () => {
+test('a killed process closes its connections, and a rebooted host resets them', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   listen(hosts[1], got);
@@ -173,7 +173,7 @@ test('a process that dies says goodbye; a host that lost power resets what it fo
   expect(got).toEqual(['EOF']);
 });
 
-test('an end that was handed on closes with its new holder, not with the old one', () => {
+test('a connection handed to another process closes when that process exits', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   listen(hosts[1], got);
@@ -189,7 +189,7 @@ test('an end that was handed on closes with its new holder, not with the old one
   expect(got).toEqual(['EOF']);
 });
 
-test('the same seed gives the same trace, another seed another', () => {
+test('the trace is the same for the same seed, and differs for another', () => {
   const hashOf = (seed: string): string => {
     const { kernel, hosts } = makeHosts(2, seed);
     listen(hosts[1], []);
@@ -204,7 +204,7 @@ test('the same seed gives the same trace, another seed another', () => {
   expect(hashOf('a')).not.toBe(hashOf('b'));
 });
 
-test('a handler takes messages as they come, a stopped process later, and a dead one never', () => {
+test('a handler gets messages immediately, after SIGCONT, and never after a crash', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   const server = spawn(hosts[1], function* (process) {

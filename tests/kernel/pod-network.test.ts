@@ -64,7 +64,7 @@ function makeLab() {
   return { ...pods, dial, kernel, network, one, outside: outside!, serve, start, two };
 }
 
-test('each network has its own port 80, and sees from where it is asked', () => {
+test('each namespace has its own port 80, and sees the client’s source IP', () => {
   const { a, b, dial, far, one, outside, serve, two } = makeLab();
   for (const netns of [one.netns, a, b, far]) serve(netns);
   expect(dial(outside.netns, '10.0.0.1')).toBe('10.0.0.1 from 10.0.0.3');
@@ -80,7 +80,7 @@ test('each network has its own port 80, and sees from where it is asked', () => 
   expect(dial(two.netns, '10.244.1.2')).toBe('10.244.1.2 from 10.0.0.2');
 });
 
-test('a cut cable parts the pods of two machines, and not those of one', () => {
+test('a cut link separates pods on different hosts, but not on the same host', () => {
   const { a, b, dial, far, network, one, serve, two } = makeLab();
   for (const netns of [a, b, far]) serve(netns);
   network.setLink(one, two, { isCut: true });
@@ -92,14 +92,14 @@ test('a cut cable parts the pods of two machines, and not those of one', () => {
   expect(dial(a, '10.244.2.2')).toBe('10.244.2.2 from 10.244.1.2');
 });
 
-test('what a machine’s network card does, it does to its pods too, and not inside', () => {
+test('a host’s netem delays its pods’ outbound traffic, but not local traffic', () => {
   const { a, b, kernel, one } = makeLab();
   one.netem = { delayUs: SECOND, jitterUs: 0, loss: 0 };
   expect(kernel.network.path(a, kernel.hosts[1]!.netns).latencyUs).toBeGreaterThan(SECOND);
   expect(kernel.network.path(a, b).latencyUs).toBeLessThan(SECOND / 1000);
 });
 
-test('nobody has the address of a pod that is gone: its machine says so, if it can', () => {
+test('a deleted pod’s IP is unreachable, or times out if its host is too', () => {
   const { a, dial, kernel, one, outside, serve } = makeLab();
   serve(a);
   a.close();
@@ -113,7 +113,7 @@ test('nobody has the address of a pod that is gone: its machine says so, if it c
   expect(dial(outside.netns, '10.244.1.3')).toBe('ETIMEDOUT 10');
 });
 
-test('a pod’s connections end with its network, and nobody tells the other side', () => {
+test('closing a pod’s namespace drops its connections without notifying peers', () => {
   const { a, kernel, network, outside, serve, start } = makeLab();
   serve(a);
   let connection: Connection | undefined;
@@ -135,7 +135,7 @@ test('a pod’s connections end with its network, and nobody tells the other sid
   expect(end).toBe('ETIMEDOUT');
 });
 
-test('a rule leads connections elsewhere, and those that there are keep their way', () => {
+test('a DNAT rule redirects new connections, and leaves established ones alone', () => {
   const { a, b, dial, far, kernel, network, one, outside, serve, start } = makeLab();
   for (const netns of [a, b, far]) serve(netns, 8080);
   let to: Destination = { address: '10.244.1.2', port: 8080 };
@@ -163,7 +163,7 @@ test('a rule leads connections elsewhere, and those that there are keep their wa
   expect(held[0]!.remote.netns).toBe(a);
 });
 
-test('a port of every machine may lead to a pod of one of them, by way of that machine', () => {
+test('a node port forwards to a pod on another host through the first host', () => {
   const { dial, far, kernel, network, one, outside, serve, start, two } = makeLab();
   serve(far);
   one.netns.filter.translations.add(({ address, port }) =>
@@ -188,7 +188,7 @@ test('a port of every machine may lead to a pod of one of them, by way of that m
   expect(dial(outside.netns, '10.0.0.1', 30_080)).toBe('ETIMEDOUT 10');
 });
 
-test('a first packet that is sent again is led to the same place', () => {
+test('a retransmitted SYN goes to the same DNAT backend', () => {
   const { a, b, dial, kernel, network, one, outside, serve } = makeLab();
   for (const netns of [a, b]) serve(netns);
   const pods = ['10.244.1.2', '10.244.1.3'];

@@ -14,7 +14,7 @@ import {
 import { PIPE_CAPACITY } from '../../labs/cluster/kernel/pipe.ts';
 import { makeHosts, spawn } from './bare-lab.ts';
 
-test('events of one time happen in the order in which they were added', () => {
+test('events due at the same time run in the order they were added', () => {
   const { kernel } = makeHosts(1);
   const seen: string[] = [];
   kernel.after(20, () => seen.push('late'));
@@ -30,7 +30,7 @@ test('events of one time happen in the order in which they were added', () => {
   expect(seen.at(-1)).toBe('late');
 });
 
-test('of two waits that wake together, the one named first wins, and the other is disarmed', () => {
+test('when two waits fire together, select picks the first and cancels the other', () => {
   const { kernel, hosts } = makeHosts(1);
   const winners: string[] = [];
   spawn(hosts[0], function* () {
@@ -44,7 +44,7 @@ test('of two waits that wake together, the one named first wins, and the other i
   expect(kernel.nextAtUs).toBeUndefined();
 });
 
-test('a process that waits is killed where it waits, and its parent learns how', () => {
+test('a signal unwinds a waiting process, and its exit status is reported', () => {
   const { kernel, hosts } = makeHosts(1);
   let hasUnwound = false;
   const child = spawn(hosts[0], function* () {
@@ -64,7 +64,7 @@ test('a process that waits is killed where it waits, and its parent learns how',
   expect([hasUnwound, status, child.state]).toEqual([true, 143, 'exited']);
 });
 
-test('SIGSTOP parks what would run, SIGCONT lets it go on, SIGKILL works on both', () => {
+test('SIGSTOP pauses a process, SIGCONT resumes it, and SIGKILL works while paused', () => {
   const { kernel, hosts } = makeHosts(1);
   const beats: number[] = [];
   const beating = spawn(hosts[0], function* (process) {
@@ -85,7 +85,7 @@ test('SIGSTOP parks what would run, SIGCONT lets it go on, SIGKILL works on both
   expect(beating.exit).toEqual({ code: 137, signal: 'SIGKILL' });
 });
 
-test('a stopped process hears of a signal when it goes on', () => {
+test('a signal to a stopped process is delivered on SIGCONT', () => {
   const { hosts } = makeHosts(1);
   const heard: string[] = [];
   const [plain, careful] = [0, 1].map(() => spawn(hosts[0], () => wait(never)));
@@ -99,7 +99,7 @@ test('a stopped process hears of a signal when it goes on', () => {
   expect([plain!.exit?.signal, careful!.state, heard]).toEqual(['SIGTERM', 'running', ['SIGTERM']]);
 });
 
-test('the first process of a container is ended by SIGKILL alone, unless it listens', () => {
+test('a container’s PID 1 ignores unhandled signals, except SIGKILL', () => {
   const { hosts } = makeHosts(1);
   const first = spawn(hosts[0], () => wait(never));
   first.isContainerInit = true;
@@ -109,7 +109,7 @@ test('the first process of a container is ended by SIGKILL alone, unless it list
   expect(first.exit?.signal).toBe('SIGKILL');
 });
 
-test('a pipe makes its writer wait, and ends it once nobody reads', () => {
+test('a full pipe blocks its writer, and a closed one sends it SIGPIPE', () => {
   const { kernel, hosts } = makeHosts(1);
   const { reader, writer } = makePipe();
   const none = new NullStream();
@@ -144,7 +144,7 @@ test('a pipe makes its writer wait, and ends it once nobody reads', () => {
   expect(producer.exit?.signal).toBe('SIGPIPE');
 });
 
-test('an orphan belongs to process 1, and process 1 is not killed', () => {
+test('an orphan is reparented to PID 1, which can’t be killed', () => {
   const { kernel, hosts } = makeHosts(1);
   const init = spawn(hosts[0], () => wait(never));
   init.isInit = true;
@@ -171,7 +171,7 @@ class Written extends NullStream {
   }
 }
 
-test('an exception in a program ends that process alone, with a word of it', () => {
+test('an exception kills only its own process, and prints a panic', () => {
   const { kernel, hosts } = makeHosts(1);
   const errors = new Written();
   const broken = hosts[0].spawn({
@@ -188,7 +188,7 @@ test('an exception in a program ends that process alone, with a word of it', () 
   expect(errors.text).toMatch(/^panic: Error: a bug\n\n.* the lab's tool, /);
 });
 
-test('an exception stays where it happens: in cleaning up, a handler, a look, a timer', () => {
+test('exceptions in cleanup, signal handlers, views and timers are contained', () => {
   const { kernel, hosts } = makeHosts(1);
   const fail = (): never => {
     throw new Error('a bug');
@@ -218,7 +218,7 @@ test('an exception stays where it happens: in cleaning up, a handler, a look, a 
   expect(kernel.panics).toHaveLength(4);
 });
 
-test('process 1 loses no more than the thread', () => {
+test('an exception in PID 1 ends only that thread', () => {
   const { kernel, hosts } = makeHosts(1);
   const init = spawn(hosts[0], () => wait(never));
   init.isInit = true;

@@ -9,7 +9,7 @@ const step = fc.oneof(
   fc.record({ takeWithin: fc.oneof(fc.nat(20_000), fc.nat(3_000_000)) }),
 );
 
-test('events happen by their time, then by their turn, packets and patient timers alike', () => {
+test('events come out by time, then in insertion order, for short and long delays', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 120, size: 'max' }), (steps) => {
       const queue = new EventQueue();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Kernel } from '../../labs/cluster/kernel/index.ts';
 
-test('what waits until all is settled runs after all of its moment, before the clock moves', () => {
+test('whenSettled runs after all events due now, before the clock advances', () => {
   const kernel = new Kernel('settled');
   const order: string[] = [];
   const note = (what: string) => () => void order.push(`${what} ${kernel.nowUs}`);

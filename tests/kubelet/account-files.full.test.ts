@@ -44,7 +44,7 @@ function endOf(token = ''): number {
   return (JSON.parse(decodeBase64(claims)!) as { exp: number }).exp;
 }
 
-test('a pod finds who it is, whom to believe and where it lives; its token is renewed', () => {
+test('a pod gets its token, CA and namespace files, and the token is renewed', () => {
   const cluster = started(['web', {}]);
   const web = podNamed(cluster, 'web');
   expect(web.status?.phase).toBe('Running');
@@ -62,7 +62,7 @@ test('a pod finds who it is, whom to believe and where it lives; its token is re
   expect(endOf(second) - endOf(first)).toBeGreaterThan(40 * 60);
 });
 
-test('whoever refuses the token gets no volume, and a thousand pods share one watch', () => {
+test('a pod can opt out of the token volume, and the others all get the CA', () => {
   const cluster = started(['a', {}], ['b', {}], ['none', { automountServiceAccountToken: false }]);
   expect(podNamed(cluster, 'none').spec.volumes).toBeUndefined();
   expect(podNamed(cluster, 'none').status?.phase).toBe('Running');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openPlayground } from './playground.ts';
 
-test('a pod fails for good at its deadline, whichever kubelet began it', () => {
+test('activeDeadlineSeconds fails a pod permanently, even across kubelet restarts', () => {
   const { run, type } = openPlayground();
   const deadline = { activeDeadlineSeconds: 20 };
   run('long', {}, deadline);

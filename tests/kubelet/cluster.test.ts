@@ -9,7 +9,7 @@ import {
 import { ResourceClient } from '../../labs/cluster/client/rest/resource.ts';
 import { SmallCluster } from './cluster.ts';
 
-test('a control plane of static pods comes up, and says so in the API', () => {
+test('a static pod control plane starts, with ready nodes and mirror pods', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   const nodes = cluster.list<Node>('nodes')!;
@@ -52,7 +52,7 @@ test('a dead API server comes back within seconds, and its restart is counted', 
   });
 });
 
-test('a lease says every ten seconds that a node lives', () => {
+test('the kubelet renews its node Lease every 10 s', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   const renewed = (): string | undefined =>
@@ -68,7 +68,7 @@ test('a lease says every ten seconds that a node lives', () => {
   expect(times.length).toBeLessThanOrEqual(5);
 });
 
-test('with the API server moved away, all else goes on', () => {
+test('etcd and the kubelets keep running while the API server’s manifest is away', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   const { files } = cluster.cp;
@@ -86,7 +86,7 @@ test('with the API server moved away, all else goes on', () => {
   expect(pods.map(({ metadata }) => metadata.name)).toContain('kube-apiserver-cp-1');
 });
 
-test('a status that somebody else has written over is told again', () => {
+test('the kubelet re-sends a pod status that another client overwrote', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   const name = 'etcd-cp-1';
@@ -106,7 +106,7 @@ test('a status that somebody else has written over is told again', () => {
   expect(readiness()).toBe('True');
 });
 
-test('events tell of what the kubelet did', () => {
+test('the kubelet records an event when it starts a container', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   const told = cluster

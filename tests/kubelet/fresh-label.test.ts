@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LabDriver } from '../transcripts/lab-driver.ts';
 
-test('a pod is not turned away for a label that its node has had for a moment', () => {
+test('the kubelet admits a pod that selects a label just added to its node', () => {
   const lab = new LabDriver();
   lab.run('! open playground/stacked-1-2');
   const overrides = JSON.stringify({ spec: { nodeSelector: { disk: 'ssd' } } });

@@ -97,7 +97,7 @@ describe('the node lease', () => {
   it.each([
     [500, 2],
     [409, 12],
-  ])('is tried twice five times on status %i, and read %i times in all', (code, reads) => {
+  ])('gets two rounds of five tries on status %i, with %i reads in total', (code, reads) => {
     const server = run(15, { refuse: (method) => method === 'PUT' && code });
     expect([server.times('PUT').length, server.times('GET').length]).toEqual([10, reads]);
   });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openPlayground } from './playground.ts';
 
-test('a port of the machine is for one pod, as long as the API has that pod', () => {
+test('a hostPort is reserved for one pod until that pod leaves the API', () => {
   const { run, type } = openPlayground();
   const port = { containerPort: 80, hostPort: 81 };
   run('first', { ports: [port], command: ['sleep', '999'] });

@@ -15,16 +15,16 @@ test.each([
   ['localhost:5000/shop', 'localhost:5000/shop:latest'],
   ['registry.k8s.io/pause:3.10', 'registry.k8s.io/pause:3.10'],
   [`nginx:1.27@${digest}`, `docker.io/library/nginx@${digest}`],
-])('%s is %s', (name, whole) => {
+])('%s normalizes to %s', (name, whole) => {
   expect(wholeName(name)).toBe(whole);
   expect(checkImageName(name)).toBeUndefined();
 });
 
-test.each(['Nginx', 'nginx:', 'nginx image', 'nginx@sha256:12', ''])('“%s” is no name', (name) => {
+test.each(['Nginx', 'nginx:', 'nginx image', 'nginx@sha256:12', ''])('rejects “%s”', (name) => {
   expect(checkImageName(name)).toMatch(/^couldn't parse image name ".*": invalid reference format/);
 });
 
-test('each version has a digest of its own, which is its own name', () => {
+test('each tag has its own digest, and a digest reference maps to itself', () => {
   const name = digestNameOf('docker.io/library/nginx:1.27');
   expect(name).toMatch(/^docker\.io\/library\/nginx@sha256:[0-9a-f]{64}$/);
   expect(name).not.toBe(digestNameOf('docker.io/library/nginx:1.28'));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openPlayground } from './playground.ts';
 
-test('nothing starts within a limit of less than a byte', () => {
+test('a memory limit under one byte fails the start, and zero means no limit', () => {
   const { run, type } = openPlayground();
   const tiny = { name: 'tiny', image: 'nginx', resources: { limits: { memory: '128m' } } };
   run('all', tiny);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { manifests, SmallCluster } from './cluster.ts';
 
-test('a kubelet whose lease can be read and not written waits between its tries', () => {
+test('the kubelet backs off when it can read its Lease but not write it', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   // With this tiny quota, etcd rejects writes but still serves reads.

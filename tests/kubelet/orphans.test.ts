@@ -42,14 +42,14 @@ function withForgottenPod(): SmallCluster {
   return cluster;
 }
 
-test('a pod that was deleted meanwhile is ended within seconds', () => {
+test('a restarted kubelet stops a pod that was deleted while it was down', () => {
   const cluster = withForgottenPod();
   cluster.worker.systemd.request('start', 'kubelet.service');
   cluster.until(() => containersOn(cluster.worker).length === 0, 5);
   expect(cluster.journal(cluster.worker)).toContain('Clean up containers for orphaned pod');
 });
 
-test('without an API server nobody knows, and it runs on', () => {
+test('the orphaned pod keeps running while the API server is unreachable', () => {
   const cluster = withForgottenPod();
   cluster.cp.powerOff();
   cluster.worker.systemd.request('start', 'kubelet.service');
@@ -57,7 +57,7 @@ test('without an API server nobody knows, and it runs on', () => {
   expect(containersOn(cluster.worker)).toEqual(['etcd']);
 });
 
-test('a static pod without its file is ended, and its mirror goes; the others stay', () => {
+test('a restarted kubelet removes only the static pod whose manifest is gone', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   const names = (): (string | undefined)[] =>

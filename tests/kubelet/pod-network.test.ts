@@ -53,7 +53,7 @@ function messagesOf(name: string): string[] {
   return ours.map(({ message, reason }) => `${reason}: ${message}`);
 }
 
-test('three servers at port 80 of one machine', () => {
+test('two pods and a hostNetwork pod can all listen on port 80 on one node', () => {
   create('one', { ...server, readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 } });
   create('two');
   create('host', server, { hostNetwork: true });
@@ -66,7 +66,7 @@ test('three servers at port 80 of one machine', () => {
   expect(logOf('two')).toMatch(/ 10\.0\.0\.21 - - .* "curl/);
 });
 
-test('a pod knows its address, and has a name of its own', () => {
+test('a pod gets its IP from the downward API, and has its own hostname', () => {
   const env = ['status.podIP', 'status.podIPs', 'status.hostIP'].map((fieldPath, at) => ({
     name: `F${at}`,
     valueFrom: { fieldRef: { fieldPath } },
@@ -77,7 +77,7 @@ test('a pod knows its address, and has a name of its own', () => {
   expect(process.env).toMatchObject({ F1: '10.244.1.2', F2: '10.0.0.31', HOSTNAME: 'aware' });
 });
 
-test('a port of the machine leads into the pod, for as long as there is one', () => {
+test('a hostPort forwards to the pod until the pod is deleted', () => {
   create('open', { ...server, ports: [{ containerPort: 80, hostPort: 8080 }] });
   expect([curl('http://10.0.0.31:8080/'), curl('http://10.0.0.31:80/')]).toEqual(['200', '000']);
   expect(curl('http://127.0.0.1:8080/', cluster.worker)).toBe('200');
@@ -90,7 +90,7 @@ test('a port of the machine leads into the pod, for as long as there is one', ()
   expect(cluster.worker.namespaces.size).toBe(0);
 });
 
-test('addresses are not given again at once, and a reboot brings new ones', () => {
+test('pod IPs aren’t reused right away, and change after a reboot', () => {
   create('one');
   create('two');
   cluster.asAdmin(function* (client) {
@@ -111,7 +111,7 @@ test('addresses are not given again at once, and a reboot brings new ones', () =
   expect(leases).toEqual(['10.244.1.5', '10.244.1.6', 'last_reserved_ip.0']);
 });
 
-test('where the range is used up the event says so, and the pod waits for another to end', () => {
+test('when the CIDR is exhausted, a pod gets an event and waits for a free IP', () => {
   const text = cluster.worker.files.read(CONFIGURATION)!;
   cluster.worker.files.write(CONFIGURATION, text.replace('10.244.1.0/24', '10.244.1.0/30'));
   create('one');
@@ -133,7 +133,7 @@ test('where the range is used up the event says so, and the pod waits for anothe
   expect(addressOf('two')).toBe('10.244.1.2');
 });
 
-test('without the file a node is not ready, its pods wait, and those that should end stay', () => {
+test('without a CNI config the node is NotReady, and pods can’t start or finish', () => {
   create('old');
   cluster.worker.files.rename(CONFIGURATION, '/srv/cni');
   cluster.asAdmin(function* (client) {
@@ -168,7 +168,7 @@ test('without the file a node is not ready, its pods wait, and those that should
   expect(podNamed('old')).toBeUndefined();
 });
 
-test('a file that is renamed within its folder, or written, counts at once', () => {
+test('a CNI config written or renamed within its directory is loaded immediately', () => {
   const { files } = cluster.worker;
   files.rename(CONFIGURATION, `${CONFIGURATION}.off`);
   create('early');

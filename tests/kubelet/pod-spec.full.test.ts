@@ -59,7 +59,7 @@ function eventsOf(pod: string): string[] {
     .map(({ message, reason }) => `${reason}: ${message}`);
 }
 
-test('a container whose image changes is started anew, whatever the policy', () => {
+test('changing a container’s image restarts it, even with restartPolicy Never', () => {
   run('changed', [task('c', 'say:one')], { restartPolicy: 'Never' });
   cluster.run(3);
   const body = { spec: { containers: [{ name: 'c', image: 'docker.io/library/task:latest' }] } };
@@ -75,7 +75,7 @@ test('a container whose image changes is started anew, whatever the policy', () 
   );
 });
 
-test('a condition that somebody else writes stays, and opens the gate that waits for it', () => {
+test('the kubelet keeps a custom condition, which satisfies its readiness gate', () => {
   const gate = 'example.com/ready';
   run('gated', [task('c', 'say:up')], { readinessGates: [{ conditionType: gate }] });
   cluster.run(3);
@@ -127,7 +127,7 @@ describe('probes', () => {
   });
 });
 
-test('a container that fails its liveness probe again and again waits longer and longer', () => {
+test('repeated liveness failures put a container in CrashLoopBackOff', () => {
   const livenessProbe = { exec: { command: ['false'] }, periodSeconds: 1, failureThreshold: 1 };
   const grace = { terminationGracePeriodSeconds: 0 };
   run('sick', [task('c', 'say:up', { livenessProbe })], grace);
@@ -139,7 +139,7 @@ test('a container that fails its liveness probe again and again waits longer and
 });
 
 describe('init containers', () => {
-  test('run one after the other, before the others', () => {
+  test('run in order, before the main containers', () => {
     run('initial', [task('main', 'say:main')], {
       initContainers: [task('first', 'wait:5 exit:0'), task('second', 'exit:0')],
     });
@@ -155,7 +155,7 @@ describe('init containers', () => {
     expect(conditionOf('initial', 'Initialized')?.status).toBe('True');
   });
 
-  test('that fail for good end the pod', () => {
+  test('fail the pod if they fail with restartPolicy Never', () => {
     run('broken', [task('main', 'say:main')], {
       initContainers: [task('first', 'exit:3')],
       restartPolicy: 'Never',
@@ -165,7 +165,7 @@ describe('init containers', () => {
     expect(said('broken', 'main')).toEqual([]);
   });
 
-  test('that are sidecars go on beside the others, and end with them', () => {
+  test('that are sidecars run alongside the main containers, and stop after them', () => {
     run('helped', [task('main', 'wait:8 exit:0')], {
       initContainers: [task('sidecar', 'say:beside', { restartPolicy: 'Always' })],
       restartPolicy: 'Never',
@@ -181,13 +181,13 @@ describe('init containers', () => {
   });
 });
 
-describe('what a container is told', () => {
+describe('container configuration', () => {
   beforeAll(() => {
     const data = { greeting: 'hello', 'app.conf': 'port=80' };
     send('POST', '/api/v1/namespaces/default/configmaps', { metadata: { name: 'told' }, data });
   });
 
-  test('comes from a ConfigMap and from the pod itself', () => {
+  test('comes from ConfigMap and downward API environment variables', () => {
     const greeting = { configMapKeyRef: { name: 'told', key: 'greeting' } };
     const env = [
       { name: 'GREETING', valueFrom: greeting },
@@ -199,7 +199,7 @@ describe('what a container is told', () => {
     expect(said('env', 'c')).toEqual(['hello, env']);
   });
 
-  test('lies in a volume, and follows the ConfigMap', () => {
+  test('is mounted from volumes, and follows ConfigMap updates', () => {
     const volumes = [
       { name: 'config', configMap: { name: 'told' } },
       {
@@ -228,7 +228,7 @@ describe('what a container is told', () => {
     expect(said('files', 'c')).toEqual(['port=80', 'app="files"', 'port=81']);
   });
 
-  test('is missed, and the pod says what', () => {
+  test('from a missing ConfigMap is reported in the pod’s events or status', () => {
     const volumes = [{ name: 'config', configMap: { name: 'nosuch' } }];
     run('without', [task('c', 'say:up')], { volumes });
     run('unset', [task('c', 'say:up', { envFrom: [{ configMapRef: { name: 'nosuch' } }] })]);

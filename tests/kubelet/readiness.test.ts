@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openPlayground } from './playground.ts';
 
-test('a new container is asked whether it is ready at once, but not before its delay', () => {
+test('the first readiness probe runs at once, unless it has an initial delay', () => {
   const { run, type } = openPlayground();
   // A kubelet that started less than one probe period ago staggers its first probes.
   type('sleep 30');

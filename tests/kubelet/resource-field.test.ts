@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openPlayground } from './playground.ts';
 
-test('a container is told its resources, rounded up, and the node’s where it has no limit', () => {
+test('resourceFieldRef rounds up, and uses the node’s value for an unset limit', () => {
   const { run, type } = openPlayground();
   const env = Object.entries({
     A: { resource: 'requests.cpu' },

@@ -34,7 +34,7 @@ const master: Subject = {
 };
 const alice: Subject = { commonName: 'alice', organizations: [] };
 
-test('a kubelet serves whom the API server lets, and nobody without a name', () => {
+test('the kubelet API rejects anonymous and unauthorized clients', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   expect(ask(cluster, '/healthz', master)).toBe('200 ok');
@@ -50,7 +50,7 @@ test('a kubelet serves whom the API server lets, and nobody without a name', () 
   );
 });
 
-test('a log can be cut at its start, at its end and by time', () => {
+test('container logs support tailLines, limitBytes, timestamps and time filters', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
   const log = (query: string): string =>

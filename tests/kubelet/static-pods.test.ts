@@ -16,7 +16,7 @@ function startsOf(node: ReturnType<typeof makeNode>): number[] {
     .map(({ atUs }) => atUs / SECOND);
 }
 
-test('runs what lies in the folder, without any API server', () => {
+test('runs a static pod without an API server', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.run(3);
   expect(node.web()?.argv).toEqual(['web', '--port=8080']);
@@ -26,7 +26,7 @@ test('runs what lies in the folder, without any API server', () => {
   expect(node.kernel.panics).toEqual([]);
 });
 
-test('sees a new manifest at once, and ends the pod of one that was moved away', () => {
+test('starts a pod when its manifest appears, and stops it when it is moved away', () => {
   const node = makeNode({});
   node.run(5);
   node.machine.files.write(`${node.manifests}/web.yaml`, manifest());
@@ -38,7 +38,7 @@ test('sees a new manifest at once, and ends the pod of one that was moved away',
   expect([...node.machine.processes.values()].map(({ argv }) => argv[0])).not.toContain('/pause');
 });
 
-test('gives 30 seconds of grace, then kills', () => {
+test('kills a container that ignores SIGTERM after a 30 s grace period', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.behaviour.isDeaf = true;
   node.run(3);
@@ -49,7 +49,7 @@ test('gives 30 seconds of grace, then kills', () => {
   expect(node.web()).toBeUndefined();
 });
 
-test('a frozen program has its whole grace as well', () => {
+test('gives a frozen container the full grace period too', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.run(3);
   node.web()!.signal('SIGSTOP');
@@ -70,7 +70,7 @@ test('starts a killed container again within two seconds', () => {
   expect(node.web()).not.toBe(before);
 });
 
-test('waits 10, 20, 40 seconds and more before it starts again what keeps failing', () => {
+test('backs off for 10, 20, then 40 s when a container keeps crashing', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.behaviour.exitCode = 1;
   node.run(200);
@@ -86,7 +86,7 @@ test('waits 10, 20, 40 seconds and more before it starts again what keeps failin
   expect(journal).toMatch(/pod=web-cp-1_kube-system\([0-9a-f]{32}\)\\""/);
 });
 
-test('never waits longer than five minutes before it starts a container again', () => {
+test('caps the restart back-off at five minutes', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.behaviour.exitCode = 1;
   node.run(2_400);
@@ -98,7 +98,7 @@ test('never waits longer than five minutes before it starts a container again', 
   }
 });
 
-test('keeps the log of the run before', () => {
+test('keeps the previous container’s log', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.run(3);
   for (let times = 0; times < 2; times++) {
@@ -113,7 +113,7 @@ test('keeps the log of the run before', () => {
   );
 });
 
-test('a failed liveness probe ends the container after its threshold', () => {
+test('kills a container once its liveness probe reaches failureThreshold', () => {
   const node = makeNode({ 'web.yaml': manifest(liveness) });
   node.run(15);
   const before = node.web()!;
@@ -126,7 +126,7 @@ test('a failed liveness probe ends the container after its threshold', () => {
   expect(node.journal().join('\n')).toContain('output="HTTP probe failed with statuscode: 500"');
 });
 
-test('a liveness probe kills nothing before its first delay is over', () => {
+test('a liveness probe doesn’t run before initialDelaySeconds', () => {
   const delayed = `${liveness}      initialDelaySeconds: 60\n`;
   const node = makeNode({ 'web.yaml': manifest(delayed) });
   node.behaviour.status = 500;
@@ -136,7 +136,7 @@ test('a liveness probe kills nothing before its first delay is over', () => {
   expect(startsOf(node)).toHaveLength(2);
 });
 
-test('an image that does not exist is asked for again and again', () => {
+test('a missing image gives ErrImagePull, then ImagePullBackOff', () => {
   const node = makeNode({ 'web.yaml': manifest('', 'registry.k8s.io/wed:1') });
   node.run(30);
   expect(node.web()).toBeUndefined();
@@ -145,7 +145,7 @@ test('an image that does not exist is asked for again and again', () => {
   expect(journal).toContain('with ImagePullBackOff');
 });
 
-test('a file that is no pod is complained of, and its pod goes with the next whole reading', () => {
+test('an unparsable manifest is logged, and its pod stops at the next full rescan', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.run(3);
   node.machine.files.write(`${node.manifests}/web.yaml`, 'kind: [');
@@ -163,7 +163,7 @@ test.each([
   ],
   ['ports: 80', 'of type []v1.ContainerPort'],
   ['resources: {limits: {cpu: lots}}', 'quantities must match the regular expression'],
-])('a container with %s is complained of, and the others run', (line, why) => {
+])('a manifest with %s is logged as invalid, and other pods still run', (line, why) => {
   const node = makeNode({ 'a.yaml': manifest(`    ${line}\n`), 'web.yaml': manifest() });
   node.run(3);
   expect(node.web()).toBeDefined();
@@ -192,7 +192,7 @@ test('containers outlive containerd and the kubelet', () => {
   expect(node.web()).toBeDefined();
 });
 
-test('a kubelet that dies between two steps of a start leaves nothing half done', () => {
+test('a pod still starts if the kubelet is killed at any point during startup', () => {
   for (let milliseconds = 400; milliseconds < 1_400; milliseconds += 20) {
     const node = makeNode({ 'web.yaml': manifest() });
     node.run(milliseconds / 1_000);
@@ -202,7 +202,7 @@ test('a kubelet that dies between two steps of a start leaves nothing half done'
   }
 });
 
-test('after a loss of power all comes back, counted as one more start', () => {
+test('after a power loss the pod comes back, and it counts as a restart', () => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.run(3);
   node.machine.powerOff();

@@ -5,7 +5,7 @@ import type { RestClient } from '../../labs/cluster/client/rest/rest.ts';
 import type { Process } from '../../labs/cluster/kernel/index.ts';
 import { Tokens } from '../../labs/cluster/kubelet/volumes/tokens.ts';
 
-test('an answer that is no JSON is a reason, and not an object', () => {
+test('a non-JSON response to a token request is returned as an error', () => {
   const body = 'This request caused apiserver to panic. Look in the logs for details.\n';
   const request = function* (): Generator<never, object> {
     return { status: 500, headers: {}, body };

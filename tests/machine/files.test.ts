@@ -10,7 +10,7 @@ function makeFiles(): FileSystem {
   return files;
 }
 
-test('a folder lists what is in it, in order, whatever came and went', () => {
+test('a directory listing stays sorted as entries are added and removed', () => {
   const files = makeFiles();
   expect(files.list('/srv/www')).toEqual(['a', 'b', 'c']);
   files.remove('/srv/www/b');
@@ -21,7 +21,7 @@ test('a folder lists what is in it, in order, whatever came and went', () => {
   expect(files.list('/')).toEqual(['srv']);
 });
 
-test('a folder that was moved takes its list along, and leaves none behind', () => {
+test('a renamed directory keeps its entries, and leaves none at the old path', () => {
   const files = makeFiles();
   files.rename('/srv/www', '/srv/old');
   files.write('/srv/old/d', '');

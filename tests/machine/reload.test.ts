@@ -24,7 +24,7 @@ function makeBox(lines: string) {
   return lab;
 }
 
-test('a reload runs the commands of ExecReload= in turn, and says so', () => {
+test('a reload runs ExecReload= commands in order, and logs a failure', () => {
   const lab = makeBox('ExecReload=/usr/bin/broken\nExecReload=/usr/bin/daemon');
   expect(reload(lab)).toBe('failed');
   expect(journalLines(lab.machine, 'box.service').slice(-4)).toEqual([
@@ -36,7 +36,7 @@ test('a reload runs the commands of ExecReload= in turn, and says so', () => {
   expect(lab.machine.systemd.find('box.service')!.state).toBe('active');
 });
 
-test('a unit without ExecReload=, or one that does not run, is not reloaded', () => {
+test('an inactive unit, or one without ExecReload=, can’t be reloaded', () => {
   expect(reload(makeBox(''))).toBe('inapplicable');
   const lab = makeBox('ExecReload=/usr/bin/daemon');
   lab.machine.systemd.request('stop', 'box.service');

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { journalLines, makeMachine, unit } from './fake-lab.ts';
 
-test('a notify service is started, killed, started again by itself, and stopped', () => {
+test('a Type=notify service starts, restarts after a kill, and stops', () => {
   const { kernel, machine } = makeMachine({
     daemon: unit('/usr/bin/daemon', 'Type=notify\nRestart=on-failure\nRestartSec=5s'),
   });
@@ -41,7 +41,7 @@ test('a notify service is started, killed, started again by itself, and stopped'
   expect(kernel.panics).toEqual([]);
 });
 
-test('a service that fails at once meets the start limit', () => {
+test('a service that keeps failing hits the start limit', () => {
   const { kernel, machine } = makeMachine({ broken: unit('/usr/bin/broken', 'Restart=always') });
   machine.boot();
   kernel.run(30 * SECOND);
@@ -60,7 +60,7 @@ test('a service that fails at once meets the start limit', () => {
   expect(service.state).toBe('inactive');
 });
 
-test('what does not care for SIGTERM is killed after the stop timeout', () => {
+test('a service that ignores SIGTERM is killed after TimeoutStopSec', () => {
   const { kernel, machine } = makeMachine({
     stubborn: unit('/usr/bin/stubborn', 'TimeoutStopSec=20'),
   });
@@ -81,7 +81,7 @@ test('what does not care for SIGTERM is killed after the stop timeout', () => {
   ]);
 });
 
-test('a start that is never ready times out, and a stop cancels it', () => {
+test('a start that never becomes ready times out, or is cancelled by a stop', () => {
   const { kernel, machine } = makeMachine({
     stubborn: unit('/usr/bin/stubborn', 'Type=notify\nTimeoutSec=3\nRestart=no'),
   });

@@ -40,7 +40,7 @@ test('a line is echoed, can be corrected, and is read when Enter is pressed', ()
   expect(type('gone\u0015\u0001\r')).toBe(`gone${'\b \b'.repeat(4)}^A\r\n[\u0001]\r\n`);
 });
 
-test('^D ends the file on an empty line, and hands an unfinished one over', () => {
+test('^D sends EOF on an empty line, and flushes a partial line', () => {
   const { process, type } = withTerminal(reader);
   expect(type('ab\u0004')).toBe('ab[ab]\r\n');
   expect(type('\u0004')).toBe('');
@@ -59,7 +59,7 @@ test('^C, ^\\ and ^Z reach the foreground group', () => {
   expect(stopped.process.state).toBe('stopped');
 });
 
-test('raw: keys are handed over as they come; a resize is told', () => {
+test('raw mode passes keys through, and a resize sends SIGWINCH', () => {
   const seen: string[] = [];
   const { kernel, tty, type } = withTerminal(function* (process) {
     const { terminal } = process.streams[0]!;
@@ -73,14 +73,14 @@ test('raw: keys are handed over as they come; a resize is told', () => {
   expect(seen).toEqual(['a\u0003\r', '100 columns']);
 });
 
-test('hanging up ends the session and its foreground', () => {
+test('a hangup sends SIGHUP to the foreground process', () => {
   const { kernel, process, tty } = withTerminal(reader);
   tty.hangUp();
   kernel.settle();
   expect(process.exit?.signal).toBe('SIGHUP');
 });
 
-test('a writer waits while nobody takes what it wrote', () => {
+test('a writer blocks while the output buffer is full', () => {
   let lines = 0;
   const { kernel, tty } = withTerminal(function* (process) {
     for (;;) {
@@ -96,7 +96,7 @@ test('a writer waits while nobody takes what it wrote', () => {
   expect(lines).toBe(22);
 });
 
-test('the screen of a console has its own pace, whoever looks', () => {
+test('a console drains at a fixed rate, whether or not its output is read', () => {
   const linesOf = (look: (tty: Tty) => void): number[] => {
     const { kernel, machine } = makeMachine({});
     const { tty } = new Console(machine, size);
@@ -123,7 +123,7 @@ test('the screen of a console has its own pace, whoever looks', () => {
   expect(linesOf((tty) => tty.takeOutput())).toEqual(unseen);
 });
 
-test('a console forgets the oldest of what nobody looks at', () => {
+test('a console drops its oldest unread output', () => {
   const { kernel, machine } = makeMachine({});
   const { tty } = new Console(machine, size);
   machine.boot();
@@ -139,7 +139,7 @@ test('a console forgets the oldest of what nobody looks at', () => {
   expect(shown).toMatch(/\n99 x+\r\n$/);
 });
 
-test('a console gives a new login when one ends, and survives the loss of power', () => {
+test('a console starts a new login after logout and after a power loss', () => {
   const { kernel, machine } = makeMachine({});
   const { tty } = new Console(machine, size);
   const type = (text: string): string => {

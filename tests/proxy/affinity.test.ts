@@ -14,7 +14,7 @@ function ruleOf(pods: readonly string[]): ServiceRule {
   };
 }
 
-test('a client comes back to its pod when the rules change, until that pod is gone', () => {
+test('ClientIP affinity survives rule updates until its pod is gone', () => {
   const random = new Random('affinity');
   const place = {
     clusterRange: undefined,

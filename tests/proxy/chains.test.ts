@@ -36,7 +36,7 @@ test.each([
   expect(comparable(lab.run(`$ ssh worker-1 ${command}`))).toEqual(real);
 });
 
-test('one chain can be listed, and none changed', () => {
+test('a single nat chain can be listed, but the table can’t be changed', () => {
   const nat = (words: string): string => lab.run(`$ ssh worker-1 iptables -t nat ${words}`)[0]!;
   expect(nat('-nL KUBE-SERVICES')).toBe('Chain KUBE-SERVICES (2 references)');
   expect(nat('-S KUBE-NODEPORTS')).toBe('-N KUBE-NODEPORTS');

@@ -19,7 +19,7 @@ describe('a Service', () => {
     $("port=$(kubectl get service shop -o jsonpath='{.spec.ports[0].nodePort}')");
   });
 
-  it('has an address that only nodes know, and a port that everybody reaches', () => {
+  it('has a cluster IP reachable only from nodes, and a node port open to all', () => {
     expect($('kubectl get service shop')).toMatch(
       /shop +NodePort +10\.\d+\.\d+\.\d+ +<none> +80:3\d+/,
     );
@@ -29,7 +29,7 @@ describe('a Service', () => {
     expect($('curl -s http://cp-1:$port/ | grep -c Welcome')).toBe('2');
   });
 
-  it('leads to ready pods, and refuses where it has none', () => {
+  it('routes to ready pods, and refuses connections when it has none', () => {
     expect($('kubectl describe service shop')).toMatch(/Endpoints: +(10\.244\.\d\.\d+:80,?){3}/);
     $('kubectl scale deployment shop --replicas=0; sleep 35');
     expect(visit('worker-1', '$ip')).toBe('7');
@@ -37,7 +37,7 @@ describe('a Service', () => {
     expect(visit('worker-1', '$ip')).toBe('0');
   });
 
-  it('is led by old rules where nobody writes new ones', () => {
+  it('uses stale rules on a node whose kube-proxy is frozen', () => {
     $('ssh worker-1 pkill -STOP kube-proxy; kubectl delete pods -l app=shop; sleep 8');
     expect(visit('worker-1', '$ip')).not.toBe('0');
     expect(visit('worker-2', '$ip')).toBe('0');
@@ -45,7 +45,7 @@ describe('a Service', () => {
     expect(visit('worker-1', '$ip')).toBe('0');
   });
 
-  it('can be told to have an address, but not another’s', () => {
+  it('can’t request a cluster IP that is already allocated', () => {
     const clusterip = $('echo $ip');
     expect(
       $(`kubectl create service clusterip other --tcp=80:80 --clusterip=${clusterip}`),
@@ -59,7 +59,7 @@ describe('a Service', () => {
   });
 });
 
-it('one pod of a DaemonSet stands on each node, and a new template replaces them in turn', () => {
+it('a DaemonSet runs one pod per node, and rolls out a new template', () => {
   const lab = new LabDriver();
   const $ = (line: string): string => lab.run(`$ ${line}`).join('\n');
   lab.run('! open stacked');
@@ -73,7 +73,7 @@ it('one pod of a DaemonSet stands on each node, and a new template replaces them
   ).toBe('5');
 });
 
-it('names lead to a pod of a headless Service, and from one Service to another', () => {
+it('DNS resolves a headless Service’s pod, and an ExternalName alias', () => {
   const lab = new LabDriver();
   const $ = (line: string): string => lab.run(`$ ${line}`).join('\n');
   lab.run('! open names');

@@ -33,7 +33,7 @@ test('a node reaches a Service at localhost and at an external IP', () => {
   expect(visit('192.0.2.1', 'worker-2')).toBe('answered');
 });
 
-test('externalTrafficPolicy: Local drops outsiders at a node without a pod', () => {
+test('externalTrafficPolicy: Local drops external traffic on a node with no pod', () => {
   change({ externalTrafficPolicy: 'Local', internalTrafficPolicy: 'Cluster' });
   expect(visit('worker-1:$port')).toBe('answered');
   expect(visit('worker-2:$port')).toBe('dropped');
@@ -42,7 +42,7 @@ test('externalTrafficPolicy: Local drops outsiders at a node without a pod', () 
   expect($('kubectl exec box -- wget -qO- -T 2 $far:$port')).toContain('Welcome');
 });
 
-test('internalTrafficPolicy: Local drops at the cluster IP, and leaves the node port', () => {
+test('internalTrafficPolicy: Local affects the cluster IP, but not the node port', () => {
   change({ externalTrafficPolicy: 'Cluster', internalTrafficPolicy: 'Local' });
   expect(visit('$ip', 'worker-1')).toBe('answered');
   expect(visit('$ip', 'worker-2')).toBe('dropped');

@@ -12,7 +12,7 @@ const PODS = '/api/v1/namespaces/default/pods';
 const NO_CLAIMS = 'no new claims to deallocate, preemption: 0/';
 
 describe('kube-scheduler', () => {
-  it('writes a node on each pod that has none, and nobody else does', () => {
+  it('binds pending pods once it runs, except those of another scheduler', () => {
     lab.addNode('a');
     lab.addPod('early');
     lab.run(5);
@@ -27,7 +27,7 @@ describe('kube-scheduler', () => {
     expect(lab.places['others']).toBe('');
   });
 
-  it('binds a pod once, though somebody changes it meanwhile', () => {
+  it('binds a pod only once, even if it is updated meanwhile', () => {
     for (const name of ['a', 'b']) lab.addNode(name);
     lab.startScheduler();
     lab.run(3);
@@ -46,7 +46,7 @@ describe('kube-scheduler', () => {
     expect(calls.filter((what) => what.endsWith('/pods/web/binding'))).toHaveLength(1);
   });
 
-  it('says why a pod fits nowhere, and looks again when a label helps', () => {
+  it('reports why a pod is unschedulable, and retries when a node label changes', () => {
     lab.addNode('a');
     lab.addNode('b');
     lab.startScheduler();
@@ -63,7 +63,7 @@ describe('kube-scheduler', () => {
     expect(lab.places).toEqual({ picky: 'b' });
   });
 
-  it('counts what pods ask for, and not what they use', () => {
+  it('fits pods by their resource requests', () => {
     lab.addNode('a', { cpu: '2' });
     lab.startScheduler();
     lab.run(2);
@@ -80,7 +80,7 @@ describe('kube-scheduler', () => {
     expect(lab.messagesOf('huge').join()).toContain('1 Preemption is not helpful');
   });
 
-  it('makes room for what is more important, where a budget can spare it', () => {
+  it('prefers preemption victims that don’t violate a disruption budget', () => {
     for (const name of ['a', 'b']) lab.addNode(name, { cpu: '1' });
     lab.startScheduler();
     for (const name of ['guarded', 'plain']) {
@@ -102,7 +102,7 @@ describe('kube-scheduler', () => {
     expect(lab.messagesOf('guarded').join()).toContain('Preempted');
   });
 
-  it('keeps away from taints and cordoned nodes, unless a pod tolerates them', () => {
+  it('avoids cordoned nodes and untolerated taints', () => {
     const key = 'node-role.kubernetes.io/control-plane';
     lab.addNode('cp', { taints: [{ key, effect: 'NoSchedule' }] });
     lab.addNode('off', { unschedulable: true });
@@ -119,7 +119,7 @@ describe('kube-scheduler', () => {
     expect(lab.places['plain']).toBe('off');
   });
 
-  it('keeps pods with the same port of a machine apart, and those that want to be apart', () => {
+  it('separates pods with the same hostPort, and pods with anti-affinity', () => {
     for (const name of ['a', 'b']) lab.addNode(name);
     lab.startScheduler();
     const containers = [
@@ -142,7 +142,7 @@ describe('kube-scheduler', () => {
     expect(lab.messagesOf('db-3').join()).toContain("2 node(s) didn't match pod anti-affinity");
   });
 
-  it('counts the port of a sidecar, and tells the addresses of a machine apart', () => {
+  it('counts a sidecar’s hostPort, and allows one port on different hostIPs', () => {
     lab.addNode('a');
     lab.startScheduler();
     const at = (hostIP: string) => ({
@@ -158,7 +158,7 @@ describe('kube-scheduler', () => {
     expect(lab.places).toEqual({ first: 'a', beside: 'a', sidecar: '' });
   });
 
-  it('spreads pods as their rule says', () => {
+  it('spreads pods across zones within maxSkew', () => {
     for (const name of ['a', 'b', 'c'])
       lab.addNode(name, { labels: { zone: name === 'c' ? 'y' : 'x' } });
     lab.startScheduler();
@@ -202,7 +202,7 @@ describe('kube-scheduler', () => {
     expect(Object.values(lab.places).filter(Boolean)).toHaveLength(placed);
   });
 
-  it('leaves a pod with a gate alone, and the pod says why', () => {
+  it('skips a pod with a scheduling gate, which reports SchedulingGated', () => {
     lab.addNode('a');
     lab.startScheduler();
     lab.addPod('gated', { schedulingGates: [{ name: 'wait' }] });
@@ -211,7 +211,7 @@ describe('kube-scheduler', () => {
     expect(lab.request('GET', `${PODS}/gated`).body).toContain('SchedulingGated');
   });
 
-  it('makes room for a more important pod', () => {
+  it('preempts a lower-priority pod', () => {
     lab.addNode('a', { cpu: '1' });
     lab.startScheduler();
     lab.addBusyPod('small', '800m');
@@ -257,13 +257,13 @@ describe('kube-scheduler', () => {
     expect(lab.places).toEqual({ web: 'a' });
   });
 
-  it('does not start with times by which nobody could lead', () => {
+  it('exits on invalid leader election timings', () => {
     const process = lab.startScheduler('--leader-elect-retry-period=10s');
     lab.run(3);
     expect(process.state).toBe('exited');
   });
 
-  it('hands over at once when it is told to end, and late when it is killed', () => {
+  it('fails over quickly on SIGTERM, but only after lease expiry on SIGKILL', () => {
     const viewOf = (process: ReturnType<SchedulerLab['startScheduler']>): SchedulerView =>
       process.look() as SchedulerView;
     const first = lab.startScheduler();
