@@ -1,4 +1,4 @@
-/* The file that readers export and import. Format: progress-file 1 (docs/progress.md). */
+/* The file that readers export and import. Format: progress-file 1 (docs/site.md). */
 import type { IncidentResult } from '../incidents/results.ts';
 import { decodeUpload } from '../lab/files/decode-upload.ts';
 import {

@@ -5,7 +5,7 @@
  * and one can be abandoned at any instruction. `meter.ts` makes the engine count its work,
  * `instance.ts` cuts it off from the real clock, and `sandbox.ts` runs code in it.
  *
- * Source: https://github.com/justjake/quickjs-emscripten (c/interface.c), docs/reader-code.md
+ * Source: https://github.com/justjake/quickjs-emscripten (c/interface.c), docs/architecture.md
  */
 import loadGlue from '@jitl/quickjs-singlefile-browser-release-sync/emscripten-module';
 import type { Program } from '../../cluster/kernel/index.ts';

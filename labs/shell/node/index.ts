@@ -7,7 +7,7 @@
  *
  * Left out: Node's built-in modules, packages, CommonJS, standard input and the REPL.
  *
- * Source: https://nodejs.org/api/cli.html, docs/reader-code.md
+ * Source: https://nodejs.org/api/cli.html, docs/architecture.md
  */
 import type { Program, Task } from '../../cluster/kernel/index.ts';
 import { resolvePath } from '../../cluster/machine/index.ts';
