@@ -1,8 +1,7 @@
 /*
- * The pages of the course in their order. The sidebar, the list on the landing page, and what comes
- * before and after a page all read this table. A page is in it before it is written: it shows up
- * once its file is in content/. The pages of a team have no line here: they are found in its
- * folder, and come after the chapters of the course.
+ * The order of the course's pages, used by the sidebar, the landing page and the previous/next
+ * links. A page can be listed before it's written, and appears once its file is in content/. A
+ * team's own pages aren't listed: they're found in the team folder and follow the chapters.
  */
 
 export interface Part {
@@ -86,7 +85,7 @@ export const parts: readonly Part[] = [
   },
 ];
 
-/** Other pages of the course, which nobody reads from their first line to their last. */
+/** Reference and interactive pages, which are left out of the print version. */
 export const unprinted: readonly string[] = [
   ...components,
   'reference/troubleshooting',
@@ -104,12 +103,12 @@ export const unprinted: readonly string[] = [
 
 export const isEssential = (slug: string): boolean => slug.split('/')[0] === 'essentials';
 
-/** True for the page of a team. Shape: the page's slug */
+/** Whether a page was added by the team that hosts the course. */
 export const isOwn = (slug: string): boolean => slug.startsWith('team/');
 
 /**
- * Pages as Starlight sorts them into the sidebar: by `sidebar: { order: 1 }`, then by name. A
- * folder stands where the first of its pages would.
+ * Sorts pages as Starlight's sidebar does: by `sidebar.order`, then by name. A folder takes the
+ * lowest order of its pages.
  */
 export function inOrder<T extends { readonly id: string }>(
   pages: readonly T[],
@@ -127,24 +126,24 @@ export function inOrder<T extends { readonly id: string }>(
   return pages.toSorted((a, b) => {
     const others = places(b.id);
     const at = places(a.id).findIndex((place, index) => place !== others[index]);
-    // The page of a folder itself comes before what is in the folder.
+    // A folder's index page comes before the other pages in it.
     if (at === -1) return -1;
     const [one, other] = [places(a.id)[at] ?? '', others[at] ?? ''];
     return (first.get(one) ?? 0) - (first.get(other) ?? 0) || (one < other ? -1 : 1);
   });
 }
 
-/** The parts of the course, with the team's own between the chapters and what comes after them. */
+/** Inserts the team's section after the chapters, just before Practice. */
 export function withOwn<T extends { readonly label: string }>(course: readonly T[], own: T): T[] {
   const at = course.findIndex(({ label }) => label === 'Practice');
   return course.toSpliced(at, 0, own);
 }
 
 /**
- * The sidebar, in the form that Starlight takes: the pages that are written. Starlight opens
- * the collapsed section that holds the current page.
+ * Builds Starlight's sidebar config from the pages that exist. Starlight expands the section that
+ * contains the current page.
  *
- * Shape:   `own` has the label of the team's pages and their folder, where there are any
+ * @param own the label and directory of the team's pages, if there are any
  */
 export function sidebarOf(
   isWritten: (slug: string) => boolean,

@@ -8,11 +8,11 @@ import { teamFolder, teamPages } from '../scripts/team/team.mjs';
 import { findTextFault } from './own-text.ts';
 import { nameOf } from './page-name.ts';
 
-/** What a page of the course says about itself beyond Starlight's own fields. */
+/** The frontmatter fields that the course adds to Starlight's. */
 const chapter = z.object({
-  /** The lesson whose lab stands beside the text: a folder of labs/lessons. */
+  /** The lab shown beside the text, as a folder name in labs/lessons. */
   lab: z.string().optional(),
-  /** The versions that the words were checked against, and the day. */
+  /** The versions that the text was checked against, and when. */
   checked: z
     .object({
       kubernetes: z.string().optional(),
@@ -20,18 +20,18 @@ const chapter = z.object({
       on: z.coerce.date(),
     })
     .optional(),
-  /** How long a reader needs, the lab included. */
+  /** The estimated reading time, including the lab. */
   minutes: z.number().int().positive().optional(),
-  /** For readers with a purpose: the chapters that this page leads through, in their order. */
+  /** The chapters of a learning path, in order. */
   path: z.array(z.string()).optional(),
 });
 
-/** What pages of a team import. */
+/** The components that a team's pages can import. */
 const courseFiles = Object.keys(imports).filter((name) => name.endsWith('.astro'));
 
 const PAGE = '**/[^_]*.{md,mdx}';
 
-/** Errors: throws for what a team's page has wrong, and would be told of without the page's name */
+/** Throws for mistakes in a team's page, because later build errors wouldn't name the file. */
 function checkOwn(entry: string, lab: unknown): void {
   const fault = findTextFault(readFileSync(entry), courseFiles) || findLabFault(lab);
   if (fault !== '') throw new Error(`${entry}: ${fault}`);

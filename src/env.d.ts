@@ -1,18 +1,18 @@
 /// <reference types="astro/client" />
 /// <reference types="@astrojs/starlight" />
 
-/** The programs for a WebContainer, by file name: see scripts/site/lab-program.mjs. */
+/** The scripts that run in a WebContainer, by file name. See scripts/site/lab-program.mjs. */
 declare module 'virtual:lab-program' {
   export default function loadPrograms(): Promise<Record<string, string>>;
 }
 
-/** What whoever hosts the course has set; undefined in the package's site. */
+/** The hosting team's settings. Undefined in the prebuilt site that ships in the package. */
 declare module 'virtual:own-settings' {
   import type { Settings } from '../command/settings.mjs';
   const settings: Settings | undefined;
   export default settings;
-  /** What the course is called. */
+  /** The course's title. */
   export const name: string;
-  /** What the sidebar calls the pages of the team. */
+  /** The sidebar label for the team's pages. */
   export const chapters: string;
 }

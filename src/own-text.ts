@@ -1,21 +1,21 @@
 /*
- * What is wrong in the text of a team's page, before anything is made of it. Editors and word
- * processors change letters and quotes, and people mistype names. Later messages would be about
- * something else, or would not say in which page it is.
+ * Checks a team's page for common mistakes before it's compiled: a wrong encoding, smart quotes,
+ * and mistyped or missing imports. The compiler's errors for these are misleading or don't name the
+ * page.
  */
 
-/** Where code begins a text, in an import line or a tag, with a quote that only people read. */
+/** A smart quote that opens a string in an import or a tag's attribute. */
 const TYPOGRAPHIC = /^(?:import\b.*|(?:[ \t]*<[A-Z].*)?[ \t]*[a-z]\w*=)[“”„‘’]/gm;
 
-/** What a page imports from the course. */
+/** An import from `#course/`. */
 const IMPORT = /^import\b.*['"](#course\/[^'"]*)['"]/gm;
 
 const TAG = /<([A-Z]\w*)/g;
 
-/** Code that is shown and not run. */
+/** Code blocks and inline code, which aren't checked. */
 const SHOWN = /^```.*?^```|`[^`\n]*`/gms;
 
-/** Shape: a sentence, empty where the page can be read; `courseFiles` is what it may import */
+/** Returns an error message, or '' if the page is fine. `courseFiles` lists the allowed imports. */
 export function findTextFault(bytes: Uint8Array, courseFiles: readonly string[]): string {
   let whole: string;
   try {

@@ -1,6 +1,6 @@
 import { teamPages } from '../scripts/team/team.mjs';
 
-/** A page is called after its place in content/, or in the folder of a team: `team/NAME`. */
+/** A page's slug: its path within content/, or `team/NAME` for a team's page. */
 export function nameOf(entry: string): string {
   return entry
     .replace(/^content\//, '')

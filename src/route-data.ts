@@ -11,8 +11,8 @@ type SidebarEntry = StarlightRouteData['sidebar'][number];
 type SidebarLink = Extract<SidebarEntry, { type: 'link' }>;
 
 /**
- * A page with a lab has no room for a contents list: the lab stands where the list would. And the
- * paths stand beside the chapters: no chapter comes before or after one.
+ * Adjusts Starlight's route data. A lab takes the place of the table of contents, and the
+ * previous/next links skip the learning paths.
  */
 export const onRequest = defineRouteMiddleware(async (context) => {
   const { starlightRoute } = context.locals;

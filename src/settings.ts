@@ -1,6 +1,6 @@
 /**
- * Where labs start. Whoever hosts the course says so in `team/settings.json`, which the page brings
- * in its head; what stands here holds where that says nothing.
+ * Where labs run. These defaults are overridden by `team/settings.json`, which reaches the page in
+ * a `<meta>` tag.
  */
 export const settings: Settings = {
   firstHost: 'worker',
@@ -11,13 +11,13 @@ export const settings: Settings = {
 
 export interface Settings {
   /**
-   * Where a lab runs until its reader chooses otherwise: `worker`, in the page itself, or
-   * `webcontainer`, which asks the vendor's servers as soon as a lab opens.
+   * Where a lab runs by default: in a web worker, or in a WebContainer, which contacts the vendor's
+   * servers as soon as a lab opens.
    */
   readonly firstHost: 'worker' | 'webcontainer';
   /** `off` removes the option, whatever `firstHost` says. */
   readonly webContainer: 'on' | 'off';
-  /** The API key of whoever has a licence: production use by a company needs one. */
+  /** The WebContainer API key. Commercial production use requires a licence. */
   readonly webContainerKey: string | undefined;
 }
 

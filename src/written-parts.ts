@@ -1,4 +1,4 @@
-/* The parts of the course with their pages as they are written, those of the team included. */
+/* The course's sections with the pages that exist, including the team's own. */
 import { getCollection } from 'astro:content';
 import type { CollectionEntry } from 'astro:content';
 import { chapters as ownLabel } from 'virtual:own-settings';
@@ -11,7 +11,7 @@ export interface WrittenPart {
   readonly pages: readonly Page[];
 }
 
-/** In the order of the sidebar. A part without a page is left out. */
+/** Returns the sections in sidebar order, without empty ones. */
 export async function readParts(): Promise<WrittenPart[]> {
   const written = await getCollection('docs', ({ data }) => !data.draft);
   const pages = new Map(written.map((page) => [page.id, page]));

@@ -1,6 +1,6 @@
 /**
- * Something to do beside the text. Copy puts a command on the clipboard; Run types it in the page's
- * lab, or breaks or mends there what the text names.
+ * A command or fault in a chapter's text. Copy puts the command on the clipboard. Run types it in
+ * the page's lab, or injects or removes the fault.
  */
 export class Run extends HTMLElement {
   private timer?: number;
@@ -20,7 +20,7 @@ export class Run extends HTMLElement {
       await navigator.clipboard.writeText(this.command);
       this.say('Copied');
     } catch {
-      // Some browsers keep the clipboard to themselves: the reader's own keys still work.
+      // If clipboard access is blocked, select the command so that the reader can copy it.
       getSelection()?.selectAllChildren(this.querySelector('code') ?? this);
       this.say('Selected: copy it with your keyboard');
     }

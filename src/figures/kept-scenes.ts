@@ -1,6 +1,6 @@
 /*
- * Scenes that an earlier build has made, for as long as nothing in labs/ has changed since. To run
- * all labs whose figures are drawn takes longer than the rest of a build.
+ * Caches the figures' scenes between builds until something in labs/ changes. Running the labs
+ * takes longer than the rest of the build.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,7 @@ interface Kept {
 
 let engine: string | undefined;
 
-/** Errors: undefined where there are none of this engine */
+/** Returns undefined if the cache is missing or stale. */
 export function readScenes(lesson: string): Scenes | undefined {
   try {
     const kept = JSON.parse(readFileSync(pathOf(lesson), 'utf8')) as Kept;
@@ -43,7 +43,7 @@ function engineOf(lesson: string): string {
   return lesson.startsWith('team/') ? engine + hashOf(`${teamFolder}/labs`) : engine;
 }
 
-/** A sum over all files of a folder. */
+/** Hashes the paths and contents of all files in a folder, recursively. */
 function hashOf(folder: string): string {
   const hash = createHash('sha256');
   const files = readdirSync(folder, { recursive: true, withFileTypes: true });

@@ -2,13 +2,13 @@ import { scenesOf, startSceneOf } from '../../labs/host/scene.ts';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import { keepScenes, readScenes } from './kept-scenes.ts';
 
-/** One run of a lesson serves all its figures, on whatever page. */
+/** Each lesson runs once, and all of its figures share the result. */
 const runs = new Map<string, Promise<ReadonlyMap<string, Scene>>>();
 
 /**
- * The cluster of a lesson after one of its steps, as the lab itself gets there.
+ * Runs a lesson and returns the state of its cluster after a step.
  *
- * Errors:  throws for a lesson or a step that does not exist, which ends the build
+ * @throws if the lesson or step doesn't exist, which fails the build
  */
 export async function sceneAfter(lesson: string, step: string): Promise<Scene> {
   const run = runs.get(lesson) ?? makeScenes(lesson);

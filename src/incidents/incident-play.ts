@@ -18,7 +18,7 @@ export class IncidentPlay {
   readonly incident: IncidentSummary;
   readonly attempt: string;
   readonly brief = signal<IncidentBrief | undefined>(undefined);
-  /** The cluster at the moment of the page. */
+  /** The cluster at the moment the reader was paged. */
   readonly pagedScene = signal<Scene | undefined>(undefined);
   readonly status = signal<IncidentStatus | undefined>(undefined);
   readonly timeline = signal<readonly TimelineEntry[]>([]);
@@ -62,7 +62,7 @@ export class IncidentPlay {
     this.help.value = addHelp(this.incident.id, this.attempt, help);
   }
 
-  /** Simulated seconds since the page. */
+  /** Simulated seconds since the reader was paged. */
   secondsAt(atUs: number): number {
     return Math.max(0, Math.round((atUs - (this.brief.peek()?.pagedUs ?? atUs)) / SECOND_US));
   }

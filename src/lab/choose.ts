@@ -1,11 +1,11 @@
 /*
- * Which cluster a page opens: the one that its address names, so that a link carries the choice, or
- * the first. The choices stand on the page as links: in the playground see Topologies.astro, in a
- * chapter that goes on with a second cluster ChangeCluster.astro.
+ * Selects a page's cluster from the URL, so that links preserve the choice, and defaults to the
+ * first. The options are links on the page: see Topologies.astro for the playground, and
+ * ChangeCluster.astro for a chapter with a second cluster.
  */
 import { setBarLab } from './chapter/lab-bar.ts';
 
-/** Tells the lab's place which cluster it is of, and marks the choice in the text. */
+/** Sets the playground's topology on the lab's element, and marks its link as current. */
 export function choose(root: HTMLElement): void {
   const links = [...document.querySelectorAll<HTMLElement>('[data-topology]')];
   const query = new URLSearchParams(location.search);
@@ -35,8 +35,8 @@ function chooseProblem(root: HTMLElement, id: string | null): string | undefined
 }
 
 /**
- * Tells the lab's place that the reader goes on with the chapter's other cluster. Until then that
- * one comes next, and not the next chapter.
+ * Switches to the chapter's second lab if the URL asks for it. Otherwise the first lab's Next link
+ * points to the second lab instead of the next chapter.
  */
 export function chooseLab(root: HTMLElement): void {
   const asked = new URLSearchParams(location.search).get('lab');

@@ -1,7 +1,7 @@
 import type { Input } from '../../labs/host/protocol/protocol.ts';
 import { codeSpan } from './code-span.ts';
 
-/** An input in words for its reader, to stand after "after". */
+/** Describes an input as a phrase that can follow "after" in a message. */
 export function describeInput(input: Input): string {
   switch (input.type) {
     case 'type': {

@@ -1,6 +1,6 @@
 /*
- * Links of a page in a frame: an embedded chapter stays embedded from page to page. What else is
- * linked opens in a window of its own, where it has its header and its menu.
+ * Adjusts links in an embedded page. An embedded chapter stays embedded as the reader moves between
+ * pages. Other links open in a new tab, with the site's header and menu.
  */
 import { embedder, embedding } from './embedding.ts';
 

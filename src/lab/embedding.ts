@@ -1,17 +1,17 @@
 /*
- * A page in a frame of another site: `?embed=lab` is the lab alone, `?embed=chapter` the text and
- * the lab. Head.astro marks the page by it before anything is drawn, and styles/embed.css hides the
+ * Embedding in another site's iframe: `?embed=lab` shows only the lab, and `?embed=chapter` the
+ * text as well. Head.astro sets `data-embed` before the first paint, and styles/embed.css hides the
  * rest of the site.
  */
 
 export type Embedding = 'lab' | 'chapter';
 
-/** Shape: undefined on a page that stands by itself */
+/** Returns undefined if the page isn't embedded. */
 export function embedding(): Embedding | undefined {
   return document.documentElement.dataset['embed'] as Embedding | undefined;
 }
 
-/** The address of this page by itself, or in a frame; with its cluster, without a step. */
+/** This page's URL, standalone or for embedding. It keeps the chosen cluster but not the step. */
 export function pageAddress(embed?: Embedding): string {
   const url = new URL(location.href);
   url.hash = '';
@@ -22,8 +22,8 @@ export function pageAddress(embed?: Embedding): string {
 }
 
 /**
- * Who hears of the progress: the page that embeds this one, or the origin that the address names
- * in `tell`, for a page that hides where it is.
+ * The origin that receives progress messages. It's the parent page's, unless the `tell` parameter
+ * names one, which is needed when the parent hides its referrer.
  */
 export function embedder(): string | undefined {
   const named = new URLSearchParams(location.search).get('tell');

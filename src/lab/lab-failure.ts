@@ -1,10 +1,10 @@
 import type { CrashCause } from '../../labs/host/protocol/protocol.ts';
 
-/** Why a lab is gone, and what a reader can do. */
+/** Why a lab stopped, and what the reader can do about it. */
 export interface Failure {
   readonly what: string;
   readonly advice: string;
-  /** For a report: what the program said. */
+  /** The underlying error message, for bug reports. */
   readonly detail?: string;
 }
 

@@ -1,9 +1,9 @@
 /*
- * A lab in an address: `/quorum/#lab=eNq…`. Behind the mark stands what was done in it, as
- * record-format.ts has it, packed. What stands behind `#` is sent to no server.
+ * Encodes a lab in a URL: `/quorum/#lab=eNq…`. The fragment holds the compressed record (see
+ * record-format.ts), and browsers never send it to a server.
  *
- * Whoever opens such an address is asked first. Their own lab stays as it is: the other one opens
- * beside it.
+ * Opening such a link asks for confirmation first. The shared lab is stored separately, so the
+ * reader's own lab doesn't change.
  */
 import { readRecord, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord } from './record-format.ts';
@@ -11,10 +11,10 @@ import { isObject } from './record-input.ts';
 
 const MARK = '#lab=';
 
-/** Longer addresses are cut off by programs that people send them with. Units: characters */
+/** In characters. Chat and mail apps truncate longer URLs. */
 export const ADDRESS_MAX = 8_000;
 
-/** More than the longest record that is kept. Units: characters */
+/** The limit on decompressed characters, which is above the size of the largest valid record. */
 const TEXT_MAX = 8_000_000;
 
 const problems = {
@@ -23,18 +23,18 @@ const problems = {
   other: 'This link is for a lab on a different page.',
 };
 
-/** Shape: what the page's address has of a lab; undefined where it has none */
+/** The encoded lab in this page's URL, if there is one. */
 export function addressedLab(): string | undefined {
   return readMark(location.hash);
 }
 
-/** Shape: an address, or a file with one in it, as people save and send them */
+/** Extracts the encoded lab from a URL, or from the text of a file that contains one. */
 export function readMark(text: string): string | undefined {
   const at = text.indexOf(MARK);
   return at < 0 ? undefined : text.slice(at + MARK.length).replace(/\s/g, '');
 }
 
-/** Shape: the address of a page with a lab in it */
+/** Returns the page's URL with the record encoded in its fragment. */
 export async function writeLink(page: string, lesson: string, record: LabRecord): Promise<string> {
   const { build, endUs, passed, seed } = record.head;
   const head = { format: RECORD_FORMAT, build, endUs, passed, ...(seed !== undefined && { seed }) };
@@ -42,7 +42,7 @@ export async function writeLink(page: string, lesson: string, record: LabRecord)
   return `${page}${MARK}${packed}`;
 }
 
-/** Errors: a sentence for the reader */
+/** Returns an error message for the reader if the link can't be used. */
 export async function readLink(lesson: string, packed: string): Promise<LabRecord | string> {
   const value = await unpack(packed);
   if (value === undefined) return problems.damaged;
@@ -61,7 +61,7 @@ interface Packed {
   readonly inputs?: unknown;
 }
 
-/** Shape: letters that an address may have behind `#` */
+/** Compresses text and encodes it as base64url. */
 async function pack(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
@@ -70,7 +70,7 @@ async function pack(text: string): Promise<string> {
   return btoa(letters).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** Errors: undefined for what nothing was packed into, or far too much */
+/** Returns undefined if the data is invalid or decompresses to more than `TEXT_MAX`. */
 async function unpack(packed: string): Promise<Packed | undefined> {
   try {
     const letters = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));

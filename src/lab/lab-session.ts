@@ -34,24 +34,24 @@ import { buildOf, workerHost } from './worker-host.ts';
 
 export interface SessionOptions {
   readonly host?: LabHost;
-  /** False where nothing is to be kept, as on the landing page. */
+  /** False if the lab shouldn't be saved, as on the landing page. */
   readonly isKept?: boolean;
-  /** What the page's address names: see step-address.ts, lab-link.ts */
+  /** The step, shared lab or problem in the page's URL. See step-address.ts and lab-link.ts. */
   readonly addressed?: Addressed;
 }
 
-/** A terminal beside those of the machines, and what stands behind it. */
+/** A terminal that isn't on a simulated host, such as the WebContainer's shell. */
 export interface ExternalTerminal {
   readonly feed: TerminalFeed;
   readonly type: (text: string) => void;
   readonly resize: (columns: number, rows: number) => void;
 }
 
-/** How often a saved lab that fails is reopened one command earlier without asking. */
+/** How many times a saved lab that fails is automatically reopened one command earlier. */
 const RECOVERIES_MAX = 3;
 
 export class LabSession extends LabState {
-  /** What is kept of this lab; undefined where nothing is. */
+  /** Saves this lab. Undefined if saving is turned off. */
   readonly keeper: RecordKeeper | undefined;
   readonly input = new InputQueue(
     () => this.#connection !== undefined && this.boot.peek() === 'ready' && !this.#isCatchingUp,
@@ -89,7 +89,7 @@ export class LabSession extends LabState {
     return [...this.#prompts.values()].some((prompt) => prompt.isWaiting);
   }
 
-  /** Starts the lab as it was left. Queued input runs once it's ready. */
+  /** Starts the lab and restores its saved state. Queued input runs once it's ready. */
   open(): void {
     this.close();
     this.#feeds.clear();
@@ -103,14 +103,14 @@ export class LabSession extends LabState {
     if (this.#isHidden) this.#send({ type: 'visibility', isHidden: true });
   }
 
-  /** Shows what a link would do, unless the reader has agreed to it before. */
+  /** Previews a shared lab, or opens it directly if the reader has already accepted it. */
   async invite(link: string): Promise<void> {
     if (this.keeper?.isKnown !== false) return this.open();
     const found = await readLink(this.words.id, link);
     this.invitation.value = typeof found === 'string' ? { problem: found } : found;
   }
 
-  /** Opens the lab that came with the link. */
+  /** Opens a shared lab after the reader has confirmed. */
   accept(record: LabRecord): void {
     this.invitation.value = undefined;
     this.keeper?.exchange(record);
@@ -124,7 +124,7 @@ export class LabSession extends LabState {
     this.#isCatchingUp = false;
   }
 
-  /** Starts from the beginning: no step is done in the new lab. */
+  /** Resets the lab and its steps. */
   startOver(): void {
     const hadInput = this.input.drop() || this.hasWaitingCommand;
     this.keeper?.startOver();
@@ -134,7 +134,6 @@ export class LabSession extends LabState {
     this.#navigator.showFirst();
   }
 
-  /** Shows a terminal that belongs to no machine of the lab. */
   addExternalTerminal(terminal: string, external: ExternalTerminal): void {
     this.#externalTerminals.set(terminal, external);
     this.terminals.value = [...this.terminals.value, terminal];
@@ -184,14 +183,14 @@ export class LabSession extends LabState {
 
   #type(terminal: string, text: string): void {
     for (const hear of this.onType) hear(terminal, text);
-    // A line that the reader enters makes old what was said of an earlier one.
+    // Entering a new line clears the message about the previous one.
     if (text.includes('\r') && !this.hasWaitingCommand) this.said.value = '';
     const external = this.#externalTerminals.get(terminal);
     if (external === undefined) this.#send({ type: 'type', terminal, text });
     else external.type(text);
   }
 
-  /** Types a whole command line, as soon as there is a prompt to type it at. */
+  /** Types a command line as soon as the terminal shows a prompt. */
   runCommand(
     command: string,
     machine = this.words.firstTerminal,
@@ -236,7 +235,7 @@ export class LabSession extends LabState {
   fault(fault: Fault, said: string, onDone?: (isInjected: boolean) => void): void {
     this.shownPart.value = 'picture';
     this.whenReady(() => {
-      // A chapter with two clusters names machines of both.
+      // In a chapter with two clusters, the fault may name a host in the other one.
       const missing = hostsOf(fault).find((name) => !this.terminals.value.includes(name));
       if (missing !== undefined) {
         const where = 'it’s in the chapter’s other cluster.';
@@ -283,7 +282,7 @@ export class LabSession extends LabState {
     });
   }
 
-  /** Whether anybody looks at the picture. Time goes on either way. */
+  /** Tells the lab whether the diagram is visible. The simulation runs either way. */
   watch(isWatching: boolean): void {
     if (isWatching === this.#isWatching) return;
     this.#isWatching = isWatching;

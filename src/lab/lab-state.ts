@@ -21,16 +21,16 @@ import type { LabRecord } from './record-format.ts';
 import type { Addressed } from './record-keeper.ts';
 import { TerminalSize } from './terminal-size.ts';
 
-/** Where a window has room for one part of a lab at a time: which one. */
+/** The pane to show when the window only has room for one. */
 export type LabPart = 'step' | 'picture' | 'terminal';
 
-/** How the text follows the card: straight to the step, or no further than what is unread. */
+/** How the text scrolls to follow the card: straight to the step, or only as far as unread text. */
 export type TextMove = 'jump' | 'read-on';
 
-/** A lab that somebody else has sent, before it is opened. */
+/** A shared lab that hasn't been opened yet, or the reason why it can't be. */
 export type Invitation = LabRecord | { readonly problem: string };
 
-/** The clock of a lab that has not begun. */
+/** The clock before the lab has started. */
 const STOPPED: ClockState = { nowUs: 0, speed: 1, isBusy: false, isAsleep: false };
 
 /** The signals and events that a lab's components read. `LabSession` keeps them up to date. */
@@ -64,27 +64,27 @@ export class LabState {
   readonly isReady = computed(() => this.boot.value === 'ready' && !this.failure.value);
   readonly isFastForwardOn = signal(readFastForward());
   readonly clock = signal(STOPPED);
-  /** How often the lab was started: what belongs to one run is keyed by it. */
+  /** Incremented on every start of the lab, and used as a key for per-run state. */
   readonly run = signal(0);
-  /** How much of what was done is done again, from 0 to 1, while the lab comes back. */
+  /** Replay progress from 0 to 1, or undefined if the lab isn't replaying. */
   readonly replayed = signal<number | undefined>(undefined);
-  /** The step that the lab began with; undefined where it was the first. */
+  /** The step that the URL asked to start at, if any. */
   readonly firstStep: string | undefined;
-  /** True for a lab beside the reader's own. */
+  /** True if the lab came from a step link or a shared link, and so is saved separately. */
   readonly isBeside: boolean;
-  /** What the page's address has, as long as the reader has not agreed to open it. */
+  /** The shared lab in the URL, until the reader agrees to open it. */
   readonly invitation = signal<Invitation | undefined>(undefined);
-  /** The latest fault or solution, said to the reader. */
+  /** The status message for the reader, for example about the latest fault. */
   readonly said = signal('');
   readonly onTraffic = new Set<(traffic: readonly Traffic[]) => void>();
-  /** Who shows what passes between the parts of the cluster: see wire-feed.ts */
+  /** Listeners for requests between the cluster's components. See wire-feed.ts. */
   readonly onWire = new Set<(reply: Extract<LabReply, { type: 'wire' | 'body' }>) => void>();
   /** The trace that is armed or on screen. */
   readonly trace = signal<CommandTrace | undefined>(undefined);
   onFile: ((reply: Extract<LabReply, { type: 'file' }>) => void) | undefined;
   onIncident: ((reply: IncidentReply) => void) | undefined;
   readonly onOutput = new Set<(terminal: string, text: string) => void>();
-  /** Hears of each terminal that something is typed into, by whatever key or button. */
+  /** Called for all terminal input, whether from the keyboard or a button. */
   readonly onType = new Set<(terminal: string, text: string) => void>();
   readonly onCommand = new Set<(line: string, code: number) => void>();
   readonly onFault = new Set<(fault: Fault) => void>();
@@ -145,8 +145,8 @@ export class LabState {
     batch(() => {
       this.boot.value = 'loading';
       this.failure.value = undefined;
-      // Known beforehand, so that its screen opens while the machines boot. A restored lab keeps
-      // the selected terminal, because the reader may be typing in it.
+      // Set the first terminal now, so that it opens while the hosts boot. A restored lab keeps the
+      // selected terminal, because the reader may be typing in it.
       if (this.run.value === 0) {
         this.terminals.value = [this.words.firstTerminal];
         this.shownTerminal.value = this.words.firstTerminal;

@@ -3,14 +3,14 @@ import { withProfile, type LessonWords, type TeamWords } from '../../labs/lesson
 
 interface WordsFile {
   readonly words: LessonWords;
-  /** Where a lab has its choice of clusters. */
+  /** The topologies, for a lab that offers several. */
   readonly choices?: readonly Choice[];
 }
 
 const files = import.meta.glob<WordsFile>('../../labs/lessons/*/words.ts');
 const ownFiles = import.meta.glob<TeamWords>('#team/labs/*/words.ts', { import: 'words' });
 
-/** Loads the words of one lab, and only those. Shape: `quorum`, `playground/etcd-5`, `team/ours` */
+/** Downloads the text of one lab, such as `quorum`, `playground/etcd-5` or `team/ours`. */
 export async function loadWords(lab: string): Promise<LessonWords> {
   const [lesson = '', chosen] = lab.split('/');
   if (lesson === 'team')

@@ -1,6 +1,6 @@
 /*
- * What a page loads of its lab before anybody needs it: when to open it, and who waits for it. All
- * else comes with the first opening.
+ * The only lab code that a page loads up front. It decides when to open the lab, and holds requests
+ * until then. The rest is loaded when the lab first opens.
  */
 import type { LabHost, ProfileName } from '../../labs/host/protocol/protocol.ts';
 import { showBarProgress } from './chapter/lab-bar.ts';
@@ -14,12 +14,12 @@ import { addressedStep } from './step-address.ts';
 import { readText } from './stored.ts';
 import { fetchAhead, openEarly, workerHost } from './worker-host.ts';
 
-/** Loads all that a lab needs on the page, and shows it in `root`. */
+/** Loads the lab's UI and renders it in `root`. */
 export type Opener = (root: HTMLElement, host: LabHost) => Promise<LabSession>;
 
 /**
- * Opens the lab in `root` when it is asked for or has something to run, and by itself where it
- * stands beside the text: it would cost a phone too much.
+ * Opens the lab in `root` on demand. On a wide screen it also opens automatically, which would be
+ * too expensive on a phone.
  */
 export function prepareLab(root: HTMLElement, opener: Opener): void {
   let opening: Promise<LabSession> | undefined;
@@ -27,7 +27,7 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
     if (opening !== undefined) return opening;
     opening = openNow(root, opener).catch((error: unknown) => {
       opening = undefined;
-      // What went wrong stands on the page.
+      // The error is shown on the page, which the sheet would cover.
       closeSheet();
       throw error;
     });
@@ -72,13 +72,13 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
   else if (isSheetOpen()) openQuietly();
 }
 
-/** Opens the lab in a worker and loads the page's part beside it. */
+/** Starts the lab's worker and loads its UI in parallel. */
 export async function openNow(root: HTMLElement, opener: Opener): Promise<LabSession> {
   root.dataset['lab'] = 'opening';
   const { lesson = '', live } = root.dataset;
   const profile = root.dataset['profile'] as ProfileName;
   const passed = live === undefined ? readProgress(lesson) : [];
-  // A lab that comes back is asked for by whoever keeps its record: see record-keeper.ts.
+  // A saved lab can't open early, because record-keeper.ts has to build its `open` request.
   const isKept = live === undefined;
   const isStored = readText(`quorate:record:${lesson}`) !== undefined;
   const comesBack = isKept && (isStored || isAddressed(root));
@@ -94,7 +94,7 @@ export async function openNow(root: HTMLElement, opener: Opener): Promise<LabSes
   }
 }
 
-/** Shows in the text how far a lab has come, without opening it. */
+/** Shows a lab's saved progress in the chapter without opening the lab. */
 function showSavedProgress({ dataset }: HTMLElement): void {
   const { lesson = '' } = dataset;
   showBarProgress(readProgress(lesson));
@@ -104,12 +104,12 @@ function showSavedProgress({ dataset }: HTMLElement): void {
     .catch(() => undefined);
 }
 
-/** True where the page's address names a step, a shared lab or a problem to reproduce. */
+/** Whether the URL names a step, a shared lab or a problem to reproduce. */
 function isAddressed(root: HTMLElement): boolean {
   return (root.dataset['problem'] ?? addressedStep() ?? addressedLab()) !== undefined;
 }
 
-/** Calls `act` once `root` is in view and the browser has nothing better to do. */
+/** Calls `act` once `root` is visible and the browser is idle. */
 export function whenSeen(root: HTMLElement, act: () => void): void {
   const observer = new IntersectionObserver((entries) => {
     if (!entries.some((entry) => entry.isIntersecting)) return;
@@ -121,7 +121,7 @@ export function whenSeen(root: HTMLElement, act: () => void): void {
   observer.observe(root);
 }
 
-/** Marks the page while the lab is in view, for what leads to it. */
+/** Sets `data-lab-in-view` while the lab is visible, for styling the controls that open it. */
 function markInView(root: HTMLElement): void {
   const observer = new IntersectionObserver(([entry]) => {
     document.documentElement.toggleAttribute('data-lab-in-view', entry?.isIntersecting === true);

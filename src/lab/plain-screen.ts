@@ -1,10 +1,10 @@
-/** Colours, titles and cursor moves: what a terminal obeys and plain text has not. */
+/** Terminal escape sequences for colours, titles and cursor movement. */
 // oxlint-disable-next-line no-control-regex
 const CONTROLS = /\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)|\x1b\[[0-9;?]*[ -/]*[@-~]|\x1b[@-Z\\^_=>]/g;
 
 /**
- * The last lines of a terminal as plain text: enough for a command that is typed at once and
- * answers in lines, where a whole terminal would be too heavy.
+ * Keeps the last lines of terminal output as plain text. It's a lightweight substitute for a
+ * terminal emulator, and only handles line-oriented output.
  */
 export class PlainScreen {
   readonly #count: number;
@@ -19,13 +19,12 @@ export class PlainScreen {
     this.#text = plain.split('\n').slice(-this.#count).map(overwrite).join('\n');
   }
 
-  /** Without the prompt that waits at the end. */
   get lines(): readonly string[] {
     return this.#text.split('\n');
   }
 }
 
-/** A carriage return goes back to the start of the line, a backspace by one character. */
+/** Applies carriage returns and backspaces to a line. */
 function overwrite(line: string): string {
   const [last = ''] = line.split('\r').slice(-1);
   // oxlint-disable-next-line no-control-regex

@@ -1,22 +1,21 @@
-/*
- * What runs on a machine, whoever keeps it running: systemd its units, the kubelet its static pods.
- */
+/* A common view of a host's processes: systemd units and the kubelet's static pods. */
 import type { Insight, SeenMachine, SeenPod, SeenUnit } from '../../labs/host/protocol/protocol.ts';
 
-/** What became of a process, in one word that a reader knows. */
 export type ProcessState = 'running' | 'starting' | 'stopping' | 'stopped' | 'failed' | 'frozen';
 
 export interface ProcessView extends Insight {
   readonly name: string;
   readonly keeper: 'systemd' | 'kubelet';
   readonly state: ProcessState;
-  /** Missing where there is no process. */
+  /** Missing if no process is running. */
   readonly pid?: number;
-  /** A static pod is to run while its manifest is there, a unit while systemd wants it to. */
+  /**
+   * Whether it should be running: a static pod has a manifest, or a unit isn't stopped or failed.
+   */
   readonly isWanted: boolean;
 }
 
-/** Units that are there on every machine and that no lab is about. */
+/** Units that run on every host and aren't the subject of any lab. */
 const BACKGROUND = new Set(['ssh', 'sshd']);
 
 export function processesOf(machine: SeenMachine): readonly ProcessView[] {
@@ -51,7 +50,7 @@ function unitState(unit: SeenUnit): ProcessState {
   }
 }
 
-/** Without a kubelet that works nobody starts or stops a static pod. */
+/** A static pod can only be starting or stopping while the kubelet is running (`isKept`). */
 function podState(pod: SeenPod, isKept: boolean): ProcessState {
   if (pod.isFrozen) return 'frozen';
   if (pod.state === 'running') return pod.hasManifest || !isKept ? 'running' : 'stopping';

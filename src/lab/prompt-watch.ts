@@ -1,37 +1,37 @@
 import { PlainScreen } from './plain-screen.ts';
 
-/** What bash prints before a prompt, and once a line was entered or given up. */
+/** Bash turns bracketed paste on before a prompt, and off when the line is entered or cancelled. */
 const ASKS = '\x1b[?2004h';
 const HEARD = '\x1b[?2004l';
 /**
- * The line of a prompt for a new command, and not for the rest of one. Something may stand before
- * it: `curl` does not end the last line of much that it fetches.
+ * Matches the primary prompt, but not a continuation prompt. It isn't anchored, because output from
+ * commands such as `curl` often lacks a final newline.
  */
 const PROMPT = /[\w.-]+@[\w.-]+:.*[#$] /;
-/** A prompt is on the first of the lines that follow. */
+/** How many lines of output to search for the prompt. */
 const LINES_MAX = 100;
-/** More commands than this at a busy terminal, and the reader means something else. */
+/** The most commands that can be queued for a busy terminal. Any more are dropped. */
 const WAITING_MAX = 20;
-/** Ctrl-E and Ctrl-U: what stands on the line must not become part of the command. */
+/** Ctrl-E and Ctrl-U, which clear any half-typed text before a command is inserted. */
 export const EMPTY_LINE = '\x05\x15';
 
 /**
- * Types whole commands into one terminal, each at a prompt. A command typed while another runs
- * would be that other's input: `ssh`, for one, eats it.
+ * Queues commands for one terminal and types each at a prompt. If it were typed earlier, the
+ * running command, such as `ssh`, could consume it as input.
  */
 export class PromptWatch {
   readonly #type: (text: string) => void;
   readonly #waiting: { command: string; onTyped: () => void }[] = [];
-  /** What was printed since bash last asked for a line; undefined where it does not ask. */
+  /** The output since bash started reading a line, or undefined if it isn't reading one. */
   #asked: PlainScreen | undefined;
-  /** It is still there when a job in the background prints something below it. */
+  /** Stays true if a background job prints below the prompt. */
   #hasPrompt = false;
 
   constructor(type: (text: string) => void) {
     this.#type = type;
   }
 
-  /** Some command has not been typed yet. */
+  /** Whether any command is still queued. */
   get isWaiting(): boolean {
     return this.#waiting.length > 0;
   }
@@ -41,7 +41,7 @@ export class PromptWatch {
     return this.#waiting.length >= WAITING_MAX;
   }
 
-  /** Shape: false where the command waits for a prompt; `onTyped` hears when it waits no longer */
+  /** Returns false if the command has to wait for a prompt. `onTyped` is called once it's typed. */
   run(command: string, onTyped: () => void): boolean {
     if (!this.isFull) this.#waiting.push({ command, onTyped });
     this.#maybeType();
@@ -53,7 +53,7 @@ export class PromptWatch {
     this.#waiting.length = 0;
   }
 
-  /** What the terminal printed. */
+  /** Call with all of the terminal's output. */
   hear(output: string): void {
     const [asked, heard] = [output.lastIndexOf(ASKS), output.lastIndexOf(HEARD)];
     if (heard !== -1) this.#takePrompt();
@@ -66,7 +66,7 @@ export class PromptWatch {
   #maybeType(): void {
     if (this.#waiting.length === 0 || !this.#hasPrompt) return;
     const { command, onTyped } = this.#waiting.shift()!;
-    // What is typed now is drawn behind the prompt, which is no new one.
+    // Mark the prompt as used, so that the command's echo isn't mistaken for a new one.
     this.#takePrompt();
     this.#type(`${EMPTY_LINE}${command}\r`);
     onTyped();

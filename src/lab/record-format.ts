@@ -1,13 +1,12 @@
 /*
- * The form in which a browser keeps a record: a head, and beside it the inputs in pieces, so that a
- * key writes a few kilobytes at the most.
+ * The storage format of a record. The header and chunks of inputs have separate keys, so that a
+ * keystroke writes at most a few kilobytes.
  *
  *     quorate:record:quorum      {"format":5,"build":…,"seed":…,"count":70,"endUs":…, …}
- *     quorate:record:quorum:0    the first inputs, as JSON
- *     quorate:record:quorum:1    those after them
+ *     quorate:record:quorum:0    the first chunk of inputs, as JSON
+ *     quorate:record:quorum:1    the second chunk
  *
- * Whatever a release has written opens in every later one: tests/host/stored/ has a sample of each
- * format.
+ * Every release must read what earlier ones wrote. tests/host/stored/ has a sample of each format.
  */
 import { formatSeed, parseSeed } from '../../labs/host/protocol/seed.ts';
 import {
@@ -26,34 +25,34 @@ import {
   shape,
 } from './record-input.ts';
 
-/** Raised with every change that an older page would misread. */
+/** Increment this for any change that an older release would misread. */
 export const RECORD_FORMAT = 5;
 
-/** How many inputs a piece has. */
+/** The number of inputs in a stored chunk. */
 export const PIECE = 64;
 
-/** What is kept beside the inputs. */
+/** A record's metadata. */
 export interface RecordHead {
   readonly format: typeof RECORD_FORMAT;
-  /** The build of the lab: another one may need longer for the same. */
+  /** The build that made the record. The same commands may take longer in another build. */
   readonly build: string;
   /** Names the starting cluster and the lesson's revision. Missing before the lab has run. */
   readonly seed?: string;
-  /** Another one with each input that is added: two tabs may keep one lab. */
+  /** Changes whenever inputs are written, so that a tab can detect another tab's writes. */
   readonly stamp: string;
-  /** How many inputs there are. */
+  /** The number of inputs. */
   readonly count: number;
-  /** How far the lab had come. Units: microseconds of virtual time */
+  /** The simulated time that the lab had reached. */
   readonly endUs: number;
-  /** The steps that are done in it. */
+  /** The ids of the passed steps. */
   readonly passed: readonly string[];
-  /** A step that was being solved. */
+  /** The state of a solution that was still running. */
   readonly solving?: Solving;
-  /** The input after which the lab ended, in words for its reader. */
+  /** A description of the input that crashed or hung the lab. */
   readonly endedBy?: string;
 }
 
-/** What a reader did in a lab. */
+/** Everything needed to replay a lab. */
 export interface LabRecord {
   readonly head: RecordHead;
   readonly inputs: readonly RecordedInput[];
@@ -62,14 +61,13 @@ export interface LabRecord {
 export const headKey = (lesson: string): string => `quorate:record:${lesson}`;
 export const pieceKey = (lesson: string, piece: number): string => `${headKey(lesson)}:${piece}`;
 
-/** Where a text is read from: a browser's storage, or what stands for one in a test. */
+/** Reads a key from the browser's storage, or from a fake in tests. */
 export type ReadText = (key: string) => string | undefined;
 
 /**
- * Reads what is kept of a lab.
+ * Reads a lab's saved record.
  *
- * Errors:  a sentence for the reader where something is there that cannot be read; undefined where
- *          nothing is
+ * @returns undefined if there is none, or an error message for the reader if it's unreadable
  */
 export function parseRecord(lesson: string, read: ReadText): LabRecord | string | undefined {
   const text = read(headKey(lesson));

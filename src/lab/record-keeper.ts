@@ -1,10 +1,9 @@
 /*
- * Keeps what a reader does in a lab, so that it comes back after a reload, a crash, or a night.
+ * Saves the reader's inputs, so that a lab can be restored after a reload or a crash.
  *
- * Two tabs of one lab: the one that goes on first is kept, and the other says that it is not.
- * A full storage: what was kept stays, and the page says that nothing more is.
- * More inputs than a record holds: the same.
- * A record that cannot be read: it stays as it is until the reader starts over.
+ * - If two tabs have the same lab open, the first to write wins, and the other shows a warning.
+ * - If storage or the record is full, the saved data stays and the page warns that saving stopped.
+ * - An unreadable record is left untouched until the reader starts over.
  */
 import { signal } from '@preact/signals';
 import { INPUTS_KEPT } from '../../labs/host/protocol/protocol.ts';
@@ -17,13 +16,13 @@ import { formatOverflow, formatRecovery, formatReplay, notes } from './record-no
 import { readStored, readText } from './stored.ts';
 import { writeTogether } from './write-together.ts';
 
-/** How often the clock alone is worth a write. Units: milliseconds */
+/** The minimum interval between writes when only the clock has changed. */
 const CLOCK_MS = 5_000;
 
-/** So much of a link tells it from others. Units: characters */
+/** How many trailing characters of a link identify it in the storage key. */
 const LINK_END = 16;
 
-/** What a page's address has of a lab: a step to begin with, or all that was done elsewhere. */
+/** What the URL asks for: a step to start at, a shared lab or a problem to reproduce. */
 export interface Addressed {
   readonly step?: string;
   readonly link?: string;
@@ -32,39 +31,39 @@ export interface Addressed {
 }
 
 export class RecordKeeper {
-  /** What a reader should know of what is kept; '' where all is well. */
+  /** A notice about the saved lab, or '' if there is none. */
   readonly note = signal('');
-  /** What was done so far, window sizes and single keys included. */
+  /** All inputs so far, including terminal resizes and single keys. */
   readonly inputs = signal<readonly RecordedInput[]>([]);
-  /** What is stored is named after it: the lab of a step's address has a record of its own. */
+  /** The name in the storage key. A lab opened from a step link or shared link gets its own. */
   readonly name: string;
   readonly #lesson: string;
-  /** How a lab with no inputs yet gets to the state that its address names. */
+  /** How a lab with no inputs yet reaches the state that the URL asks for. */
   readonly #start: Pick<OpenRequest, 'script' | 'step'> | undefined;
   readonly #beside: string;
   readonly #build: string;
   readonly #problem: Addressed['problem'];
-  /** Undefined where nothing was ever done in this lab. */
+  /** Undefined until the lab has a record. */
   #head: Omit<RecordHead, 'format' | 'count' | 'stamp'> | undefined;
-  /** The stamp of what is stored, as this tab knows it. */
+  /** The stamp that this tab last read or wrote. */
   #stamp: string | undefined;
   /** How many inputs are in storage, and how many of those haven't changed since. */
   #stored = 0;
   #unchanged = 0;
   /** How many inputs the running lab was opened with. */
   #restored = 0;
-  /** The reader has used the lab in this tab. */
+  /** Whether the reader has used the lab in this tab. */
   #isUsed = false;
   #writtenMs = 0;
   #isKeeping = true;
   /**
-   * What is stored stays as it is until the reader does something: it is of another build, or has
-   * an input that ends this one.
+   * Suspends writes until the reader's next input. Set when the stored record comes from another
+   * build, or contains an input that crashes this one.
    */
   #isWaiting = false;
-  /** How many inputs a replay has played; undefined where none is under way. */
+  /** How many inputs have been replayed so far. Undefined outside a replay. */
   #played: number | undefined;
-  /** The lab will tell once more what it was told. */
+  /** Set after a restore, when the lab's next report only echoes the replayed inputs. */
   #hasComeBack = false;
 
   constructor(lesson: string, build: string, { link, problem, step }: Addressed = {}) {
@@ -90,7 +89,7 @@ export class RecordKeeper {
     return own;
   }
 
-  /** What was done so far; undefined where nothing was. */
+  /** The current record, or undefined if there are no inputs. */
   get record(): LabRecord | undefined {
     if (this.#head === undefined || this.inputs.value.length === 0) return undefined;
     const { solving: _, ...head } = this.#head;
@@ -101,7 +100,7 @@ export class RecordKeeper {
     };
   }
 
-  /** True where this browser has something of this lab already. */
+  /** Whether this browser already has a record of this lab. */
   get isKnown(): boolean {
     return readText(headKey(this.name)) !== undefined;
   }
@@ -110,16 +109,16 @@ export class RecordKeeper {
     return this.#isKeeping;
   }
 
-  /** Takes what was done elsewhere as if it had been done here. */
+  /** Loads a record into memory without storing it. */
   adopt({ head, inputs }: LabRecord): void {
     const { build, endUs, passed, seed } = head;
     this.#head = { build, endUs, passed, ...(seed !== undefined && { seed }) };
     this.inputs.value = inputs;
   }
 
-  /** Puts another run in the place of this one, as if the reader had done that. */
+  /** Replaces the current run with `record`, and stores it. */
   exchange(record: LabRecord): void {
-    // One that had too many inputs to be kept may have fewer now.
+    // If saving stopped because the record was full, it can resume with a shorter one.
     this.#isKeeping ||= this.#stored > 0 && this.#readStamp() === this.#stamp;
     this.adopt(record);
     this.#unchanged = 0;
@@ -127,7 +126,7 @@ export class RecordKeeper {
     this.#write();
   }
 
-  /** How the lab is asked for, as it was left. */
+  /** Builds the `open` request that restores the saved lab. */
   open(): OpenRequest {
     if (this.#isKeeping) this.note.value = this.#beside;
     if (this.#head === undefined) this.#read();
@@ -156,7 +155,7 @@ export class RecordKeeper {
     return { ...request, replay };
   }
 
-  /** Hears all that the lab says. */
+  /** Call with every reply from the lab. */
   hear(reply: LabReply): void {
     if (reply.type === 'replaying') this.#played = reply.inputs;
     if (reply.type === 'boot' && reply.state === 'ready') this.#played = undefined;
@@ -179,7 +178,7 @@ export class RecordKeeper {
     }
   }
 
-  /** The page goes away: the clock is kept as it stands. */
+  /** Saves the current clock. Call when the page unloads. */
   leave(): void {
     if (this.#head !== undefined && this.#played === undefined) this.#writeHead();
   }
@@ -206,7 +205,7 @@ export class RecordKeeper {
     return last.index < this.#restored;
   }
 
-  /** Forgets the run and which steps are done in it. The chapter stays done: see progress.ts */
+  /** Discards the run and its passed steps. The chapter's progress is kept: see progress.ts. */
   startOver(): void {
     this.inputs.value = [];
     this.#unchanged = 0;
@@ -256,7 +255,7 @@ export class RecordKeeper {
     return head?.stamp;
   }
 
-  /** Stores the inputs that are not stored yet, a piece or two as a rule. */
+  /** Stores the inputs that have changed, which usually means one or two chunks. */
   #write(): void {
     if (!this.#isHere()) return;
     const first = Math.floor(this.#unchanged / PIECE);
@@ -280,13 +279,13 @@ export class RecordKeeper {
     if (this.#stored > 0 && !this.#isWaiting && this.#isHere()) this.#storeHead();
   }
 
-  /** Whether this tab is the one that keeps the lab. */
+  /** Whether this tab may still save. Stops saving if another tab has written the record. */
   #isHere(): boolean {
     if (this.#isKeeping && this.#readStamp() !== this.#stamp) this.#stop(notes.otherTab);
     return this.#isKeeping;
   }
 
-  /** A head must never describe another run's pieces, so they're stored together or not at all. */
+  /** The header must match its chunks, so they're stored together or not at all. */
   #storeHead(
     count = this.#stored,
     stamp = this.#stamp,

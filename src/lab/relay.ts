@@ -7,7 +7,7 @@ import type {
   Recording,
 } from '../../labs/host/protocol/protocol.ts';
 
-/** What changes a lab, beside the time that passes in it. */
+/** The requests that change a lab's state. */
 const CHANGES: ReadonlySet<LabRequest['type']> = new Set([
   'type',
   'resize',
@@ -23,30 +23,29 @@ interface Asking {
 }
 
 /**
- * The host that a session sees. It passes everything on, and lets the lab behind it be exchanged
- * for another one that is the same lab: see webcontainer/move.ts.
- *
- * Keeps:   while the lab is held nothing that is asked gets lost; it is asked afterwards, in order
+ * A proxy between a session and its lab, so that the lab can be swapped for an identical one on
+ * another host (see webcontainer/move.ts). While the lab is held, requests are queued and later
+ * sent in order.
  */
 export class Relay {
   readonly host: LabHost = (receive) => this.#open(receive);
-  /** Hears that the lab starts from its beginning. */
+  /** Called whenever a lab is opened. */
   onOpen: (() => void) | undefined;
-  /** Hears each request that changes what the lab becomes, once it is sent. */
+  /** Called after sending a request that changes the lab's state. */
   onChange: ((request: LabRequest) => void) | undefined;
-  /** Takes a crash: true where the session need not know. */
+  /** Returns true if it has handled the crash, which is then hidden from the session. */
   onCrash: ((message: string) => boolean) | undefined;
   lesson = '';
-  /** The steps that are done, as the lab last said. */
+  /** The passed steps, as last reported by the lab. */
   passed: readonly string[] = [];
-  /** How often a lab was started from its beginning. */
+  /** How many times a lab has been opened. */
   run = 0;
   #start: LabHost;
   #connection: LabConnection | undefined;
   #receive: (reply: LabReply) => void = () => undefined;
   #held: LabRequest[] | undefined;
   #asking: Asking[] = [];
-  /** What the reader has chosen. */
+  /** The speed that the reader chose. */
   #speed = 1;
   #isSlow = false;
   #isStill = false;
@@ -59,9 +58,8 @@ export class Relay {
   }
 
   /**
-   * What the lab has become, with its inputs from number `since` on.
-   *
-   * Errors:  rejects where the lab is closed or dies before it answers
+   * Fetches the lab's recording, with the inputs from index `since` onward. Rejects if the lab
+   * closes or crashes before it replies.
    */
   record(since: number): Promise<Recording> {
     return new Promise((resolve, reject) => {
@@ -70,26 +68,26 @@ export class Relay {
     });
   }
 
-  /** Lets time pass no faster than outside, so that another lab can catch up. */
+  /** Caps the speed at real time, so that another lab can catch up. */
   slowDown(): void {
     this.#isSlow = true;
     this.#sendSpeed();
   }
 
-  /** Lets time stand still, and keeps what is asked. */
+  /** Pauses the clock and starts queuing requests. */
   hold(): void {
     this.#held ??= [];
     this.#isStill = true;
     this.#sendSpeed();
   }
 
-  /** Lets time go on, and still keeps what is asked. */
+  /** Resumes the clock, but keeps queuing requests. */
   wind(): void {
     this.#isStill = false;
     this.#sendSpeed();
   }
 
-  /** Lets time go on as the reader has chosen, and asks what was kept. */
+  /** Restores the reader's speed and sends the queued requests. */
   release(): void {
     const held = this.#held ?? [];
     this.#held = undefined;
@@ -98,7 +96,7 @@ export class Relay {
     for (const request of held) this.#send(request);
   }
 
-  /** Puts another lab in the place of the one that there is, which ends. */
+  /** Closes the current lab and switches to `connection`. */
   exchange(connection: LabConnection, host: LabHost): void {
     this.#connection?.close();
     this.#connection = connection;
@@ -107,7 +105,7 @@ export class Relay {
     if (this.#isHidden) connection.send({ type: 'visibility', isHidden: true });
   }
 
-  /** Where the lab starts when it is started from its beginning. */
+  /** The host on which the next lab will be opened. */
   get start(): LabHost {
     return this.#start;
   }
@@ -116,7 +114,7 @@ export class Relay {
     this.#start = host;
   }
 
-  /** Something came from the lab. */
+  /** Handles a reply from the lab. */
   hear(reply: LabReply): void {
     if (reply.type === 'record') this.#asking.shift()?.resolve(reply);
     if (reply.type === 'steps') {
@@ -185,7 +183,7 @@ export class Relay {
     this.#connection?.send({ type: 'fast-forward', isOn: this.#isFastForwardOn && !this.#isSlow });
   }
 
-  /** A lab that is held or slowed down is so by us, and not by the reader. */
+  /** Reports the reader's chosen speed while the relay is holding or slowing the lab. */
   #asChosen(clock: ClockState): ClockState {
     if (this.#isSlow || this.#held !== undefined) return { ...clock, speed: this.#speed };
     this.#speed = clock.speed;

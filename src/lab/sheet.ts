@@ -1,15 +1,16 @@
 /*
- * Where the lab has no room beside the text it fills the window, as a sheet. Opening it is a step
- * in the browser's history: the Back button closes it, and the text stands where it was being read.
- * The mark on the page is all: the style sheets hide the page below by it, for the keyboard and for
- * screen readers too.
+ * On a narrow screen, the lab opens as a full-window sheet. Opening it adds a history entry, so
+ * Back closes it and restores the scroll position. While `data-lab-sheet` is set, the stylesheets
+ * hide the page underneath, including from the keyboard and screen readers.
  */
 
 import { embedding } from './embedding.ts';
 
 const narrow = matchMedia('(width < 64rem)');
 
-/** Calls `act` now and later, whenever the lab has room beside the text. */
+/**
+ * Calls `act` if the lab fits beside the text now, and each time the window becomes wide enough.
+ */
 export function whenBeside(act: () => void): void {
   const check = (): void => {
     if (!narrow.matches) act();
@@ -23,13 +24,13 @@ export function isNarrow(): boolean {
   return narrow.matches;
 }
 
-/** After a reload, too. */
+/** Reads the history state, so the sheet stays open across a reload. */
 export function isSheetOpen(): boolean {
   const { isLabOpen } = (history.state ?? {}) as { isLabOpen?: boolean };
   return narrow.matches && (isLabOpen === true || embedding() === 'lab');
 }
 
-/** Shape: false where the lab stands beside the text and needs no sheet */
+/** Returns false if the lab is beside the text and needs no sheet. */
 export function openSheet(): boolean {
   if (narrow.matches && !isSheetOpen()) {
     history.pushState({ isLabOpen: true }, '');
@@ -52,11 +53,11 @@ function showSheet(): void {
   if (isOpen) opener = document.activeElement;
   root.toggleAttribute('data-lab-sheet', isOpen);
   const next = isOpen ? document.querySelector('.q-stage') : opener;
-  // A frame does not take the focus from the page around it.
+  // An embedded lab mustn't steal the focus from its parent page.
   if (next instanceof HTMLElement && embedding() !== 'lab') next.focus({ preventScroll: true });
 }
 
 addEventListener('popstate', showSheet);
-// A frame without its text has nothing else to show.
+// A lab-only embed has no text, so it shows the sheet whenever it's narrow.
 if (embedding() === 'lab') narrow.addEventListener('change', showSheet);
 showSheet();

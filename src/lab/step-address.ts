@@ -1,22 +1,22 @@
 /*
- * The address of a step, `/quorum/#step-two-down`: it opens a lab in which the steps before it are
- * done. That lab is kept by itself, beside the reader's own, which stays as it is.
+ * A step link such as `/quorum/#step-two-down` opens a lab with the earlier steps already done.
+ * That lab is saved separately, so the reader's own lab doesn't change.
  */
 import { addressedLab } from './lab-link.ts';
 
 const STEP = /^#step-(.+)$/;
 
-/** Shape: the step's id; undefined where the page's address names none */
+/** The id of the step in the URL, if there is one. */
 export function addressedStep(): string | undefined {
   return STEP.exec(location.hash)?.[1];
 }
 
-/** The page's address without a step: there is the reader's own lab. */
+/** The page's URL without its fragment, which opens the reader's own lab. */
 export function ownAddress(): string {
   return location.pathname + location.search;
 }
 
-/** A link to a step or to a lab, followed on the page itself, opens that one. */
+/** Reloads the page when the URL's fragment changes to another step or shared lab. */
 export function followAddress(): void {
   const addressed = (): string | undefined => addressedLab() ?? addressedStep();
   const opened = addressed();

@@ -4,18 +4,18 @@ import { findNewSteps } from '../progress/new-steps.ts';
 import { embedder } from './embedding.ts';
 import type { LabSession } from './lab-session.ts';
 
-/** What an embedded lab says to the page around it, at its start and after each step. */
+/** What an embedded lab posts to its parent page when it starts and after each step. */
 export interface ProgressMessage {
   readonly type: 'quorate:progress';
   readonly lab: string;
-  /** The ids of the steps that this reader has to do, and of those that are done. */
+  /** The ids of the steps that this reader has to complete. `done` lists the passed ones. */
   readonly steps: readonly string[];
   readonly done: readonly string[];
   /** Steps added after this reader finished the lab. Each moves to `steps` once it's done. */
   readonly newSteps: readonly string[];
 }
 
-/** Tells the page that embeds the lab how far its reader has come, and nobody else. */
+/** Posts the reader's progress to the parent page, restricted to that page's origin. */
 export function tellProgress({ steps, words }: LabSession): void {
   const origin = embedder();
   if (origin === undefined || window.parent === window) return;

@@ -1,19 +1,15 @@
-/**
- * How much output waits for a terminal that is not shown yet, or that is slow. Units: characters.
- */
+/** How many characters to buffer for a terminal that is slow or hasn't been shown yet. */
 const HELD_LIMIT = 256 * 1024;
-/** Output that comes within this time after other output is drawn together. */
+/** Output that arrives this soon after a write is batched into the next one. */
 const GATHER_MS = 8;
 
-/** Draws text, and says when it is done. */
+/** Draws text, and calls `done` when it's ready for more. */
 export type Sink = (text: string, done: () => void) => void;
 
 /**
- * The output of one terminal on its way to the screen: held until somebody draws it, then at once
- * after a silence, gathered into few large writes where much comes, and never ahead of what the
- * terminal can draw.
- *
- * Keeps:   order; of output beyond the limit the latest part
+ * Buffers a terminal's output until a sink is attached. Output after a pause is written
+ * immediately, bursts are batched, and each write waits for the previous one to finish. If the
+ * buffer overflows, the oldest output is dropped.
  */
 export class TerminalFeed {
   #held = '';
@@ -27,11 +23,11 @@ export class TerminalFeed {
     this.#schedule();
   }
 
-  /** Shape: a function that takes the sink away again. */
+  /** Returns a function that detaches the sink. */
   attach(sink: Sink): () => void {
     this.#sink = sink;
     this.#isDue = false;
-    // What waited has waited long enough.
+    // Flush buffered output without the batching delay.
     if (this.#held !== '') {
       this.#isDue = true;
       this.#flush();

@@ -2,7 +2,7 @@ import { computed, signal } from '@preact/signals';
 
 /** How much of the diagram's room the terminal takes. */
 export class TerminalSize {
-  /** The height that the latest command's output needs, or 0. Units: pixels */
+  /** The height in pixels that the latest command's output needs, or 0. */
   readonly outputHeight = signal(0);
   readonly mode = computed(() => {
     if (this.#isMaximized.value || this.#isEditing.value) return 'maximized';

@@ -1,13 +1,15 @@
-/** A lab can hang long after the last request, so this much silence counts as a request too. */
+/**
+ * A lab can hang without a pending request, so the countdown also starts after this much silence.
+ */
 const IDLE_SECONDS = 5;
-/** After so many silent seconds the lab is asked for a sign of life. */
+/** Ping the lab after this long without a reply. */
 const PROBE_AFTER_SECONDS = 5;
-/** And after so many it is given up. */
+/** Treat the lab as hung after this long without a reply. */
 const GIVE_UP_AFTER_SECONDS = 10;
 
 /**
- * Notices a lab that no longer answers. It counts its own ticks instead of reading a clock: a
- * laptop that slept for an hour adds one tick, and gives nobody up.
+ * Detects a lab that has stopped responding. It counts timer ticks instead of reading the clock, so
+ * that waking a laptop from sleep doesn't cause a timeout.
  */
 export class Watchdog {
   readonly #probe: () => void;
@@ -22,13 +24,13 @@ export class Watchdog {
     this.#giveUp = giveUp;
   }
 
-  /** Something was asked: from now on an answer is due. */
+  /** Call after sending a request, to start waiting for a reply. */
   expect(): void {
     this.#isWaiting = true;
     this.#timer ??= setInterval(() => this.#tick(), 1_000);
   }
 
-  /** The lab has sent something, so it is alive. */
+  /** Call on every message from the lab. */
   heard(): void {
     this.#isWaiting = false;
     this.#silentSeconds = this.#idleSeconds = 0;

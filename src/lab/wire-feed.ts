@@ -3,26 +3,26 @@ import type { Input, LabReply, WireBody, WireRow } from '../../labs/host/protoco
 import { describeInput } from './describe-input.ts';
 import type { LabSession } from './lab-session.ts';
 
-/** More than anybody reads, and few enough to be drawn at once. Units: rows */
+/** Enough history to be useful, and still fast to render. */
 const ROWS_KEPT = 400;
 
-/** Which rows are shown: all, those that the latest command has caused, or those of one input. */
+/** The row filter: everything, the latest command's requests, or those of one input by number. */
 export type Only = 'all' | 'latest' | number;
 
-/** What has passed on the wire, as a page has it. */
+/** The state of the Requests tab. */
 export class WireFeed {
   readonly rows = signal<readonly WireRow[]>([]);
   readonly isPaused = signal(false);
   readonly hasRaft = signal(false);
-  /** At first all passes by; the first command that causes anything stands out by itself. */
+  /** With 'latest', every row is shown until a command causes a request. */
   readonly only = signal<Only>('latest');
-  /** The latest command, or fault, that anything was seen of. */
+  /** The input number of the latest command or fault that caused a request. */
   readonly latest = signal<number | undefined>(undefined);
-  /** What was said in the one row that is open. */
+  /** The request and response bodies of the expanded row. */
   readonly body = signal<{ readonly row: number; readonly body?: WireBody } | undefined>(undefined);
   readonly #session: LabSession;
   readonly #inputs = new Map<number, Input>();
-  /** Rows up to this one were cleared away. */
+  /** The id of the last row that the reader cleared. */
   #cleared = 0;
   #isShown = false;
   #arrived: WireRow[] = [];
@@ -32,7 +32,7 @@ export class WireFeed {
     session.onWire.add(this.#hear);
   }
 
-  /** The input whose rows alone are shown; undefined where all are. */
+  /** The input that the rows are filtered by, or undefined if all are shown. */
   get shownInput(): number | undefined {
     const { value } = this.only;
     if (value === 'all') return undefined;
@@ -44,7 +44,7 @@ export class WireFeed {
     this.#ask('off');
   }
 
-  /** Nothing is sent while another tab is in front. */
+  /** The lab only sends rows while the Requests tab is visible. */
   show(isShown: boolean): void {
     this.#isShown = isShown;
     this.#ask();
@@ -70,7 +70,7 @@ export class WireFeed {
     this.#session.ask({ type: 'ask-body', row });
   }
 
-  /** An input in words: `` `kubectl get pods` on workstation ``. */
+  /** Describes an input, for example `` `kubectl get pods` on workstation ``. */
   nameOf(number: number): string {
     const input = this.#inputs.get(number);
     return input === undefined ? 'an earlier command' : describeInput(input);
@@ -102,7 +102,10 @@ export class WireFeed {
   };
 }
 
-/** The latest, and of what inputs have caused as many again: all else would push it out. */
+/**
+ * Keeps the newest rows. Those caused by inputs have their own quota, so that background traffic
+ * can't push them out.
+ */
 function keep(rows: WireRow[]): WireRow[] {
   rows.sort((a, b) => a.id - b.id);
   if (rows.length <= ROWS_KEPT) return rows;

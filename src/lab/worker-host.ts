@@ -19,20 +19,20 @@ const addresses: Readonly<Record<ProfileName, string>> = {
 
 type Crash = Extract<LabReply, { type: 'crash' }>;
 
-/** The name of a lab's build: it has a hash of all that the lab runs. */
+/** Identifies a build by the worker's file name, which includes a content hash. */
 export function buildOf(profile: ProfileName): string {
   return addresses[profile].replace(/^.*\//, '');
 }
 
-/** Loads a worker's program before it is started, so that it finds it in the browser's cache. */
+/** Prefetches a worker's scripts into the browser's cache. */
 export async function fetchAhead(profile: ProfileName): Promise<void> {
   try {
     const entry = new URL(addresses[profile], location.href);
-    // A worker's own file imports the engine, and does little else.
+    // The worker's entry file is a stub that imports the engine, so fetch that too.
     const [, program] = /\bfrom\s*["'`](\.\/[^"'`]+)/.exec(await load(entry)) ?? [];
     if (program !== undefined) await load(new URL(program, entry));
   } catch {
-    // The worker will say what is wrong.
+    // The worker reports the error when it starts.
   }
 }
 
@@ -42,10 +42,10 @@ async function load(address: URL): Promise<string> {
 }
 
 /**
- * The page's half of the worker host. What the browser reports of a broken worker arrives as a
- * `crash` reply, so that whoever listens needs to listen in one place only.
+ * The page's side of the worker host. Worker errors are converted to `crash` replies, so callers
+ * need only one listener.
  *
- * Shape:   `first` is the first worker's first request, which it finds when it starts
+ * @param first a request for the first worker to handle at startup, passed as the worker's name
  */
 export const workerHost = (profile: ProfileName, first?: OpenRequest): LabHost => {
   let name = first === undefined ? '' : JSON.stringify(first);
@@ -88,15 +88,15 @@ export const workerHost = (profile: ProfileName, first?: OpenRequest): LabHost =
   };
 };
 
-/** A server that is there says so within this time. */
+/** How long to wait before treating the site as unreachable. */
 const ANSWER_LIMIT_MS = 4_000;
 
-/** No browser says why a program could not be loaded, so the site is asked for it once more. */
+/** Browsers don't report why a worker's script failed to load, so fetch it again to find out. */
 async function findCause(address: string): Promise<CrashCause | undefined> {
   try {
     const signal = AbortSignal.timeout(ANSWER_LIMIT_MS);
     const { ok, status } = await fetch(address, { cache: 'no-store', signal });
-    // Names in a build carry a hash: what is not there any more was replaced.
+    // File names include a content hash, so a 404 means that the site was updated.
     if (status === 404) return 'other-version';
     return ok ? undefined : 'no-network';
   } catch {
@@ -105,9 +105,8 @@ async function findCause(address: string): Promise<CrashCause | undefined> {
 }
 
 /**
- * Opens a lab at once, before the page has loaded what will talk to it. The first connection that
- * the host is asked for is to that lab, and its own `open` is not sent again; every further one is
- * new.
+ * Opens a lab before its UI has loaded. The returned host's first connection attaches to that lab
+ * and skips its `open` request. Later connections start new labs.
  */
 export function openEarly(profile: ProfileName, request: OpenRequest): LabHost {
   const host = workerHost(profile, request);
@@ -118,7 +117,7 @@ export function openEarly(profile: ProfileName, request: OpenRequest): LabHost {
     const connection = first;
     first = undefined;
     if (connection === undefined) return host(receive);
-    // Later, as from any worker: whoever asks does not hold the connection yet.
+    // Deliver asynchronously, because the caller doesn't have the connection yet.
     queueMicrotask(() => {
       receiveNow = receive;
       for (const reply of early.splice(0)) receive(reply);

@@ -1,7 +1,4 @@
-/*
- * The whole course in a browser's own store, for times without a network. Nothing is kept until the
- * reader asks for it.
- */
+/* Saves the whole course in the Cache API for offline use, if the reader asks for it. */
 import { linkTo } from '../link-to.ts';
 import { writeKept, type Kept } from './kept-mark.ts';
 
@@ -10,14 +7,14 @@ const FILES_AT_ONCE = 6;
 
 /** All files of a build, as scripts/site/web-server-files.mjs lists them. */
 export interface SiteList {
-  /** Another one with each change of any file. */
+  /** Changes whenever any file does. */
   readonly build: string;
   readonly bytes: number;
-  /** Below the site's path; a page ends in `/`. */
+  /** Relative to the site's base path. Pages end in `/`. */
   readonly files: readonly string[];
 }
 
-/** The files of the site as it is now. Errors: rejects without a network. */
+/** Fetches the site's current file list. Rejects when offline. */
 export async function fetchList(): Promise<SiteList> {
   const response = await fetch(linkTo('/offline.json'), { cache: 'no-store' });
   if (!response.ok) throw new Error(`HTTP ${response.status}.`);
@@ -25,10 +22,10 @@ export async function fetchList(): Promise<SiteList> {
 }
 
 /**
- * Keeps all files, those of an older build in their place until the new ones are whole.
+ * Caches every file, and only then deletes those left from an older build. Rejects if the network
+ * fails or storage is full.
  *
- * Shape:   `between` hears which share is there, from 0 to 1
- * Errors:  rejects without a network, and where the browser has no room
+ * @param between receives the progress, from 0 to 1
  */
 export async function keepSite(list: SiteList, between: (share: number) => void): Promise<Kept> {
   const store = await caches.open(STORE);
@@ -54,7 +51,7 @@ export async function keepSite(list: SiteList, between: (share: number) => void)
 
 async function fetchWhole(address: string): Promise<Response> {
   const response = await fetch(address, { cache: 'no-cache' });
-  // The page for what is not found may say so of itself.
+  // Some servers return the 404 page itself with status 404.
   if (response.ok || address.endsWith('/404.html')) return response;
   throw new Error(`HTTP ${response.status} for ${address}.`);
 }

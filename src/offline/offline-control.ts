@@ -39,7 +39,7 @@ export class OfflineControl {
     this.#say('Offline copy removed. Your lab progress is still here.');
   }
 
-  /** A newer course takes the place of the one that is kept. */
+  /** Updates the offline copy if the site has a newer build. */
   async renew(): Promise<void> {
     const kept = readKept();
     if (kept === undefined) return;
@@ -49,7 +49,7 @@ export class OfflineControl {
       if (list.build !== kept.build) this.#show(await keepSite(list, () => undefined));
     } catch {
       this.#say(`You’re offline. This copy was saved on ${formatDay(kept)}.`);
-      // The page for what is not found can't know: a page may be missing on this device alone.
+      // On the 404 page, explain that the page may only be missing from the offline copy.
       document.querySelector('.without-network')?.removeAttribute('hidden');
     }
   }

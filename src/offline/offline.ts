@@ -4,7 +4,7 @@ import type { OfflineControl } from './offline-control.ts';
 
 class Offline extends HTMLElement {
   connectedCallback(): void {
-    // Browsers keep sites only for pages that came over HTTPS, or from the reader's own machine.
+    // These APIs are only available over HTTPS or on localhost.
     if (!('serviceWorker' in navigator) || !('caches' in window)) return;
     this.hidden = false;
     this.querySelector('button')!.addEventListener('click', () => this.#run('toggle'));

@@ -1,6 +1,6 @@
 /*
- * What the course is and where its pages are, for programs that read it for somebody.
- * Source: https://llmstxt.org/
+ * An index of the course for language models.
+ * @see https://llmstxt.org/
  */
 import { getEntry } from 'astro:content';
 import { name } from 'virtual:own-settings';

@@ -6,15 +6,15 @@ export const TITLES: Readonly<Record<Layout, string>> = {
   external: 'External etcd',
 };
 
-/** An answer that takes longer was waited for. Units: seconds */
+/** A request that takes longer than this is drawn as delayed. */
 const QUICK_S = 1;
-/** Units: of the drawing; one second is ten wide. */
+/** The width of one second, in SVG units. */
 const SECOND = 10;
 const ROW = 24;
-/** How high a mark stands in its row. */
+/** The height of a request's bar, by outcome. */
 const heights = { worked: 8, waited: 16, failed: 24 };
 
-/** How a client fared: a band of reads and one of writes over the same time line, and the sums. */
+/** Charts a client's reads and writes on one timeline, with the total downtime of each. */
 export function drawFate(fate: Fate): HTMLElement {
   const figure = document.createElement('figure');
   const title = document.createElement('figcaption');
@@ -27,7 +27,7 @@ export function drawFate(fate: Fate): HTMLElement {
   return figure;
 }
 
-/** Shape: two rows of marks, one mark a request, at the time when it began. */
+/** Draws a row of reads and a row of writes, with a bar at the start time of each request. */
 function drawBands(requests: readonly Request[]): SVGSVGElement {
   const width = (BEFORE_S + AFTER_S) * SECOND;
   const svg = make('svg', { viewBox: `0 0 ${width} ${2 * ROW + 4}`, 'aria-hidden': 'true' });
@@ -48,7 +48,7 @@ function outcomeOf({ start, end, hasWorked }: Request): keyof typeof heights {
   return end - start > QUICK_S ? 'waited' : 'worked';
 }
 
-/** Some may have worked in between: the seconds are those of all that failed. */
+/** `seconds` is the sum of all failures, which may not have been consecutive. */
 function formatFailures(seconds: number): string {
   if (seconds === 0) return 'never failed';
   return seconds >= AFTER_S

@@ -1,4 +1,4 @@
-/* The form of SideBySide.astro: starts the worker, and shows what comes back. */
+/* The form in SideBySide.astro. It runs the comparison in a worker and shows the results. */
 import comparisonWorker from '../../../labs/host/worker/comparison-worker.ts?worker&url';
 import {
   layouts,
@@ -30,7 +30,7 @@ class SideBySide extends HTMLElement {
     this.#worker?.terminate();
   }
 
-  /** A result, or a run in progress, belongs to the settings that it was started with. */
+  /** Discards the results and any run in progress, which are only valid for the old settings. */
   #clear(): void {
     this.#worker?.terminate();
     this.#worker = undefined;

@@ -10,7 +10,7 @@ const words = {
   returning: 'Moving the lab back to the page…',
 };
 
-/** Where the lab runs, where that is not the page alone; or why it does not. */
+/** Shows the WebContainer's status, or why it's slow to start or has failed. */
 export default function ContainerNote({ state }: { state: Signal<ContainerState> }) {
   const now = state.value;
   if (now.kind !== 'failed' && now.kind !== 'slow') {

@@ -14,8 +14,8 @@ interface Props {
 }
 
 /**
- * Moves the lab into a WebContainer and back. It asks first, because the runtime comes from its
- * vendor's servers; and it is there only where such a machine can start.
+ * Moves the lab into a WebContainer and back. It asks for consent first, because the runtime loads
+ * from the vendor's servers. Hidden if WebContainers aren't available.
  */
 export default function ContainerSwitch({ session, relay, state }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 
 interface Props {
-  /** Its class and the panel's id. The panel's class is `<name>-list`. */
+  /** The dropdown's CSS class and the panel's id. The panel's class is `<name>-list`. */
   name: string;
   title: string;
   label: ComponentChildren;
@@ -33,7 +33,7 @@ export default function Dropdown({ name, title, label, isBusy, children }: Props
     };
     document.addEventListener('pointerdown', leave);
     document.addEventListener('focusin', leave);
-    // The end of a dialog does not bubble.
+    // A dialog's `close` event doesn't bubble, so capture it.
     place.current?.addEventListener('close', close, true);
     return () => {
       document.removeEventListener('pointerdown', leave);

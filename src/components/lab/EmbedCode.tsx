@@ -1,10 +1,10 @@
 import { useSignal } from '@preact/signals';
 import { pageAddress } from '../../lab/embedding.ts';
 
-/** Room for the step, the picture and a dozen lines of the terminal. Units: CSS pixels. */
+/** Tall enough for the step card, the diagram and a dozen terminal lines. */
 const HEIGHT_PX = 760;
 
-/** Copies what puts this lab into a page of somebody else: a wiki, a handbook. */
+/** Copies the `<iframe>` markup that embeds this lab in another site, such as a wiki. */
 export default function EmbedCode({ title }: { title: string }) {
   const refused = useSignal<string | undefined>(undefined);
   const isCopied = useSignal(false);

@@ -1,6 +1,6 @@
 import type { LabSession } from '../../lab/lab-session.ts';
 
-/** The lab is gone: what happened, and what to do. */
+/** Explains why the lab stopped and offers to restart it. */
 export default function FailureNote({ session }: { session: LabSession }) {
   const failure = session.failure.value;
   if (failure === undefined) return null;

@@ -4,7 +4,7 @@ import { ownAddress } from '../../lab/step-address.ts';
 import CodeText from './CodeText.tsx';
 import SavedFiles from './files/SavedFiles.tsx';
 
-/** A cluster that somebody has sent: what it would do, and whether to open it. */
+/** Previews the actions in a shared lab and asks whether to replay them. */
 export default function InvitationCard({ session }: { session: LabSession }) {
   const { value: invitation } = session.invitation;
   if (invitation === undefined) return null;

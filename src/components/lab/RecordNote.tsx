@@ -5,7 +5,7 @@ import { needsAttention, notes } from '../../lab/record-notes.ts';
 import { ownAddress } from '../../lab/step-address.ts';
 import CodeText from './CodeText.tsx';
 
-/** A lab that comes back: how far it is, a way not to wait, and what differs from before. */
+/** Shows replay progress while a lab is restored, then any notice about the saved lab. */
 export default function RecordNote({ session }: { session: LabSession }) {
   const share = session.replayed.value;
   const note = session.keeper?.note;

@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import { startOver } from '../../lab/back-in-time/start-over.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 
-/** Starts the lab from its beginning, after a question. */
+/** The Start over button and its confirmation dialog. */
 export default function ResetDialog({ session }: { session: LabSession }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const reset = (): void => {

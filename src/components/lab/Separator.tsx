@@ -2,7 +2,7 @@ import { signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { measure, move, remember, restore, type Border } from './borders.ts';
 
-/** How far an arrow key moves a border. Units: percent. */
+/** How far an arrow key moves a border, in percent. */
 const STEP = 2;
 
 /** The borders can always be dragged, but join the tab order only on request. */
@@ -22,8 +22,8 @@ export function ResizeButton() {
 }
 
 /**
- * A border that can be moved: by dragging it, or with the arrow keys. Enter, like a double click,
- * puts it back where it stands by itself.
+ * A pane border that can be dragged or moved with the arrow keys. Enter or a double click resets it
+ * to its default position.
  */
 export default function Separator({ border }: { border: Border }) {
   const { axis, label, max, min } = border;

@@ -12,7 +12,7 @@ const said = {
   noLab: 'This file doesn’t contain a saved lab.',
 };
 
-/** Sends the cluster as it stands to somebody else: in an address, or in a file. */
+/** Shares the lab as a link, or as a file if it's too large, and opens shared files. */
 export default function ShareLink({ session }: { session: LabSession }) {
   const note = useSignal('');
   const link = useSignal<string | undefined>(undefined);

@@ -32,7 +32,7 @@ import ViewTabs from './ViewTabs.tsx';
 export interface WorkspaceProps {
   session: LabSession;
   relay: Relay;
-  /** The page after this one. */
+  /** The next page of the course. */
   next?: { href: string; label: string } | undefined;
   /** Replaces the step card, for a page with its own. Shown only where there's no text column. */
   card?: ComponentChildren;

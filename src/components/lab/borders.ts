@@ -1,20 +1,19 @@
 /*
- * The borders that a reader can move: between text and lab, and between picture and terminals. Each
- * is a custom property that the style sheets read: how much the part before it has of the whole.
- * The browser remembers them. TwoColumnContent.astro sets that of the text before the page is
- * drawn.
+ * The draggable borders between the text and the lab, and between the diagram and the terminals.
+ * Each sets a CSS custom property to the size of the pane before it, as a percentage, and is saved
+ * in localStorage. TwoColumnContent.astro restores the text width before the first paint.
  */
 import { readStored, writeStored } from '../../lab/stored.ts';
 
 export interface Border {
   readonly label: string;
-  /** Which way it moves. */
+  /** The axis that the border moves along. */
   readonly axis: 'x' | 'y';
-  /** The part that ends here. */
+  /** The CSS selector of the pane before the border. */
   readonly part: string;
   readonly property: string;
   readonly key: string;
-  /** Units: percent of what the part stands in. */
+  /** As a percentage of the pane's parent. */
   readonly min: number;
   readonly max: number;
 }
@@ -39,14 +38,14 @@ export const pictureBorder: Border = {
   max: 75,
 };
 
-/** How much the part has now, and of how much. Units: pixels. */
+/** Returns the sizes of the pane (`own`) and its parent (`whole`), in pixels. */
 export function measure({ axis, part }: Border): { own: number; whole: number } {
   const element = document.querySelector<HTMLElement>(part);
   const size = axis === 'x' ? 'offsetWidth' : 'offsetHeight';
   return { own: element?.[size] ?? 0, whole: element?.parentElement?.[size] || 1 };
 }
 
-/** Shape: `share` in percent; undefined puts the border back where it stands by itself */
+/** Sets the pane's size in percent. Undefined resets it to the default. */
 export function move({ max, min, property }: Border, share: number | undefined): void {
   const { style } = document.documentElement;
   if (share === undefined) style.removeProperty(property);
@@ -57,7 +56,7 @@ export function remember({ key, property }: Border): void {
   writeStored(key, document.documentElement.style.getPropertyValue(property) || undefined);
 }
 
-/** Puts a border where the reader left it. */
+/** Applies the saved position, if there is one. */
 export function restore(border: Border): void {
   const stored = Number.parseFloat(String(readStored(border.key)));
   if (!Number.isNaN(stored)) move(border, stored);

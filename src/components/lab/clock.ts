@@ -1,10 +1,10 @@
-/** Shape: `mm:ss.sss`, for what follows close upon another. Units: as below */
+/** Formats simulated time as `mm:ss.sss`, for events that are only milliseconds apart. */
 export function formatMoment(atUs: number): string {
   const thousandths = String(Math.floor(atUs / 1_000) % 1_000).padStart(3, '0');
   return formatClock(atUs).replace(/\d$/, thousandths);
 }
 
-/** Shape: `mm:ss.s`, and `h:mm:ss.s` from an hour on. Units: microseconds of virtual time. */
+/** Formats simulated time as `mm:ss.s`, or `h:mm:ss.s` after the first hour. */
 export function formatClock(atUs: number): string {
   const tenths = Math.floor(atUs / 100_000);
   const seconds = Math.floor(tenths / 10);

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 
-/** Whether the reader asked for less motion. */
+/** Tracks the `prefers-reduced-motion` setting. */
 export const stillMotion = signal(false);
 
 if (typeof matchMedia === 'function') {

@@ -1,4 +1,4 @@
-/* Opens a lab in its place on the page: loaded when the first reader wants it. */
+/* Renders a lab into the page. This module is loaded when the lab is first needed. */
 import { h, render, type ComponentChild } from 'preact';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import type { LessonWords } from '../../../labs/lessons/words.ts';
@@ -20,7 +20,7 @@ import { keepInView } from './sheet/visual-viewport.ts';
 import { typeOn } from './terminal/type-on.ts';
 import Workspace, { type WorkspaceProps } from './Workspace.tsx';
 
-/** Shape: the root has a `.q-stage` for the lab, and may carry the next page as `data-next-…`. */
+/** `root` must contain a `.q-stage` element. Its `data-next-*` attributes name the next page. */
 export function mountLab(
   root: HTMLElement,
   host: LabHost,

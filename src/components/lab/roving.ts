@@ -1,8 +1,6 @@
 /**
- * Where the arrow keys lead in a row or a column of buttons: around its ends, as the WAI-ARIA
- * patterns for tabs, menus and toolbars have it.
- *
- * Shape:   undefined for every other key
+ * The index that an arrow key, Home or End moves to in a list of buttons. Arrow keys wrap around,
+ * as in the WAI-ARIA patterns for tabs, menus and toolbars. Returns undefined for other keys.
  */
 export function nextIndex(key: string, current: number, count: number): number | undefined {
   if (count === 0) return undefined;

@@ -1,13 +1,13 @@
 /*
- * Whether the lab has the page to itself. The mark on the page is all: the style sheets hide the
- * text and the sidebar by it, for the keyboard and for screen readers too.
+ * Full-width mode. It sets `data-lab-wide` on the root element, and the stylesheets then hide the
+ * text and the sidebar, including from the keyboard and screen readers.
  */
 import { effect, signal } from '@preact/signals';
 import { embedding } from '../../lab/embedding.ts';
 
 export const isWide = signal(typeof document === 'object' && embedding() === 'lab');
 
-/** Where the text was, to come back to. */
+/** The scroll position to restore when the text is shown again. */
 let scrolledTo = 0;
 
 if (typeof document === 'object') {
@@ -18,7 +18,7 @@ if (typeof document === 'object') {
     root.toggleAttribute('data-lab-wide', isWide.value);
     window.scrollTo({ top: isWide.value ? 0 : scrolledTo, behavior: 'instant' });
   });
-  // A way back to the text must find one.
+  // A link to the top of the text has to make the text visible first.
   document.addEventListener('click', (event) => {
     const link = (event.target as Element).closest('a[href="#_top"]');
     if (link !== null) isWide.value = false;

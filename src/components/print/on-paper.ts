@@ -1,10 +1,9 @@
 /**
- * Makes the text of a page a chapter of one long document: without what only a screen can do, with
- * every answer open, and with links that stay in the document where it has their page.
+ * Converts a page's HTML into a chapter of the single print document. It removes interactive
+ * elements, expands every answer, and points links to included pages at the document itself.
  *
- * Keeps:   ids are unique in the document: they carry the page's name. Headings have none, as a
- *          heading's id is a permanent address, and the page itself has that
- * Differs: takes the markup that Astro writes, and no other
+ * Ids are prefixed with the slug to keep them unique. Headings lose theirs, because a heading's
+ * permalink belongs to the original page. Only markup that Astro generates is supported.
  */
 export function putOnPaper(html: string, slug: string, slugs: readonly string[]): string {
   return html
@@ -21,7 +20,7 @@ export function putOnPaper(html: string, slug: string, slugs: readonly string[])
     .replace(/ href="([^"]*)"/g, (_, href: string) => ` href="${leadTo(href, slug, slugs)}"`);
 }
 
-/** The place in the document for a link of one of its pages. */
+/** Rewrites a link as an anchor in the print document, if its target is included. */
 function leadTo(href: string, slug: string, slugs: readonly string[]): string {
   if (href.startsWith('#')) return `#${slug}-${href.slice(1)}`;
   const page = slugs.find((one) => new RegExp(`^(?:/[^:]*)?/${one}/(?:#|$)`).test(href));

@@ -1,7 +1,7 @@
-/* What a reader answered on this page, kept in the browser: the first answer and the last. */
+/* Stores the reader's first and latest answer to each question on this page. */
 import { readStored, writeStored } from '../../lab/stored.ts';
 
-/** Shape: by the question's name. */
+/** Keyed by question name. */
 type Answers = Readonly<Record<string, readonly string[]>>;
 
 /** The storage key for one kind of data about this page. */
@@ -14,7 +14,7 @@ function readAll(): Answers {
   return typeof stored === 'object' && stored !== null ? (stored as Answers) : {};
 }
 
-/** The answers to a question, in the order in which they were given. */
+/** The stored answers to a question, oldest first. */
 export function readAnswers(question: string): readonly string[] {
   const answers = readAll()[question];
   return Array.isArray(answers) ? answers : [];

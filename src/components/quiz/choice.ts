@@ -1,13 +1,13 @@
 import { keepAnswer, readAnswers } from './answers.ts';
 import { optionText, predictionVerdict, quizVerdict } from './options.ts';
 
-/** What a `q-choice` tells its quiz when the reader has answered. */
+/** The detail of the `q-answered` event, which a `q-choice` sends to its quiz. */
 export interface Answered {
   isRight: boolean;
   isFirst: boolean;
 }
 
-/** A question: waits for an answer, says whether it holds and why, and lets the reader go on. */
+/** A multiple-choice question. It grades the submitted answer and shows the explanation. */
 export class Choice extends HTMLElement {
   private tries = 0;
 
@@ -28,16 +28,16 @@ export class Choice extends HTMLElement {
       this.answer(Number(chosen.value));
       keepAnswer(chosen.name, optionText(chosen));
     });
-    // A new choice is not judged by the old one's verdict.
+    // Clear the previous verdict when another option is selected.
     form?.addEventListener('change', () => this.say('', ''));
     void this.comeBack();
   }
 
-  /** Gives the answers that were given on an earlier visit. */
+  /** Restores the answers from an earlier visit. */
   private async comeBack(): Promise<void> {
     const options = [...this.querySelectorAll<HTMLInputElement>('input[type=radio]')];
     const answers = readAnswers(options[0]?.name ?? '');
-    // The quiz around it counts them.
+    // The enclosing quiz must be listening first, so that it can count the restored answers.
     if (answers.length > 0 && this.closest('q-quiz')) await customElements.whenDefined('q-quiz');
     for (const text of answers) {
       const option = options.find((one) => optionText(one) === text);

@@ -1,9 +1,9 @@
 const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** A longer piece of code is a sentence, and runs on from line to line. Units: characters */
+/** Code with more characters than this may wrap across lines. */
 const NAME_MAX = 40;
 
-/** HTML of a line of words in which only `backticks` mean something. */
+/** Escapes text as HTML and turns `backticks` into code elements. */
 export function formatInline(text: string): string {
   const escaped = text.replace(/[&<>"]/g, (character) => entities[character] ?? character);
   return escaped.replace(/`([^`]+)`/g, (_, code: string) =>

@@ -1,6 +1,6 @@
 import type { Answered } from './choice.ts';
 
-/** Counts, once every question has been tried, how many were right at the first try. */
+/** Shows the first-try score once every question has been answered. */
 class Quiz extends HTMLElement {
   private tried = 0;
   private right = 0;

@@ -140,7 +140,7 @@ function stateOf(index: ClusterIndex, component: ComponentState): State {
   return { tone: 'inactive', details: [['standby']] };
 }
 
-/** A component that crashes because it has nobody to talk to isn't the cause of the outage. */
+/** A component that crashes because its server is down isn't the cause of the outage. */
 function hasFailingServer(index: ClusterIndex, { host, name }: ComponentState): boolean {
   const calls = index.connections({ host, name }).filter(({ to }) => to.name !== 'kubelet');
   const isDown = (status: string): boolean => status === 'failing' || status === 'blocked';

@@ -106,7 +106,7 @@ export function hostFaults(index: ClusterIndex, host: SeenMachine): Wording[] {
   const { closedPorts = [], disk, name } = host;
   const links = Object.entries(LINK_FAULTS).flatMap(([state, [phrase, short]]): Wording[] => {
     const peers = peersOf(index, name, state);
-    // A host that is cut off from many is the story. Its peers don't each repeat it.
+    // Report the fault on the host with the most affected links, not on each of its peers.
     const own = peers.filter((peer) => peersOf(index, peer, state).length <= peers.length);
     if (own.length === 0) return [];
     return [[`${phrase} ${own.length > 2 ? plural(own.length, 'host') : own.join(', ')}`, short]];

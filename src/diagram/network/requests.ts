@@ -77,7 +77,7 @@ function toBackend(from: End, to: End, trunkX: number, offset: number): Point[] 
   return alongLane(from, to, trunkX, offset, arrival);
 }
 
-/** The way to the free strip of the card of `to`, followed by `turns`. */
+/** The path to the lane above the pods in the destination's card, followed by `turns`. */
 function alongLane(from: End, to: End, trunkX: number, offset: number, turns: Turn[]): Point[] {
   const { box, card } = from;
   const arrival = [{ y: to.card.laneY + offset }, ...turns];
@@ -96,7 +96,7 @@ function alongLane(from: End, to: End, trunkX: number, offset: number, turns: Tu
   return path(start, { x: right(box) + 9 + offset }, ...detour, ...arrival);
 }
 
-/** The ways that a traced request can take. */
+/** The routes that a traced request can take. */
 function routesFrom(card: NetworkCard, backends: readonly End[], trunkX: number): Route[] {
   const clients = card.client ? [card.client] : [];
   const tables = [...new Set(card.rules.values())];

@@ -14,7 +14,7 @@ export interface Appearance {
   readonly hint?: Wording;
   /** Puts the first detail after the name, even if there is room below it. */
   readonly isOneLine?: boolean;
-  /** For a card whose status is louder than its frame. */
+  /** For a card whose status needs a stronger tone than its frame. */
   readonly statusTone?: Tone;
   /** Replaces the name for screen readers: `etcd on cp-1`. */
   readonly fullName?: string;

@@ -1,4 +1,4 @@
-/* What a view produces and the renderer draws. Units: CSS pixels, since a drawing isn't scaled. */
+/* What a view produces and the renderer draws. Lengths are CSS pixels: drawings aren't scaled. */
 import type { Target } from '../target.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 

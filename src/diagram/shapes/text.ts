@@ -6,7 +6,7 @@ export const LINE_HEIGHT = 13;
 export const ICON_WIDTH = 14;
 export const FONT_SIZES: Readonly<Record<TextStyle, number>> = { title: 13, name: 12, detail: 12 };
 
-/** Bricolage Grotesque at weight 600, rounded up. Units: hundredths of the font size. */
+/** Glyph widths of Bricolage Grotesque at weight 600, in percent of the font size, rounded up. */
 const ADVANCES: readonly (readonly [number, string])[] = [
   [24, " ',.;:·’"],
   [30, '!ijl|I`'],

@@ -43,7 +43,9 @@ interface Chain extends Shapes {
 export interface Selection {
   readonly all: readonly WorkloadState[];
   readonly ranked: readonly WorkloadState[];
-  /** The first of `ranked` with the custom resource that owns it, and all else that this owns. */
+  /**
+   * The first of `ranked`, the custom resource that owns it, and that resource's other workloads.
+   */
   readonly family: readonly WorkloadState[];
   /** Whether they are listed above the row, which then shows only `family`. */
   readonly hasOverview: boolean;

@@ -17,7 +17,7 @@ export function findOperator(index: ClusterIndex): ProgramState | undefined {
   );
 }
 
-/** It starts `row`. It gets an arrow only if `resource` is the first of the `objects`. */
+/** Drawn at the start of `row`, with an arrow only if `resource` is the first of `objects`. */
 export function drawOperator(
   index: ClusterIndex,
   program: ProgramState,

@@ -1,7 +1,7 @@
 /*
- * What a reader did in a lab, as they would name it: command lines and faults. A record has more: a
- * line that was typed over ssh is an input for each key, and a window's new size is nobody's
- * action.
+ * Groups recorded inputs into the actions that a reader would recognize: command lines, faults and
+ * file saves. The record is finer-grained: it has an input for each key typed over ssh, and for
+ * each terminal resize.
  */
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { formatFault } from '../../components/fault-words.ts';
@@ -10,11 +10,11 @@ import type { LabRecord } from '../record-format.ts';
 import { TypedLine } from './typed-line.ts';
 
 export interface Action {
-  /** How many inputs came before it: so many are repeated to come back to before it. */
+  /** The number of earlier inputs. Replaying that many rewinds to just before this action. */
   readonly before: number;
-  /** Units: microseconds of virtual time */
+  /** Simulated time. */
   readonly atUs: number;
-  /** In backticks where it was typed. */
+  /** Command lines are in backticks. */
   readonly name: string;
   /** The command line, or its first line if several were entered at once. */
   readonly line?: string;
@@ -45,7 +45,7 @@ export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
       const [line, ...others] = typed.type(input.text);
       if (line !== undefined) {
         const host = LOGIN.exec(logins.at(-1) ?? '')?.[1] ?? input.terminal;
-        // Lines that were typed at once cannot be come between.
+        // Lines entered together are one input, so a rewind can't stop between them.
         const name = `\`${line}${others.length > 0 ? ' …' : ''}\` on ${host}`;
         actions.push({ before, atUs: inputs[before]!.atUs, name, line });
         latest.before = at + 1;
@@ -61,7 +61,7 @@ export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
   return actions.sort((one, other) => one.before - other.before);
 }
 
-/** Shape: how many inputs two runs have in common, from their beginning on */
+/** The length of the common prefix of two input lists. */
 export function countShared(
   one: readonly RecordedInput[],
   other: readonly RecordedInput[],
@@ -76,7 +76,7 @@ export function countShared(
 
 export type Run = Pick<LabRecord, 'inputs'>;
 
-/** True where whoever has the second run has all that was done in the first. */
+/** Whether `one` is a prefix of `other`, ignoring any trailing resizes. */
 export function isWithin(one: Run, other: Run): boolean {
   const shared = countShared(one.inputs, other.inputs);
   return one.inputs.slice(shared).every(({ input }) => input.type === 'resize');

@@ -1,6 +1,6 @@
 /*
- * A lab that is led to another moment while the reader's own goes on. It repeats what was done up
- * to there, and waits; so whoever changes their mind has lost nothing, not even time.
+ * Replays a record in a second lab while the current one keeps running, so that cancelling a rewind
+ * loses nothing.
  */
 import type {
   LabConnection,
@@ -11,16 +11,18 @@ import type {
 import { mergeSceneReplies } from '../../../labs/host/protocol/scene.ts';
 
 export class Journey {
-  /** Resolves with a host that has the lab, for whoever asks it first; rejects where it ends. */
+  /**
+   * Resolves with a host whose first connection is the restored lab. Rejects if the lab crashes.
+   */
   readonly arrival: Promise<LabHost>;
   readonly #connection: LabConnection;
   #arrive: (host: LabHost) => void = () => undefined;
   #fail: (error: Error) => void = () => undefined;
-  /** What the lab said on its way, without what is past. */
+  /** Replies buffered during the replay. Scenes are merged into one. */
   #said: LabReply[] = [];
   #pass: ((reply: LabReply) => void) | undefined;
 
-  /** Shape: `onShare` hears how far it is, from 0 to 1 */
+  /** `onShare` receives the replay's progress, from 0 to 1. */
   constructor(host: LabHost, request: OpenRequest, onShare: (share: number) => void) {
     this.arrival = new Promise((resolve, reject) => {
       this.#arrive = resolve;
@@ -46,13 +48,13 @@ export class Journey {
     this.#connection.close();
   }
 
-  /** Shape: a host whose first lab is this one, which is open; every further one is new */
+  /** Returns a host that connects to this lab the first time, and starts new labs after that. */
   #handOver(host: LabHost): LabHost {
     let isHere = true;
     return (receive) => {
       if (!isHere) return host(receive);
       isHere = false;
-      // Later, as from any host: whoever asks does not hold the connection yet.
+      // Deliver asynchronously, because the caller doesn't have the connection yet.
       queueMicrotask(() => {
         for (const reply of this.#said.splice(0)) receive(reply);
         this.#pass = receive;

@@ -1,10 +1,9 @@
 /*
- * Back in time: leads a lab to an earlier moment, or to a way that was left before, and keeps what
- * is left.
+ * Rewinds a lab to an earlier point, or switches it to a previous run.
  *
- * The current lab keeps running until the restored one is ready, but takes no input: that waits for
- * whichever lab the reader ends up in. The current run is saved as a previous run, unless the
- * restored one contains all of it, and only then is it replaced.
+ * The current lab keeps running until the restored one is ready. Meanwhile, input is queued for
+ * whichever lab the reader ends up in. Before it's replaced, the current run is saved as a previous
+ * run, unless the restored one contains all of it.
  */
 import { computed, signal } from '@preact/signals';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
@@ -29,7 +28,7 @@ const said: Readonly<Record<Left, string>> = {
 
 const travellers = new WeakMap<LabSession, Traveller>();
 
-/** The one that all of a workspace's controls share, so that only one rewind runs at a time. */
+/** Returns the session's shared instance, so that only one rewind runs at a time. */
 export function travellerOf(session: LabSession, relay: Relay): Traveller {
   const traveller = travellers.get(session) ?? new Traveller(session, session.keeper!, relay);
   travellers.set(session, traveller);
@@ -40,7 +39,7 @@ export class Traveller {
   /** What the reader has done, oldest first. */
   readonly actions = computed(() => actionsOf(this.#keeper.inputs.value));
   readonly ways: Ways;
-  /** Where the reader is being led, and how far that is, from 0 to 1. */
+  /** The destination of the rewind in progress, and its progress from 0 to 1. */
   readonly underWay = signal<{ readonly to: string; readonly share: number } | undefined>(
     undefined,
   );
@@ -54,11 +53,11 @@ export class Traveller {
     this.#keeper = keeper;
     this.#relay = relay;
     this.ways = waysOf(keeper);
-    // A lab that starts over has no use for where the one before it was led.
+    // Restarting the lab cancels any rewind in progress.
     session.run.subscribe(() => this.cancel());
   }
 
-  /** Goes back to the moment before something was done. */
+  /** Rewinds to just before an action. */
   async goBefore({ atUs, before, name }: Action): Promise<void> {
     const { record } = this.#keeper;
     if (record === undefined) return;
@@ -73,12 +72,12 @@ export class Traveller {
     if (latest !== undefined && this.underWay.peek() === undefined) await this.goBefore(latest);
   }
 
-  /** Goes on with a way that was left. */
+  /** Switches to a previous run. */
   async take(way: LabRecord, name: string): Promise<void> {
     await this.#go(way, `after ${name}`);
   }
 
-  /** Stays where the lab is. */
+  /** Abandons the rewind and releases queued input to the current lab. */
   cancel(): void {
     this.#journey?.cancel();
     this.#journey = undefined;
@@ -135,7 +134,7 @@ export class Traveller {
     session.open();
     session.followRewind();
     this.#relay.startAt(start);
-    // After all that the other lab has said on its way.
+    // Set the message after the restored lab's buffered replies have been delivered.
     queueMicrotask(() => {
       session.said.value = [`Restored to ${to}.`, dropped, word].filter(Boolean).join(' ');
     });

@@ -1,24 +1,23 @@
-/** A key that is more than one letter: an arrow, or what a terminal puts around a paste. */
+/** An escape sequence, such as an arrow key or a bracketed paste marker. */
 const KEY = /^\x1b(?:\[[\d;]*|O)[A-Za-z~]/;
 
-/** Stands where a shell has completed a word: what it put there is not known here. */
+/** A placeholder for a Tab completion, whose result only the shell knows. */
 const COMPLETED = '…';
 
 /**
- * Reads off the keys that were pressed at a prompt which command lines they are.
+ * Reconstructs command lines from the keys typed at a prompt.
  *
- * It knows the keys that people use most, and what was typed before. What else a shell makes of a
- * line, a search in its history or a completion, only the lab knows: the line is there to be
- * recognised by whoever typed it.
+ * It supports the common editing keys and history, but not history search or completion. The result
+ * only has to be close enough for the reader to recognize the command.
  */
 export class TypedLine {
   readonly #history: string[] = [];
-  /** Which line of the history is shown; its length where that is a new one. */
+  /** The index into the history. It equals the history's length on a new line. */
   #at = 0;
   #text = '';
   #cursor = 0;
 
-  /** Shape: the lines that these keys have ended, without those that are empty */
+  /** Returns the non-empty lines that these keys complete. */
   type(keys: string): string[] {
     const ended: string[] = [];
     for (let rest = keys; rest !== '';) {

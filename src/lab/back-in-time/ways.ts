@@ -1,10 +1,10 @@
 /*
- * The ways that a reader has left by going back in time, the latest first. Each is a whole record:
- * whoever takes it has the lab as it was.
+ * The previous runs that a reader left by rewinding, newest first. Each is a complete record that
+ * can restore the lab.
  *
  *     quorate:ways:quorum    {"format":1,"ways":[{"head":{…},"inputs":[…]}, …]}
  *
- * Whatever a release has written opens in every later one, as for records: see record-format.ts.
+ * As with records, every release must read what earlier ones wrote. See record-format.ts.
  */
 import { signal, type Signal } from '@preact/signals';
 import type { LabRecord } from '../record-format.ts';
@@ -13,15 +13,15 @@ import type { RecordKeeper } from '../record-keeper.ts';
 import { readStored, readText, writeText } from '../stored.ts';
 import { isWithin, type Run } from './actions.ts';
 
-/** Raised with every change that an older page would misread. */
+/** Increment this for any change that an older release would misread. */
 const WAYS_FORMAT = 1;
 
-/** How many ways are kept of a lab. */
+/** The maximum number of previous runs per lab. */
 export const WAYS_KEPT = 5;
 
 const keyOf = (lab: string): string => `quorate:ways:${lab}`;
 
-/** Shape: the ways that are stored, without those that cannot be read */
+/** Skips any stored run that can't be read. */
 function readWays(lab: string): LabRecord[] {
   const { format, ways } = (readStored(keyOf(lab)) ?? {}) as Partial<Record<string, unknown>>;
   if (format !== WAYS_FORMAT || !Array.isArray(ways)) return [];
@@ -34,11 +34,7 @@ function readWay(way: unknown): LabRecord | undefined {
   return typeof found === 'object' && found.inputs.length > 0 ? found : undefined;
 }
 
-/**
- * Stores the ways, as many of them as the browser takes.
- *
- * Shape:   how many are stored
- */
+/** Stores as many of the runs as fit in the browser's storage, and returns that number. */
 function writeWays(lab: string, ways: readonly LabRecord[]): number {
   if (isNewer(lab)) return 0;
   for (let count = ways.length; count > 0; count--) {
@@ -50,20 +46,23 @@ function writeWays(lab: string, ways: readonly LabRecord[]): number {
   return 0;
 }
 
-/** A newer version of this site has stored them: they stay as they are. */
+/** Whether a newer release wrote the stored runs, in which case they mustn't be overwritten. */
 function isNewer(lab: string): boolean {
   const { format = 0 } = (readStored(keyOf(lab)) ?? {}) as { readonly format?: number };
   return format > WAYS_FORMAT;
 }
 
-/** What became of a run that was left, for whoever tells the reader. */
+/**
+ * The outcome of leaving a run: it was saved (`kept`), the new run contains it (`within`), the
+ * oldest run was dropped (`many`), or storage is full (`full`).
+ */
 export type Left = 'kept' | 'within' | 'many' | 'full';
 
-/** The ways of one lab, as its page holds them. */
+/** The previous runs of one lab. */
 export class Ways {
-  /** The latest first. */
+  /** Newest first. */
   readonly all: Signal<readonly LabRecord[]>;
-  /** Called when some of them are only in memory. */
+  /** Called when some runs couldn't be stored and exist only in memory. */
   onUnsaved: (() => void) | undefined;
   readonly #lab: string;
 
@@ -73,12 +72,12 @@ export class Ways {
   }
 
   /**
-   * Puts a run that is left among the ways, unless another one has all of it, and takes the one out
-   * that the reader goes on with.
+   * Saves `left` as a previous run, unless another run contains it. Removes the runs that are
+   * contained in `taken`, which the reader is switching to.
    */
   leave(left: LabRecord | undefined, taken: Run = { inputs: [] }): Left {
     const held = this.all.value;
-    // Another tab may have left some, too.
+    // Another tab may have stored runs too.
     const others = readWays(this.#lab).filter((way) => !held.some((one) => isWithin(way, one)));
     const isElsewhere = (way: Run): boolean => !isWithin(way, taken);
     const before = [...held, ...others].filter(isElsewhere);
@@ -94,14 +93,14 @@ export class Ways {
     return isWay ? 'kept' : 'within';
   }
 
-  /** Returns a function that puts back what is in the storage now. */
+  /** Snapshots the stored runs, and returns a function that restores the snapshot. */
   backUp(): () => void {
     const text = readText(keyOf(this.#lab));
     return () => void writeText(keyOf(this.#lab), text);
   }
 }
 
-/** Adds a way that is left, unless another one has all of it. */
+/** Adds a run unless another one contains it, and drops the runs that it contains. */
 function addWay(ways: readonly LabRecord[], left: LabRecord): readonly LabRecord[] {
   if (ways.some((way) => isWithin(left, way))) return ways;
   return [left, ...ways.filter((way) => !isWithin(way, left))];
@@ -109,7 +108,7 @@ function addWay(ways: readonly LabRecord[], left: LabRecord): readonly LabRecord
 
 const waysOfKeepers = new WeakMap<RecordKeeper, Ways>();
 
-/** The ways of the lab that somebody keeps: the same for whoever asks. */
+/** Returns one shared instance per `RecordKeeper`. */
 export function waysOf(keeper: RecordKeeper): Ways {
   const ways = waysOfKeepers.get(keeper) ?? new Ways(keeper.name);
   waysOfKeepers.set(keeper, ways);

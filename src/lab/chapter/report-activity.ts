@@ -2,7 +2,7 @@ import { formatFault } from '../../components/fault-words.ts';
 import type { LabSession } from '../lab-session.ts';
 import { reportActivity } from './activity.ts';
 
-/** A command's error is near the end of its output. Units: characters */
+/** In characters. Only the end of the output is kept, since that's where errors are. */
 const OUTPUT_KEPT = 10_000;
 
 /** Reports a session's commands, faults and passed steps to the chapter. */
@@ -23,7 +23,7 @@ export function reportActivityOf(session: LabSession): void {
   });
 }
 
-/** A command's output arrives before the news that it has ended. */
+/** A command's output arrives before the event that reports its exit. */
 function reportCommands(session: LabSession): void {
   let output = '';
   let hasEnded = false;

@@ -27,7 +27,7 @@ export function followTypedCommands(
   session.onType.add((terminal, text) => {
     if (!lines.has(terminal)) lines.set(terminal, new TypedLine());
     const [line] = lines.get(terminal)!.type(text);
-    // A button has already said what it wants.
+    // A command from a button has already set up its own trace.
     if (line === undefined || text.startsWith(EMPTY_LINE)) return;
     const matches = commands.filter(({ command }) => isSameCommand(line, command));
     const shown = session.shownStep.peek();

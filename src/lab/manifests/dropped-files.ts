@@ -4,7 +4,7 @@ export interface ChosenFile {
   readonly file: File;
 }
 
-/** Units: directory entries. It ends the search if someone drops their home directory. */
+/** Limits the directory entries read, in case someone drops their home directory. */
 export const ENTRIES_READ_MAX = 5_000;
 
 export function isIgnored(name: string): boolean {

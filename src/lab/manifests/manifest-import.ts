@@ -6,7 +6,7 @@ import { reportApply } from './apply-report.ts';
 import { ENTRIES_READ_MAX, fromDrop, type ChosenFile } from './dropped-files.ts';
 import { saveManifests } from './save-manifests.ts';
 
-/** Units: lines of kubectl's output */
+/** In lines of kubectl's output. */
 const OUTPUT_MAX = 5_000;
 
 export interface ImportStatus {

@@ -8,30 +8,29 @@ import {
 import { mergeSceneReplies } from '../../../labs/host/protocol/scene.ts';
 import { within } from './within.ts';
 
-/** How long a lab may take to boot, or to repeat what was done: hours of virtual time. */
+/** The timeout for a boot or a replay, which may cover hours of simulated time. */
 const PATIENCE_MS = 60_000;
 
-/** What a terminal obeys: an empty screen, and nothing to scroll back to. */
+/** The escape sequences that clear a terminal's screen and scrollback. */
 const CLEAR = '\x1b[2J\x1b[3J\x1b[H';
 
 /**
- * A lab on its way: it starts in another host, time standing still, and repeats what the lab that
- * a reader sees has done. What it says meanwhile the reader knows already.
- *
- * Errors:  what it promises is rejected where the host fails, in the host's words
+ * The destination of a move: a lab that starts paused on another host and replays the current lab's
+ * inputs. Its replies are held back until the handover, since the reader has already seen them. If
+ * the host fails, the async methods reject with its error message.
  */
 export class Arrival {
   readonly connection: LabConnection;
   readonly #failed: Promise<never>;
   #fail: (error: Error) => void = () => undefined;
-  /** The latest of each kind: said once more to whoever takes over. */
+  /** The latest reply of each type, delivered at the handover. */
   readonly #latest = new Map<LabReply['type'], LabReply>();
   readonly #printed = new Map<string, string>();
   readonly #onPicture: ((reply: LabReply) => void) | undefined;
   #waiting: ((reply: LabReply) => void) | undefined;
   #pass: ((reply: LabReply) => void) | undefined;
 
-  /** Shape: `onPicture` hears the scenes that pass while the lab repeats what was done */
+  /** `onPicture` receives the scenes produced during the replay. */
   constructor(host: LabHost, onPicture?: (reply: LabReply) => void) {
     this.#onPicture = onPicture;
     this.#failed = new Promise((_, reject) => {
@@ -41,7 +40,6 @@ export class Arrival {
     this.connection = host((reply) => this.#hear(reply));
   }
 
-  /** Boots the lab. */
   async open(lesson: string, seed: string): Promise<void> {
     const isReady = (reply: LabReply): boolean => reply.type === 'boot' && reply.state === 'ready';
     const ready = this.#next(isReady);
@@ -49,7 +47,7 @@ export class Arrival {
     await ready;
   }
 
-  /** Repeats what another lab has done. Errors: rejects where this one comes to another end */
+  /** Replays another lab's recording. Rejects if the two labs end in different states. */
   async replay(recording: Recording): Promise<void> {
     const answer = this.#next((reply) => reply.type === 'record');
     this.connection.send({ type: 'replay', recording });
@@ -59,13 +57,13 @@ export class Arrival {
     }
   }
 
-  /** Says to `pass` what it has to know, and all that comes from now on. */
+  /** Sends the latest state to `pass`, and then forwards all further replies. */
   handOver(pass: (reply: LabReply) => void): void {
     for (const reply of this.#latest.values()) pass(reply);
     this.#pass = pass;
   }
 
-  /** What its terminals have printed, as a reader has to see it who saw something else before. */
+  /** Replies that clear each terminal and redraw it with this lab's output. */
   get screens(): readonly LabReply[] {
     return [...this.#printed].map(([terminal, text]) => ({
       type: 'output',

@@ -27,7 +27,7 @@ let booting: Promise<WebContainer | BootError> | undefined;
 /**
  * Returns undefined once `signal` is aborted. After ten seconds, `onSlow` gets the likely reason.
  *
- * Errors:  a BootError
+ * @throws BootError
  */
 export async function bootContainer(
   signal: AbortSignal,

@@ -1,7 +1,6 @@
 /*
- * A lab in a WebContainer, from the reader's click to its end. The lab that the reader has goes on
- * in the page until the one in the container is the same; and where the container ends by itself,
- * the lab comes back into the page as it was.
+ * Manages a lab's time in a WebContainer. The lab keeps running in the page until the container's
+ * copy has caught up. If the container dies, the lab is restored in the page.
  */
 import type { Signal } from '@preact/signals';
 import type { FileSystemTree, WebContainer } from '@webcontainer/api';
@@ -21,10 +20,10 @@ import { moveLab, reviveLab } from './move.ts';
 import { processHost } from './process-host.ts';
 import { Shell } from './shell.ts';
 
-/** What the tab of the container's shell is called. */
+/** The tab name of the container's shell. */
 const SHELL = 'WebContainer';
 
-/** How much of what the container says beside the protocol is kept. Units: characters. */
+/** How many characters of the container's diagnostic output to keep. */
 const NOTES_MAX = 8_192;
 
 const examples = { 'README.md': readme, 'watch-nodes.mjs': watchNodes };
@@ -33,7 +32,7 @@ export class ContainerRun {
   readonly #session: LabSession;
   readonly #relay: Relay;
   readonly #state: Signal<ContainerState>;
-  /** Where the lab runs without a container. */
+  /** The web worker host, which runs the lab when it isn't in a container. */
   readonly #home: LabHost;
   #container: WebContainer | undefined;
   #keeper: Keeper | undefined;
@@ -46,7 +45,7 @@ export class ContainerRun {
     this.#home = workerHost(session.words.profile);
   }
 
-  /** Moves the lab into a WebContainer. Never rejects: what went wrong becomes the state. */
+  /** Moves the lab into a WebContainer. Never rejects: errors are reported through the state. */
   async start(): Promise<void> {
     try {
       this.#state.value = { kind: 'booting' };
@@ -66,7 +65,7 @@ export class ContainerRun {
     }
   }
 
-  /** Brings the lab back into the page, and ends the container. */
+  /** Moves the lab back into the page and shuts down the container. */
   async stop(): Promise<void> {
     try {
       this.#state.value = { kind: 'returning' };
@@ -110,7 +109,7 @@ export class ContainerRun {
     this.#state.value = { kind: 'on' };
   }
 
-  /** The container, or the lab in it, is gone: what was kept of it goes on in the page. */
+  /** Restores the lab in the page from its last recording, after the container or the lab died. */
   #lose(why: string): void {
     const keeper = this.#keeper;
     if (keeper === undefined) return;

@@ -1,31 +1,30 @@
 import type { LabRequest, Recording } from '../../../labs/host/protocol/protocol.ts';
 import type { Relay } from '../relay.ts';
 
-/** How often the lab is asked what it has become while nobody does anything. */
+/** How often to poll an idle lab for its recording. */
 const BEAT_MS = 2_000;
-/** After so many beats without an answer it is given up. */
+/** The lab is considered dead after this many intervals without a reply. */
 const SILENT_BEATS_MAX = 4;
 
-/** Keys that begin something, or end it. */
+/** Keys that start or stop something: Enter, Tab, Ctrl-C and Ctrl-D. */
 const ACTING = /[\r\n\t\u0003\u0004]/;
 
 /**
- * Keeps the record of a lab that may vanish with the machine it runs on, and notices when it does:
- * asking for what is new is the pulse. After each command it asks at once: a lab that comes back
- * has to give the command the time that it had, before whatever was done next.
+ * Keeps a copy of the recording of a lab in a WebContainer, in case the container dies. Polling for
+ * new inputs doubles as a heartbeat. It also polls right after each command, so that a replay can
+ * give that command the same time to run before the next input.
  *
- * It counts its own beats instead of reading a clock: a laptop that slept gives nobody up.
+ * It counts timer ticks instead of reading the clock, so a laptop's sleep doesn't cause a timeout.
  */
 export class Keeper {
   readonly #relay: Relay;
   readonly #onSilent: () => void;
   readonly #timer: ReturnType<typeof setInterval>;
   #recording: Recording | undefined;
-  /** What was asked since. */
   #recent: LabRequest[] = [];
   #silentBeats = 0;
   #isAsking = false;
-  /** Something began after the lab was asked. */
+  /** Whether another command started while a poll was in flight. */
   #isBehind = false;
 
   constructor(relay: Relay, recording: Recording, onSilent: () => void) {
@@ -46,12 +45,12 @@ export class Keeper {
     this.#timer = setInterval(() => this.#beat(), BEAT_MS);
   }
 
-  /** Undefined where the lab has just been started over. */
+  /** Undefined just after the lab has been restarted. */
   get recording(): Recording | undefined {
     return this.#recording;
   }
 
-  /** What was asked after it. */
+  /** The requests that were sent after `recording` was taken. */
   get recent(): readonly LabRequest[] {
     return this.#recent;
   }
@@ -75,7 +74,7 @@ export class Keeper {
   #ask(): void {
     this.#isAsking = true;
     this.#isBehind = false;
-    // A lab that is gone says so elsewhere.
+    // A crash is reported separately, through the relay.
     this.#catchUp().catch(() => undefined);
   }
 

@@ -1,17 +1,16 @@
 /*
- * How a lab moves from one host to another while its reader works in it. The new host boots the
- * same lesson with the same seed and repeats every input at its own step, while the old one goes
- * on, no faster than time outside. Then the old one is held for the moment that it takes to repeat
- * what came meanwhile, and the two have the same trace: from there on the new one is the lab.
+ * Live migration of a lab between hosts. The new host boots the same lesson with the same seed and
+ * replays every input, while the old lab keeps running at no more than real time. The old lab is
+ * then paused briefly while the new one replays the remaining inputs. Once their trace hashes
+ * match, the new lab takes over.
  */
 import type { LabHost, LabRequest, Recording } from '../../../labs/host/protocol/protocol.ts';
 import type { Relay } from '../relay.ts';
 import { Arrival } from './arrival.ts';
 
 /**
- * Moves the lab behind a relay into another host.
- *
- * Errors:  rejects where the host fails or the lab is closed; the lab then goes on where it was
+ * Moves the relay's lab to another host. Rejects if that host fails or the lab is closed, in which
+ * case the lab stays on its old host.
  */
 export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
   const { run } = relay;
@@ -39,10 +38,8 @@ export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
 }
 
 /**
- * Brings a lab whose host is gone back to life in another one, as far as it was recorded, and
- * asks it once more what was asked after that. Steps that were done stay done.
- *
- * Errors:  rejects where that host fails too
+ * Restores a lab on another host after its own has died. It replays the recording, then resends the
+ * `recent` requests. Passed steps stay passed. Rejects if the new host fails too.
  */
 export async function reviveLab(
   relay: Relay,
@@ -51,7 +48,7 @@ export async function reviveLab(
   recent: readonly LabRequest[],
 ): Promise<void> {
   relay.hold();
-  // The reader sees it happen again, and the session that its lab is alive.
+  // Forward scenes, so that the reader sees the replay and the watchdog doesn't time out.
   const arrival = new Arrival(host, (picture) => relay.hear(picture));
   try {
     await arrival.open(relay.lesson, recording.seed);
@@ -69,13 +66,13 @@ export async function reviveLab(
   relay.release();
 }
 
-/** Between two looks, and how many there are at most. */
+/** The interval and maximum number of polls while a solution finishes. */
 const LOOK_MS = 50;
 const LOOKS_MAX = 100;
 
 /**
- * Lets a step that was being solved be solved to its end: what the reader has typed since would
- * fall into the lines that are typed for it.
+ * Waits for a running solution to finish. Otherwise the reader's queued input would be mixed into
+ * the solution's commands.
  */
 async function letSolve(relay: Relay): Promise<void> {
   relay.wind();

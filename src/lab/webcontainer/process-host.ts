@@ -14,10 +14,8 @@ const HELLO_LIMIT_MS = 45_000;
 export const WRITE_MAX = 4_096;
 
 /**
- * Labs as processes of a WebContainer: one for each start. `note` gets what is said on a process's
- * stream beside the protocol.
- *
- * Keeps:   whatever ends the process arrives as a `crash`, once
+ * A host that runs each lab as a process in a WebContainer. `note` receives any output that isn't
+ * part of the protocol. If the process ends unexpectedly, exactly one `crash` reply is delivered.
  */
 export function processHost(container: WebContainer, note: (text: string) => void): LabHost {
   return (receive) => new LabProcess(container, note, receive);
@@ -27,7 +25,7 @@ class LabProcess implements LabConnection {
   readonly #note: (text: string) => void;
   readonly #receive: (reply: LabReply) => void;
   readonly #decoder = new FrameDecoder('lab');
-  /** What is asked before the process says hello: until then its terminal would echo. */
+  /** Requests are queued until the process sends `hello`, because its terminal would echo them. */
   #early: LabRequest[] | undefined = [];
   #process: WebContainerProcess | undefined;
   #input: WritableStreamDefaultWriter<string> | undefined;

@@ -8,7 +8,7 @@ const GREETING =
   'Run one with `node run.mjs FILE.ts`. See README.md for more.\r\n';
 const ENDED = '\r\nThe shell exited. Press any key to start a new one.\r\n';
 
-/** The WebContainer's own shell, as a terminal: with `node`, and the files beside the lab. */
+/** A terminal for the WebContainer's own shell, which has `node` and the lab's source files. */
 export class Shell implements ExternalTerminal {
   readonly feed = new TerminalFeed();
   readonly #container: WebContainer;
@@ -37,7 +37,7 @@ export class Shell implements ExternalTerminal {
     if (this.#isStarting) return;
     this.#isStarting = true;
     this.#run()
-      // The container is gone, and this terminal with it.
+      // The container has shut down, which also removes this terminal.
       .catch(() => undefined)
       .finally(() => {
         this.#isStarting = false;

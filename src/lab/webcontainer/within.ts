@@ -1,4 +1,4 @@
-/** Waits, and no longer than that. Errors: rejects with `why` where it takes longer */
+/** Adds a timeout to a promise. `why` is the error message if it expires. */
 export function within<T>(limitMs: number, why: string, what: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error(why)), limitMs);

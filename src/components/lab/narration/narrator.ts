@@ -57,7 +57,7 @@ class Narrator {
     if (before && after && before !== after && boot.peek() === 'ready') {
       const isCatchUp = after.atUs - this.#seenUs > EXACT_US;
       const time = (isCatchUp ? 'By ' : '') + formatClock(after.atUs).slice(0, -2);
-      // The order of the changes in a gap is unknown, so only the most important one is told.
+      // The order of changes within a gap is unknown, so only the most important one is shown.
       const changes = narrate(before, after, this.#loops).slice(0, isCatchUp ? 1 : undefined);
       this.#queue.add(changes.map((change) => ({ ...change, time })));
       if (after.cluster) this.#queue.dropOutdated(after.cluster);

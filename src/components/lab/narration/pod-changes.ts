@@ -13,7 +13,7 @@ function applicationPods({ pods }: ClusterState): PodState[] {
   );
 }
 
-/** Pods with the same news share one sentence. */
+/** Pods that changed in the same way share one sentence. */
 export function* podChanges(
   earlier: ClusterState,
   later: ClusterState,

@@ -12,7 +12,7 @@ interface Props {
   rows: readonly WireRow[];
 }
 
-/** The rows, the newest last. One of them may be open, and shows what was said. */
+/** The requests, newest last. One row at a time can be expanded to show its bodies. */
 export default function RequestRows({ feed, rows }: Props) {
   const open = useSignal<number | undefined>(undefined);
   const toggle = (row: number): void => {
@@ -37,7 +37,7 @@ interface LineProps {
   toggle: (row: number) => void;
 }
 
-/** Most rows stay as they are while others come: they are not drawn again. */
+/** Memoized, because most rows don't change when new ones arrive. */
 function Line({ row, isOpen, toggle }: LineProps) {
   const { from, to } = row;
   const state = row.isFailure ? ' is-failure' : '';
@@ -65,7 +65,7 @@ function Line({ row, isOpen, toggle }: LineProps) {
   );
 }
 
-/** A program, and where it runs; not again where both ends are on one machine. */
+/** One end of a request. `isNear` omits the host when both ends are on the same one. */
 function End({ end: { machine, who }, isNear = false }: { end: WireEnd; isNear?: boolean }) {
   return (
     <>
@@ -107,7 +107,7 @@ function Body({ title, text }: { title: string; text: string }) {
   );
 }
 
-/** JSON on lines of its own; all else as it is. */
+/** Pretty-prints JSON, and returns any other text unchanged. */
 function prettyOf(text: string): string {
   try {
     return JSON.stringify(JSON.parse(text), null, 2);

@@ -55,7 +55,7 @@ export function wordsOf(row: WireRow): string {
   }
 }
 
-/** Shape: `ADDED Pod default/web`, `PUT /registry/pods/default/web` */
+/** `event` looks like `ADDED Pod default/web` or `PUT /registry/pods/default/web`. */
 function describeEvent(event: string): string {
   const [type = '', what = ''] = event.split(' ');
   const changes: Readonly<Record<string, string>> = {
@@ -95,13 +95,13 @@ function isHealthCheck(path: string): boolean {
   return /^\/(?:readyz|livez|healthz|health)\b/.test(path);
 }
 
-/** Shape: `policies` → `a policy`, `events` → `an event` */
+/** `policies` → `a policy`, `events` → `an event` */
 function singularOf(plural: string): string {
   const one = plural.replace(/ies$/, 'y').replace(/(ss)es$|(?<!s)s$/, '$1');
   return `${/^[aeiou]/.test(one) ? 'an' : 'a'} ${one}`;
 }
 
-/** What a path of the API is about. Errors: undefined for any other path */
+/** Parses a Kubernetes API resource path. Returns undefined for any other path. */
 function resourceOf(path: string) {
   const found = /^\/apis?(?:\/[\w.-]+)?\/v\w+\/(?:namespaces\/[^/]+\/(?=.))?(.+)$/.exec(path);
   const [plural, name, subresource] = found?.[1]?.split('/') ?? [];

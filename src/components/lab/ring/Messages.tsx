@@ -9,7 +9,7 @@ interface Props {
   layout: Layout;
 }
 
-/** The place of the moving dots. Preact draws an empty group and leaves it alone. */
+/** The animated messages. Preact renders an empty group, which `MessageLayer` fills directly. */
 export default function Messages({ session, layout }: Props) {
   const group = useRef<SVGGElement>(null);
   const layer = useRef<MessageLayer>();

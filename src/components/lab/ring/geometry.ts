@@ -1,7 +1,7 @@
 const SAMPLE_PX = 6;
 const CURVE_LEGS = 16;
 
-/** A place in the drawing. Units: pixels from the top left. */
+/** In pixels from the top left of the drawing. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -13,7 +13,7 @@ export interface Place extends Point {
   readonly height: number;
 }
 
-/** Where a link runs, in straight pieces. Shape: at least two points. */
+/** A link's path, as a polyline of at least two points. */
 export type Route = readonly Point[];
 
 export function centreOf(place: Place): Point {
@@ -25,7 +25,7 @@ export function around(centre: Point, size: { width: number; height: number }): 
   return { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
 }
 
-/** The line between two cards without what the cards hide. */
+/** The line between two cards' centres, clipped to their edges. */
 export function between(from: Place, to: Place): Route {
   return [leave(from, centreOf(to)), leave(to, centreOf(from))];
 }
@@ -46,7 +46,7 @@ export function lengthOf(route: Route): number {
   return legsOf(route).reduce((sum, leg) => sum + leg.length, 0);
 }
 
-/** A point on the way: 0 at the start, 1 at the end. */
+/** The point at fraction `part` of the route: 0 is the start and 1 the end. */
 export function along(route: Route, part: number): Point {
   let left = lengthOf(route) * part;
   for (const { from, to, length } of legsOf(route)) {
@@ -56,7 +56,7 @@ export function along(route: Route, part: number): Point {
   return route.at(-1)!;
 }
 
-/** A piece of the way, with the corners in it. */
+/** The section of a route between two fractions of its length, including any corners. */
 export function pieceOf(route: Route, fromPart: number, toPart: number): Route {
   const total = lengthOf(route);
   let at = 0;
@@ -67,7 +67,7 @@ export function pieceOf(route: Route, fromPart: number, toPart: number): Route {
   return [along(route, fromPart), ...corners, along(route, toPart)];
 }
 
-/** The same way, moved sideways: to its right, seen in its own direction. Units: pixels. */
+/** Offsets a route to the right of its direction of travel. */
 export function beside(route: Route, byPx: number): Route {
   const sides = legsOf(route).map(({ from, to, length }) => ({
     x: -(to.y - from.y) / (length || 1),
@@ -76,13 +76,13 @@ export function beside(route: Route, byPx: number): Route {
   return route.map(({ x, y }, index) => {
     const before = sides[index - 1] ?? sides[index]!;
     const after = sides[index] ?? before;
-    // At a corner both legs move, so the corner moves by more than either.
+    // A corner moves further than `byPx`, so that both legs stay parallel to the originals.
     const stretch = byPx / (1 + before.x * after.x + before.y * after.y || 1);
     return { x: x + (before.x + after.x) * stretch, y: y + (before.y + after.y) * stretch };
   });
 }
 
-/** Which way it goes there. Units: degrees, clockwise from the right. */
+/** The route's direction at fraction `part`, in degrees clockwise from the x-axis. */
 export function directionAt(route: Route, part: number): number {
   const from = along(route, Math.max(0, part - 0.01));
   const to = along(route, Math.min(1, part + 0.01));

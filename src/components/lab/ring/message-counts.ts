@@ -5,9 +5,9 @@ import type { LabSession } from '../../../lab/lab-session.ts';
 import { stillMotion } from '../motion.ts';
 
 /**
- * For readers who asked for less motion: how many messages each link carried in the last second.
+ * Counts each link's messages in the last second, for readers who prefer reduced motion.
  *
- * Shape:   by link key; undefined where the dots move instead
+ * @returns the counts by link key, or undefined if messages are animated instead
  */
 export function useCounts(session: LabSession): ReadonlyMap<string, number> | undefined {
   const counts = useSignal<ReadonlyMap<string, number>>(new Map());

@@ -1,7 +1,7 @@
-/** The kinds of message that the ring tells apart. */
+/** Each kind has its own colour and shape in the ring. */
 export type MessageKind = 'heartbeat' | 'append' | 'vote' | 'client' | 'ssh' | 'other';
 
-/** In the order of the legend, with their names there. */
+/** The legend's entries and labels, in order. */
 export const messageKinds: readonly (readonly [MessageKind, string])[] = [
   ['heartbeat', 'heartbeat'],
   ['append', 'log entries'],
@@ -11,10 +11,10 @@ export const messageKinds: readonly (readonly [MessageKind, string])[] = [
   ['other', 'other'],
 ];
 
-/** A request on its way, its answer, and the handshake before them. */
+/** The protocols of client traffic: requests, responses and TLS handshakes. */
 const requestProtocols = new Set(['grpc', 'http', 'tls']);
 
-/** Shape: `raft/MsgHeartbeatResp` → `heartbeat`. */
+/** For example, `raft/MsgHeartbeatResp` → `heartbeat`. */
 export function kindOf(kind: string): MessageKind {
   const [protocol = '', what = ''] = kind.split('/');
   if (requestProtocols.has(protocol)) return 'client';
@@ -25,7 +25,7 @@ export function kindOf(kind: string): MessageKind {
   return /App|Prop|Snap/.test(what) ? 'append' : 'other';
 }
 
-/** The outline of each kind around (0, 0): told apart without its colour too. */
+/** SVG paths centred on (0, 0). The shapes differ so that the kinds don't rely on colour alone. */
 export const messageOutlines: Readonly<Record<MessageKind, string>> = {
   heartbeat: 'M-3,0a3,3 0 1,0 6,0a3,3 0 1,0 -6,0z',
   append: 'M-4.5,-4.5h9v9h-9z',

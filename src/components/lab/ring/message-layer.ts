@@ -1,8 +1,7 @@
 /*
- * Messages on their way, as dots that move along the links. On a real network a message takes
- * 0.2 ms, so each is drawn for a fixed time instead; an answer starts where its question has
- * arrived. The dots are moved by the browser's own animations: no script runs per frame, and
- * Preact knows nothing of them.
+ * Animates messages as dots that move along the links. A real message takes about 0.2 ms, so each
+ * is shown for a fixed time instead, and a reply starts once its request's dot has arrived. The
+ * dots use the Web Animations API, outside Preact, so no script runs per frame.
  */
 import type { Traffic } from '../../../../labs/host/protocol/protocol.ts';
 import { beside, lengthOf, pieceOf } from './geometry.ts';
@@ -12,12 +11,12 @@ import { kindOf, messageOutlines } from './message-kinds.ts';
 
 const SHOWN_FOR_MS = 420;
 const LIVE_DOTS_MAX = 60;
-/** Heartbeats are the many: they leave room for the few. */
+/** Heartbeats have a lower limit, so that they don't crowd out rarer messages. */
 const LIVE_HEARTBEATS_MAX = 30;
-/** A message counts as the answer to one that arrived within this time before it. */
+/** A message sent this soon after another one arrived is treated as its reply. */
 const ANSWERS_WITHIN_US = 12_000;
 const REMEMBERED_MAX = 128;
-/** No chain of answers is drawn so late that nobody knows what it belongs to. */
+/** In a long chain of replies, a message that would be drawn later than this is skipped. */
 const DELAY_MAX_MS = 2_600;
 const LANE_PX = 4;
 
@@ -83,7 +82,7 @@ export class MessageLayer {
   }
 
   #animate(path: SVGPathElement, frames: Keyframe[], delay: number): void {
-    // Unseen until its time comes.
+    // Hidden until the animation's delay has passed.
     path.style.opacity = '0';
     this.#live++;
     this.#group.append(path);
@@ -103,7 +102,7 @@ function newPath(outline: string, className: string): SVGPathElement {
   return path;
 }
 
-/** Along the way at one speed, around its corners; what is lost bursts where it ends. */
+/** Keyframes that follow the route. A lost message grows and fades out where the route ends. */
 function framesOf(route: Route, isLost: boolean): Keyframe[] {
   const at = ({ x, y }: Point, scale = 1) => `translate(${x}px, ${y}px) scale(${scale})`;
   const total = lengthOf(route) || 1;

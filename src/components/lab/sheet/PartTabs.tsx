@@ -11,7 +11,7 @@ export function shownPartOf({ shownPart }: LabSession, cardTab: string | undefin
   return shownPart.value === 'step' && cardTab === undefined ? 'picture' : shownPart.value;
 }
 
-/** On a phone one part of the lab is in view at a time: these choose which. */
+/** Switches between the lab's panes on a phone, which shows one at a time. */
 export default function PartTabs({ session, cardTab }: Props) {
   const step = session.steps.value.find(({ id }) => id === session.shownStep.value);
   const names = { step: cardTab, picture: 'Diagram', terminal: 'Terminal' };

@@ -1,11 +1,11 @@
 /**
- * Gives a sheet the part of the window that a phone's keyboard leaves, so that the prompt stays
- * in view. Browsers do not agree on whether the keyboard changes the height of the page.
+ * Fits the sheet to the area above the on-screen keyboard, so that the prompt stays visible.
+ * Browsers differ in whether the keyboard changes the height of the page.
  */
 export function keepInView({ style }: HTMLElement): void {
   const { visualViewport } = window;
   const fit = (): void => {
-    // Where the reader has zoomed in, the sheet stays as it is.
+    // Don't resize the sheet while the reader is zoomed in.
     if (visualViewport === null || visualViewport.scale > 1.01) return;
     style.setProperty('--q-view-top', `${visualViewport.offsetTop}px`);
     style.setProperty('--q-view-height', `${visualViewport.height}px`);

@@ -6,7 +6,7 @@ interface Props {
   next?: { href: string; label: string } | undefined;
 }
 
-/** After the last step: where to go from here. */
+/** The completion message after the last step, with a link to the next page. */
 export default function AllDone({ session, next }: Props) {
   const { steps } = session.words;
   return (

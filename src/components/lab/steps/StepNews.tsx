@@ -3,7 +3,7 @@ import { useRef } from 'preact/hooks';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import { nextOpenStep } from '../../../lab/step-navigator.ts';
 
-/** Says to a screen reader that a step was passed, and what comes next. */
+/** Announces each passed step, and the next one, to screen readers. */
 export default function StepNews({ session }: { session: LabSession }) {
   const news = useSignal('');
   const known = useRef<{ run: number; passed: ReadonlySet<string> }>();

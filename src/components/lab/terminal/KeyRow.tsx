@@ -7,7 +7,7 @@ interface Props {
   isControl: Signal<boolean>;
 }
 
-/** What is on the key, what it is called, what it sends. */
+/** Each key's caption, its accessible name and the text that it sends. */
 const keys = [
   ['Tab', 'Tab', '\t'],
   ['Esc', 'Esc key', '\x1b'],
@@ -20,8 +20,8 @@ const keys = [
 ] as const;
 
 /**
- * Keys that a phone's keyboard has not. A press leaves the focus, and the keyboard, where they
- * are.
+ * Keys that a phone's keyboard lacks. Tapping one doesn't take the focus from the terminal, so the
+ * keyboard stays open.
  */
 export default function KeyRow({ session, isControl }: Props) {
   const press = (text: string): void => {

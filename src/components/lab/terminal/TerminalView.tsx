@@ -12,11 +12,11 @@ interface Props {
   session: LabSession;
   name: string;
   isShown: boolean;
-  /** The Ctrl of the row of keys is down: it holds for one key. */
+  /** Whether the on-screen Ctrl key is active. It applies to the next key only. */
   isControl: Signal<boolean>;
 }
 
-/** The screen of one machine. Its output waits until it is shown for the first time. */
+/** One host's terminal. Its output is buffered until the terminal is first shown. */
 export default function TerminalView(props: Props) {
   const { session, name, isShown, isControl } = props;
   const place = useRef<HTMLDivElement>(null);

@@ -1,4 +1,4 @@
-/** What a terminal sends for Ctrl and a key: the letters' control codes, all else as it is. */
+/** The control code for Ctrl plus a key. Text that has no control code is returned unchanged. */
 export function withControl(text: string): string {
   const code = text.toUpperCase().charCodeAt(0);
   const isControlled = text.length === 1 && code >= 0x40 && code <= 0x5f;

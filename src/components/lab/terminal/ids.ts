@@ -1,3 +1,3 @@
-/** A tab and its panel name each other by these ids. */
+/** The element ids that link a tab and its panel in ARIA attributes. */
 export const tabId = (terminal: string): string => `q-tab-${terminal}`;
 export const panelId = (terminal: string): string => `q-screen-${terminal}`;

@@ -3,12 +3,11 @@ import type { Terminal } from '@xterm/xterm';
 const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta']);
 
 /**
- * A terminal takes every key, so a keyboard would never leave it. Two ways out: Ctrl+K or Cmd+K is
- * the site's search, and Tab after Esc moves on as on any page.
+ * Stops the terminal from trapping keyboard focus. Ctrl+K or Cmd+K opens the site's search, and Esc
+ * followed by Tab moves to the next control.
  *
- * At a prompt Esc means nothing without the key that follows, so it is held until that key
- * comes. If it went out at once, the shell would still wait for its second half when the reader
- * returns.
+ * At a prompt, Esc only starts an escape sequence, so it's held back until the next key. Otherwise
+ * the shell would still be waiting for the rest of the sequence when the reader returns.
  */
 export function letKeysOut(terminal: Terminal): void {
   let isAfterEscape = false;
@@ -25,7 +24,7 @@ export function letKeysOut(terminal: Terminal): void {
     }
     if (isHeld) terminal.input('\x1b');
     isAfterEscape = key === 'Escape';
-    // A program that fills the screen may wait for Esc alone.
+    // A full-screen program such as vi needs Esc immediately.
     isHeld = isAfterEscape && terminal.buffer.active.type === 'normal';
     return !isHeld;
   });

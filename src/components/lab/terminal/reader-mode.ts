@@ -1,4 +1,4 @@
-/* Whether the terminals speak to a screen reader: one choice for all of them, which stays. */
+/* The screen reader setting, which is saved and applies to all terminals. */
 import { effect, signal } from '@preact/signals';
 import { readStored, writeStored } from '../../../lab/stored.ts';
 

@@ -3,7 +3,7 @@ import type { IMarker, Terminal } from '@xterm/xterm';
 export interface RoomListener {
   /** An editor or a pager has opened or closed. */
   readonly onEditing: (isEditing: boolean) => void;
-  /** The height of a finished command with its output, or 0 when one starts. Units: pixels */
+  /** The height in pixels of a finished command with its output, or 0 when one starts. */
   readonly onOutputHeight: (height: number) => void;
 }
 

@@ -1,17 +1,16 @@
 /*
- * The keyboard on the screen of a phone sends no keys, but words that it may still change. xterm.js
- * reads them from its text field a moment later, and drops or doubles what was typed meanwhile
- * (https://github.com/xtermjs/xterm.js/issues/3600). So each change of the field goes out at once
- * here, as the keys that would make it. A keyboard with keys stays with xterm.js, and so do input
- * methods at a desk, which show a word beside the cursor until it is chosen.
+ * A phone's on-screen keyboard composes words instead of sending keystrokes. xterm.js reads its
+ * text field after a delay, and drops or duplicates whatever was typed in the meantime
+ * (https://github.com/xtermjs/xterm.js/issues/3600). So we convert each change to the field into
+ * keystrokes immediately. xterm.js still handles physical keyboards and desktop IMEs.
  */
 import type { Terminal } from '@xterm/xterm';
 
-/** What a browser calls a key that an input method has taken. */
+/** The `keyCode` that browsers report for a key handled by an IME. */
 const TAKEN_KEY_CODE = 229;
 const DELETE = '\x7f';
 
-/** Sends what a screen's keyboard writes. `around` holds the terminal, and hears events first. */
+/** Forwards on-screen keyboard input. `around` is an ancestor that captures the events first. */
 export function readScreenKeyboard(terminal: Terminal, around: HTMLElement): void {
   const field = terminal.textarea;
   if (field === undefined || !matchMedia('(pointer: coarse)').matches) return;
@@ -46,7 +45,7 @@ export function readScreenKeyboard(terminal: Terminal, around: HTMLElement): voi
   });
 }
 
-/** The keys that make one text of another: so many deletions, then the rest. */
+/** The keystrokes that turn `before` into `after`: backspaces, then the new text. */
 export function keysBetween(before: string, after: string): string {
   const [old, next] = [[...before], [...after]];
   let same = 0;

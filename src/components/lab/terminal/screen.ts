@@ -1,6 +1,6 @@
 /*
- * A terminal emulator on the page: xterm.js, in the site's colours, which lets the keyboard out. It
- * is the heaviest part of the page and is loaded when the first terminal is shown.
+ * Sets up xterm.js with the site's theme and keyboard handling. It's the page's largest download,
+ * so it's loaded when the first terminal is shown.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
@@ -25,16 +25,16 @@ export interface ScreenOptions extends RoomListener {
 
 export interface Screen {
   setReaderMode(isOn: boolean): void;
-  /** Shows the prompt again, where the reader has scrolled away from it. */
+  /** Scrolls back down to the prompt. */
   showEnd(): void;
   close(): void;
 }
 
 const SCROLLBACK_LINES = 5_000;
-/** Below this width a line would hold fewer than fifty characters of the usual size. */
+/** Below this width, the normal font size would fit fewer than 50 columns. */
 const SMALL_BELOW_PX = 480;
 
-/** Opens a terminal in three tasks, so that the page answers in between. */
+/** Splits the work over three event loop tasks to keep the page responsive. */
 export async function openScreen(element: HTMLElement, options: ScreenOptions): Promise<Screen> {
   const terminal = new Terminal({
     fontFamily: '"JetBrains Mono Variable", ui-monospace, monospace',

@@ -1,6 +1,6 @@
 import type { ITheme } from '@xterm/xterm';
 
-/** The sixteen colours of a terminal, on the dark ground that terminals have in both themes. */
+/** The 16 ANSI colours. Terminals have a dark background in both site themes. */
 const colours: ITheme = {
   black: '#22363b',
   red: '#ff8f80',
@@ -20,7 +20,7 @@ const colours: ITheme = {
   brightWhite: '#ffffff',
 };
 
-/** The site's tokens as a theme of xterm. */
+/** Builds an xterm.js theme from the site's CSS custom properties. */
 export function readTheme(element: Element): ITheme {
   const style = getComputedStyle(element);
   const read = (token: string, otherwise: string): string =>
@@ -36,7 +36,7 @@ export function readTheme(element: Element): ITheme {
   };
 }
 
-/** Shape: a function that ends the watching. */
+/** Returns a function that unsubscribes. */
 export function onThemeChange(act: () => void): () => void {
   const observer = new MutationObserver(act);
   observer.observe(document.documentElement, { attributeFilter: ['data-theme'] });

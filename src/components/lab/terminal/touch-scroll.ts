@@ -1,9 +1,8 @@
 import type { Terminal } from '@xterm/xterm';
 
 /**
- * Lets a finger pull what is above back into view. xterm.js listens to wheels alone, so on a phone
- * whatever had left the screen was lost. Sideways the browser scrolls by itself: `touch-action` in
- * terminal.css leaves it that.
+ * Adds vertical touch scrolling, because xterm.js only handles wheel events. The browser handles
+ * horizontal scrolling: see `touch-action` in terminal.css.
  */
 export function scrollByTouch(place: HTMLElement, terminal: Terminal): void {
   let fromPx = 0;
@@ -19,7 +18,7 @@ export function scrollByTouch(place: HTMLElement, terminal: Terminal): void {
   });
 }
 
-/** A program that fills the screen is told of a wheel by the arrow keys, one for each turn. */
+/** Sends one wheel event per line, which xterm.js passes to a full-screen program as arrow keys. */
 function turnWheel(screen: HTMLElement, lines: number): void {
   const deltaY = Math.sign(lines);
   const turn = { deltaY, deltaMode: WheelEvent.DOM_DELTA_LINE, bubbles: true, cancelable: true };

@@ -1,4 +1,4 @@
-/** The parts of a page whose buttons are pressed between two commands. */
+/** The controls that readers typically click between two commands. */
 const BETWEEN_COMMANDS =
   'q-run, .q-steps, .q-dialog, .q-failure, .q-record, .q-timeline, .q-undo, .q-queue, ' +
   '.q-maximize, .q-incident-actions, .q-stepper-buttons, .q-task-help';
@@ -9,7 +9,7 @@ const BETWEEN_COMMANDS =
  * Enter would click the button again.
  */
 export function typeOn(lab: HTMLElement): void {
-  // The keyboard of a phone appears for a text field only.
+  // A phone only shows its keyboard for a text field, so there are no stray keys to redirect.
   if (matchMedia('(pointer: coarse)').matches) return;
   let isBetween = false;
   const noteClick = ({ target }: MouseEvent): void => {
@@ -19,7 +19,7 @@ export function typeOn(lab: HTMLElement): void {
   document.addEventListener('click', noteClick, { capture: true });
   document.addEventListener('keydown', ({ key, target, ctrlKey, metaKey, altKey }) => {
     if (!isBetween || !/^[a-z]$/i.test(key) || ctrlKey || metaKey || altKey) return;
-    // A button that is gone leaves its focus to the page, and a stepper's Next to a heading.
+    // If the button was removed, the focus is on the body. A stepper's Next focuses a heading.
     const isHere = target instanceof Element && target.matches('body, button, h2');
     const terminal = lab.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
     if (isHere) terminal?.focus({ preventScroll: true });

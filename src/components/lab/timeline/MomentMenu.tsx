@@ -4,7 +4,7 @@ import { nextIndex } from '../roving.ts';
 
 export interface Moment {
   readonly name: string;
-  /** In small letters below it. */
+  /** Shown in small text below the name. */
   readonly note: string;
   readonly go: () => void;
 }
@@ -12,15 +12,15 @@ export interface Moment {
 interface Props {
   title: string;
   moments: readonly Moment[];
-  /** The button that it belongs to. */
+  /** The button that opened the menu. */
   anchor: HTMLElement;
   onClose: () => void;
 }
 
-/** Between the menu and what it belongs to, or the window's edge. Units: pixels */
+/** The gap in pixels between the menu and its anchor or the window's edge. */
 const GAP = 6;
 
-/** Moments to choose from. Arrow keys and Enter; Esc and a press elsewhere close it. */
+/** A popover menu of points to rewind to. Esc or a click outside closes it. */
 export default function MomentMenu({ title, moments, anchor, onClose }: Props) {
   const menu = useRef<HTMLDivElement>(null);
   const itemsOf = (): HTMLElement[] => [
@@ -78,7 +78,7 @@ export default function MomentMenu({ title, moments, anchor, onClose }: Props) {
   );
 }
 
-/** Above what it belongs to, where the picture is. */
+/** Positions the menu above its anchor, over the diagram. */
 function place(menu: HTMLElement, anchor: HTMLElement): void {
   const { left, top } = anchor.getBoundingClientRect();
   const room = document.documentElement.clientWidth - menu.offsetWidth - GAP;

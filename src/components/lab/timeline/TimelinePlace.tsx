@@ -10,7 +10,9 @@ interface Props {
   relay: Relay;
 }
 
-/** Keeps the timeline's room, and loads it once the lab can be worked in: nobody waits for it. */
+/**
+ * Reserves space for the timeline and loads it once the lab is ready, so it can't delay startup.
+ */
 export default function TimelinePlace({ session, relay }: Props) {
   const timeline = useSignal<{ readonly View: typeof Timeline } | undefined>(undefined);
   const isReady = session.boot.value === 'ready';
@@ -20,7 +22,7 @@ export default function TimelinePlace({ session, relay }: Props) {
       const { default: View } = await import('./Timeline.tsx');
       timeline.value = { View };
     };
-    // Without it the lab works as before.
+    // The lab still works if the timeline fails to load.
     void load().catch(() => undefined);
   }, [isReady]);
   const { View } = timeline.value ?? {};

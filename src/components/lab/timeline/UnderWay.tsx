@@ -1,7 +1,7 @@
 import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
 import CodeText from '../CodeText.tsx';
 
-/** How far the way to another moment is. The lab goes on meanwhile, so nobody has to wait. */
+/** Shows the progress of a rewind, with a button to cancel it. */
 export default function UnderWay({ traveller }: { traveller: Traveller }) {
   const { value: underWay } = traveller.underWay;
   if (underWay === undefined) return null;

@@ -5,12 +5,12 @@ import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
 /**
  * Moves the focus to Cancel when a rewind replaces the button that started it.
  *
- * Shape:   for the element that has all buttons of the timeline
+ * @returns a ref for the element that contains the timeline's buttons
  */
 export function useFocusKept(traveller: Traveller): RefObject<HTMLDivElement> {
   const parts = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
-  // Asked at once: after the next drawing the button is gone.
+  // Check the focus synchronously, because the next render removes the button.
   useEffect(
     () =>
       traveller.underWay.subscribe(() => {

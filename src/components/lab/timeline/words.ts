@@ -4,7 +4,7 @@ import type { LabRecord } from '../../../lab/record-format.ts';
 import { formatClock } from '../clock.ts';
 import type { Moment } from './MomentMenu.tsx';
 
-/** The ways that were left, each named by the last that was done on it. */
+/** Menu entries for the previous runs, each named after its last action. */
 export function waysOf(traveller: Traveller): Moment[] {
   return traveller.ways.all.value.map((way) => {
     const name = lastNameOf(way);
