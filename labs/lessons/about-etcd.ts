@@ -3,10 +3,10 @@ import { playgrounds } from './playground/lesson.ts';
 import { lesson as quorum } from './quorum/lesson.ts';
 import { teamLessons } from './team.ts';
 
-/** The lessons about etcd alone, in the order of the course. */
+/** The etcd-only lessons, in course order. */
 export const etcdLessons: readonly Lesson[] = [quorum];
 
-/** All that a lab of etcd alone may open. */
+/** Every lab that the etcd-only profile can open. */
 export const etcdLabs: readonly Lesson[] = [
   ...etcdLessons,
   ...[...playgrounds, ...teamLessons].filter(({ topology }) => topology.profile === 'etcd'),

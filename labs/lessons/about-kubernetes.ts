@@ -31,7 +31,7 @@ import { lesson as wish } from './wish/lesson.ts';
 import { lesson as writeScheduler } from './write-scheduler/lesson.ts';
 import { lesson as writeOperator } from './write-operator/lesson.ts';
 
-/** The lessons about a whole cluster, in the order of the course. */
+/** The lessons that use a full Kubernetes cluster, in course order. */
 export const kubernetesLessons: readonly Lesson[] = [
   essentialsControlPlane,
   essentialsWorkerNodes,

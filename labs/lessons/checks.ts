@@ -1,25 +1,25 @@
-/** What the checks of several lessons ask of a cluster, and of the commands that ran in it. */
+/** Queries on the cluster and the command history, shared by the lessons' checks. */
 import type { SeenMachine, SeenObject, SeenPod, Scene } from '../topology/scene-shape.ts';
 import type { CommandRecord, LabView } from './lesson.ts';
 
-/** `$?` of what ^C has ended. A watch ends in no other way. */
+/** The exit code after Ctrl-C, which is the normal way to end a watch. */
 const INTERRUPTED = 130;
 const WATCH = /kubectl\b.*\s(-w|--watch)\b/;
 
-/** True where a command line of that form succeeded, or was a watch that the reader has ended. */
+/** Whether a command matches `line` and either succeeded or was a watch stopped with Ctrl-C. */
 export function worked({ code, line: typed }: CommandRecord, line: RegExp): boolean {
   const isDone = code === 0 || (code === INTERRUPTED && WATCH.test(typed));
   return isDone && line.test(typed);
 }
 
-/** True where a command line of that form has ever succeeded. */
+/** Whether any command that matches `line` has succeeded. */
 export function hasRun(view: LabView, line: RegExp): boolean {
   return view.commands.some((command) => worked(command, line));
 }
 
 /**
  * True if the reader ran a command that `isLook` accepts, and the cluster reached a state then or
- * later. Use it when a step ends with a look at the cluster, which a quick reader takes a few
+ * later. Use it when a step ends by inspecting the cluster, which a quick reader may do a few
  * seconds early. `isLook` must only accept commands that follow the step's action.
  */
 export function lookedThenReached(
@@ -32,14 +32,14 @@ export function lookedThenReached(
 }
 
 /**
- * The earliest that a silent node's pods are evicted: a 50 s grace period from a heartbeat that may
- * be 10 s old, then the 300 s toleration. Units: microseconds
+ * The earliest that an unreachable node's pods are evicted: a 50 s grace period from a heartbeat
+ * that may be 10 s old, then the 300 s toleration.
  */
 export const EARLIEST_EVICTION_US = 340_000_000;
 
 /**
- * The workers whose web servers a command line asked for a page, whether one came or not: by name,
- * by address, or as `localhost` on the worker itself.
+ * The workers that a `curl` command targeted, whether or not it succeeded. A worker can be named by
+ * hostname, by IP address, or as `localhost` on the worker itself.
  */
 export function visitedWorkers({ line, machine, scene }: CommandRecord): SeenMachine[] {
   const [, before = '', visit = ''] = /^(.*?)\bcurl\b(.*)$/s.exec(line) ?? [];
@@ -52,7 +52,7 @@ export function visitedWorkers({ line, machine, scene }: CommandRecord): SeenMac
   );
 }
 
-/** A worker whose web site is gone while the machine runs. Errors: undefined where there is none */
+/** Finds a worker that is powered on but whose website is down. */
 export function findLostSite({ machines }: Scene): SeenMachine | undefined {
   return machines.find(isLostSite);
 }
@@ -61,32 +61,25 @@ export function isLostSite({ isOn, application }: SeenMachine): boolean {
   return isOn && application?.isAnswering === false;
 }
 
-/** What a check sees in the moment in which a command ended. */
+/** The view as it was when the command at index `at` ended. */
 export function viewAt(commands: readonly CommandRecord[], at: number): LabView {
   return { scene: commands[at]!.scene, commands: commands.slice(0, at) };
 }
 
 /**
- * An object of the API as it is now, by its key in etcd: `/registry/deployments/default/shop`.
- * Nodes lie in `/registry/minions/`, Services in `/registry/services/specs/`.
- *
- * Errors:  undefined where there is none
+ * Looks up a current API object by its etcd key, such as `/registry/deployments/default/shop`.
+ * Nodes are under `/registry/minions/`, and Services under `/registry/services/specs/`.
  */
 export function findObject(view: LabView, key: string): SeenObject | undefined {
   return view.object?.(key);
 }
 
-/**
- * How many copies a Deployment is to have.
- *
- * Errors:  undefined where there is no such Deployment, and in a view of the past
- */
+/** A Deployment's desired replicas. Undefined if it doesn't exist, or in a view from `viewAt`. */
 export function copiesWanted(view: LabView, deployment: string): number | undefined {
   const object = findObject(view, `/registry/deployments/default/${deployment}`);
   return object && Number(object.spec?.['replicas'] ?? 1);
 }
 
-/** Command lines that ask for the nodes, and for pods. */
 export const GET_NODES = /kubectl\b.*\bget\b.*\b(no|nodes?)\b/;
 export const GET_PODS = /kubectl\b.*\bget\b.*\b(po|pods?|all(?!-))\b/;
 export const IN_KUBE_SYSTEM = /\bkube-system\b|\s(-A|--all-namespaces)\b/;
@@ -100,13 +93,12 @@ export const DELETE_DEPLOYMENT = /kubectl\b[^;&|]*\sdelete\b[^;&|]*\s(deploy(men
 export const DELETE_PODS =
   /kubectl\b[^;&|]*\sdelete\b(?![^;&|]*\s(deploy(ments?)?|rs|replicasets?|all)\b)/;
 
-/** Command lines after which a Deployment has other pods than before. */
+/** Commands that change a Deployment's set of pods. */
 export const CHANGE_COPIES = /kubectl\b.*\s(delete|restart|scale)\b/;
 
-/** Command lines that create an object. */
 export const CREATE = /kubectl\b.*\screate\b/;
 
-/** Asks for a ConfigMap. Its name has to be new where the reader has created one too early. */
+/** Prompts the reader to create a ConfigMap, with a new name if they created one too early. */
 export function askForConfigMap({ commands }: LabView): string {
   return commands.some((command) => worked(command, CREATE))
     ? 'Now create another ConfigMap, with a new name.'
@@ -117,19 +109,19 @@ export function controlPlane({ machines }: Scene): SeenMachine[] {
   return machines.filter(({ role }) => role === 'control-plane');
 }
 
-/** The static pods with a name that run, frozen ones too. */
+/** The running static pods with this name, including frozen ones. */
 export function podsNamed(scene: Scene, name: string): SeenPod[] {
   return staticPods(scene, name).filter(({ state }) => state === 'running');
 }
 
-/** The static pods with a name on the control-plane nodes that are on, running or not. */
+/** The static pods with this name, running or not, on control-plane nodes that are powered on. */
 export function staticPods(scene: Scene, name: string): SeenPod[] {
   return controlPlane(scene).flatMap(({ isOn, pods }) =>
     isOn ? pods.filter((pod) => pod.name === name) : [],
   );
 }
 
-/** How many stacked members know a leader, or API servers are ready. */
+/** Counts the stacked etcd members that have a leader, or the API servers that are ready. */
 export function countServing(scene: Scene, name: 'etcd' | 'kube-apiserver'): number {
   return podsNamed(scene, name).filter(
     ({ etcd, apiserver, isFrozen }) =>
@@ -137,18 +129,18 @@ export function countServing(scene: Scene, name: 'etcd' | 'kube-apiserver'): num
   ).length;
 }
 
-/** How many API servers the balancer sends requests to. */
+/** Counts the API servers that the load balancer considers healthy. */
 export function countInRotation({ machines }: Scene): number {
   const units = machines.flatMap((machine) => machine.units);
   return units.flatMap(({ balancer }) => balancer?.servers ?? []).filter(({ isUp }) => isUp).length;
 }
 
-/** How many control-plane machines are off. */
+/** Counts the control-plane nodes that are powered off. */
 export function countOff(scene: Scene): number {
   return controlPlane(scene).filter(({ isOn }) => !isOn).length;
 }
 
-/** The members on machines of their own that serve nobody: off, stopped, frozen, or starting. */
+/** The dedicated etcd hosts whose member isn't serving: off, stopped, frozen or still starting. */
 export function membersDown({ machines }: Scene): SeenMachine[] {
   const members = machines.filter(({ role }) => role === 'etcd');
   return members.filter(
@@ -161,7 +153,7 @@ export function countMembersDown(scene: Scene): number {
   return membersDown(scene).length;
 }
 
-/** Adds where a static pod's manifest is missing, if anywhere, since waiting won't fix that. */
+/** If the static pod's manifest is missing on a node, adds that, since waiting won't fix it. */
 export function withCause(message: string, scene: Scene, pod: string): string {
   const isMissing = ({ name, state, hasManifest }: SeenPod): boolean =>
     name === pod && state === 'absent' && !hasManifest;
@@ -172,9 +164,7 @@ export function withCause(message: string, scene: Scene, pod: string): string {
 }
 
 /**
- * What a stacked control plane still lacks, for the reader.
- *
- * Errors:  undefined where all machines, members and API servers serve
+ * Describes what is still unhealthy in a stacked control plane, or returns undefined if nothing is.
  */
 export function findLoss(scene: Scene): string | undefined {
   const all = controlPlane(scene).length;

@@ -1,10 +1,8 @@
 import type { Lesson } from './lesson.ts';
 
 /**
- * What does not fit together in a lesson: a step without a check would pass by itself, and that of
- * a misspelt one is never asked. Whoever writes a lesson reads it when he opens the lab.
- *
- * Shape:   a sentence, empty where all fits
+ * Validates a lesson, and returns an error message for its author or '' if it's valid. Otherwise a
+ * step without a check would pass automatically, and a check with a misspelled id would never run.
  */
 export function findFault({ words, topology, checks, starts }: Lesson): string {
   const ids = words.steps.map(({ id }) => id);

@@ -1,6 +1,6 @@
 /*
- * What the labs of a team import, as `#course/lab`. These names are permanent: the folder of a team
- * works with every later release.
+ * The public API for a team's own labs, imported as `#course/lab`. These names must never change,
+ * so that a team's folder works with every later release.
  */
 export {
   etcdTopology,

@@ -5,13 +5,12 @@ import type { Lesson } from './lesson.ts';
 import { playgrounds } from './playground/lesson.ts';
 import { teamLessons } from './team.ts';
 
-/** Every lesson, in the order of the course. A worker brings only those of its own profile. */
+/** Every lesson, in course order. A web worker bundles only the lessons for its profile. */
 export const lessons: readonly Lesson[] = [...etcdLessons, ...kubernetesLessons];
 
 /** Everything that can be opened: lessons, playgrounds, the front page's cluster and team labs. */
 export const labs: readonly Lesson[] = [...lessons, ...playgrounds, landing, ...teamLessons];
 
-/** Errors: undefined where there is no such lab. */
 export function findLesson(id: string): Lesson | undefined {
   return labs.find(({ words }) => words.id === id);
 }

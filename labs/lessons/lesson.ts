@@ -1,23 +1,24 @@
 /**
- * A lesson: a cluster, a seed, and steps that check themselves.
+ * A lesson is a cluster topology, a seed, and steps that are checked automatically.
  *
- * Each lab is one folder. `words.ts` holds what the page shows and may import; `lesson.ts` holds
- * what only the lab needs: seed, topology, checks, and how the cluster stands when a step begins. A
- * step is passed by what happened in the cluster, never by what was typed, unless the typing is the
- * point. Checks look on from outside; they change nothing. What several of them ask is in
- * `checks.ts`, the words for a start in `starts.ts`.
+ * Each lab has one folder. `words.ts` has the text, which the page imports. `lesson.ts` has what
+ * only the simulator needs: the seed, the topology, the checks and each step's starting state.
+ *
+ * Checks are read-only. They look at what happened in the cluster rather than what was typed,
+ * unless the command itself is the point. Shared queries are in `checks.ts`, and the builders for
+ * starting states are in `starts.ts`.
  */
 import type { TopologySpec } from '../topology/spec.ts';
 import type { Scene, SeenObject } from '../topology/scene-shape.ts';
 import type { Start } from './starts.ts';
 import type { LessonWords } from './words.ts';
 
-/** A command line that a reader finished, and the cluster as it stood at that moment. */
+/** A finished command line, with a snapshot of the cluster when it ended. */
 export interface CommandRecord {
   readonly atUs: number;
   readonly machine: string;
   readonly line: string;
-  /** `$?` */
+  /** The exit code. */
   readonly code: number;
   readonly scene: Scene;
 }
@@ -31,14 +32,14 @@ export interface ListedMember {
   readonly isLearner?: boolean;
 }
 
-/** What a check may look at. */
+/** The read-only data available to a check. */
 export interface LabView {
   readonly scene: Scene;
-  /** The latest `COMMANDS_KEPT`, oldest first. */
+  /** The last `COMMANDS_KEPT` commands, oldest first. */
   readonly commands: readonly CommandRecord[];
   /** The cluster just before each of the latest `COMMANDS_KEPT` faults, oldest first. */
   readonly scenesBeforeFaults?: readonly Scene[];
-  /** Looks up an object of the API; left out in a view of the past. See `findObject` */
+  /** Looks up an API object. Missing in views of the past. See `findObject`. */
   readonly object?: (key: string) => SeenObject | undefined;
   /** The objects whose keys start with a prefix. It parses each one, so keep the prefix narrow. */
   readonly objects?: (prefix: string) => readonly SeenObject[];
@@ -50,14 +51,14 @@ export interface LabView {
   readonly members?: () => readonly ListedMember[];
   /** The contents of a file on a host, or undefined if there's no such file. */
   readonly file?: (host: string, path: string) => string | undefined;
-  /** When a file was last written. Units: seconds, like the timestamps in API objects */
+  /** When a file was last written, in seconds, comparable to the timestamps in API objects. */
   readonly modifiedAt?: (host: string, path: string) => number | undefined;
 }
 
 /** How many finished command lines a lab remembers for its checks. */
 export const COMMANDS_KEPT = 200;
 
-/** Shape: undefined where the step is done; else, for the reader, what is still missing. */
+/** Returns undefined if the step is done, or else a message that says what is still missing. */
 export type Check = (view: LabView) => string | undefined;
 
 export interface Revision extends Pick<Lesson, 'seed' | 'topology'> {
@@ -80,6 +81,6 @@ export interface Lesson {
   readonly needs?: Readonly<Record<string, readonly string[]>>;
   /** By step id, for a step with a checklist: how many of its tasks are done. */
   readonly tasksDone?: Readonly<Record<string, (view: LabView) => number>>;
-  /** By step id, for each step that does not begin with a whole cluster: what is not whole. */
+  /** By step id: how the step's starting state differs from a healthy cluster. */
   readonly starts: Readonly<Record<string, readonly Start[]>>;
 }

@@ -1,4 +1,4 @@
-/* What stands between a host and its place in an existing etcd cluster, for the rejoin tasks. */
+/* Diagnoses why a host hasn't joined an existing etcd cluster yet, for the rejoin tasks. */
 import type { SeenMachine } from '../topology/scene-shape.ts';
 import { manifestPath } from '../topology/static-pods.ts';
 import type { LabView } from './lesson.ts';

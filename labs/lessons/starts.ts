@@ -1,21 +1,21 @@
 /*
- * How a cluster stands when a step begins. A cluster is whole unless a step says otherwise: every
- * machine has power, cables and disks are well, nothing is frozen, every service runs and every
- * file that a machine was delivered with is in its place. Each value below is one difference:
+ * The state of the cluster at the start of a step. The default is a healthy cluster: every host is
+ * on, the network and disks work, nothing is frozen, every service runs and every original file is
+ * in place. Each `Start` describes one difference from that:
  *
  *     starts: {
  *       'two-down': [stopped('etcd-2', 'etcd')],
  *       restore: [fileExists('cp-1', '/root/a.db', 'ssh cp-1 etcdctl snapshot save /root/a.db')],
  *     },
  *
- * *Solve this step* leads back to that state before it types the printed solution: see
- * labs/host/repair. It brings the values about in their order.
+ * *Solve this step* restores this state, applying the entries in order, before it types the
+ * solution. See labs/host/repair.
  */
 import { manifestPath } from '../topology/static-pods.ts';
 import { findLostSite } from './checks.ts';
 import type { LabView } from './lesson.ts';
 
-/** One thing that is other than in a whole cluster. */
+/** One difference from a healthy cluster. */
 export type Start =
   | { readonly kind: 'off'; readonly machine: string }
   | { readonly kind: 'left-alone'; readonly machine: string }
@@ -44,27 +44,27 @@ export type Start =
       readonly findProblem?: (view: LabView) => string | undefined;
     };
 
-/** A machine has no power. */
+/** A host is powered off. */
 export function off(machine: string): Start {
   return { kind: 'off', machine };
 }
 
-/** A service of systemd is stopped: `stopped('worker-1', 'kubelet')`. */
+/** A systemd unit is stopped: `stopped('worker-1', 'kubelet')`. */
 export function stopped(machine: string, unit: string): Start {
   return { kind: 'stopped', machine, unit };
 }
 
-/** A static pod's manifest lies in /root, so that the pod is gone: `shelved('cp-2', 'etcd')`. */
+/** A static pod is stopped by moving its manifest to /root: `shelved('cp-2', 'etcd')`. */
 export function shelved(machine: string, pod: string): Start {
   return { kind: 'shelved', machine, pod };
 }
 
-/** A program of a machine was sent SIGSTOP: `frozen('cp-1', 'kube-controller-manager')`. */
+/** A process was sent SIGSTOP: `frozen('cp-1', 'kube-controller-manager')`. */
 export function frozen(machine: string, program: string): Start {
   return { kind: 'frozen', machine, program };
 }
 
-/** The cable between two machines is cut, in both directions. */
+/** Two hosts are partitioned from each other, in both directions. */
 export function cut(from: string, to: string): Start {
   return { kind: 'cut', from, to };
 }
@@ -74,27 +74,27 @@ export function jumped(days: number): Start {
   return { kind: 'jumped', days };
 }
 
-/** Of the members, or the controller managers, this machine's leads: `leads('cp-1', 'etcd')`. */
+/** This host's etcd member or controller manager is the leader: `leads('cp-1', 'etcd')`. */
 export function leads(machine: string, program: 'etcd' | 'kube-controller-manager'): Start {
   return { kind: 'leads', machine, program };
 }
 
 /**
- * etcd has a key, whatever its value. `line` makes it, typed into the first terminal. An object of
- * the API is a key, too: `/registry/configmaps/default/colours`.
+ * A key exists in etcd, with any value. If it doesn't, `line` is typed in the first terminal to
+ * create it. This works for API objects too: `/registry/configmaps/default/colours`.
  */
 export function keyExists(key: string, line: string): Start {
   return { kind: 'key', key, line };
 }
 
-/** A machine has a file. `line` makes it, typed into the first terminal. */
+/** A file exists on a host. If it doesn't, `line` is typed in the first terminal to create it. */
 export function fileExists(machine: string, path: string, line: string): Start {
   return { kind: 'file', machine, path, text: '', line };
 }
 
 /**
- * A file of a machine has a text in it, such as a flag that the step before misspelt. `line` writes
- * it into the file as it was delivered.
+ * A file contains `text`, such as a flag that the previous step misspelled. `line` is the command
+ * that makes this edit to the original file.
  */
 export function fileSays(machine: string, path: string, text: string, line: string): Start {
   return { kind: 'file', machine, path, text, line };
@@ -105,7 +105,7 @@ export function brokenManifest(machine: string, pod: string, text: string, line:
   return { kind: 'file', machine, path: manifestPath(pod), text, line, brokenPod: pod };
 }
 
-/** For all that has no word above: `line` is typed unless `isSo`, which looks as a check does. */
+/** A custom condition: `line` is typed unless `isSo` returns true for the current view. */
 export function seen(isSo: (view: LabView) => boolean, line: string): Start {
   return { kind: 'seen', isSo, line };
 }
@@ -126,7 +126,7 @@ export function leftAlone(machine: string): Start {
 /** The other starts take the control plane down, as expired certificates do: don't wait for it. */
 export const outage: Start = { kind: 'outage' };
 
-/** The workers' web sites answer, which a visit needs: a reader may have deleted their pods. */
+/** The workers' websites are up. The reader may have deleted their pods. */
 export const answering: Start = seen(
   ({ scene }) => findLostSite(scene) === undefined,
   'kubectl apply -f web.yaml; sleep 10',

@@ -1,9 +1,9 @@
 /**
- * The labs of whoever hosts the course, `team/labs/NAME/`. They are made as the folders beside this
- * file are, import `#course/lab` alone, and are called after their folder: `team/NAME`.
+ * Loads a team's own labs from `team/labs/NAME/`. They have the same structure as the built-in
+ * lessons, import only `#course/lab`, and get the id `team/NAME`.
  *
- * What is bundled has them written in: scripts/team/team.mjs says where `#team` is. Node, which
- * runs these files as they are for `npm run lab`, looks into the folder.
+ * Bundles include them at build time, through the `#team` alias in scripts/team/team.mjs. When Node
+ * runs the source directly, as in `npm run lab`, they're read from disk.
  */
 import type { TopologySpec } from '../topology/spec.ts';
 import type { TeamTopology } from './former-names.ts';
@@ -11,7 +11,7 @@ import type { Lesson } from './lesson.ts';
 import { importEach, listFolder, teamPath } from './node-files.ts';
 import { withProfile, type LessonWords, type TeamWords } from './words.ts';
 
-/** A lesson whose folder names it. */
+/** A lesson whose id comes from its folder name. */
 export interface TeamLesson extends Omit<
   Lesson,
   'starts' | 'words' | 'topology' | 'earlierRevisions'
@@ -19,11 +19,11 @@ export interface TeamLesson extends Omit<
   readonly words: TeamWords;
   readonly topology: TeamTopology;
   readonly earlierRevisions?: readonly Pick<TeamLesson, 'seed' | 'topology'>[];
-  /** May be left out where each step begins with a whole cluster. */
+  /** Optional if every step starts from a healthy cluster. */
   readonly starts?: Lesson['starts'];
 }
 
-/** By file. What a file does not export is undefined there. */
+/** By file path. The value is undefined if the file doesn't export `lesson`. */
 type Found = Readonly<Record<string, TeamLesson | undefined>>;
 
 const found: Found = import.meta.env

@@ -35,16 +35,16 @@ export interface StepWords {
   readonly title: string;
   /** What to do and what to watch. Plain text; `code` in backticks. */
   readonly text: string;
-  /** From a nudge, over the way, to the command. */
+  /** In increasing detail: a nudge, the approach, then the command. */
   readonly hints: readonly [string, string, string];
   /**
-   * The printed solution: command lines, typed into the first terminal one after another, and
-   * faults that no command of the lab can do, such as switching a machine on.
+   * The solution: command lines that are typed in the first terminal in order, and faults for
+   * actions that have no command, such as powering on a host.
    */
   readonly solution: readonly (string | Fault)[];
   /**
-   * What the reader has seen once the step is done, as it follows “Done: ”. It holds for every way
-   * of doing the step: `two of three members still accept a write.`
+   * The step's takeaway, shown after “Done: ”. It must be true however the step was solved: `two of
+   * three members still accept a write.`
    */
   readonly done: string;
   /** In Essentials: a checklist, ticked off in order. */
@@ -78,7 +78,7 @@ export interface LessonWords {
   /** One sentence. */
   readonly summary: string;
   readonly minutes: number;
-  /** What its machines are delivered with: the page loads the program that has it. */
+  /** The software installed on the hosts, which decides the worker bundle that the page loads. */
   readonly profile: ProfileName;
   /** The machine whose terminal is shown first. */
   readonly firstTerminal: string;
@@ -89,7 +89,7 @@ export interface LessonWords {
   readonly takesManifests?: true;
 }
 
-/** The same for the lab of a team, which is called after its folder. */
+/** `LessonWords` for a team's lab, whose id comes from its folder name. */
 export type TeamWords = ProfileOrOutfit<Omit<LessonWords, 'id'>>;
 
 interface HasProfile {

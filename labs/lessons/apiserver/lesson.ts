@@ -26,7 +26,7 @@ const hours = keyExists(
   'kubectl create configmap opening-hours --from-literal=monday=9-17',
 );
 
-/** The step creates it, and cannot where the reader has already done so. */
+/** The solution creates `menu`, which would fail if the reader already has. */
 const noMenu = seen(({ commands }) => {
   const last = commands.findLast((command) => worked(command, /\b(create|delete)\b.*\bmenu\b/));
   return last === undefined || !CREATE.test(last.line);
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
   },
 };
 
-/** Source: curl(1) */
+/** curl's exit code when it can't verify the server's certificate. */
 const BAD_CERTIFICATE = 60;
 const ASK = /curl\b.*:6443/;
 const WITH_TOKEN = /curl\b.*Authorization: *Bearer.*:6443|curl\b.*:6443.*Authorization: *Bearer/;
@@ -107,7 +107,7 @@ function checkChecked(view: LabView): string | undefined {
   return 'Run `etcdctl get` on `cp-1` to see which one was stored.';
 }
 
-/** Whoever watches is seen at the API server: it serves one watch more than the cluster needs. */
+/** Detects the reader's watch by the API server having more open watches than its baseline. */
 function checkWatch({ scene, commands }: LabView): string | undefined {
   const whole = commands.filter((command) => countServing(command.scene, 'kube-apiserver') > 0);
   const needed = Math.min(...whole.map((command) => countWatches(command.scene)));
@@ -142,8 +142,8 @@ function checkShut(view: LabView): string | undefined {
 }
 
 /**
- * Whoever has stopped the web server before waits longer until it is back. Then the same line ends
- * with the failure of its `curl`, and the site that is gone shows that the server was stopped.
+ * If the reader has stopped nginx before, the restart back-off is longer, so a line that ends with
+ * `curl` can fail. The site being down then proves that the stop worked.
  */
 function hasStoppedSite(command: CommandRecord): boolean {
   if (worked(command, STOP_CONTAINER)) return true;

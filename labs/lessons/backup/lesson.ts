@@ -1,7 +1,7 @@
 /**
- * From a snapshot back to a cluster: the lab about restoring etcd. The reader saves a snapshot,
- * loses an object, restores one member, then all, and meets a pod that the cluster has forgotten.
- * Restored members have new ids, which is how the checks know them.
+ * The etcd backup and restore lab. The reader saves a snapshot, loses an object, restores one
+ * member and then all three, and finds a running pod that's no longer in the API. The checks
+ * recognize restored members by their new IDs.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
@@ -31,7 +31,7 @@ const hasCustomers = keyExists(
 );
 const restore = `${linesOf('accident')}; ${linesOf('all')}`;
 const restored: Start = seen(isRestored, restore);
-/** A kubelet that is restarted ends what the cluster has forgotten: then all begins anew. */
+/** Restarting the kubelet stops the orphaned pod, and then the restore has to be repeated. */
 const outlived: Start = seen(
   (view) => isRestored(view) && findLostSite(view.scene) === undefined,
   restore,
@@ -68,7 +68,7 @@ const APPLY = /kubectl\b.*\bapply\b/;
 const DELETE_CONFIG_MAP = /kubectl\b.*\sdelete\b.*\bcustomers\b/;
 const GET = /kubectl\b.*\bget\b/;
 
-/** A restore with a bump adds a number that nobody reaches by writing. */
+/** Only `--bump-revision` gets the revision this high. Ordinary writes never do. */
 const BUMPED = 100_000_000;
 
 function checkSnapshot({ commands }: LabView): string | undefined {
@@ -136,7 +136,7 @@ function isVisit(command: CommandRecord): boolean {
   return visitedWorkers(command).some(({ name }) => name === 'worker-2');
 }
 
-/** A member that runs without a leader beside two that have one. */
+/** Whether one running member has no leader while the other two have one. */
 function hasStranger(scene: Scene): boolean {
   const members = podsNamed(scene, 'etcd').map(({ etcd }) => etcd?.leaderId !== undefined);
   return members.length === 3 && members.filter((hasLeader) => hasLeader).length === 2;
@@ -155,7 +155,7 @@ function countRestored({ scene, commands }: LabView): number {
     .length;
 }
 
-/** What a majority of the members has; 0 where there is none. */
+/** The latest revision among members that have a leader, or 0 if there is no quorum. */
 function revisionOf(scene: Scene): number {
   const led = podsNamed(scene, 'etcd').flatMap(({ etcd }) =>
     etcd?.leaderId === undefined ? [] : [etcd.revision],

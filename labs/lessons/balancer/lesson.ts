@@ -25,10 +25,10 @@ import { anyOrder } from '../needs.ts';
 import { answering, frozen, off, seen, shelved } from '../starts.ts';
 import { words } from './words.ts';
 
-/** Source: node-monitor-grace-period 50 s, then tolerationSeconds 300 s. */
+/** The node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
 const GIVEN_UP_US = 350 * 1_000_000;
 
-/** The earliest that a worker is called `NotReady`: its last report may be 10 s older. */
+/** The earliest a worker becomes `NotReady`, since its last heartbeat may already be 10 s old. */
 const SILENT_US = 40 * 1_000_000;
 
 export const lesson: Lesson = {
@@ -150,7 +150,7 @@ function foundNobody(command: CommandRecord): boolean {
   return visitedWorkers(command).some((worker) => isLostSite(worker));
 }
 
-/** How long the load balancer has been off. Units: microseconds; 0 if it is on */
+/** How many microseconds the load balancer has been off, or 0 if it's on. */
 function darkFor({ atUs, machines }: Scene): number {
   const { lostPowerUs = atUs } = machines.find(({ role }) => role === 'balancer') ?? {};
   return atUs - lostPowerUs;

@@ -117,7 +117,7 @@ function checkThird(view: LabView): string | undefined {
   return checkNode(view, 'cp-3') ?? checkNode(view, 'cp-2');
 }
 
-/** The member that was in the cluster while `cp-3` was off must have given way to a new one. */
+/** The etcd member that `cp-3` had when it went down must have been replaced by a new one. */
 function checkReplace(view: LabView): string | undefined {
   const { commands, scene } = view;
   const scenes = [...commands.map((command) => command.scene), scene];

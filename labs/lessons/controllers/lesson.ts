@@ -25,9 +25,9 @@ import { keyExists, off, seen, shelved } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn } from './your-turn.ts';
 
-/** How long the reader must wait before checking. Units: microseconds */
+/** How long the reader must wait before checking. */
 const LONG_US = 290 * 1_000_000;
-/** Time without heartbeats until a node is marked `NotReady`. Units: microseconds */
+/** How long a node can miss heartbeats before it's marked `NotReady`. */
 const GRACE_US = 50 * 1_000_000;
 
 const spec = deploymentSpec('shop', 'nginx', 3);
@@ -70,7 +70,7 @@ export const lesson: Lesson = {
 const hasManager = (scene: Scene): boolean =>
   podsNamed(scene, 'kube-controller-manager').length > 0;
 
-/** How long a worker has been without power. Units: microseconds; 0 where all have it */
+/** How many microseconds a worker has been powered off, or 0 if all are on. */
 function darkFor({ atUs, machines }: Scene): number {
   const lost = machines.flatMap(({ lostPowerUs, role }) => {
     return role === 'worker' && lostPowerUs !== undefined ? [atUs - lostPowerUs] : [];
@@ -139,7 +139,7 @@ const NOTICED =
   'The controller manager was still running and detected the failed node. Select the node in the ' +
   'diagram, power it on, wait until it is `Ready`, and power it off again.';
 
-/** True where a dead worker is not `Ready`, and the controller manager that said so is gone. */
+/** Whether the controller manager marked a powered-off worker `NotReady` before it was stopped. */
 function isCalledDead(view: LabView): boolean {
   if (hasManager(view.scene)) return false;
   const dead = view.scene.machines.filter(({ isOn, role }) => role === 'worker' && !isOn);
@@ -150,7 +150,7 @@ function isCalledDead(view: LabView): boolean {
   });
 }
 
-/** True where a controller manager was there to miss the worker that is dark in a scene. */
+/** Whether a controller manager was still running after the failed worker's grace period ended. */
 function wasNoticed(commands: LabView['commands'], scene: Scene): boolean {
   const lostUs = scene.atUs - darkFor(scene);
   return [...commands.map((one) => one.scene), scene].some((at) => {

@@ -16,8 +16,8 @@ export interface Task {
   /** The command that does the task. Without one, `findMissing` alone decides. */
   readonly isCommand?: (command: CommandRecord) => boolean;
   /**
-   * What the cluster lacks for the task, for the reader. An empty string means that the task's own
-   * text says it all. `before` is the cluster when the previous task was done.
+   * Tells the reader what the task still needs. An empty string means that the task's own text is
+   * enough. `before` is the cluster when the previous task was done.
    */
   readonly findMissing?: (moment: Moment, before: Scene) => string | undefined;
   /** Advice for when `findMissing` has none. */
@@ -28,7 +28,7 @@ export interface Checklist {
   readonly tasks: readonly Task[];
   /** Hosts and components that the step breaks. Any other fault is pointed out to the reader. */
   readonly breaks?: RegExp;
-  /** Ignore everything that happened before this first held. */
+  /** Ignores everything that happened before this condition first became true. */
   readonly since?: (scene: Scene) => boolean;
 }
 

@@ -9,7 +9,7 @@ export const KUBECTL_READ = /kubectl\b.*\b(get|describe)\b/;
 export const KUBECTL_WRITE = /kubectl\b(?!.*--dry-run).*\s(scale|run|create|apply|delete|label)\s/;
 export const CURL = /\bcurl\b.*:30080\b/;
 
-/** A condition that holds where `isSo` does. Without a message, the task's own text is shown. */
+/** Turns a predicate into a condition. Without a message, the task's own text is shown. */
 export function when(isSo: (scene: Scene) => boolean, message = ''): Condition {
   return ({ scene }) => (isSo(scene) ? undefined : message);
 }

@@ -22,8 +22,8 @@ const CONFIG_MAPS = '/registry/configmaps/default/';
 const smallQuota = fileSays('cp-1', MANIFEST, '--quota-backend-bytes=16000000', limit);
 
 /**
- * A database that has reached its limit, with the large object that has filled it. A full one takes
- * no such object, so one that was deleted too early needs room first.
+ * A database that has hit its quota, with the large object that filled it. If the reader deleted
+ * that object too early, space has to be freed before it can be created again.
  */
 const full: readonly Start[] = [
   smallQuota,
@@ -119,7 +119,7 @@ function checkDeleteKey(view: LabView): string | undefined {
   if (deleted === -1) return STILL_THERE;
   const asked = commands.slice(deleted).filter(({ line }) => GET.test(line));
   if (asked.length === 0) return 'Now get the object with `kubectl`.';
-  // A list without the object is an answer, too.
+  // A list that lacks the object also shows that it's gone.
   if (asked.some(({ code, line }) => code !== 0 || GET_ALL.test(line))) return undefined;
   return STILL_THERE;
 }

@@ -23,20 +23,22 @@ import { answering, seen, stopped } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn } from './your-turn.ts';
 
-/** Source: the controller manager's node-monitor-grace-period, and tolerationSeconds after it. */
+/** The controller manager's node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
 const GIVEN_UP_US = 350 * 1_000_000;
 
-/** A kubelet reports every 10 s, so its node may be `NotReady` 40 s after it fell silent. */
+/**
+ * Heartbeats are 10 s apart, so a node can be `NotReady` as early as 40 s after its kubelet stops.
+ */
 const NOT_READY_US = 40 * 1_000_000;
 
-/** Copies that came back from elsewhere all run on one worker: new ones are spread over both. */
+/** After an eviction, all replicas are on one worker. Recreating them spreads them over both. */
 const spread = seen(
   ({ scene }) => workersWithCopies(scene) > 1,
   'kubectl delete deployment shop --ignore-not-found; ' +
     'kubectl create deployment shop --image=nginx --replicas=3; sleep 10',
 );
 
-/** The step creates it, and cannot where one is there with too few copies, or all on one side. */
+/** The solution creates the Deployment, so delete an existing one that isn't on both workers. */
 const noneAside = seen(
   (view) =>
     workersWithCopies(view.scene) > 1 ||
@@ -131,19 +133,19 @@ function checkReturns(view: LabView): string | undefined {
     : 'The kubelet is back, but has no evicted pods to stop. Keep it down for six minutes first.';
 }
 
-/** What brings copies to both workers, where they run on one or on none. */
+/** Advice on how to get replicas running on both workers. */
 function adviseSpread(scene: Scene): string {
   if (hasSilent(scene)) {
     return 'Both workers need replicas first, but one is not reporting. Start its kubelet.';
   }
   const copies = scene.machines.flatMap(({ userPods = [] }) => userPods.map(({ count }) => count));
   if (copies.length === 0) return 'No replicas are running. Create a Deployment with three.';
-  // The first of three may run a moment before the others.
+  // The first of three replicas may start a moment before the others.
   if (Math.max(...copies) < 3) return 'Fewer than three replicas are running. Scale to three.';
   return 'All replicas are on one worker. Delete the pods so that they spread over both.';
 }
 
-/** True where a machine that was silent is heard again, and runs less than it did then. */
+/** Whether a worker's kubelet has come back and stopped some of the pods it was running. */
 function hasEnded(before: Scene, after: Scene): boolean {
   return before.machines.some((then, at) => {
     const now = after.machines[at]!;
@@ -151,19 +153,19 @@ function hasEnded(before: Scene, after: Scene): boolean {
   });
 }
 
-/** The web servers on a worker: copies, and the one that has its place there. */
+/** Counts a worker's web servers: the replicas plus the node's own `web` pod. */
 function countServers({ userPods = [], application }: SeenMachine): number {
   return userPods.reduce((sum, { count }) => sum + count, application?.isAnswering ? 1 : 0);
 }
 
-/** How many workers run copies of the same program: of the one that the most workers run. */
+/** How many workers run replicas of the most widely spread workload. */
 function workersWithCopies({ machines }: Scene): number {
   const names = machines.map(({ userPods = [] }) => userPods.map(({ name }) => name));
   const counts = names.flat().map((name) => names.filter((some) => some.includes(name)).length);
   return Math.max(0, ...counts);
 }
 
-/** A worker with power whose kubelet does not run. */
+/** Whether this is a powered-on worker whose kubelet is stopped or frozen. */
 function isSilent({ role, isOn, units }: SeenMachine): boolean {
   return (
     role === 'worker' &&
@@ -176,12 +178,12 @@ function hasSilent({ machines }: Scene): boolean {
   return machines.some(isSilent);
 }
 
-/** True where a silent worker's web server answered. */
+/** Whether the command got a response from a worker whose kubelet is down. */
 function hasVisitedSilent(command: CommandRecord): boolean {
   return command.code === 0 && visitedWorkers(command).some(isSilent);
 }
 
-/** True where some address answered that is no worker's, while copies run on a silent one. */
+/** Whether a `curl` to a non-node address succeeded while a worker with pods had no kubelet. */
 function hasVisitedCopies(command: CommandRecord): boolean {
   return (
     worked(command, /\bcurl\b/) &&
@@ -190,7 +192,7 @@ function hasVisitedCopies(command: CommandRecord): boolean {
   );
 }
 
-/** How long a kubelet has been silent. Units: microseconds; 0 where none is */
+/** How many microseconds a kubelet has been down, or 0 if all are running. */
 function silenceOf({ scene, commands }: LabView): number {
   const stops = scene.machines.filter(isSilent).map((machine) => {
     const { stoppedUs } = machine.units.find(({ name }) => name === 'kubelet')!;
@@ -199,7 +201,7 @@ function silenceOf({ scene, commands }: LabView): number {
   return stops.length === 0 ? 0 : scene.atUs - Math.min(...stops);
 }
 
-/** A frozen kubelet does not tell since when: the first command that ended meanwhile does. */
+/** A frozen kubelet has no stop time, so use the first command that ended while it was frozen. */
 function silentSinceUs(scene: Scene, commands: readonly CommandRecord[]): number {
   const lastHeard = commands.findLastIndex((command) => !hasSilent(command.scene));
   return commands[lastHeard + 1]?.scene.atUs ?? scene.atUs;

@@ -1,7 +1,7 @@
 /**
- * One controller manager works, and two wait: the lab about Leases. The reader moves etcd's leader,
- * freezes the API server beside the holder, and takes a holder's power. A check compares who worked
- * when two commands ended, so it does not matter on which machine the Lease was.
+ * The leader election lab. The reader moves etcd's leadership, freezes the API server next to the
+ * active controller manager, and powers off the Lease holder's node. The checks compare the holder
+ * at the end of two commands, so it doesn't matter which node had the Lease.
  */
 import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
@@ -14,8 +14,8 @@ import { checkFasterFailover } from './your-turn.ts';
 
 export const lesson: Lesson = {
   words,
-  // With this seed the leader of etcd and the working controller manager share a machine, which
-  // begs the question that the second step answers.
+  // With this seed, the etcd leader and the active controller manager are on the same node. The
+  // second step shows that this is a coincidence.
   seed: 'leases-13',
   topology: stackedTopology(3, 2),
   earlierRevisions: [
@@ -41,7 +41,7 @@ export const lesson: Lesson = {
 const GET_LEASES = /kubectl\b.*\bget\b.*\bleases?\b/;
 const MOVE_LEADER = /etcdctl\b.*\bmove-leader\b/;
 
-/** In the default namespace there is no Lease, and the list that says so is no failure. */
+/** Listing Leases in `default` succeeds even though there are none, so check the namespace. */
 function checkHolder({ commands }: LabView): string | undefined {
   const lists = commands.filter((command) => worked(command, GET_LEASES));
   if (lists.some(({ line }) => IN_KUBE_SYSTEM.test(line))) return undefined;
@@ -58,7 +58,10 @@ function checkTwoElections(view: LabView): string | undefined {
   return 'etcd has a new leader. Now check the Lease.';
 }
 
-/** Done once the Leases were listed while their last holder was out and another had taken over. */
+/**
+ * Passes if the reader listed the Leases while the old holder was down and a standby had taken
+ * over.
+ */
 function checkTaken(
   { scene, commands }: LabView,
   isOut: (machine: SeenMachine) => boolean,
@@ -84,7 +87,7 @@ function checkTaken(
   return `${others.join('')}${advice} \`${holder}\`, which has the active controller manager.`;
 }
 
-/** True also where no command was typed before the machine was out: then nobody can tell. */
+/** Whether a node held the Lease until it went down. Assumed true if no command ran before that. */
 function heldUntilOut(
   name: string,
   commands: readonly CommandRecord[],
@@ -108,7 +111,7 @@ function checkGoOn(view: LabView): string | undefined {
     : 'Some components aren’t ready yet. Wait for them.';
 }
 
-/** The machine whose controller manager works. */
+/** The node with the active controller manager. */
 function holderOf(scene: Scene): string | undefined {
   const leads = ({ isOn, pods }: SeenMachine): boolean =>
     isOn && pods.some(({ manager }) => manager?.isLeader === true);
@@ -119,7 +122,7 @@ function isFrozen({ isOn, pods }: SeenMachine): boolean {
   return isOn && pods.some((pod) => pod.name === 'kube-apiserver' && pod.isFrozen);
 }
 
-/** All controller managers run, and every API server beside them is ready. */
+/** Whether every control-plane node is on, with all static pods running and a ready API server. */
 function isWhole(scene: Scene): boolean {
   return controlPlane(scene).every(
     ({ isOn, pods }) =>

@@ -1,7 +1,7 @@
 /**
- * Names for pods: the lab about the cluster's DNS. The reader calls a shop by its name, reads what
- * its name server is asked, and takes the names away from one machine by freezing its kube-proxy.
- * What counts is whether a question from a pod was answered, and what had been done before.
+ * The cluster DNS lab. The reader calls a Service by name, reads CoreDNS's query log, and breaks
+ * DNS on one node by freezing its kube-proxy. The checks look at whether a lookup from a pod
+ * succeeded, and at the commands before it.
  */
 import { stackedTopology, withNames } from '../../topology/spec.ts';
 import { CHANGE_COPIES, findObject, worked } from '../checks.ts';
@@ -25,7 +25,7 @@ const shop = [
   keyExists(tools.key, run),
 ];
 
-/** Which machine the pod is on is known in the cluster alone. */
+/** The pod's node is only known at run time, so this can't use `frozen`. */
 const asleep = seen(
   ({ scene }) => scene.machines.some(({ isProxyFrozen }) => isProxyFrozen),
   words.steps[3]!.solution.slice(0, 2).join('; '),
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
   },
 };
 
-/** A program in a pod asks for a name, and does nothing else with it or more. */
+/** Any command in a pod that resolves a name. */
 const IN_POD = /kubectl\b.*\bexec\b.*\b(wget|curl|nslookup|dig|ping)\b/;
 const LOOK_UP = /\b(nslookup|dig|host)\b/;
 const CLUSTER_NAME = /\b(svc|cluster\.local|10\.96\.0\.10|kube-dns)\b/;
@@ -96,7 +96,7 @@ function checkQuestions(view: LabView): string | undefined {
   if (!view.history?.(COREFILE).some((value) => LOG_PLUGIN.test(value))) {
     return 'CoreDNS doesn’t log queries yet. Add `log` to the Corefile in its ConfigMap.';
   }
-  // The lab has no way to that site, so a visit fails once the address is known.
+  // The simulated network can't reach that site, so a request fails after its DNS lookup.
   const asked = commands.findIndex(
     ({ code, line }) => code <= 1 && IN_POD.test(line) && OUTSIDE.test(line),
   );

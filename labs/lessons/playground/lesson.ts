@@ -1,8 +1,8 @@
 /**
- * The playground: a lab for each cluster that a reader may choose, with nothing to pass.
+ * The playground: one lab for each topology, with no steps.
  *
- * A lab is opened by its name alone, on a page, in a terminal or in a WebContainer. So the name
- * carries the choice, `playground/etcd-5`, and a record names its cluster as any other does.
+ * A lab is opened by name alone, whether on a page, in a terminal or in a WebContainer. The name
+ * therefore includes the topology, as in `playground/etcd-5`.
  */
 import { PREVIOUS_VERSION } from '../../cluster/machine/index.ts';
 import {
@@ -40,7 +40,7 @@ const topologies: readonly TopologySpec[] = [
   ...[1, 2, 3, 4, 5].map((members) => etcdTopology(members)),
 ];
 
-/** The playground's lab for each choice, in their order. */
+/** One lab for each entry of `choices`, in the same order. */
 export const playgrounds: readonly Lesson[] = choices.map(({ id, profile, title }) => ({
   words: { ...words, id: `${words.id}/${id}`, title, profile },
   seed: id,

@@ -1,7 +1,7 @@
 /**
- * Rules, not traffic: the lab about kube-proxy. The reader gives a shop one address, finds it in
- * the rules of a machine, and freezes the program that writes them. What counts is whether a visit
- * from a worker was answered, and what had been done before.
+ * The kube-proxy lab. The reader creates a Service, finds its iptables rules on a node, and freezes
+ * the kube-proxy that writes them. The checks look at whether a request from a worker succeeded,
+ * and at the commands before it.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
@@ -26,10 +26,10 @@ const shop = [
 const canary = podSpec('canary', CANARY_IMAGE, { 'metadata.labels.app': 'shop' });
 const asleep = frozen('worker-1', 'kube-proxy');
 
-/** A kube-proxy that was frozen needs as long to catch up. Units: microseconds */
+/** How long a resumed kube-proxy needs to update its rules. */
 const CATCH_UP_US = 5_000_000;
 
-/** Frozen again before it has caught up, it would keep rules for pods that are gone. */
+/** If kube-proxy were frozen again before catching up, it would keep rules for deleted pods. */
 const caughtUp = seen(({ commands, scene }) => {
   const last = commands.findLastIndex((one) => hasFrozenProxy(one.scene));
   const thawed = commands[last + 1];
@@ -64,7 +64,9 @@ export const lesson: Lesson = {
 
 const MAKE_SERVICE = /kubectl\b.*\b(expose|apply|create\s+(service|svc|-f|--filename))\b/;
 
-/** `$?` of a visit that nobody answered: refused, given up by curl, by `timeout`, or by ^C. */
+/**
+ * The exit codes of a failed request: connection refused, curl's timeout, `timeout`, and Ctrl-C.
+ */
 const LOST = [7, 28, 124, 130];
 
 const hasFrozenProxy = ({ machines }: Scene): boolean =>

@@ -1,21 +1,21 @@
 /**
- * Who visited the shop, and how the visitor's kube-proxy was meanwhile. A scene does not show
- * kube-proxy, so the command lines tell.
+ * Finds the requests to the `shop` Service in the command history, and works out from the `kill`
+ * commands whether the client node's kube-proxy was frozen at the time.
  */
 import { visitedWorkers } from '../checks.ts';
 import type { CommandRecord } from '../lesson.ts';
 
-/** A `curl` that began on a worker: only nodes have the rules. */
+/** A `curl` from a worker. Only nodes have the Service's iptables rules. */
 export interface Visit {
   readonly from: string;
-  /** `$?` of the command line that it stood in. */
+  /** The exit code of the whole command line. */
   readonly code: number;
   readonly isFrozen: boolean;
 }
 
 export interface Visits {
   readonly visits: readonly Visit[];
-  /** The workers whose kube-proxy is frozen in the end. */
+  /** The workers whose kube-proxy is still frozen after the last command. */
   readonly frozen: readonly string[];
 }
 
@@ -42,7 +42,7 @@ export function readVisits(commands: readonly CommandRecord[]): Visits {
   return { visits, frozen: [...frozen] };
 }
 
-/** Of several commands in one line, only the last one's `$?` is known: a signal counts as sent. */
+/** Splits a compound line. Only its final exit code is known, so assume that a `kill` succeeded. */
 function takeApart(command: CommandRecord): CommandRecord[] {
   const parts = command.line.split(/;|&&|\|\||\n/);
   return parts.map((line, at) => {
@@ -51,7 +51,7 @@ function takeApart(command: CommandRecord): CommandRecord[] {
   });
 }
 
-/** The workers have a web site of their own, and each pod answers at its own address, too. */
+/** Excludes requests to a pod IP or to a worker's own website, which bypass the Service. */
 function isToShop(command: CommandRecord): boolean {
   const { line } = command;
   return /\bcurl\b/.test(line) && !POD_ADDRESS.test(line) && visitedWorkers(command).length === 0;

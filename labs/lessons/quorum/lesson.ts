@@ -1,7 +1,7 @@
 /**
- * The first lab: three etcd members, of which the reader stops one, then two, and cuts one off.
- * Every check reads what the cluster was when a command ended, so any way of getting there counts:
- * `systemctl`, `kill`, the power button, a partition.
+ * The quorum lab, with three etcd members. The reader stops one, then two, and partitions one. The
+ * checks read the cluster's state at the end of each command, so any method counts: `systemctl`,
+ * `kill`, the power button or a partition.
  */
 import { etcdTopology } from '../../topology/spec.ts';
 import type { Scene, SeenEtcd } from '../../topology/scene-shape.ts';
@@ -131,7 +131,7 @@ function memberOn({ machines }: Scene, host: string): SeenEtcd | undefined {
   return machines.find(({ name }) => name === host)?.units.find(({ etcd }) => etcd)?.etcd;
 }
 
-/** True where all members run, and one of them is cut off from all others. */
+/** Whether all members are running and one is partitioned from all the others. */
 function isSplit(scene: Scene): boolean {
   if (countMembersDown(scene) > 0) return false;
   const names = scene.machines.filter(({ role }) => role === 'etcd').map(({ name }) => name);

@@ -1,7 +1,7 @@
 /**
- * Below the API server: the lab about the container runtime. The reader breaks a manifest, finds
- * the reason on the machine, and stops a container and the runtime by hand. The reason is what the
- * API server wrote while it was down, so reading its log counts only then.
+ * The container runtime lab. The reader breaks the API server's manifest, finds the error on the
+ * node, and stops a container and then containerd. Reading the API server's log only counts while
+ * it's down, since that's when the log shows the error.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';

@@ -57,7 +57,7 @@ const DESCRIBE = /kubectl\b.*\b(describe|events?)\b/;
 
 const isGone = (scene: Scene): boolean => podsNamed(scene, 'kube-scheduler').length === 0;
 
-/** The command line that names a field: this one, or an earlier one that wrote it into a file. */
+/** Finds the line that sets a field: this command, or an earlier one that wrote it to a file. */
 function naming(field: RegExp, commands: readonly CommandRecord[], at: number): string | undefined {
   const { line } = commands[at]!;
   if (field.test(line)) return line;

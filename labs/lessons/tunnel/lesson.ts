@@ -1,7 +1,7 @@
 /**
- * The way into a pod: the lab about logs, exec and port-forward. The reader reads what a program
- * has written, closes the port by which it came, and has a port of the workstation lead to a pod.
- * What counts is what was answered, and what was not, while the web servers went on.
+ * The lab on logs, exec and port-forward. The reader reads a container's log, blocks the kubelet's
+ * port, and forwards a local port to a pod. The checks look at which commands succeeded and which
+ * failed while the web servers kept running.
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
@@ -42,12 +42,12 @@ export const lesson: Lesson = {
 };
 
 const LOGS = /kubectl\b.*\slogs\b/;
-/** All that needs the way into a node. */
+/** The commands that need the API server's connection to a kubelet. */
 const LOOK_INSIDE = /kubectl\b.*\s(logs|exec|port-forward)\b/;
 const CLOSE = /iptables\b.*\s(-A|-I|--append|--insert)\s.*\bDROP\b/;
 const FORWARD = /kubectl\b.*\sport-forward\b/;
 const LOCAL_VISIT = /\bcurl\b.*\b(localhost|127\.0\.0\.1):\d+/;
-/** `$?` of a log that was followed until ^C. */
+/** The exit code of `kubectl logs -f` after Ctrl-C. */
 const INTERRUPTED = 130;
 
 const isRead = (command: CommandRecord): boolean =>
@@ -74,7 +74,7 @@ function checkClosed({ commands }: LabView): string | undefined {
   return 'The web server responds. Now read its log, and wait until `kubectl` times out.';
 }
 
-/** The visits by way of a forwarded port that were made since the first forward. */
+/** The requests to localhost since the first `kubectl port-forward`. */
 function forwardedVisits(commands: readonly CommandRecord[]): readonly CommandRecord[] {
   const first = commands.findIndex(({ line }) => FORWARD.test(line));
   if (first === -1) return [];

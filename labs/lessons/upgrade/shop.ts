@@ -1,4 +1,4 @@
-/* The application that has to stay up, and the customer who calls it once a second. */
+/* The application that has to stay up, and a client that calls it once a second. */
 import { formatRfc3339 } from '../../cluster/kernel/index.ts';
 import type { Scene } from '../../topology/scene-shape.ts';
 import type { LabView } from '../lesson.ts';
@@ -89,7 +89,7 @@ export function isTrafficRunning({ machines }: Scene): boolean {
   return units.some(({ name, state }) => name === 'traffic' && state === 'active');
 }
 
-/** Units: microseconds of virtual time */
+/** Counts the failed requests in the traffic log after a point in simulated time. */
 export function countFailuresSince(view: LabView, sinceUs: number): number {
   const since = formatRfc3339(sinceUs);
   const failures = view.file?.('workstation', LOG)?.match(/^\S+(?= FAILED$)/gm) ?? [];

@@ -28,7 +28,7 @@ const [create = ''] = words.steps[0]!.solution as string[];
 const spec = deploymentSpec('shop', 'nginx', 3);
 const shop = [working(spec), keyExists(spec.key, `${create}; sleep 10`)];
 
-/** Whoever has asked for more already would see no copy come. */
+/** If the reader has already scaled past three, the step's scale-up wouldn't add a pod. */
 const three = seen(
   ({ commands }) => !(lastCopies(commands) > 3),
   'kubectl scale deployment shop --replicas=3; sleep 5',
@@ -87,7 +87,7 @@ function checkWish(view: LabView): string | undefined {
     : 'Not all pods are running yet. Check `kubectl get pods`.';
 }
 
-/** How many pods of one name run; of the name that has the most. */
+/** The number of running replicas of the largest workload. */
 function countCopies({ machines }: Scene): number {
   const counts = new Map<string, number>();
   for (const { name, count } of machines.flatMap(({ userPods }) => userPods ?? []))
@@ -114,12 +114,12 @@ function checkNoNode({ commands, scene }: LabView): string | undefined {
     : 'The scheduler is stopped. Scale to four replicas, then list the pods.';
 }
 
-/** False where a command line names no more copies than the last one before it that named any. */
+/** False if the command's `--replicas` is no higher than the previous one. */
 function asksForMore(commands: readonly CommandRecord[], asking: CommandRecord): boolean {
   return !(lastCopies([asking]) <= lastCopies(commands.slice(0, commands.indexOf(asking))));
 }
 
-/** How many copies were asked for last; NaN where no command line names a number. */
+/** The `--replicas` value of the last successful command that had one, or NaN. */
 function lastCopies(commands: readonly CommandRecord[]): number {
   const lines = commands.flatMap(({ code, line }) => (code === 0 ? [line] : []));
   const copies = lines.flatMap((line) => /--replicas[= ](\d+)/.exec(line)?.[1] ?? []);
@@ -182,7 +182,7 @@ function checkBack(view: LabView): string | undefined {
   const missing = (isSeen ? ['kube-apiserver'] : parts).find((name) => isGone(scene, name));
   if (missing !== undefined) return `\`${missing}\` isn’t running yet.`;
   if (!isSeen) return 'All three are running. List the pods.';
-  // Of very many copies some never find room.
+  // Capped, because a very large number of replicas wouldn't fit on the nodes.
   const wanted = Math.min(copiesWanted(view, 'shop') ?? 0, 4);
   return countCopies(scene) >= wanted
     ? undefined

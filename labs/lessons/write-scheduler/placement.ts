@@ -1,4 +1,4 @@
-/* What every step asks about a test workload's pods. */
+/* Checks on a test workload's pods that all the steps share. */
 import type { Node, Pod } from '../../cluster/api/index.ts';
 import { listObjects } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
@@ -20,7 +20,7 @@ export function listNodes(view: LabView): readonly Node[] {
   return listObjects<Node>(view, '/registry/minions/');
 }
 
-/** Shape: `is cordoned`, or undefined for a node that can take a pod without tolerations */
+/** A reason such as `is cordoned`, or undefined if the node can take a pod without tolerations. */
 export function whyUnfit(node: Node | undefined): string | undefined {
   if (node === undefined) return 'doesn’t exist';
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
