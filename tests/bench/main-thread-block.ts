@@ -5,7 +5,7 @@ export const name = 'longest block of the main thread, while a lab opens and for
 export const unit = 'ms';
 export const limit = 50;
 
-/** Reads the browser's own trace: the main thread's longest task since the lab began to open. */
+/** Uses Chromium's trace to find the longest main-thread task after the lab starts opening. */
 export function measure(): Promise<number> {
   return withChromium(async (place) => {
     const { browser } = place;

@@ -4,7 +4,7 @@ export const name = 'JavaScript of the heaviest text page, gzipped';
 export const unit = 'kB';
 export const limit = 10;
 
-/** A text page has no lab. Inline scripts count, what loads only on demand does not. */
+/** A text page is one without a lab. Inline scripts count, but lazily loaded ones don't. */
 export function measure(): number {
   const pages = readPages().filter((page) => page.redirect === undefined);
   const texts = pages.filter((page) => !/<[^>]+\bdata-(?:lesson|incident)=/.test(page.html));

@@ -1,16 +1,15 @@
-// What axe says about a page, in both themes: all of its rules in one, and in the other those that
-// colours can change.
+// Runs axe on a page: all rules in the light theme, and the colour rules in the dark theme too.
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 
 const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
 
-/** Starlight's own: the search button's label says less than the words on it. */
+/** A known Starlight violation: the search button's label omits part of its visible text. */
 const starlightsOwn = { rule: 'label-content-name-mismatch', on: 'button[data-open-modal' };
 
 /**
- * Violations of the whole page, or of one part of it, each as `theme: rule: element: why`. A lab
- * should stand still meanwhile: to look takes seconds, in which it would draw as much again.
+ * Lists the violations in the page or in `part`, as `theme: rule: element: why`. Pause any lab
+ * first, because it would keep redrawing during the seconds that a scan takes.
  */
 export async function findViolations(page: Page, part = 'html'): Promise<string[]> {
   const dark = await findInTheme(page, part, 'dark', { runOnly: COLOUR_RULES });
@@ -25,10 +24,10 @@ async function findInTheme(
 ): Promise<string[]> {
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-  // axe is read into the page again each time, unless another script stands for it.
+  // AxeBuilder injects axe on every call, unless it's given a stub as the source.
   const isThere = await page.evaluate(() => 'axe' in globalThis);
-  // In the page itself, where axe is several times as fast as with a second page for its report:
-  // that is for frames of other origins.
+  // Legacy mode is several times faster, since it builds the report in the page itself. The default
+  // mode's second page is only needed for cross-origin frames.
   const axe = new AxeBuilder({ page, ...(isThere && { axeSource: 'void 0' }) })
     .setLegacyMode()
     .include(part);

@@ -1,4 +1,4 @@
-// A lab comes back: after a reload, after the lab or its program ended, and in two tabs.
+// Restoring a lab and a reader's answers after a reload.
 import { readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -55,7 +55,7 @@ test('a lab that has much to repeat says how far it is, and can begin anew', asy
   await lab.terminal('workstation').focus();
   await lab.run('etcdctl endpoint status --cluster -w table');
   await lab.expectDone(1);
-  // Two days later: more than any machine repeats at once.
+  // Two days of virtual time, which no machine can replay instantly.
   await page.evaluate(() => {
     const key = 'quorate:record:quorum';
     const head = JSON.parse(localStorage.getItem(key)!) as { endUs: number };

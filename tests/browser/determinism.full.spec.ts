@@ -10,12 +10,12 @@ import { expect, test } from './fixtures.ts';
 import type { Played, Run } from './play-in-node.ts';
 
 /*
- * The same seed and the same inputs give the same trace in Node and in the browser: the record of a
- * run here is played in the built worker there, and the hashes over everything that happened agree.
+ * The same seed and inputs must give the same trace in Node and in the browser. Each test records a
+ * run in Node, replays it in the built worker, and compares the trace hashes.
  */
 const inFirefoxToo = { tag: '@firefox' };
 
-/** The labs of one kind run the same program, so the first of each speaks for the others. */
+/** Labs with the same profile use the same worker, so the first of each is enough. */
 const kinds = new Map(lessons.toReversed().map((lesson) => [lesson.topology.profile, lesson]));
 
 for (const lesson of process.env['DEEP'] === '1' ? lessons : kinds.values()) {
@@ -26,7 +26,7 @@ for (const lesson of process.env['DEEP'] === '1' ? lessons : kinds.values()) {
   });
 }
 
-/* Clusters of the playground that no lesson is about, each with a loss and its way back. */
+/* Playground topologies that no lesson uses, each with a fault and its repair. */
 const losses: readonly (readonly [lab: string, lost: Fault, back: Fault])[] = [
   [
     'external-3-3-2',
@@ -69,7 +69,7 @@ function workerAddress(profile: ProfileName): string {
   return `/_astro/${file}`;
 }
 
-/** In the page: plays a record in a worker of its own, time standing still after it. */
+/** Runs in the page. Replays a record in a new, paused worker and returns the trace hash. */
 function replay(run: Played & { readonly address: string }): Promise<string> {
   const { address, lesson, seed, endUs, record } = run;
   return new Promise((resolve, reject) => {

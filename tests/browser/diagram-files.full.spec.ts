@@ -2,7 +2,7 @@
 import { readPages } from '../../scripts/site/built-site.mjs';
 import { expect, test } from './fixtures.ts';
 
-/** Runs in the page: how each visible shape is painted. */
+/** Runs in the page. Returns the paint styles of each visible shape. */
 function readPaint(svg: Element): string[] {
   const canvas = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })!;
   const pixelOf = (colour: string, opacity: string): string => {

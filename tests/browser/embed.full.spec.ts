@@ -1,11 +1,11 @@
-// A lab in a page of another site, which may be cross-origin isolated: it runs, and says there how
-// far its reader has come.
+// A lab embedded in another site, cross-origin isolated or not, must run and report the reader's
+// progress to the parent page.
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { isolation } from '../../scripts/site/isolation.mjs';
 import { expect, test } from './fixtures.ts';
 
-/** Listens to all messages, as a page would that counts who has done a lab. */
+/** A parent page that collects all messages, like a wiki that tracks lab completion. */
 const wiki = (address: string): string => `<!doctype html><title>A wiki</title>
   <script>
     var told = [];

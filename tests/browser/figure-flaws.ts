@@ -1,17 +1,17 @@
-// The figures of the chapters, as a browser sets them: every word is large enough to be read, stays
-// inside its drawing, and lies under nothing.
+// Checks the chapters' rendered figures: every label must be large enough to read, stay inside the
+// drawing, and not overlap another label.
 import type { Page } from '@playwright/test';
 
-/** As small as the small letters of the drawings may get on a phone. Units: CSS pixels. */
+/** The smallest font size allowed on a phone, in CSS pixels. */
 const LETTERS_MIN_PX = 8.5;
 
-/** The flaws of all figures of a page, at the width that it has. */
+/** Checks all figures on the page at its current width. */
 export function findFigureFlaws(page: Page): Promise<string[]> {
   const drawings = page.locator('figure.figure').getByRole('img');
   return drawings.evaluateAll(findFlaws, LETTERS_MIN_PX);
 }
 
-/** In the page. */
+/** Runs in the page. */
 function findFlaws(drawings: Element[], lettersMinPx: number): string[] {
   return drawings.flatMap((svg) => {
     const frame = svg.getBoundingClientRect();
@@ -22,7 +22,7 @@ function findFlaws(drawings: Element[], lettersMinPx: number): string[] {
       other.left < one.right - 1 &&
       one.top < other.bottom - 1 &&
       other.top < one.bottom - 1;
-    // The height of a line is more than that of its letters, which stand in its middle.
+    // A line box is taller than its glyphs, so use only the middle of it.
     const lettersOf = (text: Element): DOMRect => {
       const { x, y, width, height } = boxOf(text);
       return new DOMRect(x, y + height * 0.2, width, height * 0.6);

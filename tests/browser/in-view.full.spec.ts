@@ -1,5 +1,5 @@
-// The step, the picture and the terminal are in view together: on a common laptop, and in a browser
-// that keeps a part of it for its bars. One lab of each shape.
+// The step, diagram and terminal must all be visible at once on a typical laptop, even with the
+// browser's toolbars taking space. Tests one lab of each layout.
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -64,7 +64,7 @@ async function expectDockedCard({ lab, page }: LabPage): Promise<void> {
   await expect.poll(() => link.evaluate(bottomOf)).toBeLessThan(y + 1);
 }
 
-/** The rows of the terminal that are whole in the window and in their place. */
+/** Counts the terminal rows that are fully visible in both the panel and the window. */
 function countRows(lab: LabPage): Promise<number> {
   return lab.terminalPanel.evaluate((panel) => {
     const end = Math.min(panel.getBoundingClientRect().bottom, window.innerHeight);
@@ -81,7 +81,7 @@ function listControls(lab: Element): string[] {
     .map((control) => control.ariaLabel ?? control.textContent);
 }
 
-/** Words of the lab that are set smaller than 12 pixels. */
+/** Finds text in the lab that renders smaller than 12 pixels. */
 function findSmallLetters(lab: Element): string[] {
   return [...lab.querySelectorAll<HTMLElement | SVGElement>('*')].flatMap((element) => {
     const text = [...element.childNodes].filter(({ nodeType }) => nodeType === Node.TEXT_NODE);
@@ -152,7 +152,7 @@ test('a prompt keeps wide tables whole, and the terminal fits what it shows', as
   await page.keyboard.press('Control+c');
   await lab.expectLastLine(/#$/);
 
-  // Long output and editors take the diagram's room, and give it back.
+  // Long output and editors temporarily take over the diagram's space.
   const rows = await countRows(lab);
   const scrolledTo = await page.evaluate(() => scrollY);
   await lab.run(`seq ${rows + 2}`);

@@ -8,7 +8,7 @@ test('a link opens the same cluster for somebody else, who is asked first', asyn
   browser,
   page,
 }) => {
-  // The clipboard of a page under test is refused, so that the link stands in the menu.
+  // This test makes clipboard writes fail, so that the menu shows the link instead.
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();
@@ -36,7 +36,7 @@ test('a link opens the same cluster for somebody else, who is asked first', asyn
   await theirs.run('etcdctl get colour');
   await expect(theirs.screen).toContainText(/get colour\s*colour\s*blau/);
 
-  // Their own lab knows nothing of it, and a reload goes on with the one that was sent.
+  // A reload keeps the shared lab, and the recipient's own lab is unaffected.
   await other.reload();
   await expect(theirs.screen).toContainText('etcdctl get colour');
   await theirs.lab.getByRole('link', { name: 'Back to my lab' }).click();

@@ -1,4 +1,4 @@
-// A lab as a browser test holds it: found by role and name, as a reader's tools find it.
+// The page object for a lab. It finds elements by role and name, as assistive technology does.
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
@@ -17,7 +17,7 @@ export class LabPage {
     this.picture = this.lab.getByRole('region', { name: 'The cluster' });
   }
 
-  /** On a phone one part of the lab is in view at a time. */
+  /** Switches panes on a phone, where only one is visible at a time. */
   async show(part: 'Step' | 'Diagram' | 'Terminal'): Promise<void> {
     const parts = this.lab.getByRole('group', { name: 'Lab panes' });
     await parts.getByRole('button', { name: part }).click();
@@ -66,7 +66,7 @@ export class LabPage {
     await this.lab.locator('#q-more').getByRole('button', { name: 'Solve this step' }).click();
   }
 
-  /** What the terminal that is shown shows, line by line. */
+  /** The rows of the active terminal. */
   get screen(): Locator {
     return this.terminalPanel.locator('.xterm-rows');
   }
@@ -75,7 +75,7 @@ export class LabPage {
     await expect(this.screen).toContainText(`root@${machine}:~#`, { timeout: 60_000 });
   }
 
-  /** Types a line, and waits for its command to end: `ssh` would eat what is typed ahead. */
+  /** Types a line and waits for the next prompt, because `ssh` would consume typed-ahead input. */
   async run(line: string): Promise<void> {
     await this.type(line);
     await this.expectLastLine(/root@[\w-]+:~#$/);
@@ -93,7 +93,6 @@ export class LabPage {
       .toMatch(pattern);
   }
 
-  /** Time stands still, and the picture with it. */
   async pause(): Promise<void> {
     const button = this.lab.getByRole('button', { name: 'Pause' });
     await button.click();
@@ -129,17 +128,16 @@ export class LabPage {
     await expect(mark).toHaveClass(/is-passed/, { timeout });
   }
 
-  /** From a step that is done to the next one. */
+  /** Moves on from a completed step. */
   async goOn(): Promise<void> {
     await this.steps.getByRole('button', { name: 'Continue' }).click();
   }
 
-  /** What is seldom needed stands behind a button. */
   async openMore(): Promise<void> {
     await this.lab.getByRole('button', { name: 'More', exact: true }).click();
   }
 
-  /** Presses Tab, or Shift+Tab, until the focus is there: the way without a mouse. */
+  /** Presses Tab or Shift+Tab until `target` has the focus. */
   async tabTo(target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
     for (let presses = 0; presses < TAB_STOPS_MAX; presses++) {
       if (await target.evaluate((element) => element === document.activeElement)) return;
@@ -149,5 +147,5 @@ export class LabPage {
   }
 }
 
-/** A chapter beside its lab has fewer stops than this. */
+/** More than the number of tab stops in any chapter with its lab. */
 const TAB_STOPS_MAX = 120;

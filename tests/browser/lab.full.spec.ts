@@ -1,11 +1,11 @@
-// The lab beside the chapter, as readers use it: by typing, without a mouse, on a phone, from the
-// text, and after something of ours broke.
+// Using a chapter's lab: by typing, without a mouse, on a phone, from the text's Run buttons, and
+// after the lab crashes.
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test('is done by typing', { tag: '@firefox' }, async ({ page }) => {
-  // Two of its commands fail only after five seconds.
+  // Two of the commands take five seconds to time out.
   test.slow();
   const lab = new LabPage(page);
   await lab.open();

@@ -1,4 +1,3 @@
-// A reader keeps the course, and the network goes away.
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 

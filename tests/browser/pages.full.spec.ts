@@ -1,6 +1,5 @@
-// Every page of the built site, whatever it is about, in one visit: it answers, says what it is,
-// keeps to its own origin and to a quiet console, fits a phone, has figures that can be read, and
-// reads well with assistive technology in both themes, its lab included.
+// Visits every page of the built site. Each must load, have a title, make no third-party requests,
+// log no errors, fit a phone, have legible figures, and pass axe in both themes.
 import type { Page } from '@playwright/test';
 import { readPages } from '../../scripts/site/built-site.mjs';
 import { findViolations } from './accessibility.ts';
@@ -8,11 +7,11 @@ import { findFigureFlaws } from './figure-flaws.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-/** Incident pages share one template, and each would boot a cluster, so one stands for all. */
+/** Incident pages share one template and each would boot a cluster, so only one is tested. */
 const isSkippedIncident = (address: string): boolean =>
   /^\/incidents\/./.test(address) && address !== '/incidents/node-not-ready/';
 
-// The page for what is not found answers 404, as it should. A team has its own rules for its pages.
+// Skips the 404 page, which returns 404 by design, and team pages, which follow their own rules.
 const pages = readPages().filter(
   ({ address, redirect }) =>
     redirect === undefined &&
@@ -21,15 +20,15 @@ const pages = readPages().filter(
     !isSkippedIncident(address),
 );
 
-/** The labs have the same workspace: those of these pages speak for the others. */
+/** All labs share one layout, so normally only these pages have theirs opened. */
 const opened = ['/', '/quorum/', '/wish/', '/balancer/', '/names/', '/playground/'];
 const isOpened = (address: string): boolean =>
   process.env['DEEP'] === '1' || opened.includes(address);
 
-/** Has the text of the other pages once more: axe would take a minute over it. */
+/** Repeats the other pages' text, and axe would take a minute to scan it. */
 const repeated = '/print/';
 
-// What is wrong does not end the visit: one run names all of it.
+// Soft assertions, so that one run reports every problem on a page.
 const check = expect.soft;
 
 for (const { address } of pages) {
@@ -43,7 +42,7 @@ for (const { address } of pages) {
     await check(page).toHaveTitle(/\S/);
     await check(page.locator('h1')).toHaveCount(1);
     check(await page.locator('h1').innerText()).toMatch(/\S/);
-    // Code that a phone has to scroll.
+    // Code blocks that scroll on a phone are regions, and need a name.
     check(await namesOf(page, 'pre[role="region"]'), 'names of regions').not.toContain(null);
 
     for (const width of [390, 1_000, 1_400]) {
@@ -79,7 +78,7 @@ test('a full stop stays in the line of the name before it', async ({ page }) => 
   await page.goto('/proxy/');
   const name = page.locator('p > code', { hasText: /^LoadBalancer$/ });
   const gap = await name.evaluate((code) => {
-    // So narrow that a line breaks wherever it may.
+    // Forces a line break at every opportunity.
     code.parentElement!.style.cssText = 'width: 1px; overflow-wrap: normal';
     const stop = new Range();
     stop.setStart(code.nextSibling!, 0);
@@ -92,7 +91,7 @@ test('a full stop stays in the line of the name before it', async ({ page }) => 
 const namesOf = (page: Page, selector: string): Promise<(string | null)[]> =>
   page.locator(selector).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')));
 
-/** Shape: grows by each error that the page reports, and by each request to somebody else. */
+/** Returns a live list of the page's console errors and third-party requests. */
 function listen(page: Page, baseURL: string | undefined): string[] {
   const noise: string[] = [];
   page.on('console', (message) => {
@@ -106,7 +105,7 @@ function listen(page: Page, baseURL: string | undefined): string[] {
   return noise;
 }
 
-/** How far the page is wider than its window. Units: CSS pixels */
+/** The page's horizontal overflow in CSS pixels. */
 function overhangOf(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { scrollWidth, clientWidth } = document.documentElement;
@@ -114,7 +113,7 @@ function overhangOf(page: Page): Promise<number> {
   });
 }
 
-/** A lab that was loaded in a narrow window waits until it is asked for, by a button of its own. */
+/** Opens the lab, which doesn't start by itself if the page loaded in a narrow window. */
 async function openLab(page: Page): Promise<void> {
   const button = page.locator('[data-lab-open]');
   if ((await button.count()) === 0) return;

@@ -1,5 +1,4 @@
-// What the pages around the chapters do in a browser: a reader's progress on a path, a prediction
-// that was wrong, and a question that opens its cluster.
+// The pages around the chapters: learning paths, predictions, playground links and the sidebar.
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 

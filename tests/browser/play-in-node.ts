@@ -1,10 +1,10 @@
 /**
- * Plays a run in Node, and prints all that a browser needs to repeat it.
+ * Runs a lab in Node and prints what a browser needs to replay it.
  *
  *     node tests/browser/play-in-node.ts '{"lesson": "quorum", "play": "solution"}'
  *
- * A program of its own, for Playwright rewrites what its tests import: each private field becomes a
- * WeakMap, and a cluster takes a minute to load.
+ * This is a separate process because Playwright transpiles whatever its tests import. Every private
+ * field becomes a WeakMap, and a cluster then takes a minute to load.
  */
 import process from 'node:process';
 import { openSession } from '../../labs/host/open-session.ts';
@@ -16,7 +16,7 @@ import { playScript } from '../simulation/determinism-script.ts';
 
 export interface Run {
   readonly lesson: string;
-  /** All steps of the lesson, the long script of the simulation, or faults five seconds apart. */
+  /** The lesson's solution, the determinism script, or a list of faults five seconds apart. */
   readonly play: 'solution' | 'script' | readonly Fault[];
 }
 

@@ -1,4 +1,3 @@
-// The playground: a cluster by its link, commands, another cluster, and an address that names none.
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';

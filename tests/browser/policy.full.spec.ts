@@ -1,4 +1,4 @@
-// The content policy that dist/nginx.conf sends: a lab, the search and the themes work under it.
+// Labs, search and themes must work under the Content Security Policy in dist/nginx.conf.
 import { enforcePolicy } from './content-policy.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -21,6 +21,6 @@ test('nothing that a page needs is against its content policy', async ({ page })
       .first(),
   ).toBeVisible();
   expect(errors).toEqual([]);
-  // The search may still load a part of its index, and its answer then finds no page.
+  // Search may still be fetching its index, and that response would arrive after the page closes.
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });

@@ -1,4 +1,4 @@
-// Where the lab has no room beside the text it fills the window, and gives the text back as it was.
+// On narrow screens the lab fills the window, and closing it restores the reading position.
 import type { CDPSession } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
@@ -12,7 +12,7 @@ test('Run shows its output in the text, and Back returns there from the terminal
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);
-  // What leads to the lab is a bar from side to side: no line of the text ends under it.
+  // The link to the lab is in a full-width bar, so it doesn't float over part of a line.
   const way = await page.getByRole('link', { name: 'Open the lab' }).boundingBox();
   const beside = (y: number) => document.elementFromPoint(8, y)?.closest('nav')?.textContent;
   expect(await page.evaluate(beside, way!.y)).toContain('Open the lab');
@@ -115,7 +115,7 @@ test('leaves the prompt in view above the keyboard of a phone', async ({ page })
     .terminal('workstation')
     .evaluate((field) => Number.parseFloat(getComputedStyle(field).fontSize));
   expect(size).toBeGreaterThanOrEqual(16);
-  // A keyboard takes the lower part of what is seen, and not of the page.
+  // An on-screen keyboard shrinks the visual viewport, not the layout viewport.
   await page.evaluate(() => {
     Object.defineProperty(visualViewport, 'height', { value: 480 });
     visualViewport?.dispatchEvent(new Event('resize'));
@@ -172,7 +172,7 @@ test('passes axe, part by part', async ({ page }) => {
   }
 });
 
-/** As Android's keyboard does: a word may change until the next sign, and no key has a name. */
+/** Types like Android's keyboard: words are composed through the IME, and every keyCode is 229. */
 async function composeAsPhone(devtools: CDPSession, line: string): Promise<void> {
   const press = async (type: 'rawKeyDown' | 'keyUp'): Promise<void> => {
     await devtools.send('Input.dispatchKeyEvent', { type, windowsVirtualKeyCode: 229 });

@@ -1,4 +1,4 @@
-// Back in time: a reader rewinds to before anything they did, and returns.
+// Rewinding a lab to before an earlier input, and returning to the previous run.
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';

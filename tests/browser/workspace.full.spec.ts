@@ -1,4 +1,4 @@
-// The room that a lab takes on its page: beside the text, below it, and without it.
+// The lab's layouts: beside the text, below it, and at full width.
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 
@@ -23,7 +23,7 @@ test('takes the whole page and gives it back, by keyboard', async ({ page }) => 
   expect(await widthOf()).toBeGreaterThan(1_300);
   await lab.terminal('workstation').focus();
   await lab.run('etcdctl endpoint status --cluster -w table');
-  // On one line, which beside the text it would not be.
+  // At full width, the table's header fits on one line.
   await expect(lab.screen.locator('div', { hasText: /ENDPOINT.*ERRORS/ })).toHaveCount(1);
 
   await lab.openMore();

@@ -1,4 +1,4 @@
-/* What a cluster of either kind does without API servers, two machines, or its balancer. */
+/* Failure drills for both etcd topologies: losing API servers, two nodes or the load balancer. */
 import { testRow } from './check-row.ts';
 
 testRow('both: 1 apiserver', {
@@ -49,7 +49,7 @@ testRow('both: apiserver SIGTERM', {
   servesAgainWithinS: 0,
 });
 
-// What it was passing on at that moment ends in the middle.
+// Requests in flight through the load balancer fail with EOF.
 testRow('both: balancer killed', {
   fails: { must: ['refused'], may: ['EOF'] },
   slowestFailureS: 0,

@@ -9,7 +9,7 @@ import { profile } from '../../labs/topology/profiles/kubernetes-profile.ts';
 import { withPast } from '../../labs/topology/spec.ts';
 import { externalBuild, stackedBuild } from './by-hand.ts';
 
-/** Which member leads, and where the health checks stand, differ between any two clusters. */
+/** The etcd leader and the timing of health checks differ between any two clusters. */
 const TOLERANCE_S = 8;
 
 function builtByHand(layout: Layout): Lesson {

@@ -7,18 +7,18 @@ import { reasonFor } from './misses.ts';
 import { recordingsOf, type Recording } from './recorded.ts';
 import { findRows, type Row } from './rows.ts';
 
-/** What a row has in every drill, whatever the seed. Units: seconds */
+/** What must hold in every drill of a row, for any seed. Times are in seconds. */
 export interface Facts {
-  /** How requests may fail through the balancer, and how some do in every drill. */
+  /** The errors that requests through the load balancer may get, and those every drill has. */
   readonly fails: { readonly may: readonly string[]; readonly must: readonly string[] };
-  /** How long the slowest failure takes, at the least; it takes hardly more. */
+  /** How long the slowest failed request takes, to within `LATENESS_S`. */
   readonly slowestFailureS?: number;
   /** Whether reads and writes work before the repair. */
   readonly worksAfterwards: boolean;
   /**
-   * How long after the repair the last request fails, at the most. One drill in a hundred may take
-   * longer: an API server has several clients of etcd, each with its own backoff, and the one that
-   * answers its health checks may find its member again long before the one that serves.
+   * The latest that a request may fail after the repair. One drill in 100 may exceed it: an API
+   * server has several etcd clients with separate backoffs, and the one used for health checks may
+   * reconnect long before the one that serves requests.
    */
   readonly servesAgainWithinS: number;
 }
@@ -26,9 +26,9 @@ export interface Facts {
 /** Normally a few seeds check the invariants. `npm run test:deep` also checks distributions. */
 const IS_DEEP = process.env['DEEP'] === '1';
 const SEEDS = IS_DEEP ? 200 : 8;
-/** How long before the repair trouble has to be over where a cluster serves on. */
+/** A cluster counts as working if no request fails in this period before the repair. */
 const QUIET_S = 5;
-/** What the probes' own lateness adds to a failure at most. */
+/** The most that the probes' own delay adds to a failed request's duration. */
 const LATENESS_S = 0.03;
 
 export function testRow(name: string, facts: Facts): void {
@@ -72,7 +72,7 @@ function measureOf(name: string, summaries: Summaries): number | undefined {
   return measures.find((known) => known.name.startsWith(name))!.of(summaries);
 }
 
-/** The recorded numbers that the drills do not reach, and that misses.ts does not explain. */
+/** The measures where the drills miss a recorded value and misses.ts doesn't say why. */
 function unexplained(
   row: Row,
   recordings: readonly Recording[],

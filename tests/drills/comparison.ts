@@ -1,18 +1,18 @@
 import { measures, type Measure, type Summaries } from './measures.ts';
 import type { Recording } from './recorded.ts';
 
-/** A measure of a row: what was recorded, and between what the simulated drills lie. */
+/** One measure's recorded values and its simulated distribution. */
 export interface Comparison {
   readonly measure: string;
   readonly recorded: readonly Compared[];
-  /** Undefined where no drill had anything of the kind. */
+  /** Undefined if no drill produced a value. */
   readonly simulated: Spread | undefined;
 }
 
 export interface Compared {
   readonly recording: string;
   readonly value: number;
-  /** It lies between p5 and p95, as far as the recorder's clock can tell. */
+  /** Whether the value is between p5 and p95, within the measure's resolution. */
   readonly isHit: boolean;
 }
 
@@ -57,11 +57,11 @@ function spreadOf(values: readonly number[]): Spread {
   return { p5: at(0.05), median: at(0.5), p95: at(0.95) };
 }
 
-/** How requests failed, and in how many of the drills. Units: `share` from 0 to 1 */
+/** A kind of error, and the fraction of drills (0 to 1) in which it occurred. */
 export interface KindComparison {
-  /** Shape: `fails: EOF` through the balancer, `readyz fails: refused` */
+  /** For example, `fails: EOF` (through the load balancer) or `readyz fails: refused`. */
   readonly what: string;
-  /** The recordings in which it came. */
+  /** The recordings that contain this error. */
   readonly recordings: readonly string[];
   readonly share: number;
   readonly isHit: boolean;
@@ -70,8 +70,8 @@ export interface KindComparison {
 const SELDOM = 0.05;
 
 /**
- * Compares how requests failed. A kind is right where it was recorded and is seen in more than a
- * twentieth of the drills, or was never recorded and is missing in as many.
+ * Compares the kinds of error. A recorded kind matches if it occurs in more than 5 % of the drills,
+ * and an unrecorded kind matches if it's absent from more than 5 %.
  */
 export function compareKinds(
   recordings: readonly Recording[],

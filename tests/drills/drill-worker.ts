@@ -1,4 +1,4 @@
-/* A thread of run.ts: does the drills that it is told to, and says what they came to. */
+/* A worker thread for run.ts. Runs the drills it receives and posts back their summaries. */
 import { parentPort } from 'node:worker_threads';
 import { drill } from './drill.ts';
 import { summarize, type Summaries } from './measures.ts';

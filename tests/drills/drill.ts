@@ -1,6 +1,7 @@
 /*
- * One drill: a cluster that works, probes that ask it, a fault, a window of watching, the repair,
- * and a while more. It does what the recorder did with real binaries, and gives what it wrote down.
+ * Runs one failure drill: starts a cluster and its probes, injects a fault, observes for a fixed
+ * window, repairs the fault and observes a little longer. It follows the procedure used to record
+ * real binaries, and collects the same data.
  */
 import { restConfigOf } from '../../labs/cluster/client/rest/kubeconfig.ts';
 import { RestClient, type RestConfig } from '../../labs/cluster/client/rest/rest.ts';
@@ -20,27 +21,27 @@ import { makeProbes, NAMESPACE } from './probes.ts';
 import { ADMIN_KUBECONFIG, makeProfile, nodes, referenceHa, type Setup } from './reference-ha.ts';
 import type { Row, Strike } from './rows.ts';
 
-/** What was seen of one drill. Moments are counted from the fault. Units: microseconds. */
+/** The samples of one drill, with times relative to the fault. */
 export interface Observation {
   readonly windowUs: number;
-  /** By the probe's name, oldest first. */
+  /** By probe name, oldest first. */
   readonly samples: ReadonlyMap<string, readonly Sample[]>;
 }
 
 const UP_WITHIN_US = 60 * SECOND;
-/** How long it may run before the probes begin, and the probes before the fault. */
+/** The longest wait before the probes start, then the bounds on probing before the fault. */
 const SETTLE_US = 12 * SECOND;
 const PROBED_MIN_US = 4 * SECOND;
 const PROBED_MAX_US = 8 * SECOND;
 /**
- * The recorder killed one process after another. A request that began 0.03 s after the fault was
- * still reset by the first kill, one after 0.16 s by the fifth.
+ * The delay before each kill. The recorder killed processes one at a time: the first kill reset a
+ * request that started 0.03 s after the fault, and the fifth one that started at 0.16 s.
  */
 const KILL_US = 30 * MILLISECOND;
-/** How long the recorder looked on after the repair. */
+/** How long the recorder kept probing after the repair. */
 const AFTER_US = 25 * SECOND;
 
-/** Units: `windowUs`, how long the recorder watched before the repair, in microseconds */
+/** @param windowUs The time from the fault to the repair in the recording. */
 export function drill(row: Row, windowUs: number, seed: string): Observation {
   const scene = new Scene(row.setup, seed);
   scene.bringUp();
@@ -55,7 +56,6 @@ export function drill(row: Row, windowUs: number, seed: string): Observation {
   return { windowUs, samples: since(samples, faultUs) };
 }
 
-/** The cluster that a drill is done on. */
 class Scene {
   readonly cluster: Cluster;
   readonly random: Random;
@@ -80,7 +80,7 @@ class Scene {
     if (panic) throw panic.error;
   }
 
-  /** Errors: throws where the cluster does not come up within a minute. */
+  /** @throws If the cluster isn't up within a minute. */
   bringUp(): void {
     while (!this.#isUp()) {
       if (this.nowUs > UP_WITHIN_US) throw new Error('the cluster does not come up');
@@ -110,7 +110,7 @@ class Scene {
     return samples;
   }
 
-  /** The node, 0 to 2, whose member leads. */
+  /** The index (0 to 2) of the node that runs the etcd leader. */
   etcdLeader(): number {
     return nodes.findIndex(({ name }) => this.#view<EtcdView>(name, 'etcd')?.role === 'leader');
   }
@@ -134,7 +134,7 @@ class Scene {
     return servers.length === nodes.length && servers.every(({ isUp }) => isUp);
   }
 
-  /** What a unit's process, or the one that it forked, shows of itself. */
+  /** The state exposed by a unit's process, or by one that it forked. */
   #view<View>(machine: string, unit: string): View | undefined {
     const processes = [...this.cluster.machine(machine).processes.values()];
     const named = processes.filter(({ argv }) => argv[0]?.endsWith(`/${unit}`));

@@ -1,7 +1,7 @@
-/* What a cluster does whose API servers ask all members of etcd: rows of the drill matrix. */
+/* Failure drills for external etcd, where each API server connects to every member. */
 import { testRow } from './check-row.ts';
 
-/** A write that was under way in the member that was killed. */
+/** The error for a write that the killed member was handling. */
 const underWay = '500 rpc error: code = Unavailable desc = error reading from server: EOF';
 const leaderLost = [
   underWay,
@@ -9,7 +9,7 @@ const leaderLost = [
   '500 etcdserver: request timed out, possibly due to previous leader failure',
 ];
 
-// Nobody notices, but who asked that very member at that very moment.
+// Only requests in flight on the killed member fail.
 testRow('external: etcd follower', {
   fails: { must: [], may: [underWay] },
   worksAfterwards: true,

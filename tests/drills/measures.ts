@@ -2,38 +2,38 @@ import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Observation } from './drill.ts';
 import type { Sample } from '../../labs/host/comparison/probe.ts';
 
-/** What one probe came to, as the recorder summed it up. Units: seconds after the fault, percent */
+/** One probe's results in the recorder's format. Times are in seconds, and `rate` in percent. */
 export interface ProbeSummary {
   readonly rate: number;
-  /** When the first and the last request began that failed; undefined where none did. */
+  /** When the first and last failed requests started, relative to the fault. */
   readonly first_bad?: number | undefined;
   readonly last_bad?: number | undefined;
-  /** The slowest that worked. */
+  /** The duration of the slowest successful request. */
   readonly max_ok?: number | undefined;
-  /** How long failures took: the quickest, the middle one, the slowest. */
+  /** The minimum, median and maximum duration of failed requests. */
   readonly bad_lat?: readonly number[] | undefined;
-  /** How long after the repair the last request began that failed; 0 where none did. */
+  /** When the last failed request started, relative to the repair. 0 if none failed after it. */
   readonly last_bad_after_restore: number;
-  /** How they failed. */
+  /** The kinds of error seen. */
   readonly kinds: ReadonlySet<string>;
 }
 
-/** By the probe's name: `lb.get`, `a0.readyz`. */
+/** By probe name, such as `lb.get` or `a0.readyz`. */
 export type Summaries = ReadonlyMap<string, ProbeSummary>;
 
-/** One number that a recording and a simulated drill can be compared by. Units: %, s, servers. */
+/** A metric for comparing a simulated drill with a recording. */
 export interface Measure {
   readonly name: string;
   /**
-   * What the recordings can't tell apart. Of a rate: one request more or fewer may begin in two
-   * windows of nearly the same length, and that much then changes where as many fail.
+   * The smallest difference that the recordings can resolve. For a success rate, that's the effect
+   * of one request more or fewer in the window.
    */
   readonly resolution: number;
-  /** Undefined where the drill had nothing of the kind. */
+  /** Returns undefined if the drill produced no value. */
   readonly of: (summaries: Summaries) => number | undefined;
 }
 
-/** Threads on a busy machine: the recorder's 15 s limit ended after 15.02 to 15.06 s. */
+/** The recorder's timing error on a busy machine: its 15 s timeout fired at 15.02 to 15.06 s. */
 const CLOCK_S = 0.06;
 
 const through = ['lb.get', 'lb.list', 'lb.write'] as const;
@@ -81,7 +81,6 @@ export const measures: readonly Measure[] = [
   },
 ];
 
-/** Sums up what the probes of one drill saw. */
 export function summarize({ samples, windowUs }: Observation): Summaries {
   return new Map([...samples].map(([name, taken]) => [name, summarizeProbe(taken, windowUs)]));
 }
@@ -108,7 +107,7 @@ function duration({ startUs, endUs }: Sample): number {
   return (endUs! - startUs) / SECOND;
 }
 
-/** Those that never failed in the window. */
+/** Counts the API servers whose /readyz never failed during the window. */
 function countReady(all: Summaries): number {
   return [0, 1, 2].filter((at) => all.get(`a${at}.readyz`)?.rate === 100).length;
 }

@@ -1,7 +1,7 @@
-/** A recorded number that the simulated drills do not reach, and why that is so. */
+/** A recorded value that falls outside the simulated range, with the reason. */
 export interface Miss {
   readonly row: string;
-  /** The measure's name, or how requests failed: `fails: EOF`. */
+  /** The name of a measure, or a kind of error such as `fails: EOF`. */
   readonly what: string;
   readonly why: string;
 }
@@ -15,9 +15,9 @@ const IN_FLIGHT =
   'chance: one request was on its way when the server died; here it is one in thirty';
 
 /**
- * With one to three recordings a row, one value in ten lies outside of p5 to p95 by chance. No
- * program costs processor time here, and each machine is one of its own; the recordings were made
- * on one machine with two cores.
+ * One recorded value in ten falls outside p5 to p95 by chance, and each row has only one to three
+ * recordings. The recordings were also made on a single two-core machine, whereas the simulation
+ * has separate machines and doesn't model CPU time.
  */
 export const misses: readonly Miss[] = [
   {

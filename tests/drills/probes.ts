@@ -1,19 +1,18 @@
 import { MILLISECOND, SECOND, type Random } from '../../labs/cluster/kernel/index.ts';
 import type { Probe } from '../../labs/host/comparison/probe.ts';
 
-/** What the probes read and write. */
+/** The probes use the ConfigMaps of the default namespace. */
 export const NAMESPACE = '/api/v1/namespaces/default/configmaps';
 const CONFIG_MAP = `${NAMESPACE}/probe`;
 
 const PERIOD_US = 400 * MILLISECOND;
-/** In the recordings each read follows a write of its own period, by this at most. */
+/** In the recordings, each read follows its period's write by at most this much. */
 const READ_AFTER_WRITE_US = 50 * MILLISECOND;
 
 /**
- * The probes of the recordings: three kinds of request through the balancer, and each API server
- * asked directly, a read and its readiness. When each begins is random, but that the write and the
- * read go nearly together: so did the recorder's, and it decides which of them the balancer sends
- * to which server.
+ * The probes used in the recordings: a write, a get and a list through the load balancer, plus a
+ * get and /readyz on each API server. Offsets are random, except that the get closely follows the
+ * write, as it did in the recorder. That affects which server the load balancer picks for each.
  */
 export function makeProbes(balancer: string, servers: readonly string[], random: Random): Probe[] {
   const get = { method: 'GET', path: CONFIG_MAP } as const;

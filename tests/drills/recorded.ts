@@ -5,14 +5,14 @@ import type { Row } from './rows.ts';
 
 /** One run of the recorder with real binaries. */
 export interface Recording {
-  /** Shape: `stacked run1` */
+  /** For example, `stacked run1`. */
   readonly name: string;
   readonly windowUs: number;
   readonly summaries: Summaries;
 }
 
 interface WrittenProbe extends Omit<ProbeSummary, 'kinds'> {
-  /** What was said, cut off after 200 characters, and how often. */
+  /** Each error message, truncated to 200 characters, and its count. */
   readonly errors: readonly (readonly [string, number])[];
 }
 
@@ -28,7 +28,6 @@ const written = JSON.parse(readFileSync(file, 'utf8')) as Readonly<
   Record<string, Readonly<Record<string, WrittenRun>>>
 >;
 
-/** The recordings that a row is held against, the first one first. */
 export function recordingsOf(row: Row): readonly Recording[] {
   return row.recordings.flatMap((key) =>
     Object.entries(written[key]!).map(([run, { probes, window_s }]) => ({
@@ -52,8 +51,8 @@ const pythonErrors: Readonly<Record<string, string>> = {
 };
 
 /**
- * How a request failed, as `probe.ts` says it. Errors: undefined for one that did not fail but was
- * under way when the recorder stopped counting
+ * Converts a recorded error to the wording of `probe.ts`. Returns undefined for a request that was
+ * still in flight when the recording ended.
  */
 function describe(text: string): string | undefined {
   const [, status, rest = ''] = /^(-?\d+) ([^]*)$/.exec(text)!;

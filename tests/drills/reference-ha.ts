@@ -1,13 +1,11 @@
 /*
- * The topologies that the drill matrix was recorded on: three machines of etcd, kube-apiserver and
- * kube-controller-manager behind HAProxy, and a workstation, which the probes run on. *Stacked*, an
- * API server knows the member beside it; *external*, it knows all three.
+ * The topologies that the drills were recorded on: three nodes running etcd, kube-apiserver and
+ * kube-controller-manager behind HAProxy, and a workstation for the probes. In the stacked setup,
+ * each API server uses only its local etcd member. In the external setup, it uses all three.
  *
- * The components are plain units that nobody restarts: no kubelet, no static pods, `Restart=no`.
- * What is killed stays dead until the drill starts it again. It stands here and not among the labs'
- * topologies because no page ever opens it.
- *
- * What it leaves out: the scheduler, which takes no part in what the probes see.
+ * The components are plain systemd units with `Restart=no`, not static pods, so a killed one stays
+ * down until the drill restarts it. There is no scheduler, since it doesn't affect the probes. No
+ * page uses this topology, so it isn't with those of the labs.
  */
 import { apiserverPrograms } from '../../labs/cluster/apiserver/apiserver.ts';
 import { haproxyPrograms } from '../../labs/cluster/balancer/index.ts';
@@ -27,7 +25,7 @@ import {
 
 export const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
 
-/** What runs on each of the three, in the order in which it is started. */
+/** The components on each node, in start order. */
 export const components = ['etcd', 'kube-apiserver', 'kube-controller-manager'] as const;
 
 export type Component = (typeof components)[number];
@@ -37,10 +35,9 @@ export const referenceHa: TopologySpec = { ...stackedTopology(3, 0), name: 'refe
 /** The machines that the recordings call 0, 1 and 2. */
 export const nodes: readonly MachineSpec[] = machinesOf(referenceHa, 'control-plane');
 
-/** What differs between the clusters of the recordings. */
 export interface Setup {
   readonly etcd: 'stacked' | 'external';
-  /** `option redispatch`: another server is tried where one does not answer. */
+  /** HAProxy's `option redispatch`: retry a failed connection on another server. */
   readonly hasRedispatch?: boolean;
 }
 

@@ -1,26 +1,25 @@
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Setup } from './reference-ha.ts';
 
-/** One row of the matrix: what happens, and which recordings it is held against. */
+/** One row of the drill matrix: a failure scenario, and the recordings to compare it with. */
 export interface Row {
-  /** As the matrix calls it. */
   readonly name: string;
-  /** The recordings that this row is compared with, by their keys. */
+  /** Keys in recorded.json. */
   readonly recordings: readonly string[];
-  /** The cluster that is simulated; where a row is of both kinds, the stacked one. */
+  /** The cluster to simulate. Rows that cover both topologies use the stacked one. */
   readonly setup: Setup;
-  /** What is struck. `etcdLeader` is the node, 0 to 2, whose member leads. */
+  /** The faults to inject, given the index (0 to 2) of the etcd leader's node. */
   readonly strikes: (etcdLeader: number) => readonly Strike[];
-  /** How long it lasts; to the end of the window where left out. Units: microseconds */
+  /** How long the fault lasts. Defaults to the whole window. */
   readonly lastsUs?: number;
 }
 
-/** Something done to a unit of a node, 0 to 2, or of the balancer's machine. */
+/** An action on a systemd unit of a node (0 to 2) or of the load balancer. */
 export interface Strike {
   readonly on: number | 'lb';
   readonly unit: string;
   readonly how: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'start';
-  /** How long after the one before. Units: microseconds */
+  /** The delay after the previous action. */
   readonly afterUs?: number;
 }
 
@@ -35,7 +34,6 @@ const killNodes = (...on: number[]): Strike[] =>
     ['kube-apiserver', 'etcd', 'kube-controller-manager'].map((unit) => kill(node, unit)),
   );
 
-/** The nodes whose members follow. */
 const followers = (leader: number): [number, number] => [(leader + 1) % 3, (leader + 2) % 3];
 
 export const rows: readonly Row[] = [
@@ -52,7 +50,7 @@ export const rows: readonly Row[] = [
     strikes: (leader) => killMembers(leader),
   },
   {
-    // In both recordings the node's member had been restarted just before, and so was no leader.
+    // In both recordings, the node's etcd member had just restarted, so it was a follower.
     name: 'stacked: a whole node',
     recordings: ['stacked/node-1of3'],
     setup: stacked,
@@ -77,7 +75,7 @@ export const rows: readonly Row[] = [
     strikes: (leader) => killMembers(leader),
   },
   {
-    // Its member led: writes of that moment failed after 7 s.
+    // The recorded node ran the etcd leader: writes in flight failed after 7 s.
     name: 'external: an apiserver and a member',
     recordings: ['external/node-1of3'],
     setup: external,
@@ -90,7 +88,7 @@ export const rows: readonly Row[] = [
     strikes: (leader) => killMembers(...followers(leader)),
   },
   {
-    // The recorder gave the balancer another configuration first, and counted from there.
+    // The recording's clock starts when the load balancer was restarted with this configuration.
     name: 'external: 1 apiserver, redispatch',
     recordings: ['external/apiserver-1of3-redispatch'],
     setup: { ...external, hasRedispatch: true },
@@ -145,7 +143,6 @@ export const rows: readonly Row[] = [
   },
 ];
 
-/** Finds a row by a part of its name. */
 export function findRows(part: string | undefined): readonly Row[] {
   return part === undefined ? rows : rows.filter(({ name }) => name.includes(part));
 }

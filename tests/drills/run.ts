@@ -1,10 +1,10 @@
 /*
- * Runs the drill matrix and prints it, recorded and simulated side by side:
+ * Runs the drill matrix and prints the recorded and simulated results side by side:
  *
  *     node tests/drills/run.ts [ROW] [--seeds N]
  *
- * ROW is a part of a row's name. It ends with 1 where a recorded number is missed that misses.ts
- * does not explain.
+ * ROW is part of a row's name. Exits with status 1 if a recorded value is outside the simulated
+ * range and misses.ts doesn't explain it.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -42,7 +42,7 @@ const seconds = (performance.now() - started) / 1_000;
 process.stdout.write(`${jobs.length} drills in ${seconds.toFixed(0)} s\n`);
 process.exitCode = isMissed ? 1 : 0;
 
-/** Shares the jobs among as many threads as there are processors. */
+/** Runs the jobs on one worker thread per CPU. */
 async function runAll(all: readonly Job[]): Promise<{ row: string; summaries: Summaries }[]> {
   const waiting = [...all];
   const done: Done[] = [];

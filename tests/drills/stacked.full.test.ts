@@ -1,7 +1,7 @@
-/* What a stacked cluster does when a member, or a machine, is gone: rows of the drill matrix. */
+/* Failure drills for stacked etcd: losing a member, a node or quorum. */
 import { testRow } from './check-row.ts';
 
-/** A write that was under way in the member that was killed. */
+/** The error for a write that the killed member was handling. */
 const underWay = '500 rpc error: code = Unavailable desc = error reading from server: EOF';
 const leaderLost = [
   '500 etcdserver: request timed out',

@@ -4,13 +4,12 @@ import { reasonFor } from './misses.ts';
 import type { Recording } from './recorded.ts';
 import type { Row } from './rows.ts';
 
-/** A row as text, and whether it has a miss that nobody has explained. */
 export interface FormattedRow {
   readonly text: string;
   readonly hasUnexplained: boolean;
 }
 
-/** Prints a row: each measure with what was recorded, p5, median and p95, and hit or miss. */
+/** Formats a row: each measure's recorded values, simulated p5, median and p95, and verdict. */
 export function formatRow(
   row: Row,
   recordings: readonly Recording[],

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { allImportsOf, dist, listFiles } from '../../scripts/site/built-site.mjs';
 
 /*
- * Safari runs a worker's own file again when another file imports from it, and a second lab starts
- * in the same worker. So the built site may import none, neither at once nor later.
+ * Safari re-evaluates a worker's entry file when another file imports it, which starts a second lab
+ * in the same worker. So no built script may import an entry file, statically or dynamically.
  */
 const scripts = listFiles(dist).filter((path) => path.endsWith('.js'));
 

@@ -4,7 +4,7 @@ import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts'
 import { programFile, TerminalProcess } from '../browser/webcontainer/terminal-process.ts';
 import { makeTestFolder } from './test-folder.ts';
 
-/** The program of the WebContainer host, on a terminal of the worst kind. */
+/** Runs the WebContainer host's program on a worst-case terminal. See `TerminalProcess`. */
 export class ContainerProgram {
   /** Its working directory, to which it mirrors the workstation's files. */
   readonly folder: string;

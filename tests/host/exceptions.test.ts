@@ -10,7 +10,7 @@ const fail = (): never => {
   throw new TypeError('nothing was there');
 };
 
-/** A command that ends in a bug, and an etcd that does so once, two seconds after its start. */
+/** Plants a command that throws, and an etcd that throws once, two seconds after it starts. */
 function plant(): ReadonlyMap<string, Program> {
   let isSound = false;
   return new Map<string, Program>([

@@ -12,7 +12,7 @@ async function open(): Promise<LabDesk> {
   return desk;
 }
 
-/** What the picture shows a moment after the last of these faults. */
+/** Injects the faults, and returns the scene shortly afterwards. */
 async function after(...faults: readonly Fault[]): Promise<Scene> {
   const desk = await open();
   for (const fault of faults) desk.send({ type: 'fault', fault });

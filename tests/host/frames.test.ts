@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeFrame, FrameDecoder } from '../../labs/host/protocol/frames.ts';
 
-/** What one terminal makes of two programs' words: echo, CR LF, and cuts at any place. */
+/** Converts LF to CR LF and splits the text at the given byte offsets, as a terminal might. */
 function asTerminal(text: string, cuts: readonly number[]): string[] {
   const bytes = new TextEncoder().encode(text.replaceAll('\n', '\r\n'));
   const places = [...cuts, bytes.length].map((cut) => cut % (bytes.length + 1));

@@ -4,10 +4,10 @@ import type { LabReply, LabRequest, Recording } from '../../labs/host/protocol/p
 
 type Reply<T extends LabReply['type']> = Extract<LabReply, { type: T }>;
 
-/** A lab behind its protocol, on a clock that passes only when it is told to. */
+/** A test harness that drives a lab through its protocol, on a fake wall clock. */
 export class LabDesk {
   readonly replies: LabReply[] = [];
-  /** Is called after each reply. */
+  /** Called after each reply. */
   hear: () => void = () => undefined;
   readonly #server: LabServer;
   #nowMs = 0;
@@ -38,7 +38,7 @@ export class LabDesk {
     this.#server.receive(request);
   }
 
-  /** Lets the clock on the wall go on. */
+  /** Advances the wall clock, running timers as they fall due. */
   pass(ms: number): void {
     const endMs = this.#nowMs + ms;
     for (;;) {
@@ -52,7 +52,7 @@ export class LabDesk {
     this.#nowMs = endMs;
   }
 
-  /** Lets the clock on the wall go on while nothing runs: a laptop with its lid closed. */
+  /** Advances the wall clock without running timers, like a suspended laptop. */
   sleep(ms: number): void {
     this.#nowMs += ms;
   }

@@ -1,6 +1,3 @@
-/*
- * A lab in an address: it says the same where it is opened, and what cannot be read is named.
- */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
@@ -31,7 +28,7 @@ const record: LabRecord = {
 const packedOf = async (lab = record): Promise<string> =>
   readMark(await writeLink(PAGE, 'quorum', lab))!;
 
-/** A text as a link of ours would have packed it. */
+/** Compresses and encodes text the way `writeLink` does. */
 async function pack(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   return Buffer.from(await new Response(stream).arrayBuffer()).toString('base64url');

@@ -8,7 +8,7 @@ import { LabDesk } from './lab-desk.ts';
 
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
 
-/** A lab that has seen some life, time running. */
+/** A running lab that has had a command and a fault. */
 async function livedIn(lesson = 'quorum'): Promise<LabDesk> {
   const desk = new LabDesk();
   await desk.open({ lesson });
@@ -19,7 +19,7 @@ async function livedIn(lesson = 'quorum'): Promise<LabDesk> {
   return desk;
 }
 
-/** Another lab that goes on where the first one is, which goes on meanwhile. */
+/** Opens a paused second lab and replays the first one's record into it. */
 async function follow(first: LabDesk, lesson = 'quorum'): Promise<LabDesk> {
   const second = new LabDesk();
   await second.open({ lesson, speed: 0 });
@@ -27,7 +27,7 @@ async function follow(first: LabDesk, lesson = 'quorum'): Promise<LabDesk> {
   return second;
 }
 
-/** A lab in the middle of a moment: there is more to do before its clock moves. */
+/** A session that is stopped between two kernel steps with the same timestamp. */
 async function betweenTwoSteps(): Promise<Session> {
   const session = await openSession({ lesson: findLesson('quorum')! });
   const { kernel } = session.cluster;
@@ -42,7 +42,7 @@ describe('a lab that moves to another host', () => {
     const first = await livedIn();
     const second = await follow(first);
     const known = first.recording().record.length;
-    // Nothing moves there while time stands still, not by a step.
+    // A paused lab must not take a single kernel step.
     second.pass(5_000);
     first.pass(61);
     first.send(type('etcdctl put b 2\r'));

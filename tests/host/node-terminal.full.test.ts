@@ -5,7 +5,7 @@ import { readPromptCommand } from '../../labs/host/node/prompt.ts';
 
 const PATIENCE_MS = 50_000;
 
-/** A lab in a process of its own, with its standard input a pipe. */
+/** A lab in a child process, with piped stdin. */
 class TerminalLab {
   readonly #process: ChildProcessWithoutNullStreams;
   readonly code: Promise<number | null>;
@@ -17,7 +17,7 @@ class TerminalLab {
     this.code = new Promise((resolve) => this.#process.on('exit', resolve));
   }
 
-  /** Types, and waits until the answer is there. */
+  /** Types `text` and waits for output that matches `answer`. */
   async type(text: string, answer: RegExp): Promise<void> {
     this.#text = '';
     this.#process.stdin.write(text);

@@ -1,4 +1,4 @@
-/* Time in the lab follows the clock on the wall, and does not run after it. */
+/* A lab's clock follows the wall clock, but doesn't catch up after a gap. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LabDesk } from './lab-desk.ts';
 
@@ -13,7 +13,7 @@ beforeEach(async () => {
 
 const clock = () => desk.all('clock').at(-1)!.clock;
 
-/** How far the lab came while the wall's clock did this. Units: milliseconds of virtual time */
+/** The virtual milliseconds that pass during `act`. */
 function during(act: () => void): number {
   const before = clock().nowUs;
   act();
@@ -107,7 +107,7 @@ it('passes quickly while a solution sleeps, and then as before', async () => {
   desk.send({ type: 'solve', step: 'unnoticed' });
   desk.pass(30_000);
   expect(desk.output()).toContain('sleep 300');
-  // Its last line has ended.
+  // The solution's last command has finished.
   expect(desk.recording().solving.step).toBeUndefined();
   expect(during(() => desk.pass(1_000))).toBeLessThan(1_100);
 });

@@ -1,6 +1,6 @@
 /*
- * What a browser keeps of a lab: read by every later release, never overwritten where it cannot be
- * read, and given up with a sentence.
+ * Saving a lab in the browser. Every later release must read the saved data, unreadable data is
+ * never overwritten, and the reader gets a message when saving stops.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import * as fc from 'fast-check';
@@ -17,11 +17,11 @@ import { LabDesk } from './lab-desk.ts';
 
 const KEY = 'quorate:record:quorum';
 
-/** A browser's storage, with as much room as it is given. Units: characters */
+/** A fake localStorage with a quota of `room` characters. */
 class Storage {
   readonly texts = new Map<string, string>();
   room = Number.MAX_SAFE_INTEGER;
-  /** How much was written since this was last set to 0. */
+  /** Characters written since a test last reset this. */
   written = 0;
 
   getItem(key: string): string | null {
@@ -49,7 +49,7 @@ function typed(atUs: number, text: string): RecordedInput {
   return { atUs, input: { type: 'type', terminal: 'workstation', text }, isAtPrompt: true };
 }
 
-/** What a lab tells of inputs that are new. */
+/** The reply in which a lab reports new inputs. */
 function recorded(since: number, ...record: RecordedInput[]): LabReply {
   const endUs = record.at(-1)!.atUs;
   const solving = { lines: [] } as never;
@@ -192,7 +192,7 @@ describe('what a browser keeps of a lab', () => {
   });
 });
 
-/** Puts back what a browser had stored under an earlier release. */
+/** Loads a sample of what an earlier release stored. */
 function restore(file: string): void {
   const texts = JSON.parse(readFileSync(`tests/host/stored/${file}`, 'utf8')) as object;
   for (const [key, text] of Object.entries(texts)) storage.setItem(key, text as string);

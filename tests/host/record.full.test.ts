@@ -1,6 +1,6 @@
 /*
- * What a reader did, played again: in the same build to the same trace, however it was typed; and
- * in another build, where everything takes longer, without a lost command.
+ * Replaying a reader's inputs. The same build must give the same trace, however the input was
+ * typed. A build with different timing must not lose any command.
  */
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../labs/cluster/kernel/index.ts';
@@ -13,7 +13,7 @@ import { findLesson, lessons } from '../../labs/lessons/index.ts';
 const ALL = Number.MAX_SAFE_INTEGER;
 const quorum = findLesson('quorum')!;
 
-/** Types as people do: key by key, with time between. */
+/** Types one key at a time, with human-like delays. */
 function type(session: Session, keys: string, random = new Random(keys)): void {
   for (const text of keys) {
     session.input({ type: 'type', terminal: 'workstation', text });
@@ -25,7 +25,7 @@ function pass(session: Session, us: number): void {
   session.advance(session.nowUs + us, ALL);
 }
 
-/** The texts that were typed, input by input. */
+/** The text of each recorded input, or its type if it has no text. */
 function texts(session: Session): string[] {
   return session.record.map(({ input }) => (input.type === 'type' ? input.text : input.type));
 }
@@ -98,7 +98,7 @@ describe('a record', () => {
 
   it('replays where the screen was full but for the line that came next', async () => {
     const session = await openSession({ lesson: quorum });
-    // 1,047,395 characters: a screen rests after 1,048,576.
+    // Prints 1,047,395 characters. A terminal blocks at 1,048,576 unread ones.
     type(session, 'seq 1 165500\r');
     pass(session, 3_000_000);
     const text = `etcdctl put a ${'1'.repeat(1_500)}`;

@@ -7,7 +7,7 @@ import { ServerHost } from './server-host.ts';
 
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
 
-/** A lab behind a relay, as a page holds it. */
+/** A lab behind a relay, as a page sets it up. */
 class Page {
   readonly here = new ServerHost();
   readonly there = new ServerHost();
@@ -26,7 +26,7 @@ class Page {
     await this.see('done');
   }
 
-  /** Waits for a text on the workstation's terminal that was not there before. */
+  /** Waits for `text` to appear in new output on the workstation's terminal. */
   async see(text: string): Promise<void> {
     const from = this.#seen;
     await vi.waitFor(() => expect(this.screen.slice(from)).toContain(text), { timeout: 20_000 });

@@ -6,7 +6,7 @@ describe("what a phone's keyboard writes", () => {
     ['', 'd', 'd'],
     ['date', 'date ', ' '],
     ['date', 'dat', '\x7f'],
-    // The keyboard has put another word in the place of the one that was typed.
+    // Autocorrect replaced the word.
     ['kubectl gte', 'kubectl get', '\x7f\x7fet'],
     ['a 😀', 'a ', '\x7f'],
     ['ls', 'ls\n', '\r'],

@@ -17,7 +17,7 @@ const deployment =
   'MgoKABAAGFAiACoAQgBqAHIAgAEAiAEAkAEAogEAGgAyAEIASgBSAFgAYABoAIIBAIoBAJoBAMIBACICCgAoADgAGgwI' +
   'ABAAGAAgACgAOAAaACIA';
 
-/** What kubectl sends for two connections through `port-forward`, each of which asks for a page. */
+/** What kubectl sends for two `port-forward` connections, each with an HTTP GET. */
 const forwarding =
   'gAMAAQAAAEMAAAABAAAAAAAAePnjxqfCYmBgYAans5Ki1MRcaFHCmlpUlF8EKZaLShgYGJgsDBgYGDiLIJGYmcLAwMBoAA' +
   'AAAP//AAAAAQEAAACAAwABAAAAGAAAAAMAAAAAAADCqhVUCiUS0gkAAAD//wAAAAMAAABPR0VUIC8gSFRUUC8xLjENCkhv' +

@@ -8,7 +8,7 @@ import { parts } from '../../labs/host/parts.ts';
 import type { LabRequest } from '../../labs/host/protocol/protocol.ts';
 import { ApiHost } from '../../labs/host/serve/index.ts';
 
-/** A cluster's address, and who one is there. */
+/** A server's address and CA, with optional client credentials. */
 type Access = Pick<Required<RequestOptions>, 'host' | 'port' | 'ca'> & {
   readonly cert?: string;
   readonly key?: string;
@@ -27,7 +27,7 @@ interface Kubeconfig {
   }[];
 }
 
-/** A lab whose API is served on this machine, for tests that come as clients. */
+/** A lab that serves its API on a local port, for tests that act as real clients. */
 export class ServedLab {
   readonly file = join(mkdtempSync(join(tmpdir(), 'served-')), 'kubeconfig');
   readonly #server: LabServer;
@@ -65,7 +65,7 @@ export class ServedLab {
     this.#host.close();
   }
 
-  /** Shape: `user` is left out for somebody who shows no certificate */
+  /** Omit `user` to connect without a client certificate. */
   accessTo(cluster: string, user?: string): Access {
     const config = JSON.parse(readFileSync(this.file, 'utf8')) as Kubeconfig;
     const decode = (data: string): string => Buffer.from(data, 'base64').toString();
@@ -84,7 +84,7 @@ export class ServedLab {
   }
 }
 
-/** Asks for a page. Errors: rejects where there is no connection, or no answer in time */
+/** Sends an HTTPS request. Rejects on a connection error or a timeout. */
 export function fetchPage(
   access: Access,
   path: string,
@@ -104,10 +104,10 @@ export function fetchPage(
   });
 }
 
-/** How a WebSocket's server says goodbye: code 1000. */
+/** A WebSocket close frame with code 1000. */
 const GOODBYE = Buffer.from([0x88, 2, 3, 0xe8]);
 
-/** Begins a conversation over a WebSocket, and reads what the server says until it closes. */
+/** Opens a WebSocket and collects each channel's output until the server closes it. */
 export function listen(access: Access, path: string): Promise<Map<number, string>> {
   const headers = {
     Connection: 'Upgrade',
@@ -133,7 +133,7 @@ export function listen(access: Access, path: string): Promise<Map<number, string
   });
 }
 
-/** What came on each channel. Shape: a server's frames, none over 64 kB. Source: RFC 6455 */
+/** Parses a server's WebSocket frames (RFC 6455, up to 64 kB each) into text per channel. */
 function readMessages(bytes: Buffer): Map<number, string> {
   const said = new Map<number, string>();
   for (let at = 0; at < bytes.length;) {

@@ -2,11 +2,11 @@ import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { parts } from '../../labs/host/parts.ts';
 import type { LabHost, LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
 
-/** A host whose labs run right here, and can be spoiled. */
+/** A host that runs labs in this process, and lets a test tamper with their replies. */
 export class ServerHost {
-  /** The labs that run. */
+  /** The number of open labs. */
   running = 0;
-  /** Changes what a lab answers; undefined swallows it. */
+  /** Rewrites a reply, or drops it by returning undefined. */
   spoil: (reply: LabReply) => LabReply | undefined = (reply) => reply;
   readonly asked: LabRequest[] = [];
   #receive: ((reply: LabReply) => void) | undefined;
@@ -18,7 +18,7 @@ export class ServerHost {
     const later = (run: () => void, ms: number): void => void setTimeout(run, ms);
     const pass = (reply: LabReply): void => {
       const spoilt = isOpen ? this.spoil(structuredClone(reply)) : undefined;
-      // Later, as over any wire.
+      // Deliver asynchronously, like a real transport.
       if (spoilt) setTimeout(() => isOpen && receive(spoilt));
     };
     const server = new LabServer({ now: () => performance.now(), later }, pass, parts);
@@ -35,7 +35,7 @@ export class ServerHost {
     };
   };
 
-  /** The latest lab is gone, as the machine below it. */
+  /** Reports a crash of the latest lab, as if its host had died. */
   crash(): void {
     this.#receive?.({ type: 'crash', message: 'no power' });
   }

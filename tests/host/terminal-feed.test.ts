@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { TerminalFeed } from '../../src/lab/terminal-feed.ts';
 
-/** A screen that draws at once, and the writes that it got. */
+/** Attaches a screen that draws synchronously, and returns a live list of its writes. */
 function drawn(feed: TerminalFeed): string[] {
   const writes: string[] = [];
   feed.attach((text, done) => {

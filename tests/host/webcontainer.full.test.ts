@@ -13,7 +13,7 @@ async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {
   return program;
 }
 
-/** One lab for each kind of cluster: what they replay is the same program. */
+/** One lab per profile, since labs with the same profile run the same code. */
 const ofEachProfile = [
   ...new Map(lessons.map((lesson) => [lesson.topology.profile, lesson])).values(),
 ];

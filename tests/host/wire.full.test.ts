@@ -1,11 +1,11 @@
-/* What a reader sees of the messages between the parts of a cluster. */
+/* The request log: the messages between cluster components, as the reader sees them. */
 import { beforeAll, expect, test } from 'vitest';
 import type { LabRequest, WireRow } from '../../labs/host/protocol/protocol.ts';
 import { LabDesk } from './lab-desk.ts';
 
 const create = 'kubectl create deployment web --image=nginx';
 
-/** The wire's code comes when somebody first looks. */
+/** The request log's code is loaded on demand, so preload it. */
 beforeAll(() => import('../../labs/host/reporter/wire-report.ts'));
 const loaded = () => new Promise((resolve) => setTimeout(resolve, 5));
 
@@ -60,7 +60,7 @@ test('the wire shows what a command has caused, and leaves no trace', async () =
   run(blind, create);
   expect(desk.recording().traceHash).toBe(blind.recording().traceHash);
 
-  // Who looks only now sees it, too.
+  // A log that is opened afterwards shows the same requests.
   blind.send({ type: 'wire', look: 'shown', hasRaft: false });
   await loaded();
   blind.pass(1_000);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { kubernetesLessons } from '../../labs/lessons/about-kubernetes.ts';
 import { lessons } from '../../labs/lessons/index.ts';
 
-/** The sources that come with a worker at once; what it imports later is not among them. */
+/** The source files in a worker's initial download, excluding dynamic imports. */
 async function sourcesOf(worker: string): Promise<readonly string[]> {
   const { metafile } = await build({
     entryPoints: [`labs/host/worker/${worker}.ts`],

@@ -13,13 +13,13 @@ import { peerUrlOf } from './member-unit.ts';
 
 const PATIENCE_US = 2 * SECOND;
 const PAUSE_US = SECOND / 5;
-/** Between two members at most. */
+/** The longest pause between two member replacements. */
 const THINKING_US = 6 * SECOND;
 
 /**
- * Replaces members, one after the other: takes one out of the cluster, wipes its disk, and adds it
- * anew, now and then as a learner that is promoted later. It goes by what the cluster says, asks
- * again where it has heard nothing, and goes on whatever the faults.
+ * Replaces members one at a time while faults are injected: removes a member, wipes its disk and
+ * adds it back, sometimes as a learner that is promoted later. Each step is based on the current
+ * member list and retried until it takes effect.
  */
 export function administratorProgram(cluster: SimulatedCluster, untilUs: number): Program {
   return function* (process) {
@@ -58,7 +58,7 @@ function* replace(cluster: SimulatedCluster, process: Process, machine: Machine)
   yield* insist(cluster, process, function* (client, members, options) {
     const member = isThere(members);
     if (member === undefined || (member.name !== '' && !member.isLearner)) return true;
-    // Whom it asked for the members may have been behind: then it took its old id for its own.
+    // The member may have fetched a stale member list and adopted its old ID.
     const its = cluster.viewOf(machine)?.memberId;
     if (its !== undefined && its !== member.ID) cluster.wipe(machine, initialCluster);
     if (member.isLearner) yield* client.memberPromote({ ID: member.ID }, options);
@@ -67,7 +67,7 @@ function* replace(cluster: SimulatedCluster, process: Process, machine: Machine)
   cluster.replacing = undefined;
 }
 
-/** Looks who belongs to the cluster and does one step, until the step says that all is done. */
+/** Lists the members and runs `step`, repeating until `step` returns true. */
 function* insist(
   { endpoints }: SimulatedCluster,
   process: Process,

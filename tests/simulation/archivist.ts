@@ -3,36 +3,35 @@ import { EtcdClient, etcdError } from '../../labs/cluster/client/etcd/index.ts';
 import { RpcError } from '../../labs/cluster/net/grpc/grpc.ts';
 import type { Change } from './history.ts';
 
-/** What somebody was told who asked how a key stood at a revision of the past. */
+/** The result of reading a key at a past revision. */
 export interface Lookup {
   readonly key: string;
   readonly revision: number;
-  /** Undefined where there was no value yet, or where it is compacted. */
+  /** Undefined if the key didn't exist yet or the revision is compacted. */
   readonly value: string | undefined;
   readonly isCompacted: boolean;
-  /** The newest revision up to which a compaction had been asked for when the answer came. */
+  /** The highest compaction revision requested by the time the response arrived. */
   readonly compactRevision: number;
 }
 
-/** What the archivist keeps. */
 export interface Archive {
-  /** What the witness has been told: nothing else is ever thrown away. */
+  /** The changes that the watch has delivered. Only these are ever compacted. */
   readonly told: readonly Change[];
   readonly lookups: Lookup[];
-  /** The newest revision up to which a compaction was asked for, answered or not. */
+  /** The highest compaction revision requested, whether or not the request succeeded. */
   compactRevision: number;
 }
 
 const PAUSE_US = SECOND;
 const PATIENCE_US = SECOND;
-/** One in so many is a compaction, the others are looks into the past. */
+/** One request in this many is a compaction. The rest are reads at past revisions. */
 const COMPACTIONS = 4;
-/** How much of the past is kept, in revisions, at most. */
+/** The most revisions that a compaction leaves in place. */
 const KEPT_MAX = 20;
-/** How far behind the last compaction it looks now and then. */
+/** How many revisions before the last compaction a read may ask for. */
 const BEHIND = 3;
 
-/** Throws the past away, bit by bit, and looks things up in what is left of it. */
+/** Periodically compacts the store and reads keys at past revisions. */
 export function archivistProgram(
   endpoints: readonly string[],
   keys: readonly string[],

@@ -2,15 +2,15 @@ import { SECOND, type Program } from '../../labs/cluster/kernel/index.ts';
 import type { Machine } from '../../labs/cluster/machine/index.ts';
 import { EtcdClient } from '../../labs/cluster/client/etcd/index.ts';
 
-/** More than fits in one message with anything else, so that it travels alone. Units: bytes. */
+/** In bytes. Large enough that Raft sends the entry in a message of its own. */
 const BIG = 600_000;
 
-/** True once the big value is in a machine's files, be it on the disk or not. */
+/** Whether the big value has been written to the machine's files, synced or not. */
 export function hasBig(machine: Machine): boolean {
   return machine.disk.used > BIG;
 }
 
-/** Writes the big value at one member, and does not care what comes of it. */
+/** Writes the big value through one member and ignores the result. */
 export function writeBig(endpoint: string): Program {
   return function* (process) {
     const client = new EtcdClient(process, { endpoints: [endpoint] });

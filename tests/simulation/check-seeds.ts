@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { formatFailure } from './failure.ts';
 import { simulate } from './simulation.ts';
 
-/** Both sizes together: 300 seeds in `npm run test:full`, 4,000 in `npm run test:deep`. */
+/** The total for both cluster sizes. `npm run test:deep` sets DEEP. */
 const SEEDS = process.env['DEEP'] === '1' ? 4_000 : 300;
 const SEEDS_PER_TEST = 20;
 
-/** Makes tests of all seeds of one size of cluster, for one worker of the test runner. */
+/** Declares the tests for one cluster size, so that each size can run in its own Vitest worker. */
 export function testSeeds(members: 3 | 5): void {
   // Odd seeds have five members, even ones three: see simulation.ts.
   const first = members === 3 ? 2 : 1;

@@ -1,6 +1,6 @@
 /*
- * The checkers of what clients see, on histories written by hand: `a put x=1` at 0–10 and so on.
- * The planted bugs show themselves in the members' logs first, so these rules are tried here.
+ * Tests the client-history checkers on small, fixed histories. The planted bugs don't cover them,
+ * because the log checkers catch those bugs first.
  */
 import { expect, test } from 'vitest';
 import { checkAcknowledgedWrites } from './checkers/acknowledged-writes.ts';
@@ -14,7 +14,8 @@ import type { SimulatedCluster } from './cluster.ts';
 import type { Change, History, Operation } from './history.ts';
 
 /**
- * `put x=1 @2 0-10`, `get x=1 @2 11-12`; `-?` for no answer; `@3/2` for revision 3, written at 2.
+ * Parses `a put x=1 @2 0-10`: client, operation, key and value, revision, start and end time. An
+ * end of `?` means no response, and `@3/2` is a read at revision 3 of a value written at 2.
  */
 function read(line: string): Operation {
   const match = /^(\w+) (put|get|stale) (\w)=(\w*)(?: @(\d+)(?:\/(\d+))?)? (\d+)-(\d+|\?)$/.exec(

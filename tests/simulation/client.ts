@@ -13,23 +13,23 @@ export interface ClientOptions {
   readonly name: string;
   readonly endpoints: readonly string[];
   readonly keys: readonly string[];
-  /** When to ask for nothing more. */
+  /** When to stop sending requests. */
   readonly untilUs: number;
   readonly record: Operation[];
 }
 
-/** How long a client waits for one answer, and how long it thinks in between at most. */
+/** The request timeout, and the longest pause between requests. */
 const PATIENCE_US = 1.5 * SECOND;
 const THINKING_US = 100_000;
 
-/** One part in so many: puts, linearizable gets, serializable gets. */
+/** Of every 10 requests, 5 are puts, 4 are linearizable gets and 1 is a serializable get. */
 const PUTS = 5;
 const GETS = 4;
 const ALL = 10;
 
 /**
- * A client of the cluster: puts and gets on few keys, one after another, each value written once.
- * It connects anew after an error, as somebody who loses patience does.
+ * Sends sequential puts and gets for a few keys, and reconnects after an error. Every value it
+ * writes is unique.
  */
 export function clientProgram(options: ClientOptions): Program {
   return function* (process) {
@@ -50,7 +50,7 @@ export function clientProgram(options: ClientOptions): Program {
 
 function connect(process: Process, { endpoints }: ClientOptions): EtcdClient {
   const { random } = process;
-  // Half of the time to one member alone: a client that goes round would soon find a good one.
+  // Use a single member half the time. With all endpoints, the client soon finds a healthy one.
   const some = random.chance(0.5) ? [random.pick(endpoints)] : endpoints;
   return new EtcdClient(process, { endpoints: some });
 }
@@ -72,7 +72,7 @@ function draw(process: Process, { name, keys }: ClientOptions, number: number): 
   };
 }
 
-/** Asks, and notes the answer. Shape: true where there was one. */
+/** Sends the request and records the response in `operation`. Returns false on an error. */
 export function* perform(
   client: EtcdClient,
   operation: Operation,

@@ -13,7 +13,7 @@ const UNIT = 'etcd.service';
 const UNIT_FOLDER = '/etc/systemd/system';
 const WANTS = `${UNIT_FOLDER}/multi-user.target.wants`;
 
-/** How far a clock may be off, of those that are. */
+/** The maximum clock drift, in runs that have drift. */
 const CLOCK_SKEW_PERCENT = 15;
 
 /** A healthy disk's fsync. */
@@ -27,25 +27,23 @@ export interface ClusterOptions {
 }
 
 /**
- * The cluster under test: members on machines of their own, run by systemd as in the labs, and
- * machines for the clients.
- *
- * Differs from a lab: no shells, no ssh
+ * The etcd cluster under test: one machine per member, with etcd run by systemd as in the labs,
+ * plus client machines. Unlike a lab, it has no shells or ssh.
  */
 export class SimulatedCluster {
   readonly kernel: Kernel;
   readonly members: readonly Machine[];
   readonly clients: readonly Machine[];
-  /** Members that were told to stop, by process: what they do then is their own wish. */
+  /** Processes that were stopped on purpose, so checkers don't count them as healthy. */
   readonly leaving = new WeakSet<Process>();
-  /** The member that an administrator takes out and puts back now. */
+  /** The member that is currently being replaced. */
   replacing: Machine | undefined;
   readonly #specs: readonly MemberSpec[];
 
   constructor({ seed, members, clients, etcd }: ClusterOptions) {
     this.kernel = new Kernel(seed);
     const random = this.kernel.random.fork('clocks');
-    // Half of the clusters have clocks that agree.
+    // Half of all runs have no clock drift.
     const skew = random.chance(0.5) ? 0 : CLOCK_SKEW_PERCENT;
     const drawRate = (): number => 1 + random.int(-skew, skew + 1) / 100;
     const specs = memberSpecs(members, drawRate);
@@ -77,7 +75,6 @@ export class SimulatedCluster {
     return this.kernel.nowUs;
   }
 
-  /** Shape: `http://etcd-1:2379`, in the members' order */
   get endpoints(): string[] {
     return this.members.map(({ name }) => `http://${name}:2379`);
   }
@@ -86,18 +83,16 @@ export class SimulatedCluster {
     return this.members.find((machine) => machine.name === name)!;
   }
 
-  /** Runs a program on a client's machine. */
   spawn(machine: Machine, name: string, program: Program): Process {
     const streams = [new NullStream(), new NullStream(), new NullStream()];
     return machine.spawn({ program, argv: [name], streams });
   }
 
-  /** The member's process; undefined where it does not run. */
   processOf(machine: Machine): Process | undefined {
     return machine.isOn ? machine.systemd.find(UNIT)?.mainProcess : undefined;
   }
 
-  /** What a member shows of itself, frozen or not; undefined where it does not run. */
+  /** The member's current state, even if it's frozen. Undefined if it isn't running. */
   viewOf(machine: Machine): EtcdView | undefined {
     return this.processOf(machine)?.view?.() as EtcdView | undefined;
   }
@@ -120,7 +115,7 @@ export class SimulatedCluster {
     if (machine.isOn) machine.systemd.kill(UNIT, signal);
   }
 
-  /** Starts a member that does not run or is on its way out; `restart` stops it before, too. */
+  /** Starts a member that is stopped or shutting down. `restart` also restarts a running one. */
   start(machine: Machine, kind: 'start' | 'restart' = 'start'): void {
     const process = this.processOf(machine);
     if (process !== undefined && kind === 'restart') this.leaving.add(process);
@@ -132,7 +127,7 @@ export class SimulatedCluster {
     return this.#specs.find((spec) => spec.name === name)!;
   }
 
-  /** Takes away all that a member has on its disk, and has it join a cluster that is there. */
+  /** Deletes a member's data directory and restarts it to join the existing cluster. */
   wipe(machine: Machine, initialCluster: string): void {
     const process = this.processOf(machine);
     if (process !== undefined) this.leaving.add(process);
@@ -140,14 +135,14 @@ export class SimulatedCluster {
     machine.files.removeAll('/var/lib/etcd');
     const unit = memberUnit(this.specOf(machine), initialCluster, 'existing');
     machine.files.write(`${UNIT_FOLDER}/${UNIT}`, unit);
-    // A power loss in a run must not bring back what an administrator has done away with.
+    // Sync, so that a later power loss can't bring the deleted files back.
     machine.disk.syncAll();
     if (!machine.isOn) return;
     machine.systemd.reload();
     machine.systemd.request('restart', UNIT);
   }
 
-  /** Puts everything back in order: power, processes, links, disks. */
+  /** Ends all faults: restores power, processes, links and disks. */
   heal(): void {
     const machines = [...this.members, ...this.clients];
     const { network } = this.kernel;

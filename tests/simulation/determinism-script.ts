@@ -1,12 +1,12 @@
 import type { Input, RecordedInput } from '../../labs/host/protocol/protocol.ts';
 
-/** An input, and how long after the last one it comes. Units: microseconds of virtual time. */
+/** An input, and its delay after the previous one in virtual time. */
 export interface ScriptedInput {
   readonly afterUs: number;
   readonly input: Input;
 }
 
-/** The lesson and the seed that the script is written for. Any will do. */
+/** Any seed works. */
 export const scriptLesson = 'quorum';
 export const scriptSeed = 'determinism';
 
@@ -14,10 +14,9 @@ export const scriptSeed = 'determinism';
 export const scriptRestUs = 12_000_000;
 
 /**
- * A reader's evening, pressed into half a minute: commands that are typed ahead, interrupted and
- * edited, machines that lose power, cables that are cut, windows that change their size. It is
- * made to use as much of the engine as it can: whoever runs it twice, in any host, must see the
- * same trace.
+ * Half a minute of reader activity that exercises as much of the engine as possible: type-ahead,
+ * interrupted and edited commands, power losses, partitions and terminal resizes. Every run, on any
+ * host, must produce the same trace.
  */
 export const determinismScript: readonly ScriptedInput[] = [
   typed(0, 'etcdctl endpoint status --cluster -w table\r'),
@@ -26,7 +25,7 @@ export const determinismScript: readonly ScriptedInput[] = [
   typed(250_000, 'etcdctl put k4 four; echo done | tee log | wc -c\r'),
   resized(3, 100, 30),
   typed(700_000, 'seq 1 2000 | sort -n | tail -3; sleep 1; date\r'),
-  // Typed while the last line still runs, with a mistake that is taken back.
+  // Typed while the previous line is still running, with a typo and a backspace.
   typed(333_333, 'ls /etcx\u007f; history | tail -2\r'),
   typed(1_500_000, 'ssh etcd-1 systemctl status etcd\r'),
   fault(900_000, { kind: 'kill', machine: 'etcd-2', unit: 'etcd', signal: 'SIGKILL' }),
@@ -38,7 +37,7 @@ export const determinismScript: readonly ScriptedInput[] = [
   typed(5_000, 'etcdctl endpoint health --cluster\r'),
   fault(1_100_000, { kind: 'kill', machine: 'etcd-1', unit: 'etcd', signal: 'SIGSTOP' }),
   typed(50_000, 'etcdctl put k6 six\r'),
-  // ^C, while two of three are away.
+  // Ctrl-C, while two of the three members are down.
   typed(1_700_000, '\u0003'),
   resized(20_000, 80, 24),
   fault(900_000, { kind: 'kill', machine: 'etcd-1', unit: 'etcd', signal: 'SIGCONT' }),
@@ -64,14 +63,14 @@ function fault(afterUs: number, what: Extract<Input, { type: 'fault' }>['fault']
   return { afterUs, input: { type: 'fault', fault: what } };
 }
 
-/** What plays a script: a session, or something that stands for one on the other side of a wire. */
+/** A session, or a proxy for a remote one. */
 export interface ScriptPlayer {
   readonly nowUs: number;
   readonly record: readonly RecordedInput[];
   input(input: Input): void;
 }
 
-/** Plays the script; `advanceTo` lets time pass in whatever slices it likes. */
+/** Plays the script. `advanceTo` may advance the clock in slices of any size. */
 export function playScript(player: ScriptPlayer, advanceTo: (atUs: number) => void): void {
   for (const { afterUs, input } of determinismScript) {
     advanceTo(player.nowUs + afterUs);

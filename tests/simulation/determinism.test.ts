@@ -1,6 +1,7 @@
 /*
- * Same seed and same inputs, same trace: twice, in slices of any size, with somebody looking on,
- * and played again from the record. tests/browser compares Node with a browser.
+ * The same seed and inputs must give the same trace: when run twice, in time slices of any size,
+ * while being observed, and when replayed from the record. tests/browser compares Node with a
+ * browser.
  */
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../labs/cluster/kernel/index.ts';
@@ -28,7 +29,7 @@ function playAtOnce(session: Session): Session {
   return session;
 }
 
-/** In slices at random: now a few steps, now many, now a moment, now a second. */
+/** Plays the script in slices with random durations and step limits. */
 function playInSlices(session: Session, random: Random, look: (session: Session) => void): Session {
   playScript(session, (atUs) => {
     for (;;) {

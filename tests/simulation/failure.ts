@@ -3,7 +3,6 @@ import type { Violation } from './violation.ts';
 
 const LINES = 40;
 
-/** What a report needs of a run. */
 interface Failed {
   readonly seed: string;
   readonly violation: Violation | undefined;
@@ -12,11 +11,10 @@ interface Failed {
 }
 
 /**
- * What went wrong, for whoever has to find out why: the seed, the moment, the rule, and what
- * happened just before.
+ * Formats a failed run: the seed, the time, the violated invariant and the last trace events. In
+ * the trace, `→` is sent, `⇥` is dropped, `⇨` is a role change, and members are `name@term`.
  *
- * Shape:   `→` sent, `⇥` dropped, `⇨` a change of role, `name@term`; `runner` is the program that
- *          runs a seed again
+ * @param runner The script that reruns a seed.
  */
 export function formatFailure(
   { seed, violation, trace }: Failed,

@@ -2,18 +2,17 @@ import { LAN, MILLISECOND, type Link } from '../../labs/cluster/kernel/index.ts'
 import type { Machine } from '../../labs/cluster/machine/index.ts';
 import { DISK_SYNC_US, type SimulatedCluster } from './cluster.ts';
 
-/** What can go wrong, as a value: a schedule of faults is a list of these. */
 export type Fault =
-  /** kill −9; systemd starts it again after a second. */
+  /** SIGKILL. systemd restarts the member after a second. */
   | { readonly kind: 'kill'; readonly members: readonly string[] }
   /** `systemctl restart`: SIGTERM, then a start. */
   | { readonly kind: 'restart'; readonly members: readonly string[] }
-  /** SIGTERM, and nobody starts it until the fault ends. */
+  /** SIGTERM. The member stays down until the fault ends. */
   | { readonly kind: 'terminate'; readonly members: readonly string[] }
   | { readonly kind: 'power'; readonly members: readonly string[] }
   | { readonly kind: 'freeze'; readonly members: readonly string[] }
   | { readonly kind: 'disk'; readonly members: readonly string[]; readonly syncMs: number }
-  /** From each of the first to each of the second, one way. */
+  /** Changes the one-way links from every machine in `from` to every machine in `to`. */
   | {
       readonly kind: 'link';
       readonly from: readonly string[];
@@ -21,7 +20,6 @@ export type Fault =
       readonly change: Partial<Link>;
     };
 
-/** Makes it happen now. */
 export function beginFault(cluster: SimulatedCluster, fault: Fault): void {
   if (fault.kind === 'link') {
     setLinks(cluster, fault, fault.change);
@@ -30,7 +28,7 @@ export function beginFault(cluster: SimulatedCluster, fault: Fault): void {
   for (const name of fault.members) strike(cluster, cluster.member(name), fault);
 }
 
-/** Ends what lasts. A fault that another one has overtaken may end early: that is a fault, too. */
+/** Undoes a fault. This may also end an overlapping fault early, which is fine. */
 export function endFault(cluster: SimulatedCluster, fault: Fault): void {
   if (fault.kind === 'link') {
     setLinks(cluster, fault, LAN);
@@ -82,7 +80,6 @@ function setLinks(
   }
 }
 
-/** A fault as a report names it. */
 export function formatFault(fault: Fault): string {
   if (fault.kind !== 'link') {
     const how = fault.kind === 'disk' ? ` ${fault.syncMs} ms` : '';

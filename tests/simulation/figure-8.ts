@@ -6,20 +6,20 @@ import { cut, everywhere, others } from './cables.ts';
 import { beginFault, endFault } from './fault.ts';
 import { until, type Plan } from './plan.ts';
 
-/** One way. So slow that there is time to cut a cable while a message is on its way. */
+/** One-way latency, high enough to cut a link while a message is in flight. */
 const LATENCY_US = 20 * MILLISECOND;
 const PATIENCE_US = 10 * SECOND;
 
 /**
- * Figure 8 of the Raft paper, played by cables and power buttons on five machines:
+ * Reproduces Figure 8 of the Raft paper on five machines, using partitions and power losses:
  *
- *     first   leads, writes X on its own disk alone, and loses power
- *     second  is elected, writes its own entry at the same place, alone, and loses power
- *     first   is back and leads again: X comes to a majority, but nothing of the new term does
- *     second  is back, and may be elected, because its last entry is of a later term than X
+ *     first   leads, writes X to its own disk only, and loses power
+ *     second  is elected, writes another entry at that index to its own disk, and loses power
+ *     first   leads again and replicates X to a majority, but no entry of its new term
+ *     second  returns and can be elected, because its last entry has a later term than X
  *
- * So X may be on a majority and still be replaced. A leader that counts X as committed at the third
- * line (bug `commit-old-term`) has promised what the fourth takes away.
+ * So X can be on a majority and still be overwritten. A leader that commits X in the third step
+ * (bug `commit-old-term`) loses a committed entry in the fourth.
  */
 export function* figure8(cluster: SimulatedCluster): Plan {
   yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, PATIENCE_US);
@@ -37,7 +37,7 @@ export function* figure8(cluster: SimulatedCluster): Plan {
   const second = yield* electInSilence(cluster);
   yield 30 * MILLISECOND;
   second.powerOff();
-  // From here on three are up, and all three are needed.
+  // From here on only three members are up, so a quorum needs all of them.
   const [third, fourth, fifth] = others(cluster, first).filter((machine) => machine !== second);
   fifth!.powerOff();
   beginFault(cluster, everywhere(cluster, { isCut: false }));
@@ -45,7 +45,7 @@ export function* figure8(cluster: SimulatedCluster): Plan {
   const hasX = (): boolean => hasBig(third!) && hasBig(fourth!);
   yield* until(cluster, 'X on a majority', hasX, PATIENCE_US);
   beginFault(cluster, cut([first], [third!, fourth!]));
-  // The answers still arrive: now the first member knows of a majority.
+  // The acknowledgements still arrive, so the first member learns that a majority has X.
   yield 100 * MILLISECOND;
   first.powerOff();
 
@@ -56,13 +56,13 @@ export function* figure8(cluster: SimulatedCluster): Plan {
   endFault(cluster, everywhere(cluster, {}));
 }
 
-/** Lets somebody be elected of whom nobody hears anything any more after its question for votes. */
+/** Elects a leader whose outgoing links are cut right after it sends its vote requests. */
 function* electInSilence(cluster: SimulatedCluster): Generator<number, Machine> {
   const candidate = (): Machine | undefined =>
     cluster.members.find((machine) => cluster.viewOf(machine)?.role === 'candidate');
   yield* until(cluster, 'a candidate', () => candidate() !== undefined, PATIENCE_US);
   const second = candidate()!;
-  // It asks for votes once its own is on its disk; the questions are on their way by then.
+  // The candidate syncs its own vote first. After this wait, its vote requests are in flight.
   yield LATENCY_US / 2;
   beginFault(cluster, cut([second], others(cluster, second)));
   const isElected = (): boolean => cluster.viewOf(second)?.role === 'leader';

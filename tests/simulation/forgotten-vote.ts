@@ -4,15 +4,15 @@ import type { SimulatedCluster } from './cluster.ts';
 import { beginFault, endFault } from './fault.ts';
 import { until, type Plan } from './plan.ts';
 
-/** One way. So slow that there is time to cut a cable while a message is on its way. */
+/** One-way latency, high enough to cut a link while a message is in flight. */
 const LATENCY_US = 20 * MILLISECOND;
 const PATIENCE_US = 10 * SECOND;
 
 /**
- * The leader of three loses power. One of the others is elected with the vote of the third, and cut
- * off before the third has heard anything of the new leader. The third loses power. The old leader
- * is back before it, knows nothing of the new term, and asks for a vote in it: the third has given
- * its own away, and must still know when it is back.
+ * Tests that a vote survives a restart. The leader of three loses power. A second member wins the
+ * third member's vote and is partitioned before it sends anything as leader. The third loses power
+ * too. The old leader returns first and campaigns for the same term, so the third must remember
+ * that it has already voted.
  */
 export function* forgottenVote(cluster: SimulatedCluster): Plan {
   yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, PATIENCE_US);

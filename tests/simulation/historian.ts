@@ -3,13 +3,12 @@ import { EtcdClient, Watch } from '../../labs/cluster/client/etcd/index.ts';
 import { perform } from './client.ts';
 import type { Change, Operation } from './history.ts';
 
-/** What the historian has found out so far. */
+/** The history that `historianProgram` has read back so far. */
 export interface Recollection {
-  /** Changes, oldest first: at the beginning those that the cluster has been told to forget. */
+  /** Oldest first. Starts out with the changes that have been compacted. */
   changes: Change[];
-  /** Up to where it has been told to. */
   readonly compactRevision: number;
-  /** Whom it asks now. */
+  /** The endpoint that is currently being tried. */
   waitsFor?: string;
   isComplete: boolean;
 }
@@ -18,8 +17,8 @@ const PATIENCE_US = 3 * SECOND;
 const PAUSE_US = SECOND / 5;
 
 /**
- * Comes when all is over: writes through every member, until it works, and then has the last one
- * tell every change that it has not been told to forget, by a watch from the first of them on.
+ * Runs after the faults have ended. Writes through each member, retrying until it succeeds, then
+ * reads every uncompacted change from the last member with a watch.
  */
 export function historianProgram(
   endpoints: readonly string[],

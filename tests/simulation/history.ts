@@ -1,44 +1,41 @@
 import type { Lookup } from './archivist.ts';
 import type { KeptLease } from './lease-keeper.ts';
 
-/** What one client asked for, and what it was told. Units: microseconds of virtual time. */
+/** A client request and its response. Times are virtual. */
 export interface Operation {
   readonly client: string;
   readonly kind: 'put' | 'get';
-  /** A get that any member may answer from what it has. */
+  /** Any member may answer a serializable get from its local state. */
   readonly isSerializable: boolean;
   readonly key: string;
   readonly startUs: number;
-  /**
-   * For a put what it writes, unique in its run; for a get what it read, undefined for no value.
-   */
+  /** For a put, the value written, unique in the run. For a get, the value read, if any. */
   value: string | undefined;
-  /** When the answer came; undefined where none did, and then a put may have happened or not. */
+  /** Undefined if there was no response, in which case a put may or may not have been applied. */
   endUs: number | undefined;
-  /** The revision of the store that the answer names: for a put, its own. */
+  /** The revision in the response header. For a put, that is the revision it created. */
   revision: number;
   /** For a get that found a value: the revision that wrote it. */
   modRevision: number;
 }
 
-/** A change as the cluster itself remembers it, read back when all is over. */
+/** A write in the cluster's history, read back at the end of the run. */
 export interface Change {
   readonly revision: number;
   readonly key: string;
   readonly value: string;
 }
 
-/** All that the clients saw, in the order in which they asked, and what the cluster remembers. */
+/** What the clients observed, in request order, and the cluster's final history. */
 export interface History {
   readonly operations: readonly Operation[];
   readonly changes: readonly Change[];
   readonly leases: readonly KeptLease[];
-  /** What a watch told in the course of the run. */
+  /** The events that a watch delivered during the run. */
   readonly told: readonly Change[];
   readonly lookups: readonly Lookup[];
 }
 
-/** An operation as a report names it. */
 export function formatOperation(operation: Operation): string {
   const { client, kind, isSerializable, key, value, revision, startUs, endUs } = operation;
   const what = kind === 'put' ? `put ${key}=${value}` : `get ${key} → ${value ?? 'nothing'}`;

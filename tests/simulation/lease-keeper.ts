@@ -13,19 +13,18 @@ import {
 } from '../../labs/cluster/client/etcd/index.ts';
 import { RpcError } from '../../labs/cluster/net/grpc/grpc.ts';
 
-/** Something that a holder was told, and the term of the member that told it. */
+/** The time of a lease request or response, and the term of the member that answered. */
 interface Told {
   readonly atUs: number;
   readonly term: number;
 }
 
-/** A lease, and what its holder was told. */
 export interface KeptLease {
   readonly id: string;
   readonly ttlUs: number;
-  /** Each renewal that was answered, at the moment at which it had been asked for. */
+  /** Successful renewals, timed by when the request was sent. */
   readonly renewals: Told[];
-  /** That it is gone, at the moment of the answer. */
+  /** The response that reported the lease as expired, timed by its arrival. */
   gone: Told | undefined;
 }
 
@@ -33,7 +32,7 @@ const TTL_SECONDS = 4;
 const PAUSE_US = SECOND / 2;
 const PATIENCE_US = SECOND;
 
-/** Holds a lease for as long as it can, then another one, and notes what it is told. */
+/** Keeps a lease alive, gets a new one whenever it expires, and records every response. */
 export function leaseKeeperProgram(
   endpoints: readonly string[],
   untilUs: number,

@@ -1,12 +1,10 @@
-/** One member to build. */
 export interface MemberSpec {
   readonly name: string;
   readonly address: string;
-  /** How its clock goes: at 1.1 it counts 1.1 s in each second. */
+  /** At 1.1, the member's clock runs 10 % fast. */
   readonly clockRate: number;
 }
 
-/** Shape: `drawRate` gives one member's clock rate */
 export function memberSpecs(count: number, drawRate: () => number): MemberSpec[] {
   return Array.from({ length: count }, (_, index) => ({
     name: `etcd-${index + 1}`,
@@ -15,7 +13,7 @@ export function memberSpecs(count: number, drawRate: () => number): MemberSpec[]
   }));
 }
 
-/** `name=url,name=url`, for a new cluster of these. */
+/** The value of `--initial-cluster`. */
 export function initialClusterOf(members: readonly MemberSpec[]): string {
   return members.map((member) => `${member.name}=${peerUrlOf(member)}`).join(',');
 }
@@ -25,12 +23,12 @@ export function peerUrlOf({ address }: MemberSpec): string {
 }
 
 /**
- * The unit file of a member, with the flags that it has in the labs. A clock that goes too fast or
- * too slow shows in the length of its ticks: nothing else of Raft looks at a clock.
+ * A member's systemd unit, with the flags used in the labs. Clock drift is modelled by changing the
+ * tick length, since ticks are Raft's only use of time.
  *
- * Differs: a member that dies is started again after 1 s and not 5 s, and as often as it takes;
- *          snapshots come after few entries; nobody keeps an administrator from what may go wrong.
- *          So a run has more to show in less time
+ * To cover more cases in a short run, it differs from the labs: a crashed member restarts after 1 s
+ * instead of 5 s, with no start limit; snapshots are frequent; and the strict reconfiguration check
+ * is off.
  */
 export function memberUnit(
   spec: MemberSpec,

@@ -2,18 +2,17 @@ import { MILLISECOND, SECOND, type Random } from '../../labs/cluster/kernel/inde
 import type { SimulatedCluster } from './cluster.ts';
 import { beginFault, endFault, formatFault, type Fault } from './fault.ts';
 
-/** Between two faults at most, usually and sometimes: then there is calm enough to judge. */
+/** The longest gap between faults. `CALM_US` is used occasionally, so the cluster can settle. */
 const PAUSE_US = 1_200 * MILLISECOND;
 const CALM_US = 8 * SECOND;
-/** How long a fault lasts at least, usually, and sometimes. */
+/** A fault lasts from `SHORTEST_US` to `LONG_US`, or occasionally to `LONGEST_US`. */
 const SHORTEST_US = 50 * MILLISECOND;
 const LONG_US = 3 * SECOND;
 const LONGEST_US = 8 * SECOND;
 
 /**
- * The enemy: draws faults at random, several at a time, and ends each after a while. It stands
- * outside of the cluster and touches it only as an administrator, an electrician or a mouse in the
- * cables could.
+ * Injects random, overlapping faults and ends each one after a while. It only acts from outside the
+ * cluster, through signals, power, disks and the network.
  */
 export class Nemesis {
   readonly #cluster: SimulatedCluster;
@@ -27,12 +26,11 @@ export class Nemesis {
     this.#nextUs = cluster.nowUs;
   }
 
-  /** When it will do something next. */
   get nextAtUs(): number {
     return this.#ends.reduce((least, { atUs }) => Math.min(least, atUs), this.#nextUs);
   }
 
-  /** Does what is due. */
+  /** Ends the faults that have expired, and injects a new one if it's due. */
   act(): void {
     const { nowUs } = this.#cluster;
     const due = this.#ends.filter(({ atUs }) => atUs <= nowUs);
@@ -78,7 +76,7 @@ export class Nemesis {
     return this.#cluster.members.map(({ name }) => name);
   }
 
-  /** One member as a rule, the leader often; now and then several at the same moment, or all. */
+  /** Picks the members to hit: usually one, often the leader, sometimes several or all. */
   #some(): string[] {
     const random = this.#random;
     const lot = random.int(0, 10);
@@ -89,7 +87,7 @@ export class Nemesis {
     return [random.pick(this.#all())];
   }
 
-  /** Two camps that do not hear one another, or of which one does not hear the other. */
+  /** Splits the members into two groups, with a two-way or one-way partition. */
   #partition(): Fault[] {
     const random = this.#random;
     const here = this.#some();
@@ -101,7 +99,7 @@ export class Nemesis {
     return random.pick([[out, back], [out, back], [out], [back]]);
   }
 
-  /** One cable, one way or both. */
+  /** Cuts a single link, in one or both directions. */
   #cut(): Fault {
     const random = this.#random;
     const a = random.pick(this.#all());
@@ -110,7 +108,7 @@ export class Nemesis {
     return { kind: 'link', from: ends ?? [a], to: ends ?? [b], change: { isCut: true } };
   }
 
-  /** Links that are slow or lose packets, from and to some members or everywhere. */
+  /** Adds latency or packet loss to the links of some or all members. */
   #spoil(): Fault[] {
     const random = this.#random;
     const ms = random.pick([2, 10, 50, 150]);

@@ -1,15 +1,14 @@
 import { MILLISECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Enemy } from './simulation.ts';
 
-/** A plan does something, then yields how long it waits. Units: microseconds of virtual time. */
+/** A scripted fault scenario. It yields how long to wait, in microseconds of virtual time. */
 export type Plan = Generator<number, void>;
 
-/** What a plan is about: anything that has a clock. */
 interface Timed {
   readonly nowUs: number;
 }
 
-/** An enemy with a plan: for what chance would hardly ever find. */
+/** Injects faults from a script, for scenarios that random faults would almost never produce. */
 export function followPlan<C extends Timed>(make: (cluster: C) => Plan) {
   return (cluster: C): Enemy => {
     const plan = make(cluster);
@@ -27,7 +26,8 @@ export function followPlan<C extends Timed>(make: (cluster: C) => Plan) {
 }
 
 /**
- * Waits until something is so, looking every millisecond. Errors: throws where it does not come.
+ * Polls a condition every millisecond until it holds.
+ * @throws On timeout.
  */
 export function* until(
   cluster: Timed,

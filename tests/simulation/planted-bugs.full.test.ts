@@ -1,15 +1,13 @@
 /*
- * Who watches the checkers? Each rule of Raft that a member is told to break must turn the
- * simulation red, and the very same seed must be green where nothing is broken.
+ * Tests the checkers. Each bug planted in Raft must make the simulation fail, and the same seed
+ * must pass without the bug.
  */
 import { describe, expect, test } from 'vitest';
 import { formatFailure } from './failure.ts';
 import { plans, plantedBugs, type PlantedBug } from './planted-bugs.ts';
 import { simulate, type Outcome, type SimulationOptions } from './simulation.ts';
 
-/**
- * Where the known seeds fail to find a bug, because something else has changed: how far to look.
- */
+/** How many seeds to try if an unrelated change stops the known ones from finding a bug. */
 const SEARCH_MAX = 250;
 
 describe('a broken rule is noticed', () => {
@@ -27,7 +25,7 @@ describe('a broken rule is noticed', () => {
   }
 });
 
-/** The first seed that sees the bug break its rule: known ones first, then one after another. */
+/** Finds a run in which the bug violates its invariant, trying the known seeds first. */
 function search(planted: PlantedBug): Outcome | undefined {
   const rest = Array.from({ length: SEARCH_MAX }, (_, index) => index + 1);
   for (const seed of [...planted.seeds, ...rest]) {

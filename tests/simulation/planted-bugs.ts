@@ -9,7 +9,7 @@ import type { SimulationOptions } from './simulation.ts';
 import { unsyncedRestart } from './unsynced-restart.ts';
 import type { Rule } from './violation.ts';
 
-/** Runs with an enemy that has a plan, by its name. */
+/** Scripted fault scenarios, by name. */
 export const plans: Readonly<Record<string, Omit<SimulationOptions, 'seed'>>> = {
   'figure-8': {
     members: 5,
@@ -38,23 +38,25 @@ export const plans: Readonly<Record<string, Omit<SimulationOptions, 'seed'>>> = 
   },
 };
 
-/** A rule that members can be told to break, and how that comes to light. */
+/** A bug that can be enabled in the members, and how the simulation detects it. */
 export interface PlantedBug {
   readonly bug: Bug;
-  /** The enemy that finds it; undefined: the nemesis, at random. */
+  /** The scenario that triggers the bug, or undefined for random faults. */
   readonly plan: string | undefined;
-  /** Which rule it is then seen to break. */
+  /** The invariant that the bug violates. */
   readonly rule: Rule;
-  /** The first seeds that found it when this was written; a change of the engine may move them. */
+  /** Seeds known to trigger the bug. Changes to the engine may invalidate them. */
   readonly seeds: readonly number[];
 }
 
 /*
- * Of seeds 1 to 150, chance alone found: lose-leases 110 times, snapshot-without-state 73 times by
- * this rule, commit-minority and apply-before-commit 16, vote-twice 11, answer-before-fsync and
- * no-pre-vote-check 2 (there Raft itself notices, or the health of the leader), and of seeds 1 to
- * 250 read-without-quorum 2 times; of 5,000 it found forget-vote never, nor commit-old-term. With
- * its plan each of the rest is found by most seeds.
+ * How many seeds find each bug with random faults alone:
+ * - of 150: lose-leases 110, snapshot-without-state 73 (by the invariant below), commit-minority
+ *   and apply-before-commit 16, vote-twice 11, answer-before-fsync and no-pre-vote-check 2
+ * - of 250: read-without-quorum 2
+ * - of 5,000: forget-vote and commit-old-term 0
+ *
+ * A bug that has a scripted scenario is found by most seeds with that scenario.
  */
 const atRandom = undefined;
 export const plantedBugs: readonly PlantedBug[] = [

@@ -3,16 +3,13 @@ import type { SimulatedCluster } from './cluster.ts';
 import { beginFault, endFault, type Fault } from './fault.ts';
 import { until, type Plan } from './plan.ts';
 
-/**
- * Longer than any election timeout, shorter than the five seconds after which streams are given
- * up.
- */
+/** Longer than any election timeout, but shorter than the five-second peer stream timeout. */
 const AWAY_US = 3.5 * SECOND;
 
 /**
- * One follower is cut off and comes back; then it does not hear the leader, but all others; then
- * it is frozen. It wants an election each time, and nobody may grant it one: the others are well
- * (thesis §9.6).
+ * Disrupts one follower three ways in turn: isolates it, drops only the leader's messages to it,
+ * and freezes it. Each time it campaigns, and the others must refuse because their leader is
+ * healthy (Raft thesis §9.6).
  */
 export function* returningMember(cluster: SimulatedCluster): Plan {
   yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, 5 * SECOND);

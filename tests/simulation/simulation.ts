@@ -1,31 +1,27 @@
 /**
- * Simulation by seed: the whole etcd cluster, real members with their logs on simulated disks,
- * real peers and clients on a simulated network, and an enemy. Nothing here is mocked: it is the
- * code that the labs run.
+ * Deterministic simulation testing of etcd. Members and clients run the same code as in the labs,
+ * with no mocks, on simulated disks and a simulated network.
  *
  *     seed ─▶ cluster of 3 or 5 ◀── clients put and get
  *                  ▲     │
- *     faults ──────┘     └──▶ checkers look on from outside
+ *     faults ──────┘     └──▶ checkers
  *
- * A run starts a cluster, lets a nemesis break it for a while as the clients go on asking, heals
- * everything, and requires that the cluster serves again and remembers all that it has promised.
- * One seed decides everything, so a failure is a seed: `node tests/simulation/run.ts SEED` shows
- * it again.
+ * A run starts a cluster and injects faults while clients send requests. It then ends the faults
+ * and requires the cluster to recover with every acknowledged write. Clocks drift, and members take
+ * snapshots every few entries. The seed determines the whole run, so `node tests/simulation/run.ts
+ * SEED` reproduces a failure.
  *
- * `cluster.ts` builds the machines, `client.ts` asks, `nemesis.ts` draws faults (`fault.ts` says
- * which there are), `checkers/` holds one rule a file, `failure.ts` prints what went wrong. Some
- * faults are too contrived for chance: `figure-8.ts` and `returning-member.ts` are enemies with a
- * plan.
+ * - `cluster.ts` builds the machines, and `client.ts` sends requests.
+ * - `nemesis.ts` picks random faults from `fault.ts`.
+ * - `figure-8.ts` and `returning-member.ts` script scenarios that random faults rarely hit.
+ * - `administrator.ts` replaces members, and `lease-keeper.ts` holds a lease.
+ * - `witness.ts` watches all keys, and `archivist.ts` compacts and reads past revisions.
+ * - `checkers/` has one invariant per file, and `failure.ts` reports violations.
  *
- * An administrator replaces members meanwhile (`administrator.ts`), somebody holds a lease
- * (`lease-keeper.ts`), clocks go wrong, and members take snapshots after a few entries. A witness
- * watches (`witness.ts`), and an archivist compacts the store, and reads what is left of the past
- * (`archivist.ts`).
+ * Not covered: deletes, transactions, and full or corrupting disks.
  *
- * What it leaves out: deletes and transactions, disks that are full or lie.
- *
- * Source: the manner is TigerBeetle's simulator; the rules are those of the Raft paper, figure 3,
- *         and of etcd's KV API guarantees.
+ * The design follows TigerBeetle's simulator. The invariants come from Figure 3 of the Raft paper
+ * and from etcd's KV API guarantees.
  */
 import {
   MILLISECOND,
@@ -47,7 +43,7 @@ import { Nemesis } from './nemesis.ts';
 import type { Violation } from './violation.ts';
 import { witnessProgram } from './witness.ts';
 
-/** Who breaks the cluster: when it acts next, and what it does then. Stops at `Infinity`. */
+/** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
 export interface Enemy {
   readonly nextAtUs: number;
   act(): void;
@@ -56,41 +52,40 @@ export interface Enemy {
 export interface SimulationOptions {
   readonly seed: string;
   readonly bugs?: ReadonlySet<Bug>;
-  /** 3 or 5, at random, where left out. */
+  /** Defaults to 3 or 5, depending on the seed. */
   readonly members?: number;
   readonly enemy?: (cluster: SimulatedCluster) => Enemy;
-  /** True where nobody is to disturb the enemy's plan: the clients ask for nothing. */
+  /** Starts no clients, so that their requests can't interfere with a scripted scenario. */
   readonly isQuiet?: boolean;
-  /** How long the enemy and the clients have. Units: microseconds of virtual time. */
+  /** How long the faults and clients run, in virtual time. */
   readonly durationUs?: number;
 }
 
-/** How a run went. */
 export interface Outcome {
   readonly seed: string;
   readonly violation: Violation | undefined;
   readonly operations: readonly Operation[];
   readonly endedAtUs: number;
   readonly traceHash: string;
-  /** The latest events, up to the violation where there is one, oldest first. */
+  /** The last events before the violation or the end of the run, oldest first. */
   readonly trace: readonly TraceEvent[];
 }
 
 const DURATION_US = 20 * SECOND;
 /**
- * When clients and nemesis begin: there is a leader by then. Of five new members that start at once
- * each asks the four others for a second, whether it is known already.
+ * When the clients and faults start. There is a leader by then, even with five new members, each of
+ * which first spends a second per peer checking whether it's already bootstrapped.
  */
 const START_US = 8 * SECOND;
 const LOOK_US = 50 * MILLISECOND;
-/** After healing: how long until the cluster must have served somebody, and remember everything. */
+/** How long the cluster has to recover after the faults end. */
 const RECOVERY_US = 60 * SECOND;
-/** Between two looks: a quiet cluster takes about a hundred. */
+/** The limit on kernel steps per `LOOK_US`. An idle cluster takes about 100. */
 const STEPS_MAX = 200_000;
 const KEYS = ['a', 'b', 'c'];
 const CLIENTS = 4;
 
-/** Runs one seed to its end, or to the first rule that is broken. */
+/** Runs one seed, stopping at the first invariant violation. */
 export function simulate(options: SimulationOptions): Outcome {
   return new Simulation(options).run();
 }
@@ -104,7 +99,7 @@ class Simulation {
   readonly #told: Change[] = [];
   readonly #archive: Archive = { told: this.#told, lookups: [], compactRevision: 0 };
   #violation: Violation | undefined;
-  /** What led to it. */
+  /** The trace up to the violation. */
   #trace: readonly TraceEvent[] | undefined;
 
   constructor(options: SimulationOptions) {
@@ -165,7 +160,7 @@ class Simulation {
     }
   }
 
-  /** Puts everything back in order, and asks what is left of all that was promised. */
+  /** Ends all faults, waits for the cluster to recover, and runs the final checks. */
   #judge(clients: readonly Process[]): void {
     this.#cluster.heal();
     this.#awaitAll(clients);
@@ -173,7 +168,7 @@ class Simulation {
     if (history !== undefined) this.#conclude(history);
   }
 
-  /** Lets the clients have the answers to their last questions. */
+  /** Waits for the clients to finish their last requests. */
   #awaitAll(clients: readonly Process[]): void {
     const untilUs = this.#cluster.nowUs + RECOVERY_US;
     const busy = (): Process | undefined => clients.find(({ state }) => state !== 'exited');
@@ -185,7 +180,7 @@ class Simulation {
     }
   }
 
-  /** Has somebody without a past write to every member in turn, and read back all that happened. */
+  /** Starts a new client that writes through each member and then reads back the history. */
   #recover(): History | undefined {
     const cluster = this.#cluster;
     const { compactRevision, lookups } = this.#archive;
@@ -236,7 +231,6 @@ class Simulation {
   }
 }
 
-/** Seeds that end in a number alternate between three members and five. */
 function seedNumber(seed: string): number {
   return Number(/\d+$/.exec(seed)?.[0] ?? 0);
 }

@@ -7,10 +7,10 @@ import { until, type Plan } from './plan.ts';
 const SLOW_SYNC_MS = 3_000;
 
 /**
- * The followers' disks become slow, and somebody writes. Both followers are killed before what they
- * have written is safe, start again, and find it in their logs; then all machines lose power at
- * once, and the followers come back without the leader. What they acknowledged in between must be
- * on their disks, although it was another process that had written it.
+ * Slows the followers' disks and writes an entry. Both followers are killed before their fsync
+ * completes, restart, and find the entry in their logs. Then all members lose power and only the
+ * followers boot. Anything they acknowledged after restarting must be on disk, even though the
+ * previous process wrote it.
  */
 export function* unsyncedRestart(cluster: SimulatedCluster): Plan {
   yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, 5 * SECOND);

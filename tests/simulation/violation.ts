@@ -1,4 +1,4 @@
-/** What a cluster must keep, whatever happens to it. A failure names one of these. */
+/** The invariants that a cluster must hold under any faults. */
 export type Rule =
   | 'one leader per term'
   | 'logs agree up to commit'
@@ -30,7 +30,7 @@ export type Rule =
   | 'no program panics'
   | 'time goes on';
 
-/** A rule that was broken, and how it showed. Units: microseconds of virtual time. */
+/** A violated invariant, with the virtual time and the details. */
 export interface Violation {
   readonly rule: Rule;
   readonly atUs: number;

@@ -3,15 +3,15 @@ import type { Machine } from '../../labs/cluster/machine/index.ts';
 const FOLDER = '/var/lib/etcd/member/wal';
 
 /**
- * Reads a member's write-ahead log from its disk, as far as it has grown. It knows the format by
- * itself, and asks nothing of the member.
+ * Incrementally reads a member's write-ahead log from its disk. It has its own parser, so it
+ * doesn't depend on the code under test.
  */
 export class WalReader {
   readonly #machine: Machine;
   #path = '';
   #offset = 0;
   #bootCount = 0;
-  /** By index: the entry's term and data, as they stand in the file. */
+  /** The raw WAL line of each entry, by log index. */
   entries: string[] = [];
   commit = 0;
 
@@ -19,17 +19,17 @@ export class WalReader {
     this.#machine = machine;
   }
 
-  /** Takes in what is new. Shape: the lowest index at which something may have changed */
+  /** Reads any new records, and returns the lowest index that may have changed. */
   read(): number {
     const { disk, bootCount, files } = this.#machine;
-    // A snapshot begins a new file. What this reader knows of the old one it goes on knowing.
+    // A snapshot starts a new WAL file. The entries already read from the old one are kept.
     if (!disk.has(this.#path)) {
       this.#path = `${FOLDER}/${files.list(FOLDER)?.at(-1) ?? ''}`;
       this.#offset = 0;
     }
     const size = disk.size(this.#path);
     let fromIndex = Math.max(1, this.commit + 1);
-    // A loss of power may have taken the end away; then another end may have come in its place.
+    // A power loss may have truncated the file, and new records may have replaced its tail.
     if (bootCount !== this.#bootCount || size < this.#offset) {
       Object.assign(this, { entries: [], commit: 0 });
       this.#offset = 0;
@@ -47,7 +47,7 @@ export class WalReader {
     return fromIndex;
   }
 
-  /** A snapshot may replace what was not committed by entries that this log never had. */
+  /** Drops uncommitted entries, which a snapshot may replace with ones this log never had. */
   #keepCommitted(): void {
     this.entries.length = Math.min(this.entries.length, this.commit + 1);
   }

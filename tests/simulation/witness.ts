@@ -3,9 +3,8 @@ import { EtcdClient, Watch } from '../../labs/cluster/client/etcd/index.ts';
 import type { Change } from './history.ts';
 
 /**
- * Watches every key from the first revision on, while all the rest happens, and writes down what it
- * is told. It has no end of its own, and may fall behind: who has been lost without a word is not
- * missed by a client that only listens.
+ * Watches all keys from revision 1 and records the events. It never exits, and it may fall behind,
+ * because a client that only receives can't tell that its member has disappeared.
  */
 export function witnessProgram(endpoints: readonly string[], told: Change[]): Program {
   return function* (process) {

@@ -3,14 +3,14 @@ import { ApiLab } from '../../apiserver/harness.ts';
 import { median } from './median.ts';
 import { timeOf } from './reference.ts';
 
-/** Shape: 0, 1, 2, …, so that each request can have an object of its own */
+/** Takes a sequence number, so that each request can use a different object. */
 type Request = (number: number) => Parameters<RestClient['request']>;
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const REQUESTS = 200;
 const RUNS = 5;
 
-/** Those that the list answers with, and that the patches change. */
+/** How many ConfigMaps exist up front, for the lists and patches. */
 const OBJECTS = 100;
 
 const body = (name: string): object => ({ metadata: { name }, data: { color: 'blue' } });
@@ -29,8 +29,8 @@ const requests: Readonly<Record<'create' | 'patch' | 'list', Request>> = {
 };
 
 /**
- * Requests that one client gets answered in a real second, one after the other: through TLS,
- * authorization, admission and validation, to etcd and back.
+ * Sequential requests per real second from one client, through TLS, authorization, admission,
+ * validation and etcd.
  */
 export function requestsPerSecond(kind: keyof typeof requests): number {
   const lab = new ApiLab('bench').start();

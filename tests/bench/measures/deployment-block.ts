@@ -4,15 +4,13 @@ import type { HostClock } from '../../../labs/host/server/pacer.ts';
 import { countRunning, lesson, createCommand } from './deployment.ts';
 import { cpuMs, timeOf } from './reference.ts';
 
-/** Turns of the worker that all pods may take. */
+/** The limit on pacer turns for all pods to start. */
 const TURNS_MAX = 100_000;
 
 /**
- * The longest that a lab's worker hears nothing while a Deployment comes up: one turn of its pacer,
- * with the picture that it draws for the page. The worker's clock is the processor's time of this
- * thread, and leaps over every pause.
- *
- * Units:   milliseconds
+ * The longest time, in milliseconds, that a lab's worker is unresponsive while a Deployment starts:
+ * one pacer turn, including building the scene for the page. The worker's clock is this thread's
+ * CPU time, and skips all waits.
  */
 export async function deploymentBlock(replicas: number): Promise<number> {
   let pausedMs = 0;

@@ -8,38 +8,37 @@ import { heapUsed } from './heap.ts';
 import { timeOf } from './reference.ts';
 
 const WORKERS = 10;
-/** Virtual time that all pods may take. */
+/** The limit on virtual time for all pods to start. */
 const SECONDS_MAX = 120;
 
-/** A cluster with ten workers and a Deployment to come. */
 export const lesson: Lesson = { ...findLesson('wish')!, topology: stackedTopology(1, WORKERS) };
 
 export const createCommand = (replicas: number): string =>
   `kubectl create deployment shop --image=nginx --replicas=${replicas}`;
 
-/** How many pods run that a user created. */
+/** Counts the running pods that a user created. */
 export function countRunning({ machines }: Pick<Scene, 'machines'>): number {
   const userPods = machines.flatMap((machine) => machine.userPods ?? []);
   return userPods.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** Units: milliseconds, from creation until all replicas run */
+/** Milliseconds from creating the Deployment until all replicas run. */
 export async function deploymentTime(replicas: number): Promise<number> {
   return Math.round((await deploy(replicas)).tookMs);
 }
 
-/** Units: MB of heap, with all copies running, after a collection */
+/** Heap size in MB after garbage collection, with all replicas running. */
 export async function deploymentMemory(replicas: number): Promise<number> {
   const { session } = await deploy(replicas);
   const bytes = heapUsed();
-  // The cluster is in use until here, and so it is counted.
+  // Using the session here keeps it from being garbage-collected before the measurement.
   if (countRunning(session.takeScene()) !== replicas) throw new Error('pods have ended');
   return Math.round(bytes / 100_000) / 10;
 }
 
 /**
- * What a pod costs among many, for what it costs among few. The first run is not counted: it has
- * the code compiled.
+ * The ratio of time per pod with `many` replicas to time per pod with `few`. The first run only
+ * warms up the JIT.
  */
 export async function deploymentGrowth(few: number, many: number): Promise<number> {
   await deploy(few);

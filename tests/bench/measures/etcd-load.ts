@@ -10,8 +10,7 @@ const WRITES = 100;
 const KEYS = 100_000;
 
 /**
- * One member, a thousand watches of one key over the network, and a hundred writes of it: how many
- * events arrive in a real second.
+ * Watch events delivered per real second, with one member, 1,000 watches on one key and 100 writes.
  */
 export function watchFanOut(): number {
   const cluster = new TestCluster('fan-out', new Map(), 'hosts');
@@ -48,7 +47,7 @@ export function watchFanOut(): number {
   return Math.round(arrived / (tookMs / 1_000));
 }
 
-/** A store of 100,000 keys of ten characters with values of ten. Units: bytes of heap for a key */
+/** Heap bytes per key, in a store of 100,000 ten-character keys and values. */
 export function bytesPerKey(): number {
   const before = heapUsed();
   const store = new Store();

@@ -11,7 +11,7 @@ const RUNS = 5;
 const IDLE_S = 600;
 const HOUR_S = 3_600;
 
-/** A cluster on one machine, a few seconds after its election. */
+/** A cluster on a single machine, a few seconds after it elected a leader. */
 function elected(members: number): TestCluster {
   const names = Array.from({ length: members }, (_, at) => `etcd-${at}`);
   const cluster = new TestCluster('bench', new Map(), 'loopback', { names, peerPort: 24_801 });
@@ -21,7 +21,7 @@ function elected(members: number): TestCluster {
   return cluster;
 }
 
-/** Sixteen clients at the leader, two thousand writes: how many are agreed on in a real second. */
+/** Writes committed per real second, with 16 clients sending 2,000 writes to the leader. */
 export function proposalsPerSecond(members: number): number {
   const cluster = elected(members);
   const endpoints = [`http://127.0.0.1:${23_791 + cluster.members.indexOf(cluster.leader!)}`];
@@ -50,7 +50,7 @@ export function proposalsPerSecond(members: number): number {
   return Math.round(median(speeds));
 }
 
-/** What an hour in which nobody asks for anything costs. Units: milliseconds of real time */
+/** The real milliseconds that it takes to simulate one idle hour. */
 export function idleHourMs(members: number): number {
   const cluster = elected(members);
   const costs = Array.from(

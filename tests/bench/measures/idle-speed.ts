@@ -6,9 +6,7 @@ import { timeOf } from './reference.ts';
 const SPAN_S = 300;
 const RUNS = 7;
 
-/**
- * Idle virtual seconds for a real one, several times over in one lab in Node; the median counts.
- */
+/** Virtual seconds per real second for an idle lab in Node, as the median of several runs. */
 export async function idleSpeed(lesson: string): Promise<number> {
   const session = await openSession({ lesson: findLesson(lesson)! });
   const speeds = Array.from({ length: RUNS }, () => {

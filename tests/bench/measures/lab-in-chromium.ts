@@ -1,4 +1,4 @@
-// A chapter with its lab in a real browser, on the built site, for the figures that need one.
+// Opens a chapter's lab on the built site, for the benchmarks that need a real browser.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +10,7 @@ import { isolation } from '../../../scripts/site/isolation.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const PROMPT = 'root@workstation:~#';
-/** With a window Chromium loads a page of its own, whose work is not the lab's. */
+/** Chromium loads an internal page with each new window. Waiting keeps that out of the results. */
 const WINDOW_SETTLES_MS = 1_000;
 
 export interface Place {
@@ -18,7 +18,7 @@ export interface Place {
   readonly origin: string;
 }
 
-/** Serves the built site on a free port, starts Chromium, and ends both afterwards. */
+/** Serves the built site on a free port and runs Chromium while `measure` runs. */
 export async function withChromium<T>(measure: (place: Place) => Promise<T>): Promise<T> {
   const executablePath = ensureChromium();
   if (executablePath === undefined) throw new Error(howToInstall);
@@ -57,7 +57,7 @@ export async function newWindow({ browser }: Place): Promise<Page> {
   return page;
 }
 
-/** Opens a chapter, whose lab opens by itself, and waits for its prompt. */
+/** Opens a chapter and waits for its lab's prompt. */
 export async function openLab(place: Place, lesson: string): Promise<Page> {
   const page = await newWindow(place);
   await page.addInitScript(watchLab, PROMPT);
@@ -66,7 +66,7 @@ export async function openLab(place: Place, lesson: string): Promise<Page> {
   return page;
 }
 
-/** Talks to the worker that the lab runs in, as a debugger does. */
+/** Opens a DevTools protocol session on the lab's worker. */
 export async function attachToWorker(page: Page): Promise<CDPSession> {
   const session = await page.context().newCDPSession(page);
   const found = new Promise<string>((resolve) => {
@@ -80,7 +80,7 @@ export async function attachToWorker(page: Page): Promise<CDPSession> {
   return workerSession(session, await found);
 }
 
-/** The part of a session that the figures use, over a target inside another one. */
+/** A minimal session that only has `send`, and forwards commands to a child target. */
 function workerSession(session: CDPSession, sessionId: string): CDPSession {
   let last = 0;
   const send = (method: string, params: object = {}): Promise<unknown> => {
@@ -99,7 +99,7 @@ function workerSession(session: CDPSession, sessionId: string): CDPSession {
   return { send } as unknown as CDPSession;
 }
 
-/** In the page: notes when the lab begins to open and when its prompt stands there. */
+/** Runs in the page. Records when the lab starts opening and when its prompt appears. */
 function watchLab(prompt: string): void {
   const state = globalThis as { openedMs?: number; promptMs?: number };
   new MutationObserver((_, observer) => {

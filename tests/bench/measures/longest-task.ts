@@ -19,7 +19,7 @@ export async function longestTask(browser: Browser, page: Page, mark: string): P
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as {
     traceEvents: TraceEvent[];
   };
-  // Chromium has pages of its own, whose threads bear the same name: the mark says which is ours.
+  // Chromium's internal pages use the same thread names, so the mark identifies our thread.
   const start = traceEvents.find((event) => event.name === mark);
   if (start === undefined) throw new Error(`The trace has no mark named ${mark}.`);
   const tasks = traceEvents.filter(

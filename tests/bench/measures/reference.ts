@@ -1,23 +1,23 @@
 /*
- * Machines differ by a factor of two from day to day, and so does one machine when others work on
- * it. So what takes time is measured beside a fixed piece of work that uses no code of the project:
- * a figure says what it would be on the machine that the limits are made for.
+ * Timings vary by a factor of two between machines, and with the load on one machine. So each
+ * benchmark also times a fixed workload that uses no project code, and scales its result to the
+ * reference machine that the limits were set for.
  */
 import type { Page } from '@playwright/test';
 import { median } from './median.ts';
 
 /**
- * How long the work takes where one etcd member of commit 86c5ad0 agrees on 40,000 writes in a
- * second. Units: milliseconds
+ * The workload's duration on the reference machine, where one etcd member at commit 86c5ad0 commits
+ * 40,000 writes per second.
  */
 const REFERENCE_MS = 34;
 
-/** Before and after what is measured, each. */
+/** How often the workload runs before a measurement, and again after it. */
 const SAMPLES = 3;
 
 /**
- * How long something would take there. It counts the processor's time of this thread, which stands
- * while others run. Units: milliseconds
+ * How many milliseconds `run` would take on the reference machine. Uses this thread's CPU time, so
+ * time spent running other processes doesn't count.
  */
 export function timeOf(run: () => void): number {
   const samples = Array.from({ length: SAMPLES }, () => work(cpuMs));
@@ -28,13 +28,12 @@ export function timeOf(run: () => void): number {
   return (tookMs * REFERENCE_MS) / median(samples);
 }
 
-/** The time that the processor gave this thread. */
 export function cpuMs(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1_000;
 }
 
-/** How many times as long as there everything takes in a page of Chromium, at this moment. */
+/** How many times slower this Chromium page currently is than the reference machine. */
 export async function slownessOf(page: Page): Promise<number> {
   const samples: number[] = [];
   for (let sample = 0; sample < 2 * SAMPLES; sample++) samples.push(await page.evaluate(work));
@@ -42,10 +41,10 @@ export async function slownessOf(page: Page): Promise<number> {
 }
 
 /**
- * Plain computing of the kind that the labs do: a queue of events, generators that wait for them,
- * texts, maps, and objects that soon nobody needs. It stands alone, so that a page can run it.
+ * The reference workload, which resembles a lab: an event queue, generators, strings, maps and
+ * short-lived objects. It's self-contained so that it can run in a page.
  *
- * Units:   milliseconds, by `clock` or by that on the wall
+ * @returns Its duration in milliseconds, by `clock` or else by the wall clock.
  */
 function work(clock: (() => number) | void): number {
   const nowMs = clock ?? (() => performance.now());

@@ -1,6 +1,6 @@
 import { attachToWorker, openLab, withChromium } from './lab-in-chromium.ts';
 
-/** The heap of a lab's worker, ready and idle, after a collection. Units: MB. */
+/** The heap size in MB of an idle lab's worker, after garbage collection. */
 export function workerMemory(lesson: string): Promise<number> {
   return withChromium(async (place) => {
     const page = await openLab(place, lesson);

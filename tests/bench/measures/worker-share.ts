@@ -9,10 +9,7 @@ interface Profile {
   readonly timeDeltas: readonly number[];
 }
 
-/**
- * Samples a lab's worker at ×1 for twenty seconds: all that is not idle counts. Units: % of a
- * core.
- */
+/** The CPU use of a lab's worker in percent of a core, profiled for 20 seconds at 1× speed. */
 export function workerShare(lesson: string): Promise<number> {
   return withChromium(async (place) => {
     const page = await openLab(place, lesson);

@@ -3,7 +3,7 @@ import { expect, test as base } from '../fixtures.ts';
 import { LabPage } from '../lab-page.ts';
 import { Double, type Manner } from './double.ts';
 
-/** A double that every page of the test takes for the vendor; `manner` says how it behaves. */
+/** Points every page at a test double of the WebContainer service, which `manner` configures. */
 export const test = base.extend<{ manner: Manner; double: Double }>({
   manner: ['serves', { option: true }],
   double: async ({ manner, page }, use) => {
@@ -16,9 +16,8 @@ export const test = base.extend<{ manner: Manner; double: Double }>({
   },
 });
 
-/** A lab with its switch to a WebContainer. */
 export class ContainerPage extends LabPage {
-  /** In a menu, which is open only while it is needed. */
+  /** In the More menu, which is normally closed. */
   readonly switch = this.lab.getByRole('button', {
     name: 'Run in a WebContainer',
     includeHidden: true,
@@ -30,7 +29,7 @@ export class ContainerPage extends LabPage {
     await this.switch.click();
   }
 
-  /** Presses the switch, and agrees. */
+  /** Clicks the switch and confirms the dialog. */
   async ask(): Promise<void> {
     await this.press();
     await this.agree();
@@ -45,18 +44,18 @@ export class ContainerPage extends LabPage {
     await expect(this.switch).toHaveAttribute('aria-pressed', 'true');
   }
 
-  /** Firefox reports the end of a worker late. */
+  /** Polls, because Firefox is slow to report that a worker has terminated. */
   async expectNoWorker(): Promise<void> {
     await expect.poll(() => this.page.workers()).toHaveLength(0);
   }
 
-  /** The lab runs in the page, and says why it does. */
+  /** Expects the lab to run outside the WebContainer, and to show the reason. */
   async expectInPage(why: RegExp): Promise<void> {
     await expect(this.state).toContainText(why, { timeout: 30_000 });
     await expect(this.switch).toHaveAttribute('aria-pressed', 'false');
   }
 
-  /** Types a line on the workstation and waits for its end. */
+  /** Runs a command on the workstation and waits for it to finish. */
   async runHere(line: string): Promise<void> {
     await this.lab.getByRole('tab', { name: 'workstation' }).click();
     await this.terminal('workstation').focus();

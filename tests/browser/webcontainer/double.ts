@@ -1,9 +1,9 @@
 /*
- * A double of the remote side of @webcontainer/api: what the vendor serves at /headless, on
- * loopback. The page drives it with the real client. Files are a folder of this machine, and
- * processes are real ones, on a terminal of the worst kind (terminal-process.ts).
+ * A test double for the service behind @webcontainer/api, which StackBlitz serves at /headless. It
+ * listens on loopback, and the page drives it with the real client. Files go in a temporary folder,
+ * and processes are real ones on a worst-case terminal (terminal-process.ts).
  *
- * What it does not prove: that the vendor's runtime behaves the same.
+ * It can't show that StackBlitz's runtime behaves the same way.
  */
 import { mkdtempSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -14,10 +14,10 @@ import { fileURLToPath } from 'node:url';
 import { freePort } from '../../../scripts/testing/free-port.mjs';
 import { TerminalProcess } from './terminal-process.ts';
 
-/** How the vendor's host behaves: serves, answers 404 to this site, or drops every connection. */
+/** Whether the service works, returns 404 to this site, or drops every connection. */
 export type Manner = 'serves' | 'refuses' | 'drops';
 
-/** What an isolated page may embed. */
+/** The headers that let a cross-origin isolated page embed a response. */
 const isolation = {
   'cross-origin-embedder-policy': 'require-corp',
   'cross-origin-resource-policy': 'cross-origin',
@@ -34,13 +34,13 @@ interface Run {
   readonly args: readonly string[];
 }
 
-/** A tree of files as the client sends it. */
+/** A file tree in the client's wire format. */
 interface Tree {
   readonly d: Readonly<Record<string, Tree | { readonly f: { readonly c: string } }>>;
 }
 
 export class Double {
-  /** Set before the page boots: the command that runs in the place of the lab's program. */
+  /** Set before the page boots: a command to run instead of the lab's program. */
   instead: Run | undefined;
   /** Set before the page boots: the boot doesn't finish until this resolves. */
   bootDelay: Promise<void> | undefined;
@@ -48,7 +48,7 @@ export class Double {
   readonly #processes = new Map<number, { command: string; terminal: TerminalProcess }>();
   readonly #folders = new Set<string>();
   readonly #manner: Manner;
-  /** Where the lab serves its API: each machine has a port of its own, for they all share this. */
+  /** The port for the lab's API. Each double needs its own, since they all run on one host. */
   readonly #port: number;
   #nextId = 1;
 
@@ -71,12 +71,12 @@ export class Double {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** What runs now, by the command that started it. */
+  /** The commands of the running processes. */
   get running(): string[] {
     return [...this.#processes.values()].map(({ command }) => command);
   }
 
-  /** Kills the lab's process, as a machine that ran out of memory would. */
+  /** Kills the lab's process, like the OOM killer. */
   killLab(): void {
     for (const { command, terminal } of this.#processes.values()) {
       if (command === 'node') terminal.kill();
@@ -145,7 +145,7 @@ export class Double {
     return folder;
   }
 
-  /** Answers with a line for each chunk, and the exit code as the last one. */
+  /** Streams JSON lines: the process ID, each chunk of output, and finally the exit code. */
   #run(folder: string, asked: Run, response: ServerResponse): void {
     const id = this.#nextId++;
     const { command, args } = asked.command === 'node' ? (this.instead ?? asked) : asked;
@@ -163,7 +163,7 @@ export class Double {
       },
     });
     this.#processes.set(id, { command, terminal });
-    // The page has gone, and its machine with it.
+    // The page has closed, which also ends its WebContainer.
     response.on('close', () => terminal.kill());
     say({ id });
   }

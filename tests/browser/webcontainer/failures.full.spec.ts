@@ -1,17 +1,17 @@
-// What can go wrong with a WebContainer: the page says why, and the lab goes on in it.
+// When a WebContainer fails, the page must say why and keep running the lab itself.
 import { expect } from '@playwright/test';
 import { readPolicy } from '../content-policy.ts';
 import { LabPage } from '../lab-page.ts';
 import { ContainerPage, test } from './container-page.ts';
 
-/** After a container failed the lab is the one that it was. */
+/** Expects the lab to be back in the page with its state intact. */
 async function expectUnharmed(lab: ContainerPage, why: RegExp): Promise<void> {
   await lab.expectInPage(why);
   await lab.runHere('echo $marker afterwards');
   await expect(lab.screen).toContainText('kept afterwards');
 }
 
-/** Nobody answers: the lab goes on, until the page's clock has passed the limit. */
+/** Expects the lab to stay usable while it waits, then advances the clock past the timeout. */
 async function expectPatience(lab: ContainerPage, state: RegExp, limitMs = 10_000): Promise<void> {
   await expect(lab.state).toContainText(state);
   await lab.runHere('echo meanwhile');
@@ -109,7 +109,7 @@ test('a program that ends before it says hello', async ({ double, page }) => {
   await expect(lab.state).toContainText('no memory');
   expect(double.running).toEqual([]);
 
-  // Nothing stands in the way of a second try.
+  // A second attempt can still succeed.
   double.instead = undefined;
   await lab.ask();
   await lab.expectInside();
@@ -129,7 +129,7 @@ test('a container that dies: the lab comes back as it was', async ({ double, pag
   await openAndAsk(lab);
   await lab.expectInside();
   await lab.runHere('inside=too; etcdctl put course inside; echo $((4000 + 242))');
-  // What solves a step ends a command that runs.
+  // Wait for the command to finish, because solving a step would interrupt it.
   await expect(lab.screen).toContainText('4242');
   await lab.solve();
   await lab.expectDone(1);
@@ -170,7 +170,7 @@ test('a page that is not isolated: nothing is offered', async ({ page }) => {
   await expect(lab.switch).toHaveCount(0);
 });
 
-// That no page asks anybody by itself is held for each of them in pages.full.spec.ts.
+// pages.full.spec.ts checks that no page makes a third-party request on load.
 for (const lesson of ['quorum', 'stacked']) {
   test(`every other origin blocked: ${lesson} asks none until its reader does`, async ({
     baseURL,

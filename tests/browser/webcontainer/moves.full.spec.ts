@@ -1,16 +1,15 @@
-// A lab moves into a WebContainer and back: driven with the vendor's real client, against a double
-// of the vendor's side.
+// Moves a lab into a WebContainer and back, using the real client and a test double of the service.
 import { expect } from '@playwright/test';
 import { words as quorum } from '../../../labs/lessons/quorum/words.ts';
 import { words as stacked } from '../../../labs/lessons/stacked/words.ts';
 import { ContainerPage, test } from './container-page.ts';
 
-// In Node every lab does so: tests/host/webcontainer.full.test.ts.
+// tests/host/webcontainer.full.test.ts covers the other labs in Node.
 for (const words of process.env['DEEP'] === '1' ? [quorum, stacked] : [quorum]) {
-  // Either way it moves only if both labs have the same trace: see move.ts.
+  // A move in either direction only succeeds if both labs have the same trace. See move.ts.
   test(
     `${words.id}: moves into a container, is solved there, and comes back`,
-    // Under WebDriver BiDi the larger one takes minutes.
+    // The stacked lab takes minutes under WebDriver BiDi, so Firefox skips it.
     words === quorum && process.env['DEEP'] === '1' ? { tag: '@firefox' } : {},
     async ({ double, page }) => {
       test.slow();
@@ -56,7 +55,7 @@ test('has the shell of the machine around it, and the API on plain HTTP', async 
   await lab.setSpeed(1);
   await lab.expectAccessible();
 
-  // Started over, it is in the container still.
+  // The lab stays in the container after Start over.
   await lab.openMore();
   await lab.lab.getByRole('button', { name: 'Start over' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 const preload = new URL('raw-terminal.mjs', import.meta.url).href;
 
-/** One chunk holds at most so many bytes, so that most frames are cut somewhere. */
+/** In bytes. Small enough that most frames are split across chunks. */
 const CHUNK_MAX = 2_048;
 
 export interface TerminalOptions {
@@ -12,23 +12,21 @@ export interface TerminalOptions {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** A terminal that echoes whatever the program asks for. */
+  /** Echoes input even in raw mode. */
   readonly echoesAlways?: boolean;
   readonly onOutput: (chunk: Uint8Array) => void;
   readonly onExit: (code: number) => void;
 }
 
 /**
- * A process as a WebContainer shows one: its output and its errors are one stream, in which line
- * feeds are CR LF and what is typed is echoed until the program asks for the raw keys, cut into
- * chunks at any byte.
+ * Runs a process the way a WebContainer does. Stdout and stderr are merged, LF becomes CR LF, input
+ * is echoed until the program enables raw mode, and output is split at arbitrary bytes.
  */
 export class TerminalProcess {
   readonly #child: ChildProcess;
   readonly #options: TerminalOptions;
-  /** The program takes the keys as they come. */
   isRaw = false;
-  /** Luck, the same in every run. */
+  /** PRNG state. The seed is fixed, so that runs are repeatable. */
   #random = 20_260_401;
 
   constructor(options: TerminalOptions) {
@@ -37,7 +35,7 @@ export class TerminalProcess {
     const { NODE_COMPILE_CACHE, NODE_OPTIONS } = process.env;
     const isShell = command === 'jsh';
     const program = isShell ? ['/bin/sh', '-i'] : [process.execPath, '--import', preload, ...args];
-    // The shell between makes one stream of two, as a terminal is one.
+    // The wrapper shell merges stderr into stdout, as on a terminal.
     this.#child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" 2>&1', ...program], {
       cwd,
       env: {
@@ -69,7 +67,6 @@ export class TerminalProcess {
     this.#child.stdin!.write(this.isRaw ? text : text.replaceAll('\r', '\n'));
   }
 
-  /** Its terminal goes away. */
   hangUp(): void {
     this.#child.stdin!.end();
   }

@@ -1,5 +1,5 @@
-// A lab of each shape, solved in WebKit with what a reader sees: Safari's engine has ways of its
-// own to load a worker, which no other engine shows.
+// Solves each kind of lab through the UI in WebKit, which loads workers differently from the other
+// browser engines.
 import { words as quorum } from '../../../labs/lessons/quorum/words.ts';
 import { words as stacked } from '../../../labs/lessons/stacked/words.ts';
 import { expect, test } from './fixtures.ts';
@@ -8,11 +8,11 @@ import type { Window } from './web-driver.ts';
 const SCREEN = '[role=tabpanel] .xterm-rows';
 const TERMINAL = '//*[@role="tabpanel"]//*[contains(@class, "xterm-screen")]';
 
-/** A button as a reader's tools name it. */
+/** An XPath for a button with this accessible name. */
 const button = (name: string): string =>
   `//button[starts-with(@aria-label, "${name}") or normalize-space() = "${name}"]`;
 
-/** Clicks a button once it can be clicked. */
+/** Clicks a button once it's enabled. */
 async function press(window: Window, name: string, within = ''): Promise<void> {
   const enabled = `${within}${button(name)}[not(@disabled)]`;
   await expect.poll(() => window.count(enabled)).toBeGreaterThan(0);
@@ -30,7 +30,7 @@ async function expectDone(window: Window, step: number): Promise<void> {
   await expect.poll(() => window.count(mark), { timeout: 100_000 }).toBeGreaterThan(0);
 }
 
-/** Presses the button that solves a step; from the step before it another one leads there. */
+/** Clicks Solve this step, after moving on from the previous step if there is one. */
 async function solve(window: Window, index: number): Promise<void> {
   if (index > 0) await press(window, 'Continue');
   await press(window, 'Hint');
@@ -45,7 +45,7 @@ async function setSpeed(window: Window, speed: number): Promise<void> {
   await window.click(clock);
 }
 
-/** Types a command line and waits for its end. */
+/** Types a command and waits for the next prompt. */
 async function run(window: Window, line: string): Promise<void> {
   await type(window, line);
   await expectPrompt(window);
@@ -87,7 +87,7 @@ test('stacked is solved by its button', async ({ window }) => {
   }
 });
 
-// Two labs in one worker would answer one page: time springs back, and nothing starts over.
+// If two labs ran in one worker, both would answer the page and break Pause and Start over.
 test('quorum pauses, and starts over', async ({ window }) => {
   await openLab(window, '/quorum/');
   await press(window, 'Pause');

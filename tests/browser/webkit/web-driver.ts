@@ -1,9 +1,9 @@
-// WebKitGTK, driven over WebDriver, as Playwright drives only builds of WebKit that it made itself.
-// Source: https://www.w3.org/TR/webdriver2/#endpoints
+// Drives WebKitGTK over WebDriver, because Playwright only supports its own WebKit builds.
+// See https://www.w3.org/TR/webdriver2/#endpoints
 import { spawn, type ChildProcess } from 'node:child_process';
 import { freePort } from '../../../scripts/testing/free-port.mjs';
 
-/** The driver with its own screen and message bus. */
+/** A WebDriver server with its own X display and D-Bus session. */
 export interface Driver {
   readonly origin: string;
   stop(): void;
@@ -23,7 +23,7 @@ export async function startDriver(): Promise<Driver> {
   const driver = spawn(
     'dbus-run-session',
     ['--', 'WebKitWebDriver', '--host=127.0.0.1', `--port=${port}`],
-    // A group of its own: with the driver ends what it has started.
+    // Its own process group, so that stopping the driver also stops its children.
     { detached: true, env: { ...process.env, DISPLAY: `${display}` }, stdio: 'ignore' },
   );
   const stop = (): void => {
@@ -47,7 +47,7 @@ function endGroup({ exitCode, pid }: ChildProcess): void {
 }
 
 const SCREEN = '1400x900x24';
-/** How the protocol names the reference of an element. */
+/** The WebDriver protocol's key for an element reference. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 
 /** WebDriver has no error events or init scripts, so errors before the load event are missed. */
@@ -56,7 +56,7 @@ const COLLECT_ERRORS = `
   addEventListener('error', (event) => pageErrors.push(event.message + ' in ' + event.filename));
   addEventListener('unhandledrejection', (event) => pageErrors.push(String(event.reason)));`;
 
-/** One window of the browser, with nothing stored. */
+/** A browser window with empty storage. */
 export class Window {
   readonly #address: string;
   readonly #site: string;
@@ -80,7 +80,7 @@ export class Window {
     await ask('DELETE', this.#address);
   }
 
-  /** Shape: an address of the site, `/quorum/`. */
+  /** @param address A path on the site, such as `/quorum/`. */
   async visit(address: string): Promise<void> {
     await this.pageErrors();
     await this.#post('url', { url: new URL(address, this.#site).href });
@@ -94,13 +94,12 @@ export class Window {
     return this.#errors;
   }
 
-  /** Clicks what an XPath finds, in its middle, as a mouse does. */
   async click(xpath: string): Promise<void> {
     const found = await this.#post('element', { using: 'xpath', value: xpath });
     await this.#post(`element/${(found as Record<string, string>)[ELEMENT]}/click`, {});
   }
 
-  /** Presses the keys of a text, one by one. A line break is Enter. */
+  /** Types the text key by key. A newline presses Enter. */
   async type(text: string): Promise<void> {
     const keys = [...text].map((key) => (key === '\n' ? '\uE007' : key));
     const actions = keys.flatMap((value) => [
@@ -110,7 +109,7 @@ export class Window {
     await this.#post('actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
   }
 
-  /** What a reader sees of the elements that a selector finds, line by line. */
+  /** The visible text of all matching elements, joined by newlines. */
   async read(selector: string): Promise<string> {
     const script = `return [...document.querySelectorAll(arguments[0])]
       .map((element) => element.innerText).join('\\n')`;
@@ -122,7 +121,7 @@ export class Window {
     return (found as readonly unknown[]).length;
   }
 
-  /** Shape: a picture of the page, PNG. */
+  /** A PNG screenshot of the page. */
   async picture(): Promise<Buffer> {
     return Buffer.from((await ask('GET', `${this.#address}/screenshot`)) as string, 'base64');
   }

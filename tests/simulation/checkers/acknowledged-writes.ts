@@ -3,9 +3,8 @@ import { formatOperation } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 
 /**
- * Acknowledged writes survive: what a client was told is written is in the cluster's own record of
- * all changes, once, at the revision that the client was told. And nothing is there twice, although
- * clients and members send things again.
+ * Checks that every acknowledged write is in the final history at the revision reported to the
+ * client, and that no write is applied twice despite retries by clients and members.
  */
 export function checkAcknowledgedWrites(): Checker {
   return { conclude: (_cluster, history) => check(history) };

@@ -1,6 +1,6 @@
 import type { Checker } from './checker.ts';
 
-/** When all is well again, all members have applied the same and are at the same revision. */
+/** Checks that all members reach the same revision after the cluster has recovered. */
 export function checkAgreement(): Checker {
   return {
     conclude(cluster, { changes }) {

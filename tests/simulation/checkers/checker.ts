@@ -3,23 +3,21 @@ import type { SimulatedCluster } from '../cluster.ts';
 import type { History } from '../history.ts';
 import type { Rule } from '../violation.ts';
 
-/** How one rule was found broken. */
+/** A violated invariant, with the details. */
 export interface Finding {
   readonly rule: Rule;
   readonly what: string;
 }
 
 /**
- * Somebody who looks on from outside and says when a rule is broken.
- *
- * Keeps:   a checker changes nothing in the cluster, and knows nothing of what the faults were
- *          meant to do: it goes by what it sees
+ * Observes a run and reports invariant violations. A checker never modifies the cluster and doesn't
+ * know which faults were scheduled.
  */
 export interface Checker {
-  /** At each event of the trace. */
+  /** Called for every trace event. */
   readonly see?: (event: TraceEvent) => Finding | undefined;
-  /** Twenty times a second, and before and after each fault. */
+  /** Called every 50 ms of virtual time, and before and after each fault. */
   readonly look?: (cluster: SimulatedCluster) => Finding | undefined;
-  /** Once, when the cluster has been healed and has had its time. */
+  /** Called once, after the cluster has recovered. */
   readonly conclude?: (cluster: SimulatedCluster, history: History) => Finding | undefined;
 }

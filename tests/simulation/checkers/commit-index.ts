@@ -1,9 +1,7 @@
 import type { Process } from '../../../labs/cluster/kernel/index.ts';
 import type { Checker } from './checker.ts';
 
-/**
- * A member's commit index never goes back while its process lives; nor does what it has applied.
- */
+/** Checks that a member's commit and applied indexes never decrease while its process runs. */
 export function checkCommitIndex(): Checker {
   const last = new WeakMap<Process, { readonly commit: number; readonly applied: number }>();
   return {

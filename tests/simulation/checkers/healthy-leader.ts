@@ -3,24 +3,24 @@ import type { Machine } from '../../../labs/cluster/machine/index.ts';
 import { DISK_SYNC_US, type SimulatedCluster } from '../cluster.ts';
 import type { Checker, Finding } from './checker.ts';
 
-/** How long a leader and a majority must have been well before they may expect to stay. */
+/** How long a leader and its majority must have been healthy before the invariant applies. */
 const WELL_US = 3 * SECOND;
 
-/** A leader and a majority that follows it, all of them well, since when. */
+/** A period in which a healthy leader has a healthy majority following it. */
 interface Reign {
   readonly leader: Machine;
   readonly process: Process;
   readonly term: number;
   readonly followers: readonly { readonly machine: Machine; readonly process: Process }[];
   readonly sinceUs: number;
-  /** Somebody had seen a later term before: then this reign has to end some day. */
+  /** A member had already seen a higher term, so this leader will have to step down. */
   readonly isDoomed: boolean;
 }
 
 /**
- * A healthy leader stays: while a leader and a majority run undisturbed, hear one another over
- * sound links and write to sound disks, no term begins, whoever else comes back from wherever. It
- * is what pre-vote and the lease are for (thesis §9.6, §6.2).
+ * Checks that a healthy leader isn't deposed. While the leader and a majority have healthy
+ * processes, links and disks, no rejoining member may force a new term. Pre-vote and the leader
+ * lease guarantee this (Raft thesis §9.6, §6.2).
  */
 export function checkHealthyLeader(): Checker {
   const newestTerm = new Map<Machine, number>();
@@ -55,13 +55,13 @@ function check(cluster: SimulatedCluster, reign: Reign): Finding | undefined {
   return { rule: 'a healthy leader stays', what };
 }
 
-/** The reign that there is now, the same as before where it is led by the same process. */
+/** Returns the current reign, which continues `before` if the leader and term are unchanged. */
 function observe(
   cluster: SimulatedCluster,
   before: Reign | undefined,
   newestTerm: number,
 ): Reign | undefined {
-  // Who a majority is changes under way: this rule looks away then.
+  // The invariant doesn't apply during a membership change, when the majority is changing.
   if (cluster.isReconfiguring) return undefined;
   const leader = cluster.leader();
   const process = leader && cluster.processOf(leader);
@@ -77,7 +77,7 @@ function observe(
     return isHeard(cluster, leader, follower) ? [follower] : [];
   });
   const isSame = before?.process === process && before.term === term;
-  // Of those who followed before: a reign is as old as its youngest majority.
+  // The reign only continues while its original followers still form a majority.
   const kept = isSame ? followers.filter((one) => isIn(before.followers, one.process)) : [];
   const needed = Math.floor(cluster.members.length / 2);
   if (isSame && kept.length >= needed) return { ...before, followers: kept };

@@ -15,7 +15,7 @@ import { checkWatches } from './watches.ts';
 
 export type { Checker, Finding } from './checker.ts';
 
-/** Everybody who looks on, fresh for one run. The one whose finding explains most comes first. */
+/** Creates the checkers for one run. Those with the most informative findings come first. */
 export function makeCheckers(cluster: SimulatedCluster): Checker[] {
   return [
     checkOneLeader(),

@@ -1,23 +1,23 @@
 import type { Checker } from './checker.ts';
 
 /**
- * How long a leader may not notice that it was deposed, and still ask for the end of a lease: three
- * heartbeats. Units: microseconds. Source: etcdserver/server.go `isActive`
+ * How long a deposed leader may keep revoking leases before it notices: three heartbeats.
+ * @see etcdserver/server.go `isActive`
  */
 const UNNOTICED_US = 300_000;
 
 /**
- * A lease lasts: whoever renews it in time has it, whoever leads the cluster. It may last longer,
- * since a new leader gives every lease its whole length again.
+ * Checks that a lease that is renewed in time doesn't expire, even across leader changes. It may
+ * outlive its TTL, because a new leader resets the TTL of every lease.
  *
- * A leader that does not know yet that it was deposed renews leases too, or does not know them;
- * real etcd is no better. So what it says counts for nothing once a later term has a leader.
+ * As in real etcd, a deposed leader that hasn't noticed yet may renew a lease or report it as
+ * missing. Its responses are ignored once a later term has a leader.
  *
- * What it asks for is passed on to its successor, though: where its disk is slow, Raft knows of the
- * new leader before the server does. So a lease that had run out by the old leader's clock may end
- * although the new one has renewed it, in real etcd too.
+ * Its proposals are still forwarded to the new leader, because on a slow disk Raft learns of the
+ * new leader before the server does. So a lease that had expired on the old leader may be revoked
+ * even though the new leader renewed it. Real etcd does this too.
  *
- * Source: etcdserver/server.go `revokeExpiredLeases`, `ensureLeadership`; raft.go `stepFollower`
+ * @see etcdserver/server.go `revokeExpiredLeases`, `ensureLeadership`; raft.go `stepFollower`
  */
 export function checkLeases(): Checker {
   const elected: { readonly atUs: number; readonly term: number }[] = [];

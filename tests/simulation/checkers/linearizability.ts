@@ -1,28 +1,28 @@
 import { formatOperation, type History, type Operation } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 
-/** An operation as an interval of time, and what it does to a register. */
+/** An operation and its time interval. An unanswered operation ends at `Infinity`. */
 interface Call {
   readonly operation: Operation;
   readonly startUs: number;
   readonly endUs: number;
 }
 
-/** How many states a search may look at before it gives up on a key. */
+/** The search gives up on a key after this many states. */
 const STATES_MAX = 2_000_000;
 
 /**
- * Linearizability by search, by times and values alone: a second opinion that does not believe in
- * revisions. Each key is a register by itself, and the history is linearizable just when each of
- * its registers is.
+ * Checks linearizability by search, using only times and values, so the result doesn't depend on
+ * etcd's revisions. Each key is an independent register, and the history is linearizable exactly
+ * when every register is.
  *
- * The search puts one operation after the other: any that had begun before every other that is left
- * had ended. A put sets the register, a get must show it. Where it is stuck it goes back and tries
- * another one; what it has tried before (the same operations done, the same value left) it does not
- * try again. A put without an answer may come at any time after its start, or never.
+ * The search picks any operation that started before all remaining operations ended. A put sets the
+ * register and a get must return its value. At a dead end it backtracks, skipping states it has
+ * already visited (same operations done, same value). An unanswered put may take effect at any time
+ * after it started, or never.
  *
- * Source: Wing and Gong, "Testing and Verifying Concurrent Objects", 1993; Lowe, "Testing for
- *         linearizability", 2017, whose cache it is; the manner is that of porcupine
+ * Based on Wing and Gong, "Testing and Verifying Concurrent Objects" (1993), with the state cache
+ * from Lowe, "Testing for linearizability" (2017), in the style of Porcupine.
  */
 export function checkLinearizability(): Checker {
   return {
@@ -50,8 +50,8 @@ function checkRegister(operations: readonly Operation[]): Finding | undefined {
 }
 
 /**
- * What must be explained, by start. A put that was neither answered nor read is left out: where
- * there is an order with it, there is one without it.
+ * The calls to order, sorted by start time. A put that was neither answered nor read is dropped,
+ * because removing it from a valid order leaves a valid order.
  */
 function callsOf(operations: readonly Operation[]): Call[] {
   const answered = operations.filter(
@@ -69,7 +69,7 @@ function callsOf(operations: readonly Operation[]): Call[] {
     .sort((a, b) => a.startUs - b.startUs);
 }
 
-/** Shape: where no order exists, the first call in the sequence that none could get past. */
+/** If there is no valid order, returns the index of the first call that no order got past. */
 function search(calls: readonly Call[]): 'linearizable' | 'unknown' | number {
   const isDone = calls.map(() => false);
   const seen = new Set<string>();
@@ -107,7 +107,7 @@ function search(calls: readonly Call[]): 'linearizable' | 'unknown' | number {
   return isFound ? 'linearizable' : furthest;
 }
 
-/** Notes a state of the search: which calls are done, and what the register holds. */
+/** Records a search state (calls done, register value). Returns false if it was seen before. */
 function isNews(
   seen: Set<string>,
   isDone: readonly boolean[],

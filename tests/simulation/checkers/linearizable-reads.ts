@@ -3,16 +3,15 @@ import type { Rule } from '../violation.ts';
 import type { Checker, Finding } from './checker.ts';
 
 /**
- * Reads are linearizable, made exact by etcd's revisions. Three things must hold:
+ * Checks linearizability using etcd's revisions:
  *
- * 1. A read at revision r shows each key as the last change up to r left it; serializable reads,
- *    too.
- * 2. In real time: an operation that starts after another one has ended comes at a revision that
- *    is no older, a put at a younger one. Serializable reads may be old, and vouch for nothing.
- * 3. A change is made by a put that had been asked for by then.
+ * - A read at revision r, serializable or not, returns the key's last change up to r.
+ * - An operation that starts after another has ended has an equal or higher revision, and a put has
+ *   a strictly higher one. Serializable reads may be stale and are exempt.
+ * - Every change comes from a put that had already been sent.
  *
- * The first two say that the order of revisions is an order in which everything could have
- * happened at once, at some moment between its question and its answer: that is linearizability.
+ * The first two mean that in revision order, each operation takes effect atomically between its
+ * request and its response, which is the definition of linearizability.
  */
 export function checkLinearizableReads(): Checker {
   return {
@@ -71,10 +70,7 @@ interface Timed {
   readonly revision: number;
 }
 
-/**
- * A put without an answer counts where the cluster remembers it: it happened, and at a known
- * place.
- */
+/** An unanswered put is included if it's in the final history, which also gives its revision. */
 function timeOf(operation: Operation, written: ReadonlyMap<string, number>): Timed[] {
   const { kind, isSerializable, startUs, endUs, value = '' } = operation;
   if (isSerializable) return [];

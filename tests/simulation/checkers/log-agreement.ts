@@ -3,13 +3,12 @@ import { WalReader } from '../wal-reader.ts';
 import type { Checker, Finding } from './checker.ts';
 
 /**
- * Logs agree up to commit (paper, §5.4.3): what one member has committed at an index, every member
- * that commits there has, for ever. Read in the members' write-ahead logs, as they lie on their
- * disks.
+ * Checks State Machine Safety (Raft paper, §5.4.3): all members commit the same entry at a given
+ * index. Entries are read from the write-ahead logs on the members' disks.
  */
 export function checkLogAgreement(): Checker {
   const readers = new Map<Machine, WalReader>();
-  /** By index: the entry, and who was first to commit it. */
+  /** For each log index, the entry and the member that committed it first. */
   const agreed: { readonly line: string; readonly by: string }[] = [];
 
   const check = (machine: Machine): Finding | undefined => {
@@ -18,7 +17,7 @@ export function checkLogAgreement(): Checker {
     const fromIndex = reader.read();
     for (let index = fromIndex; index <= reader.commit; index++) {
       const line = reader.entries[index];
-      // Compacted before it was read, or not there yet.
+      // The entry was compacted before it was read, or hasn't been written yet.
       if (line === undefined) continue;
       const { line: known, by } = (agreed[index] ??= { line, by: machine.name });
       if (known === line) continue;

@@ -1,7 +1,8 @@
 import type { Checker, Finding } from './checker.ts';
 
 /**
- * One leader per term (paper, §5.2): by what members say when it happens, and by what they show.
+ * Checks that each term has at most one leader (Raft paper, §5.2), using both role-change events
+ * and the members' current state.
  */
 export function checkOneLeader(): Checker {
   const leaders = new Map<number, string>();

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../../labs/cluster/kernel/index.ts';
 import type { SimulatedCluster } from '../cluster.ts';
 import type { Checker } from './checker.ts';
 
-/** No program of ours ends by an exception. What Raft asserts about itself shows here. */
+/** Checks that no program dies of an exception, including Raft's internal assertions. */
 export function checkPanics(isExcused: (event: TraceEvent) => boolean = () => false): Checker {
   return {
     see(event) {
@@ -14,9 +14,9 @@ export function checkPanics(isExcused: (event: TraceEvent) => boolean = () => fa
 }
 
 /**
- * A member that was wiped asks the others who it is. Where it asks one that is behind, it takes its
- * old id for its own; and a leader that is behind, too, then speaks to it of entries that it has
- * lost. Real members end as ours do, and real administrators wipe them again.
+ * Recognizes a panic that real etcd has too. A wiped member fetches its ID from a peer, and adopts
+ * its old ID if that peer is stale. A leader that is also stale then refers to entries that the
+ * member no longer has. The fix is to wipe the member again.
  */
 export function isMistakenIdentity({ replacing }: SimulatedCluster, event: TraceEvent): boolean {
   const isReplaced = replacing !== undefined && event.from.startsWith(`${replacing.name}/`);

@@ -5,8 +5,8 @@ import type { Checker, Finding } from './checker.ts';
 const rule = 'the past stays as it was';
 
 /**
- * Who asks for a revision of the past gets what was there then, and is told that it is compacted
- * only where somebody has asked for that.
+ * Checks that a read at a past revision returns the value at that revision, and only fails as
+ * compacted if that compaction was requested.
  */
 export function checkPast(): Checker {
   return { conclude: (_cluster, history) => check(history) };

@@ -4,8 +4,8 @@ import type { Checker, Finding } from './checker.ts';
 const rule = 'watches tell all once';
 
 /**
- * A watch tells each change once and in order, whichever members it has come from: what a witness
- * was told in the course of a run is what the cluster itself remembers when all is over.
+ * Checks that a watch delivers each change once and in order, even when it moves between members.
+ * The events received during the run must match the final history.
  */
 export function checkWatches(): Checker {
   return { conclude: (_cluster, history) => check(history) };
@@ -14,7 +14,7 @@ export function checkWatches(): Checker {
 function check({ told, changes }: History): Finding | undefined {
   const remembered = new Map(changes.map((change) => [change.revision, change]));
   const end = changes.at(-1)?.revision ?? 0;
-  // Each change is a revision of its own, and the store is born at the first.
+  // A new store is at revision 1, and each change adds one.
   let last = 1;
   for (const change of told) {
     const { revision } = change;

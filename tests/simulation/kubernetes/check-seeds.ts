@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { formatFailure } from '../failure.ts';
 import { simulate, type Outcome } from './simulation.ts';
 
-/** Both halves together: 14 seeds in `npm run test:full`, 180 in `npm run test:deep`. */
+/** The total of odd and even seeds. `npm run test:deep` sets DEEP. */
 const SEEDS = process.env['DEEP'] === '1' ? 180 : 14;
 const SEEDS_PER_TEST = 4;
-/** A node that is lost for so long that it becomes unknown: one seed in ten sees it. */
+/** Only one seed in ten makes a node Unknown, so it takes this many runs to expect one. */
 const MANY = 50;
 
-/** Makes tests of every second seed, for one worker of the test runner. */
+/** Declares the tests for every second seed, so that each half runs in its own Vitest worker. */
 export function testSeeds(first: 1 | 2): void {
   const outcomes: Outcome[] = [];
   for (let from: number = first; from <= SEEDS; from += 2 * SEEDS_PER_TEST) {

@@ -1,6 +1,6 @@
 /*
- * The checkers of what clients see, on histories written by hand: `a update x=1,2 @5 on 3 10-20`.
- * No planted bug shows itself in them, so these rules are tried here.
+ * Tests the client-history checkers on small, fixed histories, because no planted bug triggers
+ * them.
  */
 import { expect, test } from 'vitest';
 import { checkAcknowledgedWrites } from './checkers/acknowledged-writes.ts';
@@ -10,9 +10,9 @@ import { checkResourceVersions } from './checkers/resource-versions.ts';
 import type { Operation, Version } from './history.ts';
 
 /**
- * `a create x=1 @2 0-10`, `a update x=1,2 @5 on 2 20-30`, `b get x=1 @2 11-12`; a write is the last
- * of those that follow `=`, and what it was made from are those before it; `@no` for a refusal,
- * `@?` for no answer.
+ * Parses `a update x=1,2 @5 on 2 20-30`: client `a` added write 2 to `x`, based on resourceVersion
+ * 2, and got resourceVersion 5, between times 20 and 30. `@no` means rejected, and `@?` means no
+ * response.
  */
 function read(line: string): Operation {
   const match = /^(\w+) (\w+) (\w)=([\d,]*) @(\d+|no|\?)(?: on (\d+))? (\d+)-(\d+)$/.exec(line);

@@ -19,27 +19,27 @@ import type { Operation, Version } from './history.ts';
 
 export interface ClientOptions {
   readonly name: string;
-  /** Whom it may ask, besides the balancer. */
+  /** The API servers that it may contact directly, bypassing the load balancer. */
   readonly servers: readonly string[];
   readonly names: readonly string[];
-  /** When to ask for nothing more. */
+  /** When to stop sending requests. */
   readonly untilUs: number;
   readonly record: Operation[];
 }
 
 export const BALANCER = 'lb';
 
-/** How long a client waits for one answer, and how long it thinks in between at most. */
+/** The request timeout, and the longest pause between requests. */
 const PATIENCE_US = 5 * SECOND;
 const THINKING_US = 1_600 * MILLISECOND;
 
-/** The calls for ConfigMaps, over a connection of their own. */
+/** A ConfigMap client with its own connection. */
 export class ConfigMaps {
   readonly via: string;
   readonly #client: RestClient;
   readonly #calls: ResourceClient<ConfigMap>;
 
-  /** Errors: throws where the machine has no kubeconfig, which is a bug of the caller. */
+  /** @throws If the machine has no kubeconfig. */
   constructor(process: Process, via: string, patienceUs = PATIENCE_US) {
     const server = `https://${via}:6443`;
     const config = restConfigOf(machineOf(process), '/root/.kube/config', 'client', { server });
@@ -53,7 +53,7 @@ export class ConfigMaps {
     this.#client.close();
   }
 
-  /** Asks, and notes the answer. Shape: false where the connection is better given up. */
+  /** Sends the request and records the response. Returns false if the caller should reconnect. */
   *perform(operation: Operation): Task<boolean> {
     const answer = yield* this.#ask(operation);
     operation.endUs = this.#client.process.nowUs;
@@ -81,16 +81,15 @@ export class ConfigMaps {
   }
 }
 
-/** Shape: as `history.ts` has it */
 export function versionOf({ metadata, data }: ConfigMap): Version {
   const writes = (data?.['writes'] ?? '').split(' ').filter(Boolean);
   return { revision: Number(metadata.resourceVersion), writes };
 }
 
 /**
- * A client of the cluster: creates, reads and changes a few ConfigMaps with optimistic concurrency,
- * sometimes from what it has read just now, sometimes from what it saw long ago. It asks the
- * balancer or one API server, and goes to another one after an error or when it feels like it.
+ * Creates, reads and updates a few ConfigMaps with optimistic concurrency, from both fresh and
+ * stale reads. It connects to the load balancer or directly to an API server, and reconnects after
+ * an error or at random.
  */
 export function clientProgram(options: ClientOptions): Program {
   return function* (process) {

@@ -21,21 +21,20 @@ export interface ClusterOptions {
   readonly workers: number;
   readonly clients: number;
   readonly bugs: ReadonlySet<ElectionBug>;
-  /** What the pods of clients run. */
+  /** Extra container images for the pods that clients create. */
   readonly images?: ImageTable;
 }
 
-/** A controller manager that runs, and what it shows of itself. */
+/** A running controller manager and its current state. */
 export interface Manager {
   readonly process: Process;
   readonly view: ControllerManagerView;
 }
 
-/** The cluster under test: the machines of the lab, booted, and machines for the clients. */
+/** The cluster under test: the lab's stacked topology, booted, plus client machines. */
 export class StackedCluster {
   readonly lab: Cluster;
   readonly controlPlanes: readonly Machine[];
-  /** All that have a kubelet. */
   readonly nodes: readonly Machine[];
   readonly balancer: Machine;
   readonly clients: readonly Machine[];
@@ -62,23 +61,21 @@ export class StackedCluster {
     return this.kernel.nowUs;
   }
 
-  /** Where the nemesis strikes: everything but the clients. */
+  /** The machines that faults can hit, which is all but the clients. */
   get machines(): readonly Machine[] {
     return [this.balancer, ...this.nodes];
   }
 
-  /** Calls `tell` with each write that an API server accepts from now on. */
   onWrite(tell: (write: AcceptedWrite) => void): void {
     this.#witnesses.push(tell);
   }
 
-  /** Runs a program on a client's machine. */
   spawn(machine: Machine, name: string, program: Program): Process {
     const streams = [new NullStream(), new NullStream(), new NullStream()];
     return machine.spawn({ program, argv: [name], streams });
   }
 
-  /** The processes of a program on a machine, the eldest first. */
+  /** Oldest first. */
   processesOf(machine: Machine, program: string): Process[] {
     const all = [...machine.processes.values()];
     return all.filter(({ argv }) => baseName(argv[0] ?? '') === program);
@@ -93,13 +90,13 @@ export class StackedCluster {
     );
   }
 
-  /** The machine of a controller manager that takes itself for the leader. */
+  /** The node of a controller manager that considers itself the leader. */
   get leader(): Machine | undefined {
     const name = this.managers.find(({ view }) => view.isLeader)?.process.host.name;
     return this.controlPlanes.find((machine) => machine.name === name);
   }
 
-  /** Puts everything back in order that an administrator can: the rest is the cluster's work. */
+  /** Ends all faults as an administrator would. The cluster has to recover the rest by itself. */
   heal(): void {
     const { network } = this.kernel;
     for (const { from, to } of network.changedLinks()) network.mendLink(from, to);

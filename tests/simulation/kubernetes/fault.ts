@@ -5,9 +5,9 @@ import { manifestPath, shelvedPath } from '../../../labs/topology/static-pods.ts
 import { DISK_SYNC_US } from '../cluster.ts';
 import type { StackedCluster } from './cluster.ts';
 
-/** What can go wrong with one program of a machine, or with the machine itself. */
+/** A fault in a machine or in one of its programs. */
 type Blow =
-  /** kill −9; whoever started it starts it again, with pauses. */
+  /** SIGKILL. The process's supervisor restarts it, with backoff. */
   | { readonly kind: 'kill'; readonly program: string }
   /** SIGSTOP, and SIGCONT when the fault ends. */
   | { readonly kind: 'freeze'; readonly program: string }
@@ -18,10 +18,9 @@ type Blow =
   | { readonly kind: 'power' }
   | { readonly kind: 'disk'; readonly syncMs: number };
 
-/** What can go wrong, as a value: a schedule of faults is a list of these. */
 export type Fault =
   | (Blow & { readonly machines: readonly string[] })
-  /** From each of the first to each of the second, one way. */
+  /** Changes the one-way links from every machine in `from` to every machine in `to`. */
   | {
       readonly kind: 'link';
       readonly from: readonly string[];
@@ -29,7 +28,7 @@ export type Fault =
       readonly change: Partial<Link>;
     };
 
-/** Makes it happen now. Shape: what ends what lasts, later */
+/** Injects the fault, and returns a function that ends it. */
 export function beginFault(cluster: StackedCluster, fault: Fault): () => void {
   if (fault.kind === 'link') {
     setLinks(cluster, fault, fault.change);
@@ -93,7 +92,6 @@ function setLinks(
   }
 }
 
-/** A fault as a report names it. */
 export function formatFault(fault: Fault): string {
   if (fault.kind === 'link') {
     const change = Object.entries(fault.change).map(([key, value]) => `${key}=${String(value)}`);

@@ -1,39 +1,38 @@
-/** A ConfigMap as it was at one moment: the names of all writes that were ever made to it. */
+/** One version of a ConfigMap. */
 export interface Version {
   /** The resourceVersion. */
   readonly revision: number;
-  /** The names of its writes, in their order: every update adds its own to what it has read. */
+  /** The IDs of all writes so far, in order. Each update appends its own to the list it read. */
   readonly writes: readonly string[];
 }
 
-/** What one client asked for, and what it was told. Units: microseconds of virtual time. */
+/** A client request and its response. Times are virtual. */
 export interface Operation {
   readonly client: string;
-  /** Whom it asked: `lb`, or a control-plane machine. */
+  /** The server contacted: `lb` or a control-plane node. */
   readonly via: string;
   /** 'peek' is a get with resourceVersion=0, which may be answered from a cache. */
   readonly kind: 'create' | 'update' | 'get' | 'peek';
   /** The ConfigMap's name. */
   readonly name: string;
   readonly startUs: number;
-  /** For a write, its name, unique in its run. */
+  /** For a write, its ID, which is unique in the run. */
   readonly write: string | undefined;
-  /** For an update, what it was made from. */
+  /** For an update, the version that it's based on. */
   readonly base: Version | undefined;
-  /** 'unknown' is no answer, or one that leaves open whether the write happens. */
+  /** 'unknown' means no response, or an error after which the write may still be applied. */
   outcome: 'done' | 'refused' | 'unknown';
   endUs: number;
-  /** What the answer showed, where it was done. */
+  /** The version in the response, if the request succeeded. */
   seen: Version | undefined;
 }
 
-/** All that the clients saw, and what is there in the end, by name. */
+/** What the clients observed, and each ConfigMap's final version by name. */
 export interface History {
   readonly operations: readonly Operation[];
   readonly final: ReadonlyMap<string, Version>;
 }
 
-/** An operation as a report names it. */
 export function formatOperation(operation: Operation): string {
   const { client, via, kind, name, write, base, outcome, seen, startUs, endUs } = operation;
   const what = write === undefined ? name : `${name} + ${write}`;

@@ -3,12 +3,12 @@ import { until, type Plan } from '../plan.ts';
 import type { StackedCluster } from './cluster.ts';
 import { beginFault, type Fault } from './fault.ts';
 
-/** Longer than a Lease and the others' pauses. */
+/** Longer than the Lease duration plus the other candidates' retry period. */
 const AWAY_US = 40 * SECOND;
 
 /**
- * The leader's machine is cut off: its API server has no majority any more, so the leader cannot
- * renew, and has ended itself before another one may take the Lease.
+ * Partitions the leader's node. Its etcd member loses quorum, so the leader can't renew the Lease
+ * and must exit before another candidate acquires it.
  */
 export function* loneLeader(cluster: StackedCluster): Plan {
   yield* until(cluster, 'a leader', () => cluster.leader !== undefined, 5 * SECOND);

@@ -3,19 +3,19 @@ import type { Plan } from '../plan.ts';
 import type { StackedCluster } from './cluster.ts';
 import { beginFault } from './fault.ts';
 
-/** At its end every pause between two starts has long grown to its longest, five minutes. */
+/** Long enough for every restart backoff to reach its five-minute cap. */
 export const OUTAGE_US = 25 * MINUTE;
 
-/** So much later it may begin: then the healing falls anywhere into such a pause. */
+/** The start is delayed by up to this much, so the repair can fall anywhere in a backoff. */
 const LATE_US = 5 * MINUTE;
 
-/** Between two members that go: nobody fails in step with the others. */
+/** The longest gap between stopping two members, so that their backoffs aren't in sync. */
 const APART_US = 40 * SECOND;
 
 /**
- * All three members are taken away, one after another, for so long that whatever needs them has
- * failed again and again: API servers end after 20 s without etcd, controller managers at once
- * without an API server. The healing at the end of the run brings the members back.
+ * Stops all three etcd members, one after another, until their dependents are crash-looping: API
+ * servers exit after 20 s without etcd, and controller managers exit immediately without an API
+ * server. The members are restarted when the run ends.
  */
 export function* longOutage(cluster: StackedCluster): Plan {
   const random = cluster.kernel.random.fork('long outage');

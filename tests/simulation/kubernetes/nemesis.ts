@@ -2,22 +2,21 @@ import { MILLISECOND, SECOND, type Random } from '../../../labs/cluster/kernel/i
 import type { StackedCluster } from './cluster.ts';
 import { beginFault, formatFault, type Fault } from './fault.ts';
 
-/** Between two faults at most, usually and sometimes: then there is calm enough to judge. */
+/** The longest gap between faults. `CALM_US` is used occasionally, so the cluster can settle. */
 const PAUSE_US = 12 * SECOND;
 const CALM_US = 45 * SECOND;
-/** How long a fault lasts at least, usually, and sometimes: longer than a Lease, or 50 s. */
+/** Bounds on a fault's duration. Some outlast a Lease, or the 50 s node grace period. */
 const SHORTEST_US = 100 * MILLISECOND;
 const LONG_US = 25 * SECOND;
 const LONGEST_US = 80 * SECOND;
-/** A node that is silent for 50 s becomes Unknown. */
+/** A node becomes Unknown after 50 s without a heartbeat. */
 const SILENCE_US = 55 * SECOND;
 
 const pods = ['etcd', 'kube-apiserver', 'kube-controller-manager'];
 
 /**
- * The enemy: draws faults at random, several at a time, and ends each after a while. It stands
- * outside of the cluster and touches it only as an administrator, an electrician or a mouse in the
- * cables could.
+ * Injects random, overlapping faults and ends each one after a while. It only acts from outside the
+ * cluster, through signals, manifests, power, disks and the network.
  */
 export class Nemesis {
   readonly #cluster: StackedCluster;
@@ -31,12 +30,11 @@ export class Nemesis {
     this.#nextUs = cluster.nowUs;
   }
 
-  /** When it will do something next. */
   get nextAtUs(): number {
     return this.#ends.reduce((least, { atUs }) => Math.min(least, atUs), this.#nextUs);
   }
 
-  /** Does what is due. */
+  /** Ends the faults that have expired, and injects a new one if it's due. */
   act(): void {
     const { nowUs } = this.#cluster;
     const due = this.#ends.filter(({ atUs }) => atUs <= nowUs);
@@ -77,7 +75,7 @@ export class Nemesis {
     return this.#spoil();
   }
 
-  /** One node says nothing any more, as far as the others can tell. */
+  /** Stops one node's heartbeats from reaching the control plane. */
   #silence(): Fault[] {
     const random = this.#random;
     const { nodes, balancer } = this.#cluster;
@@ -107,7 +105,7 @@ export class Nemesis {
     return this.#cluster.controlPlanes.map(({ name }) => name);
   }
 
-  /** One as a rule, the leader's machine often; now and then two, or all three. */
+  /** Picks control-plane nodes: usually one, often the leader's, sometimes two or all three. */
   #some(): string[] {
     const random = this.#random;
     const lot = random.int(0, 12);
@@ -118,14 +116,14 @@ export class Nemesis {
     return [first, random.pick(this.#all().filter((name) => name !== first))];
   }
 
-  /** Now and then a worker or the balancer goes with them. */
+  /** Sometimes picks a worker or the load balancer to fail as well. */
   #others(): string[] {
     const random = this.#random;
     const rest = this.#cluster.machines.filter(({ name }) => !this.#all().includes(name));
     return random.chance(0.3) ? [random.pick(rest).name] : [];
   }
 
-  /** Two camps that do not hear one another, or of which one does not hear the other. */
+  /** Splits the machines into two groups, with a two-way or one-way partition. */
   #partition(): Fault[] {
     const random = this.#random;
     const here = [...this.#some(), ...this.#others()];
@@ -140,7 +138,7 @@ export class Nemesis {
     return random.pick([[out, back], [out, back], [out], [back]]);
   }
 
-  /** Links that are slow or lose packets, from and to some machines or everywhere. */
+  /** Adds latency or packet loss to the links of some or all control-plane nodes. */
   #spoil(): Fault[] {
     const random = this.#random;
     const ms = random.pick([5, 50, 200, 1_000]);

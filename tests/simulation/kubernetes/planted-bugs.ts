@@ -7,21 +7,21 @@ import { loneLeader } from './lone-leader.ts';
 import type { SimulationOptions } from './simulation.ts';
 import { slowRace } from './slow-race.ts';
 
-/** Runs with an enemy that has a plan, by its name. */
+/** Scripted fault scenarios, by name. */
 export const plans: Readonly<Record<string, Omit<SimulationOptions, 'seed'>>> = {
   'lone-leader': { enemy: followPlan(loneLeader), durationUs: MINUTE },
   'long-outage': { enemy: followPlan(longOutage), durationUs: OUTAGE_US },
   'slow-race': { enemy: followPlan(slowRace), durationUs: 3 * MINUTE },
 };
 
-/** A rule that leaders can be told to break, and how that comes to light. */
+/** A bug that can be enabled in leader election, and how the simulation detects it. */
 export interface PlantedBug {
   readonly bug: ElectionBug;
-  /** The enemy that finds it; undefined: the nemesis, at random. */
+  /** The scenario that triggers the bug, or undefined for random faults. */
   readonly plan: string | undefined;
-  /** Which rule it is then seen to break. */
+  /** The invariant that the bug violates. */
   readonly rule: Rule;
-  /** The first seeds that found it when this was written; a change of the engine may move them. */
+  /** Seeds known to trigger the bug. Changes to the engine may invalidate them. */
   readonly seeds: readonly number[];
 }
 

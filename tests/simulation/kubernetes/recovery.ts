@@ -30,15 +30,15 @@ import { staticPodNames } from '../../../labs/topology/static-pods.ts';
 import { BALANCER, ConfigMaps, versionOf } from './client.ts';
 import type { Operation, Version } from './history.ts';
 
-/** What has come back so far. Units: microseconds of virtual time. */
+/** The progress of the recovery. Times are virtual. */
 export interface Recovery {
-  /** When the balancer led to an API server that accepted a write. */
+  /** When the first write through the load balancer succeeded. */
   servesAtUs: number | undefined;
-  /** When everything was as it is in a cluster that nobody has touched. */
+  /** When the cluster was fully healthy again. */
   wholeAtUs: number | undefined;
-  /** What is not, in words. */
+  /** Describes what hasn't recovered yet. */
   waitsFor: string;
-  /** What is there in the end. */
+  /** Each ConfigMap's final version, by name. */
   readonly final: Map<string, Version>;
 }
 
@@ -47,7 +47,7 @@ export interface RecoveryOptions {
   readonly nodes: readonly string[];
   readonly names: readonly string[];
   readonly record: Operation[];
-  /** True once nobody else asks for anything any more: only then may the last look be taken. */
+  /** Whether all clients have finished. The final state can only be read after that. */
   readonly isQuiet: () => boolean;
   readonly found: Recovery;
 }
@@ -57,7 +57,10 @@ const PAUSE_US = SECOND / 2;
 /** A leader renews every two seconds. */
 const FRESH_LEASE_US = 10 * SECOND;
 
-/** Comes when all has been healed: writes through the balancer until it works, and looks around. */
+/**
+ * Runs after the faults have ended. Retries a write through the load balancer until it succeeds,
+ * then polls until the cluster is fully healthy.
+ */
 export function recoveryProgram(options: RecoveryOptions): Program {
   return function* (process) {
     const { found } = options;
@@ -92,7 +95,7 @@ function* write(process: Process, record: Operation[]): Task<void> {
   }
 }
 
-/** Looks at everything once. Shape: what is missing, in words */
+/** Checks the cluster once, and describes the first thing that hasn't recovered. */
 function* look(process: Process, options: RecoveryOptions): Task<string | undefined> {
   const eyes = new Eyes(process, BALANCER);
   const missing =
@@ -104,7 +107,7 @@ function* look(process: Process, options: RecoveryOptions): Task<string | undefi
   return missing;
 }
 
-/** Reads what there is, through the balancer or from one server. */
+/** Lists objects through the load balancer or from one API server. */
 class Eyes {
   readonly #client: RestClient;
   readonly #via: string;
@@ -121,7 +124,7 @@ class Eyes {
     this.#client.close();
   }
 
-  /** Errors: a sentence */
+  /** Returns an error message if the request fails. */
   *list<T extends KubeObject>(
     kind: Kind<T>,
     namespace?: string,
@@ -170,7 +173,7 @@ function* lookAtLease(eyes: Eyes, nowUs: number): Task<string | undefined> {
   return isFresh ? undefined : 'a leader that renews its Lease';
 }
 
-/** Reads the ConfigMaps from etcd, and has every API server show them from its cache. */
+/** Reads the ConfigMaps from etcd, and checks that every API server's watch cache agrees. */
 function* lookAtMaps(
   process: Process,
   eyes: Eyes,

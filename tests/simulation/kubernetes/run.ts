@@ -1,5 +1,5 @@
-// Runs seeds by hand: `node tests/simulation/kubernetes/run.ts SEED…`, or `--from 1 --to 200`, and
-// with `--bug no-renew-deadline`, `--plan lone-leader`, `--brief`.
+// Usage: `node tests/simulation/kubernetes/run.ts SEED…`, or `--from 1 --to 200`.
+// Options: `--bug no-renew-deadline`, `--plan lone-leader`, `--brief`.
 import { parseArgs } from 'node:util';
 import type { ElectionBug } from '../../../labs/cluster/client/leader-election/election-bug.ts';
 import { formatFailure } from '../failure.ts';

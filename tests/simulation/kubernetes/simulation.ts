@@ -1,29 +1,28 @@
 /**
- * Simulation by seed: the whole highly available cluster of the labs, and an enemy. Three
- * control-plane machines with kubelets, static pods, API servers, controller managers and their
- * etcd members, two workers, and HAProxy; it is the code and the manifests that the labs run.
+ * Deterministic simulation testing of the labs' highly available cluster: three control-plane nodes
+ * with stacked etcd, two workers and HAProxy, running the same code and manifests as the labs.
  *
- *     seed ─▶ 3 stacked machines, 2 workers, a balancer ◀── clients: ConfigMaps
+ *     seed ─▶ 3 stacked nodes, 2 workers, a load balancer ◀── clients: ConfigMaps
  *                           ▲     │
- *     faults ───────────────┘     └──▶ checkers look on from outside
+ *     faults ───────────────┘     └──▶ checkers
  *
- * A run boots the cluster, lets a nemesis break it for some minutes as the clients go on asking,
- * heals what an administrator can, and requires that the rest heals itself: that the balancer leads
- * to an API server again, then that every node, pod, cache and the Lease are as before, and that
- * all that was promised is there. One seed decides everything, so a failure is a seed:
- * `node tests/simulation/kubernetes/run.ts SEED` shows it again.
+ * A run boots the cluster and injects faults for a few minutes while clients send requests. It then
+ * ends the faults and requires the cluster to recover by itself: writes succeed through the load
+ * balancer, every node, pod, cache and the Lease is healthy, and no acknowledged write is lost. The
+ * seed determines the whole run, so `node tests/simulation/kubernetes/run.ts SEED` reproduces a
+ * failure.
  *
- * `cluster.ts` builds the machines, `client.ts` asks, `tenant.ts` gives the leader work,
- * `nemesis.ts` draws faults (`fault.ts` says which there are), `witness.ts` sits in the API servers
- * and tells what they accept, `recovery.ts` looks around when all has been healed, `checkers/`
- * holds one rule a file. `lone-leader.ts`, `slow-race.ts` and `long-outage.ts` are
- * enemies with a plan.
+ * - `cluster.ts` builds the machines.
+ * - `client.ts` sends requests, and `tenant.ts` keeps the controllers busy.
+ * - `nemesis.ts` picks random faults from `fault.ts`.
+ * - `lone-leader.ts`, `slow-race.ts` and `long-outage.ts` are scripted fault scenarios.
+ * - `witness.ts` reports the writes that the API servers accept.
+ * - `recovery.ts` waits for the recovery, and `checkers/` has one invariant per file.
  *
- * What it leaves out: changes of membership, compaction while a watch is cut off, disks that are
- * full or lie, clocks that disagree, deleted ConfigMaps, watches of the clients.
+ * Not covered: membership changes, compaction during a disconnected watch, full or corrupting
+ * disks, clock skew, deleted ConfigMaps and client watches.
  *
- * Source: the manner is that of ../simulation.ts; that every write names those before it is
- *         Jepsen's list-append
+ * The design follows ../simulation.ts. The workload is Jepsen's list-append.
  */
 import {
   MILLISECOND,
@@ -44,18 +43,17 @@ import { recoveryProgram, type Recovery } from './recovery.ts';
 import { Tally } from './tally.ts';
 import { tenantProgram } from './tenant.ts';
 
-/** Who breaks the cluster: when it acts next, and what it does then. Stops at `Infinity`. */
+/** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
 export type Enemy = AnyEnemy;
 
 export interface SimulationOptions {
   readonly seed: string;
   readonly bugs?: ReadonlySet<ElectionBug>;
   readonly enemy?: (cluster: StackedCluster) => Enemy;
-  /** How long the enemy and the clients have. Units: microseconds of virtual time. */
+  /** How long the faults and clients run, in virtual time. */
   readonly durationUs?: number;
 }
 
-/** How a run went. */
 export interface Outcome {
   readonly seed: string;
   readonly violation: Violation | undefined;
@@ -65,32 +63,33 @@ export interface Outcome {
   readonly tally: Tally;
   readonly endedAtUs: number;
   readonly traceHash: string;
-  /** The latest events, up to the violation where there is one, oldest first. */
+  /** The last events before the violation or the end of the run, oldest first. */
   readonly trace: readonly TraceEvent[];
 }
 
-/** When clients and nemesis begin: the cluster is up by then. */
+/** When the clients and faults start. The cluster is up by then. */
 const START_US = 30 * SECOND;
 const DURATION_US = 3 * MINUTE;
 const LOOK_US = 50 * MILLISECOND;
 /**
- * After healing: how long until the balancer leads to an API server that accepts writes, and how
- * long until everything is as before. A kubelet starts what has failed again after 10 s, 20 s …
- * 5 min, and looks up to 30 s late. An API server that failed without its member waits for that
- * long once more, and so does a controller manager that failed without its API server.
+ * Deadlines after the faults end: for the first successful write through the load balancer, and for
+ * full recovery. The kubelet's restart backoff grows from 10 s to 5 min, and a restart can be up to
+ * 30 s late. An API server that crashed without etcd may sit out another backoff, and so may a
+ * controller manager that crashed without its API server.
  *
- * Measured: after the nemesis, which leaves no pause time to grow, 99 of 100 runs serve within 7 s
- * (20 s at most) and are whole within 99 s (106 s); after a long outage within 293 s and 416 s.
+ * Measured with random faults, which are too short for backoffs to grow: 99 % of runs accept writes
+ * within 7 s (20 s at worst) and fully recover within 99 s (106 s). After a long outage, it takes
+ * up to 293 s and 416 s.
  */
 const SERVES_WITHIN_US = 6 * MINUTE;
 const WHOLE_WITHIN_US = 12 * MINUTE;
-/** Between two looks: a quiet cluster takes about thirty. */
+/** The limit on kernel steps per `LOOK_US`. An idle cluster takes about 30. */
 const STEPS_MAX = 200_000;
 const NAMES = ['a', 'b', 'c'];
 const CLIENTS = 3;
 const WORKERS = 2;
 
-/** Runs one seed to its end, or to the first rule that is broken. */
+/** Runs one seed, stopping at the first invariant violation. */
 export function simulate(options: SimulationOptions): Outcome {
   return new Simulation(options).run();
 }
@@ -109,7 +108,7 @@ class Simulation {
   };
   #healedAtUs = 0;
   #violation: Violation | undefined;
-  /** What led to it. */
+  /** The trace up to the violation. */
   #trace: readonly TraceEvent[] | undefined;
 
   constructor(options: SimulationOptions) {
@@ -166,7 +165,7 @@ class Simulation {
     }
   }
 
-  /** Puts back in order what can be, and asks what is left of all that was promised. */
+  /** Ends all faults, waits for the cluster to recover, and runs the final checks. */
   #judge(clients: readonly Process[]): void {
     const cluster = this.#cluster;
     cluster.heal();

@@ -3,14 +3,14 @@ import { until, type Plan } from '../plan.ts';
 import type { StackedCluster } from './cluster.ts';
 import { beginFault } from './fault.ts';
 
-/** A write then takes about a second, and a read does not. */
+/** Makes a write take about a second, while reads stay fast. */
 const SLOW_SYNC_MS = 400;
 const RACE_US = 40 * SECOND;
 
 /**
- * The leader is killed, three times, while all disks are slow: both of the others find the Lease
- * abandoned and ask for it, the one before the other one's write has arrived. Only a conflict tells
- * one of them that he has lost.
+ * Kills the leader three times while all disks are slow. Both other candidates see the Lease expire
+ * and try to acquire it before the other's write lands, so only a resourceVersion conflict tells
+ * the loser that it lost.
  */
 export function* slowRace(cluster: StackedCluster): Plan {
   const machines = cluster.controlPlanes.map(({ name }) => name);

@@ -1,13 +1,13 @@
 import type { Node } from '../../../labs/cluster/api/index.ts';
 import type { AcceptedWrite } from './witness.ts';
 
-/** What a run has seen happen, so that a test can tell a run in which nothing did. */
+/** Counts notable events, so that tests can check that the faults had an effect. */
 export class Tally {
-  /** How often the Lease got another holder. */
+  /** How often the Lease changed hands. */
   reigns = 0;
-  /** How often a node was found silent. */
+  /** How often a node's Ready condition became Unknown. */
   unknownNodes = 0;
-  /** How often a node that had been found silent spoke again. */
+  /** How often an Unknown node became Ready again. */
   returns = 0;
   #holder: AcceptedWrite['process'];
   readonly #silent = new Set<string>();

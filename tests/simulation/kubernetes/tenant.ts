@@ -15,8 +15,8 @@ const PATIENCE_US = 5 * SECOND;
 const STAY_US = 2 * SECOND;
 
 /**
- * Somebody who makes namespaces and deletes them again, at one API server or another: so that the
- * controller managers always have something to do, as only their leader may end a namespace.
+ * Creates and deletes namespaces through random API servers. Only the leading controller manager
+ * may finalize a namespace, so this keeps it writing.
  */
 export function tenantProgram(servers: readonly string[], untilUs: number): Program {
   return function* (process) {

@@ -32,9 +32,9 @@ export function makeTopology(workers: number, clients: number): TopologySpec {
 }
 
 /**
- * The lab's programs, with somebody who looks on in each API server, with planted bugs, and `more`
- * images for what clients want to run. Nobody
- * binds a role to the administrators here, so clients come as those who need none.
+ * The lab's profile, with the `onlooker` filter in each API server, the planted bugs, and `more`
+ * images for the clients' pods. No role is bound to the admin group here, so clients use the
+ * super-admin kubeconfig, which bypasses RBAC.
  */
 export function makeProfile(
   onlooker: Filter,

@@ -3,13 +3,12 @@ import type { Filter } from '../../../labs/cluster/apiserver/pipeline/pipeline.t
 import type { ApiRequest } from '../../../labs/cluster/apiserver/pipeline/request.ts';
 import type { Process } from '../../../labs/cluster/kernel/index.ts';
 
-/** A write that an API server has accepted. Units: microseconds of virtual time. */
 export interface AcceptedWrite {
-  /** Who asked; undefined where that process had gone before the request arrived. */
+  /** The client. Undefined if it exited before the request arrived. */
   readonly process: Process | undefined;
   readonly user: string;
   readonly userAgent: string;
-  /** Shape: `update leases kube-system/kube-controller-manager` */
+  /** For example, `update leases kube-system/kube-controller-manager`. */
   readonly what: string;
   readonly object: KubeObject;
   /** When the request arrived, and when it was answered. */
@@ -19,7 +18,7 @@ export interface AcceptedWrite {
 
 const writes = new Set(['create', 'update', 'patch', 'delete']);
 
-/** Sits in an API server, behind authentication, and tells of each write that was accepted. */
+/** An API server filter that runs after authentication and reports each accepted write. */
 export function makeWitness(tell: (write: AcceptedWrite) => void): Filter {
   return {
     name: 'witness',

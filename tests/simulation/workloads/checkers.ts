@@ -3,13 +3,13 @@ import { MINUTE } from '../../../labs/cluster/kernel/index.ts';
 import { checkPanics } from '../checkers/panics.ts';
 import type { Checker } from '../kubernetes/checkers/checker.ts';
 
-/** Everybody who looks on while it happens. What is so in the end, `inspector.ts` looks at. */
+/** The invariants checked during the run. `inspector.ts` checks the final state. */
 export function makeCheckers(): Checker[] {
   const { see } = checkPanics();
   return [checkNodes(), checkCounts(), { ...(see && { see }) }];
 }
 
-/** A pod is bound once: whoever shows it again shows it on the same node. */
+/** Checks that a pod's `nodeName` never changes once it's set. */
 function checkNodes(): Checker {
   const nodes = new Map<string, string>();
   return {
@@ -26,12 +26,12 @@ function checkNodes(): Checker {
 }
 
 /**
- * A Deployment of five pods whose version changes every few seconds has its status written a
- * hundred times a minute, and each time something has changed.
+ * Per object per minute. A five-pod Deployment that rolls out every few seconds legitimately has
+ * its status written 100 times a minute.
  */
 const WRITES_MAX = 240;
 
-/** No loop writes an object again and again, and no two of them undo what the other did. */
+/** Detects hot loops: a controller that keeps rewriting an object, or two that fight over one. */
 function checkCounts(): Checker {
   const times = new Map<string, number[]>();
   return {

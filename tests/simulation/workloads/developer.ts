@@ -20,9 +20,8 @@ const APPS = ['a', 'b', 'c'];
 const THINKING_US = 2_500 * MILLISECOND;
 
 /**
- * Somebody who wants something else every other second: applications in so many copies, in another
- * version, gone again; Services for them, two at the same moment at two API servers; budgets, and
- * pods that are to go all the same. What is refused or gets no answer is not asked for again.
+ * Makes a random change every second or two: creates, scales, updates and deletes workloads,
+ * Services and PodDisruptionBudgets, and evicts or deletes pods. Failed requests aren't retried.
  */
 export function developerProgram(servers: readonly string[], untilUs: number): Program {
   return function* (process) {
@@ -62,8 +61,8 @@ function* changeWorkload(process: Process, servers: readonly string[], number: n
 }
 
 /**
- * Two API servers that know nothing of one another's new Service. Often both ask for the same
- * address or the same port, and only one of them may get it.
+ * Creates two Services concurrently on different API servers. They often request the same cluster
+ * IP or node port, and only one may get it.
  */
 function* makeTwoServices(
   process: Process,

@@ -12,8 +12,8 @@ const programs = [
 ];
 
 /**
- * Disturbs the loops at their work: ends and freezes them and those whom they ask, and cuts cables,
- * each for some seconds. What a longer outage does is the business of `../kubernetes/nemesis.ts`.
+ * Kills and freezes the controllers and their dependencies, and disrupts links, for a few seconds
+ * at a time. `../kubernetes/nemesis.ts` covers longer outages.
  */
 export function makeEnemy(cluster: StackedCluster): Enemy {
   const random = cluster.kernel.random.fork('enemy of the loops');

@@ -17,22 +17,20 @@ import type { Finding } from '../kubernetes/checkers/checker.ts';
 import { makeBudget, makeDeployment, Server } from './workloads.ts';
 import { findFault, readWorld, type World } from './world.ts';
 
-/** What the inspector knows so far. */
 export interface Report {
-  /** What was last seen to be wrong. */
+  /** The problem found by the latest check. */
   fault: Finding | undefined;
   isDone: boolean;
 }
 
 const PAUSE_US = SECOND;
 const COPIES = 4;
-/** No pod is replaced within this, so that the budget could allow another one. */
+/** Too short for a replacement pod to become ready and allow another eviction. */
 const AT_ONCE_US = 500 * MILLISECOND;
 
 /**
- * Comes when nobody disturbs the cluster any more. It waits until all is as it ought to be; then it
- * asks for the end of every pod that a budget guards, at all API servers at the same moment, and
- * counts how many are granted.
+ * Runs after the faults have ended. Waits for the cluster to converge, then tries to evict all pods
+ * of each PodDisruptionBudget at once, across all API servers, and counts the successes.
  */
 export function inspectorProgram(servers: readonly string[], report: Report): Program {
   return function* (process) {
@@ -44,7 +42,7 @@ export function inspectorProgram(servers: readonly string[], report: Report): Pr
   };
 }
 
-/** There is at least one application with a budget, whatever the seed has left. */
+/** Creates a Deployment with a PodDisruptionBudget, so that every run has at least one. */
 function* guardSomething(process: Process): Task<void> {
   const server = new Server(process, 'lb', 'inspector');
   yield* server.of(deploymentKind).create(makeDeployment('last', COPIES));
@@ -86,7 +84,7 @@ function* askForAll(
     const granted = (yield* startTogether(process, asking)).filter((us) => us !== undefined);
     const atOnce = granted.filter((us) => us <= AT_ONCE_US).length;
     const { disruptionsAllowed = 0 } = budget.status ?? {};
-    // A server that was slow to answer may have found the first pod replaced by then.
+    // A slow API server may allow another eviction, because the first pod was replaced by then.
     if (atOnce <= disruptionsAllowed && granted.length >= disruptionsAllowed) continue;
     const went = `${atOnce} went at once, ${granted.length} in all`;
     const what = `${budget.metadata.name} allowed ${disruptionsAllowed}, and ${went}`;

@@ -1,5 +1,4 @@
-// Runs seeds by hand: `node tests/simulation/workloads/run.ts SEED…`, or `--from 1 --to 200`, and
-// with `--brief`.
+// Usage: `node tests/simulation/workloads/run.ts [--brief] SEED…`, or `--from 1 --to 200`.
 import { parseArgs } from 'node:util';
 import { formatFailure } from '../failure.ts';
 import { simulate } from './simulation.ts';

@@ -5,7 +5,7 @@ import { simulate } from './simulation.ts';
 /** Three seeds in `npm run test:full`, 500 in `npm run test:deep`. */
 const SEEDS = process.env['DEEP'] === '1' ? 500 : 3;
 const SEEDS_PER_TEST = 5;
-/** What a quiet cluster writes in the time of a run. */
+/** How many writes an idle cluster makes in the length of a run. */
 const QUIET_WRITES = 400;
 
 for (let from = 1; from <= SEEDS; from += SEEDS_PER_TEST) {

@@ -1,22 +1,20 @@
 /**
- * Simulation by seed of what people have a cluster for: applications in so many copies, one on each
- * machine, Services that lead to them, and budgets; in the whole highly available cluster of the
- * labs, while its control loops and those whom they ask are disturbed.
+ * Deterministic simulation testing of Deployments, DaemonSets, Services and PodDisruptionBudgets in
+ * the labs' highly available cluster, with faults in the controllers and their dependencies.
  *
- *     seed ─▶ 3 stacked machines, 2 workers, a balancer ◀── a developer who wants something else
- *                           ▲     │                          every other second
- *     short faults ─────────┘     └──▶ checkers look on from outside, an inspector looks in the end
+ *     seed ─▶ 3 stacked nodes, 2 workers, a load balancer ◀── random workload changes
+ *                           ▲     │
+ *     short faults ─────────┘     └──▶ checkers, and a final inspection
  *
- * Each fault lasts some seconds. When all has been healed the inspector waits until every spec has
- * come true, and says what does not. Elections, silent nodes and long outages are tried in
- * `../kubernetes`, whose machines and faults these are.
+ * Each fault lasts a few seconds. After the faults end, every object must reach its desired state.
+ * The cluster and faults come from `../kubernetes`, which covers leader election, unreachable nodes
+ * and long outages. `node tests/simulation/workloads/run.ts SEED` reproduces a run.
  *
- * `developer.ts` wants, `enemy.ts` disturbs, `checkers.ts` has what must hold at any time,
- * `world.ts` what must be so in the end, `inspector.ts` looks for it and then tries the budgets.
- * `node tests/simulation/workloads/run.ts SEED` shows a seed again.
+ * - `developer.ts` changes the workloads, and `enemy.ts` injects faults.
+ * - `checkers.ts` has the invariants, and `world.ts` the conditions on the final state.
+ * - `inspector.ts` waits for that state and then tests the disruption budgets.
  *
- * What it leaves out: Jobs, volumes, pods that fail by themselves, objects that lose their owner by
- * request (`--cascade=orphan`).
+ * Not covered: Jobs, volumes, crashing pods and `--cascade=orphan`.
  */
 import { deliveredImages } from '../../../labs/cluster/images/index.ts';
 import type { ImageContent } from '../../../labs/cluster/kubelet/index.ts';
@@ -30,13 +28,12 @@ import { developerProgram } from './developer.ts';
 import { makeEnemy } from './enemy.ts';
 import { inspectorProgram, type Report } from './inspector.ts';
 
-/** How a run went. */
 export interface Outcome {
   readonly seed: string;
   readonly violation: Violation | undefined;
   /** How many writes the API servers have accepted. */
   readonly writes: number;
-  /** From the healing until all was as it ought to be. Units: microseconds. */
+  /** The time from the end of the faults until the cluster converged. */
   readonly settledUs: number;
   /** The latest events, oldest first. */
   readonly trace: readonly TraceEvent[];
@@ -46,10 +43,10 @@ const START_US = 25 * SECOND;
 const DURATION_US = 45 * SECOND;
 const LOOK_US = 100 * MILLISECOND;
 const STEPS_MAX = 400_000;
-/** A static pod that has failed again and again waits for minutes before it is started again. */
+/** This long because a crash-looping static pod backs off for minutes. */
 const SETTLED_WITHIN_US = 300 * SECOND;
 
-/** Runs one seed to its end, or to the first rule that is broken. */
+/** Runs one seed, stopping at the first invariant violation. */
 export function simulate(seed: string): Outcome {
   return new Simulation(seed).run();
 }

@@ -18,7 +18,7 @@ import { machineOf } from '../../../labs/cluster/machine/index.ts';
 
 const PATIENCE_US = 4 * SECOND;
 
-/** A way to one API server, or to the balancer. */
+/** A connection to one API server or to the load balancer. */
 export class Server {
   readonly client: RestClient;
 
@@ -53,7 +53,6 @@ export function makeDaemonSet(name: string): DaemonSet {
   return { apiVersion: 'apps/v1', kind: daemonSetKind.kind, metadata: { name }, spec };
 }
 
-/** Shape: `clusterIP` and `nodePort` are those that it asks for, if any */
 export function makeService(
   name: string,
   app: string,

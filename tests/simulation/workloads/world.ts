@@ -27,7 +27,7 @@ import type { Task } from '../../../labs/cluster/kernel/index.ts';
 import type { Finding } from '../kubernetes/checkers/checker.ts';
 import type { Server } from './workloads.ts';
 
-/** All that clients have to do with, as one API server lists it. */
+/** The objects that the workloads involve, as listed by one API server. */
 export interface World {
   readonly nodes: readonly Node[];
   readonly pods: readonly Pod[];
@@ -50,7 +50,7 @@ const kinds = {
   pods: podKind,
 };
 
-/** Errors: a sentence */
+/** Returns an error message if a list request fails. */
 export function* readWorld(server: Server): Task<World | string> {
   const world: Record<string, readonly KubeObject[]> = {};
   for (const [name, kind] of Object.entries(kinds)) {
@@ -61,11 +61,7 @@ export function* readWorld(server: Server): Task<World | string> {
   return world as unknown as World;
 }
 
-/**
- * What is not as it ought to be, once nobody disturbs the cluster or wants anything new.
- *
- * Shape: undefined where all is well
- */
+/** Returns the first way in which the cluster hasn't converged, or undefined if it has. */
 export function findFault(world: World): Finding | undefined {
   return (
     findDouble(world) ??
@@ -168,7 +164,7 @@ function findLostWay({ pods, services, slices }: World): Finding | undefined {
   return undefined;
 }
 
-/** A budget that allows more than there is, or less. */
+/** Finds a PodDisruptionBudget with the wrong `disruptionsAllowed`. */
 function findMiscount({ budgets, deployments, pods }: World): Finding | undefined {
   for (const budget of budgets) {
     const covered = pods.filter((pod) => isBudgetOf(budget, pod));

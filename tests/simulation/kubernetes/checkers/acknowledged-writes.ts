@@ -2,8 +2,8 @@ import { formatOperation, type History } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 
 /**
- * Acknowledged writes survive, and refused ones do not happen: each ConfigMap lists in the end
- * every write that a client was told is done, once, and none that it was told is not.
+ * Checks that each ConfigMap ends up with every acknowledged write exactly once, and with no
+ * rejected write.
  */
 export function checkAcknowledgedWrites(): Checker {
   return { conclude: check };

@@ -7,18 +7,16 @@ import type { AcceptedWrite } from '../witness.ts';
 export type { Finding } from '../../checkers/index.ts';
 
 /**
- * Somebody who looks on from outside and says when a rule is broken.
- *
- * Keeps:   a checker changes nothing in the cluster, and knows nothing of what the faults were
- *          meant to do: it goes by what it sees
+ * Observes a run and reports invariant violations. A checker never modifies the cluster and doesn't
+ * know which faults were scheduled.
  */
 export interface Checker {
-  /** At each event of the trace. */
+  /** Called for every trace event. */
   readonly see?: (event: TraceEvent) => Finding | undefined;
-  /** At each write that an API server has accepted. */
+  /** Called for every write that an API server accepts. */
   readonly hear?: (write: AcceptedWrite) => Finding | undefined;
-  /** Twenty times a second, and before and after each fault. */
+  /** Called every 50 ms of virtual time, and before and after each fault. */
   readonly look?: (cluster: StackedCluster) => Finding | undefined;
-  /** Once, when the cluster has been healed and has had its time. */
+  /** Called once, after the cluster has recovered. */
   readonly conclude?: (history: History) => Finding | undefined;
 }

@@ -7,7 +7,7 @@ import { checkResourceVersions } from './resource-versions.ts';
 
 export type { Checker, Finding } from './checker.ts';
 
-/** Everybody who looks on, fresh for one run. The one whose finding explains most comes first. */
+/** Creates the checkers for one run. Those with the most informative findings come first. */
 export function makeCheckers(): Checker[] {
   const { see } = checkPanics();
   return [

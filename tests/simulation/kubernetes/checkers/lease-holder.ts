@@ -7,35 +7,35 @@ import type { Checker, Finding } from './checker.ts';
 const LEASE = 'leases kube-system/kube-controller-manager';
 const MANAGER = 'system:kube-controller-manager';
 
-/** Source: component-base config/v1alpha1/defaults.go */
+/** @see component-base config/v1alpha1/defaults.go */
 const RENEW_DEADLINE_US = 10 * SECOND;
 const RETRY_US = 2 * SECOND;
-/** How long one call may take: a renewal may have been accepted so long before its answer came. */
+/** The request timeout. A renewal may be accepted this long before its response arrives. */
 const CALL_US = 5 * SECOND;
-/** How long a leader may go on after its last renewal, in time in which it runs. */
+/** How long a leader may keep leading after its last renewal, not counting time spent frozen. */
 const GOES_ON_US = RETRY_US + RENEW_DEADLINE_US + CALL_US;
-/** By so much that exceeds the 15 s for which the others wait. */
+/** How long two leaders may overlap, given that the other candidates wait 15 s. */
 const OVERLAP_US = GOES_ON_US - 15 * SECOND;
 
-/** A holder of the Lease, by what the API servers have accepted. */
+/** A Lease holder, according to the writes that the API servers accepted. */
 interface Reign {
   readonly process: Process;
   readonly sinceUs: number;
 }
 
 /**
- * One holder of the Lease acts: only one controller manager believes that it leads, and only the
- * holder's loops write. A write counts from when it was asked for: what is under way when the Lease
- * changes hands may still arrive.
+ * Checks that only one controller manager considers itself the leader, and that only the Lease
+ * holder's controllers write. A write is judged by when it was requested, because requests in
+ * flight may complete after the Lease changes hands.
  *
- * Two things are excused, because client-go cannot help them: a Lease is a promise about time, not
- * a fence. A leader learns that it leads no more only by renewing in vain for ten seconds, so one
- * that was frozen for longer than the Lease lasts acts beside the new holder for so long after it
- * wakes; its stale writes are refused by their resourceVersions, which is another rule. And where
- * the answer to a renewal was late, two may lead for two seconds.
+ * A Lease doesn't provide fencing, so two cases that client-go can't prevent are allowed:
+ * - A leader only gives up after failing to renew for ten seconds. One that was frozen past the
+ *   Lease's expiry keeps acting for that long after it resumes. Its stale writes fail on their
+ *   resourceVersions, which another checker covers.
+ * - If the response to a renewal is late, two leaders may overlap for two seconds.
  *
- * Source:  client-go tools/leaderelection/leaderelection.go `renew`; its package comment says that
- *          it "does not guarantee that only one client is acting as a leader"
+ * @see client-go tools/leaderelection/leaderelection.go `renew`. The package comment says that it
+ * "does not guarantee that only one client is acting as a leader".
  */
 export function checkLeaseHolder(): Checker {
   const reigns: Reign[] = [];
@@ -59,7 +59,7 @@ export function checkLeaseHolder(): Checker {
   };
 }
 
-/** How long each controller manager has run since it last renewed, and when it last woke up. */
+/** Tracks each controller manager's run time since its last renewal, and when it was unfrozen. */
 class Clocks {
   readonly #ranUs = new Map<Process, number>();
   readonly #sleepers = new Set<Process>();
@@ -74,7 +74,7 @@ class Clocks {
     return this.#ranUs.get(process) ?? 0;
   }
 
-  /** True where it has been awake for so short that it cannot know yet. */
+  /** Whether the process was unfrozen too recently to know that it lost the Lease. */
   isDrowsy(process: Process, nowUs: number): boolean {
     const wokeAtUs = this.#wokeAtUs.get(process);
     return wokeAtUs !== undefined && nowUs - wokeAtUs <= RENEW_DEADLINE_US;

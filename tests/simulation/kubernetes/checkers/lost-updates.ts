@@ -2,9 +2,8 @@ import { formatOperation, type History, type Operation } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 
 /**
- * No update is lost: of two updates from the same resourceVersion at most one is ever acknowledged,
- * and what was written between the version that an update was made from and the update itself is
- * nothing.
+ * Checks optimistic concurrency: at most one update per resourceVersion is acknowledged, and no
+ * other write lands between an update and the version it was based on.
  */
 export function checkLostUpdates(): Checker {
   return { conclude: check };

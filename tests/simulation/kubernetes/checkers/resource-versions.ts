@@ -2,11 +2,11 @@ import { formatOperation, type History, type Operation } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 
 /**
- * Versions are one line: what is seen at a resourceVersion is the same for everybody, and each is
- * an earlier state of what is there in the end. And nobody goes back: an operation that starts
- * after another one on the same object has ended comes at a version that is no older, a write at a
- * younger one, whichever API server either of them asked. Only reads that may be old vouch for
- * nothing.
+ * Checks that each object has a single linear history. All clients see the same contents at a given
+ * resourceVersion, and those contents are a prefix of the final list of writes.
+ *
+ * An operation that starts after another has ended must get an equal or higher resourceVersion
+ * (strictly higher for a write), on any API server. Cached reads are exempt from this.
  */
 export function checkResourceVersions(): Checker {
   return {
