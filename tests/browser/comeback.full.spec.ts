@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('is after a reload what it was', { tag: ['@firefox', '@smoke'] }, async ({ page }) => {
+test('a reload restores the lab', { tag: ['@firefox', '@smoke'] }, async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();
@@ -27,7 +27,7 @@ test('is after a reload what it was', { tag: ['@firefox', '@smoke'] }, async ({ 
   await expect(lab.screen).toContainText(/started.*\$marker; etcdctl get course/s);
 });
 
-test('answers and predictions are there after a reload', async ({ page }) => {
+test('answers and predictions survive a reload', async ({ page }) => {
   await page.goto('/quorum/');
   const prediction = page.locator('q-choice.predict').first();
   await prediction.getByRole('radio').first().check();
@@ -49,7 +49,7 @@ test('answers and predictions are there after a reload', async ({ page }) => {
   await expect(quiz.locator('.score')).toHaveText(score);
 });
 
-test('a lab that has much to repeat says how far it is, and can begin anew', async ({ page }) => {
+test('a long replay shows its progress, and offers to start over', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();

@@ -21,7 +21,7 @@ const kinds = new Map(lessons.toReversed().map((lesson) => [lesson.topology.prof
 for (const lesson of process.env['DEEP'] === '1' ? lessons : kinds.values()) {
   const where = kinds.get(lesson.topology.profile) === lesson ? inFirefoxToo : {};
   const { id } = lesson.words;
-  test(`${id}: the browser repeats a solution`, where, async ({ page }) => {
+  test(`${id}: the browser replays the solution identically`, where, async ({ page }) => {
     await expectSameTrace(page, { lesson: id, play: 'solution' });
   });
 }
@@ -37,13 +37,13 @@ const losses: readonly (readonly [lab: string, lost: Fault, back: Fault])[] = [
 ];
 
 for (const [lab, ...faults] of losses) {
-  test(`${lab}: the browser repeats a loss`, async ({ page }) => {
+  test(`${lab}: the browser replays a fault identically`, async ({ page }) => {
     await expectSameTrace(page, { lesson: `playground/${lab}`, play: faults });
   });
 }
 
 test(
-  'the browser repeats a long evening of commands and faults',
+  'the browser replays a long script of commands and faults identically',
   inFirefoxToo,
   async ({ page }) => {
     await expectSameTrace(page, { lesson: scriptLesson, play: 'script' });

@@ -33,7 +33,7 @@ test.afterAll(() => {
 });
 
 for (const kind of ['isolated', 'plain']) {
-  test(`a lab runs in a page of another site: ${kind}`, async ({ page, baseURL }) => {
+  test(`a lab runs embedded in another site: ${kind}`, async ({ page, baseURL }) => {
     const { port } = server.address() as AddressInfo;
     await page.goto(`http://127.0.0.1:${port}/${kind}`);
     expect(await page.evaluate(() => crossOriginIsolated)).toBe(kind === 'isolated');

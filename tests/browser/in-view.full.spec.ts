@@ -24,7 +24,7 @@ const windows = [
 ] as const;
 
 for (const address of addresses) {
-  test(`${address} is in view as a whole`, async ({ page }) => {
+  test(`${address} fits in the viewport`, async ({ page }) => {
     const lab = new LabPage(page);
     await page.setViewportSize({ width: 1366, height: 768 });
     await lab.open(address);
@@ -94,7 +94,7 @@ function findSmallLetters(lab: Element): string[] {
   });
 }
 
-test('the borders move by pointer and by keyboard, and stay there', async ({ page }) => {
+test('pane dividers move by pointer and keyboard, and survive a reload', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const text = lab.lab.getByRole('separator', { name: 'Text width' });
@@ -130,7 +130,7 @@ test('the borders move by pointer and by keyboard, and stay there', async ({ pag
   expect(await widthOfText()).toBe(width);
 });
 
-test('a prompt keeps wide tables whole, and the terminal fits what it shows', async ({ page }) => {
+test('wide tables don’t wrap, and the terminal resizes to fit its output', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();
@@ -167,7 +167,7 @@ test('a prompt keeps wide tables whole, and the terminal fits what it shows', as
   expect(await page.evaluate(() => scrollY), 'typing scrolled the text').toBe(scrolledTo);
 });
 
-test('the menu of the site is folded away, and opens', async ({ page }) => {
+test('the site menu starts collapsed, and opens on a click', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const link = page.locator('#starlight__sidebar [aria-current=page]');

@@ -4,10 +4,7 @@ import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('a link opens the same cluster for somebody else, who is asked first', async ({
-  browser,
-  page,
-}) => {
+test('a shared link opens the same cluster, after a confirmation', async ({ browser, page }) => {
   // This test makes clipboard writes fail, so that the menu shows the link instead.
   const lab = new LabPage(page);
   await lab.open();
@@ -74,7 +71,7 @@ test('a link from the first release opens with the pod IPs that it typed', async
   await expect(lab.lab).not.toContainText(/details may differ|replayed differently/);
 });
 
-test('a link that was cut off says so, and leads back', async ({ page }) => {
+test('a truncated link shows an error and a link back to the lab', async ({ page }) => {
   await page.goto('/quorum/#lab=nothing');
   const lab = new LabPage(page);
   await expect(lab.lab.getByRole('alert')).toContainText('This link is damaged');

@@ -4,7 +4,7 @@ import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('is done by typing', { tag: '@firefox' }, async ({ page }) => {
+test('can be completed by typing commands', { tag: '@firefox' }, async ({ page }) => {
   // Two of the commands take five seconds to time out.
   test.slow();
   const lab = new LabPage(page);
@@ -45,7 +45,7 @@ test('is done by typing', { tag: '@firefox' }, async ({ page }) => {
   await lab.expectDone(8);
 });
 
-test('is done by keyboard alone', async ({ page }) => {
+test('can be used without a mouse', async ({ page }) => {
   // Hundreds of key presses, each a round trip.
   test.slow();
   const lab = new LabPage(page);
@@ -93,7 +93,7 @@ test('is done by keyboard alone', async ({ page }) => {
   await lab.expectDone(6);
 });
 
-test('lets the keyboard out of the terminal', async ({ page }) => {
+test('doesn’t trap keyboard focus in the terminal', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const terminal = lab.terminal('workstation');
@@ -108,7 +108,7 @@ test('lets the keyboard out of the terminal', async ({ page }) => {
   await expect(page.getByRole('searchbox').or(page.getByPlaceholder('Search'))).toBeFocused();
 });
 
-test('goes on in the terminal when somebody types after a click on Run', async ({ page }) => {
+test('sends typing to the terminal after a click on Run', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await page
@@ -156,7 +156,7 @@ test('partitions and restores a link without a mouse', async ({ page }) => {
   }
 });
 
-test('pauses time, and says which command waits for it', async ({ page }) => {
+test('pauses the clock, and names the command that is waiting', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.lab.getByRole('button', { name: 'Pause' }).click();
@@ -168,7 +168,7 @@ test('pauses time, and says which command waits for it', async ({ page }) => {
   await expect(lab.lab.getByText('Time is paused:')).toHaveCount(0);
 });
 
-test('solves a step, and gives hints in three degrees', async ({ page }) => {
+test('gives three levels of hints, and solves a step', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   for (const name of ['Hint', 'Next hint', 'Last hint']) {
@@ -179,7 +179,7 @@ test('solves a step, and gives hints in three degrees', async ({ page }) => {
   await lab.expectDone(1);
 });
 
-test('starts over with the first step, and stays so after a reload', async ({ page }) => {
+test('Start over returns to the first step, even after a reload', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.solve();
@@ -194,7 +194,7 @@ test('starts over with the first step, and stays so after a reload', async ({ pa
   await expect(first).toBeVisible();
 });
 
-test('runs the commands of the text', { tag: '@smoke' }, async ({ page }) => {
+test('runs commands from the chapter text', { tag: '@smoke' }, async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const run = page.locator('q-run[data-command^="etcdctl put"]').first();
@@ -210,7 +210,7 @@ test('runs the commands of the text', { tag: '@smoke' }, async ({ page }) => {
   await expect(marked).toHaveCount(0);
 });
 
-test('opens on a phone when it is asked to, and has the keys that a phone lacks', async ({
+test('opens on request on a phone, with buttons for the keys that a phone lacks', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -243,9 +243,7 @@ test('opens on a phone when it is asked to, and has the keys that a phone lacks'
   await expect(lab.machine('etcd-2')).toHaveAccessibleName(/^etcd-2 powered off/);
 });
 
-test('says what happened when the lab dies, and starts again with the progress', async ({
-  page,
-}) => {
+test('reports a worker crash, and restarts without losing completed steps', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.solve();
@@ -263,7 +261,7 @@ test('says what happened when the lab dies, and starts again with the progress',
   await lab.expectDone(1);
 });
 
-test('notices a lab that has gone silent', async ({ page }) => {
+test('detects an unresponsive worker', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await page.workers()[0]?.evaluate(() => {
@@ -277,9 +275,7 @@ test('notices a lab that has gone silent', async ({ page }) => {
   await lab.expectPrompt();
 });
 
-test('says that the network is gone, or that the site has changed, and tries again', async ({
-  page,
-}) => {
+test('tells a network failure from a site update, and retries the download', async ({ page }) => {
   const lab = new LabPage(page);
   const alert = lab.lab.getByRole('alert');
   const again = alert.getByRole('button', { name: 'Restart the lab' });
@@ -303,7 +299,7 @@ test('says that the network is gone, or that the site has changed, and tries aga
   await lab.expectPrompt();
 });
 
-test('asks nobody else, and keeps a quiet console while messages move', async ({
+test('makes no third-party requests and logs no errors while it animates', async ({
   page,
   baseURL,
 }) => {

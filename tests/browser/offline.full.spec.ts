@@ -1,7 +1,7 @@
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('a course that is kept works without a network, labs and all', async ({ context, page }) => {
+test('a saved course works offline, including its labs', async ({ context, page }) => {
   await page.goto('/start/');
   const keeper = page.locator('q-offline');
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
@@ -32,7 +32,7 @@ test('a course that is kept works without a network, labs and all', async ({ con
   expect(await page.evaluate(() => caches.keys())).toEqual([]);
 });
 
-test('a phone without a network sees why its lab does not open', async ({ context, page }) => {
+test('an offline phone shows why the lab can’t open', async ({ context, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/quorum/');
   // Search loads last. On a busy machine the network looks idle before the scripts have arrived.

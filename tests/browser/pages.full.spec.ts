@@ -32,7 +32,7 @@ const repeated = '/print/';
 const check = expect.soft;
 
 for (const { address } of pages) {
-  test(`${address} is sound`, async ({ page, baseURL }) => {
+  test(`${address} passes the page checks`, async ({ page, baseURL }) => {
     const noise = listen(page, baseURL);
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     await page.setViewportSize({ width: 390, height: 844 });
@@ -57,7 +57,7 @@ for (const { address } of pages) {
   });
 }
 
-test('the contents of a page stand in their place before its text has come', async ({ page }) => {
+test('the table of contents is in position before the text has loaded', async ({ page }) => {
   await page.goto('/start/');
   const contents = page.locator('.right-sidebar');
   const besideText = await contents.boundingBox();
@@ -65,7 +65,7 @@ test('the contents of a page stand in their place before its text has come', asy
   expect((await contents.boundingBox())?.x).toBeCloseTo(besideText!.x, 0);
 });
 
-test('paper has nothing that is only there to be pressed', async ({ page }) => {
+test('printing hides the interactive controls', async ({ page }) => {
   await page.setViewportSize({ width: 800, height: 900 });
   await page.goto('/wish/');
   const shown = page.locator('[class*="print:hidden"]:visible');
@@ -74,7 +74,7 @@ test('paper has nothing that is only there to be pressed', async ({ page }) => {
   await expect(shown).toHaveCount(0);
 });
 
-test('a full stop stays in the line of the name before it', async ({ page }) => {
+test('a full stop after inline code doesn’t wrap onto the next line', async ({ page }) => {
   await page.goto('/proxy/');
   const name = page.locator('p > code', { hasText: /^LoadBalancer$/ });
   const gap = await name.evaluate((code) => {

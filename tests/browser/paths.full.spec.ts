@@ -2,7 +2,7 @@
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('a path says how far its reader has come', async ({ page }) => {
+test('a learning path shows the reader’s progress', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/kubelet/');
   await lab.solve();
@@ -17,7 +17,7 @@ test('a path says how far its reader has come', async ({ page }) => {
   );
 });
 
-test('a wrong prediction is told what happens instead', async ({ page }) => {
+test('a wrong prediction shows the actual outcome', async ({ page }) => {
   await page.goto('/start/');
   const question = page.locator('q-choice').first();
   await question.getByRole('radio').first().check();
@@ -26,7 +26,7 @@ test('a wrong prediction is told what happens instead', async ({ page }) => {
   await expect(question.getByText('They keep running.').last()).toBeVisible();
 });
 
-test('a question of the playground opens its cluster', async ({ page }) => {
+test('a playground question links to its cluster', async ({ page }) => {
   await page.goto('/playground/');
   await page.getByRole('link', { name: 'Open etcd-5' }).click();
   await expect(new LabPage(page).machine('etcd-5')).toBeVisible({ timeout: 15_000 });

@@ -4,7 +4,7 @@ import { LabPage } from './lab-page.ts';
 
 const address = '/playground/';
 
-test('opens the cluster that its address names, and another by a link', async ({ page }) => {
+test('opens the topology in the URL, and switches to another by a link', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open(`${address}?topology=etcd-4`);
   const chosen = page.locator('[data-topology][aria-current]');
@@ -24,7 +24,7 @@ test('opens the cluster that its address names, and another by a link', async ({
   await expect(lab.machine('cp-2')).toHaveCount(0);
 });
 
-test('shows who talked to whom because of a command, and what they said', async ({ page }) => {
+test('lists the requests that a command caused, with their bodies', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open(`${address}?topology=stacked-1-2`);
   await lab.lab.getByRole('tab', { name: 'Requests' }).click();
@@ -43,16 +43,14 @@ test('shows who talked to whom because of a command, and what they said', async 
   expect(await findViolations(page, '.q-requests')).toEqual([]);
 });
 
-test('says so where it has no such cluster, and opens the first', async ({ page }) => {
+test('reports an unknown topology, and opens the default one', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open(`${address}?topology=stacked-99`);
   await expect(page.getByRole('alert').filter({ hasText: 'doesn’t exist' })).toBeVisible();
   await expect(lab.machine('cp-3')).toBeVisible();
 });
 
-test('two balancers share an address, and the diagram says which one holds it', async ({
-  page,
-}) => {
+test('the diagram shows which of two load balancers holds the virtual IP', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open(`${address}?topology=stacked-3-2-vip`);
   await expect(lab.picture).toContainText('virtual IP on lb-1');

@@ -3,7 +3,7 @@ import { enforcePolicy } from './content-policy.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('nothing that a page needs is against its content policy', async ({ page }) => {
+test('the Content Security Policy blocks nothing that a page needs', async ({ page }) => {
   const errors = await enforcePolicy(page);
   const lab = new LabPage(page);
   await lab.open();

@@ -81,7 +81,7 @@ test('a command can be stopped from the text, and a fault leads to the diagram',
   await expect(page.getByRole('heading', { name: 'Restore quorum', exact: true })).toBeInViewport();
 });
 
-test('shows one part at a time, and the members above the terminal', async ({ page }) => {
+test('shows one pane at a time, with the etcd members above the terminal', async ({ page }) => {
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);
@@ -104,7 +104,7 @@ test('shows one part at a time, and the members above the terminal', async ({ pa
   await expect(lab.steps).toContainText('Step 2 of');
 });
 
-test('leaves the prompt in view above the keyboard of a phone', async ({ page }) => {
+test('keeps the prompt visible above the on-screen keyboard', async ({ page }) => {
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);
@@ -129,10 +129,10 @@ test('leaves the prompt in view above the keyboard of a phone', async ({ page })
   await expect(lab.screen).toContainText('root@workstation');
 });
 
-test.describe('under a finger', () => {
+test.describe('on a touch screen', () => {
   test.use({ viewport: phone, hasTouch: true, isMobile: true });
 
-  test('a command arrives as the keyboard of a phone wrote it', async ({ page, context }) => {
+  test('accepts a command composed by a phone’s keyboard', async ({ page, context }) => {
     const lab = new LabPage(page);
     await page.goto(chapter);
     await page.getByRole('link', { name: 'Open the lab' }).tap();
@@ -145,7 +145,7 @@ test.describe('under a finger', () => {
   });
 });
 
-test('is whole on a tablet, and opens again after a reload', async ({ page }) => {
+test('shows all panes on a tablet, and reopens after a reload', async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 1_100 });
   const lab = new LabPage(page);
   await page.goto('/stacked/');
@@ -159,7 +159,7 @@ test('is whole on a tablet, and opens again after a reload', async ({ page }) =>
   await expect(page.locator('main')).toBeHidden();
 });
 
-test('passes axe, part by part', async ({ page }) => {
+test('passes axe in each pane', async ({ page }) => {
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto('/stacked/');

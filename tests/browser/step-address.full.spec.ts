@@ -1,7 +1,7 @@
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('the address of a step opens a lab there, beside the one that the reader has', async ({
+test('a link to a step opens a separate lab there, and keeps the reader’s own', async ({
   page,
 }) => {
   const lab = new LabPage(page);

@@ -3,7 +3,7 @@ import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('goes back before a fault and returns, by keyboard', async ({ page }) => {
+test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();

@@ -2,7 +2,7 @@
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 
-test('takes the whole page and gives it back, by keyboard', async ({ page }) => {
+test('toggles full width by keyboard', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const text = page.locator('main');
@@ -34,7 +34,7 @@ test('takes the whole page and gives it back, by keyboard', async ({ page }) => 
   expect(await page.evaluate(() => window.scrollY)).toBe(scrolledTo);
 });
 
-test('comes before the end of the page where it stands below the text', async ({ page }) => {
+test('sits between the text and the footer in a narrow window', async ({ page }) => {
   await page.setViewportSize({ width: 1_000, height: 800 });
   await page.goto(chapter);
   const topOf = async (selector: string): Promise<number> =>

@@ -19,14 +19,14 @@ const imported = new Set(
 
 const workers = ['etcd', 'kubernetes', 'kubernetes-vip', 'comparison'].map((of) => `${of}-worker`);
 
-describe("a worker's own file", () => {
-  it.each(workers)('%s is imported by no other', (worker) => {
+describe('a worker’s entry file', () => {
+  it.each(workers)('%s isn’t imported by any script', (worker) => {
     const own = scripts.filter((path) => path.startsWith(`_astro/${worker}-`));
     expect(own).toHaveLength(1);
     expect(imported).not.toContain(own[0]);
   });
 
-  it('is not the only one: the engine is imported', () => {
+  it('is separate from the engine chunk, which is imported', () => {
     const parts = [...imported].filter((path) => path.startsWith('_astro/engine-'));
     expect(parts).toHaveLength(workers.length);
   });

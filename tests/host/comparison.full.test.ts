@@ -10,7 +10,7 @@ function lose(loss: Loss, layout: Layout, checkSeconds = 2) {
   return runPreloaded(undergo(lesson, profile, layout, { losses: [loss], checkSeconds }));
 }
 
-test('two control-plane machines end a stacked cluster, and not one with external etcd', () => {
+test('losing two control-plane nodes breaks stacked etcd, but not external etcd', () => {
   const stacked = lose('two-machines', 'stacked');
   expect(stacked.withoutWrites).toBe(60);
   expect(stacked.scene.cluster?.etcd).toEqual({ members: 3, available: 1, hasQuorum: false });
@@ -22,13 +22,13 @@ test('two control-plane machines end a stacked cluster, and not one with externa
   expect(Math.max(withoutReads, withoutWrites)).toBeLessThan(20);
 });
 
-test('a balancer that asks less often costs more', () => {
+test('less frequent health checks make an outage longer', () => {
   const [often, seldom] = [2, 10].map((seconds) => lose('one-server', 'stacked', seconds));
   expect(often!.withoutWrites).toBeGreaterThan(0);
   expect(seldom!.withoutWrites).toBeGreaterThan(2 * often!.withoutWrites);
 });
 
-test('a client is watched before the loss, too, and nothing fails then', () => {
+test('requests are also sent before the failure, and all of those succeed', () => {
   const { requests, scene } = lose('one-member', 'external');
   const down = scene.cluster?.components.filter(({ status }) => status !== 'running');
   expect(down).toEqual([{ host: 'etcd-1', name: 'etcd', status: 'stopped' }]);

@@ -33,7 +33,7 @@ function plant(): ReadonlyMap<string, Program> {
   ]);
 }
 
-test('an exception in a command or in a daemon ends that, and the lab goes on', async () => {
+test('an exception crashes only its command or daemon, not the lab', async () => {
   const planted = plant();
   const desk = new LabDesk({
     ...parts,

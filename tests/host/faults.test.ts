@@ -24,7 +24,7 @@ function find({ machines }: Scene): SeenMachine {
   return machines.find(({ name }) => name === machine)!;
 }
 
-test('a cable that is slow or lossy shows in both directions, or in one', async () => {
+test('a slow or lossy link shows in one or both directions', async () => {
   const [there, back] = [cable, { from: cable.to, to: cable.from }];
   const slow: Fault = { kind: 'slow', ...cable, delayMs: 100 };
   const lossy: Fault = { kind: 'lossy', ...cable, percent: 10, isOneWay: true };
@@ -40,7 +40,7 @@ test('a cable that is slow or lossy shows in both directions, or in one', async 
   expect((await after(slow, lossy, { kind: 'mend', ...cable })).links).toEqual([]);
 });
 
-test('what a machine does to all that it sends shows as links, too', async () => {
+test('a netem qdisc shows on all of the host’s outgoing links', async () => {
   const desk = await open();
   const text = 'ssh etcd-2 tc qdisc add dev eth0 root netem delay 50ms loss 1%\r';
   desk.send({ type: 'type', terminal: 'workstation', text });
@@ -50,7 +50,7 @@ test('what a machine does to all that it sends shows as links, too', async () =>
   expect(new Set(links.map(({ from }) => from))).toEqual(new Set(['etcd-2']));
 });
 
-test('a disk is slow, or full, or both, and there is a way back', async () => {
+test('a disk can be slow, full or both, and can be repaired', async () => {
   const [slow, full]: Fault[] = [
     { kind: 'slow-disk', machine, syncMs: 200 },
     { kind: 'fill-disk', machine },
@@ -62,7 +62,7 @@ test('a disk is slow, or full, or both, and there is a way back', async () => {
   expect(find(await after(full!, slow!, repair)).disk).toBeUndefined();
 });
 
-test('a machine that reboots goes off in order, and comes back by itself', async () => {
+test('a rebooted host shuts down and comes back by itself', async () => {
   const desk = await open();
   desk.send({ type: 'fault', fault: { kind: 'reboot', machine } });
   desk.pass(1_000);

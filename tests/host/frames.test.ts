@@ -29,7 +29,7 @@ const piece = fc.oneof(
 );
 
 describe('frames', () => {
-  it('come through a merged, echoing, CR LF terminal, cut anywhere, once and in order', () => {
+  it('arrive once and in order despite echo, CR LF, other output and any chunking', () => {
     fc.assert(
       fc.property(fc.array(piece), cuts, (pieces, where) => {
         const text = pieces
@@ -46,7 +46,7 @@ describe('frames', () => {
     );
   });
 
-  it('are plain ASCII on one line, with no character that a terminal obeys but the first', () => {
+  it('are one line of printable ASCII after the leading control character', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(encodeFrame('page', { text })).toMatch(/^\x1e[\x20-\x7e]*\n$/);
@@ -54,12 +54,12 @@ describe('frames', () => {
     );
   });
 
-  it('end at a carriage return too, and lose nothing of what follows', () => {
+  it('can end with a carriage return without losing what follows', () => {
     const frames = encodeFrame('lab', 1).replace('\n', '\r') + encodeFrame('lab', 2);
     expect(decodeAll([frames, 'a note\n'])).toEqual({ messages: [1, 2], diagnostics: 'a note\n' });
   });
 
-  it('are diagnostics where a warning tore them, and the next one is whole again', () => {
+  it('become diagnostics if a warning splits them, without affecting the next', () => {
     const [torn, next] = [encodeFrame('lab', 'torn'), encodeFrame('lab', 'whole')];
     const text = `${torn.slice(0, 6)}Warning: slow\n${torn.slice(6)}${next}`;
     const { diagnostics, messages } = decodeAll([text]);
@@ -67,7 +67,7 @@ describe('frames', () => {
     expect(diagnostics).toContain('Warning: slow');
   });
 
-  it('are diagnostics where one begins before the last has ended', () => {
+  it('become diagnostics if the next frame starts before they end', () => {
     const [torn, next] = [encodeFrame('lab', 'torn'), encodeFrame('lab', 'whole')];
     expect(decodeAll([torn.slice(0, 9), next])).toEqual({
       messages: ['whole'],
@@ -75,7 +75,7 @@ describe('frames', () => {
     });
   });
 
-  it('leave alone what only looks like a frame', () => {
+  it('aren’t decoded from text that only resembles a frame', () => {
     const text = '\x1e{"else":1}\n\x1enothing\n\x1enull\n';
     expect(decodeAll([text]).messages).toEqual([]);
     expect(decodeAll([text]).diagnostics).toContain('{"else":1}');

@@ -17,8 +17,8 @@ function goOn(session: Session, seconds: number): HttpPiece[] {
   return session.takeHttp();
 }
 
-describe('a client outside', () => {
-  it('is answered by the API servers, and replays with all the rest', async () => {
+describe('a client outside the lab', () => {
+  it('gets responses from the API servers, and its requests replay', async () => {
     const lesson = findLesson('stacked')!;
     const session = await openSession({ lesson });
     const [first] = ask(session, 1, '/version');
@@ -38,7 +38,7 @@ describe('a client outside', () => {
     expect(session.cluster.kernel.panics).toEqual([]);
   });
 
-  it('needs the workstation, its power and its way', async () => {
+  it('fails if the workstation is off or partitioned from the load balancer', async () => {
     const session = await openSession({ lesson: findLesson('stacked')! });
     ask(session, 1, '/api/v1/nodes?watch=1');
     session.input({ type: 'fault', fault: { kind: 'power-off', machine: 'workstation' } });
@@ -54,7 +54,7 @@ describe('a client outside', () => {
     expect(goOn(session, 40)[0]).toMatchObject({ id: 3, status: 500 });
   });
 
-  it('is told where there is no API server', async () => {
+  it('gets a 502 from a lab without an API server', async () => {
     const session = await openSession({ lesson: findLesson('quorum')! });
     expect(ask(session, 1, '/version')[0]).toMatchObject({
       status: 502,

@@ -34,22 +34,22 @@ async function pack(text: string): Promise<string> {
   return Buffer.from(await new Response(stream).arrayBuffer()).toString('base64url');
 }
 
-describe('a lab in an address', () => {
-  it('is the same where it is opened, and short', async () => {
+describe('a link to a lab', () => {
+  it('is short, and decodes to the same record', async () => {
     const link = await writeLink(PAGE, 'quorum', record);
     expect(link).toMatch(/^https:\/\/learn\.example\/quorum\/#lab=[\w-]+$/);
     expect(link.length).toBeLessThan(ADDRESS_MAX / 16);
     expect(await readLink('quorum', readMark(link)!)).toEqual(record);
   });
 
-  it('opens from a file as it was saved and sent, with other line ends and a mark', async () => {
+  it('opens from a file with a byte order mark and CRLF line breaks', async () => {
     const link = await writeLink(PAGE, 'quorum', record);
     const wrapped = `\uFEFF${link.slice(0, 60)}\r\n${link.slice(60)}\r\n`;
     expect(await readLink('quorum', readMark(wrapped)!)).toEqual(record);
     expect(readMark('a shopping list')).toBeUndefined();
   });
 
-  it('says what is wrong with it', async () => {
+  it('reports a wrong page, a newer format or damaged data', async () => {
     const packed = await packedOf();
     expect(await readLink('stacked', packed)).toMatch(/different page/);
     expect(await readLink('quorum', packed.slice(0, -9))).toMatch(/damaged/);
@@ -62,7 +62,7 @@ describe('a lab in an address', () => {
     expect(await readLink('quorum', huge)).toMatch(/damaged/);
   });
 
-  it('is never more than a sentence where anybody has written it', async () => {
+  it('returns an error message for arbitrary input, and never throws', async () => {
     await fc.assert(
       fc.asyncProperty(fc.oneof(fc.string(), fc.base64String()), async (text) => {
         expect(typeof (await readLink('quorum', text))).toBe('string');

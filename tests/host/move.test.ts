@@ -38,7 +38,7 @@ async function betweenTwoSteps(): Promise<Session> {
 }
 
 describe('a lab that moves to another host', () => {
-  it('is there what it was here, and catches up with what happened meanwhile', async () => {
+  it('has the same state there, and catches up with later inputs', async () => {
     const first = await livedIn();
     const second = await follow(first);
     const known = first.recording().record.length;
@@ -69,7 +69,7 @@ describe('a lab that moves to another host', () => {
     expect(second.output().endsWith(first.output().slice(-200))).toBe(true);
   });
 
-  it('takes an input that came between two steps of one moment for one after both', async () => {
+  it('finishes the steps of the current instant before applying an input', async () => {
     const session = await betweenTwoSteps();
     const { kernel } = session.cluster;
     const { steps } = kernel;
@@ -81,7 +81,7 @@ describe('a lab that moves to another host', () => {
     expect(again.cluster.kernel.trace.hash).toBe(kernel.trace.hash);
   });
 
-  it('stands still to the microsecond', async () => {
+  it('doesn’t advance by even a microsecond while paused', async () => {
     const session = await betweenTwoSteps();
     const { kernel } = session.cluster;
     const ticks: (() => void)[] = [];
@@ -100,7 +100,7 @@ describe('a lab that moves to another host', () => {
     expect(kernel.nowUs).toBe(nowUs + 1_000);
   });
 
-  it('takes steps, an unfinished solution and an unfinished skip along', async () => {
+  it('carries over passed steps, an unfinished solution and an unfinished skip', async () => {
     const first = await livedIn();
     first.send({ type: 'solve', step: 'two-down' });
     first.send({ type: 'solve', step: 'back' });
@@ -121,7 +121,7 @@ describe('a lab that moves to another host', () => {
     expect(there.endUs).toBe(recording.endUs + 30_000_000);
   });
 
-  it('may print as much as it likes: a replay reads it, as the first host did', async () => {
+  it('replays a command with megabytes of output identically', async () => {
     const first = await livedIn();
     first.send(type('yes\r'));
     first.pass(4_000);

@@ -26,7 +26,7 @@ class TerminalLab {
 }
 
 describe('a lab in a terminal', () => {
-  it('has a prompt of its own, by which a machine gets its power back', async () => {
+  it('has a lab> prompt that can power a host off and on', async () => {
     const lab = new TerminalLab('quorum');
     await lab.type('', /Step 1 of/);
     await lab.type('\u001dfrob\n', /lab> frob\r\n  off HOST, on HOST/);
@@ -38,14 +38,14 @@ describe('a lab in a terminal', () => {
     expect(await lab.code).toBe(0);
   }, 60_000);
 
-  it('opens the playground by that name alone, with placeholders', async () => {
+  it('opens the playground by its short name, with placeholders', async () => {
     const lab = new TerminalLab('playground', '--placeholders');
     await lab.type('', /Placeholders are on[^]*root@workstation/);
     await lab.type('\u001dquit\n', /quit/);
     expect(await lab.code).toBe(0);
   }, 60_000);
 
-  it('plays an incident, with a name that gives a colleague the same cause', async () => {
+  it('plays an incident, and prints a name that reproduces its cause', async () => {
     const lab = new TerminalLab('incident/node-not-ready/100000');
     await lab.type('', /patch night[^]*lab -- incident\/node-not-ready\/100000[^]*@workstation/);
     await lab.type('placeholders on\n', /not available in incidents[^]*@workstation/);
@@ -64,10 +64,10 @@ describe('a lab in a terminal', () => {
   });
 });
 
-describe('the prompt of a lab', () => {
+describe('the lab> prompt', () => {
   const machines = ['workstation', 'etcd-1'];
 
-  it('asks for what is missing', () => {
+  it('explains missing or invalid arguments', () => {
     expect(readPromptCommand('off', machines, 'a')).toEqual({
       kind: 'words',
       text: '  Which host? workstation, etcd-1\n',
@@ -78,7 +78,7 @@ describe('the prompt of a lab', () => {
     expect(readPromptCommand('off etcd-1 now', machines, 'a')).toMatchObject({ kind: 'words' });
   });
 
-  it('solves the step whose turn it is', () => {
+  it('solves the current step', () => {
     expect(readPromptCommand('solve', machines, 'a')).toEqual({
       kind: 'requests',
       requests: [{ type: 'solve', step: 'a' }],

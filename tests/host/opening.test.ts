@@ -8,8 +8,8 @@ import { LabDesk } from './lab-desk.ts';
 
 const PROMPT = 'root@workstation:~# ';
 
-describe('a lab that opens', () => {
-  it('shows its prompt first, then its picture, and waits for no program with either', async () => {
+describe('an opening lab', () => {
+  it('shows its prompt and then its diagram before its programs have loaded', async () => {
     const desk = new LabDesk({ ...parts, toolbox: () => new Promise(() => undefined) });
     desk.send({ type: 'open', lesson: 'quorum' });
     while (!desk.output().includes(PROMPT)) {
@@ -21,7 +21,7 @@ describe('a lab that opens', () => {
     expect(desk.all('boot').map(({ state }) => state)).not.toContain('ready');
   });
 
-  it('shows its prompt while the cluster is still on its way', async () => {
+  it('shows its prompt while the cluster is still booting', async () => {
     const boot = vi.spyOn(Session.prototype, 'boot');
     const desk = new LabDesk();
     const promptsAtUs: number[] = [];
@@ -35,7 +35,7 @@ describe('a lab that opens', () => {
     expect(promptsAtUs.at(-1)).toBeGreaterThan(5_000_000);
   });
 
-  it('gives a sign of life while its programs are on their way', async () => {
+  it('replies that it’s loading while its programs download', async () => {
     const desk = new LabDesk({ ...parts, toolbox: () => new Promise(() => undefined) });
     desk.send({ type: 'open', lesson: 'quorum' });
     await vi.waitFor(() => expect(desk.output()).toContain(PROMPT));
@@ -44,7 +44,7 @@ describe('a lab that opens', () => {
     expect(desk.replies.slice(before)).toEqual([{ type: 'loading' }]);
   });
 
-  it('names the labs there are, where it is asked for another', async () => {
+  it('lists the available labs if asked for an unknown one', async () => {
     const desk = new LabDesk();
     desk.send({ type: 'open', lesson: 'quorate' });
     await new Promise((resolve) => setTimeout(resolve, 1));
@@ -52,7 +52,7 @@ describe('a lab that opens', () => {
   });
 });
 
-it('keeps reporting during a slow boot, so the page doesn’t give it up', async () => {
+it('keeps reporting during a slow boot, so the page doesn’t time out', async () => {
   // On this slow device, each kernel step takes four milliseconds.
   const { run } = Kernel.prototype;
   let nowMs = 0;

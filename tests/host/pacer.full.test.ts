@@ -21,7 +21,7 @@ function during(act: () => void): number {
 }
 
 describe('time in a lab', () => {
-  it.each([1, 60])('does not race through a nap of its machine, at ×%i', (speed) => {
+  it.each([1, 60])('doesn’t catch up after the computer sleeps, at ×%i', (speed) => {
     desk.send({ type: 'speed', speed });
     desk.pass(100);
     const passed = during(() => {
@@ -32,7 +32,7 @@ describe('time in a lab', () => {
     expect(passed).toBeLessThan(1_000 * speed);
   });
 
-  it('stands still after an hour of sleep, and goes on with the next key', () => {
+  it('stays paused after an hour’s sleep, and resumes on the next key', () => {
     expect(during(() => desk.sleep(60 * MINUTE_MS))).toBeLessThan(1);
     expect(during(() => desk.pass(MINUTE_MS))).toBeLessThan(1_000);
     expect(clock().isAsleep).toBe(true);
@@ -41,7 +41,7 @@ describe('time in a lab', () => {
     expect(clock().isAsleep).toBe(false);
   });
 
-  it('pauses when nobody has done anything for ten minutes, and not before', () => {
+  it('pauses after ten minutes without input, and not before', () => {
     desk.pass(9 * MINUTE_MS);
     expect(clock().isAsleep).toBe(false);
     desk.send({ type: 'resize', terminal: 'workstation', columns: 90, rows: 20 });
@@ -101,7 +101,7 @@ describe('an unattended lab', () => {
   });
 });
 
-it('passes quickly while a solution sleeps, and then as before', async () => {
+it('fast-forwards a sleep in a solution, then returns to normal speed', async () => {
   desk = new LabDesk();
   await desk.open({ lesson: 'controllers' });
   desk.send({ type: 'solve', step: 'unnoticed' });
@@ -112,7 +112,7 @@ it('passes quickly while a solution sleeps, and then as before', async () => {
   expect(during(() => desk.pass(1_000))).toBeLessThan(1_100);
 });
 
-describe('a lab in which nothing is done', () => {
+describe('an idle lab', () => {
   it('still shows its heartbeats', () => {
     desk.pass(2_000);
     const before = desk.all('scene').length;

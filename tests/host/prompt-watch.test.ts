@@ -4,7 +4,7 @@ import { PromptWatch } from '../../src/lab/prompt-watch.ts';
 const PROMPT = '\x1b[?2004hroot@workstation:~# ';
 const ENTERED = '\r\n\x1b[?2004l\r';
 
-it('types a command at a prompt, and says when one that waited is typed', () => {
+it('types a command at a prompt, and reports when a queued one is typed', () => {
   const typed: string[] = [];
   const watch = new PromptWatch((text) => typed.push(text));
   const [first, second] = [vi.fn<() => void>(), vi.fn<() => void>()];
@@ -31,7 +31,7 @@ it.each([
   expect(typed.map((text) => text.slice(2))).toEqual(['date\r']);
 });
 
-it('waits where bash asks for the rest of a command', () => {
+it('waits at a bash continuation prompt', () => {
   const watch = new PromptWatch(() => undefined);
   watch.hear(`${PROMPT}for n in 1 2; do${ENTERED}\x1b[?2004h> `);
   expect(watch.run('date', () => undefined)).toBe(false);

@@ -73,8 +73,8 @@ function open(build = 'one') {
 const lines = (count: number): RecordedInput[] =>
   Array.from({ length: count }, (_, at) => typed(at + 1, `echo ${at}\r`));
 
-describe('what a browser keeps of a lab', () => {
-  it('is asked for as it was left, input by input and clock', () => {
+describe('a lab saved in the browser', () => {
+  it('reopens with the same inputs and clock', () => {
     const { keeper, request } = open();
     expect(request).toEqual({ type: 'open', lesson: 'quorum', passed: [] });
     const record = lines(150);
@@ -96,7 +96,7 @@ describe('what a browser keeps of a lab', () => {
     });
   });
 
-  it('costs a key no more than a piece, however long the evening was', () => {
+  it('rewrites only one chunk per keystroke, however long the record is', () => {
     const { keeper } = open();
     keeper.hear(recorded(0, ...lines(5_000)));
     storage.written = 0;
@@ -106,7 +106,7 @@ describe('what a browser keeps of a lab', () => {
     expect(open().request.replay?.record).toHaveLength(5_001);
   });
 
-  it('says so where another build repeats it, and leaves it alone until somebody types', () => {
+  it('warns when another build replays it, and is unchanged until the next input', () => {
     open().keeper.hear(recorded(0, ...lines(3)));
     const before = new Map(storage.texts);
     const { keeper, request } = open('two');
@@ -124,7 +124,7 @@ describe('what a browser keeps of a lab', () => {
     });
   });
 
-  it('is up to the input before the one that ended the lab, and names that', () => {
+  it('drops the input that crashed the lab, and names it', () => {
     const { keeper } = open();
     keeper.hear(recorded(0, typed(1, 'a\r'), typed(2, 'kubectl apply -f x\r')));
     keeper.cutLast();
@@ -133,7 +133,7 @@ describe('what a browser keeps of a lab', () => {
     expect(next.note.value).toContain('after `kubectl apply -f x` on workstation');
   });
 
-  it('is up to the input at which a replay ended, and the rest stays until somebody types', () => {
+  it('stops before an input that crashed the replay, but keeps the rest stored', () => {
     open().keeper.hear(recorded(0, ...lines(9)));
     const before = new Map(storage.texts);
     const { keeper } = open();
@@ -144,7 +144,7 @@ describe('what a browser keeps of a lab', () => {
     expect(storage.texts).toEqual(before);
   });
 
-  it('begins with the first step after a start over, though the chapter stays done', () => {
+  it('returns to the first step on Start over, but keeps the chapter’s progress', () => {
     storage.setItem('quorate:progress:1:quorum', '["a"]');
     const { keeper, request } = open();
     expect(request.passed).toEqual(['a']);
@@ -158,7 +158,7 @@ describe('what a browser keeps of a lab', () => {
     expect([...storage.texts.keys()]).toEqual(['quorate:progress:1:quorum', KEY]);
   });
 
-  it('is that of the tab that goes on first, and the other says so', () => {
+  it('belongs to the first tab that writes, and warns in the other', () => {
     open().keeper.hear(recorded(0, typed(1, 'a\r')));
     const [one, two] = [open().keeper, open().keeper];
     two.hear(recorded(1, typed(2, 'two\r')));
@@ -169,7 +169,7 @@ describe('what a browser keeps of a lab', () => {
     expect(open().request.replay?.record.at(-1)?.atUs).toBe(2);
   });
 
-  it('ends where the storage is full, with a sentence, and what was kept opens', () => {
+  it('stops saving with a message when storage is full, and still opens', () => {
     const { keeper } = open();
     keeper.hear(recorded(0, ...lines(60)));
     storage.room = 1 + [...storage.texts.values()].join('').length;
@@ -179,7 +179,7 @@ describe('what a browser keeps of a lab', () => {
     expect(open().request.replay?.record).toHaveLength(60);
   });
 
-  it('ends where there are more inputs than are kept', () => {
+  it('stops saving at the limit of 10,000 inputs', () => {
     const { keeper } = open();
     keeper.hear(recorded(0, ...lines(10_000)));
     expect(keeper.note.value).toContain('limit of 10,000 saved inputs at 00:00.0');
@@ -200,8 +200,8 @@ function restore(file: string): void {
 
 const samples = readdirSync('tests/host/stored');
 
-describe('the format', () => {
-  it('counts the steps that were done before there were records', async () => {
+describe('the storage format', () => {
+  it('restores completed steps from progress that has no record', async () => {
     restore('progress-1.json');
     const desk = new LabDesk();
     await desk.open(open().request);
@@ -241,7 +241,7 @@ describe('the format', () => {
     expect([wasRevealed('choice-how-many'), wasRevealed('choice-who')]).toEqual([true, false]);
   });
 
-  it('has the answers to the questions of a page', () => {
+  it('restores the answers to a page’s questions', () => {
     restore('answers-1.json');
     vi.stubGlobal('location', { pathname: '/quorum/' });
     expect(readAnswers('choice-how-many')).toEqual(['Two', 'Three']);
@@ -251,7 +251,7 @@ describe('the format', () => {
     expect(readAnswers('choice-who')).toEqual(['The leader']);
   });
 
-  it('opens anew with a sentence where it is damaged, cut off or newer, and stays as it is', () => {
+  it('opens a fresh lab with a message if damaged or newer, and keeps the data', () => {
     open().keeper.hear(recorded(0, ...lines(130)));
     const whole = new Map(storage.texts);
     const keys = [...whole.keys()];
@@ -285,7 +285,7 @@ describe('the format', () => {
     );
   });
 
-  it('names a newer one', () => {
+  it('reports a newer format version', () => {
     const read = (key: string) => (key === KEY ? '{"format":6,"inputs":"elsewhere"}' : undefined);
     expect(parseRecord('quorum', read)).toBe('This lab was saved by a newer version of the site.');
   });

@@ -38,7 +38,7 @@ async function expectSameTrace(session: Session): Promise<void> {
 }
 
 describe('a record', () => {
-  it('holds a line typed at a prompt as one input, corrections and all', async () => {
+  it('stores a line typed at a prompt as one input, including corrections', async () => {
     const session = await openSession({ lesson: quorum });
     type(session, 'etcdctl put x\u007fa 1\r');
     type(session, '\u001b[A\r');
@@ -46,7 +46,7 @@ describe('a record', () => {
     await expectSameTrace(session);
   });
 
-  it('holds a completion and ^C by themselves: what they do depends on the moment', async () => {
+  it('ends an input at Tab or Ctrl-C, whose effect depends on timing', async () => {
     const session = await openSession({ lesson: quorum });
     type(session, 'cat /etc/ho\ts\r');
     type(session, 'etcdctl watch a\r');
@@ -62,7 +62,7 @@ describe('a record', () => {
     await expectSameTrace(session);
   });
 
-  it('holds each key where a program takes them one by one, or a network does', async () => {
+  it('stores each key separately when a program or ssh reads it', async () => {
     const session = await openSession({ lesson: quorum });
     type(session, 'cat >a\r');
     type(session, 'hi\r\r\u0004');
@@ -73,7 +73,7 @@ describe('a record', () => {
     await expectSameTrace(session);
   });
 
-  it('gives up no key that came before somebody went on from it', async () => {
+  it('never merges keys into an input that was already handed out', async () => {
     const session = await openSession({ lesson: quorum });
     type(session, 'echo o');
     const { record } = session.recording(0);
@@ -82,7 +82,7 @@ describe('a record', () => {
     expect(session.record.slice(0, 1)).toEqual(record);
   });
 
-  it('tells what is new, and once more the line that has grown', async () => {
+  it('reports new inputs, and resends a line that has grown', async () => {
     const session = await openSession({ lesson: quorum });
     type(session, 'ls\ric');
     expect(session.takeRecorded()).toMatchObject({ since: 0, record: [{}, {}] });
@@ -96,7 +96,7 @@ describe('a record', () => {
     expect(session.takeRecorded()).toBeUndefined();
   });
 
-  it('replays where the screen was full but for the line that came next', async () => {
+  it('replays when the next line overflows the output buffer', async () => {
     const session = await openSession({ lesson: quorum });
     // Prints 1,047,395 characters. A terminal blocks at 1,048,576 unread ones.
     type(session, 'seq 1 165500\r');
@@ -110,10 +110,10 @@ describe('a record', () => {
   });
 });
 
-describe('in another build, in which every message takes twice as long', () => {
+describe('in another build with twice the network latency', () => {
   const isDeep = process.env['DEEP'] === '1';
   for (const lesson of lessons.filter((_, at) => isDeep || at % 3 === 0)) {
-    it(`the steps of ${lesson.words.id} are still done`, async () => {
+    it(`the steps of ${lesson.words.id} still pass`, async () => {
       const session = await openSession({ lesson });
       for (const { id } of lesson.words.steps) playStep(session, id);
       const again = await openSession({ lesson });

@@ -52,7 +52,7 @@ let page: Page;
 afterEach(() => page.connection.close());
 
 describe('a lab behind a relay', () => {
-  it('moves, and takes along what is typed on the way', async () => {
+  it('moves to another host, including input typed during the move', async () => {
     page = await new Page().open();
     await page.run('marker=kept');
     const move = moveLab(page.relay, page.there.host);
@@ -66,7 +66,7 @@ describe('a lab behind a relay', () => {
     expect(page.crashes).toBe(0);
   });
 
-  it('keeps what is asked while it is held, and the speed', async () => {
+  it('queues requests and speed changes while it’s held', async () => {
     page = await new Page().open();
     page.connection.send({ type: 'speed', speed: 10 });
     page.relay.hold();
@@ -78,7 +78,7 @@ describe('a lab behind a relay', () => {
     await page.see('held');
   });
 
-  it('lets time pass no faster than outside while another lab catches up', async () => {
+  it('runs at 1× while the new host catches up, then restores the speed', async () => {
     page = await new Page().open();
     page.connection.send({ type: 'speed', speed: 60 });
     const move = moveLab(page.relay, page.there.host);
@@ -96,7 +96,7 @@ describe('a lab behind a relay', () => {
     expect(page.there.asked.at(-1)).toEqual({ type: 'speed', speed: 60 });
   });
 
-  it('sends pictures again after a move, once they are wanted', async () => {
+  it('resumes sending scenes after a move when the page asks for them', async () => {
     page = await new Page().open();
     const scenes = (): number => page.replies.filter((reply) => reply.type === 'scene').length;
     page.connection.send({ type: 'watch', isWatching: false });
@@ -117,7 +117,7 @@ describe('a lab behind a relay', () => {
     await vi.waitFor(() => expect(scenes()).toBeGreaterThan(moved + 1));
   });
 
-  it('does not move where the other lab is another one', async () => {
+  it('doesn’t move if the new host’s trace differs', async () => {
     page = await new Page().open();
     page.there.spoil = (reply) =>
       reply.type === 'record' ? { ...reply, traceHash: 'another' } : reply;
@@ -126,7 +126,7 @@ describe('a lab behind a relay', () => {
     await page.run('echo still');
   });
 
-  it('does not move where the other host fails on the way', async () => {
+  it('doesn’t move if the new host crashes or has another version', async () => {
     page = await new Page().open();
     page.there.spoil = (reply) =>
       reply.type === 'record' ? { type: 'crash', message: 'no memory' } : reply;
@@ -137,7 +137,7 @@ describe('a lab behind a relay', () => {
     expect(page.crashes).toBe(0);
   });
 
-  it('does not move where it was started over meanwhile', async () => {
+  it('doesn’t move if it’s reset during the move', async () => {
     page = await new Page().open();
     const startOver = (): void => {
       page.connection.close();
@@ -157,7 +157,7 @@ describe('a lab behind a relay', () => {
     expect(page.there.running).toBe(0);
   });
 
-  it('comes back to life with what was asked since it was last recorded', async () => {
+  it('is restored after a crash, with the requests since the last record', async () => {
     page = await new Page().open();
     await page.run('first=1');
     const recording = await page.relay.record(0);
@@ -172,7 +172,7 @@ describe('a lab behind a relay', () => {
   });
 });
 
-test('a lab that is revived has the size that its terminal was given last', async () => {
+test('a lab restored after a crash has its latest terminal size', async () => {
   page = await new Page().open();
   const keeper = new Keeper(page.relay, await page.relay.record(0), () => undefined);
   page.connection.send({ type: 'resize', terminal: 'workstation', columns: 97, rows: 21 });
@@ -187,8 +187,8 @@ test('a lab that is revived has the size that its terminal was given last', asyn
   });
 });
 
-describe('the keeper of a record', () => {
-  it('knows what was asked since, and begins anew with a lab that does', async () => {
+describe('the crash-recovery record', () => {
+  it('tracks requests since the last record, and resets with the lab', async () => {
     page = await new Page().open();
     const keeper = new Keeper(page.relay, await page.relay.record(0), () => undefined);
     const known = keeper.recording!.record.length;
@@ -202,7 +202,7 @@ describe('the keeper of a record', () => {
     keeper.stop();
   });
 
-  it('gives a command the time that it had before a step was solved', async () => {
+  it('lets a command finish before replaying a later Solve', async () => {
     page = await new Page().open();
     const keeper = new Keeper(page.relay, await page.relay.record(0), () => undefined);
     await page.run('etcdctl put course kept');
@@ -216,7 +216,7 @@ describe('the keeper of a record', () => {
     await page.see('kept\r\n');
   });
 
-  it('gives up a lab that is silent, and no lab that answers', async () => {
+  it('times out an unresponsive lab, but not one that replies', async () => {
     page = await new Page().open();
     const onSilent = vi.fn();
     const recording: Recording = await page.relay.record(0);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { keysBetween } from '../../src/components/lab/terminal/screen-keyboard.ts';
 
-describe("what a phone's keyboard writes", () => {
+describe('an edit by a phone’s keyboard', () => {
   it.each([
     ['', 'd', 'd'],
     ['date', 'date ', ' '],
@@ -11,7 +11,7 @@ describe("what a phone's keyboard writes", () => {
     ['a 😀', 'a ', '\x7f'],
     ['ls', 'ls\n', '\r'],
     ['ls', 'ls', ''],
-  ])('goes out as keys: %j, then %j', (before, after, keys) => {
+  ])('from %j to %j is sent as keystrokes', (before, after, keys) => {
     expect(keysBetween(before, after)).toBe(keys);
   });
 });

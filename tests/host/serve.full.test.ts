@@ -34,7 +34,7 @@ describe('a lab whose API is served', () => {
   }, 60_000);
   afterAll(() => lab.close());
 
-  it('knows its clients by their certificates', async () => {
+  it('authenticates clients by their certificates', async () => {
     const admin = await fetchPage(lab.accessTo('kubernetes', 'kubernetes-admin'), pods);
     expect(JSON.parse(admin.text).items.length).toBeGreaterThan(0);
     const alice = await fetchPage(lab.accessTo('cp-1', 'alice'), pods);
@@ -43,7 +43,7 @@ describe('a lab whose API is served', () => {
     expect(nobody.text).toContain('system:anonymous');
   });
 
-  it('takes what Go clients send as protobuf', async () => {
+  it('accepts protobuf from Go clients', async () => {
     const admin = lab.accessTo('kubernetes', 'kubernetes-admin');
     const headers = { 'content-type': 'application/vnd.kubernetes.protobuf' };
     const path = '/apis/apps/v1/namespaces/default/deployments';
@@ -65,7 +65,7 @@ describe('a lab whose API is served', () => {
     await expect(listen(admin, `${pods}/frob/exec?command=ls&stdout=true`)).rejects.toThrow('404');
   });
 
-  it('refuses where an API server is stopped, and is silent where its machine is off', async () => {
+  it('refuses connections to a stopped API server, and hangs if its node is off', async () => {
     const [first, second] = [lab.accessTo('cp-1'), lab.accessTo('cp-2')];
     const unit = 'kube-apiserver';
     lab.ask({ type: 'fault', fault: { kind: 'stop', machine: 'cp-1', unit } });
@@ -85,7 +85,7 @@ describe('a lab whose API is served', () => {
     );
   });
 
-  it('tells who speaks plainly that it speaks TLS', async () => {
+  it('rejects plain HTTP with an explanation', async () => {
     const { host, port } = lab.accessTo('kubernetes');
     const socket = connect(Number(port), host!);
     socket.write('GET / HTTP/1.1\r\n\r\n');
@@ -93,7 +93,7 @@ describe('a lab whose API is served', () => {
     expect(String(answer)).toContain('Client sent an HTTP request to an HTTPS server.');
   });
 
-  it('leaves nothing behind', async () => {
+  it('removes its kubeconfig and closes its ports on exit', async () => {
     const access = lab.accessTo('kubernetes');
     expect(checkPlace(lab.file)).toContain('already exists');
     lab.close();
@@ -102,8 +102,8 @@ describe('a lab whose API is served', () => {
   });
 });
 
-describe('a connection that kubectl forwards', () => {
-  it('has a stream for its bytes and one for errors, whose headers are packed together', () => {
+describe('a kubectl port-forward connection', () => {
+  it('has a data stream and an error stream, with shared header compression', () => {
     const heads: string[] = [];
     let bytes = '';
     const session = new SpdySession(() => undefined);
@@ -118,8 +118,8 @@ describe('a connection that kubectl forwards', () => {
   });
 });
 
-describe('what clients are told of the API', () => {
-  it('names only types that it describes', () => {
+describe('the API schema', () => {
+  it('only references types that it defines', () => {
     const { paths } = describeApi('/openapi/v3') as { paths: Record<string, unknown> };
     // The lab's API server describes CustomResourceDefinitions itself.
     for (const group of Object.keys(paths).filter((name) => !name.includes('apiextensions'))) {
@@ -131,7 +131,7 @@ describe('what clients are told of the API', () => {
     expect(describeApi('/openapi/v3/apis/frob/v1')).toBeUndefined();
   });
 
-  it('is not made of what is no protobuf', () => {
+  it('isn’t used to decode JSON or truncated protobuf', () => {
     expect(decodeProtobuf(Buffer.from('{"kind":"Pod"}'))).toBeUndefined();
     expect(decodeProtobuf(Buffer.from(deployment, 'base64').subarray(0, 90))).toBeUndefined();
   });

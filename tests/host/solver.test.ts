@@ -4,7 +4,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { LabView } from '../../labs/lessons/lesson.ts';
 
-test('a step asked for while the one before is still being solved comes after it', async () => {
+test('a step is solved after the previous one has finished solving', async () => {
   const lesson = findLesson('quorum')!;
   const session = await openSession({ lesson });
   const ids = lesson.words.steps.slice(0, 2).map(({ id }) => id);
@@ -16,7 +16,7 @@ test('a step asked for while the one before is still being solved comes after it
   expect(passed.map(({ id }) => id)).toEqual(ids);
 });
 
-test('a line of the solution that failed is typed once more before the last one', async () => {
+test('a failed solution line is retried before the last line', async () => {
   const quorum = findLesson('quorum')!;
   const [first] = quorum.words.steps;
   const solution = ['cp /etc/ready /etc/done', 'cat /etc/done'];

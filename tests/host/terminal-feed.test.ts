@@ -15,7 +15,7 @@ describe("a terminal's output", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  it('is drawn at once after a silence', () => {
+  it('is drawn immediately after an idle period', () => {
     const feed = new TerminalFeed();
     const writes = drawn(feed);
     feed.push('a');
@@ -25,7 +25,7 @@ describe("a terminal's output", () => {
     expect(writes).toEqual(['a', 'b']);
   });
 
-  it('is gathered while more comes', () => {
+  it('is batched while more keeps arriving', () => {
     const feed = new TerminalFeed();
     const writes = drawn(feed);
     for (const text of ['a', 'b', 'c', 'd']) feed.push(text);
@@ -34,7 +34,7 @@ describe("a terminal's output", () => {
     expect(writes).toEqual(['a', 'bcd']);
   });
 
-  it('is held until somebody draws it, and while a screen is slow', () => {
+  it('is buffered until a screen attaches, and while the screen is busy', () => {
     const feed = new TerminalFeed();
     feed.push('early ');
     const writes: string[] = [];

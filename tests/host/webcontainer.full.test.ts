@@ -20,7 +20,7 @@ const ofEachProfile = [
 
 describe("the WebContainer host's program", () => {
   for (const lesson of ofEachProfile) {
-    it(`repeats the solution of ${lesson.words.id} to the same trace`, async () => {
+    it(`replays the solution of ${lesson.words.id} to the same trace`, async () => {
       const session = await openSession({ lesson });
       for (const { id } of lesson.words.steps) playStep(session, id);
       const there = await start({ echoesAlways: true });
@@ -31,7 +31,7 @@ describe("the WebContainer host's program", () => {
     });
   }
 
-  it('says hello first, on a raw terminal, and leaves the rest to whoever reads it', async () => {
+  it('sends hello first, in raw mode, and passes other output on as diagnostics', async () => {
     const there = await start();
     expect(there.replies[0]).toMatchObject({ type: 'hello' });
     expect(there.terminal.isRaw).toBe(true);
@@ -57,7 +57,7 @@ describe("the WebContainer host's program", () => {
     expect(there.replies.filter(({ type }) => type === 'file')).toEqual([]);
   });
 
-  it('ends when its terminal goes away', async () => {
+  it('exits when its terminal hangs up', async () => {
     const there = await start();
     there.send({ type: 'open', lesson: 'quorum' });
     await there.wait((reply) => reply.type === 'boot' && reply.state === 'ready');
@@ -65,7 +65,7 @@ describe("the WebContainer host's program", () => {
     expect(await there.exit).toBe(0);
   });
 
-  it('answers what makes no sense with a crash, and no silence', async () => {
+  it('reports a crash when asked for an unknown lab', async () => {
     const there = await start();
     there.send({ type: 'open', lesson: 'no-such' });
     const crash = await there.wait(({ type }) => type === 'crash');

@@ -30,7 +30,7 @@ function rowsOf(desk: LabDesk): WireRow[] {
   return [...rows.values()];
 }
 
-test('the wire shows what a command has caused, and leaves no trace', async () => {
+test('the request log shows what a command caused, without changing the trace', async () => {
   const desk = await open('wish', { type: 'wire', look: 'shown', hasRaft: false });
   run(desk, create);
   const rows = rowsOf(desk);

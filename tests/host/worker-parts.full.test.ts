@@ -55,7 +55,7 @@ describe("a worker's first download", () => {
     }
   });
 
-  it('comes without Kubernetes where there is only etcd', async () => {
+  it('has no Kubernetes code in the etcd worker', async () => {
     const sources = await sourcesOf('etcd-worker');
     const kubernetes = /^labs\/cluster\/(apiserver|controllers|kubelet|scheduler|balancer)\//;
     expect(sources.filter((source) => kubernetes.test(source))).toEqual([]);

@@ -54,14 +54,14 @@ const changes: Change[] = [
 ];
 const puts = ['a put x=1 @2 0-10', 'a put x=2 @3 20-30'];
 
-test('what is well is left alone', () => {
+test('accepts a valid history', () => {
   const lines = [...puts, 'b get x=1 @2 5-12', 'b get x=2 @3 21-25', 'c stale x=1 @2 40-41'];
   for (const check of [checkAcknowledgedWrites, checkLinearizableReads, checkLinearizability]) {
     expect(judge(check(), lines, changes)).toBeUndefined();
   }
 });
 
-test('an acknowledged write that is gone, moved, or there twice', () => {
+test('flags an acknowledged write that is lost, at the wrong revision or duplicated', () => {
   const rule = 'acknowledged writes survive';
   expect(judge(checkAcknowledgedWrites(), puts, changes.slice(0, 1))).toBe(rule);
   expect(judge(checkAcknowledgedWrites(), ['a put x=1 @3 0-10'], changes)).toBe(rule);
@@ -69,25 +69,25 @@ test('an acknowledged write that is gone, moved, or there twice', () => {
   expect(judge(checkAcknowledgedWrites(), puts, twice)).toBe(rule);
 });
 
-test('a write without an answer may be there or not', () => {
+test('allows an unanswered write to be applied or not', () => {
   const lines = ['a put x=1 @2 0-10', 'a put x=2 20-?'];
   expect(judge(checkAcknowledgedWrites(), lines, changes)).toBeUndefined();
   expect(judge(checkAcknowledgedWrites(), lines, changes.slice(0, 1))).toBeUndefined();
 });
 
-test('a stale read is found by revisions, and without them', () => {
+test('flags a stale read, with and without using revisions', () => {
   const stale = [...puts, 'b get x=1 @2 40-41'];
   expect(judge(checkLinearizableReads(), stale, changes)).toBe('reads are linearizable');
   expect(judge(checkLinearizability(), stale, changes)).toBe('registers are linearizable');
 });
 
-test('a client that goes back', () => {
+test('flags a client whose revisions go backwards', () => {
   const back = [...puts, 'b get x=2 @3 21-22', 'b get x=1 @2 23-24'];
   expect(judge(checkLinearizableReads(), back, changes)).toBe('revisions never go back');
   expect(judge(checkLinearizability(), back, changes)).toBe('registers are linearizable');
 });
 
-test('a read that shows what was not there', () => {
+test('flags a read that returns the wrong value for its revision', () => {
   const wrong = [...puts, 'b get x=1 @3/2 40-41'];
   expect(judge(checkLinearizableReads(), wrong, changes)).toBe('reads are linearizable');
   const nothing = [...puts, 'b get x= @3 40-41'];
@@ -95,12 +95,12 @@ test('a read that shows what was not there', () => {
   expect(judge(checkLinearizability(), nothing, changes)).toBe('registers are linearizable');
 });
 
-test('a write that was seen before it was asked for', () => {
+test('flags a value that is read before its write started', () => {
   const early = ['a put x=1 @2 0-10', 'b get x=2 @3 12-14', 'a put x=2 @3 20-30'];
   expect(judge(checkLinearizability(), early, changes)).toBe('registers are linearizable');
 });
 
-test('a write that comes before one that was over', () => {
+test('flags a write that is ordered before one that had already finished', () => {
   const swapped: Change[] = [
     { revision: 2, key: 'x', value: '2' },
     { revision: 3, key: 'y', value: '1' },
@@ -109,7 +109,7 @@ test('a write that comes before one that was over', () => {
   expect(judge(checkLinearizableReads(), lines, swapped)).toBe('reads are linearizable');
 });
 
-test('a watch that leaves a change out, tells one twice, or makes one up', () => {
+test('flags a watch that skips, repeats or invents an event', () => {
   const judgeTold = (told: readonly Change[]) => judge(checkWatches(), [], changes, { told });
   const [first, second] = changes as [Change, Change];
   const rule = 'watches tell all once';
@@ -120,7 +120,7 @@ test('a watch that leaves a change out, tells one twice, or makes one up', () =>
   expect(judgeTold([first, { ...second, value: '3' }])).toBe(rule);
 });
 
-test('a look into the past that shows something else, or nothing without a reason', () => {
+test('flags a historical read with a wrong value or an unrequested compaction', () => {
   const look = { key: 'x', revision: 2, value: '1', isCompacted: false, compactRevision: 2 };
   const judgeLook = (change: Partial<typeof look>) =>
     judge(checkPast(), [], changes, { lookups: [{ ...look, ...change }] });
@@ -134,7 +134,7 @@ test('a look into the past that shows something else, or nothing without a reaso
 test.each([
   ['had run out by the clock of the leader before', 1, undefined],
   ['had not', 2, 'leases last'],
-])('a lease that ends soon after it was renewed, and %s', (_what, before, rule) => {
+])('a lease that expires soon after a renewal, and %s', (_what, before, rule) => {
   const checker = checkLeases();
   const seconds = (atUs: number, term: number) => ({ atUs: atUs * 1_000_000, term });
   checker.see?.({ ...seconds(5, 0), kind: 'role', from: 'etcd-2', what: 'leader@2' });

@@ -55,31 +55,31 @@ describe('same seed and same inputs, same trace', () => {
   const expected = summary(first);
   const screen = first.takeOutput('workstation');
 
-  test('the script does something', () => {
+  test('the script runs its commands without a panic', () => {
     expect(expected.panics).toEqual([]);
     expect(expected.events).toBeGreaterThan(1_000);
     expect(first.commands.length).toBeGreaterThanOrEqual(12);
     expect(screen).toContain('six');
   });
 
-  test('played a second time', () => {
+  test('on a second run', () => {
     const second = playAtOnce(open());
     expect(summary(second)).toEqual(expected);
     expect(second.takeOutput('workstation')).toBe(screen);
   });
 
-  test('with another seed it is another run', () => {
+  test('a different seed gives a different trace', () => {
     expect(playAtOnce(open('another')).cluster.kernel.trace.hash).not.toBe(expected.hash);
   });
 
   for (const name of ['one', 'two', 'three']) {
-    test(`in slices at random, ${name}`, () => {
+    test(`in random time slices, ${name}`, () => {
       const session = playInSlices(open(), new Random(`slices-${name}`), () => undefined);
       expect(summary(session)).toEqual(expected);
     });
   }
 
-  test('in slices, with somebody who looks at everything', () => {
+  test('in time slices, with all state read after each slice', () => {
     let seen = '';
     const session = playInSlices(open(), new Random('slices-watched'), (watched) => {
       watched.takeScene();
@@ -91,7 +91,7 @@ describe('same seed and same inputs, same trace', () => {
     expect(seen).toBe(screen);
   });
 
-  test('played again from its record', async () => {
+  test('when replayed from the record', async () => {
     const session = open();
     await playRecord(session, { record: expected.record, endUs: session.nowUs });
     session.advance(session.nowUs + scriptRestUs, ALL);
@@ -100,7 +100,7 @@ describe('same seed and same inputs, same trace', () => {
   });
 });
 
-test('a simulated cluster repeats itself', () => {
+test('the etcd simulation gives the same trace for the same seed', () => {
   for (const seed of ['1', '2', '3']) {
     const [once, twice] = [simulate({ seed }), simulate({ seed })];
     expect(twice.traceHash).toBe(once.traceHash);

@@ -10,7 +10,7 @@ import { simulate, type Outcome, type SimulationOptions } from './simulation.ts'
 /** How many seeds to try if an unrelated change stops the known ones from finding a bug. */
 const SEARCH_MAX = 250;
 
-describe('a broken rule is noticed', () => {
+describe('the checkers catch a planted bug', () => {
   for (const planted of plantedBugs) {
     const { bug, plan, rule } = planted;
     test(`${bug}, by ${plan ?? 'chance'}: ${rule}`, () => {

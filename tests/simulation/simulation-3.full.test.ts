@@ -1,4 +1,4 @@
 import { describe } from 'vitest';
 import { testSeeds } from './check-seeds.ts';
 
-describe('a cluster of three keeps its promises', () => testSeeds(3));
+describe('three etcd members hold their invariants under faults', () => testSeeds(3));

@@ -1,4 +1,4 @@
 import { describe } from 'vitest';
 import { testSeeds } from './check-seeds.ts';
 
-describe('a cluster of five keeps its promises', () => testSeeds(5));
+describe('five etcd members hold their invariants under faults', () => testSeeds(5));

@@ -30,10 +30,10 @@ async function openAndAsk(lab: ContainerPage): Promise<void> {
   await lab.ask();
 }
 
-test.describe('a vendor', () => {
+test.describe('with an unreachable service', () => {
   test.use({ manner: 'drops' });
 
-  test('that nobody reaches', async ({ double, page }) => {
+  test('the lab keeps running in the page', async ({ double, page }) => {
     const lab = new ContainerPage(page);
     await openMarked(lab);
     await lab.press();
@@ -49,10 +49,10 @@ test.describe('a vendor', () => {
   });
 });
 
-test.describe('a vendor', () => {
+test.describe('with a service that refuses the site', () => {
   test.use({ manner: 'refuses' });
 
-  test('that refuses the site', async ({ double, page }) => {
+  test('the lab stays in the page', async ({ double, page }) => {
     const lab = new ContainerPage(page);
     await openAndAsk(lab);
     await expectPatience(lab, /^The WebContainer is booting\./);
@@ -89,7 +89,7 @@ test('a slow boot under the policy of nginx.conf: the reader keeps waiting', asy
   await lab.expectInside();
 });
 
-test('a policy that blocks the frame is named at once', async ({ double, page }) => {
+test('a policy that blocks the frame is reported immediately', async ({ double, page }) => {
   const lab = new ContainerPage(page);
   await askUnderPolicy(lab, (policy) => policy.replace(/frame-src[^;]*;/, ''));
   await expectUnharmed(lab, /Content Security Policy blocks the WebContainer/);
@@ -99,7 +99,7 @@ test('a policy that blocks the frame is named at once', async ({ double, page })
   expect(double.running).toEqual([]);
 });
 
-test('a program that ends before it says hello', async ({ double, page }) => {
+test('a program that exits before its handshake is reported', async ({ double, page }) => {
   double.instead = { command: 'node', args: ['-e', 'console.error("no memory"); process.exit(7)'] };
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
@@ -115,7 +115,7 @@ test('a program that ends before it says hello', async ({ double, page }) => {
   await lab.expectInside();
 });
 
-test('a program that never says hello', async ({ double, page }) => {
+test('a program that never sends its handshake times out', async ({ double, page }) => {
   double.instead = { command: 'node', args: ['-e', 'setInterval(() => {}, 1000)'] };
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
@@ -124,7 +124,7 @@ test('a program that never says hello', async ({ double, page }) => {
   await expect.poll(() => double.running).toEqual([]);
 });
 
-test('a container that dies: the lab comes back as it was', async ({ double, page }) => {
+test('the lab is restored in the page when its container dies', async ({ double, page }) => {
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
   await lab.expectInside();
@@ -142,7 +142,7 @@ test('a container that dies: the lab comes back as it was', async ({ double, pag
   await expect.poll(() => double.running).toEqual([]);
 });
 
-test('a page that is reloaded: the lab begins in the page, the machine has gone', async ({
+test('a reload stops the container, and starts the lab in the page again', async ({
   double,
   page,
 }) => {
@@ -155,7 +155,7 @@ test('a page that is reloaded: the lab begins in the page, the machine has gone'
   await expect.poll(() => double.running).toEqual([]);
 });
 
-test('a page that is not isolated: nothing is offered', async ({ page }) => {
+test('a page that isn’t cross-origin isolated offers no WebContainer', async ({ page }) => {
   await page.route('**/quorum/', async (route) => {
     const response = await route.fetch();
     const headers = { ...response.headers() };
@@ -172,7 +172,7 @@ test('a page that is not isolated: nothing is offered', async ({ page }) => {
 
 // pages.full.spec.ts checks that no page makes a third-party request on load.
 for (const lesson of ['quorum', 'stacked']) {
-  test(`every other origin blocked: ${lesson} asks none until its reader does`, async ({
+  test(`${lesson} contacts no other origin until the reader agrees to it`, async ({
     baseURL,
     double,
     page,

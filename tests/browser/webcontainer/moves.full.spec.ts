@@ -34,7 +34,7 @@ for (const words of process.env['DEEP'] === '1' ? [quorum, stacked] : [quorum]) 
   );
 }
 
-test('has the shell of the machine around it, and the API on plain HTTP', async ({
+test('offers the container’s own shell, and serves the API on plain HTTP', async ({
   double,
   page,
 }) => {

@@ -63,7 +63,7 @@ async function openLab(window: Window, address: string): Promise<void> {
   await window.click(TERMINAL);
 }
 
-test('quorum is done by typing', async ({ window }) => {
+test('the quorum lab can be completed by typing', async ({ window }) => {
   await openLab(window, '/quorum/');
   await setSpeed(window, 10);
   await window.click(TERMINAL);
@@ -77,7 +77,7 @@ test('quorum is done by typing', async ({ window }) => {
   }
 });
 
-test('stacked is solved by its button', async ({ window }) => {
+test('the stacked lab is solved by Solve this step', async ({ window }) => {
   const { steps } = stacked;
   await openLab(window, '/stacked/');
   await setSpeed(window, 60);

@@ -26,7 +26,7 @@ export function testSeeds(first: 1 | 2): void {
     });
   }
 
-  test('enough has happened for all this to mean something', () => {
+  test('the runs covered enough failovers, writes and errors', () => {
     const sum = (of: (outcome: Outcome) => number): number =>
       outcomes.reduce((all, outcome) => all + of(outcome), 0);
     const came = (how: string) =>

@@ -40,7 +40,7 @@ function judge(checker: Checker, lines: readonly string[], final: string) {
 
 const writes = ['a create x=1 @2 0-10', 'a update x=1,2 @5 on 2 20-30'];
 
-test('what is well is left alone', () => {
+test('accepts a valid history', () => {
   const lines = [
     ...writes,
     'b get x=1 @2 5-21',
@@ -53,7 +53,7 @@ test('what is well is left alone', () => {
   }
 });
 
-test('an acknowledged write that is gone, and a refused one that is there', () => {
+test('flags a lost acknowledged write and an applied rejected write', () => {
   const check = checkAcknowledgedWrites();
   expect(judge(check, writes, '2 1')).toBe('acknowledged writes survive');
   expect(judge(check, writes, '7 1,2,2')).toBe('acknowledged writes survive');
@@ -61,21 +61,21 @@ test('an acknowledged write that is gone, and a refused one that is there', () =
   expect(judge(check, refused, '6 1,2,3')).toBe('refused writes do not happen');
 });
 
-test('two updates from the same version, and one that came too late', () => {
+test('flags two updates from the same version, and an update from a stale one', () => {
   const rule = 'no update is lost';
   const both = [...writes, 'b update x=1,3 @6 on 2 20-30'];
   expect(judge(checkLostUpdates(), both, '6 1,3')).toBe(rule);
   expect(judge(checkLostUpdates(), writes, '6 1,3,2')).toBe(rule);
 });
 
-test('a client that goes back, whomever it asks', () => {
+test('flags a resourceVersion that goes backwards, except in a cached read', () => {
   const rule = 'resourceVersions never go back';
   const check = checkResourceVersions();
   expect(judge(check, [...writes, 'b get x=1 @2 31-32'], '5 1,2')).toBe(rule);
   expect(judge(check, [...writes, 'b peek x=1 @2 31-32'], '5 1,2')).toBeUndefined();
 });
 
-test('a version that shows what was not there', () => {
+test('flags a read whose contents are wrong for its resourceVersion', () => {
   const rule = 'reads show what was written';
   const check = checkResourceVersions();
   expect(judge(check, [...writes, 'b get x=1,3 @5 31-32'], '5 1,2')).toBe(rule);

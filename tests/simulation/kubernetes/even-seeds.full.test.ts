@@ -1,4 +1,4 @@
 import { describe } from 'vitest';
 import { testSeeds } from './check-seeds.ts';
 
-describe('a highly available cluster keeps its promises', () => testSeeds(2));
+describe('an HA cluster holds its invariants under faults', () => testSeeds(2));

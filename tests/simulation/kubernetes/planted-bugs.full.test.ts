@@ -10,7 +10,7 @@ import { simulate, type Outcome, type SimulationOptions } from './simulation.ts'
 /** How many seeds to try if an unrelated change stops the known ones from finding a bug. */
 const SEARCH_MAX = 30;
 
-describe('a broken rule of the election is noticed', () => {
+describe('the checkers catch a bug planted in leader election', () => {
   for (const planted of plantedBugs) {
     const { bug, plan, rule } = planted;
     test(`${bug}, by ${plan ?? 'chance'}: ${rule}`, () => {
@@ -26,7 +26,7 @@ describe('a broken rule of the election is noticed', () => {
   }
 });
 
-test('a seed decides everything', () => {
+test('the same seed gives the same trace', () => {
   const hashes = [1, 2].map(() => simulate({ seed: '1', ...plans['lone-leader'] }).traceHash);
   expect(hashes[0]).toBe(hashes[1]);
 });

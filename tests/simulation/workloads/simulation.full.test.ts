@@ -10,7 +10,7 @@ const QUIET_WRITES = 400;
 
 for (let from = 1; from <= SEEDS; from += SEEDS_PER_TEST) {
   const last = Math.min(from + SEEDS_PER_TEST - 1, SEEDS);
-  test(`what people want comes true, seeds ${from} to ${last}`, () => {
+  test(`workloads reach their desired state, seeds ${from} to ${last}`, () => {
     for (let seed = from; seed <= last; seed++) {
       const outcome = simulate(String(seed));
       const report = formatFailure(outcome, 'tests/simulation/workloads/run.ts');
