@@ -36,11 +36,12 @@ test('no two sections or links in the sidebar have the same label', () => {
   expect(labels.filter((label, at) => labels.indexOf(label) !== at)).toEqual([]);
 });
 
-test('Next leads through Essentials into the in-depth chapters', () => {
+test('Next leads through Essentials to the first incident, and from the overview on', () => {
   const chapters = ['control-plane', 'worker-nodes', 'high-availability', 'summary'];
   const order = [...chapters.map((name) => `/essentials/${name}/`), '/start/', '/wish/'];
   const next = order.map((address) => /href="([^"]+)" rel="next"/.exec(pages.get(address)!)?.[1]);
-  expect(next.slice(0, -1)).toEqual(order.slice(1).map((to) => expect.stringMatching(`${to}$`)));
+  const expected = order.slice(1).with(3, '/incidents/node-not-ready/\\?attempt=1first');
+  expect(next.slice(0, -1)).toEqual(expected.map((to) => expect.stringMatching(`${to}$`)));
 });
 
 test('the front page and the README give the same lengths', () => {
