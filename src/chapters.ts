@@ -85,6 +85,29 @@ export const parts: readonly Part[] = [
   },
 ];
 
+/** The chapters that use several labs. Any other lab is named after its page, with `-` for `/`. */
+const severalLabs: Readonly<Record<string, readonly string[]>> = {
+  'essentials/high-availability': [
+    'essentials-single-node',
+    'essentials-stacked',
+    'essentials-external',
+    'essentials-five-nodes',
+  ],
+  balancer: ['balancer', 'balancer-pair'],
+};
+
+/** The folders of labs/lessons/ that belong to a page, if they exist. */
+export function labsOf(slug: string): readonly string[] {
+  return severalLabs[slug] ?? [slug.replaceAll('/', '-')];
+}
+
+/** Sorts labs by their chapters. A lab that has no chapter yet goes last. */
+export function compareLabs(a: string, b: string): number {
+  const order = parts.flatMap(({ pages }) => pages.flatMap(labsOf));
+  const placeOf = (lab: string) => (order.includes(lab) ? order.indexOf(lab) : order.length);
+  return placeOf(a) - placeOf(b);
+}
+
 /** Reference and interactive pages, which are left out of the print version. */
 export const unprinted: readonly string[] = [
   ...components,

@@ -1,11 +1,26 @@
-import { etcdLessons } from './about-etcd.ts';
-import { kubernetesLessons } from './about-kubernetes.ts';
+/* Finds every lesson by its folder. A bundle has them built in; Node reads the folders. */
+import { compareLabs } from '../../src/chapters.ts';
 import { lesson as landing } from './landing/lesson.ts';
 import type { Lesson } from './lesson.ts';
+import { importFromFolders } from './node-files.ts';
 import { playgrounds } from './playground/lesson.ts';
 import { teamLessons } from './team.ts';
 
-/** Every lesson, in course order. A web worker bundles only the lessons for its profile. */
+const found: readonly Lesson[] = Object.values(
+  import.meta.env
+    ? import.meta.glob<Lesson>(['./*/lesson.ts', '!./landing/*', '!./playground/*'], {
+        eager: true,
+        import: 'lesson',
+      })
+    : importFromFolders<Lesson>('lesson.ts', 'lesson', ['landing', 'playground']),
+).sort((a, b) => compareLabs(a.words.id, b.words.id));
+
+/** The lessons whose hosts run only etcd, in course order. */
+export const etcdLessons = found.filter(({ topology }) => topology.profile === 'etcd');
+
+/** The lessons with a Kubernetes cluster, in course order. */
+export const kubernetesLessons = found.filter(({ topology }) => topology.profile !== 'etcd');
+
 export const lessons: readonly Lesson[] = [...etcdLessons, ...kubernetesLessons];
 
 /** Everything that can be opened: lessons, playgrounds, the front page's cluster and team labs. */

@@ -17,6 +17,30 @@ export function listFolder(folder: string): string[] {
   return (existsSync(folder) ? readdirSync(folder) : []).map((name) => resolve(folder, name));
 }
 
+/**
+ * The export `name` of `labs/lessons/FOLDER/file`, by folder, for each folder that has the file.
+ * @throws if a file doesn't load or lacks the export: a built-in lesson is never skipped.
+ */
+export function importFromFolders<T>(
+  file: string,
+  name: string,
+  except: readonly string[] = [],
+): Record<string, T> {
+  const { existsSync, readdirSync } = process.getBuiltinModule('node:fs');
+  const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);
+  const { dirname } = process.getBuiltinModule('node:path');
+  const lessons = dirname(require.resolve('./lesson.ts'));
+  const found: Record<string, T> = {};
+  for (const folder of readdirSync(lessons)) {
+    const path = `${lessons}/${folder}/${file}`;
+    if (except.includes(folder) || !existsSync(path)) continue;
+    const value = (require(path) as Record<string, T | undefined>)[name];
+    if (!value) throw new Error(`labs/lessons/${folder}/${file}: ${describeMissing(name)}`);
+    found[folder] = value;
+  }
+  return found;
+}
+
 /** The export `name` of each file that exists, loads and has no problem, by path. */
 export function importEach<T>(
   files: readonly string[],

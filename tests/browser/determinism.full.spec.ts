@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import type { Fault, LabReply, ProfileName } from '../../labs/host/protocol/protocol.ts';
-import { lessons } from '../../labs/lessons/index.ts';
+import type { LessonWords } from '../../labs/lessons/words.ts';
+import { labsOf, parts } from '../../src/chapters.ts';
 import { scriptLesson } from '../simulation/determinism-script.ts';
 import { expect, test } from './fixtures.ts';
 import type { Played, Run } from './play-in-node.ts';
@@ -15,12 +16,20 @@ import type { Played, Run } from './play-in-node.ts';
  */
 const inFirefoxToo = { tag: '@firefox' };
 
+// Not from labs/lessons/index.ts: it loads lessons with `require`, which Playwright's hooks break.
+const lessons: LessonWords[] = [];
+for (const lab of parts.flatMap(({ pages }) => pages.flatMap(labsOf))) {
+  const folder = new URL(`../../labs/lessons/${lab}/`, import.meta.url);
+  if (lab === 'playground' || !existsSync(new URL('lesson.ts', folder))) continue;
+  lessons.push(((await import(`${folder.href}words.ts`)) as { words: LessonWords }).words);
+}
+
 /** Labs with the same profile use the same worker, so the first of each is enough. */
-const kinds = new Map(lessons.toReversed().map((lesson) => [lesson.topology.profile, lesson]));
+const kinds = new Map(lessons.toReversed().map((lesson) => [lesson.profile, lesson]));
 
 for (const lesson of process.env['DEEP'] === '1' ? lessons : kinds.values()) {
-  const where = kinds.get(lesson.topology.profile) === lesson ? inFirefoxToo : {};
-  const { id } = lesson.words;
+  const where = kinds.get(lesson.profile) === lesson ? inFirefoxToo : {};
+  const { id } = lesson;
   test(`${id}: the browser replays the solution identically`, where, async ({ page }) => {
     await expectSameTrace(page, { lesson: id, play: 'solution' });
   });

@@ -1,28 +1,32 @@
-import { build } from 'esbuild';
+import { relative } from 'node:path';
+import { build } from 'vite';
 import { describe, expect, it } from 'vitest';
-import { kubernetesLessons } from '../../labs/lessons/about-kubernetes.ts';
-import { lessons } from '../../labs/lessons/index.ts';
+import { etcdLessons, lessons } from '../../labs/lessons/index.ts';
+import { teamAlias } from '../../scripts/team/team.mjs';
 
-/** The source files in a worker's initial download, excluding dynamic imports. */
+/** The source files in a worker's first download. Vite builds it, since that expands the globs. */
 async function sourcesOf(worker: string): Promise<readonly string[]> {
-  const { metafile } = await build({
-    entryPoints: [`labs/host/worker/${worker}.ts`],
-    bundle: true,
-    splitting: true,
-    format: 'esm',
-    outdir: 'nowhere',
-    write: false,
-    metafile: true,
+  const result = await build({
+    configFile: false,
+    logLevel: 'error',
+    resolve: { alias: teamAlias },
+    build: {
+      write: false,
+      minify: false,
+      rolldownOptions: { input: `labs/host/worker/${worker}.ts` },
+    },
   });
-  const { outputs } = metafile;
-  const waiting = Object.keys(outputs).filter((name) => name.endsWith(`${worker}.js`));
-  const seen = new Set(waiting);
-  for (const name of seen) {
-    for (const { path, kind } of outputs[name]!.imports) {
-      if (kind === 'import-statement') seen.add(path);
-    }
+  const chunks = [result]
+    .flat()
+    .flatMap((one) => ('output' in one ? one.output : []))
+    .filter((file) => file.type === 'chunk');
+  const first = new Set(chunks.filter(({ isEntry }) => isEntry));
+  for (const { imports } of first) {
+    for (const chunk of chunks) if (imports.includes(chunk.fileName)) first.add(chunk);
   }
-  return [...seen].flatMap((name) => Object.keys(outputs[name]!.inputs));
+  return [...first]
+    .flatMap(({ moduleIds }) => moduleIds)
+    .map((id) => relative('', id).replaceAll('\\', '/'));
 }
 
 const workers = ['etcd-worker', 'kubernetes-worker', 'kubernetes-vip-worker'];
@@ -43,11 +47,12 @@ describe("a worker's first download", () => {
     const brought = lessons
       .map(({ words }) => words.id)
       .filter((id) => sources.includes(`labs/lessons/${id}/lesson.ts`));
-    expect(brought).toEqual(worker === 'etcd-worker' ? ['quorum'] : []);
+    const expected = worker === 'etcd-worker' ? etcdLessons.map(({ words }) => words.id) : [];
+    expect(brought, 'An etcd lesson needs an etcd-worker.ts, like quorum').toEqual(expected);
   });
 
   it("can leave lessons out, because each one's id names its folder", async () => {
-    for (const lesson of kubernetesLessons) {
+    for (const lesson of lessons) {
       const file = (await import(`../../labs/lessons/${lesson.words.id}/lesson.ts`)) as {
         lesson: unknown;
       };

@@ -9,8 +9,7 @@ import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { objectAt } from '../../labs/topology/objects.ts';
 import { chosenLessons, findLack } from './chosen.ts';
 import { doAction, drawActions } from './disturbances.ts';
-import { essentialActions } from './essential-action-table.ts';
-import { leaveOut } from './essential-action.ts';
+import { essentialActions, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
 
 const isDeep = process.env['DEEP'] === '1';

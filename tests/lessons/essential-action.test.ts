@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
-import { essentialActions } from './essential-action-table.ts';
-import { leaveOut } from './essential-action.ts';
+import { essentialActions, leaveOut } from './essential-action.ts';
 
 const inDepth = lessons.filter(({ words }) => !words.id.startsWith('essentials'));
 

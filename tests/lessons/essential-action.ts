@@ -1,6 +1,17 @@
+import { importFromFolders } from '../../labs/lessons/node-files.ts';
 import type { StepWords } from '../../labs/lessons/words.ts';
 
 type Solution = StepWords['solution'];
+
+/**
+ * The action that each step is about, by lesson and step. An entry is part of a command in the
+ * step's solution, or a fault as `KIND HOST`. any-state.full.test.ts leaves out whatever matches,
+ * does the rest, and expects the step to stay open.
+ */
+export const essentialActions = importFromFolders<Readonly<Record<string, string>>>(
+  'essential-actions.ts',
+  'essentialActions',
+);
 
 /** One command of a line: the text up to a semicolon that isn't quoted. */
 const COMMAND = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^;'"])+/g;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { kubernetesLessons } from '../../labs/lessons/about-kubernetes.ts';
+import { kubernetesLessons } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { componentsOf } from '../../labs/topology/state/hosts.ts';
 import { words as template } from '../../scripts/new/words.ts';

@@ -54,6 +54,7 @@ const refused: [path: string, text: string, why: RegExp][] = [
   ['labs/host/worker/worker.ts', "import { readFileSync } from 'node:fs';", /no package/],
   ['labs/host/protocol/protocol.ts', "import { a } from '../../topology/scene.ts';", /only types/],
   ['labs/lessons/quorum/words.ts', "import { check } from './lesson.ts';", /only types/],
+  ['labs/lessons/quorum/lesson.ts', "import '../../../src/chapters.ts';", /go down/],
   ['labs/cluster/rest/a.ts', 'export {};', /no floor/],
   ['src/a.ts', "import { build } from '../labs/topology/cluster.ts';", /nothing else/],
   ['src/a.ts', "import type { L } from '../labs/lessons/quorum/lesson.ts';", /nothing else/],

@@ -54,6 +54,8 @@ const words = /^labs\/lessons\/(?:[\w*-]+\/)?words\.ts$/;
 const figureHost = /^labs\/host\/scene\.ts$/;
 /** Likewise, incident pages are built from summaries that leave out the causes. */
 const incidentList = ['src/incidents/catalogue.ts', 'labs/host/incident/summaries.ts'];
+/** The lessons are sorted by the table of chapters, which imports nothing. */
+const lessonOrder = ['labs/lessons/index.ts', 'src/chapters.ts'];
 const interpreter = /^labs\/shell\/(?:bash|editor)\//;
 const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
 /** The diagram explains scheduling, eviction and proxy rules with the code that decides them. */
@@ -109,6 +111,7 @@ function checkImport(path: string, from: Place, found: Import): string | undefin
     return 'the interpreter looks programs up in its machine and never imports them';
   }
   if (isWithin(from, to)) return undefined;
+  if (path === lessonOrder[0] && target === lessonOrder[1]) return undefined;
   if (from.floor === components && to.floor === components) {
     return `components meet only on the network: ${from.part} may not import ${to.part}`;
   }

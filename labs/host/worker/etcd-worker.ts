@@ -1,13 +1,22 @@
 /** The worker for etcd-only labs. */
-import { etcdLabs as labs } from '../../lessons/about-etcd.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { playgrounds } from '../../lessons/playground/lesson.ts';
+import { teamLessons } from '../../lessons/team.ts';
 import * as etcdctl from '../../shell/etcdctl/index.ts';
 import { toolbox } from '../../shell/programs.ts';
 import { profile } from '../../topology/profiles/etcd-profile.ts';
 import { shellModules } from '../modules/shell.ts';
 import { serveInWorker } from './worker.ts';
 
+const lessons = import.meta.glob<Lesson>('../../lessons/*/etcd-worker.ts', {
+  eager: true,
+  import: 'lesson',
+});
+
 serveInWorker({
-  labs,
+  labs: [...Object.values(lessons), ...playgrounds, ...teamLessons].filter(
+    ({ topology }) => topology.profile === 'etcd',
+  ),
   // The first command in these labs is nearly always etcdctl, so it's in the first download.
   modules: { ...shellModules, etcdctl: () => Promise.resolve(etcdctl) },
   profile: () => Promise.resolve(profile),
