@@ -1,20 +1,10 @@
 // The permanent addresses of the course: every page, and every heading that can be linked to.
-// `npm run addresses` adds what is new to tests/tidy/addresses.txt. It never takes a line away:
-// an address that was published once is kept, by a redirect or an anchor that stays behind.
-import { readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+// `npm run addresses` adds the new ones, as `npm run record` does, and never removes any: a
+// published address is kept by a redirect or by an anchor that stays behind.
+import { pathToFileURL } from 'node:url';
+import { fileOfAddress, readLines, readReleased, writeText } from './released/files.ts';
 import { readPages } from './site/built-site.mjs';
 import { addressBelow, readBase } from './site/site-base.mjs';
-
-export const listFile = fileURLToPath(new URL('../tests/tidy/addresses.txt', import.meta.url));
-
-/**
- * The lines of the list without its comments.
- * @param {string} text
- */
-export function parseAddresses(text) {
-  return text.split('\n').filter((line) => line.startsWith('/'));
-}
 
 /** What the page calls the place of a step: its address opens the lab there. */
 const STEP = /^step-/;
@@ -62,14 +52,23 @@ function arrive(byAddress, address) {
   return page?.redirect === undefined ? page : undefined;
 }
 
-function main() {
-  const text = readFileSync(listFile, 'utf8');
-  const comment = text.split('\n').filter((line) => line.startsWith('#'));
-  const listed = parseAddresses(text);
-  const fresh = addressesOf(readPages()).filter((address) => !listed.includes(address));
-  const lines = [...comment, ...[...listed, ...fresh].sort()];
-  writeFileSync(listFile, `${lines.join('\n')}\n`);
-  console.log(`Added ${fresh.length} URLs to the ${listed.length} in tests/tidy/addresses.txt.`);
+/**
+ * Lists each new address in its lesson's folder, or in tests/tidy/addresses.txt.
+ * @param {import('./site/built-site.mjs').Page[]} pages @returns {number} how many were new
+ */
+export function recordAddresses(pages) {
+  const listed = new Set(readReleased('addresses.txt'));
+  const fresh = addressesOf(pages).filter((address) => !listed.has(address));
+  for (const address of fresh) {
+    const file = fileOfAddress(address, 'addresses.txt');
+    const lines = [...readLines(file), address];
+    const comment = lines.filter((line) => line.startsWith('#'));
+    const addresses = lines.filter((line) => !line.startsWith('#')).sort();
+    writeText(file, `${[...comment, ...addresses].join('\n')}\n`);
+  }
+  return fresh.length;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) main();
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
+  console.log(`URLs and anchors added: ${recordAddresses(readPages())}`);
+}

@@ -49,7 +49,9 @@ function hashOf(folder: string): string {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true });
   const paths = files
     .filter((file) => file.isFile())
-    .map(({ name, parentPath }) => `${parentPath}/${name}`);
+    .map(({ name, parentPath }) => `${parentPath}/${name}`)
+    // No lab reads what `npm run record` writes.
+    .filter((path) => !/^labs.lessons.[\w-]+.released[\\/]/.test(path));
   for (const path of paths.sort()) hash.update(`${path}\n`).update(readFileSync(path));
   return hash.digest('hex');
 }

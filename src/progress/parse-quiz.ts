@@ -8,7 +8,12 @@ const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
  */
 export function parseQuiz(html: string): QuizQuestion[] {
   const quizzes = html.match(/<q-quiz\b.*?<\/q-quiz>/gs)?.join('') ?? '';
-  return (quizzes.match(/<q-choice\b.*?<\/fieldset>/gs) ?? []).map((choice) => ({
+  return parseChoices(quizzes);
+}
+
+/** Finds every question in rendered HTML, including predictions. */
+export function parseChoices(html: string): QuizQuestion[] {
+  return (html.match(/<q-choice\b.*?<\/fieldset>/gs) ?? []).map((choice) => ({
     name: findAttribute(choice, 'name')!,
     options: choice.match(/<label\b.*?<\/label>/gs)!.map(parseOption),
     right: Number(findAttribute(choice, 'data-right')),

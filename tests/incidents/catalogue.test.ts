@@ -4,6 +4,7 @@ import { listIncidents } from '../../labs/host/incident/summaries.ts';
 import type { Shortcut } from '../../labs/incidents/incident.ts';
 import { allIncidents } from '../../labs/incidents/index.ts';
 import { standardShortcuts } from '../../labs/incidents/standard-checks.ts';
+import { readReleased } from '../../scripts/released/files.ts';
 import { FULL_FILES } from './causes.ts';
 
 const incidents = allIncidents().filter(({ id }) => !id.startsWith('team/'));
@@ -35,7 +36,7 @@ test('published causes keep their positions and hosts', () => {
 });
 
 test('every cause has a wrong fix, a public source, and a chapter that exists', () => {
-  const addresses = linesOf('../tidy/addresses.txt');
+  const addresses = readReleased('addresses.txt');
   for (const incident of incidents) {
     for (const { id, wrongFixes, ...cause } of incident.causes) {
       expect(wrongFixes, id).not.toEqual([]);

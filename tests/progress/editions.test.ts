@@ -6,6 +6,8 @@ import { words as etcd } from '../../labs/lessons/etcd/words.ts';
 import { lessons } from '../../labs/lessons/index.ts';
 import { words as quorum } from '../../labs/lessons/quorum/words.ts';
 import type { LessonWords } from '../../labs/lessons/words.ts';
+import { readReleased } from '../../scripts/released/files.ts';
+import { formatEditions } from '../../scripts/released/lab-lines.ts';
 import type { LabSession } from '../../src/lab/lab-session.ts';
 import { tellProgress } from '../../src/lab/tell-progress.ts';
 import { outlineLab } from '../../src/progress/lab-outline.ts';
@@ -19,7 +21,7 @@ import { useStorage } from './samples.ts';
 afterEach(() => vi.unstubAllGlobals());
 
 /** Each line is a lab, an edition, and the steps that the edition added. */
-const released = readFileSync('tests/progress/released-steps.txt', 'utf8').trim().split(/\r?\n/);
+const released = readReleased('steps.txt');
 const firstSix = ['find', 'secret', 'delete-key', 'fill', 'delete-object', 'make-room'];
 
 const newSteps = (words: LessonWords): string[] => findNewSteps(outlineLab(words));
@@ -31,16 +33,8 @@ function isFinished(words: LessonWords): boolean {
 }
 
 test('every step declares the edition that added it', () => {
-  const lines = lessons.flatMap(({ words: { id, steps } }) => {
-    const editions = new Set(steps.map(({ edition = 1 }) => edition));
-    return [...editions].map((number) => {
-      const added = steps.filter(({ edition = 1 }) => edition === number);
-      return [id, number, ...added.map((step) => step.id)].join(' ');
-    });
-  });
-  const advice =
-    'Give a step that you add to a released lab the next `edition`. Then add a line to ' +
-    'tests/progress/released-steps.txt, and never change an existing one';
+  const lines = lessons.flatMap(formatEditions);
+  const advice = 'Give a step added to a released lab the next `edition`, then `npm run record`';
   expect(lines.toSorted(), advice).toEqual(released.toSorted());
 });
 

@@ -1,12 +1,7 @@
-// Saves a record of each lesson as a permanent sample. See docs/compatibility.md.
-//
-//     npx node tests/records/make-samples.ts FOLDER [LESSON...]
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+// Plays a lesson and returns its record, for `npm run record`. See docs/compatibility.md.
 import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
-import { lessons } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { writeLink } from '../../src/lab/lab-link.ts';
 import { RECORD_FORMAT } from '../../src/lab/record-format.ts';
@@ -33,7 +28,7 @@ function typeGeneratedValues(session: Session): string[] {
   return ['kubectl get pods -l typed=yes -o name 2>/dev/null | wc -l'];
 }
 
-async function makeSample(lesson: Lesson, build: string): Promise<Sample> {
+export async function makeSample(lesson: Lesson, build: string): Promise<Sample> {
   const { id, profile, steps } = lesson.words;
   const session = await openSession({ lesson });
   for (const step of steps) {
@@ -53,15 +48,4 @@ async function makeSample(lesson: Lesson, build: string): Promise<Sample> {
   const commands = session.commands.map(({ line, code }) => ({ line, code }));
   const answers = questions.map((ask) => ({ ask, answer: run(session, ask) }));
   return { build, lesson: id, link, commands, answers };
-}
-
-const [folder, ...chosen] = process.argv.slice(2);
-if (folder === undefined) throw new Error('Usage: make-samples.ts FOLDER [LESSON...]');
-const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
-mkdirSync(folder, { recursive: true });
-for (const lesson of lessons) {
-  if (chosen.length > 0 && !chosen.includes(lesson.words.id)) continue;
-  const text = JSON.stringify(await makeSample(lesson, commit), null, 2);
-  // Samples are permanent, so an existing one is never overwritten.
-  writeFileSync(`${folder}/${lesson.words.id}.json`, `${text}\n`, { flag: 'wx' });
 }

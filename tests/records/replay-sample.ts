@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { expect } from 'vitest';
 import { findIncidentLab } from '../../labs/host/incident/find-lab.ts';
 import { openSession } from '../../labs/host/open-session.ts';
@@ -8,16 +9,30 @@ import { startMigration } from '../../labs/host/records/start-migration.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import type { Lab, Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
+import { listReleased } from '../../scripts/released/files.ts';
 import { readLink, readMark } from '../../src/lab/lab-link.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
 import type { Sample } from './make-samples.ts';
 import { run } from './terminal.ts';
 
-const FOLDER = 'tests/records/samples';
+/** Samples that play no lesson through, such as one that types a pod IP. */
+const SCENARIOS = 'tests/records/samples';
 
-export const samples = readdirSync(FOLDER).flatMap((release) =>
-  readdirSync(`${FOLDER}/${release}`).map((file) => `${release}/${file.replace('.json', '')}`),
-);
+/** Each sample's file, by `COMMIT/NAME`. */
+const files = new Map<string, string>();
+for (const commit of readdirSync(SCENARIOS)) {
+  for (const file of readdirSync(`${SCENARIOS}/${commit}`)) {
+    files.set(`${commit}/${basename(file, '.json')}`, `${SCENARIOS}/${commit}/${file}`);
+  }
+}
+for (const folder of listReleased('samples')) {
+  const lesson = folder.split('/').at(-3);
+  for (const file of readdirSync(folder)) {
+    files.set(`${basename(file, '.json')}/${lesson}`, `${folder}/${file}`);
+  }
+}
+
+export const samples = [...files.keys()].sort();
 
 /** One of each kind runs in `npm test`, the others in `npm run test:full`. */
 export const quickSamples = [
@@ -47,7 +62,7 @@ const VARIANTS = process.env['DEEP'] === '1' ? ['a', 'b', 'c'] : ['a'];
 
 /** Opens a sample as the page would, on today's engine and on a disturbed one. */
 export async function expectSampleOpens(name: string): Promise<void> {
-  const text = readFileSync(`${FOLDER}/${name}.json`, 'utf8');
+  const text = readFileSync(files.get(name)!, 'utf8');
   const sample = { ...(JSON.parse(text) as Sample), race: RACES[name] };
   const record = await readLink(sample.lesson, readMark(sample.link)!);
   if (typeof record === 'string') throw new Error(record);

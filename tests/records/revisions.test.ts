@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import { playgrounds } from '../../labs/lessons/playground/lesson.ts';
+import { readReleased } from '../../scripts/released/files.ts';
+import { formatRevisions } from '../../scripts/released/lab-lines.ts';
 import { run } from './terminal.ts';
 
 it('opens a record on the cluster that its lesson had at the time', async () => {
@@ -17,15 +17,7 @@ it('opens a record on the cluster that its lesson had at the time', async () => 
 });
 
 it('keeps every starting cluster that a saved lab may name', () => {
-  const lines = [...lessons, ...playgrounds].flatMap((lesson) =>
-    [...(lesson.earlierRevisions ?? []), lesson].map(({ seed, topology }, at) => {
-      // The recorded hashes use the field's released name.
-      const text = JSON.stringify([seed, topology]).replace('"profile":', '"outfit":');
-      const hash = createHash('sha256').update(text).digest('hex');
-      return `${lesson.words.id} ${at + 1} ${hash.slice(0, 12)}`;
-    }),
-  );
-  const known = readFileSync('tests/records/revisions.txt', 'utf8').trim().split(/\r?\n/);
-  const advice = 'Put the old cluster in `earlierRevisions`, and only add lines to revisions.txt';
-  expect(lines, advice).toEqual(known);
+  const lines = [...lessons, ...playgrounds].flatMap(formatRevisions);
+  const advice = 'Put a changed cluster’s old form in `earlierRevisions`, then `npm run record`';
+  expect(lines.toSorted(), advice).toEqual(readReleased('revisions.txt').toSorted());
 });

@@ -6,5 +6,6 @@ it.each(quickSamples)('the saved lab %s is fully restored', expectSampleOpens);
 
 it('has a sample of every lesson', () => {
   const ids = lessons.map(({ words }) => words.id);
-  expect(ids.filter((id) => !samples.some((name) => name.endsWith(`/${id}`)))).toEqual([]);
+  const missing = ids.filter((id) => !samples.some((name) => name.endsWith(`/${id}`)));
+  expect(missing, 'Run `npm run record`').toEqual([]);
 });

@@ -1,17 +1,17 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { addressesOf, checkKept, listFile, parseAddresses } from '../../scripts/addresses.mjs';
+import { addressesOf, checkKept } from '../../scripts/addresses.mjs';
+import { readReleased } from '../../scripts/released/files.ts';
 import { parsePage, readPages } from '../../scripts/site/built-site.mjs';
 import { readBase } from '../../scripts/site/site-base.mjs';
 
 describe('URLs and anchors are permanent', () => {
-  const listed = parseAddresses(readFileSync(listFile, 'utf8'));
+  const listed = readReleased('addresses.txt');
 
   test('every listed one still resolves', () => {
     expect(checkKept(listed, readPages())).toEqual([]);
   });
 
-  test('every one on the site is listed (npm run addresses adds new ones)', () => {
+  test('every one on the site is listed (npm run record adds new ones)', () => {
     const unlisted = addressesOf(readPages()).filter((address) => !listed.includes(address));
     expect(unlisted).toEqual([]);
   });

@@ -56,6 +56,8 @@ const figureHost = /^labs\/host\/scene\.ts$/;
 const incidentList = ['src/incidents/catalogue.ts', 'labs/host/incident/summaries.ts'];
 /** The lessons are sorted by the table of chapters, which imports nothing. */
 const lessonOrder = ['labs/lessons/index.ts', 'src/chapters.ts'];
+/** Quizzes are checked against the released questions while the site is built. */
+const questions = ['src/components/quiz/storage-keys.ts', 'labs/lessons/*/released/questions.json'];
 const interpreter = /^labs\/shell\/(?:bash|editor)\//;
 const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
 /** The diagram explains scheduling, eviction and proxy rules with the code that decides them. */
@@ -136,6 +138,7 @@ function checkPage(path: string, from: Place, target: string, to: Place, found: 
   }
   if (protocol.test(target) || words.test(target)) return undefined;
   if (path.startsWith('src/figures/') && figureHost.test(target)) return undefined;
+  if (path === questions[0] && target === questions[1]) return undefined;
   if (path === incidentList[0] && target === incidentList[1]) return undefined;
   return "a page imports the host's protocol and the lessons' words, and nothing else of the labs";
 }

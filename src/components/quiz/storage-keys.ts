@@ -25,7 +25,17 @@ interface StorageKeys {
   readonly options: readonly string[];
 }
 
-export const releasedQuestions: Readonly<Record<string, ReleasedQuestion>> = released;
+const byLesson = import.meta.glob('../../../labs/lessons/*/released/questions.json', {
+  eager: true,
+  import: 'default',
+});
+
+/** The JSON file beside this one has the questions of pages without a lesson. */
+export const releasedQuestions: Readonly<Record<string, ReleasedQuestion>> = Object.assign(
+  {},
+  released,
+  ...Object.values(byLesson),
+);
 
 /** Throws if a reworded question would change the meaning of a stored answer. */
 export function storageKeys({ id, ask, count, right }: Question): StorageKeys {
