@@ -3,13 +3,15 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { checkCourseName, createCourseLab } from './new/course.ts';
 import { teamFolder } from './team/team.mjs';
 
 const usage = `Usage: npm run new -- chapter NAME    Create a page
        npm run new -- lab NAME        Create a lab and its page
        npm run new -- incident NAME   Create an incident, such as one from a post-mortem
 
-Files are created in ${teamFolder}/, which course updates never change.`;
+Files are created in ${teamFolder}/, which course updates never change.
+To add a chapter to the course itself, run: npm run new -- --course lab NAME`;
 
 /** What an editor needs to know the types of \`#course/lab\`. */
 const forEditors = '{ "extends": "../tsconfig.json", "include": ["."] }\n';
@@ -37,14 +39,20 @@ function fill(file, name) {
   return text.replaceAll('%NAME%', name).replaceAll('%TITLE%', title);
 }
 
-function main([kind, name, ...rest]) {
-  if (!['chapter', 'lab', 'incident'].includes(kind)) return complain(usage);
+function main(args) {
+  const isCourse = args.includes('--course');
+  const [kind, name, ...rest] = args.filter((arg) => arg !== '--course');
+  if (!(isCourse ? ['lab'] : ['chapter', 'lab', 'incident']).includes(kind)) return complain(usage);
   if (name === undefined || rest.length > 0) return complain(usage);
   if (!/^[a-z\d]+(-[a-z\d]+)*$/.test(name)) {
     return complain(
       `Invalid name '${name}'. It becomes part of a URL, so use lowercase letters, digits and` +
         ' hyphens, such as our-cluster.',
     );
+  }
+  if (isCourse) {
+    const problem = checkCourseName(name);
+    return problem ? complain(problem) : createCourseLab(name);
   }
   const files = filesOf(kind, name);
   const [first] = files.keys();

@@ -1,0 +1,41 @@
+// `npm run new -- --course lab NAME`: creates a chapter of the course itself, with a working lab.
+import { existsSync, readFileSync } from 'node:fs';
+import { root, writeText } from '../released/files.ts';
+
+const LAB_FILES = ['words.ts', 'lesson.ts', 'essential-actions.ts'];
+
+/** The files of a new chapter, by their path from the project root. */
+export function courseFilesOf(name: string): Map<string, string> {
+  const words = name.replaceAll('-', ' ');
+  const fill = (template: string): string =>
+    readFileSync(new URL(`course/${template}`, import.meta.url), 'utf8')
+      .replaceAll('%NAME%', name)
+      .replaceAll('%TITLE%', words[0]!.toUpperCase() + words.slice(1))
+      // The templates import from where they are, so that they're type-checked.
+      .replaceAll('../../../labs/lessons/', '../')
+      .replaceAll('../../../labs/', '../../');
+  return new Map([
+    [`content/${name}.mdx`, fill('chapter.mdx')],
+    ...LAB_FILES.map((file) => [`labs/lessons/${name}/${file}`, fill(file)] as const),
+  ]);
+}
+
+/** @returns why the name can't be used, if it can't */
+export function checkCourseName(name: string): string | undefined {
+  if (['team', 'incident'].includes(name)) return `'${name}' is reserved. Choose another name.`;
+  const pages = ['.mdx', '.md', ''].map((suffix) => `content/${name}${suffix}`);
+  const taken = [...pages, `labs/lessons/${name}`].find((path) => existsSync(root + path));
+  return taken && `${taken} already exists. Choose another name.`;
+}
+
+export function createCourseLab(name: string): void {
+  for (const [path, text] of courseFilesOf(name)) {
+    writeText(path, text);
+    console.log(`Created ${path}`);
+  }
+  console.log(`
+Add '${name}' to a section of \`parts\` in src/chapters.ts.
+To preview the chapter, run \`npm run dev\` and open /${name}/.
+To test its lab and its text, run \`npm run test:lab -- ${name}\`.
+When it's finished, run \`npm run record\`.`);
+}

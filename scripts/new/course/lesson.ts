@@ -1,0 +1,43 @@
+/*
+ * A node whose kubelet stops sending heartbeats. The reader stops the kubelet, sees the node become
+ * `NotReady`, and recovers it. The checks read the Node object, so they accept any way of getting
+ * there. Replace this overview with what your lab teaches and what it leaves out.
+ */
+import { findObject } from '../../../labs/lessons/checks.ts';
+import type { LabView, Lesson } from '../../../labs/lessons/lesson.ts';
+import { anyOrder } from '../../../labs/lessons/needs.ts';
+import { stopped } from '../../../labs/lessons/starts.ts';
+import type { Scene } from '../../../labs/topology/scene-shape.ts';
+import { stackedTopology } from '../../../labs/topology/spec.ts';
+import { words } from './words.ts';
+
+export const lesson: Lesson = {
+  words,
+  seed: '%NAME%',
+  topology: stackedTopology(1, 2),
+  checks: { stop: checkStopped, 'your-turn': checkRecovered },
+  needs: anyOrder(words, { 'your-turn': ['stop'] }),
+  starts: { 'your-turn': [stopped('worker-1', 'kubelet')] },
+};
+
+function checkStopped(view: LabView): string | undefined {
+  if (!isKubeletStopped(view.scene)) return 'The kubelet on `worker-1` is still running. Stop it.';
+  return isReady(view) ? 'The kubelet is stopped. Wait until the node is `NotReady`.' : undefined;
+}
+
+function checkRecovered(view: LabView): string | undefined {
+  if (isKubeletStopped(view.scene)) return 'Nothing on `worker-1` is sending heartbeats.';
+  if (!view.commands.some(({ scene }) => isKubeletStopped(scene))) return 'Stop the kubelet first.';
+  return isReady(view) ? undefined : 'The kubelet is running. Wait until the node is `Ready`.';
+}
+
+function isKubeletStopped({ machines }: Scene): boolean {
+  const worker = machines.find(({ name }) => name === 'worker-1');
+  return worker?.units.find(({ name }) => name === 'kubelet')?.stoppedUs !== undefined;
+}
+
+function isReady(view: LabView): boolean {
+  const node = findObject(view, '/registry/minions/worker-1');
+  const conditions = (node?.status?.['conditions'] ?? []) as { type: string; status: string }[];
+  return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+}

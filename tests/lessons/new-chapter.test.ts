@@ -1,0 +1,78 @@
+// What `npm run new -- --course` writes, and what `npm run record` would add for it.
+import { existsSync } from 'node:fs';
+import { posix } from 'node:path';
+import { expect, test } from 'vitest';
+import { openSession } from '../../labs/host/open-session.ts';
+import { checkCourseName, courseFilesOf } from '../../scripts/new/course.ts';
+import { lesson } from '../../scripts/new/course/lesson.ts';
+import { fileOfAddress } from '../../scripts/released/files.ts';
+import { compareLines } from '../../scripts/released/lab-lines.ts';
+import { findNewQuestions } from '../../scripts/released/questions.ts';
+import { compareLabs } from '../../src/chapters.ts';
+import { followText } from './chapter-reader.ts';
+import { readChapter } from './chapter-text.ts';
+import { findLack } from './chosen.ts';
+import { attempt } from './your-turn.ts';
+
+const files = courseFilesOf('node-health');
+
+test('a new chapter has no placeholder left, and its imports resolve', () => {
+  for (const [path, text] of files) {
+    expect(text, path).not.toMatch(/%[A-Z]+%/);
+    const missing = [...text.matchAll(/ from '(.*)';/g)]
+      .map(([, specifier]) => posix.join(posix.dirname(path), specifier!))
+      .filter((target) => !files.has(target) && !existsSync(target));
+    expect(missing, path).toEqual([]);
+  }
+});
+
+test('its text completes the guided step, and leaves “Your turn” to the reader', async () => {
+  const session = await openSession({ lesson });
+  const { actions } = readChapter('node-health.mdx', files.get('content/node-health.mdx')!);
+  expect(followText(session, actions, 0)).toEqual([]);
+  expect(findLack(session, 'stop')).toBe('');
+  expect(attempt(session, 'your-turn', [])).toBeDefined();
+  expect(attempt(session, 'your-turn', lesson.words.steps[1]!.solution)).toBeUndefined();
+});
+
+test('it can’t take the name of a page or a lab', () => {
+  for (const name of ['quorum', 'glossary', 'reference', 'balancer-pair', 'team']) {
+    expect(checkCourseName(name), name).toContain('Choose another name');
+  }
+  expect(checkCourseName('not-a-chapter')).toBeUndefined();
+});
+
+test('labs are in the order of their chapters, and one without a chapter is last', () => {
+  const order = ['essentials-stacked', 'wish', 'balancer', 'balancer-pair', 'stacked', 'draft'];
+  expect(order.toReversed().sort(compareLabs)).toEqual(order);
+});
+
+test.each([
+  ['/storage/', 'labs/lessons/storage/released'],
+  ['/storage/#quiz', 'labs/lessons/storage/released'],
+  ['/print/#storage', 'labs/lessons/storage/released'],
+  ['/essentials/high-availability/', 'labs/lessons/essentials-single-node/released'],
+  ['/reference/etcd/', 'tests/tidy'],
+  ['/#storage', 'tests/tidy'],
+])('%s is recorded in %s', (address, folder) => {
+  expect(fileOfAddress(address, 'addresses.txt')).toBe(`${folder}/addresses.txt`);
+});
+
+test('recording adds a new edition, and reports a changed or missing one', () => {
+  const released = ['a 1 x', 'b 1 x', 'c 1 x'];
+  expect(compareLines(released, ['a 1 x', 'a 2 y', 'b 1 x y'])).toEqual({
+    added: ['a 2 y'],
+    broken: ['b 1 x', 'c 1 x'],
+  });
+});
+
+test('recording adds a question once, and never replaces a released one', () => {
+  const choice = (id: string): string =>
+    `<q-choice data-right="0"><label><input name="choice-${id}">Yes</label></fieldset>`;
+  const question = { page: 'a', right: 0, options: ['Yes'] };
+  const pages = ['/print/', '/team/b/', '/a/'].map((address) => ({
+    address,
+    html: choice('old') + choice('new'),
+  }));
+  expect(findNewQuestions(pages, { old: question })).toEqual({ new: question });
+});
