@@ -36,14 +36,15 @@ const own = useOwnSettings();
 
 /**
  * The engine chunk holds what a worker imports statically. It also takes the helpers that lessons
- * share, which would otherwise cost a round trip after the lesson has arrived.
+ * share, which would otherwise cost a round trip after the lesson has arrived. The etcd worker
+ * imports each of its lessons through that lesson's etcd-worker.ts.
  * @param {string} id
  * @param {import('vite').Rolldown.ChunkingContext} graph
  */
 function engineChunk(id, graph) {
   const isImported = graph
     .getModuleInfo(id)
-    ?.importers.some((by) => /host\/worker\/[\w-]+-worker\.ts$/.test(by));
+    ?.importers.some((by) => /(?:host\/worker\/[\w-]+|\/etcd)-worker\.ts$/.test(by));
   return isImported || /lessons\/(?:checks|specs|starts)\.ts$/.test(id) ? 'engine' : null;
 }
 
