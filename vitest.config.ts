@@ -4,8 +4,8 @@ import { teamAlias } from './scripts/team/team.mjs';
 import { SlowestFirst } from './tests/sequencer.ts';
 
 const labs = fileURLToPath(new URL('labs/', import.meta.url)).replaceAll('\\', '/');
-// Imports with a query, such as `?worker&url`, still need Vite.
-const engine = new RegExp(labs.replace(/[$()*+.?[\]^{|}]/g, '\\$&') + '[^?]*$');
+// JSON, and imports with a query such as `?worker&url`, still need Vite.
+const engine = new RegExp(labs.replace(/[$()*+.?[\]^{|}]/g, '\\$&') + '[^?]*(?<!\\.json)$');
 
 export default defineConfig({
   resolve: { alias: teamAlias },

@@ -23,6 +23,9 @@ test('every answer that a reader may have stored still selects its option', () =
     return options.some((option, at) => stored[at] !== option);
   });
   expect(lost.map(([id]) => id)).toEqual([]);
+  // One page with a lesson's own list, and one with the shared list.
+  const listed = Object.values(releasedQuestions).map(({ page }) => page);
+  expect(listed).toEqual(expect.arrayContaining(['quorum', 'start']));
 });
 
 test('a reworded question may not move its right answer or drop an option', () => {
