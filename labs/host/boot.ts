@@ -1,14 +1,15 @@
 import { SECOND, type HostTask } from '../cluster/kernel/index.ts';
 import type { Cluster } from '../topology/cluster.ts';
-import { seeMachine } from '../topology/scene.ts';
-import type { SeenMachine } from '../topology/scene-shape.ts';
+import { snapshotMachine } from '../topology/scene.ts';
+import type { MachineSnapshot } from '../topology/scene-shape.ts';
 
 /** Runs a new cluster until it's serving, for at most 60 s. Calls `between` every 100 ms. */
 export function* waitForBoot(cluster: Cluster, between: () => void): HostTask {
   const { kernel, machines, topology } = cluster;
   const isUp = (): boolean =>
     [...machines.values()].every(({ systemd }) => systemd.isBooted) &&
-    (topology.isEmpty || topology.machines.every((spec) => isServing(seeMachine(cluster, spec))));
+    (topology.isEmpty ||
+      topology.machines.every((spec) => isServing(snapshotMachine(cluster, spec))));
   for (let tenths = 1; tenths <= 600 && !isUp(); tenths++) {
     yield* kernel.runTask((tenths * SECOND) / 10);
     between();
@@ -16,7 +17,7 @@ export function* waitForBoot(cluster: Cluster, between: () => void): HostTask {
 }
 
 /** True once etcd has a leader, the API server is ready, and all backends and pods are up. */
-function isServing({ units, pods }: SeenMachine): boolean {
+function isServing({ units, pods }: MachineSnapshot): boolean {
   return (
     [...units, ...pods].every(
       ({ etcd, apiserver, balancer }) =>

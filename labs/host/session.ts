@@ -27,8 +27,8 @@ import type { IncidentRun } from './incident/incident-run.ts';
 import type { Controls } from './server/controls.ts';
 import { writeFile } from './server/file-access.ts';
 import type {
-  Entrance,
-  HttpPiece,
+  ApiEndpoint,
+  HttpChunk,
   Input,
   Recording,
   RecordedInput,
@@ -40,7 +40,7 @@ import type { Migration } from './records/releases/index.ts';
 import { viewLab } from './steps/lab-view.ts';
 import { askCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
-import type { Situation } from './repair/situation.ts';
+import type { RepairContext } from './repair/situation.ts';
 
 /** A lesson, or an attempt at an incident together with the code that runs it. */
 export interface Lab extends Lesson {
@@ -187,8 +187,9 @@ export class Session {
 
   /** What was recorded since the last call, if anything. */
   takeRecorded(): Omit<Recording, 'skipUs'> | undefined {
-    if (!this.#log.hasNews || this.isStalled || !this.cluster.kernel.settle()) return undefined;
-    const since = this.#log.takeNews();
+    if (!this.#log.hasUnreported || this.isStalled || !this.cluster.kernel.settle())
+      return undefined;
+    const since = this.#log.takeUnreported();
     return since === undefined ? undefined : this.#recordingFrom(since);
   }
 
@@ -206,16 +207,16 @@ export class Session {
       record: this.record.slice(since),
       endUs: kernel.nowUs,
       passed: this.#steps.passed,
-      solving: this.#reach.solver.solving,
+      solving: this.#requiredControls.solver.solving,
       traceHash: kernel.trace.hash,
       ...this.#overflow,
     };
   }
 
   /** Restores the state that inputs don't capture: passed steps and the solver's progress. */
-  goOn({ passed, solving }: Pick<Recording, 'passed' | 'solving'>): void {
+  resumeProgress({ passed, solving }: Pick<Recording, 'passed' | 'solving'>): void {
     this.#steps.pass(passed);
-    this.#reach.solver.resume(solving);
+    this.#requiredControls.solver.resume(solving);
   }
 
   /**
@@ -228,18 +229,18 @@ export class Session {
 
   /** Repairs the cluster to the step's starting state, then types the step's solution. */
   solve(step: string): void {
-    this.#reach.solver.solve(step);
+    this.#requiredControls.solver.solve(step);
   }
 
   get isSolving(): boolean {
-    return this.#reach.solver.isAtWork;
+    return this.#requiredControls.solver.isActive;
   }
 
   /** The cluster's current state and the step's starting conditions, for a repair. */
-  situationOf(step: string): Situation {
+  situationOf(step: string): RepairContext {
     const { cluster, lesson } = this;
     const { firstTerminal: desk } = lesson.words;
-    const { baseline } = this.#reach;
+    const { baseline } = this.#requiredControls;
     return { cluster, baseline, view: this.#view, starts: lesson.starts[step] ?? [], desk };
   }
 
@@ -258,17 +259,17 @@ export class Session {
   }
 
   /** The response data for external clients since the last call. */
-  takeHttp(): HttpPiece[] {
+  takeHttp(): HttpChunk[] {
     return this.#controls?.gateway.take() ?? [];
   }
 
   isRequestOpen(id: number): boolean {
-    return this.#reach.gateway.isOpen(id);
+    return this.#requiredControls.gateway.isOpen(id);
   }
 
   /** The address and state of each API endpoint, for external clients. */
-  seeEntrances(): Entrance[] {
-    return this.#reach.seeEntrances();
+  seeEntrances(): ApiEndpoint[] {
+    return this.#requiredControls.seeEntrances();
   }
 
   /** True if the step's check passes, regardless of earlier steps. */
@@ -315,7 +316,7 @@ export class Session {
   }
 
   /** Throws if `complete` hasn't run yet. */
-  get #reach(): Controls {
+  get #requiredControls(): Controls {
     if (this.#controls === undefined) throw new Error('a lab takes inputs once it is complete');
     return this.#controls;
   }
@@ -332,17 +333,17 @@ export class Session {
     // A line that is typed key by key is one input.
     if (this.#cause?.inputs[0] === number) this.#cause.count(0, kernel.nowUs);
     else this.#cause = new Cause([number], kernel.nowUs);
-    withCause(this.#cause, () => this.#handOver(input));
+    withCause(this.#cause, () => this.#dispatch(input));
     kernel.settle();
   }
 
-  #handOver(input: Input): void {
+  #dispatch(input: Input): void {
     const { consoles } = this.cluster;
     switch (input.type) {
       case 'fault':
         if (this.#scenesBeforeFaults.push(this.takeScene()) > COMMANDS_KEPT)
           this.#scenesBeforeFaults.shift();
-        this.#reach.apply(input.fault);
+        this.#requiredControls.apply(input.fault);
         break;
       case 'type':
         this.#halfTyped.add(input.terminal);
@@ -355,13 +356,13 @@ export class Session {
         consoles.get(input.terminal)?.tty.resize({ columns: input.columns, rows: input.rows });
         break;
       case 'http':
-        this.#reach.gateway.send(input);
+        this.#requiredControls.gateway.send(input);
         break;
       case 'http-word':
-        this.#reach.gateway.say(input);
+        this.#requiredControls.gateway.say(input);
         break;
       case 'http-cancel':
-        this.#reach.gateway.cancel(input.id);
+        this.#requiredControls.gateway.cancel(input.id);
         break;
     }
   }
@@ -375,7 +376,7 @@ export class Session {
     if (!this.#overflow) this.#log.addResult({ machine, line, code });
     this.#commands.push({ atUs, machine, line, code, scene: this.takeScene() });
     if (this.#commands.length > COMMANDS_KEPT) this.#commands.shift();
-    this.#controls?.solver.hearEnd();
+    this.#controls?.solver.onCommandEnd();
   }
 }
 

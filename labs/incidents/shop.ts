@@ -3,7 +3,7 @@
  * on a NodePort, and it calls the `shop` Service by name, so one request depends on kube-proxy,
  * CoreDNS and pods on both sides.
  */
-import { stackedTopology, withNames, type TopologySpec } from '../topology/spec.ts';
+import { stackedTopology, withCoreDns, type TopologySpec } from '../topology/spec.ts';
 import type { Incident } from './incident.ts';
 
 export const STOREFRONT_PORT = 30_080;
@@ -62,5 +62,5 @@ export const deployShop: readonly string[] = [
 ];
 
 export function topologyOf({ topology = stackedTopology(1, 2) }: Incident): TopologySpec {
-  return withNames(topology);
+  return withCoreDns(topology);
 }

@@ -4,7 +4,7 @@ import { EPOCH_SECONDS, SECOND } from '../cluster/kernel/index.ts';
 import type { Scene } from '../topology/scene-shape.ts';
 import { findObject } from './checks.ts';
 import type { LabView } from './lesson.ts';
-import { seen, type Start } from './starts.ts';
+import { ensure, type Start } from './starts.ts';
 
 /** The object at an etcd key. The caller knows its kind from the key. */
 export function readObject<T>(view: LabView, key: string): T | undefined {
@@ -41,7 +41,7 @@ export function isReady(pod: Pod | undefined): boolean {
 
 /** For a step whose solution creates the ConfigMap, which the reader may have done too early. */
 export function withoutConfigMap(name: string): Start {
-  return seen(
+  return ensure(
     (view) => !findObject(view, `/registry/configmaps/default/${name}`),
     `kubectl delete configmap ${name}`,
   );
@@ -49,7 +49,7 @@ export function withoutConfigMap(name: string): Start {
 
 /** For a step whose solution creates the Deployment: Solve first deletes the reader's attempt. */
 export function withoutDeployment(name: string): Start {
-  return seen(
+  return ensure(
     (view) => !findObject(view, `/registry/deployments/default/${name}`),
     `kubectl delete deployment ${name}; sleep 5`,
   );

@@ -1,5 +1,10 @@
 /** Queries on the cluster and the command history, shared by the lessons' checks. */
-import type { SeenMachine, SeenObject, SeenPod, Scene } from '../topology/scene-shape.ts';
+import type {
+  MachineSnapshot,
+  ObjectSnapshot,
+  StaticPodSnapshot,
+  Scene,
+} from '../topology/scene-shape.ts';
 import type { CommandRecord, LabView } from './lesson.ts';
 
 /** The exit code after Ctrl-C, which is the normal way to end a watch. */
@@ -7,14 +12,14 @@ const INTERRUPTED = 130;
 const WATCH = /kubectl\b.*\s(-w|--watch)\b/;
 
 /** Whether a command matches `line` and either succeeded or was a watch stopped with Ctrl-C. */
-export function worked({ code, line: typed }: CommandRecord, line: RegExp): boolean {
+export function succeeded({ code, line: typed }: CommandRecord, line: RegExp): boolean {
   const isDone = code === 0 || (code === INTERRUPTED && WATCH.test(typed));
   return isDone && line.test(typed);
 }
 
 /** Whether any command that matches `line` has succeeded. */
 export function hasRun(view: LabView, line: RegExp): boolean {
-  return view.commands.some((command) => worked(command, line));
+  return view.commands.some((command) => succeeded(command, line));
 }
 
 /**
@@ -41,7 +46,7 @@ export const EARLIEST_EVICTION_US = 340_000_000;
  * The workers that a `curl` command targeted, whether or not it succeeded. A worker can be named by
  * hostname, by IP address, or as `localhost` on the worker itself.
  */
-export function visitedWorkers({ line, machine, scene }: CommandRecord): SeenMachine[] {
+export function visitedWorkers({ line, machine, scene }: CommandRecord): MachineSnapshot[] {
   const [, before = '', visit = ''] = /^(.*?)\bcurl\b(.*)$/s.exec(line) ?? [];
   const isLocal = /\b(localhost|127\.0\.0\.1)\b/.test(visit);
   const from = /\bssh\s+(\S+)/.exec(before)?.[1] ?? machine;
@@ -53,11 +58,11 @@ export function visitedWorkers({ line, machine, scene }: CommandRecord): SeenMac
 }
 
 /** Finds a worker that is powered on but whose website is down. */
-export function findLostSite({ machines }: Scene): SeenMachine | undefined {
+export function findLostSite({ machines }: Scene): MachineSnapshot | undefined {
   return machines.find(isLostSite);
 }
 
-export function isLostSite({ isOn, application }: SeenMachine): boolean {
+export function isLostSite({ isOn, application }: MachineSnapshot): boolean {
   return isOn && application?.isAnswering === false;
 }
 
@@ -70,12 +75,12 @@ export function viewAt(commands: readonly CommandRecord[], at: number): LabView 
  * Looks up a current API object by its etcd key, such as `/registry/deployments/default/shop`.
  * Nodes are under `/registry/minions/`, and Services under `/registry/services/specs/`.
  */
-export function findObject(view: LabView, key: string): SeenObject | undefined {
+export function findObject(view: LabView, key: string): ObjectSnapshot | undefined {
   return view.object?.(key);
 }
 
 /** A Deployment's desired replicas. Undefined if it doesn't exist, or in a view from `viewAt`. */
-export function copiesWanted(view: LabView, deployment: string): number | undefined {
+export function desiredReplicas(view: LabView, deployment: string): number | undefined {
   const object = findObject(view, `/registry/deployments/default/${deployment}`);
   return object && Number(object.spec?.['replicas'] ?? 1);
 }
@@ -94,28 +99,28 @@ export const DELETE_PODS =
   /kubectl\b[^;&|]*\sdelete\b(?![^;&|]*\s(deploy(ments?)?|rs|replicasets?|all)\b)/;
 
 /** Commands that change a Deployment's set of pods. */
-export const CHANGE_COPIES = /kubectl\b.*\s(delete|restart|scale)\b/;
+export const CHANGE_REPLICAS = /kubectl\b.*\s(delete|restart|scale)\b/;
 
 export const CREATE = /kubectl\b.*\screate\b/;
 
 /** Prompts the reader to create a ConfigMap, with a new name if they created one too early. */
 export function askForConfigMap({ commands }: LabView): string {
-  return commands.some((command) => worked(command, CREATE))
+  return commands.some((command) => succeeded(command, CREATE))
     ? 'Now create another ConfigMap, with a new name.'
     : 'Now create a ConfigMap.';
 }
 
-export function controlPlane({ machines }: Scene): SeenMachine[] {
+export function controlPlane({ machines }: Scene): MachineSnapshot[] {
   return machines.filter(({ role }) => role === 'control-plane');
 }
 
 /** The running static pods with this name, including frozen ones. */
-export function podsNamed(scene: Scene, name: string): SeenPod[] {
+export function podsNamed(scene: Scene, name: string): StaticPodSnapshot[] {
   return staticPods(scene, name).filter(({ state }) => state === 'running');
 }
 
 /** The static pods with this name, running or not, on control-plane nodes that are powered on. */
-export function staticPods(scene: Scene, name: string): SeenPod[] {
+export function staticPods(scene: Scene, name: string): StaticPodSnapshot[] {
   return controlPlane(scene).flatMap(({ isOn, pods }) =>
     isOn ? pods.filter((pod) => pod.name === name) : [],
   );
@@ -141,7 +146,7 @@ export function countOff(scene: Scene): number {
 }
 
 /** The dedicated etcd hosts whose member isn't serving: off, stopped, frozen or still starting. */
-export function membersDown({ machines }: Scene): SeenMachine[] {
+export function membersDown({ machines }: Scene): MachineSnapshot[] {
   const members = machines.filter(({ role }) => role === 'etcd');
   return members.filter(
     ({ isOn, units }) =>
@@ -155,7 +160,7 @@ export function countMembersDown(scene: Scene): number {
 
 /** If the static pod's manifest is missing on a node, adds that, since waiting won't fix it. */
 export function withCause(message: string, scene: Scene, pod: string): string {
-  const isMissing = ({ name, state, hasManifest }: SeenPod): boolean =>
+  const isMissing = ({ name, state, hasManifest }: StaticPodSnapshot): boolean =>
     name === pod && state === 'absent' && !hasManifest;
   const node = controlPlane(scene).find(({ isOn, pods }) => isOn && pods.some(isMissing));
   if (node === undefined) return message;

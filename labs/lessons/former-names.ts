@@ -31,5 +31,5 @@ export const stackedTopology = builder(spec.stackedTopology);
 export const virtualTopology = builder(spec.virtualTopology);
 export const zonedTopology = builder(spec.zonedTopology);
 export const withFiles = modifier(spec.withFiles);
-export const withNames = modifier(spec.withNames);
-export const withPast = modifier<string[]>(spec.withPast);
+export const withCoreDns = modifier(spec.withCoreDns);
+export const withSetup = modifier<string[]>(spec.withSetup);

@@ -9,7 +9,7 @@
  * starting states are in `starts.ts`.
  */
 import type { TopologySpec } from '../topology/spec.ts';
-import type { Scene, SeenObject } from '../topology/scene-shape.ts';
+import type { Scene, ObjectSnapshot } from '../topology/scene-shape.ts';
 import type { Start } from './starts.ts';
 import type { LessonWords } from './words.ts';
 
@@ -40,9 +40,9 @@ export interface LabView {
   /** The cluster just before each of the latest `COMMANDS_KEPT` faults, oldest first. */
   readonly scenesBeforeFaults?: readonly Scene[];
   /** Looks up an API object. Missing in views of the past. See `findObject`. */
-  readonly object?: (key: string) => SeenObject | undefined;
+  readonly object?: (key: string) => ObjectSnapshot | undefined;
   /** The objects whose keys start with a prefix. It parses each one, so keep the prefix narrow. */
-  readonly objects?: (prefix: string) => readonly SeenObject[];
+  readonly objects?: (prefix: string) => readonly ObjectSnapshot[];
   /** Whether partitions and firewalls let one host open a TCP connection to another's port. */
   readonly canConnect?: (from: string, to: string, port: number) => boolean;
   /** Every value of an etcd key that hasn't been compacted, oldest first. */

@@ -1,9 +1,9 @@
 /* Diagnoses why a host hasn't joined an existing etcd cluster yet, for the rejoin tasks. */
-import type { SeenMachine } from '../topology/scene-shape.ts';
+import type { MachineSnapshot } from '../topology/scene-shape.ts';
 import { manifestPath } from '../topology/static-pods.ts';
 import type { LabView } from './lesson.ts';
 
-const peerUrlOf = ({ address }: SeenMachine): string => `https://${address}:2380`;
+const peerUrlOf = ({ address }: MachineSnapshot): string => `https://${address}:2380`;
 
 /** The first obstacle, in the procedure's order. Undefined once the member is a healthy voter. */
 export function findJoinObstacle(view: LabView, name: string): string | undefined {
@@ -27,7 +27,7 @@ export function findJoinObstacle(view: LabView, name: string): string | undefine
 
 function findStartObstacle(
   view: LabView,
-  { name, units }: SeenMachine,
+  { name, units }: MachineSnapshot,
   hasStarted: boolean,
 ): string {
   const manifest = view.file?.(name, manifestPath('etcd'));

@@ -3,7 +3,7 @@
  * `kubectl create` can't overwrite one, so *Solve this step* deletes it first. The solution, or a
  * `keyExists` start listed after it, then creates it again.
  */
-import type { SeenObject } from '../topology/scene-shape.ts';
+import type { ObjectSnapshot } from '../topology/scene-shape.ts';
 import { findObject } from './checks.ts';
 import type { LabView } from './lesson.ts';
 import type { Start } from './starts.ts';
@@ -17,7 +17,7 @@ export interface ObjectSpec {
   /** The fields that the lesson depends on, by dotted path. */
   readonly fields: Readonly<Record<string, unknown>>;
   /** Explains a difference that keeps the object from working. */
-  readonly findProblem?: (object: SeenObject, view: LabView) => string | undefined;
+  readonly findProblem?: (object: ObjectSnapshot, view: LabView) => string | undefined;
 }
 
 interface ContainerStatus {
@@ -40,7 +40,7 @@ export function working(spec: ObjectSpec): Start {
   return startFor(spec, () => true);
 }
 
-function startFor(spec: ObjectSpec, isAccepted: (object: SeenObject) => boolean): Start {
+function startFor(spec: ObjectSpec, isAccepted: (object: ObjectSnapshot) => boolean): Start {
   const findProblem = (view: LabView): string | undefined => {
     const object = findObject(view, spec.key);
     return object && spec.findProblem?.(object, view);
@@ -114,19 +114,19 @@ function wrongImage(actual: unknown, image: string): string {
   return `uses the image \`${actual}\`, not \`${image}\`.`;
 }
 
-function isFailing(pod: SeenObject): boolean {
+function isFailing(pod: ObjectSnapshot): boolean {
   const status = fieldOf(pod, 'status.containerStatuses.0') as ContainerStatus | undefined;
   const reason = status?.state?.waiting?.reason ?? '';
   // Between two back-offs, a crashing container briefly runs.
   return /Image|CrashLoop/.test(reason) || (status?.restartCount ?? 0) > 1;
 }
 
-function hasValue(object: SeenObject, path: string, value: unknown): boolean {
+function hasValue(object: ObjectSnapshot, path: string, value: unknown): boolean {
   return JSON.stringify(fieldOf(object, path)) === JSON.stringify(value);
 }
 
 /** Reads a field by its dotted path, such as `spec.containers.0.image`. */
-export function fieldOf(object: SeenObject, path: string): unknown {
+export function fieldOf(object: ObjectSnapshot, path: string): unknown {
   let value: unknown = object;
   for (const name of path.split('.'))
     value = (value as Record<string, unknown> | undefined)?.[name];

@@ -54,8 +54,8 @@ export function stopped(machine: string, unit: string): Start {
   return { kind: 'stopped', machine, unit };
 }
 
-/** A static pod is stopped by moving its manifest to /root: `shelved('cp-2', 'etcd')`. */
-export function shelved(machine: string, pod: string): Start {
+/** A static pod is stopped by moving its manifest to /root: `manifestMoved('cp-2', 'etcd')`. */
+export function manifestMoved(machine: string, pod: string): Start {
   return { kind: 'shelved', machine, pod };
 }
 
@@ -96,17 +96,17 @@ export function fileExists(machine: string, path: string, line: string): Start {
  * A file contains `text`, such as a flag that the previous step misspelled. `line` is the command
  * that makes this edit to the original file.
  */
-export function fileSays(machine: string, path: string, text: string, line: string): Start {
+export function fileContains(machine: string, path: string, text: string, line: string): Start {
   return { kind: 'file', machine, path, text, line };
 }
 
-/** Like `fileSays`, for a mistake that stops a static pod. Solve doesn't wait for that pod. */
+/** Like `fileContains`, for a mistake that stops a static pod. Solve doesn't wait for that pod. */
 export function brokenManifest(machine: string, pod: string, text: string, line: string): Start {
   return { kind: 'file', machine, path: manifestPath(pod), text, line, brokenPod: pod };
 }
 
 /** A custom condition: `line` is typed unless `isSo` returns true for the current view. */
-export function seen(isSo: (view: LabView) => boolean, line: string): Start {
+export function ensure(isSo: (view: LabView) => boolean, line: string): Start {
   return { kind: 'seen', isSo, line };
 }
 
@@ -115,7 +115,7 @@ export function seen(isSo: (view: LabView) => boolean, line: string): Start {
  * lines are typed as one command, so they may be that step's solution, here-documents included.
  */
 export function doneBy(isSo: (view: LabView) => boolean, lines: readonly string[]): Start {
-  return seen(isSo, `{\n${lines.join('\n')}\n}`);
+  return ensure(isSo, `{\n${lines.join('\n')}\n}`);
 }
 
 /** A host gets power and a network, but its files, services and etcd member aren't repaired. */
@@ -127,7 +127,7 @@ export function leftAlone(machine: string): Start {
 export const outage: Start = { kind: 'outage' };
 
 /** The workers' websites are up. The reader may have deleted their pods. */
-export const answering: Start = seen(
+export const answering: Start = ensure(
   ({ scene }) => findLostSite(scene) === undefined,
   'kubectl apply -f web.yaml; sleep 10',
 );

@@ -7,7 +7,7 @@
  * Source: glibc 2.36 nss/getent.c
  */
 import type { Process, Program, Task } from '../cluster/kernel/index.ts';
-import { surroundingsOf } from '../cluster/machine/index.ts';
+import { processEnvironmentOf } from '../cluster/machine/index.ts';
 import { candidatesFor, lookUpHost, readResolverConfig } from '../cluster/net/dns/index.ts';
 
 const TRY = "Try `getent --help' or `getent --usage' for more information.\n";
@@ -102,6 +102,6 @@ function accounts(path: string, root: string): Database {
 }
 
 function linesOf(process: Process, path: string): string[] {
-  const lines = (surroundingsOf(process).files.read(path) ?? '').split('\n');
+  const lines = (processEnvironmentOf(process).files.read(path) ?? '').split('\n');
   return lines.map((line) => line.replace(/#.*/, '').trim()).filter((line) => line !== '');
 }

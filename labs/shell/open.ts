@@ -13,7 +13,7 @@ import {
   type Terminal,
 } from '../cluster/kernel/index.ts';
 import { fileErrorTexts, type FileError } from '../cluster/machine/files.ts';
-import { surroundingsOf } from '../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../cluster/machine/surroundings.ts';
 import type { Files } from '../cluster/machine/mounted-files.ts';
 import { resolvePath } from '../cluster/machine/path.ts';
 
@@ -100,7 +100,7 @@ export class Rewindable extends Stream {
   }
 
   override *read(): Task<string> {
-    const text = this.takeKept();
+    const text = this.takeUnread();
     return text === '' ? yield* this.#inner.read() : text;
   }
 
@@ -114,7 +114,7 @@ export class Rewindable extends Stream {
   }
 
   /** Removes and returns the pushed-back text. */
-  takeKept(): string {
+  takeUnread(): string {
     const text = this.#kept;
     this.#kept = '';
     return text;
@@ -146,7 +146,7 @@ export function openFile(
   name: string,
   how: 'read' | 'write' | 'append',
 ): Stream | OpenError {
-  const { files } = surroundingsOf(process);
+  const { files } = processEnvironmentOf(process);
   if (name === '') return 'ENOENT';
   const path = resolvePath(process.cwd, name);
   const device = openDevice(process, path);

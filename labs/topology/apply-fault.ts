@@ -19,7 +19,7 @@ import type {
   ServiceFault,
   ZoneFault,
 } from './fault.ts';
-import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
+import { manifestPath, disabledManifestPath, staticPodNames } from './static-pods.ts';
 
 /** The file that takes up the free space in a `fill-disk` fault. */
 const FILLER = '/root/filler';
@@ -138,7 +138,7 @@ function applyToService(machine: Machine, fault: ServiceFault): void {
   } else if (isUnit || pod === undefined) {
     machine.systemd.request(fault.kind, unit);
   } else {
-    const [here, away] = [manifestPath(pod), shelvedPath(pod)];
+    const [here, away] = [manifestPath(pod), disabledManifestPath(pod)];
     if (fault.kind === 'stop') machine.files.rename(here, away);
     else machine.files.rename(away, here);
   }
@@ -164,7 +164,7 @@ function changeLink(network: Network, from: Machine, to: Machine, fault: LinkFau
       network.setLink(from, to, { isCut: true });
       break;
     case 'slow': {
-      const { latencyUs } = network.laidLink(from, to);
+      const { latencyUs } = network.baselineLink(from, to);
       network.setLink(from, to, { latencyUs: latencyUs + fault.delayMs * MILLISECOND });
       break;
     }
@@ -172,7 +172,7 @@ function changeLink(network: Network, from: Machine, to: Machine, fault: LinkFau
       network.setLink(from, to, { loss: fault.percent / 100 });
       break;
     case 'mend':
-      network.mendLink(from, to);
+      network.restoreLink(from, to);
       from.netns.filter.forget(to.netns);
       to.netns.filter.forget(from.netns);
       break;

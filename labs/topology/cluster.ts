@@ -43,13 +43,13 @@ import { layZones } from './zones.ts';
 const CONSOLE_SIZE = { columns: 80, rows: 24 };
 
 /** The timeout for each of the installer's commands. */
-const LAST_LINE_US = 10 * SECOND;
+const INSTALL_COMMAND_TIMEOUT_US = 10 * SECOND;
 
 /** The timeout for a lesson's setup commands. It's long because they may wait for pods. */
-const PAST_LINE_US = 120 * SECOND;
+const SETUP_COMMAND_TIMEOUT_US = 120 * SECOND;
 
 /** Captures a command's output. */
-class Heard extends Stream {
+class CapturedOutput extends Stream {
   text = '';
   override *write(text: string): Task<undefined> {
     this.text += text;
@@ -131,14 +131,14 @@ export class Cluster {
   *finish(between?: () => void): HostTask {
     if (!this.topology.isEmpty) yield* this.#install(between);
     const { past = [] } = this.topology;
-    for (const line of past) yield* this.runSetupLine(line, PAST_LINE_US, between);
+    for (const line of past) yield* this.runSetupLine(line, SETUP_COMMAND_TIMEOUT_US, between);
     if (past.length > 0) yield* this.#settle(between);
   }
 
   *#install(between?: () => void): HostTask {
     for (const { machine: name, line } of this.#profile.lastLines?.(this.topology) ?? []) {
       const process = this.runLine(this.machine(name), line);
-      if (process) yield* this.#await(process, LAST_LINE_US, between);
+      if (process) yield* this.#await(process, INSTALL_COMMAND_TIMEOUT_US, between);
     }
     yield* this.#settle(between);
   }
@@ -148,16 +148,20 @@ export class Cluster {
   }
 
   /** Runs a hidden command on the workstation and waits for it. Throws if it fails. */
-  *runSetupLine(line: string, timeoutUs = PAST_LINE_US, between?: () => void): HostTask {
+  *runSetupLine(
+    line: string,
+    timeoutUs = SETUP_COMMAND_TIMEOUT_US,
+    between?: () => void,
+  ): HostTask {
     const workstation = this.machine(this.#workstation.name);
-    const heard = new Heard();
+    const captured = new CapturedOutput();
     // Use a login shell, as if someone had typed the command.
     const argv = [...LOGIN_ARGV, '-c', `cd\n${line}`];
-    const process = this.#spawn(workstation, argv, loginEnvironment(workstation, 'dumb'), heard);
+    const process = this.#spawn(workstation, argv, loginEnvironment(workstation, 'dumb'), captured);
     if (process) yield* this.#await(process, timeoutUs, between);
     if (process?.exit?.code === 0) return;
     const what = process?.exit ? `exited with code ${process.exit.code}` : 'timed out';
-    throw new Error(`The setup command \`${line}\` ${what}. Output: ${heard.text.trim()}`);
+    throw new Error(`The setup command \`${line}\` ${what}. Output: ${captured.text.trim()}`);
   }
 
   /**
@@ -184,8 +188,8 @@ export class Cluster {
     return machinesOf(this.topology, 'workstation')[0]!;
   }
 
-  *#await(process: Process, patienceUs: number, between?: () => void): HostTask {
-    const endUs = this.kernel.nowUs + patienceUs;
+  *#await(process: Process, limitUs: number, between?: () => void): HostTask {
+    const endUs = this.kernel.nowUs + limitUs;
     while (process.state !== 'exited' && this.kernel.nowUs < endUs) {
       yield* this.kernel.runTask(this.kernel.nowUs + 10 * MILLISECOND);
       between?.();

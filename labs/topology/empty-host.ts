@@ -1,6 +1,6 @@
 import type { Machine } from '../cluster/machine/index.ts';
 import type { MachineSpec, TopologySpec } from './spec.ts';
-import { manifestPath, shelvedPath, staticPodNames } from './static-pods.ts';
+import { manifestPath, disabledManifestPath, staticPodNames } from './static-pods.ts';
 
 export const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
 
@@ -26,7 +26,7 @@ export function isEmptyHost({ files }: Machine): boolean {
 
 /** Whether a host has a static pod's manifest, in place or where the Stop action moves it. */
 export function keepsManifest({ files }: Machine, pod: string): boolean {
-  return files.isFile(manifestPath(pod)) || files.isFile(shelvedPath(pod));
+  return files.isFile(manifestPath(pod)) || files.isFile(disabledManifestPath(pod));
 }
 
 /** The etcdctl command for a host's own member. A reader-built one doesn't listen on 127.0.0.1. */

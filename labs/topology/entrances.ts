@@ -1,13 +1,15 @@
 import type { BalancerView } from '../cluster/balancer/index.ts';
 import type { Cluster } from './cluster.ts';
-import type { Entrance } from './gateway-shape.ts';
+import type { ApiEndpoint } from './gateway-shape.ts';
 import { machinesOf, type TopologySpec } from './spec.ts';
 
 /** The port of the API servers and their load balancer. */
 const PORT = 6443;
 
 /** Lists the API endpoints: the load balancer, if any, and then each API server. */
-export function entrancesOf(topology: TopologySpec): Pick<Entrance, 'name' | 'address' | 'port'>[] {
+export function apiEndpointsOf(
+  topology: TopologySpec,
+): Pick<ApiEndpoint, 'name' | 'address' | 'port'>[] {
   const balancers = topology.virtual ? [topology.virtual] : machinesOf(topology, 'balancer');
   const servers = machinesOf(topology, 'control-plane');
   return [...balancers, ...servers].map(({ address, name }) => ({ name, address, port: PORT }));
@@ -17,8 +19,8 @@ export function entrancesOf(topology: TopologySpec): Pick<Entrance, 'name' | 'ad
  * Works out what a connection from the workstation to each API endpoint would get. It sends no
  * traffic, so it doesn't affect the simulation.
  */
-export function seeEntrances(cluster: Cluster): Entrance[] {
-  return entrancesOf(cluster.topology).map((entrance) => ({
+export function observeApiEndpoints(cluster: Cluster): ApiEndpoint[] {
+  return apiEndpointsOf(cluster.topology).map((entrance) => ({
     ...entrance,
     state: stateOf(cluster, entrance),
   }));
@@ -26,8 +28,8 @@ export function seeEntrances(cluster: Cluster): Entrance[] {
 
 function stateOf(
   { kernel: { network }, machines, topology }: Cluster,
-  { address, port }: Pick<Entrance, 'address' | 'port'>,
-): Entrance['state'] {
+  { address, port }: Pick<ApiEndpoint, 'address' | 'port'>,
+): ApiEndpoint['state'] {
   const [spec] = machinesOf(topology, 'workstation');
   const here = spec && machines.get(spec.name)?.netns;
   const there = here?.isUp ? network.find(address, here) : undefined;

@@ -61,12 +61,12 @@ interface Service {
  * one-way latency, and `percent` is the packet loss.
  */
 export type LinkFault =
-  | ({ readonly kind: 'cut' } & Cable)
-  | ({ readonly kind: 'slow'; readonly delayMs: number } & Cable)
-  | ({ readonly kind: 'lossy'; readonly percent: number } & Cable)
-  | ({ readonly kind: 'mend' } & Cable);
+  | ({ readonly kind: 'cut' } & LinkEnds)
+  | ({ readonly kind: 'slow'; readonly delayMs: number } & LinkEnds)
+  | ({ readonly kind: 'lossy'; readonly percent: number } & LinkEnds)
+  | ({ readonly kind: 'mend' } & LinkEnds);
 
-interface Cable {
+interface LinkEnds {
   readonly from: string;
   readonly to: string;
   readonly isOneWay?: boolean;

@@ -19,7 +19,7 @@ export interface ServerAddress {
 }
 
 /** A later message from the client on an upgraded connection. */
-export interface HttpWord {
+export interface HttpClientMessage {
   readonly id: number;
   /** Plain data, in the format that the lab's own programs send. */
   readonly data?: unknown;
@@ -27,7 +27,7 @@ export interface HttpWord {
 }
 
 /** A chunk of a response. The first chunk has `status`, and the last has `end`. */
-export interface HttpPiece {
+export interface HttpChunk {
   readonly id: number;
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
@@ -39,7 +39,7 @@ export interface HttpPiece {
 }
 
 /** An API endpoint, as seen from the workstation. */
-export interface Entrance {
+export interface ApiEndpoint {
   /** The machine's name, or the host name of the virtual IP. */
   readonly name: string;
   readonly address: string;

@@ -18,13 +18,13 @@ import {
   type Thread,
 } from '../cluster/kernel/index.ts';
 import { loginEnvironment, type Machine } from '../cluster/machine/index.ts';
-import type { HttpPiece, HttpRequest, HttpWord, ServerAddress } from './gateway-shape.ts';
+import type { HttpChunk, HttpRequest, HttpClientMessage, ServerAddress } from './gateway-shape.ts';
 
 /** The default port of `kubectl proxy`. */
 const PORT = 8001;
 /** How many times to poll for `kubectl proxy` while it starts. */
-const LOOKS_MAX = 100;
-const LOOK_US = 10 * MILLISECOND;
+const POLLS_MAX = 100;
+const POLL_INTERVAL_US = 10 * MILLISECOND;
 /** The limit on requests in flight. */
 const REQUESTS_MAX = 1_000;
 
@@ -38,10 +38,10 @@ const REQUESTS_MAX = 1_000;
  */
 export class Gateway {
   readonly #findWorkstation: () => Machine | undefined;
-  readonly #carriers = new Map<number, Thread>();
+  readonly #requestThreads = new Map<number, Thread>();
   /** The upgraded streams, on which the client can keep sending. */
-  readonly #conversations = new Map<number, HttpStream>();
-  #pieces: HttpPiece[] = [];
+  readonly #upgradedStreams = new Map<number, HttpStream>();
+  #pieces: HttpChunk[] = [];
   #process: Process | undefined;
   #proxy: Process | undefined;
 
@@ -56,32 +56,32 @@ export class Gateway {
       this.#refuse(id, 502, 'The workstation is powered off.');
     } else if (!machine.findProgram('kubectl', '/')) {
       this.#refuse(id, 502, 'This lab has no API server.');
-    } else if (this.#carriers.size >= REQUESTS_MAX) {
+    } else if (this.#requestThreads.size >= REQUESTS_MAX) {
       this.#refuse(id, 503, 'Too many requests are in flight.');
     } else {
       const process = this.#processOn(machine);
-      this.#carriers.set(id, process.go(this.#carry(process, machine, request)));
+      this.#requestThreads.set(id, process.go(this.#forward(process, machine, request)));
     }
   }
 
   /** Forwards a client message on an upgraded stream. It's dropped if the stream has closed. */
-  say({ data, id, isEnd = false }: HttpWord): void {
-    this.#conversations.get(id)?.send('http/DATA', { data, isEnd });
+  say({ data, id, isEnd = false }: HttpClientMessage): void {
+    this.#upgradedStreams.get(id)?.send('http/DATA', { data, isEnd });
   }
 
   /** Called when the client disconnects. */
   cancel(id: number): void {
-    const carrier = this.#carriers.get(id);
-    this.#carriers.delete(id);
+    const carrier = this.#requestThreads.get(id);
+    this.#requestThreads.delete(id);
     carrier?.cancel();
   }
 
   isOpen(id: number): boolean {
-    return this.#carriers.has(id);
+    return this.#requestThreads.has(id);
   }
 
   /** Returns the response chunks received since the last call. */
-  take(): HttpPiece[] {
+  take(): HttpChunk[] {
     return this.#pieces.length === 0 ? [] : this.#pieces.splice(0);
   }
 
@@ -95,7 +95,7 @@ export class Gateway {
     return this.#process;
   }
 
-  *#carry(process: Process, machine: Machine, request: HttpRequest): Task<void> {
+  *#forward(process: Process, machine: Machine, request: HttpRequest): Task<void> {
     const { id, to } = request;
     let link: HttpLink | undefined;
     try {
@@ -104,44 +104,44 @@ export class Gateway {
       else if (!to) this.#refuse(id, 502, '`kubectl proxy` is not responding.');
     } finally {
       link?.close();
-      this.#conversations.delete(id);
+      this.#upgradedStreams.delete(id);
       // The response never finished, for example because the workstation lost power.
-      if (this.#carriers.delete(id)) this.#pieces.push({ id, end: 'broken' });
+      if (this.#requestThreads.delete(id)) this.#pieces.push({ id, end: 'broken' });
     }
   }
 
   *#connect(process: Process, machine: Machine): Task<HttpLink | undefined> {
-    for (let looks = 0; looks < LOOKS_MAX; looks++) {
+    for (let polls = 0; polls < POLLS_MAX; polls++) {
       const link = yield* dialHttp(process, '127.0.0.1', PORT);
       if (typeof link !== 'string') return link;
       if (this.#proxy?.state !== 'running') {
         const { program } = machine.findProgram('kubectl', '/')!;
         this.#proxy = startQuietly(machine, ['kubectl', 'proxy'], program);
       }
-      yield* sleep(LOOK_US);
+      yield* sleep(POLL_INTERVAL_US);
     }
     return undefined;
   }
 
   *#exchange(link: HttpLink, { id, method, path, headers, body }: HttpRequest): Task<void> {
-    const isConversation = 'upgrade' in headers;
+    const isUpgrade = 'upgrade' in headers;
     const stream = link.open(`http/${method} ${path}`, {
       request: { method, path, headers },
-      isEnd: !isConversation,
+      isEnd: !isUpgrade,
       ...(body !== undefined && { data: body }),
     });
-    if (isConversation) this.#conversations.set(id, stream);
+    if (isUpgrade) this.#upgradedStreams.set(id, stream);
     for (;;) {
       const frame = yield* stream.receive();
       if (isStreamEnd(frame)) return;
-      if (frame.isEnd) this.#carriers.delete(id);
+      if (frame.isEnd) this.#requestThreads.delete(id);
       this.#pieces.push(pieceOf(id, frame));
       if (frame.isEnd) return;
     }
   }
 
   #refuse(id: number, status: number, why: string): void {
-    this.#carriers.delete(id);
+    this.#requestThreads.delete(id);
     const headers = { 'content-type': 'text/plain; charset=utf-8' };
     this.#pieces.push({ id, status, headers, text: `${why}\n`, end: 'complete' });
   }
@@ -157,7 +157,7 @@ function* connectTo(process: Process, to: ServerAddress): Task<HttpLink | undefi
   return 'error' in dialled ? undefined : new HttpLink(dialled.connection);
 }
 
-function pieceOf(id: number, { data, isEnd, response }: Frame): HttpPiece {
+function pieceOf(id: number, { data, isEnd, response }: Frame): HttpChunk {
   return {
     id,
     ...response,

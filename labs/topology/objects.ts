@@ -2,7 +2,7 @@ import type { KubeObject } from '../cluster/api/index.ts';
 import type { EtcdView } from '../cluster/etcd/index.ts';
 import { baseName } from '../cluster/machine/index.ts';
 import type { Cluster } from './cluster.ts';
-import type { SeenObject } from './scene-shape.ts';
+import type { ObjectSnapshot } from './scene-shape.ts';
 
 /**
  * Reads an API object directly from etcd's store.
@@ -10,20 +10,20 @@ import type { SeenObject } from './scene-shape.ts';
  * @param key an etcd key, such as `/registry/deployments/default/shop`
  * @returns undefined if the object doesn't exist or no etcd member is running
  */
-export function objectAt(cluster: Cluster, key: string): SeenObject | undefined {
+export function objectAt(cluster: Cluster, key: string): ObjectSnapshot | undefined {
   const folder = key.slice(0, key.lastIndexOf('/') + 1);
   const found = newestMember(cluster)
     ?.under(folder)
     .find((one) => one.key === key);
-  return found && (parseObject(found.value) as SeenObject | undefined);
+  return found && (parseObject(found.value) as ObjectSnapshot | undefined);
 }
 
 /** The objects whose keys start with `prefix`, such as `/registry/pods/default/shop-`. */
-export function objectsAt(cluster: Cluster, prefix: string): SeenObject[] {
+export function objectsAt(cluster: Cluster, prefix: string): ObjectSnapshot[] {
   const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1);
   return (newestMember(cluster)?.under(folder) ?? [])
     .filter(({ key }) => key.startsWith(prefix))
-    .flatMap(({ value }) => (parseObject(value) as SeenObject | undefined) ?? []);
+    .flatMap(({ value }) => (parseObject(value) as ObjectSnapshot | undefined) ?? []);
 }
 
 /** The view of the running etcd member with the highest applied index, if there is one. */

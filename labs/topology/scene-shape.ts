@@ -2,7 +2,7 @@ import type { MachineRole } from './spec.ts';
 import type { ClusterState } from './state/state-shape.ts';
 
 /** The state of a systemd service. */
-export interface SeenUnit extends Insight {
+export interface UnitSnapshot extends ComponentDetails {
   /** Without the `.service` suffix. */
   readonly name: string;
   readonly state: 'active' | 'activating' | 'deactivating' | 'inactive' | 'failed';
@@ -13,7 +13,7 @@ export interface SeenUnit extends Insight {
 }
 
 /** The state of a static pod. */
-export interface SeenPod extends Insight {
+export interface StaticPodSnapshot extends ComponentDetails {
   readonly name: string;
   /** 'absent' means that it's between restarts or that its manifest was removed. */
   readonly state: 'running' | 'absent';
@@ -23,28 +23,28 @@ export interface SeenPod extends Insight {
 }
 
 /** The state of the sample web server on one worker. */
-export interface SeenApplication {
+export interface ApplicationSnapshot {
   /** True if a client that can reach the node would get the page. */
   readonly isAnswering: boolean;
 }
 
 /** A group of replicas on one node, under their workload's name. */
-export interface SeenUserPods {
+export interface UserPodsSnapshot {
   readonly name: string;
   readonly count: number;
 }
 
 /** The internal state that a component exposes to the diagram. */
-export interface Insight {
-  readonly etcd?: SeenEtcd;
-  readonly apiserver?: SeenApiServer;
+export interface ComponentDetails {
+  readonly etcd?: EtcdSnapshot;
+  readonly apiserver?: ApiServerSnapshot;
   readonly manager?: { readonly isLeader: boolean };
   readonly scheduler?: { readonly isLeader: boolean };
   readonly balancer?: { readonly servers: readonly BalancedServer[] };
-  readonly router?: SeenRouter;
+  readonly router?: RouterSnapshot;
 }
 
-export interface SeenEtcd {
+export interface EtcdSnapshot {
   /** 16 hexadecimal digits. */
   readonly memberId: string;
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -60,14 +60,14 @@ export interface SeenEtcd {
   readonly hasNoSpace?: boolean;
 }
 
-export interface SeenApiServer {
+export interface ApiServerSnapshot {
   readonly isReady: boolean;
   /** The number of open watches. */
   readonly watches: number;
 }
 
 /** keepalived's VRRP state. */
-export interface SeenRouter {
+export interface RouterSnapshot {
   readonly state: 'INIT' | 'BACKUP' | 'MASTER' | 'FAULT';
   readonly priority: number;
 }
@@ -80,7 +80,7 @@ export interface BalancedServer {
   readonly isDrained?: true;
 }
 
-export interface SeenMachine {
+export interface MachineSnapshot {
   readonly name: string;
   readonly address: string;
   readonly role: MachineRole;
@@ -93,15 +93,15 @@ export interface SeenMachine {
   readonly isEmpty?: boolean;
   /** True while `kubeadm init` or `join` runs on it. */
   readonly isJoining?: boolean;
-  readonly units: readonly SeenUnit[];
+  readonly units: readonly UnitSnapshot[];
   /** Only the static pods. */
-  readonly pods: readonly SeenPod[];
+  readonly pods: readonly StaticPodSnapshot[];
   /** The sample web server. Only workers have one. */
-  readonly application?: SeenApplication;
+  readonly application?: ApplicationSnapshot;
   /** The other workload pods on this node. Absent if there are none. */
-  readonly userPods?: readonly SeenUserPods[];
+  readonly userPods?: readonly UserPodsSnapshot[];
   /** An alias of `userPods`, kept because teams' checks may use this released name. */
-  readonly guests?: readonly SeenUserPods[];
+  readonly guests?: readonly UserPodsSnapshot[];
   /** True while containerd is stopped, so no container can start. Otherwise absent. */
   readonly isRuntimeStopped?: boolean;
   /** True while kube-proxy is frozen by SIGSTOP. Otherwise absent. */
@@ -111,26 +111,26 @@ export interface SeenMachine {
   /** The ports on which the firewall drops all incoming traffic. Absent if there are none. */
   readonly closedPorts?: readonly number[];
   /** Present only while the disk is full or slow. */
-  readonly disk?: SeenDisk;
+  readonly disk?: DiskSnapshot;
   /** The virtual IPs that it currently holds. Absent if there are none. */
   readonly heldAddresses?: readonly string[];
 }
 
-export interface SeenDisk {
+export interface DiskSnapshot {
   readonly isFull: boolean;
   /** The fsync latency. */
   readonly syncMs: number;
 }
 
 /** One direction of a faulty network link. */
-export interface SeenLink {
+export interface LinkSnapshot {
   readonly from: string;
   readonly to: string;
   readonly state: 'cut' | 'slow' | 'lossy';
 }
 
 /** An API object, as `kubectl get -o json` prints it. */
-export interface SeenObject {
+export interface ObjectSnapshot {
   readonly metadata: {
     readonly name?: string;
     readonly labels?: Readonly<Record<string, string>>;
@@ -146,8 +146,8 @@ export interface Scene {
   readonly atUs: number;
   /** How far calendar jumps have moved the wall clock ahead of `atUs`. Absent before the first. */
   readonly skippedUs?: number;
-  readonly machines: readonly SeenMachine[];
-  readonly links: readonly SeenLink[];
+  readonly machines: readonly MachineSnapshot[];
+  readonly links: readonly LinkSnapshot[];
   /** Only in the scenes that a diagram gets, and only for Kubernetes clusters. */
   readonly cluster?: ClusterState;
 }

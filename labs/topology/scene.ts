@@ -14,16 +14,16 @@ import { userPodsOn } from './user-pods.ts';
 import type { MachineSpec, TopologySpec } from './spec.ts';
 import { manifestPath, staticPodNames, staticPodsOf } from './static-pods.ts';
 import type {
-  SeenApplication,
-  SeenDisk,
-  SeenEtcd,
-  Insight,
-  SeenLink,
-  SeenMachine,
-  SeenPod,
-  SeenRouter,
+  ApplicationSnapshot,
+  DiskSnapshot,
+  EtcdSnapshot,
+  ComponentDetails,
+  LinkSnapshot,
+  MachineSnapshot,
+  StaticPodSnapshot,
+  RouterSnapshot,
   Scene,
-  SeenUnit,
+  UnitSnapshot,
 } from './scene-shape.ts';
 
 /** Infrastructure units that the diagram doesn't draw. */
@@ -42,13 +42,13 @@ export function takeScene(cluster: Cluster): Scene {
   return {
     atUs: cluster.kernel.nowUs,
     ...(skippedUs > 0 && { skippedUs }),
-    machines: cluster.topology.machines.map((spec) => seeMachine(cluster, spec)),
+    machines: cluster.topology.machines.map((spec) => snapshotMachine(cluster, spec)),
     links: linksOf(cluster),
   };
 }
 
 /** Takes a snapshot of one machine without affecting the simulation. */
-export function seeMachine(cluster: Cluster, spec: MachineSpec): SeenMachine {
+export function snapshotMachine(cluster: Cluster, spec: MachineSpec): MachineSnapshot {
   const { name, address, role, zone } = spec;
   const machine = cluster.machine(name);
   const { isOn, lostPowerUs, netns } = machine;
@@ -80,13 +80,13 @@ export function seeMachine(cluster: Cluster, spec: MachineSpec): SeenMachine {
 /** A full disk regains a little space whenever a log is rotated or a container is removed. */
 const FULL_DISK_BYTES = 16 * 2 ** 20;
 
-function diskOf({ disk }: Machine): SeenDisk | undefined {
+function diskOf({ disk }: Machine): DiskSnapshot | undefined {
   const isFull = disk.capacity - disk.used < FULL_DISK_BYTES;
   if (!isFull && disk.syncUs <= HEALTHY_SYNC_US) return undefined;
   return { isFull, syncMs: disk.syncUs / MILLISECOND };
 }
 
-function unitsOf(machine: Machine): SeenUnit[] {
+function unitsOf(machine: Machine): UnitSnapshot[] {
   return machine.systemd.units
     .filter(({ name }) => !UNDRAWN.has(name))
     .map((unit) => ({
@@ -97,14 +97,18 @@ function unitsOf(machine: Machine): SeenUnit[] {
     }));
 }
 
-function stopOf({ state, times }: Service): Pick<SeenUnit, 'stoppedUs'> {
+function stopOf({ state, times }: Service): Pick<UnitSnapshot, 'stoppedUs'> {
   const isStopped = state === 'inactive' || state === 'failed';
   return isStopped && times.inactiveEnterUs !== undefined
     ? { stoppedUs: times.inactiveEnterUs }
     : {};
 }
 
-function podsOf({ role }: MachineSpec, machine: Machine, topology: TopologySpec): SeenPod[] {
+function podsOf(
+  { role }: MachineSpec,
+  machine: Machine,
+  topology: TopologySpec,
+): StaticPodSnapshot[] {
   if (!canBeNode({ role }, topology)) return [];
   const planned: readonly string[] =
     role === 'control-plane' ? staticPodsOf(topology) : role === 'etcd' ? ['etcd'] : [];
@@ -124,7 +128,7 @@ function podsOf({ role }: MachineSpec, machine: Machine, topology: TopologySpec)
   });
 }
 
-function applicationOn({ netns }: Machine): SeenApplication {
+function applicationOn({ netns }: Machine): ApplicationSnapshot {
   const server = netns.listeners.get(WEB_PORT)?.process;
   const view = server?.view?.() as NginxView | undefined;
   return { isAnswering: view?.kind === 'nginx' && server?.state === 'running' };
@@ -171,10 +175,10 @@ function closedPortsOf({ netns }: Machine): number[] {
 function processOf(
   process: Process | undefined,
   machine: Machine,
-): { readonly isFrozen: boolean; readonly pid?: number } & Insight {
+): { readonly isFrozen: boolean; readonly pid?: number } & ComponentDetails {
   if (!process) return { isFrozen: false };
   const isFrozen = process.state === 'stopped';
-  return { isFrozen, pid: process.pid, ...insightOf(viewOf(process, machine)) };
+  return { isFrozen, pid: process.pid, ...detailsOf(viewOf(process, machine)) };
 }
 
 /** A process with no view of its own, such as a forking daemon, uses its newest child's. */
@@ -185,7 +189,7 @@ function viewOf(process: Process, machine: Machine): View | undefined {
   return children.at(-1)?.look() as View | undefined;
 }
 
-function insightOf(view: View | undefined): Insight {
+function detailsOf(view: View | undefined): ComponentDetails {
   switch (view?.kind) {
     case 'etcd':
       return { etcd: etcdOf(view) };
@@ -211,12 +215,12 @@ function insightOf(view: View | undefined): Insight {
 }
 
 /** With several VRRP instances, shows the first master, or else the first instance. */
-function routerOf({ instances }: KeepalivedView): SeenRouter {
+function routerOf({ instances }: KeepalivedView): RouterSnapshot {
   const shown = instances.find(({ state }) => state === 'MASTER') ?? instances[0];
   return { state: shown?.state ?? 'INIT', priority: shown?.priority ?? 0 };
 }
 
-function etcdOf(view: EtcdView): SeenEtcd {
+function etcdOf(view: EtcdView): EtcdSnapshot {
   const { memberId, role, term, commitIndex, appliedIndex, revision, leaderId } = view;
   const more = {
     ...(leaderId !== '' && { leaderId }),
@@ -226,11 +230,11 @@ function etcdOf(view: EtcdView): SeenEtcd {
   return { memberId, role, term, commitIndex, appliedIndex, revision, voters, ...more };
 }
 
-function linksOf(cluster: Cluster): SeenLink[] {
+function linksOf(cluster: Cluster): LinkSnapshot[] {
   const { network } = cluster.kernel;
-  return network.changedLinks().flatMap(({ from, to, link }): SeenLink[] => {
+  return network.changedLinks().flatMap(({ from, to, link }): LinkSnapshot[] => {
     const ends = { from: from.name, to: to.name };
-    const laid = network.laidLink(from, to);
+    const laid = network.baselineLink(from, to);
     if (link.isCut) return [{ ...ends, state: 'cut' }];
     const isSlow = link.latencyUs > laid.latencyUs;
     const isLossy = link.loss > laid.loss;

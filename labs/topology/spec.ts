@@ -140,7 +140,7 @@ export function zonedTopology(zones: 2 | 3, workers = 2): TopologySpec {
 }
 
 /** The same cluster with CoreDNS. */
-export function withNames(topology: TopologySpec): TopologySpec {
+export function withCoreDns(topology: TopologySpec): TopologySpec {
   return { ...topology, hasNames: true };
 }
 
@@ -152,12 +152,12 @@ export function withVersion(topology: TopologySpec, version: string): TopologySp
 /** The same hosts before Kubernetes is installed, for the reader to build the cluster on. */
 export function withEmptyHosts(topology: TopologySpec): TopologySpec {
   const name = `empty-${topology.name.replace(/^stacked-/, '')}`;
-  return { ...withNames(topology), name, isEmpty: true };
+  return { ...withCoreDns(topology), name, isEmpty: true };
 }
 
 /** The same cluster with everything that `kubeadm init` adds: CoreDNS, ConfigMaps and RBAC. */
 export function withKubeadm(topology: TopologySpec): TopologySpec {
-  return { ...withNames(topology), hasKubeadm: true };
+  return { ...withCoreDns(topology), hasKubeadm: true };
 }
 
 /** Adds files to the workstation. Relative paths are placed under /root. */
@@ -176,7 +176,7 @@ export function withFiles(
  * Adds setup commands that run on the workstation before the lab opens. A failing command aborts
  * the lab, so append `|| true` to any that is allowed to fail.
  */
-export function withPast(topology: TopologySpec, ...lines: readonly string[]): TopologySpec {
+export function withSetup(topology: TopologySpec, ...lines: readonly string[]): TopologySpec {
   return { ...topology, past: [...(topology.past ?? []), ...lines] };
 }
 

@@ -18,6 +18,6 @@ export function manifestPath(pod: string): string {
 }
 
 /** Where a manifest is moved to stop its static pod. */
-export function shelvedPath(pod: string): string {
+export function disabledManifestPath(pod: string): string {
   return `/root/${pod}.yaml`;
 }

@@ -25,7 +25,7 @@ export function layZones(
   const zoned = machines.filter(({ zone }) => zone !== undefined);
   for (const from of zoned) {
     for (const to of zoned.filter(({ zone }) => zone !== from.zone)) {
-      kernel.network.lay(machineOf(from.name), machineOf(to.name), BETWEEN_ZONES);
+      kernel.network.setBaselineLink(machineOf(from.name), machineOf(to.name), BETWEEN_ZONES);
     }
   }
 }

@@ -8,7 +8,7 @@ import type {
   PodState,
   ProgramState,
   Scene,
-  SeenMachine,
+  MachineSnapshot,
 } from '../../labs/host/protocol/protocol.ts';
 
 /** Lookups that the views share. Building one groups the pods once, however many there are. */
@@ -28,11 +28,11 @@ export class ClusterIndex {
     }
   }
 
-  hosts(role: SeenMachine['role']): SeenMachine[] {
+  hosts(role: MachineSnapshot['role']): MachineSnapshot[] {
     return this.scene.machines.filter((host) => host.role === role);
   }
 
-  host(name: string | undefined): SeenMachine | undefined {
+  host(name: string | undefined): MachineSnapshot | undefined {
     return this.scene.machines.find((host) => host.name === name);
   }
 

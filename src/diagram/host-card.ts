@@ -1,4 +1,4 @@
-import type { SeenMachine } from '../../labs/host/protocol/protocol.ts';
+import type { MachineSnapshot } from '../../labs/host/protocol/protocol.ts';
 import { drawBox, drawCard, type Appearance, type Caption } from './shapes/boxes.ts';
 import { bottom, CAPTION, centerY, rect, right, type Rect } from './shapes/geometry.ts';
 import type { Box } from './shapes/shapes.ts';
@@ -32,7 +32,7 @@ export function sideCaption(card: Rect, width: number): Caption {
 
 /** A host's card, with a tag for its zone after the name. */
 export function drawHostCard(
-  host: SeenMachine,
+  host: MachineSnapshot,
   area: Rect,
   caption: Caption,
   look: Appearance,

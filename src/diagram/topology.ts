@@ -8,7 +8,7 @@ import type {
   ConnectionEnd,
   PodState,
   Scene,
-  SeenMachine,
+  MachineSnapshot,
 } from '../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from './appearance/components.ts';
 import { ClusterIndex } from './cluster-index.ts';
@@ -21,7 +21,7 @@ const NODE_AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
 const CONTROL_PLANE = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'] as const;
 
 export function drawTopology({ machines }: Scene, size: Size): Drawing {
-  const hosts = machines.map(({ name, role, zone }): SeenMachine => ({
+  const hosts = machines.map(({ name, role, zone }): MachineSnapshot => ({
     name,
     role,
     ...(zone !== undefined && { zone }),
@@ -64,9 +64,9 @@ function withoutStatus(index: ClusterIndex, box: Box): Box {
   return drawBox(kind, box, { ...look, name, details: [], tone: 'normal', icon: undefined });
 }
 
-function clusterOf(hosts: readonly SeenMachine[]): ClusterState {
+function clusterOf(hosts: readonly MachineSnapshot[]): ClusterState {
   const isStacked = !hosts.some(({ role }) => role === 'etcd');
-  const byRole: Readonly<Record<SeenMachine['role'], readonly ComponentName[]>> = {
+  const byRole: Readonly<Record<MachineSnapshot['role'], readonly ComponentName[]>> = {
     'control-plane': [...(isStacked ? (['etcd'] as const) : []), ...CONTROL_PLANE, ...NODE_AGENTS],
     worker: NODE_AGENTS,
     balancer: ['haproxy', 'keepalived'],
@@ -91,7 +91,7 @@ function clusterOf(hosts: readonly SeenMachine[]): ClusterState {
   };
 }
 
-function placeholderPod({ name }: SeenMachine): PodState {
+function placeholderPod({ name }: MachineSnapshot): PodState {
   const state = { status: 'Running', isReady: true, isRunning: true, restarts: 0, createdUs: 0 };
   return { namespace: 'default', name, node: name, ...state };
 }

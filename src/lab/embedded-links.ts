@@ -17,8 +17,8 @@ document.addEventListener(
       return;
     }
     url.searchParams.set('embed', embedding()!);
-    const hearer = embedder();
-    if (hearer !== undefined) url.searchParams.set('tell', hearer);
+    const parentOrigin = embedder();
+    if (parentOrigin !== undefined) url.searchParams.set('tell', parentOrigin);
     link.href = url.href;
   },
   true,

@@ -16,7 +16,7 @@ import type {
 import type { FileRequest } from '../../labs/host/protocol/files.ts';
 import type { LessonWords } from '../../labs/lessons/words.ts';
 import { saveSteps } from '../progress/save-steps.ts';
-import { waysOf } from './back-in-time/ways.ts';
+import { branchesOf } from './back-in-time/ways.ts';
 import { codeSpan } from './code-span.ts';
 import { saveFastForward } from './fast-forward.ts';
 import { hostsOf } from './fault-hosts.ts';
@@ -26,7 +26,7 @@ import { PromptWatch } from './prompt-watch.ts';
 import { crashed, otherVersion, unloaded, unresponsive, type Failure } from './lab-failure.ts';
 import { readLink } from './lab-link.ts';
 import type { LabRecord } from './record-format.ts';
-import { RecordKeeper, type Addressed } from './record-keeper.ts';
+import { RecordStore, type Addressed } from './record-keeper.ts';
 import { StepNavigator } from './step-navigator.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { Watchdog } from './watchdog.ts';
@@ -52,7 +52,7 @@ const RECOVERIES_MAX = 3;
 
 export class LabSession extends LabState {
   /** Saves this lab. Undefined if saving is turned off. */
-  readonly keeper: RecordKeeper | undefined;
+  readonly keeper: RecordStore | undefined;
   readonly input = new InputQueue(
     () => this.#connection !== undefined && this.boot.peek() === 'ready' && !this.#isCatchingUp,
   );
@@ -75,9 +75,7 @@ export class LabSession extends LabState {
     super(words, addressed);
     this.#host = options.host ?? workerHost(words.profile);
     const isKept = options.isKept ?? true;
-    this.keeper = isKept
-      ? new RecordKeeper(words.id, buildOf(words.profile), addressed)
-      : undefined;
+    this.keeper = isKept ? new RecordStore(words.id, buildOf(words.profile), addressed) : undefined;
     this.#watchdog = new Watchdog(
       () => this.#connection?.send({ type: 'ask-record', since: Number.MAX_SAFE_INTEGER }),
       () => this.#fail(unresponsive),
@@ -325,7 +323,7 @@ export class LabSession extends LabState {
 
   #receive(reply: LabReply): void {
     this.#watchdog.heard();
-    this.keeper?.hear(reply);
+    this.keeper?.handleReply(reply);
     switch (reply.type) {
       case 'hello':
         if (reply.version !== PROTOCOL_VERSION) this.#fail(otherVersion);
@@ -345,7 +343,7 @@ export class LabSession extends LabState {
         this.feed(reply.terminal).push(reply.text);
         for (const hear of this.onOutput) hear(reply.terminal, reply.text);
         // Last, because a prompt makes it type the next queued command.
-        return this.#promptOf(reply.terminal).hear(reply.text);
+        return this.#promptOf(reply.terminal).handleOutput(reply.text);
       case 'steps':
         this.#receiveSteps(reply.steps);
         return;
@@ -377,7 +375,7 @@ export class LabSession extends LabState {
     const isDownload = Object.values(unloaded).includes(failure);
     const { keeper } = this;
     if (keeper && !isDownload && (boot === 'ready' || boot === 'replaying')) {
-      waysOf(keeper).leave(keeper.record);
+      branchesOf(keeper).leave(keeper.record);
       if (keeper.cutLast() && this.#recoveries++ < RECOVERIES_MAX) return this.open();
     }
     this.failure.value = failure;

@@ -1,9 +1,9 @@
 /* Copies a lab that came from a link or file over the reader's own saved lab. */
 import { incidentOfLab } from '../incidents/lab-name.ts';
-import { Ways, WAYS_KEPT, type Left } from './back-in-time/ways.ts';
+import { Branches, BRANCHES_KEPT, type LeaveOutcome } from './back-in-time/ways.ts';
 import { Drafts } from './files/drafts.ts';
 import type { LabSession } from './lab-session.ts';
-import type { RecordKeeper } from './record-keeper.ts';
+import type { RecordStore } from './record-keeper.ts';
 import { ownAddress } from './step-address.ts';
 
 /** Carries the confirmation across the page load. */
@@ -17,10 +17,10 @@ const UNREADABLE = `Your own lab can’t be read. Go back to it and start over f
 const HAS_DRAFTS = `Save or discard your unsaved edits in the Files pane first. ${UNCHANGED}`;
 const EMPTY = `This lab has nothing to save yet. ${UNCHANGED}`;
 
-const confirmations: Readonly<Record<Exclude<Left, 'full'>, string>> = {
+const confirmations: Readonly<Record<Exclude<LeaveOutcome, 'full'>, string>> = {
   within: DONE,
   kept: REPLACED,
-  many: `${REPLACED} Only the last ${WAYS_KEPT} are kept.`,
+  many: `${REPLACED} Only the last ${BRANCHES_KEPT} are kept.`,
 };
 
 interface Outcome {
@@ -34,14 +34,14 @@ export function canMakeOwnLab({ keeper, words }: LabSession): boolean {
 }
 
 /** Stores both the new lab and the one it replaces, or leaves the storage as it was. */
-export function saveAsOwnLab(linked: RecordKeeper): Outcome {
+export function saveAsOwnLab(linked: RecordStore): Outcome {
   const { record } = linked;
   if (record === undefined) return { isSaved: false, text: EMPTY };
   // Drafts are stored under the link's name, so they would be left behind.
   if (new Drafts(linked.name).all.value.length > 0) return { isSaved: false, text: HAS_DRAFTS };
   const own = linked.readOwnLab();
   if (!own.isSaving) return { isSaved: false, text: UNREADABLE };
-  const ways = new Ways(own.name);
+  const ways = new Branches(own.name);
   const restoreWays = ways.backUp();
   const left = ways.leave(own.record, record);
   if (left !== 'full') {
@@ -52,7 +52,7 @@ export function saveAsOwnLab(linked: RecordKeeper): Outcome {
   return { isSaved: false, text: REFUSED };
 }
 
-export function makeOwnLab(linked: RecordKeeper): void {
+export function makeOwnLab(linked: RecordStore): void {
   const { isSaved, text } = saveAsOwnLab(linked);
   if (!isSaved) {
     linked.note.value = text;

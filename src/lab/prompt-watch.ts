@@ -1,8 +1,8 @@
 import { PlainScreen } from './plain-screen.ts';
 
 /** Bash turns bracketed paste on before a prompt, and off when the line is entered or cancelled. */
-const ASKS = '\x1b[?2004h';
-const HEARD = '\x1b[?2004l';
+const PASTE_MODE_ON = '\x1b[?2004h';
+const PASTE_MODE_OFF = '\x1b[?2004l';
 /**
  * Matches the primary prompt, but not a continuation prompt. It isn't anchored, because output from
  * commands such as `curl` often lacks a final newline.
@@ -54,8 +54,8 @@ export class PromptWatch {
   }
 
   /** Call with all of the terminal's output. */
-  hear(output: string): void {
-    const [asked, heard] = [output.lastIndexOf(ASKS), output.lastIndexOf(HEARD)];
+  handleOutput(output: string): void {
+    const [asked, heard] = [output.lastIndexOf(PASTE_MODE_ON), output.lastIndexOf(PASTE_MODE_OFF)];
     if (heard !== -1) this.#takePrompt();
     if (asked > heard) this.#asked = new PlainScreen(LINES_MAX);
     this.#asked?.write(output.slice(Math.max(0, asked)));

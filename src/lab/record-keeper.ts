@@ -30,7 +30,7 @@ export interface Addressed {
   readonly problem?: { readonly id: string; readonly script: readonly string[] };
 }
 
-export class RecordKeeper {
+export class RecordStore {
   /** A notice about the saved lab, or '' if there is none. */
   readonly note = signal('');
   /** All inputs so far, including terminal resizes and single keys. */
@@ -64,7 +64,7 @@ export class RecordKeeper {
   /** How many inputs have been replayed so far. Undefined outside a replay. */
   #played: number | undefined;
   /** Set after a restore, when the lab's next report only echoes the replayed inputs. */
-  #hasComeBack = false;
+  #expectsEcho = false;
 
   constructor(lesson: string, build: string, { link, problem, step }: Addressed = {}) {
     this.#lesson = lesson;
@@ -82,9 +82,9 @@ export class RecordKeeper {
   }
 
   /** Reads the reader's own lab for this page: the one that opens without a link or step. */
-  readOwnLab(): RecordKeeper {
+  readOwnLab(): RecordStore {
     const problem = this.#problem;
-    const own = new RecordKeeper(this.#lesson, this.#build, problem && { problem });
+    const own = new RecordStore(this.#lesson, this.#build, problem && { problem });
     own.#read();
     return own;
   }
@@ -140,7 +140,7 @@ export class RecordKeeper {
     const request = { type: 'open', lesson, passed, ...(seed !== undefined && { seed }) } as const;
     if (endedBy !== undefined) this.note.value = formatRecovery(endedBy);
     this.#restored = this.inputs.value.length;
-    this.#hasComeBack = this.#restored > 0;
+    this.#expectsEcho = this.#restored > 0;
     if (this.inputs.value.length === 0) return { ...request, ...this.#start };
     const isOfOtherBuild = build !== this.#build;
     if (isOfOtherBuild) this.#isWaiting = true;
@@ -156,13 +156,13 @@ export class RecordKeeper {
   }
 
   /** Call with every reply from the lab. */
-  hear(reply: LabReply): void {
+  handleReply(reply: LabReply): void {
     if (reply.type === 'replaying') this.#played = reply.inputs;
     if (reply.type === 'boot' && reply.state === 'ready') this.#played = undefined;
     if (reply.type === 'replayed' && this.#head?.endedBy === undefined) {
       this.note.value = formatReplay(reply) || this.note.value;
     }
-    if (reply.type === 'recorded') this.#hearInputs(reply);
+    if (reply.type === 'recorded') this.#handleInputs(reply);
     // A full record ends where it filled up, however long the lab keeps running.
     if (this.inputs.value.length >= INPUTS_KEPT) return;
     if (this.#head === undefined || this.#played !== undefined) return;
@@ -217,11 +217,11 @@ export class RecordKeeper {
     this.#write();
   }
 
-  #hearInputs(reply: Extract<LabReply, { type: 'recorded' }>): void {
+  #handleInputs(reply: Extract<LabReply, { type: 'recorded' }>): void {
     const { endUs, passed, record, seed, since, solving } = reply;
     const known = this.inputs.value;
-    const isEcho = this.#hasComeBack && since === 0;
-    this.#hasComeBack = false;
+    const isEcho = this.#expectsEcho && since === 0;
+    this.#expectsEcho = false;
     // Merely opening or resizing the page is no reason to take the lab from another tab.
     const isNew = record.some(
       ({ input }, at) => input.type !== 'resize' && since + at >= known.length,
@@ -257,7 +257,7 @@ export class RecordKeeper {
 
   /** Stores the inputs that have changed, which usually means one or two chunks. */
   #write(): void {
-    if (!this.#isHere()) return;
+    if (!this.#canSave()) return;
     const first = Math.floor(this.#unchanged / PIECE);
     const last = Math.ceil(this.inputs.value.length / PIECE);
     const pieces = new Map<string, string | undefined>();
@@ -276,11 +276,11 @@ export class RecordKeeper {
   }
 
   #writeHead(): void {
-    if (this.#stored > 0 && !this.#isWaiting && this.#isHere()) this.#storeHead();
+    if (this.#stored > 0 && !this.#isWaiting && this.#canSave()) this.#storeHead();
   }
 
   /** Whether this tab may still save. Stops saving if another tab has written the record. */
-  #isHere(): boolean {
+  #canSave(): boolean {
     if (this.#isKeeping && this.#readStamp() !== this.#stamp) this.#stop(notes.otherTab);
     return this.#isKeeping;
   }

@@ -17,7 +17,7 @@ const CHANGES: ReadonlySet<LabRequest['type']> = new Set([
   'skip',
 ]);
 
-interface Asking {
+interface PendingRecord {
   readonly resolve: (recording: Recording) => void;
   readonly reject: (error: Error) => void;
 }
@@ -44,7 +44,7 @@ export class Relay {
   #connection: LabConnection | undefined;
   #receive: (reply: LabReply) => void = () => undefined;
   #held: LabRequest[] | undefined;
-  #asking: Asking[] = [];
+  #asking: PendingRecord[] = [];
   /** The speed that the reader chose. */
   #speed = 1;
   #isSlow = false;
@@ -82,7 +82,7 @@ export class Relay {
   }
 
   /** Resumes the clock, but keeps queuing requests. */
-  wind(): void {
+  resumeClock(): void {
     this.#isStill = false;
     this.#sendSpeed();
   }
@@ -115,7 +115,7 @@ export class Relay {
   }
 
   /** Handles a reply from the lab. */
-  hear(reply: LabReply): void {
+  handleReply(reply: LabReply): void {
     if (reply.type === 'record') this.#asking.shift()?.resolve(reply);
     if (reply.type === 'steps') {
       this.passed = reply.steps.filter(({ state }) => state === 'passed').map(({ id }) => id);
@@ -139,7 +139,7 @@ export class Relay {
     this.run++;
     this.onOpen?.();
     const connection = this.#start((reply) => {
-      if (this.#connection === connection) this.hear(reply);
+      if (this.#connection === connection) this.handleReply(reply);
     });
     this.#connection = connection;
     return { send: (request) => this.#send(request), close: () => this.#close() };

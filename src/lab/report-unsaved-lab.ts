@@ -1,4 +1,4 @@
-import { waysOf } from './back-in-time/ways.ts';
+import { branchesOf } from './back-in-time/ways.ts';
 import { pageAddress } from './embedding.ts';
 import { writeLink } from './lab-link.ts';
 import type { LabSession } from './lab-session.ts';
@@ -13,7 +13,7 @@ const ADVICE =
 /** Offers the lab and its previous runs as files whenever the browser refuses to store them. */
 export function reportUnsavedLab({ keeper, words }: LabSession): void {
   if (keeper === undefined) return;
-  const ways = waysOf(keeper);
+  const ways = branchesOf(keeper);
   const toFile = async (record: LabRecord, suffix: string): Promise<File> => {
     const link = await writeLink(pageAddress(), words.id, record);
     const name = `${words.id.replaceAll('/', '-')}${suffix}.lab.txt`;

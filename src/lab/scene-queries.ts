@@ -5,13 +5,13 @@ import type {
   ConnectionEnd,
   ConnectionState,
   Scene,
-  SeenEtcd,
-  SeenLink,
-  SeenMachine,
+  EtcdSnapshot,
+  LinkSnapshot,
+  MachineSnapshot,
 } from '../../labs/host/protocol/protocol.ts';
 import { processesOf, type ProcessView } from './processes.ts';
 
-export function findHost(scene: Scene, host: string | undefined): SeenMachine | undefined {
+export function findHost(scene: Scene, host: string | undefined): MachineSnapshot | undefined {
   return scene.machines.find(({ name }) => name === host);
 }
 
@@ -51,7 +51,7 @@ function statusOf({ state, pid, etcd }: ProcessView): ComponentState['status'] {
 }
 
 /** The network faults between two hosts, in both directions. */
-export function linksBetween({ links }: Scene, a: string, b: string): SeenLink[] {
+export function linksBetween({ links }: Scene, a: string, b: string): LinkSnapshot[] {
   return links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
 }
 
@@ -81,7 +81,7 @@ export function connectionStatus(
 }
 
 /** A member's Raft state, unless its process is gone or frozen. */
-export function raftStateOf(scene: Scene, host: string): SeenEtcd | undefined {
+export function raftStateOf(scene: Scene, host: string): EtcdSnapshot | undefined {
   const end = { host, name: 'etcd' } as const;
   return findComponent(scene, end)?.status === 'running'
     ? findProcess(scene, end)?.etcd

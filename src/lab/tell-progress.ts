@@ -19,11 +19,11 @@ export interface ProgressMessage {
 export function tellProgress({ steps, words }: LabSession): void {
   const origin = embedder();
   if (origin === undefined || window.parent === window) return;
-  let told: string | undefined;
+  let lastPosted: string | undefined;
   effect(() => {
     const done = steps.value.filter(({ state }) => state === 'passed').map(({ id }) => id);
-    if (steps.value.length === 0 || done.join(' ') === told) return;
-    told = done.join(' ');
+    if (steps.value.length === 0 || done.join(' ') === lastPosted) return;
+    lastPosted = done.join(' ');
     const newSteps = findNewSteps(outlineLab(words)).filter((id) => !done.includes(id));
     const message: ProgressMessage = {
       type: 'quorate:progress',

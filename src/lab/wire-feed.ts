@@ -10,7 +10,7 @@ const ROWS_KEPT = 400;
 export type Only = 'all' | 'latest' | number;
 
 /** The state of the Requests tab. */
-export class WireFeed {
+export class RequestFeed {
   readonly rows = signal<readonly WireRow[]>([]);
   readonly isPaused = signal(false);
   readonly hasRaft = signal(false);
@@ -29,7 +29,7 @@ export class WireFeed {
 
   constructor(session: LabSession) {
     this.#session = session;
-    session.onWire.add(this.#hear);
+    session.onWire.add(this.#handleReply);
   }
 
   /** The input that the rows are filtered by, or undefined if all are shown. */
@@ -40,7 +40,7 @@ export class WireFeed {
   }
 
   close(): void {
-    this.#session.onWire.delete(this.#hear);
+    this.#session.onWire.delete(this.#handleReply);
     this.#ask('off');
   }
 
@@ -80,7 +80,7 @@ export class WireFeed {
     this.#session.ask({ type: 'wire', look, hasRaft: this.hasRaft.value });
   }
 
-  readonly #hear = (reply: Extract<LabReply, { type: 'wire' | 'body' }>): void => {
+  readonly #handleReply = (reply: Extract<LabReply, { type: 'wire' | 'body' }>): void => {
     if (reply.type === 'body') {
       this.body.value = reply;
       return;

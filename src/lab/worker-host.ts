@@ -60,16 +60,16 @@ export const workerHost = (profile: ProfileName, first?: OpenRequest): LabHost =
       const cause = wasLoading ? await findCause(addresses[profile]) : undefined;
       if (!isClosed) receive({ ...crash, ...(cause && { cause }) });
     };
-    const hear = (data: LabReply): void => {
+    const handleReply = (data: LabReply): void => {
       if (data.type === 'boot' && data.state === 'ready') isReady = true;
       if (data.type === 'crash') void fail(data);
       else receive(data);
     };
     // Not synchronously: the caller doesn't hold the connection yet.
     queueMicrotask(() => {
-      for (const reply of replies) if (!isClosed) hear(reply);
+      for (const reply of replies) if (!isClosed) handleReply(reply);
     });
-    worker.onmessage = ({ data }: MessageEvent<LabReply>) => hear(data);
+    worker.onmessage = ({ data }: MessageEvent<LabReply>) => handleReply(data);
     worker.onerror = (event) => {
       event.preventDefault();
       void fail({ type: 'crash', message: event.message || 'The browser gave no details.' });

@@ -3,7 +3,7 @@ import type { Event } from '../../labs/cluster/api/index.ts';
 import { EventCorrelator } from '../../labs/cluster/client/events/correlator.ts';
 import { MINUTE, SECOND } from '../../labs/cluster/kernel/index.ts';
 
-const notice = (message: string, name = message): Event => ({
+const makeEvent = (message: string, name = message): Event => ({
   apiVersion: 'v1',
   kind: 'Event',
   metadata: { name },
@@ -13,15 +13,15 @@ const notice = (message: string, name = message): Event => ({
 
 test('a repeated event increments the count of the existing one', () => {
   const correlator = new EventCorrelator();
-  correlator.correlate(notice('up', 'first'), 0);
-  const again = correlator.correlate(notice('up', 'second'), SECOND);
+  correlator.correlate(makeEvent('up', 'first'), 0);
+  const again = correlator.correlate(makeEvent('up', 'second'), SECOND);
   expect(again).toMatchObject({ count: 2, metadata: { name: 'first' } });
 });
 
 test('events with the same reason are combined from the tenth message on', () => {
   const correlator = new EventCorrelator();
   const seen = Array.from({ length: 12 }, (_, at) => {
-    const { count, message } = correlator.correlate(notice(`to ${at}`), at * SECOND)!;
+    const { count, message } = correlator.correlate(makeEvent(`to ${at}`), at * SECOND)!;
     return `${count} ${message}`;
   });
   expect(seen.slice(8)).toEqual([
@@ -34,17 +34,22 @@ test('events with the same reason are combined from the tenth message on', () =>
 
 test('an object is limited to a burst of 25 events, then one every five minutes', () => {
   const correlator = new EventCorrelator();
-  const told = (atUs: number): boolean => correlator.correlate(notice('up'), atUs) !== undefined;
-  const burst = Array.from({ length: 30 }, () => told(0));
+  const isRecorded = (atUs: number): boolean =>
+    correlator.correlate(makeEvent('up'), atUs) !== undefined;
+  const burst = Array.from({ length: 30 }, () => isRecorded(0));
   expect(burst.filter(Boolean)).toHaveLength(25);
-  expect([told(4 * MINUTE), told(5 * MINUTE), told(6 * MINUTE)]).toEqual([false, true, false]);
+  expect([isRecorded(4 * MINUTE), isRecorded(5 * MINUTE), isRecorded(6 * MINUTE)]).toEqual([
+    false,
+    true,
+    false,
+  ]);
 });
 
 test('a new Job every minute retains no more entries after a day than after three hours', () => {
   const correlator = new EventCorrelator();
   const sizes = Array.from({ length: 1_440 }, (_, minute) => {
     const involvedObject = { kind: 'Job', name: `tick-${minute}` };
-    correlator.correlate({ ...notice('Job completed'), involvedObject }, minute * MINUTE);
+    correlator.correlate({ ...makeEvent('Job completed'), involvedObject }, minute * MINUTE);
     return correlator.size;
   });
   expect(sizes[59]).toBe(3 * 60);

@@ -15,7 +15,7 @@ import {
 import { Machine } from '../../labs/cluster/machine/index.ts';
 
 /** Returns when a channel connects to a port that opens at `opensUs`, in virtual microseconds. */
-function findsAt(seed: string, opensUs: number): number {
+function connectTimeUs(seed: string, opensUs: number): number {
   const machine = new Machine(new Kernel(seed), {
     name: 'cp-1',
     addresses: ['10.0.0.21'],
@@ -44,11 +44,11 @@ function findsAt(seed: string, opensUs: number): number {
 test('a channel reconnects after exactly one second, then backs off with jitter', () => {
   const seeds = ['1', '2', '3', '4', '5'];
   for (const seed of seeds) {
-    const foundUs = findsAt(seed, 500 * MILLISECOND);
+    const foundUs = connectTimeUs(seed, 500 * MILLISECOND);
     expect(foundUs).toBeGreaterThanOrEqual(SECOND);
     expect(foundUs).toBeLessThan(SECOND + MILLISECOND);
   }
-  const second = seeds.map((seed) => findsAt(seed, 1.1 * SECOND));
+  const second = seeds.map((seed) => connectTimeUs(seed, 1.1 * SECOND));
   expect(Math.min(...second)).toBeGreaterThanOrEqual(SECOND + 1.28 * SECOND);
   expect(Math.max(...second)).toBeLessThan(SECOND + 1.93 * SECOND);
   expect(new Set(second).size).toBe(seeds.length);
@@ -80,8 +80,8 @@ test('a channel stops using a frozen server once its keepalive times out', () =>
     const channel = new Channel(process, { targets, keepalive });
     for (;;) {
       const atUs = process.nowUs;
-      const said = yield* channel.unary('test/Ask', {}, { deadlineUs: atUs + 2 * SECOND });
-      if (said instanceof RpcError) failedSeconds.push(Math.floor(atUs / SECOND));
+      const response = yield* channel.unary('test/Ask', {}, { deadlineUs: atUs + 2 * SECOND });
+      if (response instanceof RpcError) failedSeconds.push(Math.floor(atUs / SECOND));
       yield* sleep(SECOND);
     }
   });

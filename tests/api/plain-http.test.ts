@@ -27,18 +27,18 @@ test('a plain HTTP response fails a gRPC call without crashing the client', () =
     });
     return yield* wait(never);
   });
-  const heard: unknown[] = [];
+  const received: unknown[] = [];
   spawn(function* (process) {
     const channel = new Channel(process, { targets: ['127.0.0.1:2381'] });
     const options = { deadlineUs: process.nowUs + SECOND };
-    heard.push(yield* channel.unary('etcdserverpb.KV/Range', {}, options));
+    received.push(yield* channel.unary('etcdserverpb.KV/Range', {}, options));
     const stream = yield* channel.stream('etcdserverpb.Watch/Watch', {}, options);
-    heard.push(stream instanceof RpcError ? stream : yield* stream.receive());
+    received.push(stream instanceof RpcError ? stream : yield* stream.receive());
     return 0;
   });
   machine.kernel.run(5 * SECOND);
   expect(machine.kernel.panics).toEqual([]);
-  expect(heard).toHaveLength(2);
-  for (const error of heard) expect(error).toMatchObject({ code: 'Unimplemented' });
-  expect(String(heard[0])).toContain('404 (Not Found)');
+  expect(received).toHaveLength(2);
+  for (const error of received) expect(error).toMatchObject({ code: 'Unimplemented' });
+  expect(String(received[0])).toContain('404 (Not Found)');
 });

@@ -65,7 +65,7 @@ function machines(certificate: Certificate | undefined) {
 /** Gets a Lease, and returns the elapsed seconds with the Lease's holder or the error. */
 function ask(lab: ReturnType<typeof machines>): string {
   const { kernel, client } = lab;
-  let told = '';
+  let outcome = '';
   client.spawn({
     argv: ['client'],
     streams: [],
@@ -76,13 +76,13 @@ function ask(lab: ReturnType<typeof machines>): string {
       const leases = new ResourceClient(new RestClient(process, config), leaseKind, 'kube-system');
       const result = yield* leases.get('x');
       const answer = isFailure(result) ? failureText(result) : result.spec?.holderIdentity;
-      told = `${Math.round((process.nowUs - startUs) / SECOND)} s: ${answer}`;
+      outcome = `${Math.round((process.nowUs - startUs) / SECOND)} s: ${answer}`;
       return 0;
     },
   });
   kernel.run(kernel.nowUs + 100 * SECOND);
   expect(kernel.panics).toEqual([]);
-  return told;
+  return outcome;
 }
 
 const prefix =
@@ -110,7 +110,7 @@ describe('a REST client over TLS', () => {
     const lab = machines(server);
     lab.kernel.run(SECOND);
     lab.serving.signal('SIGSTOP');
-    let told = '';
+    let outcome = '';
     const config = restConfigOf(lab.client, '/etc/kubernetes/config', 'test');
     if (typeof config === 'string') throw new Error(config);
     lab.client.spawn({
@@ -119,7 +119,7 @@ describe('a REST client over TLS', () => {
       program: function* (process): Task<number> {
         const client = new RestClient(process, config);
         const answer = yield* client.request('GET', '/version', { timeoutUs: 3 * SECOND });
-        told = answer instanceof RestError ? answer.message : String(answer.status);
+        outcome = answer instanceof RestError ? answer.message : String(answer.status);
         yield* sleep(60 * SECOND);
         return 0;
       },
@@ -127,7 +127,7 @@ describe('a REST client over TLS', () => {
     lab.kernel.run(lab.kernel.nowUs + 2 * SECOND);
     expect(lab.client.netns.connections.size).toBe(1);
     lab.kernel.run(lab.kernel.nowUs + 3 * SECOND);
-    expect(told).toContain(
+    expect(outcome).toContain(
       'net/http: request canceled while waiting for connection ' +
         '(Client.Timeout exceeded while awaiting headers)',
     );
@@ -143,7 +143,7 @@ describe('a REST client over TLS', () => {
   it('keeps dialing for other requests when the first one is cancelled', () => {
     const lab = machines(server);
     lab.cp.powerOff();
-    let told = '';
+    let outcome = '';
     lab.client.spawn({
       argv: ['client'],
       streams: [],
@@ -153,7 +153,7 @@ describe('a REST client over TLS', () => {
         const client = new RestClient(process, config);
         const ask = function* (): Task<void> {
           const answer = yield* client.request('GET', '/version');
-          told += answer instanceof RestError ? answer.message : answer.status;
+          outcome += answer instanceof RestError ? answer.message : answer.status;
         };
         const first = process.go(ask());
         process.go(ask());
@@ -164,13 +164,13 @@ describe('a REST client over TLS', () => {
       },
     });
     lab.kernel.run(lab.kernel.nowUs + 60 * SECOND);
-    expect(told).toBe('Get "https://cp:6443/version": dial tcp 10.0.0.21:6443: i/o timeout');
+    expect(outcome).toBe('Get "https://cp:6443/version": dial tcp 10.0.0.21:6443: i/o timeout');
   });
 
   it('rejects an unknown CA, a wrong hostname and an expired certificate', () => {
     const verdict = (certificate: Certificate): string => {
-      const told = ask(machines(certificate));
-      return told.slice(told.indexOf('x509: '));
+      const outcome = ask(machines(certificate));
+      return outcome.slice(outcome.indexOf('x509: '));
     };
     expect(verdict({ ...server, authorityKeyId: 'other' })).toBe(
       'x509: certificate signed by unknown authority',

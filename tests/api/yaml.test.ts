@@ -87,7 +87,7 @@ test.each(refusals)('%j is rejected with go-yaml’s error', (text, why) => {
 });
 
 test('plain scalars resolve as in YAML 1.1', () => {
-  const said =
+  const sample =
     '[yes, off, y, ~, 0400, 0o17, 089, 1_000, 0x1F, 0b11, 1e3, .5, 12:30, 2026-01-01, -1]';
   const meant = [
     true,
@@ -105,7 +105,7 @@ test('plain scalars resolve as in YAML 1.1', () => {
     '12:30',
     '2026-01-01',
   ];
-  expect(parseOneYaml(said)).toEqual({ value: [...meant, -1] });
+  expect(parseOneYaml(sample)).toEqual({ value: [...meant, -1] });
   expect(parseOneYaml('["yes", \'0400\', !!str 0400]')).toEqual({ value: ['yes', '0400', '0400'] });
 });
 
@@ -134,7 +134,8 @@ test('input starting with a brace is JSON or YAML, or else gets the JSON error',
     '{"é":tru, "b" "c"}': "json: offset 10: invalid character ',' in literal true (expecting 'e')",
     '{"a":"b': 'unexpected EOF',
   };
-  for (const [text, said] of Object.entries(faults)) expect(parseDocuments(text).fault).toBe(said);
+  for (const [text, sample] of Object.entries(faults))
+    expect(parseDocuments(text).fault).toBe(sample);
 });
 
 /** Each result was checked with `kubectl label --local -f` (v1.34). */

@@ -13,7 +13,7 @@ beforeAll(() => {
 });
 
 /** Sends an object and returns its validation errors as `field: message`. */
-function complaints(method: 'POST' | 'PUT', path: string, body: object): string[] {
+function validationErrors(method: 'POST' | 'PUT', path: string, body: object): string[] {
   const status = JSON.parse(lab.request(method, path, { body }).body) as Status;
   return (status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`);
 }
@@ -31,9 +31,9 @@ describe('a Secret', () => {
 
   it('is rejected if it lacks its type’s required keys or has invalid base64', () => {
     const tls = make({ type: 'kubernetes.io/tls', data: { 'tls.crt': '' } });
-    expect(complaints('POST', secrets, tls)).toEqual(['data[tls.key]: Required value']);
+    expect(validationErrors('POST', secrets, tls)).toEqual(['data[tls.key]: Required value']);
     const login = make({ type: 'kubernetes.io/basic-auth' });
-    expect(complaints('POST', secrets, login)).toEqual([
+    expect(validationErrors('POST', secrets, login)).toEqual([
       'data[username]: Required value',
       'data[password]: Required value',
     ]);
@@ -43,12 +43,12 @@ describe('a Secret', () => {
   });
 
   it('can’t change its type, nor its data once it is immutable', () => {
-    expect(complaints('PUT', `${secrets}/s`, make({ type: 'other' }))).toEqual([
+    expect(validationErrors('PUT', `${secrets}/s`, make({ type: 'other' }))).toEqual([
       'type: Invalid value: "other": field is immutable',
     ]);
     const frozen = make({ data: { a: 'Yg==' }, immutable: true });
     expect(lab.request('PUT', `${secrets}/s`, { body: frozen }).status).toBe(200);
-    expect(complaints('PUT', `${secrets}/s`, make({ data: {} }))).toEqual([
+    expect(validationErrors('PUT', `${secrets}/s`, make({ data: {} }))).toEqual([
       'immutable: Forbidden: field is immutable when `immutable` is set',
       'data: Forbidden: field is immutable when `immutable` is set',
     ]);
@@ -62,14 +62,14 @@ describe('roles and their bindings', () => {
       { verbs: ['get'], resources: [] },
       { verbs: ['get'], nonResourceURLs: ['/version'] },
     ];
-    expect(complaints('POST', roles, { metadata: { name: 'r' }, rules })).toEqual([
+    expect(validationErrors('POST', roles, { metadata: { name: 'r' }, rules })).toEqual([
       'rules[0].verbs: Required value: verbs must contain at least one value',
       'rules[1].apiGroups: Required value: resource rules must supply at least one api group',
       'rules[1].resources: Required value: resource rules must supply at least one resource',
       'rules[2].nonResourceURLs: Invalid value: ["/version"]: namespaced rules cannot apply to ' +
         'non-resource URLs',
     ]);
-    expect(complaints('POST', roles, { metadata: { name: 'a%b' } })).toEqual([
+    expect(validationErrors('POST', roles, { metadata: { name: 'a%b' } })).toEqual([
       `metadata.name: Invalid value: "a%b": may not contain '%'`,
     ]);
   });
@@ -83,7 +83,7 @@ describe('roles and their bindings', () => {
     expect(made.roleRef).toEqual({ apiGroup, ...roleRef });
     expect(made.subjects).toEqual([{ apiGroup, kind: 'User', name: 'alice' }]);
     const other = { ...body, roleRef: { kind: 'ClusterRole', name: 'edit' } };
-    expect(complaints('PUT', `${bindings}/b`, other)).toEqual([
+    expect(validationErrors('PUT', `${bindings}/b`, other)).toEqual([
       `roleRef: Invalid value: {"APIGroup":"${apiGroup}","Kind":"ClusterRole","Name":"edit"}: ` +
         'cannot change roleRef',
     ]);
@@ -93,7 +93,7 @@ describe('roles and their bindings', () => {
     const roleRef = { kind: 'Role', name: 'r' };
     const subjects = [{ kind: 'Robot', name: 'x' }, { kind: 'ServiceAccount' }];
     const body = { metadata: { name: 'c' }, roleRef, subjects };
-    expect(complaints('POST', `${rbac}/clusterrolebindings`, body)).toEqual([
+    expect(validationErrors('POST', `${rbac}/clusterrolebindings`, body)).toEqual([
       'roleRef.kind: Unsupported value: "Role": supported values: "ClusterRole"',
       'subjects[0].kind: Unsupported value: "Robot": supported values: "ServiceAccount", "User", ' +
         '"Group"',

@@ -18,7 +18,7 @@ test('a watch from a future resourceVersion sends nothing until it is reached', 
     return Number((JSON.parse(body) as ConfigMap).metadata.resourceVersion);
   };
   const future = create('a') + 40;
-  const heard: string[] = [];
+  const received: string[] = [];
   lab.workstation.spawn({
     argv: ['client'],
     streams: [],
@@ -30,18 +30,18 @@ test('a watch from a future resourceVersion sends nothing until it is reached', 
       for (;;) {
         const event = yield* watch.next();
         if (typeof event !== 'object') return 1;
-        heard.push(`${event.type} ${(event.object as ConfigMap).metadata.name ?? ''}`.trim());
+        received.push(`${event.type} ${(event.object as ConfigMap).metadata.name ?? ''}`.trim());
       }
     },
   });
   lab.run(70);
-  expect(heard).toEqual([]);
+  expect(received).toEqual([]);
   const names = Array.from({ length: 45 }, (_, at) => `b-${at}`);
   const late = names.filter((name) => create(name) > future);
   lab.run(1);
   expect(late.length).toBeGreaterThan(0);
   expect(late.length).toBeLessThan(names.length);
-  expect(heard).toEqual(late.map((name) => `ADDED ${name}`));
+  expect(received).toEqual(late.map((name) => `ADDED ${name}`));
   lab.run(60);
-  expect(heard).toContain('BOOKMARK');
+  expect(received).toContain('BOOKMARK');
 });

@@ -30,14 +30,14 @@ describe('an informer', () => {
   it('receives changes, including across an API server restart', () => {
     const lab = new ApiLab('informer').start();
     lab.request('POST', maps, { body: { metadata: { name: 'a' } } });
-    const heard: string[] = [];
+    const received: string[] = [];
     let informer: Informer<ConfigMap> | undefined;
     spawn(lab, function* (client, process): Task<void> {
       informer = new Informer(process, client, configMapKind, { namespace: 'default' });
       informer.onEvent({
-        onAdd: ({ metadata }) => heard.push(`+${metadata.name}`),
-        onUpdate: (_old, { metadata }) => heard.push(`~${metadata.name}`),
-        onDelete: ({ metadata }) => heard.push(`-${metadata.name}`),
+        onAdd: ({ metadata }) => received.push(`+${metadata.name}`),
+        onUpdate: (_old, { metadata }) => received.push(`~${metadata.name}`),
+        onDelete: ({ metadata }) => received.push(`-${metadata.name}`),
       });
       yield* informer.synced();
       yield* sleep(1_000_000 * SECOND);
@@ -47,14 +47,14 @@ describe('an informer', () => {
     lab.request('PUT', `${maps}/a`, { body: { metadata: { name: 'a' }, data: { x: 'y' } } });
     lab.request('DELETE', `${maps}/b`);
     lab.run(1);
-    expect(heard).toEqual(['+a', '+b', '~a', '-b']);
+    expect(received).toEqual(['+a', '+b', '~a', '-b']);
     lab.node.apiserver!.signal('SIGKILL');
     lab.run(5);
     lab.startApiserver();
     lab.runUntil(() => lab.view(lab.node)?.isReady === true);
     lab.request('POST', maps, { body: { metadata: { name: 'c' } } });
     lab.run(20);
-    expect(heard).toEqual(['+a', '+b', '~a', '-b', '+c']);
+    expect(received).toEqual(['+a', '+b', '~a', '-b', '+c']);
     expect(informer?.lister.list().map(({ metadata }) => metadata.name)).toEqual(['a', 'c']);
   });
 });
@@ -101,18 +101,18 @@ describe('an index', () => {
 
 /** Starts a ConfigMap informer on the first API server, and records its adds and deletes. */
 function listen(lab: ApiLab): string[] {
-  const heard: string[] = [];
+  const received: string[] = [];
   spawn(lab, function* (client, process): Task<void> {
     const informer = new Informer(process, client, configMapKind, { namespace: 'default' });
     informer.onEvent({
-      onAdd: ({ metadata }) => heard.push(`+${metadata.name}`),
-      onDelete: ({ metadata }) => heard.push(`-${metadata.name}`),
+      onAdd: ({ metadata }) => received.push(`+${metadata.name}`),
+      onDelete: ({ metadata }) => received.push(`-${metadata.name}`),
     });
     yield* informer.synced();
     yield* sleep(1_000_000 * SECOND);
   });
   lab.run(1);
-  return heard;
+  return received;
 }
 
 describe('an informer catches up', () => {
@@ -128,7 +128,7 @@ describe('an informer catches up', () => {
       lab.request('POST', maps, { body: { metadata: { name } }, ...at });
     make('a');
     make('c');
-    const heard = listen(lab);
+    const received = listen(lab);
     first![part]!.signal('SIGKILL');
     lab.run(5);
     lab.request('DELETE', `${maps}/a`, at);
@@ -136,11 +136,11 @@ describe('an informer catches up', () => {
     lab.request('DELETE', `${maps}/c`, at);
     make('c');
     lab.run(seconds);
-    expect(heard).toEqual(['+a', '+c']);
+    expect(received).toEqual(['+a', '+c']);
     if (part === 'etcd') lab.startEtcd(first!);
     else lab.startApiserver(first!);
     lab.run(300);
-    expect(heard.toSorted()).toEqual(['+a', '+b', '+c', '+c', '-a', '-c']);
+    expect(received.toSorted()).toEqual(['+a', '+b', '+c', '+c', '-a', '-c']);
   });
 });
 

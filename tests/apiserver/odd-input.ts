@@ -15,11 +15,11 @@ const field = fc.constantFrom(
 );
 
 /** Returns the path of every nested field: `[['metadata'], ['metadata', 'name'], …]`. */
-export function placesIn(value: unknown, path: readonly string[] = []): (readonly string[])[] {
+export function fieldPathsOf(value: unknown, path: readonly string[] = []): (readonly string[])[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => [
     [...path, key],
-    ...placesIn(inner, [...path, key]),
+    ...fieldPathsOf(inner, [...path, key]),
   ]);
 }
 
@@ -32,9 +32,9 @@ function withChange(object: object, path: readonly string[], value: unknown): ob
 }
 
 /** Generates an object's JSON with one field changed or added, sometimes truncated. */
-export function spoiled(object: object): fc.Arbitrary<string> {
+export function corruptedJson(object: object): fc.Arbitrary<string> {
   return fc
-    .tuple(fc.constantFrom(...placesIn(object)), fc.option(field), odd)
+    .tuple(fc.constantFrom(...fieldPathsOf(object)), fc.option(field), odd)
     .map(([place, added, value]) => {
       return JSON.stringify(withChange(object, added === null ? place : [added], value));
     })
@@ -48,7 +48,7 @@ function cut(text: string): fc.Arbitrary<string> {
 /** Generates JSON patches for an object, both valid and invalid. */
 export function operations(object: object): fc.Arbitrary<string> {
   const path = fc.oneof(
-    fc.constantFrom(...placesIn(object)).map((place) => `/${place.join('/')}`),
+    fc.constantFrom(...fieldPathsOf(object)).map((place) => `/${place.join('/')}`),
     fc.constantFrom('', '/', '/-', '/spec/containers/-', '/spec/containers/9', 'x', '/~2'),
   );
   const op = fc.constantFrom('add', 'remove', 'replace', 'move', 'copy', 'test', 'x');

@@ -15,7 +15,7 @@ beforeAll(() => {
 });
 
 /** Reads an object from every API server, both from etcd and from the watch cache. */
-function seenBy(path: string): ConfigMap[] {
+function readFromAllServers(path: string): ConfigMap[] {
   lab.run(0.5);
   return lab.nodes.flatMap((node) =>
     [{}, { resourceVersion: '0' }].map(
@@ -40,7 +40,7 @@ test.each([
   expect([patched.data?.['a'], patched.metadata.labels?.['z']]).toContain(
     JSON.stringify(body).includes('labels') ? 'y' : '2',
   );
-  expect(seenBy(path)).toEqual(Array.from({ length: 6 }, () => patched));
+  expect(readFromAllServers(path)).toEqual(Array.from({ length: 6 }, () => patched));
 });
 
 const notApplied = 'the server rejected our request due to an error in our request';
@@ -75,10 +75,10 @@ test.each([
 ] as const)('a rejected %s patch changes nothing: %j', (type, body, why) => {
   const path = `${maps}/kept`;
   lab.request('POST', maps, { body: { metadata: { name: 'kept' }, data: { a: '1' } } });
-  const before = seenBy(path);
+  const before = readFromAllServers(path);
   const answer = lab.request('PATCH', path, { body, contentType: types[type] });
   const { code, message } = JSON.parse(answer.body) as Status;
   expect([400, 409, 422]).toContain(code);
   expect(message).toMatch(why);
-  expect(seenBy(path)).toEqual(before);
+  expect(readFromAllServers(path)).toEqual(before);
 });

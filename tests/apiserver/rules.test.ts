@@ -12,10 +12,13 @@ const maps = '/api/v1/namespaces/default/configmaps';
 const leases = '/apis/coordination.k8s.io/v1/namespaces/default/leases';
 
 /** A response body: either an object or a Status. */
-type Said = Omit<KubeObject, 'status'> & { readonly status?: unknown; readonly code?: number };
+type ResponseBody = Omit<KubeObject, 'status'> & {
+  readonly status?: unknown;
+  readonly code?: number;
+};
 
-function ask(...request: Parameters<ApiLab['request']>): Said {
-  return JSON.parse(lab.request(...request).body) as Said;
+function ask(...request: Parameters<ApiLab['request']>): ResponseBody {
+  return JSON.parse(lab.request(...request).body) as ResponseBody;
 }
 
 test('updating a Lease requires a resourceVersion, unlike a ConfigMap', () => {
@@ -95,7 +98,7 @@ test('a second delete can only shorten the grace period', () => {
 });
 
 test('delete options are read from the body or the query', () => {
-  const make = (name: string): Said => ask('POST', maps, { body: { metadata: { name } } });
+  const make = (name: string): ResponseBody => ask('POST', maps, { body: { metadata: { name } } });
   const { uid } = make('d').metadata;
   const dry = lab.request('DELETE', `${maps}/d`, { query: { dryRun: 'All' } });
   expect(dry.status).toBe(200);
@@ -109,20 +112,20 @@ test('delete options are read from the body or the query', () => {
 
 test('rejects a Service whose cluster IP or node port is out of range', () => {
   const services = '/api/v1/namespaces/default/services';
-  const ask80 = (spec: object, port: object = {}): string => {
+  const createService = (spec: object, port: object = {}): string => {
     const body = { metadata: { name: 's' }, spec: { ...spec, ports: [{ port: 80, ...port }] } };
     return String((ask('POST', services, { body }) as { message?: string }).message);
   };
-  expect(ask80({ clusterIP: '1.2.3.4' })).toContain(
+  expect(createService({ clusterIP: '1.2.3.4' })).toContain(
     'failed to allocate IP 1.2.3.4: the provided network does not match the current range',
   );
-  expect(ask80({ clusterIP: '10.96.0' })).toContain(
+  expect(createService({ clusterIP: '10.96.0' })).toContain(
     'spec.clusterIPs[0]: Invalid value: "10.96.0": must be a valid IP address',
   );
-  expect(ask80({ type: 'NodePort' }, { nodePort: 29_999 })).toContain(
+  expect(createService({ type: 'NodePort' }, { nodePort: 29_999 })).toContain(
     'The range of valid ports is 30000-32767',
   );
-  expect(ask80({ type: 'NodePort', clusterIP: '10.96.9.9' }, { nodePort: 32_767 })).toBe(
+  expect(createService({ type: 'NodePort', clusterIP: '10.96.9.9' }, { nodePort: 32_767 })).toBe(
     'undefined',
   );
 });
@@ -131,7 +134,7 @@ test('ephemeral containers are added only by subresource, and can’t be changed
   const pods = '/api/v1/namespaces/default/pods';
   const image = 'busybox';
   const containers = [{ name: 'web', image }];
-  const make = (name: string, spec: object, annotations = {}): Said =>
+  const make = (name: string, spec: object, annotations = {}): ResponseBody =>
     ask('POST', pods, { body: { metadata: { name, annotations }, spec: { containers, ...spec } } });
   const added = { ephemeralContainers: [{ name: 'look', image }] };
   expect(make('early', added).code).toBe(422);
@@ -142,7 +145,7 @@ test('ephemeral containers are added only by subresource, and can’t be changed
     const body = { metadata: { labels: { a: 'b' } }, spec: { hostname: 'x', ephemeralContainers } };
     const { code, message, metadata, spec } = ask('PATCH', `${pods}/${path}`, {
       ...{ body, contentType },
-    }) as Said & { message: string; spec: unknown };
+    }) as ResponseBody & { message: string; spec: unknown };
     return code === undefined ? { metadata, spec } : message.replace(/^.*? is invalid: /, '');
   };
   const [look] = added.ephemeralContainers;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Service } from '../../labs/cluster/api/index.ts';
-import { startTogether } from '../../labs/cluster/client/pod-control/index.ts';
+import { runConcurrently } from '../../labs/cluster/client/pod-control/index.ts';
 import { RestClient, RestError } from '../../labs/cluster/client/rest/rest.ts';
 import { MILLISECOND, sleep, type Task } from '../../labs/cluster/kernel/index.ts';
 import { ApiLab } from './harness.ts';
@@ -23,7 +23,7 @@ function createTogether(lab: ApiLab, name: string, spec: object): number[] {
       const answer = yield* client.request('POST', services, { body });
       return answer instanceof RestError ? 0 : answer.status;
     });
-    return startTogether(process, makers);
+    return runConcurrently(process, makers);
   });
   return result.toSorted();
 }

@@ -11,7 +11,7 @@ beforeAll(() => {
 });
 
 /** Sends a request and formats the returned Status as `code reason: message`. */
-function say(...args: Parameters<ApiLab['request']>): string {
+function statusLine(...args: Parameters<ApiLab['request']>): string {
   const response = lab.request(...args);
   const { code, message, reason } = JSON.parse(response.body) as Status;
   expect(response.status).toBe(code);
@@ -20,12 +20,12 @@ function say(...args: Parameters<ApiLab['request']>): string {
 
 describe('the API server', () => {
   it('returns 404 for a missing object, path or namespace', () => {
-    expect(say('GET', `${pods}/nosuch`)).toBe('404 NotFound: pods "nosuch" not found');
-    expect(say('GET', '/nosuch')).toBe(
+    expect(statusLine('GET', `${pods}/nosuch`)).toBe('404 NotFound: pods "nosuch" not found');
+    expect(statusLine('GET', '/nosuch')).toBe(
       '404 NotFound: the server could not find the requested resource',
     );
     const body = { metadata: { name: 'x' } };
-    expect(say('POST', '/api/v1/namespaces/nosuch/configmaps', { body })).toBe(
+    expect(statusLine('POST', '/api/v1/namespaces/nosuch/configmaps', { body })).toBe(
       '404 NotFound: namespaces "nosuch" not found',
     );
     const list = JSON.parse(lab.request('GET', '/api/v1/namespaces/nosuch/pods').body) as object;
@@ -33,24 +33,24 @@ describe('the API server', () => {
   });
 
   it('rejects malformed, unsupported and oversized requests', () => {
-    expect(say('POST', maps, { body: '{"kind":' })).toBe(
+    expect(statusLine('POST', maps, { body: '{"kind":' })).toBe(
       '400 BadRequest: the object provided is unrecognized (must be of type ConfigMap): ' +
         `couldn't get version/kind; json parse error: unexpected end of JSON input ({"kind":)`,
     );
-    expect(say('POST', maps, { body: 'hi', contentType: 'text/plain' })).toBe(
+    expect(statusLine('POST', maps, { body: 'hi', contentType: 'text/plain' })).toBe(
       '415 UnsupportedMediaType: the body of the request was in an unknown format - accepted ' +
         'media types include: application/json, application/yaml, ' +
         'application/vnd.kubernetes.protobuf',
     );
     const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x' } };
-    expect(say('POST', maps, { body })).toBe(
+    expect(statusLine('POST', maps, { body })).toBe(
       '400 BadRequest: Pod in version "v1" cannot be handled as a ConfigMap: converting (v1.Pod) ' +
         'to (core.ConfigMap): unknown conversion',
     );
-    expect(say('PATCH', maps, { body: {}, contentType: 'application/merge-patch+json' })).toBe(
-      '405 MethodNotAllowed: the server does not allow this method on the requested resource',
-    );
-    expect(say('POST', maps, { body: ' '.repeat(3_145_729) })).toBe(
+    expect(
+      statusLine('PATCH', maps, { body: {}, contentType: 'application/merge-patch+json' }),
+    ).toBe('405 MethodNotAllowed: the server does not allow this method on the requested resource');
+    expect(statusLine('POST', maps, { body: ' '.repeat(3_145_729) })).toBe(
       '413 RequestEntityTooLarge: Request entity too large: limit is 3145728',
     );
   });
@@ -58,18 +58,20 @@ describe('the API server', () => {
   it('returns 409 for a duplicate name or a stale resourceVersion', () => {
     const create = { body: { metadata: { name: 'late' } } };
     const first = JSON.parse(lab.request('POST', maps, create).body) as KubeObject;
-    expect(say('POST', maps, create)).toBe('409 AlreadyExists: configmaps "late" already exists');
+    expect(statusLine('POST', maps, create)).toBe(
+      '409 AlreadyExists: configmaps "late" already exists',
+    );
     const labels = { z: '1' };
     lab.request('PATCH', `${maps}/late`, {
       body: { metadata: { labels } },
       contentType: 'application/merge-patch+json',
     });
-    expect(say('PUT', `${maps}/late`, { body: first })).toBe(
+    expect(statusLine('PUT', `${maps}/late`, { body: first })).toBe(
       '409 Conflict: Operation cannot be fulfilled on configmaps "late": the object has been ' +
         'modified; please apply your changes to the latest version and try again',
     );
     const preconditions = { resourceVersion: '1' };
-    expect(say('DELETE', `${maps}/late`, { body: { preconditions } })).toMatch(
+    expect(statusLine('DELETE', `${maps}/late`, { body: { preconditions } })).toMatch(
       /^409 Conflict: Operation cannot be fulfilled on configmaps "late": Precondition failed: /,
     );
   });
@@ -79,21 +81,21 @@ describe('the API server', () => {
     const publicMaps = '/api/v1/namespaces/kube-public/configmaps';
     lab.request('POST', publicMaps, create);
     lab.request('DELETE', `${publicMaps}/held`);
-    expect(say('POST', publicMaps, create)).toBe(
+    expect(statusLine('POST', publicMaps, create)).toBe(
       '409 AlreadyExists: object is being deleted: configmaps "held" already exists',
     );
   });
 
   it('returns 403 to users without permission', () => {
-    expect(say('GET', pods, { user: 'alice' })).toBe(
+    expect(statusLine('GET', pods, { user: 'alice' })).toBe(
       '403 Forbidden: pods is forbidden: User "alice" cannot list resource "pods" in API group ' +
         '"" in the namespace "default"',
     );
-    expect(say('GET', '/api/v1/nodes', { user: 'alice' })).toBe(
+    expect(statusLine('GET', '/api/v1/nodes', { user: 'alice' })).toBe(
       '403 Forbidden: nodes is forbidden: User "alice" cannot list resource "nodes" in API group ' +
         '"" at the cluster scope',
     );
-    expect(say('GET', '/api/v1/pods', { user: 'nobody' })).toBe(
+    expect(statusLine('GET', '/api/v1/pods', { user: 'nobody' })).toBe(
       '403 Forbidden: pods is forbidden: User "system:anonymous" cannot list resource "pods" in ' +
         'API group "" at the cluster scope',
     );
@@ -102,7 +104,7 @@ describe('the API server', () => {
 
   it('forbids a kubelet to create another node’s Node object', () => {
     const node = { metadata: { name: 'cp-2' } };
-    expect(say('POST', '/api/v1/nodes', { user: 'kubelet', body: node })).toBe(
+    expect(statusLine('POST', '/api/v1/nodes', { user: 'kubelet', body: node })).toBe(
       '403 Forbidden: nodes "cp-2" is forbidden: node "cp-1" is not allowed to modify node "cp-2"',
     );
     const own = { metadata: { name: 'cp-1' } };
@@ -112,14 +114,14 @@ describe('the API server', () => {
   it('returns 422 for an invalid object', () => {
     const spec = { containers: [{ name: 'c' }] };
     const noImage = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'ni' }, spec };
-    expect(say('POST', pods, { body: noImage })).toBe(
+    expect(statusLine('POST', pods, { body: noImage })).toBe(
       '422 Invalid: Pod "ni" is invalid: spec.containers[0].image: Required value',
     );
   });
 
   it('rejects fields of the wrong type, and unknown fields in strict mode', () => {
     const refuse = (spec: unknown, query = {}): string => {
-      return say('POST', pods, { body: { metadata: { name: 'odd' }, spec }, query });
+      return statusLine('POST', pods, { body: { metadata: { name: 'odd' }, spec }, query });
     };
     const head = '400 BadRequest: Pod in version "v1" cannot be handled as a Pod: ';
     const cannot = (what: string, field: string): string =>
@@ -239,7 +241,7 @@ describe('deletion and status updates', () => {
     lab.request('DELETE', '/api/v1/namespaces/nsx');
     const nsx = JSON.parse(lab.request('GET', '/api/v1/namespaces/nsx').body) as KubeObject;
     expect(nsx.status).toEqual({ phase: 'Terminating' });
-    expect(say('DELETE', '/api/v1/namespaces/kube-system')).toBe(
+    expect(statusLine('DELETE', '/api/v1/namespaces/kube-system')).toBe(
       '403 Forbidden: namespaces "kube-system" is forbidden: this namespace may not be deleted',
     );
   });
@@ -253,20 +255,22 @@ describe('deletion and status updates', () => {
     expect(lab.request('DELETE', path, { query: { dryRun: 'All' } }).status).toBe(200);
     expect(lab.request('DELETE', maps, { body: { dryRun: ['All'] } }).status).toBe(200);
     const of = '422 Invalid: DeleteOptions.meta.k8s.io "" is invalid: ';
-    expect(say('DELETE', path, { body: { dryRun: ['Yes'] } })).toBe(
+    expect(statusLine('DELETE', path, { body: { dryRun: ['Yes'] } })).toBe(
       `${of}dryRun: Unsupported value: "Yes": supported values: "All"`,
     );
-    expect(say('DELETE', path, { body: { propagationPolicy: 'Up' } })).toContain(
+    expect(statusLine('DELETE', path, { body: { propagationPolicy: 'Up' } })).toContain(
       `${of}propagationPolicy: Unsupported value: "Up": supported values: "Foreground"`,
     );
-    expect(say('DELETE', path, { body: { preconditions: { uid: 'u' } } })).toContain(
+    expect(statusLine('DELETE', path, { body: { preconditions: { uid: 'u' } } })).toContain(
       '409 Conflict',
     );
-    expect(say('DELETE', path, { body: { gracePeriodSeconds: 'soon' } })).toBe(
+    expect(statusLine('DELETE', path, { body: { gracePeriodSeconds: 'soon' } })).toBe(
       '400 BadRequest: json: cannot unmarshal string into Go struct field ' +
         'DeleteOptions.gracePeriodSeconds of type int64',
     );
-    expect(say('PUT', path, { body: {}, query: { dryRun: 'true' } })).toContain('UpdateOptions');
+    expect(statusLine('PUT', path, { body: {}, query: { dryRun: 'true' } })).toContain(
+      'UpdateOptions',
+    );
     expect(create()).toBe(409);
     // No garbage collector is running, so the orphan finalizer stays.
     expect(lab.request('DELETE', path, { body: { propagationPolicy: 'Orphan' } }).body).toContain(

@@ -30,7 +30,7 @@ const container = {
 };
 const podSpec = { containers: [container], volumes: [{ name: 'v', hostPath: { path: '/' } }] };
 const taskTemplate = { spec: { ...podSpec, restartPolicy: 'Never' } };
-const copies = {
+const replicatedSpec = {
   replicas: 0,
   selector: { matchLabels: labels },
   template: { metadata: { labels }, spec: podSpec },
@@ -50,8 +50,8 @@ const fields: Readonly<Record<string, object>> = {
   CronJob: {
     spec: { schedule: '*/5 * * * *', jobTemplate: { spec: { template: taskTemplate } } },
   },
-  DaemonSet: { spec: { selector: copies.selector, template: copies.template } },
-  Deployment: { spec: { ...copies, strategy: { rollingUpdate: { maxSurge: '50%' } } } },
+  DaemonSet: { spec: { selector: replicatedSpec.selector, template: replicatedSpec.template } },
+  Deployment: { spec: { ...replicatedSpec, strategy: { rollingUpdate: { maxSurge: '50%' } } } },
   EndpointSlice: {
     addressType: 'IPv4',
     endpoints: [{ addresses: ['10.244.1.2'], conditions: { ready: true } }],
@@ -101,10 +101,10 @@ const fields: Readonly<Record<string, object>> = {
   },
   PersistentVolumeClaim: { spec: claim },
   Pod: { spec: { ...podSpec, tolerations: [{ operator: 'Exists' }] } },
-  PodDisruptionBudget: { spec: { minAvailable: '50%', selector: copies.selector } },
+  PodDisruptionBudget: { spec: { minAvailable: '50%', selector: replicatedSpec.selector } },
   PriorityClass: { value: 5, description: 'd' },
-  ReplicaSet: { spec: copies },
-  ReplicationController: { spec: { ...copies, selector: labels } },
+  ReplicaSet: { spec: replicatedSpec },
+  ReplicationController: { spec: { ...replicatedSpec, selector: labels } },
   ResourceQuota: {
     spec: {
       hard: { pods: 1 },
@@ -121,7 +121,7 @@ const fields: Readonly<Record<string, object>> = {
   CustomResourceDefinition: { ...cronTabs, metadata: { ...metadata, ...cronTabs.metadata } },
   ServiceAccount: { secrets: [{ name: 's' }] },
   StatefulSet: {
-    spec: { ...copies, volumeClaimTemplates: [{ metadata: { name: 'd' }, spec: claim }] },
+    spec: { ...replicatedSpec, volumeClaimTemplates: [{ metadata: { name: 'd' }, spec: claim }] },
   },
   StorageClass: { provisioner: 'example.com/p' },
 };

@@ -10,11 +10,11 @@ const pod = (nodeName?: string): KubeObject => ({
 });
 
 /** Returns the watchers notified of a pod change, in order. `gone` is removed beforehand. */
-function toldOf(object: KubeObject, previous?: KubeObject, gone?: string): string[] {
-  const told: string[] = [];
+function notifiedWatchers(object: KubeObject, previous?: KubeObject, gone?: string): string[] {
+  const notifiedNames: string[] = [];
   const watchers = new Watchers();
   const add = (name: string, node?: string): Watcher => {
-    const watcher = { node, take: () => told.push(name), end: () => undefined };
+    const watcher = { node, take: () => notifiedNames.push(name), end: () => undefined };
     watchers.add(watcher);
     return watcher;
   };
@@ -26,19 +26,19 @@ function toldOf(object: KubeObject, previous?: KubeObject, gone?: string): strin
   };
   if (gone !== undefined) watchers.delete(all[gone as keyof typeof all]);
   watchers.tell({ type: 'MODIFIED', key: '/web', revision: 2, object, previous });
-  return told;
+  return notifiedNames;
 }
 
 test('a kubelet gets only its own pods, and watchers are notified oldest first', () => {
-  expect(toldOf(pod('a'), pod('a'))).toEqual(['kubelet a', 'controller']);
-  expect(toldOf(pod('b'), pod('b'))).toEqual(['controller', 'kubelet b']);
-  expect(toldOf(pod('c'))).toEqual(['controller']);
+  expect(notifiedWatchers(pod('a'), pod('a'))).toEqual(['kubelet a', 'controller']);
+  expect(notifiedWatchers(pod('b'), pod('b'))).toEqual(['controller', 'kubelet b']);
+  expect(notifiedWatchers(pod('c'))).toEqual(['controller']);
 });
 
 test('binding a pod notifies the watchers of unscheduled pods', () => {
-  expect(toldOf(pod('b'), pod())).toEqual(['controller', 'kubelet b', 'waiting']);
+  expect(notifiedWatchers(pod('b'), pod())).toEqual(['controller', 'kubelet b', 'waiting']);
 });
 
 test('a removed watcher gets no more events', () => {
-  expect(toldOf(pod('a'), pod('a'), 'a')).toEqual(['controller']);
+  expect(notifiedWatchers(pod('a'), pod('a'), 'a')).toEqual(['controller']);
 });

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { words } from '../../labs/lessons/quorum/words.ts';
 import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
-import { Traveller } from '../../src/lab/back-in-time/traveller.ts';
+import { Rewinder } from '../../src/lab/back-in-time/traveller.ts';
 import { fileClientOf } from '../../src/lab/files/file-client.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';
 import { Relay } from '../../src/lab/relay.ts';
@@ -16,7 +16,7 @@ class Reader {
   readonly lab = new ServerHost();
   readonly relay = new Relay(this.lab.host);
   readonly session = new LabSession(words, { host: this.relay.host });
-  readonly traveller = new Traveller(this.session, this.session.keeper!, this.relay);
+  readonly traveller = new Rewinder(this.session, this.session.keeper!, this.relay);
   screen = '';
 
   constructor() {
@@ -77,7 +77,7 @@ it('rewinds to before a fault, branches, and returns to the previous run', async
 
 it('runs what is typed, clicked and saved during a rewind on the restored lab', async () => {
   const reader = new Reader();
-  const { session, traveller } = reader;
+  const { session, traveller: rewinder } = reader;
   await reader.run('echo first');
   await reader.run('echo undone');
   session.shownTerminal.value = 'etcd-1';
@@ -95,11 +95,11 @@ it('runs what is typed, clicked and saved during a rewind on the restored lab', 
     () => expect(reader.done).toEqual(names.map((name) => expect.stringContaining(name))),
     20_000,
   );
-  expect(actionsOf(traveller.ways.all.value[0]!.inputs)).toHaveLength(2);
+  expect(actionsOf(rewinder.ways.all.value[0]!.inputs)).toHaveLength(2);
 
   void reader.goBefore('first');
   session.runCommand('echo cancelled');
-  traveller.cancel();
+  rewinder.cancel();
   await vi.waitFor(() => expect(reader.done[4]).toContain('cancelled'), 20_000);
   session.close();
 });
@@ -123,7 +123,7 @@ it('keeps a previous run stored if there is no room to make it the current one',
 
 it('shows the steps as they were at the moment it rewinds to', async () => {
   const reader = new Reader();
-  const { session, traveller } = reader;
+  const { session, traveller: rewinder } = reader;
   const expectStep = (index: number): Promise<void> =>
     vi.waitFor(() => expect(session.currentStep.value).toBe(words.steps[index]!.id), 20_000);
   await reader.run('etcdctl endpoint status --cluster -w table');
@@ -135,7 +135,7 @@ it('shows the steps as they were at the moment it rewinds to', async () => {
   await expectStep(1);
   expect(session.shownStep.value).toBe(words.steps[1]!.id);
   expect(session.keeper!.record?.head.passed).toEqual([words.steps[0]!.id]);
-  await traveller.take(traveller.ways.all.value[0]!, 'it');
+  await rewinder.take(rewinder.ways.all.value[0]!, 'it');
   await expectStep(2);
   session.close();
 });

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
 import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
-import { Ways, WAYS_KEPT } from '../../src/lab/back-in-time/ways.ts';
+import { Branches, BRANCHES_KEPT } from '../../src/lab/back-in-time/ways.ts';
 import type { LabRecord } from '../../src/lab/record-format.ts';
 import { Storage } from './storage.ts';
 
@@ -24,7 +24,7 @@ function way(...lines: string[]): LabRecord {
 
 /** The runs that a newly opened page would load, each as the first letter of its last command. */
 function stored(): string[] {
-  return new Ways('quorum').all.value.map(({ inputs }) => actionsOf(inputs).at(-1)!.name[1]!);
+  return new Branches('quorum').all.value.map(({ inputs }) => actionsOf(inputs).at(-1)!.name[1]!);
 }
 
 describe('previous runs', () => {
@@ -33,7 +33,7 @@ describe('previous runs', () => {
   it.each(samples)('%s still opens', (file) => {
     const texts = JSON.parse(readFileSync(`tests/host/stored/${file}`, 'utf8')) as object;
     for (const [key, text] of Object.entries(texts)) storage.setItem(key, text as string);
-    const [left] = new Ways('quorum').all.value;
+    const [left] = new Branches('quorum').all.value;
     expect(actionsOf(left!.inputs).map(({ name }) => name)).toContain(
       '`etcdctl put way "left since this release"` on workstation',
     );
@@ -41,14 +41,14 @@ describe('previous runs', () => {
   });
 
   it('are limited to the newest, and dropping the oldest is reported', () => {
-    const ways = new Ways('quorum');
-    const heard = [...'abcdef'].map((line) => ways.leave(way(line)));
-    expect(heard).toEqual([...Array(WAYS_KEPT).fill('kept'), 'many']);
+    const ways = new Branches('quorum');
+    const results = [...'abcdef'].map((line) => ways.leave(way(line)));
+    expect(results).toEqual([...Array(BRANCHES_KEPT).fill('kept'), 'many']);
     expect(stored()).toEqual([...'fedcb']);
   });
 
   it('that do not fit in storage are still kept in memory', () => {
-    const ways = new Ways('quorum');
+    const ways = new Branches('quorum');
     for (const line of 'ab') ways.leave(way(line));
     storage.room = storage.getItem('quorate:ways:quorum')!.length;
     expect(ways.leave(way('c'))).toBe('full');
@@ -59,12 +59,12 @@ describe('previous runs', () => {
   it('stored by a newer version of the site are not overwritten', () => {
     const newer = '{"format":2,"paths":"elsewhere"}';
     storage.setItem('quorate:ways:quorum', newer);
-    expect(new Ways('quorum').leave(way('a'))).toBe('full');
+    expect(new Branches('quorum').leave(way('a'))).toBe('full');
     expect(storage.getItem('quorate:ways:quorum')).toBe(newer);
   });
 
   it('exclude duplicates and runs that the current one contains', () => {
-    const ways = new Ways('quorum');
+    const ways = new Branches('quorum');
     ways.leave(way('a', 'b'));
     expect(ways.leave(way('a'), way())).toBe('kept');
     expect(ways.leave(way('a', 'c'), way('a'))).toBe('kept');
@@ -74,7 +74,7 @@ describe('previous runs', () => {
   });
 
   it('are merged across tabs', () => {
-    const [one, other] = [new Ways('quorum'), new Ways('quorum')];
+    const [one, other] = [new Branches('quorum'), new Branches('quorum')];
     one.leave(way('a'));
     other.leave(way('b'));
     expect(stored()).toEqual(['b', 'a']);

@@ -53,7 +53,7 @@ backend kube-apiserver
 `;
 
 /** Three servers that serve /healthz over TLS, HAProxy in front of them, and a client. */
-export function makeBalanced(text = configuration, dead: readonly number[] = []) {
+export function makeBalancerLab(text = configuration, dead: readonly number[] = []) {
   const kernel = new Kernel('balancer');
   /** The HTTP status that each server returns. 0 means that it never responds. */
   const statuses = new Map<string, number>();
@@ -123,7 +123,7 @@ function ask(kernel: Kernel, client: Machine, limit: number) {
     program: function* (process) {
       const connection = yield* process.kernel.network.dial(process, '10.0.0.10', PORT);
       if (typeof connection === 'string') finish(connection);
-      else finish(yield* converse(connection));
+      else finish(yield* handshake(connection));
       return 0;
     },
   });
@@ -177,13 +177,13 @@ function hold(kernel: Kernel, client: Machine) {
 
 const hello = { kind: 'tls/ClientHello', body: { serverName: 'x', certificate: undefined } };
 
-function* converse(connection: Connection) {
+function* handshake(connection: Connection) {
   connection.send(hello);
   const answer = yield* connection.receive();
   return typeof answer === 'string' ? answer : 'answered';
 }
 
 /** The state that HAProxy exposes to the diagram. */
-export function viewOf({ lb }: ReturnType<typeof makeBalanced>): BalancerView {
+export function viewOf({ lb }: ReturnType<typeof makeBalancerLab>): BalancerView {
   return lb.systemd.find('haproxy.service')!.mainProcess!.view!() as BalancerView;
 }

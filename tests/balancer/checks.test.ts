@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
-import { configuration, makeBalanced, viewOf } from './balanced.ts';
+import { configuration, makeBalancerLab, viewOf } from './balanced.ts';
 
 test('three failures two seconds apart take a server down, two successes bring it up', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const killedUs = lab.kernel.nowUs;
   lab.servers[0]!.signal('SIGKILL');
   while (viewOf(lab).servers[0]!.isUp) lab.run(0.1);
@@ -26,7 +26,7 @@ test('three failures two seconds apart take a server down, two successes bring i
 
 // Measured with HAProxy 2.6.12: a frozen server went down after 11.3 s, at 4 s per failed check.
 test('a frozen server is marked down when its health checks time out', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const frozenUs = lab.kernel.nowUs;
   lab.servers[0]!.signal('SIGSTOP');
   while (viewOf(lab).servers[0]!.isUp) lab.run(0.1);
@@ -38,7 +38,9 @@ test('a frozen server is marked down when its health checks time out', () => {
 
 // Measured with HAProxy 2.6.12: the handshake timed out after 2 s, the response after 5 s.
 test('timeout check applies to the response, not to the handshake', () => {
-  const lab = makeBalanced(configuration.replace('retries 3', 'retries 3\n    timeout check 5s'));
+  const lab = makeBalancerLab(
+    configuration.replace('retries 3', 'retries 3\n    timeout check 5s'),
+  );
   lab.statuses.set('cp-1', 0);
   lab.servers[1]!.signal('SIGSTOP');
   lab.run(25);
@@ -48,7 +50,7 @@ test('timeout check applies to the response, not to the handshake', () => {
 });
 
 /** Starts recording a server's health checks, in seconds from now. */
-function checksOf(lab: ReturnType<typeof makeBalanced>, server: string): () => number[] {
+function checksOf(lab: ReturnType<typeof makeBalancerLab>, server: string): () => number[] {
   const fromUs = lab.kernel.nowUs;
   const times: number[] = [];
   lab.kernel.trace.observe(({ atUs, from, kind, to, what }) => {
@@ -63,7 +65,7 @@ function pausesOf(times: readonly number[]): number[] {
 }
 
 test('the checks of three servers are staggered by two thirds of a second', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const checks = ['cp-1', 'cp-2', 'cp-3'].map((name) => checksOf(lab, name));
   lab.run(2);
   const firsts = checks.map((times) => times()[0]!).sort((a, b) => a - b);
@@ -71,7 +73,7 @@ test('the checks of three servers are staggered by two thirds of a second', () =
 });
 
 test('a server that is dead at the start is down after one check', () => {
-  const lab = makeBalanced(configuration, [1]);
+  const lab = makeBalancerLab(configuration, [1]);
   expect(viewOf(lab).servers.map(({ isUp }) => isUp)).toEqual([true, false, true]);
 });
 
@@ -81,14 +83,14 @@ test('the port option sets the port for health checks', () => {
   const text = configuration
     .replace('10.0.0.21:6443', '10.0.0.21:6443 port 8443')
     .replace('10.0.0.22:6443', '10.0.0.22:9999 port 6443');
-  const lab = makeBalanced(text);
+  const lab = makeBalancerLab(text);
   lab.run(10);
   expect(viewOf(lab).servers.map(({ isUp }) => isUp)).toEqual([false, true, true]);
 });
 
 test('fastinter applies during a transition, and downinter while a server is down', () => {
   const times = 'inter 3s fastinter 1s downinter 4s';
-  const lab = makeBalanced(configuration.replace('inter 2s', times));
+  const lab = makeBalancerLab(configuration.replace('inter 2s', times));
   lab.run(3);
   const checks = checksOf(lab, 'cp-1');
   lab.statuses.set('cp-1', 500);
@@ -99,7 +101,7 @@ test('fastinter applies during a transition, and downinter while a server is dow
 });
 
 test('option log-health-checks logs each step of a transition', () => {
-  const lab = makeBalanced(
+  const lab = makeBalancerLab(
     configuration.replace('option httpchk', 'option log-health-checks\n    option httpchk'),
   );
   lab.statuses.set('cp-1', 500);
@@ -118,7 +120,7 @@ test('option log-health-checks logs each step of a transition', () => {
 });
 
 test('a backup server takes over when the others are down', () => {
-  const lab = makeBalanced(configuration.replace('22:6443', '22:6443 backup'));
+  const lab = makeBalancerLab(configuration.replace('22:6443', '22:6443 backup'));
   lab.servers[0]!.signal('SIGKILL');
   lab.servers[2]!.signal('SIGKILL');
   lab.run(7);
@@ -129,7 +131,7 @@ test('a backup server takes over when the others are down', () => {
 });
 
 test('an idle load balancer takes few simulation steps', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const { steps } = lab.kernel;
   lab.run(60);
   expect((lab.kernel.steps - steps) / 90).toBeLessThan(40);

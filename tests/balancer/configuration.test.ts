@@ -47,8 +47,8 @@ function run(text: string, argv: readonly string[]) {
   });
   kernel.run(SECOND);
   expect(kernel.panics).toEqual([]);
-  const said = stderr.text.replaceAll(`(${process.pid})`, '(PID)').split('\n').slice(0, -1);
-  return { code: process.exit?.code, stdout: stdout.text, said };
+  const stderrLines = stderr.text.replaceAll(`(${process.pid})`, '(PID)').split('\n').slice(0, -1);
+  return { code: process.exit?.code, stdout: stdout.text, said: stderrLines };
 }
 
 test.each(recorded<Recorded>('wrong-files').map((it) => ({ ...it, to: it.changes[0]?.[1] })))(
@@ -56,9 +56,9 @@ test.each(recorded<Recorded>('wrong-files').map((it) => ({ ...it, to: it.changes
   ({ changes, code, stdout, stderr }) => {
     let text = kubeadmConfiguration;
     for (const [from, to] of changes) text = text.replace(new RegExp(from, 'gm'), to);
-    const { said, ...rest } = run(text, ['-c', '-f', 'wrong.cfg']);
+    const { said: stderrLines, ...rest } = run(text, ['-c', '-f', 'wrong.cfg']);
     expect(rest).toEqual({ code, stdout });
-    expect(said.slice(0, 2)).toEqual(
+    expect(stderrLines.slice(0, 2)).toEqual(
       stderr.length === 0
         ? []
         : [
@@ -66,7 +66,7 @@ test.each(recorded<Recorded>('wrong-files').map((it) => ({ ...it, to: it.changes
             '[NOTICE]   (PID) : path to executable is /usr/sbin/haproxy',
           ],
     );
-    expect(said.slice(2)).toEqual(stderr);
+    expect(stderrLines.slice(2)).toEqual(stderr);
   },
 );
 
@@ -79,9 +79,11 @@ test.each([
   const text = kubeadmConfiguration
     .replace(/option +tcplog/, `option ${other}`)
     .replace(section, `${section}\n    mode tcp\n    option ${format}`);
-  const { code, said } = run(text, ['-c', '-f', 'wrong.cfg']);
+  const { code, said: stderrLines } = run(text, ['-c', '-f', 'wrong.cfg']);
   expect(code).toBe(0);
-  const found = said.filter((line) => line.includes("'option httplog' not usable with frontend"));
+  const found = stderrLines.filter((line) =>
+    line.includes("'option httplog' not usable with frontend"),
+  );
   expect(found).toHaveLength(warnings);
 });
 
@@ -122,10 +124,10 @@ test('reports a missing, a truncated and an empty configuration file', () => {
 test('-q prints nothing for a valid file, and an unknown option prints the usage', () => {
   const good = { code: 0, stdout: '', said: [] };
   expect(run(kubeadmConfiguration, ['-c', '-q', '-f', 'wrong.cfg'])).toEqual(good);
-  const { code, stdout, said } = run('', ['-Z']);
+  const { code, stdout, said: stderrLines } = run('', ['-Z']);
   expect(code).toBe(1);
   expect(stdout).toMatch(/^HAProxy version 2\.6\.12-1\+deb12u4 /);
-  expect(said[0]).toMatch(/^Usage : haproxy /);
+  expect(stderrLines[0]).toMatch(/^Usage : haproxy /);
 });
 
 test.each([
@@ -135,7 +137,7 @@ test.each([
   ['server v6 [2001:db8::21]:6443', 'IPv6 is not modelled in this lab'],
 ])('accepts "%s" in a backend with a warning', (line, warning) => {
   const text = `${kubeadmConfiguration}\nbackend extra\n  mode tcp\n  ${line}\n`;
-  const { code, said } = run(text, ['-c', '-f', 'wrong.cfg']);
+  const { code, said: stderrLines } = run(text, ['-c', '-f', 'wrong.cfg']);
   expect(code).toBe(0);
-  expect(said.join('\n')).toContain(warning);
+  expect(stderrLines.join('\n')).toContain(warning);
 });

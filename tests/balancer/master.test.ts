@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Listener, never, NullStream, wait } from '../../labs/cluster/kernel/index.ts';
-import { configuration, makeBalanced, viewOf } from './balanced.ts';
+import { configuration, makeBalancerLab, viewOf } from './balanced.ts';
 
-type Lab = ReturnType<typeof makeBalanced>;
+type Lab = ReturnType<typeof makeBalancerLab>;
 
 const FILE = '/etc/haproxy/haproxy.cfg';
 const twoServers = configuration.replace(/ *server cp-3.*\n/, '');
@@ -24,7 +24,7 @@ function newLines(lab: Lab, act: () => void): string[] {
 }
 
 test('logs its startup to the journal', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const [worker] = workersOf(lab);
   const { pid } = mainOf(lab);
   expect(lab.journal()).toEqual(
@@ -39,7 +39,7 @@ test('logs its startup to the journal', () => {
 });
 
 test('systemctl reload loads the new file and lets existing connections finish', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const held = [lab.hold(), lab.hold(), lab.hold()];
   const [former] = workersOf(lab);
   const { pid } = mainOf(lab);
@@ -73,7 +73,7 @@ test('systemctl reload loads the new file and lets existing connections finish',
 });
 
 test('reloading an invalid file changes nothing, with systemctl or SIGUSR2', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const workers = workersOf(lab);
   const { pid } = mainOf(lab);
   lab.lb.files.write(FILE, misspelt);
@@ -90,8 +90,8 @@ test('reloading an invalid file changes nothing, with systemctl or SIGUSR2', () 
   });
   expect(refused.some((line) => line.endsWith(what))).toBe(true);
   expect(refused).toContain('Reload failed for haproxy.service - HAProxy Load Balancer.');
-  const said = newLines(lab, () => lab.command(`kill -USR2 ${pid}`));
-  expect(said).toEqual([
+  const logged = newLines(lab, () => lab.command(`kill -USR2 ${pid}`));
+  expect(logged).toEqual([
     `[NOTICE]   (${pid}) : Reloading HAProxy`,
     `[NOTICE]   (${pid}) : haproxy version is 2.6.12-1+deb12u4`,
     `[NOTICE]   (${pid}) : path to executable is /usr/sbin/haproxy`,
@@ -105,7 +105,7 @@ test('reloading an invalid file changes nothing, with systemctl or SIGUSR2', () 
 });
 
 test('the old worker keeps serving if a reload cannot bind a port', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   lab.lb.spawn({
     argv: ['other'],
     streams: [0, 1, 2].map(() => new NullStream()),
@@ -126,7 +126,7 @@ test('the old worker keeps serving if a reload cannot bind a port', () => {
 });
 
 test('systemctl stop closes connections and logs the shutdown', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const { pid } = mainOf(lab);
   const [worker] = workersOf(lab);
   const held = lab.hold();
@@ -145,7 +145,7 @@ test('systemctl stop closes connections and logs the shutdown', () => {
 });
 
 test('the master exits when its worker is killed, and systemd restarts both', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const { pid } = mainOf(lab);
   const [worker] = workersOf(lab);
   worker!.signal('SIGKILL');
@@ -163,7 +163,7 @@ test('the master exits when its worker is killed, and systemd restarts both', ()
 });
 
 test('connections are refused after the master is killed, until it restarts', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   mainOf(lab).signal('SIGKILL');
   expect(lab.ask(0.05).answer).toBe('ECONNREFUSED');
   lab.run(1);
@@ -172,7 +172,7 @@ test('connections are refused after the master is killed, until it restarts', ()
 });
 
 test('a unit without ExecReload= cannot be reloaded', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const unit = '[Service]\nExecStart=/usr/sbin/haproxy -W -f /etc/haproxy/haproxy.cfg\n';
   lab.lb.files.write('/etc/systemd/system/plain.service', unit);
   expect(lab.command('systemctl reload plain')).toEqual({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { configuration, makeBalanced } from './balanced.ts';
+import { configuration, makeBalancerLab } from './balanced.ts';
 
 /** The session log lines, without the client address and timestamp. */
-function sessionsOf(lab: ReturnType<typeof makeBalanced>): string[] {
+function sessionsOf(lab: ReturnType<typeof makeBalancerLab>): string[] {
   return lab.journal().flatMap((line) => {
     return /\d{3}\] kube-apiserver (?:kube-apiserver\/)?(.*)/.exec(line)?.[1] ?? [];
   });
@@ -11,7 +11,7 @@ function sessionsOf(lab: ReturnType<typeof makeBalanced>): string[] {
 const redispatch = configuration.replace('retries 3', 'retries 3\n    option redispatch');
 
 test('forwards connections round-robin', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   expect([1, 2, 3].map(() => lab.ask(1).answer)).toEqual(['answered', 'answered', 'answered']);
   const targets = lab
     .journal()
@@ -21,7 +21,7 @@ test('forwards connections round-robin', () => {
 });
 
 test('a connection to a dead server is closed after three seconds of retries', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   lab.servers[0]!.signal('SIGKILL');
   const { answer, seconds } = lab.ask();
   expect(answer).toBe('EOF');
@@ -30,7 +30,7 @@ test('a connection to a dead server is closed after three seconds of retries', (
 
 // Measured with HAProxy 2.6.12: `1/-1/3005 0 SC 1/1/0/0/3 0/0`
 test('the session log shows the retry count and the total time', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   lab.servers[0]!.signal('SIGKILL');
   lab.ask(4);
   expect(sessionsOf(lab)[0]).toMatch(/^cp-1 1\/-1\/300\d 0 SC 1\/1\/0\/0\/3 0\/0$/);
@@ -38,7 +38,7 @@ test('the session log shows the retry count and the total time', () => {
 
 // Measured with HAProxy 2.6.12: 9 ms, and `1/1/0/0/+1` in the log
 test('with redispatch and roundrobin, another server is tried immediately', () => {
-  const lab = makeBalanced(redispatch);
+  const lab = makeBalancerLab(redispatch);
   lab.servers[0]!.signal('SIGKILL');
   const { answer, seconds } = lab.ask(1);
   expect(answer).toBe('answered');
@@ -47,7 +47,7 @@ test('with redispatch and roundrobin, another server is tried immediately', () =
 });
 
 test('with redispatch and balance source, only the last retry changes server', () => {
-  const lab = makeBalanced(redispatch.replace('balance roundrobin', 'balance source'));
+  const lab = makeBalancerLab(redispatch.replace('balance roundrobin', 'balance source'));
   lab.ask(1);
   const chosen = Number(sessionsOf(lab)[0]![3]) - 1;
   lab.servers[chosen]!.signal('SIGKILL');
@@ -58,7 +58,7 @@ test('with redispatch and balance source, only the last retry changes server', (
 
 // Measured with HAProxy 2.6.12: four 2 s attempts with no pause, `1/-1/8006 0 sC 1/1/0/0/3 0/0`
 test('connecting to an unreachable server fails after four times timeout connect', () => {
-  const lab = makeBalanced(
+  const lab = makeBalancerLab(
     configuration.replace('connect 5s', 'connect 2s').replace('server check', 'server'),
   );
   lab.machines[0]!.powerOff();
@@ -69,7 +69,7 @@ test('connecting to an unreachable server fails after four times timeout connect
 });
 
 test('an idle connection is closed after its timeout', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const held = lab.hold();
   lab.run(50);
   held.say();
@@ -83,7 +83,7 @@ test('an idle connection is closed after its timeout', () => {
 });
 
 test('when a server dies, only its own connections are closed', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   const held = [lab.hold(), lab.hold(), lab.hold()];
   lab.servers[1]!.signal('SIGKILL');
   lab.run(0.1);
@@ -92,7 +92,7 @@ test('when a server dies, only its own connections are closed', () => {
 });
 
 test('on-marked-down shutdown-sessions closes the connections to a frozen server', () => {
-  const lab = makeBalanced(
+  const lab = makeBalancerLab(
     configuration.replace('21:6443', '21:6443 on-marked-down shutdown-sessions'),
   );
   const held = lab.hold();
@@ -103,7 +103,7 @@ test('on-marked-down shutdown-sessions closes the connections to a frozen server
 });
 
 test('leastconn picks the least loaded server, and roundrobin honours weights', () => {
-  const least = makeBalanced(configuration.replace('roundrobin', 'leastconn'));
+  const least = makeBalancerLab(configuration.replace('roundrobin', 'leastconn'));
   const serversOf = (lab: typeof least) => sessionsOf(lab).map((line) => line.slice(0, 4));
   const first = least.hold();
   least.hold();
@@ -114,13 +114,13 @@ test('leastconn picks the least loaded server, and roundrobin honours weights', 
   expect(first.end).toBe('EOF');
   least.ask(0.5);
   expect(serversOf(least)).toEqual(['cp-1', 'cp-1']);
-  const weighted = makeBalanced(configuration.replace('21:6443', '21:6443 weight 2'));
+  const weighted = makeBalancerLab(configuration.replace('21:6443', '21:6443 weight 2'));
   for (let count = 0; count < 4; count++) weighted.ask(0.1);
   expect(serversOf(weighted).sort()).toEqual(['cp-1', 'cp-1', 'cp-2', 'cp-3']);
 });
 
 test('a connection is closed immediately if no server is available', () => {
-  const lab = makeBalanced();
+  const lab = makeBalancerLab();
   for (const server of lab.servers) lab.statuses.set(server.host.name, 500);
   lab.run(8);
   expect(lab.journal()).toContain('backend kube-apiserver has no server available!');

@@ -4,7 +4,7 @@ import { columns } from '../../labs/cluster/balancer/stats/columns-table.ts';
 import { dialHttp, requestHttp } from '../../labs/cluster/net/http/http.ts';
 import { NullStream, SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { LineService } from '../../labs/cluster/machine/index.ts';
-import { makeBalanced } from './balanced.ts';
+import { makeBalancerLab } from './balanced.ts';
 
 /* HAProxy 2.6.12's statistics, recorded on loopback while its three servers fail and recover. */
 interface Recorded {
@@ -56,7 +56,7 @@ listen guarded
 `;
 
 function open(level = ' level admin') {
-  const lab = makeBalanced(configuration(level));
+  const lab = makeBalancerLab(configuration(level));
   const tell = (line: string): string => {
     const service = lab.lb.sockets.connect<LineService>('/run/haproxy/admin.sock');
     if (typeof service === 'string') throw new Error(service);
@@ -145,10 +145,10 @@ test('logs the state changes made through the admin socket', () => {
     lab.tell(line);
   }
   lab.run(0.1);
-  const said = lab
+  const logged = lab
     .journal()
     .flatMap((line) => line.match(/(?<=\(\d+\) : )(Server|backend).*/)?.[0]);
-  expect(said.filter((line) => line !== undefined)).toEqual(recorded.journal);
+  expect(logged.filter((line) => line !== undefined)).toEqual(recorded.journal);
 });
 
 test('a server in drain or maint gets no new connections, but keeps existing ones', () => {

@@ -1,4 +1,4 @@
-import { newWindow, PROMPT, withChromium, type Place } from './measures/lab-in-chromium.ts';
+import { newWindow, PROMPT, withChromium, type BrowserSite } from './measures/lab-in-chromium.ts';
 import { longestTask, startTracing } from './measures/longest-task.ts';
 
 export const name = 'longest block of the main thread while scaling to 1,000 pods, in any view';
@@ -25,7 +25,7 @@ export function measure(): Promise<number> {
   });
 }
 
-async function measureView(place: Place, view: string): Promise<number> {
+async function measureView(place: BrowserSite, view: string): Promise<number> {
   const page = await newWindow(place);
   await page.goto(`${place.origin}/playground/?topology=stacked-3-2`);
   const terminal = page.locator('.xterm-screen');

@@ -5,7 +5,10 @@ import { expect, type Page } from '@playwright/test';
 const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
 
 /** A known Starlight violation: the search button's label omits part of its visible text. */
-const starlightsOwn = { rule: 'label-content-name-mismatch', on: 'button[data-open-modal' };
+const knownStarlightViolation = {
+  rule: 'label-content-name-mismatch',
+  on: 'button[data-open-modal',
+};
 
 /**
  * Lists the violations in the page or in `part`, as `theme: rule: element: why`. Pause any lab
@@ -35,7 +38,10 @@ async function findInTheme(
   return violations.flatMap(({ id, nodes }) =>
     nodes
       .map(({ target, failureSummary }) => ({ at: target.join(' '), why: failureSummary }))
-      .filter(({ at }) => id !== starlightsOwn.rule || !at.startsWith(starlightsOwn.on))
+      .filter(
+        ({ at }) =>
+          id !== knownStarlightViolation.rule || !at.startsWith(knownStarlightViolation.on),
+      )
       .map(({ at, why }) => `${colorScheme}: ${id}: ${at}: ${why}`),
   );
 }

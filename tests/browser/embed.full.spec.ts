@@ -44,12 +44,12 @@ for (const kind of ['isolated', 'plain']) {
     await expect(frame.getByRole('tabpanel', { name: 'workstation' })).toBeInViewport();
     await expect(frame.getByRole('banner')).toHaveCount(0);
     await expect(frame.getByRole('heading', { level: 1 })).toBeHidden();
-    const lastTold = (): Promise<unknown> =>
+    const lastMessage = (): Promise<unknown> =>
       page.evaluate(() => (globalThis as unknown as { told: unknown[] }).told.at(-1));
-    await expect.poll(lastTold).toMatchObject({ lab: 'quorum', done: [] });
+    await expect.poll(lastMessage).toMatchObject({ lab: 'quorum', done: [] });
     await frame.getByRole('button', { name: 'Hint' }).click();
     await frame.getByRole('button', { name: 'Solve this step' }).click();
-    await expect.poll(lastTold).toMatchObject({
+    await expect.poll(lastMessage).toMatchObject({
       type: 'quorate:progress',
       lab: 'quorum',
       done: ['leader'],
@@ -60,10 +60,10 @@ for (const kind of ['isolated', 'plain']) {
 
 test('an embedded page without a lab reports its quiz', async ({ page }) => {
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/quiz`);
-  const lastTold = (): Promise<unknown> =>
+  const lastMessage = (): Promise<unknown> =>
     page.evaluate(() => (globalThis as unknown as { told: unknown[] }).told.at(-1));
   const quiz = { type: 'quorate:quiz', page: '/start/', questions: 3, correctFirstTry: 0 };
-  await expect.poll(lastTold).toMatchObject({ ...quiz, answered: 0, correct: 0 });
+  await expect.poll(lastMessage).toMatchObject({ ...quiz, answered: 0, correct: 0 });
   const question = page.frameLocator('iframe').locator('q-quiz q-choice').first();
   const right = Number(await question.getAttribute('data-right'));
   const answer = async (option: number): Promise<void> => {
@@ -71,9 +71,9 @@ test('an embedded page without a lab reports its quiz', async ({ page }) => {
     await question.getByRole('button', { name: 'Check' }).click();
   };
   await answer(right === 0 ? 1 : 0);
-  await expect.poll(lastTold).toMatchObject({ ...quiz, answered: 1, correct: 0 });
+  await expect.poll(lastMessage).toMatchObject({ ...quiz, answered: 1, correct: 0 });
   await answer(right);
-  await expect.poll(lastTold).toMatchObject({ ...quiz, answered: 1, correct: 1 });
+  await expect.poll(lastMessage).toMatchObject({ ...quiz, answered: 1, correct: 1 });
   await page.reload();
-  await expect.poll(lastTold).toMatchObject({ ...quiz, answered: 1, correct: 1 });
+  await expect.poll(lastMessage).toMatchObject({ ...quiz, answered: 1, correct: 1 });
 });

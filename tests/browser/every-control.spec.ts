@@ -71,7 +71,7 @@ async function useSteps(lab: ContainerPage): Promise<void> {
   await lab.solve();
   await lab.expectDone(1);
   await lab.expectLastLine(/root@workstation:~#$/);
-  await lab.goOn();
+  await lab.continueToNextStep();
   await expect(lab.steps).toContainText('Step 2 of');
   await lab.steps.getByRole('button', { name: /^Skip/ }).click();
 }

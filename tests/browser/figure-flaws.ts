@@ -3,12 +3,12 @@
 import type { Page } from '@playwright/test';
 
 /** The smallest font size allowed on a phone, in CSS pixels. */
-const LETTERS_MIN_PX = 8.5;
+const FONT_SIZE_MIN_PX = 8.5;
 
 /** Checks all figures on the page at its current width. */
 export function findFigureFlaws(page: Page): Promise<string[]> {
   const drawings = page.locator('figure.figure').getByRole('img');
-  return drawings.evaluateAll(findFlaws, LETTERS_MIN_PX);
+  return drawings.evaluateAll(findFlaws, FONT_SIZE_MIN_PX);
 }
 
 /** Runs in the page. */

@@ -13,7 +13,7 @@ const addresses = [
   '/playground/?topology=stacked-3-zones',
 ];
 
-const patience = { timeout: 15_000 };
+const waitOptions = { timeout: 15_000 };
 
 /** Window width and height, then the minimum terminal rows and stage height. */
 const windows = [
@@ -37,11 +37,11 @@ for (const address of addresses) {
       const isPlayground = address.startsWith('/playground');
       // A playground's title takes two rows.
       const least = isPlayground ? rows - 2 : rows;
-      await expect.poll(() => countRows(lab), patience).toBeGreaterThanOrEqual(least);
+      await expect.poll(() => countRows(lab), waitOptions).toBeGreaterThanOrEqual(least);
       await expect(lab.stage).toBeInViewport({ ratio: 1 });
       if (!isPlayground) await expectDockedCard(lab);
       expect((await lab.stage.boundingBox())?.height).toBeGreaterThanOrEqual(stageHeight);
-      expect(await lab.lab.evaluate(findSmallLetters)).toEqual([]);
+      expect(await lab.lab.evaluate(findSmallText)).toEqual([]);
     }
   });
 }
@@ -82,7 +82,7 @@ function listControls(lab: Element): string[] {
 }
 
 /** Finds text in the lab that renders smaller than 12 pixels. */
-function findSmallLetters(lab: Element): string[] {
+function findSmallText(lab: Element): string[] {
   return [...lab.querySelectorAll<HTMLElement | SVGElement>('*')].flatMap((element) => {
     const text = [...element.childNodes].filter(({ nodeType }) => nodeType === Node.TEXT_NODE);
     const words = text.map(({ textContent }) => textContent).join('');
@@ -146,7 +146,7 @@ test('wide tables don’t wrap, and the terminal resizes to fit its output', asy
   await page.keyboard.type('watch date\r');
   await expect(lab.screen).toContainText('Every 2.0s: date');
   await expect
-    .poll(() => panel.evaluate((element) => element.scrollWidth - element.clientWidth), patience)
+    .poll(() => panel.evaluate((element) => element.scrollWidth - element.clientWidth), waitOptions)
     .toBe(0);
   await expect(lab.stage).toBeVisible();
   await page.keyboard.press('Control+c');

@@ -13,7 +13,7 @@ test('a cluster built with kubeadm survives a reload, and Start over empties it'
   for (const done of [1, 2, 3, 4]) {
     await lab.solve();
     await lab.expectDone(done, 60_000);
-    await lab.goOn();
+    await lab.continueToNextStep();
   }
   await expect(first).toHaveAccessibleName(/control plane, Ready/);
 

@@ -129,7 +129,7 @@ export class LabPage {
   }
 
   /** Moves on from a completed step. */
-  async goOn(): Promise<void> {
+  async continueToNextStep(): Promise<void> {
     await this.steps.getByRole('button', { name: 'Continue' }).click();
   }
 

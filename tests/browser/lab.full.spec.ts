@@ -306,12 +306,12 @@ test('makes no third-party requests and logs no errors while it animates', async
   baseURL,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  const strangers: string[] = [];
+  const foreignRequests: string[] = [];
   const errors: string[] = [];
   page.on('request', (request) => {
     const url = new URL(request.url());
     const isInside = ['data:', 'blob:'].includes(url.protocol) || url.origin === baseURL;
-    if (!isInside) strangers.push(request.url());
+    if (!isInside) foreignRequests.push(request.url());
   });
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
@@ -321,7 +321,7 @@ test('makes no third-party requests and logs no errors while it animates', async
   await lab.solve();
   await lab.expectDone(1);
   await expect(lab.picture.locator('.q-msg[style]').first()).toBeAttached();
-  expect(strangers).toEqual([]);
+  expect(foreignRequests).toEqual([]);
   expect(errors).toEqual([]);
 });
 
@@ -330,7 +330,7 @@ test('passes axe with the lab open', async ({ page }) => {
   await lab.open();
   await lab.solve();
   await lab.expectDone(1);
-  await lab.goOn();
+  await lab.continueToNextStep();
   await lab.pause();
   await lab.steps.getByRole('button', { name: 'Hint' }).click();
   expect(await findViolations(page, '#lab')).toEqual([]);

@@ -3,10 +3,10 @@ import { LabPage } from './lab-page.ts';
 
 test('a saved course works offline, including its labs', async ({ context, page }) => {
   await page.goto('/start/');
-  const keeper = page.locator('q-offline');
+  const offlinePanel = page.locator('q-offline');
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
-  await keeper.getByRole('button', { name: 'Save for offline use' }).click();
-  await expect(keeper).toContainText('Saved for offline use on', { timeout: 60_000 });
+  await offlinePanel.getByRole('button', { name: 'Save for offline use' }).click();
+  await expect(offlinePanel).toContainText('Saved for offline use on', { timeout: 60_000 });
   await page.evaluate(() => navigator.serviceWorker.ready);
 
   await context.setOffline(true);

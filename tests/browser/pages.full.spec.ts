@@ -33,7 +33,7 @@ const check = expect.soft;
 
 for (const { address } of pages) {
   test(`${address} passes the page checks`, async ({ page, baseURL }) => {
-    const noise = listen(page, baseURL);
+    const problems = listen(page, baseURL);
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     await page.setViewportSize({ width: 390, height: 844 });
     const response = await page.goto(address, { waitUntil: 'networkidle' });
@@ -47,13 +47,16 @@ for (const { address } of pages) {
 
     for (const width of [390, 1_000, 1_400]) {
       await page.setViewportSize({ width, height: 900 });
-      check(await overhangOf(page), `beyond the edge at ${width} pixels`).toBeLessThanOrEqual(0);
+      check(
+        await horizontalOverflowOf(page),
+        `beyond the edge at ${width} pixels`,
+      ).toBeLessThanOrEqual(0);
       check(await findFigureFlaws(page), `figures at ${width} pixels`).toEqual([]);
     }
 
     if (isOpened(address)) await openLab(page);
     if (address !== repeated) check(await findViolations(page)).toEqual([]);
-    check(noise).toEqual([]);
+    check(problems).toEqual([]);
   });
 }
 
@@ -93,20 +96,20 @@ const namesOf = (page: Page, selector: string): Promise<(string | null)[]> =>
 
 /** Returns a live list of the page's console errors and third-party requests. */
 function listen(page: Page, baseURL: string | undefined): string[] {
-  const noise: string[] = [];
+  const problems: string[] = [];
   page.on('console', (message) => {
-    if (message.type() === 'error') noise.push(message.text());
+    if (message.type() === 'error') problems.push(message.text());
   });
   page.on('request', (request) => {
     const url = new URL(request.url());
     const isInside = ['data:', 'blob:'].includes(url.protocol) || url.origin === baseURL;
-    if (!isInside) noise.push(`asks ${request.url()}`);
+    if (!isInside) problems.push(`asks ${request.url()}`);
   });
-  return noise;
+  return problems;
 }
 
 /** The page's horizontal overflow in CSS pixels. */
-function overhangOf(page: Page): Promise<number> {
+function horizontalOverflowOf(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { scrollWidth, clientWidth } = document.documentElement;
     return scrollWidth - clientWidth;

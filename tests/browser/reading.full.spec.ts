@@ -141,7 +141,7 @@ test('the text and the step card follow each other', async ({ page }) => {
   const marker = page.locator('#step-back');
   await expect.poll(async () => (await marker.boundingBox())!.y).toBeLessThan(150);
   const before = await page.evaluate(() => scrollY);
-  await lab.goOn();
+  await lab.continueToNextStep();
   await expect(lab.steps).toContainText('Step 6 of 6');
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(before);
   const readable = (await lab.steps.boundingBox())!.y;

@@ -22,7 +22,7 @@ import { withRevision } from '../../labs/cluster/controllers/deployment/revision
 import { withCondition } from '../../labs/cluster/controllers/deployment/status.ts';
 import { parseFlags } from '../../labs/cluster/controllers/flags.ts';
 import { countFailures } from '../../labs/cluster/controllers/job/back-off.ts';
-import { whyOver } from '../../labs/cluster/controllers/job/conditions.ts';
+import { finishingCondition } from '../../labs/cluster/controllers/job/conditions.ts';
 import {
   formatIndexes,
   needlessPods,
@@ -232,7 +232,7 @@ describe('Job', () => {
       pod('a', { status: { containerStatuses: restarted } }),
       pod('b', { phase, status: { initContainerStatuses: restarted } }),
     ];
-    expect(whyOver(job, pods, 0, 0)?.reason).toBe(reason);
+    expect(finishingCondition(job, pods, 0, 0)?.reason).toBe(reason);
   });
 });
 

@@ -97,7 +97,7 @@ current-context: x
     const process = this.workstation.spawn({
       argv: ['kubelet'],
       streams: [],
-      program: (own) => speak(own, new RestClient(own, config), name, labels, kubelet),
+      program: (own) => runFakeKubelet(own, new RestClient(own, config), name, labels, kubelet),
     });
     return Object.assign(kubelet, { process });
   }
@@ -144,7 +144,7 @@ current-context: x
   }
 }
 
-function* speak(
+function* runFakeKubelet(
   process: Process,
   client: RestClient,
   name: string,
@@ -157,7 +157,7 @@ function* speak(
   yield* nodes.create(node);
   const metadata = { name, namespace: 'kube-node-lease' };
   const lease: Lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata };
-  let isTold = '';
+  let reportedStatus = '';
   for (;;) {
     if (kubelet.isAlive) {
       const now = formatRfc3339(process.nowUs);
@@ -165,11 +165,11 @@ function* speak(
       const renewed = yield* leases.patch(name, { spec }, 'merge');
       if (isFailure(renewed)) yield* leases.create({ ...lease, spec });
       const ready = nodeReady(kubelet.status, now);
-      if (isTold !== kubelet.status) {
+      if (reportedStatus !== kubelet.status) {
         yield* nodes.patch(name, { status: { conditions: ready } }, 'strategic', 'status');
       }
     }
-    isTold = kubelet.isAlive ? kubelet.status : '';
+    reportedStatus = kubelet.isAlive ? kubelet.status : '';
     yield* sleep(10 * SECOND);
   }
 }

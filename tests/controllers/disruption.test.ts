@@ -36,7 +36,7 @@ function setReady({ metadata }: Pod, isReady: boolean): void {
   lab.request('PATCH', `${pods}/${metadata.name}/status`, { body, contentType });
 }
 
-function guard(spec: object, name = 'web'): void {
+function createBudget(spec: object, name = 'web'): void {
   const body = { metadata: { name }, spec: { selector: { matchLabels: labels }, ...spec } };
   expect(lab.request('POST', budgets, { body }).status).toBe(201);
   lab.run(1);
@@ -56,23 +56,23 @@ const REFUSED = "Cannot evict pod as it would violate the pod's disruption budge
 
 test('a budget counts healthy pods against their owner’s replicas', () => {
   runSet(5, 4);
-  guard({ minAvailable: '50%' });
+  createBudget({ minAvailable: '50%' });
   expect(statusOf()).toMatchObject({
     ...{ expectedPods: 5, currentHealthy: 4, desiredHealthy: 3, disruptionsAllowed: 1 },
     conditions: [{ type: 'DisruptionAllowed', status: 'True', reason: 'SufficientPods' }],
   });
-  guard({ maxUnavailable: 1 }, 'one');
+  createBudget({ maxUnavailable: 1 }, 'one');
   expect(statusOf('one')).toMatchObject({ desiredHealthy: 4, disruptionsAllowed: 0 });
   expect(statusOf('one')?.conditions?.[0]?.reason).toBe('InsufficientPods');
 });
 
 test('evictions stay within the budget, even while the controller is down', () => {
   runSet(4);
-  guard({ minAvailable: 2 });
+  createBudget({ minAvailable: 2 });
   manager.process.signal('SIGKILL');
-  const said = lab.list<Pod>(pods).map((pod) => evict(pod));
-  expect(said.map(({ code }) => code)).toEqual([201, 201, 429, 429]);
-  expect(said[3]).toMatchObject({
+  const responses = lab.list<Pod>(pods).map((pod) => evict(pod));
+  expect(responses.map(({ code }) => code)).toEqual([201, 201, 429, 429]);
+  expect(responses[3]).toMatchObject({
     ...{ reason: 'TooManyRequests', message: REFUSED },
     details: {
       causes: [{ message: 'The disruption budget web needs 2 healthy pods and has 4 currently' }],
@@ -92,16 +92,16 @@ test('evictions stay within the budget, even while the controller is down', () =
 
 test('an unready pod can be evicted if the budget is met, or with AlwaysAllow', () => {
   runSet(3, 2);
-  guard({ minAvailable: 3 });
+  createBudget({ minAvailable: 3 });
   const idle = lab.list<Pod>(pods)[2];
   expect(evict(idle)).toMatchObject({ code: 429, message: REFUSED });
   lab.request('DELETE', `${budgets}/web`);
-  guard({ minAvailable: 2 });
+  createBudget({ minAvailable: 2 });
   expect(statusOf()?.disruptionsAllowed).toBe(0);
   expect(evict(lab.list<Pod>(pods)[0]).code).toBe(429);
   expect(evict(idle).code).toBe(201);
   lab.request('DELETE', `${budgets}/web`);
-  guard({ minAvailable: 3, unhealthyPodEvictionPolicy: 'AlwaysAllow' });
+  createBudget({ minAvailable: 3, unhealthyPodEvictionPolicy: 'AlwaysAllow' });
   const second = lab.list<Pod>(pods)[1]!;
   setReady(second, false);
   expect(evict(second).code).toBe(201);
@@ -109,7 +109,7 @@ test('an unready pod can be evicted if the budget is met, or with AlwaysAllow', 
 
 test('a dry-run eviction changes neither the budget nor the pod', () => {
   runSet(2);
-  guard({ minAvailable: 1 });
+  createBudget({ minAvailable: 1 });
   const [pod] = lab.list<Pod>(pods);
   expect(evict(pod, { deleteOptions: { dryRun: ['All'] } }).code).toBe(201);
   expect(statusOf()?.disruptionsAllowed).toBe(1);
@@ -121,13 +121,13 @@ test('handles unowned pods, overlapping budgets and invalid specs', () => {
   lab.request('POST', pods, { body: { metadata: { name: 'bare', labels }, spec } });
   const [pod] = lab.list<Pod>(pods);
   setReady(pod!, true);
-  guard({ minAvailable: '50%' });
+  createBudget({ minAvailable: '50%' });
   expect(statusOf()).toMatchObject({ expectedPods: 0, disruptionsAllowed: 0 });
   const events = lab.request('GET', '/api/v1/namespaces/default/events').body;
   expect(events).toContain(
     '(selector: \\u0026LabelSelector{MatchLabels:map[string]string{app: web',
   );
-  guard({ minAvailable: 0 }, 'more');
+  createBudget({ minAvailable: 0 }, 'more');
   expect(evict(pod)).toMatchObject({ code: 500 });
   const refuse = (wrong: object): string => {
     const body = { metadata: { name: 'x' }, spec: wrong };
@@ -142,7 +142,7 @@ test('handles unowned pods, overlapping budgets and invalid specs', () => {
 
 test('a pod in disruptedPods that isn’t deleted counts again after two minutes', () => {
   runSet(2);
-  guard({ minAvailable: 1 });
+  createBudget({ minAvailable: 1 });
   const { name } = lab.list<Pod>(pods)[0]!.metadata;
   const budget = JSON.parse(lab.request('GET', `${budgets}/web`).body) as PodDisruptionBudget;
   const now = budget.status!.conditions![0]!.lastTransitionTime;

@@ -6,7 +6,11 @@ import { ControlLab, type Manager } from './control-lab.ts';
 const LEASE = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-controller-manager';
 
 /** Starts three control-plane hosts with a controller manager each, and waits for a leader. */
-function three(seed: string): { lab: ControlLab; managers: Manager[]; leader: Manager } {
+function startThreeManagers(seed: string): {
+  lab: ControlLab;
+  managers: Manager[];
+  leader: Manager;
+} {
   const lab = new ControlLab(seed, 3).start();
   const managers = lab.nodes.map((node) => lab.startManager(node));
   lab.runUntil(() => managers.some((manager) => lab.isLeader(manager)), 10);
@@ -16,7 +20,7 @@ function three(seed: string): { lab: ControlLab; managers: Manager[]; leader: Ma
 
 test('a killed leader is replaced in 13 to 20 s, and there are never two', () => {
   for (const seed of ['a', 'b', 'c']) {
-    const { lab, managers, leader } = three(seed);
+    const { lab, managers, leader } = startThreeManagers(seed);
     const leaders = (): number => managers.filter((manager) => lab.isLeader(manager)).length;
     expect(leaders()).toBe(1);
     const [event] = lab
@@ -38,7 +42,7 @@ test('a killed leader is replaced in 13 to 20 s, and there are never two', () =>
 });
 
 test('the leader doesn’t release its Lease on SIGTERM', () => {
-  const { lab, managers, leader } = three('term');
+  const { lab, managers, leader } = startThreeManagers('term');
   leader.process.signal('SIGTERM');
   lab.run(12);
   expect(managers.some((manager) => lab.isLeader(manager))).toBe(false);
@@ -47,7 +51,7 @@ test('the leader doesn’t release its Lease on SIGTERM', () => {
 });
 
 test('without quorum the leader exits, as does a new instance that looks up its CA', () => {
-  const { lab, managers, leader } = three('quorum');
+  const { lab, managers, leader } = startThreeManagers('quorum');
   for (const node of lab.nodes.slice(0, 2)) node.etcd!.signal('SIGKILL');
   const lostUs = lab.kernel.nowUs;
   lab.runUntil(() => leader.process.state === 'exited');
@@ -77,7 +81,7 @@ test('without quorum the leader exits, as does a new instance that looks up its 
 });
 
 test('a leader that was frozen past its lease exits when it resumes', () => {
-  const { lab, managers, leader } = three('frozen');
+  const { lab, managers, leader } = startThreeManagers('frozen');
   leader.process.signal('SIGSTOP');
   lab.run(25);
   const working = managers.filter((manager) => manager !== leader && lab.isLeader(manager));

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseSchedule, type CronJob, type Job, type Pod } from '../../labs/cluster/api/index.ts';
 import { findDue } from '../../labs/cluster/controllers/cronjob/due.ts';
 import { countFailures, pauseUs } from '../../labs/cluster/controllers/job/back-off.ts';
-import { whyOver } from '../../labs/cluster/controllers/job/conditions.ts';
+import { finishingCondition } from '../../labs/cluster/controllers/job/conditions.ts';
 import { hasFailed } from '../../labs/cluster/controllers/job/tally.ts';
 import { EPOCH_SECONDS, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { NOW, pod, secondsAgo, type PodFacts } from './objects.ts';
@@ -54,7 +54,7 @@ it.each([
   'backoffLimit %i (%s) with %i failed pods and %i restarts is exceeded: %s',
   (backoffLimit, policy, failed, restartCount, expected) => {
     const pods = [pod('a', { status: { containerStatuses: [{ restartCount }] } })];
-    const reason = whyOver(job({ backoffLimit }, policy), pods, failed, NOW_US)?.reason;
+    const reason = finishingCondition(job({ backoffLimit }, policy), pods, failed, NOW_US)?.reason;
     expect(reason).toBe(expected ? 'BackoffLimitExceeded' : undefined);
   },
 );
@@ -64,7 +64,7 @@ it.each([
   [{ activeDeadlineSeconds: 60 }, 'DeadlineExceeded'],
   [{ activeDeadlineSeconds: 1, suspend: true }, undefined],
 ])('after 60 s, a Job with %j fails with %s', (spec, reason) => {
-  expect(whyOver(job(spec), [], 0, NOW_US)?.reason).toBe(reason);
+  expect(finishingCondition(job(spec), [], 0, NOW_US)?.reason).toBe(reason);
 });
 
 it.each<[PodFacts, string, boolean]>([

@@ -27,7 +27,7 @@ function patch(path: string, body: object): void {
 }
 
 /** Patches a pod's status, as its kubelet would. */
-function tell({ metadata }: Pod, status: object): void {
+function patchPodStatus({ metadata }: Pod, status: object): void {
   patch(`${pods}/${metadata.name}/status`, { status });
 }
 
@@ -40,7 +40,7 @@ const reasons = (): string[] =>
 
 /** Moves every pending pod to `phase`, then gives the controller time to react. */
 function end(phase: 'Succeeded' | 'Failed', seconds = 3): void {
-  for (const pod of active()) tell(pod, { phase });
+  for (const pod of active()) patchPodStatus(pod, { phase });
   lab.run(seconds);
 }
 
@@ -63,7 +63,7 @@ test('the back-off doubles after each failure, and the Job fails past backoffLim
   create({ backoffLimit: 2 });
   lab.run(2);
   const waits = [10, 20].map((seconds) => {
-    for (const pod of active()) tell(pod, failedNow());
+    for (const pod of active()) patchPodStatus(pod, failedNow());
     const waited = lab.secondsUntil(() => active().length > 0, 60);
     expect(Math.abs(waited - seconds)).toBeLessThan(2);
     return lab.list<Pod>(pods).length;
@@ -89,7 +89,7 @@ test('with OnFailure, restarts count towards backoffLimit and the pod is deleted
   create({ backoffLimit: 2 }, 'OnFailure');
   lab.run(2);
   const container = { name: 'c', image: 'pi', imageID: '', ready: true, restartCount: 2 };
-  tell(active()[0]!, { phase: 'Running', containerStatuses: [container] });
+  patchPodStatus(active()[0]!, { phase: 'Running', containerStatuses: [container] });
   lab.run(5);
   expect(conditions()).toContain('Failed=True');
   expect(lab.list<Pod>(pods)).toHaveLength(0);
@@ -117,7 +117,7 @@ test('an Indexed Job gives each pod its index, and retries a failed index', () =
   expect(one.spec.hostname).toBe('pi-1');
   expect(one.metadata.labels).toMatchObject({ [COMPLETION_INDEX]: '1' });
   expect(one.spec.containers[0]!.env).toMatchObject([{ name: 'JOB_COMPLETION_INDEX' }]);
-  tell(one, { phase: 'Failed' });
+  patchPodStatus(one, { phase: 'Failed' });
   end('Succeeded', 15);
   expect(get().status).toMatchObject({ completedIndexes: '0,2', succeeded: 2, failed: 1 });
   expect(indexes()).toEqual(['1']);
@@ -187,7 +187,7 @@ test('pods that finish while the controller manager is down are counted once', (
 test.each([0, 1, 2, 3, 4, 5, 6, 7])('a pod counts once if the manager is killed (%s)', (at) => {
   create({ completions: 2 });
   lab.run(2);
-  for (const pod of active()) tell(pod, { phase: 'Succeeded' });
+  for (const pod of active()) patchPodStatus(pod, { phase: 'Succeeded' });
   lab.run(1 + at * 0.002);
   manager.process.signal('SIGKILL');
   lab.startManager();

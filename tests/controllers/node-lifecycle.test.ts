@@ -39,8 +39,8 @@ test('a node with no heartbeat for 50 s turns Unknown and is tainted', () => {
     'node.kubernetes.io/unreachable:NoExecute',
     'node.kubernetes.io/unreachable:NoSchedule',
   ]);
-  const told = cluster.list<Event>('events', 'default')!.map(({ message }) => message);
-  expect(told).toContain('Node worker-1 status is now: NodeNotReady');
+  const eventMessages = cluster.list<Event>('events', 'default')!.map(({ message }) => message);
+  expect(eventMessages).toContain('Node worker-1 status is now: NodeNotReady');
   expect(readyOf(nodeOf(cluster, 'cp-1'))?.status).toBe('True');
 });
 

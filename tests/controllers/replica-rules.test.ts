@@ -2,13 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { Deployment, ReplicaSet } from '../../labs/cluster/api/index.ts';
 import { Expectations } from '../../labs/cluster/client/controller/expectations.ts';
 import { isActive, isAvailable, victimsOf } from '../../labs/cluster/client/pod-control/index.ts';
-import { marginsOf, nextSizeOf } from '../../labs/cluster/controllers/deployment/numbers.ts';
-import { scaleDownOld, shareOut } from '../../labs/cluster/controllers/deployment/scaling.ts';
+import { rolloutLimitsOf, nextSizeOf } from '../../labs/cluster/controllers/deployment/numbers.ts';
+import {
+  scaleDownOld,
+  scaleProportionally,
+} from '../../labs/cluster/controllers/deployment/scaling.ts';
 import {
   countStatus,
   hasProgressed,
   isComplete,
-  patienceOf,
+  secondsUntilDeadline,
 } from '../../labs/cluster/controllers/deployment/status.ts';
 import { MINUTE, type Process } from '../../labs/cluster/kernel/index.ts';
 import { names, NOW, pod, secondsAgo, type PodFacts } from './objects.ts';
@@ -104,7 +107,7 @@ describe('Deployment', () => {
     [7, 1],
     [10, 2],
   ])('maxUnavailable rounds down: a quarter of %i is %i', (replicas, expected) => {
-    expect(marginsOf(deployment(replicas, 1, '25%')).unavailable).toBe(expected);
+    expect(rolloutLimitsOf(deployment(replicas, 1, '25%')).unavailable).toBe(expected);
   });
 
   it.each([
@@ -113,7 +116,7 @@ describe('Deployment', () => {
     [5, 2],
     [10, 3],
   ])('maxSurge rounds up: a quarter of %i is %i', (replicas, expected) => {
-    expect(marginsOf(deployment(replicas, '25%', 1)).surge).toBe(expected);
+    expect(rolloutLimitsOf(deployment(replicas, '25%', 1)).surge).toBe(expected);
   });
 
   it.each([
@@ -121,7 +124,7 @@ describe('Deployment', () => {
     ['never exceeds the replicas', deployment(3, 0, 5), 3],
     ['is 0 without replicas', deployment(0, 0, 1), 0],
   ])('maxUnavailable %s', (_rule, subject, expected) => {
-    expect(marginsOf(subject).unavailable).toBe(expected);
+    expect(rolloutLimitsOf(subject).unavailable).toBe(expected);
   });
 
   it.each([
@@ -151,7 +154,7 @@ describe('Deployment', () => {
     [5, [5, 3]],
     [0, [0, 0]],
   ])('scaling to %i during a rollout is proportional: %j', (replicas, expected) => {
-    const sizes = shareOut(deployment(replicas, 3, 2), replicaSet(5, 0, 13), [
+    const sizes = scaleProportionally(deployment(replicas, 3, 2), replicaSet(5, 0, 13), [
       replicaSet(8, 8, 13),
     ]);
     expect(sizes.map(([, size]) => size)).toEqual(expected);
@@ -197,7 +200,7 @@ describe('Deployment', () => {
   ])('the progress deadline after %s %i s ago is in %s s', (reason, ago, expected) => {
     const condition = { type: 'Progressing', status: 'True' as const, reason };
     const conditions = [{ ...condition, lastUpdateTime: secondsAgo(ago) }];
-    expect(patienceOf(deployment(3, 1, 1), { conditions }, NOW)).toBe(expected);
+    expect(secondsUntilDeadline(deployment(3, 1, 1), { conditions }, NOW)).toBe(expected);
   });
 });
 
@@ -216,13 +219,17 @@ describe('Deployment with several old sets', () => {
 
   it('scales up the newest set from zero', () => {
     const newest = replicaSet(0);
-    const sizes = new Map(shareOut(deployment(4, 1, 1), newest, [replicaSet(0), replicaSet(0)]));
+    const sizes = new Map(
+      scaleProportionally(deployment(4, 1, 1), newest, [replicaSet(0), replicaSet(0)]),
+    );
     expect([sizes.size, sizes.get(newest)]).toEqual([1, 4]);
   });
 
   it('empties the old sets when scaled to the size of an available new set', () => {
     const old = replicaSet(2, 2, 6);
-    expect(shareOut(deployment(4, 1, 1), replicaSet(4, 4, 6), [old])).toEqual([[old, 0]]);
+    expect(scaleProportionally(deployment(4, 1, 1), replicaSet(4, 4, 6), [old])).toEqual([
+      [old, 0],
+    ]);
   });
 
   it('counts only the pods of the newest set as updated', () => {

@@ -28,8 +28,8 @@ test('every namespace gets kube-root-ca.crt, restored if edited or deleted', () 
   const contentType = 'application/merge-patch+json';
   lab.request('PATCH', path, { body: { data: { 'ca.crt': 'other', more: 'x' } }, contentType });
   lab.run(1);
-  const mended = JSON.parse(lab.request('GET', path).body) as ConfigMap;
-  expect(mended.data).toEqual({ 'ca.crt': wanted });
+  const reconciled = JSON.parse(lab.request('GET', path).body) as ConfigMap;
+  expect(reconciled.data).toEqual({ 'ca.crt': wanted });
   lab.request('DELETE', path);
   lab.run(1);
   expect(certificateIn(lab, 'default')).toBe(wanted);

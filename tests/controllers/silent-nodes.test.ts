@@ -19,7 +19,7 @@ const pods = '/api/v1/namespaces/default/pods';
 const events = '/api/v1/namespaces/default/events';
 
 /** Returns an object's events as `reason: message`. */
-function toldOf(lab: ControlLab, name: string): string[] {
+function eventsOf(lab: ControlLab, name: string): string[] {
   return lab
     .list<Event>(events)
     .filter(({ involvedObject }) => involvedObject.name === name)
@@ -28,7 +28,7 @@ function toldOf(lab: ControlLab, name: string): string[] {
 
 test('a node that stops sending heartbeats is tainted, and recovers when they resume', () => {
   const { lab, kubelets } = started('one of three', ['n1', 'n2', 'n3']);
-  expect(toldOf(lab, 'n1')).toEqual([
+  expect(eventsOf(lab, 'n1')).toEqual([
     'RegisteredNode: Node n1 event: Registered Node n1 in Controller',
   ]);
   lab.createPod('web', 'n1');
@@ -46,17 +46,17 @@ test('a node that stops sending heartbeats is tainted, and recovers when they re
       'Kubelet stopped posting node status.',
     ]);
   }
-  expect(toldOf(lab, 'n1')).toContain('NodeNotReady: Node n1 status is now: NodeNotReady');
+  expect(eventsOf(lab, 'n1')).toContain('NodeNotReady: Node n1 status is now: NodeNotReady');
   const [web] = lab.list<Pod>(pods);
   expect(web?.status?.conditions).toMatchObject([{ type: 'Ready', status: 'False' }]);
-  expect(toldOf(lab, 'web')).toEqual(['NodeNotReady: Node is not ready']);
+  expect(eventsOf(lab, 'web')).toEqual(['NodeNotReady: Node is not ready']);
   lab.run(6);
   expect(lab.taints('n1')).toEqual([`${UNREACHABLE}:NoExecute`, `${UNREACHABLE}:NoSchedule`]);
   kubelets[0]!.isAlive = true;
   lab.run(20);
   expect(lab.readiness('n1')).toBe('True');
   expect(lab.taints('n1')).toEqual([]);
-  expect(toldOf(lab, 'web')).toContain(
+  expect(eventsOf(lab, 'web')).toContain(
     'TaintManagerEviction: Cancelling deletion of Pod default/web',
   );
 });

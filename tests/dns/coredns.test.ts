@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ACCOUNT_FOLDER } from '../../labs/cluster/client/rest/in-cluster.ts';
-import { corednsImages, outerNameServer } from '../../labs/cluster/dns/index.ts';
+import { corednsImages, upstreamDnsServer } from '../../labs/cluster/dns/index.ts';
 import {
   Kernel,
   NullStream,
@@ -32,7 +32,7 @@ class Server {
 
   constructor(...lines: string[]) {
     this.#boot('upstream', '10.0.0.2').spawn({
-      program: outerNameServer,
+      program: upstreamDnsServer,
       argv: ['named'],
       streams: [],
     });

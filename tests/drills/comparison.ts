@@ -67,7 +67,7 @@ export interface KindComparison {
   readonly isHit: boolean;
 }
 
-const SELDOM = 0.05;
+const RARE_SHARE = 0.05;
 
 /**
  * Compares the kinds of error. A recorded kind matches if it occurs in more than 5 % of the drills,
@@ -83,7 +83,7 @@ export function compareKinds(
   return [...all].sort().map((what) => {
     const having = known.filter(({ kinds }) => kinds.has(what)).map(({ name }) => name);
     const share = seen.filter((kinds) => kinds.has(what)).length / drills.length;
-    const isHit = having.length > 0 ? share > SELDOM : share < 1 - SELDOM;
+    const isHit = having.length > 0 ? share > RARE_SHARE : share < 1 - RARE_SHARE;
     return { what, recordings: having, share, isHit };
   });
 }

@@ -19,7 +19,7 @@ import { Cluster } from '../../labs/topology/cluster.ts';
 import { probeProgram, type Sample } from '../../labs/host/comparison/probe.ts';
 import { makeProbes, NAMESPACE } from './probes.ts';
 import { ADMIN_KUBECONFIG, makeProfile, nodes, referenceHa, type Setup } from './reference-ha.ts';
-import type { Row, Strike } from './rows.ts';
+import type { Row, FaultAction } from './rows.ts';
 
 /** The samples of one drill, with times relative to the fault. */
 export interface Observation {
@@ -43,20 +43,20 @@ const AFTER_US = 25 * SECOND;
 
 /** @param windowUs The time from the fault to the repair in the recording. */
 export function drill(row: Row, windowUs: number, seed: string): Observation {
-  const scene = new Scene(row.setup, seed);
+  const scene = new DrillCluster(row.setup, seed);
   scene.bringUp();
   const samples = scene.startProbes();
   scene.run(scene.random.int(PROBED_MIN_US, PROBED_MAX_US));
   const faultUs = scene.nowUs;
   const strikes = row.strikes(scene.etcdLeader());
-  for (const strike of strikes) scene.strike(strike);
+  for (const inject of strikes) scene.inject(inject);
   scene.run(faultUs + (row.lastsUs ?? windowUs) - scene.nowUs);
-  for (const strike of strikes) scene.repair(strike);
+  for (const inject of strikes) scene.repair(inject);
   scene.run(faultUs + windowUs + AFTER_US - scene.nowUs);
   return { windowUs, samples: since(samples, faultUs) };
 }
 
-class Scene {
+class DrillCluster {
   readonly cluster: Cluster;
   readonly random: Random;
   readonly #config: RestConfig;
@@ -115,14 +115,14 @@ class Scene {
     return nodes.findIndex(({ name }) => this.#view<EtcdView>(name, 'etcd')?.role === 'leader');
   }
 
-  strike({ on, unit, how, afterUs = KILL_US }: Strike): void {
+  inject({ on, unit, how, afterUs = KILL_US }: FaultAction): void {
     const machine = machineName(on);
     this.run(afterUs);
     if (how === 'start') applyFault(this.cluster, { kind: 'start', machine, unit });
     else applyFault(this.cluster, { kind: 'kill', machine, unit, signal: how });
   }
 
-  repair({ on, unit, how }: Strike): void {
+  repair({ on, unit, how }: FaultAction): void {
     const machine = machineName(on);
     if (how === 'SIGSTOP') {
       applyFault(this.cluster, { kind: 'kill', machine, unit, signal: 'SIGCONT' });
@@ -147,7 +147,7 @@ class Scene {
   }
 }
 
-function machineName(on: Strike['on']): string {
+function machineName(on: FaultAction['on']): string {
   return on === 'lb' ? on : nodes[on]!.name;
 }
 

@@ -2,16 +2,16 @@
 import { testRow } from './check-row.ts';
 
 /** The error for a write that the killed member was handling. */
-const underWay = '500 rpc error: code = Unavailable desc = error reading from server: EOF';
+const inFlight = '500 rpc error: code = Unavailable desc = error reading from server: EOF';
 const leaderLost = [
-  underWay,
+  inFlight,
   '500 etcdserver: request timed out',
   '500 etcdserver: request timed out, possibly due to previous leader failure',
 ];
 
 // Only requests in flight on the killed member fail.
 testRow('external: etcd follower', {
-  fails: { must: [], may: [underWay] },
+  fails: { must: [], may: [inFlight] },
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });

@@ -9,13 +9,13 @@ export interface Row {
   /** The cluster to simulate. Rows that cover both topologies use the stacked one. */
   readonly setup: Setup;
   /** The faults to inject, given the index (0 to 2) of the etcd leader's node. */
-  readonly strikes: (etcdLeader: number) => readonly Strike[];
+  readonly strikes: (etcdLeader: number) => readonly FaultAction[];
   /** How long the fault lasts. Defaults to the whole window. */
   readonly lastsUs?: number;
 }
 
 /** An action on a systemd unit of a node (0 to 2) or of the load balancer. */
-export interface Strike {
+export interface FaultAction {
   readonly on: number | 'lb';
   readonly unit: string;
   readonly how: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'start';
@@ -26,10 +26,11 @@ export interface Strike {
 const stacked: Setup = { etcd: 'stacked' };
 const external: Setup = { etcd: 'external' };
 
-const kill = (on: Strike['on'], unit: string): Strike => ({ on, unit, how: 'SIGKILL' });
-const killServers = (...on: number[]): Strike[] => on.map((node) => kill(node, 'kube-apiserver'));
-const killMembers = (...on: number[]): Strike[] => on.map((node) => kill(node, 'etcd'));
-const killNodes = (...on: number[]): Strike[] =>
+const kill = (on: FaultAction['on'], unit: string): FaultAction => ({ on, unit, how: 'SIGKILL' });
+const killServers = (...on: number[]): FaultAction[] =>
+  on.map((node) => kill(node, 'kube-apiserver'));
+const killMembers = (...on: number[]): FaultAction[] => on.map((node) => kill(node, 'etcd'));
+const killNodes = (...on: number[]): FaultAction[] =>
   on.flatMap((node) =>
     ['kube-apiserver', 'etcd', 'kube-controller-manager'].map((unit) => kill(node, unit)),
   );

@@ -2,21 +2,21 @@
 import { testRow } from './check-row.ts';
 
 /** The error for a write that the killed member was handling. */
-const underWay = '500 rpc error: code = Unavailable desc = error reading from server: EOF';
+const inFlight = '500 rpc error: code = Unavailable desc = error reading from server: EOF';
 const leaderLost = [
   '500 etcdserver: request timed out',
   '500 etcdserver: request timed out, possibly due to previous leader failure',
 ];
 
 testRow('stacked: etcd follower', {
-  fails: { must: ['timeout'], may: [underWay] },
+  fails: { must: ['timeout'], may: [inFlight] },
   slowestFailureS: 15,
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });
 
 testRow('stacked: etcd leader', {
-  fails: { must: ['timeout'], may: [underWay, ...leaderLost] },
+  fails: { must: ['timeout'], may: [inFlight, ...leaderLost] },
   slowestFailureS: 15,
   worksAfterwards: true,
   servesAgainWithinS: 0,
@@ -30,7 +30,7 @@ testRow('stacked: a whole node', {
 });
 
 testRow('stacked: etcd quorum lost', {
-  fails: { must: ['timeout', 'EOF'], may: [underWay, ...leaderLost] },
+  fails: { must: ['timeout', 'EOF'], may: [inFlight, ...leaderLost] },
   slowestFailureS: 15,
   worksAfterwards: false,
   servesAgainWithinS: 6,

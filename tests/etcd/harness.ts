@@ -21,7 +21,7 @@ export interface RunResult {
   readonly seconds: number;
 }
 
-interface SpawnChoice {
+interface TestSpawnOptions {
   readonly env?: Record<string, string>;
   readonly stdin?: string;
   readonly host?: Host;
@@ -46,7 +46,7 @@ class Sink extends NullStream {
 }
 
 /** Names, ports and extra flags for members that share one host. */
-export interface LoopbackShape {
+export interface LoopbackOptions {
   readonly names: readonly string[];
   /** The first member's ports. Each further member adds one. */
   readonly clientPort: number;
@@ -56,7 +56,7 @@ export interface LoopbackShape {
   readonly flags: readonly string[];
 }
 
-const REFERENCE: LoopbackShape = {
+const REFERENCE: LoopbackOptions = {
   names: ['etcd-0', 'etcd-1', 'etcd-2'],
   clientPort: 23_791,
   peerPort: 23_801,
@@ -74,7 +74,7 @@ export class TestCluster {
     seed: string,
     programs: ReadonlyMap<string, Program>,
     layout: 'hosts' | 'loopback',
-    shape: Partial<LoopbackShape> = {},
+    shape: Partial<LoopbackOptions> = {},
   ) {
     this.kernel = new Kernel(seed);
     const all = new Map([...etcdPrograms, ...programs]);
@@ -150,7 +150,7 @@ export class TestCluster {
   }
 
   /** Runs a program to completion, and returns its output, exit code and duration. */
-  run(program: Program, argv: readonly string[], options: SpawnChoice = {}): RunResult {
+  run(program: Program, argv: readonly string[], options: TestSpawnOptions = {}): RunResult {
     const { process, out, err } = this.spawn(program, argv, options);
     const startUs = this.kernel.nowUs;
     this.runUntil(() => process.state === 'exited', 60);
@@ -161,7 +161,7 @@ export class TestCluster {
   spawn(
     program: Program,
     argv: readonly string[],
-    options: SpawnChoice = {},
+    options: TestSpawnOptions = {},
   ): { readonly process: Process; readonly out: Sink; readonly err: Sink } {
     const [out, err] = [new Sink(), new Sink()];
     const streams: Stream[] = [textStream(options.stdin ?? ''), out, err];

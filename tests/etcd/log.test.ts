@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { etcdPrograms } from '../../labs/cluster/etcd/member.ts';
 import { shellPrograms } from '../shell/run.ts';
-import { TestCluster, type LoopbackShape, type TestMember } from './harness.ts';
+import { TestCluster, type LoopbackOptions, type TestMember } from './harness.ts';
 
 /** The lines that real etcd always logs, by scenario and member. */
 const recorded = new Map<string, readonly string[]>();
@@ -74,7 +74,7 @@ class Recording {
   readonly cluster: TestCluster;
   readonly #from = new Map<TestMember, number>();
 
-  constructor(shape: Partial<LoopbackShape> = {}) {
+  constructor(shape: Partial<LoopbackOptions> = {}) {
     this.cluster = new TestCluster('log', shellPrograms, 'loopback', shape);
     this.cluster.start();
     this.cluster.runFor(8);
@@ -188,20 +188,20 @@ describe('a member’s log matches real etcd’s', () => {
 
   it('when the database is compacted, defragmented, saved and full', () => {
     const run = new Recording({ names: ['etcd-0'], flags: ['--quota-backend-bytes', '2000000'] });
-    const tend = (name: string, command: string): void =>
+    const checkMaintenance = (name: string, command: string): void =>
       checkLog(
         `${name}: leader`,
         run.during(run.leader, 1, () => run.ask(command)),
       );
     run.ask('for i in 1 2 3; do etcdctl put a $i; done');
-    tend('compact', 'etcdctl compact 3');
-    tend('defrag', 'etcdctl defrag');
-    tend('snapshot save', 'etcdctl snapshot save /s.db');
+    checkMaintenance('compact', 'etcdctl compact 3');
+    checkMaintenance('defrag', 'etcdctl defrag');
+    checkMaintenance('snapshot save', 'etcdctl snapshot save /s.db');
     const fill = 'head -c 1000000 /dev/zero | tr "\\0" a > /v; for i in 1 2 3; do etcdctl put b';
     run.ask(`${fill} < /v; done`);
     const at = run.leader.argv.indexOf('--listen-client-urls') + 1;
-    tend('no space', `etcdctl put a b; curl -s ${run.leader.argv[at]}/health`);
-    tend('alarm disarm', 'etcdctl alarm disarm');
+    checkMaintenance('no space', `etcdctl put a b; curl -s ${run.leader.argv[at]}/health`);
+    checkMaintenance('alarm disarm', 'etcdctl alarm disarm');
   });
 
   it('when a member restarts with --force-new-cluster', () => {

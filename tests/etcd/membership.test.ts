@@ -179,11 +179,11 @@ describe('a member that is removed', () => {
   it('stays if the remaining members would lose quorum', () => {
     const cluster = settled('too-few');
     const [down] = cluster.followers();
-    const [leader, well] = [cluster.leader!, cluster.followers()[1]!];
+    const [leader, healthyFollower] = [cluster.leader!, cluster.followers()[1]!];
     down!.process!.signal('SIGKILL');
     cluster.runFor(2);
     const at = cluster.members.indexOf(leader);
-    const refused = run(cluster, `member remove ${idOf(cluster, well.name)}`, at);
+    const refused = run(cluster, `member remove ${idOf(cluster, healthyFollower.name)}`, at);
     expect(refused.stderr).toContain('Error: etcdserver: unhealthy cluster\n');
     expect(run(cluster, `member remove ${idOf(cluster, down!.name)}`, at).code).toBe(0);
     cluster.runFor(1);

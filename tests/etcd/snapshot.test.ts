@@ -41,7 +41,7 @@ function hashes(cluster: TestCluster): string[] {
 }
 
 /** Partitions a member from its peers, but not from clients, while `happen` runs. */
-function withoutOthers(cluster: TestCluster, member: TestMember, happen: () => void): void {
+function whilePartitioned(cluster: TestCluster, member: TestMember, happen: () => void): void {
   const { network } = cluster.kernel;
   const others = cluster.members.filter((other) => other !== member);
   const setAll = (isCut: boolean): void => {
@@ -141,7 +141,7 @@ describe('a follower that needs compacted log entries', () => {
     const cluster = started('behind');
     const [follower] = cluster.followers();
     put(cluster, 3);
-    withoutOthers(cluster, follower!, () => {
+    whilePartitioned(cluster, follower!, () => {
       put(cluster, 40);
     });
     expect(follower!.log).toContain('"received and saved database snapshot"');
@@ -160,7 +160,7 @@ describe('a follower that needs compacted log entries', () => {
     const cluster = started('watch');
     const [follower] = cluster.followers();
     const seen = watchKeys(cluster, follower!);
-    withoutOthers(cluster, follower!, () => {
+    whilePartitioned(cluster, follower!, () => {
       put(cluster, 30);
     });
     expect(follower!.log).toContain('"applied snapshot"');
@@ -171,7 +171,7 @@ describe('a follower that needs compacted log entries', () => {
     const cluster = started('watch-compacted');
     const [follower] = cluster.followers();
     const seen = watchKeys(cluster, follower!);
-    withoutOthers(cluster, follower!, () => {
+    whilePartitioned(cluster, follower!, () => {
       put(cluster, 30);
       run(cluster, 'compaction 25');
       put(cluster, 15, 'more');

@@ -57,7 +57,7 @@ class Lab {
   }
 
   /** The log entries above info level that have an error, as `msg: error`. */
-  get complaints(): string[] {
+  get loggedErrors(): string[] {
     return this.log.text
       .trimEnd()
       .split('\n')
@@ -139,7 +139,7 @@ describe('a member that requires client certificates', () => {
 
   test('logs each rejected connection with the reason', () => {
     const what = 'rejected connection on client endpoint';
-    expect(new Set(lab.complaints)).toEqual(
+    expect(new Set(lab.loggedErrors)).toEqual(
       new Set([
         `${what}: tls: first record does not look like a TLS handshake`,
         `${what}: tls: client didn't provide a certificate`,
@@ -179,7 +179,7 @@ test.each([
 ])('etcd %s exits with an error', (flags, message, why) => {
   const lab = new Lab();
   const { exit } = lab.start(flags);
-  expect(lab.complaints.at(-1)).toBe(`${message}: ${why}`);
+  expect(lab.loggedErrors.at(-1)).toBe(`${message}: ${why}`);
   expect(exit).toMatchObject({ code: 1 });
 });
 

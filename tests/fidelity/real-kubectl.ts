@@ -39,8 +39,8 @@ export class RealKubectl {
       if (request.type === 'http-word') this.#gateway.say(request);
       if (request.type === 'http-cancel') this.#gateway.cancel(request.id);
     });
-    const entrance = { name: 'vm', address: ADDRESS, port: PORT, state: 'open' } as const;
-    this.#port = new ApiPort(entrance, {
+    const endpoint = { name: 'vm', address: ADDRESS, port: PORT, state: 'open' } as const;
+    this.#port = new ApiPort(endpoint, {
       authority: authority.certificate,
       exchange: this.#exchange,
       identify: (subject) => encodeCertificate(sign(subject)),
@@ -60,7 +60,7 @@ export class RealKubectl {
     const authority = await Authority.make();
     const real = new RealKubectl(authority, await authority.signServer());
     await real.#port.open();
-    await real.#furnish(program, authority);
+    await real.#writeFixtures(program, authority);
     return real;
   }
 
@@ -82,19 +82,19 @@ export class RealKubectl {
       },
       timeout: CASE_MAX_MS,
     });
-    const said = { stdout: '', stderr: '' };
+    const output = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const) {
-      child[name].setEncoding('utf8').on('data', (text: string) => (said[name] += text));
+      child[name].setEncoding('utf8').on('data', (text: string) => (output[name] += text));
     }
     child.stdin.on('error', () => undefined).end(stdin ?? '');
     return new Promise((done) => {
       child.on('close', (code) => {
-        done({ ...said, code: code ?? -1, seconds: (performance.now() - startMs) / 1_000 });
+        done({ ...output, code: code ?? -1, seconds: (performance.now() - startMs) / 1_000 });
       });
     });
   }
 
-  async #furnish(program: string, authority: Authority): Promise<void> {
+  async #writeFixtures(program: string, authority: Authority): Promise<void> {
     for (const name of ['bin', 'home', 'pki']) mkdirSync(join(this.#folder, name));
     symlinkSync(resolve(program), join(this.#folder, 'bin/kubectl'));
     this.#write('pki/ca.crt', authority.certificate);

@@ -1,7 +1,7 @@
 import { TestCluster, type RunResult, type TestMember } from '../etcd/harness.ts';
 import { shellPrograms } from '../shell/run.ts';
 import { numberOf, type RecordedCase } from './recorded-case.ts';
-import { Roles } from './roles.ts';
+import { IdMapping } from './roles.ts';
 
 /** The working directory of the cases. The members' data directories are under it. */
 const FOLDER = '/root/reference';
@@ -18,7 +18,7 @@ const bash = shellPrograms.get('/bin/bash')!;
  */
 export class ReferenceEtcd {
   cluster = ofThree();
-  readonly #roles = new Roles();
+  readonly #roles = new IdMapping();
   readonly #killed: TestMember[] = [];
   /** The output of `member add`, which has the new member's environment variables. */
   #newMember = '';

@@ -54,7 +54,7 @@ class AnyImage extends Map<string, Program> {
 }
 
 /** A hollow kubelet serves the kubelet port without TLS. */
-function speakPlainly(machine: Machine): void {
+function servePlainHttp(machine: Machine): void {
   const [served, plain] = [10_250, 10_255];
   machine.netns.filter.translations.add((to) =>
     to.port === served ? { ...to, port: plain } : undefined,
@@ -82,7 +82,7 @@ export class ReferenceKubectl {
   readonly desk: Machine;
 
   constructor() {
-    this.desk = this.#makeMachine('vm', ADDRESS, deskFiles());
+    this.desk = this.#makeMachine('vm', ADDRESS, controlPlaneFiles());
     this.desk.files.makeDirectory('/var/lib/etcd', true);
     this.#start('etcd', ...etcdFlags);
     const apiserver = this.#start('kube-apiserver', ...apiserverFlags);
@@ -144,7 +144,7 @@ export class ReferenceKubectl {
       ...pemFiles('/etc/kubernetes/pki/ca', authority),
       ...pemFiles('/etc/kubernetes/pki/node', sign(subject)),
     });
-    speakPlainly(machine);
+    servePlainHttp(machine);
   }
 
   #makeMachine(name: string, address: string, files: Readonly<Record<string, string>>): Machine {
@@ -197,7 +197,7 @@ export function largeFile(name: string, size: number): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
 }
 
-function deskFiles(): Record<string, string> {
+function controlPlaneFiles(): Record<string, string> {
   const serving = sign({ commonName: 'kube-apiserver', organizations: [] }, [ADDRESS, '127.0.0.1']);
   return {
     ...pemFiles(`${FOLDER}/pki/ca`, authority),

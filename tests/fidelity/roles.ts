@@ -6,7 +6,7 @@ const ID = /\b[0-9a-f]{15,16}\b/g;
  * Maps the random IDs in a recording to those of this run, by order of creation: the first recorded
  * lease corresponds to the first lease granted now.
  */
-export class Roles {
+export class IdMapping {
   readonly #ours = new Map<string, string>();
   /** IDs created by cases whose output is withheld, so their recorded IDs aren't known yet. */
   #unclaimed: string[] = [];

@@ -80,8 +80,8 @@ function judge(recorded: RecordedCase, got: RecordedCase): void {
   const reason = differing[id];
   // The listed reasons are about the lab's kubectl, so the real one may match anyway.
   if (isSame && (reason === undefined || values.with)) return;
-  const said = isSame ? `matches, and is listed: ${reason}` : (reason ?? 'differs');
-  process.stdout.write(`${id}: ${said}\n`);
+  const verdict = isSame ? `matches, and is listed: ${reason}` : (reason ?? 'differs');
+  process.stdout.write(`${id}: ${verdict}\n`);
   if (isSame || reason === undefined) process.exitCode = 1;
 }
 

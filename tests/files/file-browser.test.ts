@@ -12,7 +12,7 @@ import type { FileClient } from '../../src/lab/files/file-client.ts';
 import { previewActions } from '../../src/lab/record-actions.ts';
 import { isRecordedInput } from '../../src/lab/record-input.ts';
 import { run } from '../records/terminal.ts';
-import { LabDesk } from '../host/lab-desk.ts';
+import { LabHarness } from '../host/lab-desk.ts';
 
 const lesson = findLesson('quorum')!;
 const machine = 'workstation';
@@ -50,7 +50,7 @@ it('records a save, names it in the preview and timeline, and replays it', async
 });
 
 it('takes a saved file along when the lab moves to another runtime', async () => {
-  const [from, to] = [new LabDesk(), new LabDesk()];
+  const [from, to] = [new LabHarness(), new LabHarness()];
   for (const desk of [from, to]) await desk.open({ lesson: 'quorum', speed: 0 });
   const file = { id: 0, machine: 'etcd-2', path: '/srv/a' };
   from.send({ type: 'save-file', ...file, text: 'moved' });

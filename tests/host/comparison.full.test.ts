@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
-import { undergo } from '../../labs/host/comparison/comparison.ts';
+import { runTrial } from '../../labs/host/comparison/comparison.ts';
 import { playgrounds } from '../../labs/lessons/playground/lesson.ts';
 import { profile } from '../../labs/topology/profiles/kubernetes-profile.ts';
 import { topologyNames, type Layout, type Loss } from '../../labs/host/protocol/comparison.ts';
 
 function lose(loss: Loss, layout: Layout, checkSeconds = 2) {
   const lesson = playgrounds.find(({ topology }) => topology.name === topologyNames[layout])!;
-  return runPreloaded(undergo(lesson, profile, layout, { losses: [loss], checkSeconds }));
+  return runPreloaded(runTrial(lesson, profile, layout, { losses: [loss], checkSeconds }));
 }
 
 test('losing two control-plane nodes breaks stacked etcd, but not external etcd', () => {

@@ -14,7 +14,7 @@ export class ContainerProgram {
   readonly terminal: TerminalProcess;
   readonly #decoder = new FrameDecoder('lab');
   readonly #text = new TextDecoder();
-  #heard: () => void = () => undefined;
+  #onReply: () => void = () => undefined;
 
   constructor({ echoesAlways = false, port = 0, onFinished = onTestFinished } = {}) {
     this.folder = makeTestFolder({}, onFinished);
@@ -43,7 +43,7 @@ export class ContainerProgram {
       const found = this.replies.find(isWanted);
       if (found) return found;
       await new Promise<void>((resolve) => {
-        this.#heard = resolve;
+        this.#onReply = resolve;
       });
     }
   }
@@ -52,6 +52,6 @@ export class ContainerProgram {
     const { diagnostics, messages } = this.#decoder.push(chunk);
     this.diagnostics += diagnostics;
     this.replies.push(...(messages as LabReply[]));
-    this.#heard();
+    this.#onReply();
   }
 }

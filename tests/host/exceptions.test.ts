@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { etcdPrograms } from '../../labs/cluster/etcd/member.ts';
 import { SECOND, sleep, type Program } from '../../labs/cluster/kernel/index.ts';
 import { parts } from '../../labs/host/parts.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabHarness } from './lab-desk.ts';
 
 const ETCD = '/usr/bin/etcd';
 
@@ -12,14 +12,14 @@ const fail = (): never => {
 
 /** Plants a command that throws, and an etcd that throws once, two seconds after it starts. */
 function plant(): ReadonlyMap<string, Program> {
-  let isSound = false;
+  let hasThrown = false;
   return new Map<string, Program>([
     ['/usr/bin/broken', fail],
     [
       ETCD,
       (process, argv, env) => {
-        if (!isSound) {
-          isSound = true;
+        if (!hasThrown) {
+          hasThrown = true;
           process.go(
             (function* () {
               yield* sleep(2 * SECOND);
@@ -35,23 +35,23 @@ function plant(): ReadonlyMap<string, Program> {
 
 test('an exception crashes only its command or daemon, not the lab', async () => {
   const planted = plant();
-  const desk = new LabDesk({
+  const harness = new LabHarness({
     ...parts,
     toolbox: async (name) => {
       const toolbox = await parts.toolbox(name);
       return { ...toolbox, programs: new Map([...toolbox.programs, ...planted]) };
     },
   });
-  await desk.open({ lesson: 'quorum' });
+  await harness.open({ lesson: 'quorum' });
   const type = (terminal: string, line: string, ms: number): string => {
-    const before = desk.output(terminal).length;
-    desk.send({ type: 'type', terminal, text: `${line}\r` });
-    desk.pass(ms);
-    return desk.output(terminal).slice(before);
+    const before = harness.output(terminal).length;
+    harness.send({ type: 'type', terminal, text: `${line}\r` });
+    harness.pass(ms);
+    return harness.output(terminal).slice(before);
   };
-  const said = type('workstation', 'broken; echo "it was $?"', 1_000);
-  expect(said).toContain('panic: TypeError: nothing was there');
-  expect(said).toContain('it was 2\r\n');
+  const printed = type('workstation', 'broken; echo "it was $?"', 1_000);
+  expect(printed).toContain('panic: TypeError: nothing was there');
+  expect(printed).toContain('it was 2\r\n');
 
   type('etcd-1', 'systemctl restart etcd', 20_000);
   const log = type('etcd-1', "journalctl -u etcd --no-pager | grep -E 'panic|systemd'", 1_000);
@@ -59,5 +59,5 @@ test('an exception crashes only its command or daemon, not the lab', async () =>
   expect(log).toContain('Main process exited, code=exited, status=2/INVALIDARGUMENT');
   expect(log).toContain('Scheduled restart job');
   expect(type('etcd-1', 'etcdctl endpoint health', 1_000)).toContain('is healthy');
-  expect(desk.all('crash')).toEqual([]);
+  expect(harness.all('crash')).toEqual([]);
 });

@@ -1,25 +1,26 @@
 // All durations are on the test's fake wall clock.
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { classifyCommand } from '../../labs/host/waits/commands.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabHarness } from './lab-desk.ts';
 
 describe('in a lab', () => {
-  const desk = new LabDesk();
-  const clock = () => desk.all('clock').at(-1)!.clock;
-  const type = (text: string): void => desk.send({ type: 'type', terminal: 'workstation', text });
+  const harness = new LabHarness();
+  const clock = () => harness.all('clock').at(-1)!.clock;
+  const type = (text: string): void =>
+    harness.send({ type: 'type', terminal: 'workstation', text });
 
   /** Returns the virtual seconds that pass in `ms` after typing `text`. */
   function secondsAfter(text: string, ms: number): number {
     const before = clock().nowUs;
     type(text);
-    desk.pass(ms);
+    harness.pass(ms);
     return (clock().nowUs - before) / 1e6;
   }
 
   beforeAll(async () => {
-    await desk.open({ lesson: 'wish' });
-    desk.send({ type: 'fast-forward', isOn: true });
-    desk.pass(500);
+    await harness.open({ lesson: 'wish' });
+    harness.send({ type: 'fast-forward', isOn: true });
+    harness.pass(500);
   });
   afterEach(() => void secondsAfter('\u0003', 500));
 
@@ -63,7 +64,7 @@ describe('in a lab', () => {
     const watch = (id: number, agent: string): void => {
       const path = '/api/v1/pods?watch=1';
       const headers = { host: 'localhost:8001', 'user-agent': agent };
-      desk.send({ type: 'http', id, method: 'GET', path, headers });
+      harness.send({ type: 'http', id, method: 'GET', path, headers });
     };
     const sleepFor = (ms: number): number => {
       const passed = secondsAfter('sleep 30\r', ms);
@@ -73,14 +74,14 @@ describe('in a lab', () => {
     watch(1, 'kubectl/v1.36.0');
     expect(sleepFor(2_000)).toBeGreaterThan(20);
     watch(2, 'scheduler.ts/v1 (exercise)');
-    desk.send({ type: 'visibility', isHidden: true });
-    desk.pass(31_000);
+    harness.send({ type: 'visibility', isHidden: true });
+    harness.pass(31_000);
     expect(clock().isAsleep, 'a hidden tab keeps serving it').toBe(false);
-    desk.send({ type: 'visibility', isHidden: false });
+    harness.send({ type: 'visibility', isHidden: false });
     expect(sleepFor(2_000)).toBeCloseTo(2, 0);
-    for (const id of [1, 2]) desk.send({ type: 'http-cancel', id });
+    for (const id of [1, 2]) harness.send({ type: 'http-cancel', id });
     expect(sleepFor(2_000), 'it may be restarting').toBeCloseTo(2, 0);
-    desk.pass(30_000);
+    harness.pass(30_000);
     expect(sleepFor(2_000)).toBeGreaterThan(20);
   });
 
@@ -88,16 +89,16 @@ describe('in a lab', () => {
     secondsAfter('sleep 100\r', 300);
     const { fromUs, untilUs } = clock().fastForward!;
     expect(untilUs).toBe(fromUs + 100e6);
-    desk.send({ type: 'speed', speed: 0 });
-    desk.pass(100);
+    harness.send({ type: 'speed', speed: 0 });
+    harness.pass(100);
     expect(secondsAfter('', 1_000)).toBe(0);
-    desk.send({ type: 'speed', speed: 1 });
-    desk.send({ type: 'fast-forward', isOn: false });
+    harness.send({ type: 'speed', speed: 1 });
+    harness.send({ type: 'fast-forward', isOn: false });
     expect(secondsAfter('', 1_000)).toBeCloseTo(1, 0);
-    desk.send({ type: 'fast-forward', isOn: true });
+    harness.send({ type: 'fast-forward', isOn: true });
     expect(secondsAfter('', 300)).toBeGreaterThan(5);
     type('\u0003');
-    desk.pass(100);
+    harness.pass(100);
     expect(clock().nowUs).toBeLessThan(fromUs + 30e6);
     expect(secondsAfter('', 1_000)).toBeCloseTo(1, 0);
   });

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
-import type { Fault, SeenMachine, Scene } from '../../labs/host/protocol/protocol.ts';
-import { LabDesk } from './lab-desk.ts';
+import type { Fault, MachineSnapshot, Scene } from '../../labs/host/protocol/protocol.ts';
+import { LabHarness } from './lab-desk.ts';
 
 const machine = 'etcd-2';
 const cable = { from: 'etcd-1', to: 'etcd-2' };
 
-async function open(): Promise<LabDesk> {
-  const desk = new LabDesk();
-  await desk.open({ lesson: 'quorum' });
-  desk.pass(1_000);
-  return desk;
+async function open(): Promise<LabHarness> {
+  const harness = new LabHarness();
+  await harness.open({ lesson: 'quorum' });
+  harness.pass(1_000);
+  return harness;
 }
 
 /** Injects the faults, and returns the scene shortly afterwards. */
 async function after(...faults: readonly Fault[]): Promise<Scene> {
-  const desk = await open();
-  for (const fault of faults) desk.send({ type: 'fault', fault });
-  desk.pass(200);
-  return desk.all('scene').at(-1)!.scene;
+  const harness = await open();
+  for (const fault of faults) harness.send({ type: 'fault', fault });
+  harness.pass(200);
+  return harness.all('scene').at(-1)!.scene;
 }
 
-function find({ machines }: Scene): SeenMachine {
+function find({ machines }: Scene): MachineSnapshot {
   return machines.find(({ name }) => name === machine)!;
 }
 
@@ -41,11 +41,11 @@ test('a slow or lossy link shows in one or both directions', async () => {
 });
 
 test('a netem qdisc shows on all of the host’s outgoing links', async () => {
-  const desk = await open();
+  const harness = await open();
   const text = 'ssh etcd-2 tc qdisc add dev eth0 root netem delay 50ms loss 1%\r';
-  desk.send({ type: 'type', terminal: 'workstation', text });
-  desk.pass(3_000);
-  const { links, machines } = desk.all('scene').at(-1)!.scene;
+  harness.send({ type: 'type', terminal: 'workstation', text });
+  harness.pass(3_000);
+  const { links, machines } = harness.all('scene').at(-1)!.scene;
   expect(links).toHaveLength(2 * (machines.length - 1));
   expect(new Set(links.map(({ from }) => from))).toEqual(new Set(['etcd-2']));
 });
@@ -63,12 +63,12 @@ test('a disk can be slow, full or both, and can be repaired', async () => {
 });
 
 test('a rebooted host shuts down and comes back by itself', async () => {
-  const desk = await open();
-  desk.send({ type: 'fault', fault: { kind: 'reboot', machine } });
-  desk.pass(1_000);
-  expect(find(desk.all('scene').at(-1)!.scene).isOn).toBe(false);
-  desk.pass(20_000);
-  expect(find(desk.all('scene').at(-1)!.scene)).toMatchObject({
+  const harness = await open();
+  harness.send({ type: 'fault', fault: { kind: 'reboot', machine } });
+  harness.pass(1_000);
+  expect(find(harness.all('scene').at(-1)!.scene).isOn).toBe(false);
+  harness.pass(20_000);
+  expect(find(harness.all('scene').at(-1)!.scene)).toMatchObject({
     isOn: true,
     units: [{ name: 'etcd', state: 'active' }],
   });
@@ -96,7 +96,7 @@ test('every fault replays', async () => {
   }
   first.send({ type: 'speed', speed: 0 });
   const recording = first.recording();
-  const second = new LabDesk();
+  const second = new LabHarness();
   await second.open({ lesson: 'quorum', speed: 0 });
   second.send({ type: 'replay', recording });
   expect(second.all('record').at(-1)!.traceHash).toBe(recording.traceHash);

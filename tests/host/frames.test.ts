@@ -39,9 +39,9 @@ describe('frames', () => {
           .join('');
         const { diagnostics, messages } = decodeAll(asTerminal(text, where));
         const sent = pieces.filter(({ kind }) => kind === 'lab').map(({ value }) => value);
-        const said = pieces.filter(({ kind }) => kind === 'words').map(({ value }) => value);
+        const printed = pieces.filter(({ kind }) => kind === 'words').map(({ value }) => value);
         expect(messages).toEqual(JSON.parse(JSON.stringify(sent)));
-        expect(diagnostics.split(/[\r\n]+/).filter(Boolean)).toEqual(said);
+        expect(diagnostics.split(/[\r\n]+/).filter(Boolean)).toEqual(printed);
       }),
     );
   });

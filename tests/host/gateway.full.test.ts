@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
-import type { HttpPiece } from '../../labs/host/protocol/protocol.ts';
+import type { HttpChunk } from '../../labs/host/protocol/protocol.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 
 const headers = { host: 'localhost:8001' };
 
-function ask(session: Session, id: number, path: string): HttpPiece[] {
+function ask(session: Session, id: number, path: string): HttpChunk[] {
   session.input({ type: 'http', id, method: 'GET', path, headers });
   return goOn(session, 2);
 }
 
-function goOn(session: Session, seconds: number): HttpPiece[] {
+function goOn(session: Session, seconds: number): HttpChunk[] {
   session.advance(session.nowUs + seconds * 1_000_000, Number.MAX_SAFE_INTEGER);
   return session.takeHttp();
 }

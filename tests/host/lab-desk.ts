@@ -5,7 +5,7 @@ import type { LabReply, LabRequest, Recording } from '../../labs/host/protocol/p
 type Reply<T extends LabReply['type']> = Extract<LabReply, { type: T }>;
 
 /** A test harness that drives a lab through its protocol, on a fake wall clock. */
-export class LabDesk {
+export class LabHarness {
   readonly replies: LabReply[] = [];
   /** Called after each reply. */
   hear: () => void = () => undefined;
@@ -13,7 +13,7 @@ export class LabDesk {
   #nowMs = 0;
   #due: { readonly atMs: number; readonly run: () => void }[] = [];
 
-  constructor(brought: Parts = parts) {
+  constructor(bundled: Parts = parts) {
     const later = (run: () => void, ms: number): void => {
       this.#due.push({ atMs: this.#nowMs + ms, run });
     };
@@ -23,7 +23,7 @@ export class LabDesk {
         this.replies.push(reply);
         this.hear();
       },
-      brought,
+      bundled,
     );
   }
 

@@ -4,24 +4,24 @@ import { Pacer } from '../../labs/host/server/pacer.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabHarness } from './lab-desk.ts';
 
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
 
 /** A running lab that has had a command and a fault. */
-async function livedIn(lesson = 'quorum'): Promise<LabDesk> {
-  const desk = new LabDesk();
-  await desk.open({ lesson });
-  desk.send(type('etcdctl put a 1\r'));
-  desk.pass(1_234);
-  desk.send({ type: 'fault', fault: { kind: 'stop', machine: 'etcd-2', unit: 'etcd' } });
-  desk.pass(777);
-  return desk;
+async function openUsedLab(lesson = 'quorum'): Promise<LabHarness> {
+  const harness = new LabHarness();
+  await harness.open({ lesson });
+  harness.send(type('etcdctl put a 1\r'));
+  harness.pass(1_234);
+  harness.send({ type: 'fault', fault: { kind: 'stop', machine: 'etcd-2', unit: 'etcd' } });
+  harness.pass(777);
+  return harness;
 }
 
 /** Opens a paused second lab and replays the first one's record into it. */
-async function follow(first: LabDesk, lesson = 'quorum'): Promise<LabDesk> {
-  const second = new LabDesk();
+async function follow(first: LabHarness, lesson = 'quorum'): Promise<LabHarness> {
+  const second = new LabHarness();
   await second.open({ lesson, speed: 0 });
   second.send({ type: 'replay', recording: first.recording() });
   return second;
@@ -39,7 +39,7 @@ async function betweenTwoSteps(): Promise<Session> {
 
 describe('a lab that moves to another host', () => {
   it('has the same state there, and catches up with later inputs', async () => {
-    const first = await livedIn();
+    const first = await openUsedLab();
     const second = await follow(first);
     const known = first.recording().record.length;
     // A paused lab must not take a single kernel step.
@@ -59,12 +59,12 @@ describe('a lab that moves to another host', () => {
     expect(there.endUs).toBe(rest.endUs);
     expect(second.output()).toBe(first.output());
 
-    for (const desk of [first, second]) {
-      desk.send({ type: 'speed', speed: 1 });
-      desk.send(type('etcdctl get a\r'));
-      desk.send({ type: 'skip', byUs: 2_000_000 });
-      desk.pass(3_000);
-      desk.send({ type: 'speed', speed: 0 });
+    for (const harness of [first, second]) {
+      harness.send({ type: 'speed', speed: 1 });
+      harness.send(type('etcdctl get a\r'));
+      harness.send({ type: 'skip', byUs: 2_000_000 });
+      harness.pass(3_000);
+      harness.send({ type: 'speed', speed: 0 });
     }
     expect(second.output().endsWith(first.output().slice(-200))).toBe(true);
   });
@@ -101,14 +101,14 @@ describe('a lab that moves to another host', () => {
   });
 
   it('carries over passed steps, an unfinished solution and an unfinished skip', async () => {
-    const first = await livedIn();
+    const first = await openUsedLab();
     first.send({ type: 'solve', step: 'two-down' });
     first.send({ type: 'solve', step: 'back' });
     first.pass(5);
     first.send({ type: 'speed', speed: 0 });
     const recording = first.recording();
     expect(recording.solving.lines.length).toBeGreaterThan(0);
-    const second = new LabDesk();
+    const second = new LabHarness();
     await second.open({ lesson: 'quorum', speed: 0 });
     const withMore = { ...recording, passed: ['leader'], skipUs: 30_000_000 };
     second.send({ type: 'replay', recording: withMore });
@@ -122,7 +122,7 @@ describe('a lab that moves to another host', () => {
   });
 
   it('replays a command with megabytes of output identically', async () => {
-    const first = await livedIn();
+    const first = await openUsedLab();
     first.send(type('yes\r'));
     first.pass(4_000);
     first.send(type('\u0003'));

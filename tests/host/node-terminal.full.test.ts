@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { chooseByShortName } from '../../labs/host/node/incidents.ts';
 import { readPromptCommand } from '../../labs/host/node/prompt.ts';
 
-const PATIENCE_MS = 50_000;
+const TIMEOUT_MS = 50_000;
 
 /** A lab in a child process, with piped stdin. */
 class TerminalLab {
@@ -21,7 +21,7 @@ class TerminalLab {
   async type(text: string, answer: RegExp): Promise<void> {
     this.#text = '';
     this.#process.stdin.write(text);
-    await vi.waitFor(() => expect(this.#text).toMatch(answer), PATIENCE_MS);
+    await vi.waitFor(() => expect(this.#text).toMatch(answer), TIMEOUT_MS);
   }
 }
 

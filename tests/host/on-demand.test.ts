@@ -7,7 +7,7 @@ import type { OpenRequest, Recording } from '../../labs/host/protocol/protocol.t
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { makeHosts, spawn } from '../kernel/bare-lab.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabHarness } from './lab-desk.ts';
 
 const preloaded = new Map(loadedModules);
 afterEach(() => {
@@ -22,24 +22,28 @@ async function open(
   lesson: Lesson,
   request: Partial<OpenRequest> = {},
   modules: ModuleTable = {},
-): Promise<LabDesk> {
-  const desk = new LabDesk({ ...parts, labs: [lesson], modules: { ...parts.modules, ...modules } });
-  await desk.open({ lesson: lesson.words.id, speed: 0, ...request });
-  return desk;
+): Promise<LabHarness> {
+  const harness = new LabHarness({
+    ...parts,
+    labs: [lesson],
+    modules: { ...parts.modules, ...modules },
+  });
+  await harness.open({ lesson: lesson.words.id, speed: 0, ...request });
+  return harness;
 }
 
-function enter(desk: LabDesk, line: string): void {
-  desk.send({ type: 'type', terminal: 'workstation', text: `${line}\r` });
+function enter(harness: LabHarness, line: string): void {
+  harness.send({ type: 'type', terminal: 'workstation', text: `${line}\r` });
 }
 
-async function recordOf(desk: LabDesk): Promise<Recording> {
-  const count = desk.all('record').length;
-  desk.send({ type: 'ask-record' });
-  return vi.waitUntil(() => desk.all('record')[count], { interval: 1, timeout: 60_000 });
+async function recordOf(harness: LabHarness): Promise<Recording> {
+  const count = harness.all('record').length;
+  harness.send({ type: 'ask-record' });
+  return vi.waitUntil(() => harness.all('record')[count], { interval: 1, timeout: 60_000 });
 }
 
 /** Plays a scenario with every module preloaded, then with none, and expects the same run. */
-async function expectSameRun(play: () => Promise<LabDesk>): Promise<void> {
+async function expectSameRun(play: () => Promise<LabHarness>): Promise<void> {
   const warm = await play();
   const expected = await recordOf(warm);
   loadedModules.clear();
@@ -78,33 +82,33 @@ describe('a missing module', () => {
 
   it('leaves the lab answering the watchdog during a slow download', async () => {
     loadedModules.delete('awk');
-    const desk = await open(quorum, { speed: 1 }, { awk: () => new Promise(() => undefined) });
-    enter(desk, AWK);
-    desk.pass(20_000);
-    desk.send({ type: 'ask-record' });
-    expect(desk.replies.at(-1)).toEqual({ type: 'loading' });
-    expect(desk.all('crash')).toEqual([]);
+    const harness = await open(quorum, { speed: 1 }, { awk: () => new Promise(() => undefined) });
+    enter(harness, AWK);
+    harness.pass(20_000);
+    harness.send({ type: 'ask-record' });
+    expect(harness.replies.at(-1)).toEqual({ type: 'loading' });
+    expect(harness.all('crash')).toEqual([]);
   });
 
   it('is reported as a network failure if the download fails', async () => {
     loadedModules.delete('awk');
-    const desk = await open(quorum, {}, { awk: () => Promise.reject(new Error('offline')) });
-    enter(desk, AWK);
-    desk.send({ type: 'skip', byUs: SECOND });
-    desk.pass(100);
-    await expect.poll(() => desk.all('crash')).toMatchObject([{ cause: 'no-network' }]);
+    const harness = await open(quorum, {}, { awk: () => Promise.reject(new Error('offline')) });
+    enter(harness, AWK);
+    harness.send({ type: 'skip', byUs: SECOND });
+    harness.pass(100);
+    await expect.poll(() => harness.all('crash')).toMatchObject([{ cause: 'no-network' }]);
   });
 });
 
 describe('loading on demand gives the same run as preloading', () => {
-  async function typeAndWait(line: string): Promise<LabDesk> {
-    const desk = await open(quorum);
-    enter(desk, line);
-    enter(desk, 'etcdctl put a b');
-    desk.send({ type: 'skip', byUs: 3 * SECOND });
-    while ((await recordOf(desk)).skipUs > 0) desk.pass(50);
-    expect(desk.output()).toMatch(/42[^]*OK/);
-    return desk;
+  async function typeAndWait(line: string): Promise<LabHarness> {
+    const harness = await open(quorum);
+    enter(harness, line);
+    enter(harness, 'etcdctl put a b');
+    harness.send({ type: 'skip', byUs: 3 * SECOND });
+    while ((await recordOf(harness)).skipUs > 0) harness.pass(50);
+    expect(harness.output()).toMatch(/42[^]*OK/);
+    return harness;
   }
 
   it.each([AWK, `sleep 1; ${AWK}`])('for %s and the input behind it', (line) =>
@@ -122,10 +126,10 @@ describe('loading on demand gives the same run as preloading', () => {
   it('when taking over from another host', async () => {
     const recording = await recordOf(await typeAndWait(AWK));
     await expectSameRun(async () => {
-      const desk = await open(quorum);
-      desk.send({ type: 'replay', recording });
-      await vi.waitUntil(() => desk.all('record')[0], { timeout: 60_000 });
-      return desk;
+      const harness = await open(quorum);
+      harness.send({ type: 'replay', recording });
+      await vi.waitUntil(() => harness.all('record')[0], { timeout: 60_000 });
+      return harness;
     });
   });
 
@@ -141,9 +145,9 @@ describe('loading on demand gives the same run as preloading', () => {
 
 it('boots a Kubernetes lab and answers kubectl get without loading any module', async () => {
   loadedModules.clear();
-  const desk = await open(findLesson('wish')!, { speed: 1 });
-  enter(desk, 'kubectl get nodes');
-  desk.pass(500);
-  expect(desk.output()).toContain('control-plane');
+  const harness = await open(findLesson('wish')!, { speed: 1 });
+  enter(harness, 'kubectl get nodes');
+  harness.pass(500);
+  expect(harness.output()).toContain('control-plane');
   expect([...loadedModules.keys()]).toEqual([]);
 });

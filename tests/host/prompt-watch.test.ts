@@ -8,14 +8,14 @@ it('types a command at a prompt, and reports when a queued one is typed', () => 
   const typed: string[] = [];
   const watch = new PromptWatch((text) => typed.push(text));
   const [first, second] = [vi.fn<() => void>(), vi.fn<() => void>()];
-  watch.hear(PROMPT);
+  watch.handleOutput(PROMPT);
   expect(watch.run('sleep 5', first)).toBe(true);
   expect(first).toHaveBeenCalledOnce();
 
   expect(watch.run('date', second)).toBe(false);
-  watch.hear(`sleep 5${ENTERED}`);
+  watch.handleOutput(`sleep 5${ENTERED}`);
   expect(second).not.toHaveBeenCalled();
-  watch.hear(PROMPT);
+  watch.handleOutput(PROMPT);
   expect(second).toHaveBeenCalledOnce();
   expect(typed.map((text) => text.slice(2))).toEqual(['sleep 5\r', 'date\r']);
 });
@@ -26,13 +26,13 @@ it.each([
 ])('types at a prompt that %s', (_, output) => {
   const typed: string[] = [];
   const watch = new PromptWatch((text) => typed.push(text));
-  watch.hear(`${PROMPT}date${ENTERED}${output}`);
+  watch.handleOutput(`${PROMPT}date${ENTERED}${output}`);
   expect(watch.run('date', () => undefined)).toBe(true);
   expect(typed.map((text) => text.slice(2))).toEqual(['date\r']);
 });
 
 it('waits at a bash continuation prompt', () => {
   const watch = new PromptWatch(() => undefined);
-  watch.hear(`${PROMPT}for n in 1 2; do${ENTERED}\x1b[?2004h> `);
+  watch.handleOutput(`${PROMPT}for n in 1 2; do${ENTERED}\x1b[?2004h> `);
   expect(watch.run('date', () => undefined)).toBe(false);
 });

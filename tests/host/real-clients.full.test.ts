@@ -8,7 +8,7 @@ import { describeApiV2 } from '../../labs/host/serve/openapi-v2.ts';
 import { decodeProtobuf, readMessage } from '../../labs/host/serve/protobuf.ts';
 import { fetchPage, ServedLab } from './served-lab.ts';
 
-const PATIENCE = { timeout: 60_000 };
+const WAIT_OPTIONS = { timeout: 60_000 };
 const PODS = '/api/v1/namespaces/default/pods';
 const PROTOBUF = {
   method: 'POST',
@@ -44,17 +44,17 @@ describe('real clients of a served lab', () => {
   const get = async (path: string) => JSON.parse((await fetchPage(admin(), path)).text);
   beforeAll(async () => {
     lab = new ServedLab('playground/stacked-1-2');
-    await vi.waitFor(() => expect(lab.isWritten).toBe(true), PATIENCE);
+    await vi.waitFor(() => expect(lab.isWritten).toBe(true), WAIT_OPTIONS);
     const spec = { containers: [{ name: 'web', image: 'nginx' }] };
     const pod = JSON.stringify({ metadata: { name: 'web' }, spec });
     await fetchPage(admin(), PODS, { method: 'POST' }, pod);
     const phase = async () => (await get(`${PODS}/web`)).status.phase;
-    await vi.waitFor(async () => expect(await phase()).toBe('Running'), PATIENCE);
+    await vi.waitFor(async () => expect(await phase()).toBe('Running'), WAIT_OPTIONS);
   }, 120_000);
   afterAll(() => lab.close());
 
   /** Sends messages over a WebSocket, and collects each channel until the server closes it. */
-  function converse(path: string, messages: readonly Buffer[]): Promise<Buffer[]> {
+  function exchangeMessages(path: string, messages: readonly Buffer[]): Promise<Buffer[]> {
     const { host, port, ...tls } = admin();
     const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
     const socket = new WebSocketClient(`wss://${host}:${port}${PODS}/web/${path}`, protocols, tls);
@@ -69,7 +69,7 @@ describe('real clients of a served lab', () => {
   async function exec(line: string, stdin: Buffer = Buffer.alloc(0)): Promise<Buffer> {
     const command = `command=sh&command=-c&command=${encodeURIComponent(line)}`;
     const messages = [Buffer.concat([Buffer.of(0), stdin]), Buffer.of(255, 0)];
-    return (await converse(`exec?stdin=true&stdout=true&${command}`, messages))[1]!;
+    return (await exchangeMessages(`exec?stdin=true&stdout=true&${command}`, messages))[1]!;
   }
 
   it('can send a volume as protobuf', async () => {
@@ -124,10 +124,10 @@ describe('real clients of a served lab', () => {
 
   it('forward a port over plain WebSocket channels', async () => {
     const request = Buffer.from('\0GET / HTTP/1.1\r\nHost: web\r\nConnection: close\r\n\r\n');
-    const [data, errors] = await converse('portforward?ports=80', [request]);
+    const [data, errors] = await exchangeMessages('portforward?ports=80', [request]);
     expect(String(data)).toMatch(/^P\0HTTP\/1.1 200 OK.*Welcome to nginx/s);
     expect(errors).toEqual(Buffer.of(80, 0));
-    const [, refusal] = await converse('portforward?ports=81', [request]);
+    const [, refusal] = await exchangeMessages('portforward?ports=81', [request]);
     expect(String(refusal)).toContain('connection refused');
   });
 });

@@ -9,7 +9,7 @@ import { makeTestFolder } from './test-folder.ts';
 
 type OnFinished = typeof onTestFinished;
 
-const PATIENCE = { timeout: 90_000, interval: 100 };
+const WAIT_OPTIONS = { timeout: 90_000, interval: 100 };
 
 /** A lab in a process of its own, with the reader's program running outside it under real Node. */
 export abstract class RealNodeLab {
@@ -65,7 +65,7 @@ export abstract class RealNodeLab {
       if (isSo()) return;
       const lab = this.screen.slice(-2_000);
       throw new Error(`Waited for ${what}.\nLab:\n${lab}\nProgram:\n${this.#programOutput}`);
-    }, PATIENCE);
+    }, WAIT_OPTIONS);
   }
 }
 

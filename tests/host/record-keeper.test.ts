@@ -12,8 +12,8 @@ import { wasRevealed } from '../../src/components/quiz/revealed-predictions.ts';
 import { readProgress } from '../../src/lab/progress.ts';
 import { parseRecord } from '../../src/lab/record-format.ts';
 import { Drafts } from '../../src/lab/files/drafts.ts';
-import { RecordKeeper } from '../../src/lab/record-keeper.ts';
-import { LabDesk } from './lab-desk.ts';
+import { RecordStore } from '../../src/lab/record-keeper.ts';
+import { LabHarness } from './lab-desk.ts';
 
 const KEY = 'quorate:record:quorum';
 
@@ -66,7 +66,7 @@ function recorded(since: number, ...record: RecordedInput[]): LabReply {
 }
 
 function open(build = 'one') {
-  const keeper = new RecordKeeper('quorum', build);
+  const keeper = new RecordStore('quorum', build);
   return { keeper, request: keeper.open() };
 }
 
@@ -78,9 +78,9 @@ describe('a lab saved in the browser', () => {
     const { keeper, request } = open();
     expect(request).toEqual({ type: 'open', lesson: 'quorum', passed: [] });
     const record = lines(150);
-    for (const [at, one] of record.entries()) keeper.hear(recorded(at, one));
-    keeper.hear(recorded(149, typed(200, 'echo 149 and more\r')));
-    keeper.hear({
+    for (const [at, one] of record.entries()) keeper.handleReply(recorded(at, one));
+    keeper.handleReply(recorded(149, typed(200, 'echo 149 and more\r')));
+    keeper.handleReply({
       type: 'clock',
       clock: { nowUs: 5_000, speed: 1, isBusy: false, isAsleep: false },
     });
@@ -98,26 +98,26 @@ describe('a lab saved in the browser', () => {
 
   it('rewrites only one chunk per keystroke, however long the record is', () => {
     const { keeper } = open();
-    keeper.hear(recorded(0, ...lines(5_000)));
+    keeper.handleReply(recorded(0, ...lines(5_000)));
     storage.written = 0;
-    keeper.hear(recorded(5_000, typed(6_000, 'l')));
-    keeper.hear(recorded(5_000, typed(6_001, 'ls')));
+    keeper.handleReply(recorded(5_000, typed(6_000, 'l')));
+    keeper.handleReply(recorded(5_000, typed(6_001, 'ls')));
     expect(storage.written).toBeLessThan(4_000);
     expect(open().request.replay?.record).toHaveLength(5_001);
   });
 
   it('warns when another build replays it, and is unchanged until the next input', () => {
-    open().keeper.hear(recorded(0, ...lines(3)));
+    open().keeper.handleReply(recorded(0, ...lines(3)));
     const before = new Map(storage.texts);
     const { keeper, request } = open('two');
     expect(request.replay?.isOfOtherBuild).toBe(true);
-    keeper.hear({ type: 'replayed', replacements: [], isUnmigrated: true });
+    keeper.handleReply({ type: 'replayed', replacements: [], isUnmigrated: true });
     expect(keeper.note.value).toContain('details may differ');
-    keeper.hear({ type: 'boot', state: 'ready' });
-    keeper.hear(recorded(0, typed(7, 'a'), typed(8, 'b'), typed(9, 'c')));
+    keeper.handleReply({ type: 'boot', state: 'ready' });
+    keeper.handleReply(recorded(0, typed(7, 'a'), typed(8, 'b'), typed(9, 'c')));
     keeper.leave();
     expect(storage.texts).toEqual(before);
-    keeper.hear(recorded(3, typed(10, 'd')));
+    keeper.handleReply(recorded(3, typed(10, 'd')));
     expect(open('two').request.replay).toMatchObject({
       isOfOtherBuild: false,
       record: [{ atUs: 7 }, {}, {}, {}],
@@ -126,7 +126,7 @@ describe('a lab saved in the browser', () => {
 
   it('drops the input that crashed the lab, and names it', () => {
     const { keeper } = open();
-    keeper.hear(recorded(0, typed(1, 'a\r'), typed(2, 'kubectl apply -f x\r')));
+    keeper.handleReply(recorded(0, typed(1, 'a\r'), typed(2, 'kubectl apply -f x\r')));
     keeper.cutLast();
     const { keeper: next, request } = open();
     expect(request.replay).toMatchObject({ record: [{ atUs: 1 }], endUs: 2 });
@@ -134,10 +134,10 @@ describe('a lab saved in the browser', () => {
   });
 
   it('stops before an input that crashed the replay, but keeps the rest stored', () => {
-    open().keeper.hear(recorded(0, ...lines(9)));
+    open().keeper.handleReply(recorded(0, ...lines(9)));
     const before = new Map(storage.texts);
     const { keeper } = open();
-    keeper.hear({ type: 'replaying', inputs: 4, nowUs: 4, endUs: 9 });
+    keeper.handleReply({ type: 'replaying', inputs: 4, nowUs: 4, endUs: 9 });
     keeper.cutLast();
     expect(keeper.open().replay?.record).toHaveLength(3);
     expect(keeper.note.value).toContain('`echo 3`');
@@ -148,7 +148,7 @@ describe('a lab saved in the browser', () => {
     storage.setItem('quorate:progress:1:quorum', '["a"]');
     const { keeper, request } = open();
     expect(request.passed).toEqual(['a']);
-    keeper.hear(recorded(0, ...lines(100)));
+    keeper.handleReply(recorded(0, ...lines(100)));
     keeper.startOver();
     for (const { request: again } of [open(), { request: keeper.open() }]) {
       expect(again).toMatchObject({ passed: [] });
@@ -159,10 +159,10 @@ describe('a lab saved in the browser', () => {
   });
 
   it('belongs to the first tab that writes, and warns in the other', () => {
-    open().keeper.hear(recorded(0, typed(1, 'a\r')));
+    open().keeper.handleReply(recorded(0, typed(1, 'a\r')));
     const [one, two] = [open().keeper, open().keeper];
-    two.hear(recorded(1, typed(2, 'two\r')));
-    one.hear(recorded(1, typed(3, 'one\r')));
+    two.handleReply(recorded(1, typed(2, 'two\r')));
+    one.handleReply(recorded(1, typed(3, 'one\r')));
     expect(one.note.value).toContain('another tab');
     expect(one.note.value).toContain('what you type here won’t be kept');
     expect(two.note.value).toBe('');
@@ -171,9 +171,9 @@ describe('a lab saved in the browser', () => {
 
   it('stops saving with a message when storage is full, and still opens', () => {
     const { keeper } = open();
-    keeper.hear(recorded(0, ...lines(60)));
+    keeper.handleReply(recorded(0, ...lines(60)));
     storage.room = 1 + [...storage.texts.values()].join('').length;
-    for (const at of [60, 61, 62]) keeper.hear(recorded(at, typed(100 + at, 'more\r')));
+    for (const at of [60, 61, 62]) keeper.handleReply(recorded(at, typed(100 + at, 'more\r')));
     expect(keeper.note.value).toContain('storage is full');
     storage.room = Number.MAX_SAFE_INTEGER;
     expect(open().request.replay?.record).toHaveLength(60);
@@ -181,9 +181,12 @@ describe('a lab saved in the browser', () => {
 
   it('stops saving at the limit of 10,000 inputs', () => {
     const { keeper } = open();
-    keeper.hear(recorded(0, ...lines(10_000)));
+    keeper.handleReply(recorded(0, ...lines(10_000)));
     expect(keeper.note.value).toContain('limit of 10,000 saved inputs at 00:00.0');
-    keeper.hear({ type: 'clock', clock: { nowUs: 1e9, speed: 1, isBusy: false, isAsleep: false } });
+    keeper.handleReply({
+      type: 'clock',
+      clock: { nowUs: 1e9, speed: 1, isBusy: false, isAsleep: false },
+    });
     keeper.leave();
     expect(open().request.replay).toMatchObject({ endUs: 10_000 });
     keeper.cutLast();
@@ -203,10 +206,10 @@ const samples = readdirSync('tests/host/stored');
 describe('the storage format', () => {
   it('restores completed steps from progress that has no record', async () => {
     restore('progress-1.json');
-    const desk = new LabDesk();
-    await desk.open(open().request);
-    desk.pass(500);
-    const states = desk
+    const harness = new LabHarness();
+    await harness.open(open().request);
+    harness.pass(500);
+    const states = harness
       .all('steps')
       .at(-1)!
       .steps.map(({ state }) => state);
@@ -216,11 +219,11 @@ describe('the storage format', () => {
   it.each(samples.filter((file) => file.startsWith('record')))('%s still opens', async (file) => {
     restore(file);
     const { request } = open();
-    const desk = new LabDesk();
-    await desk.open(request);
-    desk.pass(2_000);
-    expect(desk.output()).toContain('kept since this release');
-    expect(desk.all('steps').at(-1)?.steps[0]?.state).toBe('passed');
+    const harness = new LabHarness();
+    await harness.open(request);
+    harness.pass(2_000);
+    expect(harness.output()).toContain('kept since this release');
+    expect(harness.all('steps').at(-1)?.steps[0]?.state).toBe('passed');
   });
 
   it('restores unsaved edits', () => {
@@ -252,7 +255,7 @@ describe('the storage format', () => {
   });
 
   it('opens a fresh lab with a message if damaged or newer, and keeps the data', () => {
-    open().keeper.hear(recorded(0, ...lines(130)));
+    open().keeper.handleReply(recorded(0, ...lines(130)));
     const whole = new Map(storage.texts);
     const keys = [...whole.keys()];
     const damage = fc.record({
@@ -275,11 +278,11 @@ describe('the storage format', () => {
         expect(keeper.note.value).toMatch(
           /^(This lab’s saved data|This lab was saved by a newer).*Start over/,
         );
-        keeper.hear(recorded(0, typed(1, 'a\r')));
+        keeper.handleReply(recorded(0, typed(1, 'a\r')));
         keeper.leave();
         expect(storage.texts).toEqual(damaged);
         keeper.startOver();
-        keeper.hear(recorded(0, typed(1, 'a\r')));
+        keeper.handleReply(recorded(0, typed(1, 'a\r')));
         expect(open().request.replay?.record).toHaveLength(1);
       }),
     );

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, test, vi } from 'vitest';
 import type { LabReply, Recording } from '../../labs/host/protocol/protocol.ts';
 import { Relay } from '../../src/lab/relay.ts';
-import { Keeper } from '../../src/lab/webcontainer/keeper.ts';
+import { RecordingMirror } from '../../src/lab/webcontainer/keeper.ts';
 import { moveLab, reviveLab } from '../../src/lab/webcontainer/move.ts';
 import { ServerHost } from './server-host.ts';
 
@@ -174,7 +174,7 @@ describe('a lab behind a relay', () => {
 
 test('a lab restored after a crash has its latest terminal size', async () => {
   page = await new Page().open();
-  const keeper = new Keeper(page.relay, await page.relay.record(0), () => undefined);
+  const keeper = new RecordingMirror(page.relay, await page.relay.record(0), () => undefined);
   page.connection.send({ type: 'resize', terminal: 'workstation', columns: 97, rows: 21 });
   page.relay.onCrash = () => true;
   page.here.crash();
@@ -190,7 +190,7 @@ test('a lab restored after a crash has its latest terminal size', async () => {
 describe('the crash-recovery record', () => {
   it('tracks requests since the last record, and resets with the lab', async () => {
     page = await new Page().open();
-    const keeper = new Keeper(page.relay, await page.relay.record(0), () => undefined);
+    const keeper = new RecordingMirror(page.relay, await page.relay.record(0), () => undefined);
     const known = keeper.recording!.record.length;
     page.connection.send(type('echo o'));
     expect(keeper.recent).toEqual([type('echo o')]);
@@ -204,7 +204,7 @@ describe('the crash-recovery record', () => {
 
   it('lets a command finish before replaying a later Solve', async () => {
     page = await new Page().open();
-    const keeper = new Keeper(page.relay, await page.relay.record(0), () => undefined);
+    const keeper = new RecordingMirror(page.relay, await page.relay.record(0), () => undefined);
     await page.run('etcdctl put course kept');
     page.connection.send({ type: 'solve', step: 'leader' });
     await vi.waitFor(() => expect(page.relay.passed).toContain('leader'));
@@ -220,10 +220,10 @@ describe('the crash-recovery record', () => {
     page = await new Page().open();
     const onSilent = vi.fn();
     const recording: Recording = await page.relay.record(0);
-    const keeper = new Keeper(page.relay, recording, onSilent);
+    const keeper = new RecordingMirror(page.relay, recording, onSilent);
     vi.useFakeTimers();
     try {
-      const silent = new Keeper(new Relay(page.there.host), recording, onSilent);
+      const silent = new RecordingMirror(new Relay(page.there.host), recording, onSilent);
       await vi.advanceTimersByTimeAsync(9_000);
       expect(onSilent).not.toHaveBeenCalled();
       await vi.advanceTimersByTimeAsync(3_000);

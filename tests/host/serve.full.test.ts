@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { checkPlace } from '../../labs/host/serve/index.ts';
+import { checkKubeconfigPath } from '../../labs/host/serve/index.ts';
 import { describeApi } from '../../labs/host/serve/openapi.ts';
 import { decodeProtobuf } from '../../labs/host/serve/protobuf.ts';
 import { SpdySession } from '../../labs/host/serve/spdy.ts';
 import { fetchPage, listen, ServedLab } from './served-lab.ts';
 
-const PATIENCE = { timeout: 60_000 };
+const WAIT_OPTIONS = { timeout: 60_000 };
 const pods = '/api/v1/namespaces/default/pods';
 
 /** What `kubectl create deployment shop --image=nginx --replicas=2 --port=80` sends. */
@@ -30,7 +30,7 @@ describe('a lab whose API is served', () => {
   let lab: ServedLab;
   beforeAll(async () => {
     lab = new ServedLab('stacked');
-    await vi.waitFor(() => expect(lab.isWritten).toBe(true), PATIENCE);
+    await vi.waitFor(() => expect(lab.isWritten).toBe(true), WAIT_OPTIONS);
   }, 60_000);
   afterAll(() => lab.close());
 
@@ -59,9 +59,9 @@ describe('a lab whose API is served', () => {
   it('runs commands in containers', async () => {
     const admin = lab.accessTo('kubernetes', 'kubernetes-admin');
     const exec = `${pods}/web-1/exec?command=echo&command=%C3%BC&stdout=true`;
-    const said = await listen(admin, exec);
-    expect(said.get(1)).toBe('ü\n');
-    expect(JSON.parse(said.get(3)!)).toMatchObject({ status: 'Success' });
+    const printed = await listen(admin, exec);
+    expect(printed.get(1)).toBe('ü\n');
+    expect(JSON.parse(printed.get(3)!)).toMatchObject({ status: 'Success' });
     await expect(listen(admin, `${pods}/frob/exec?command=ls&stdout=true`)).rejects.toThrow('404');
   });
 
@@ -71,17 +71,17 @@ describe('a lab whose API is served', () => {
     lab.ask({ type: 'fault', fault: { kind: 'stop', machine: 'cp-1', unit } });
     await vi.waitFor(
       () => expect(fetchPage(first, '/livez')).rejects.toThrow('ECONNREFUSED'),
-      PATIENCE,
+      WAIT_OPTIONS,
     );
     lab.ask({ type: 'fault', fault: { kind: 'power-off', machine: 'cp-2' } });
     await vi.waitFor(
       () => expect(fetchPage(second, '/livez', { timeout: 300 })).rejects.toThrow('timed out'),
-      PATIENCE,
+      WAIT_OPTIONS,
     );
     lab.ask({ type: 'fault', fault: { kind: 'start', machine: 'cp-1', unit } });
     await vi.waitFor(
       () => expect(fetchPage(first, '/livez')).resolves.toMatchObject({ status: 200 }),
-      PATIENCE,
+      WAIT_OPTIONS,
     );
   });
 
@@ -95,7 +95,7 @@ describe('a lab whose API is served', () => {
 
   it('removes its kubeconfig and closes its ports on exit', async () => {
     const access = lab.accessTo('kubernetes');
-    expect(checkPlace(lab.file)).toContain('already exists');
+    expect(checkKubeconfigPath(lab.file)).toContain('already exists');
     lab.close();
     expect(lab.isWritten).toBe(false);
     await expect(fetchPage(access, '/')).rejects.toThrow('ECONNREFUSED');

@@ -105,7 +105,7 @@ export function fetchPage(
 }
 
 /** A WebSocket close frame with code 1000. */
-const GOODBYE = Buffer.from([0x88, 2, 3, 0xe8]);
+const CLOSE_FRAME = Buffer.from([0x88, 2, 3, 0xe8]);
 
 /** Opens a WebSocket and collects each channel's output until the server closes it. */
 export function listen(access: Access, path: string): Promise<Map<number, string>> {
@@ -124,7 +124,7 @@ export function listen(access: Access, path: string): Promise<Map<number, string
       let bytes = head;
       socket.on('data', (piece: Buffer) => {
         bytes = Buffer.concat([bytes, piece]);
-        if (!bytes.subarray(-GOODBYE.length).equals(GOODBYE)) return;
+        if (!bytes.subarray(-CLOSE_FRAME.length).equals(CLOSE_FRAME)) return;
         socket.end();
         resolve(readMessages(bytes));
       });
@@ -135,7 +135,7 @@ export function listen(access: Access, path: string): Promise<Map<number, string
 
 /** Parses a server's WebSocket frames (RFC 6455, up to 64 kB each) into text per channel. */
 function readMessages(bytes: Buffer): Map<number, string> {
-  const said = new Map<number, string>();
+  const printed = new Map<number, string>();
   for (let at = 0; at < bytes.length;) {
     const isLong = bytes[at + 1] === 126;
     const length = isLong ? bytes.readUInt16BE(at + 2) : bytes[at + 1]!;
@@ -144,7 +144,7 @@ function readMessages(bytes: Buffer): Map<number, string> {
     at = start + length;
     if (!isMessage) continue;
     const channel = bytes[start]!;
-    said.set(channel, (said.get(channel) ?? '') + bytes.toString('utf8', start + 1, at));
+    printed.set(channel, (printed.get(channel) ?? '') + bytes.toString('utf8', start + 1, at));
   }
-  return said;
+  return printed;
 }

@@ -17,9 +17,9 @@ export class ServerHost {
     this.#receive = receive;
     const later = (run: () => void, ms: number): void => void setTimeout(run, ms);
     const pass = (reply: LabReply): void => {
-      const spoilt = isOpen ? this.spoil(structuredClone(reply)) : undefined;
+      const tampered = isOpen ? this.spoil(structuredClone(reply)) : undefined;
       // Deliver asynchronously, like a real transport.
-      if (spoilt) setTimeout(() => isOpen && receive(spoilt));
+      if (tampered) setTimeout(() => isOpen && receive(tampered));
     };
     const server = new LabServer({ now: () => performance.now(), later }, pass, parts);
     return {

@@ -6,14 +6,14 @@ import { isPending } from '../../src/components/quiz/pending-predictions.ts';
 import { wasRevealed } from '../../src/components/quiz/revealed-predictions.ts';
 import { readHelp } from '../../src/incidents/attempts.ts';
 import { readResults } from '../../src/incidents/results.ts';
-import { Ways } from '../../src/lab/back-in-time/ways.ts';
+import { Branches } from '../../src/lab/back-in-time/ways.ts';
 import { Drafts } from '../../src/lab/files/drafts.ts';
 import { readProgress } from '../../src/lab/progress.ts';
-import { RecordKeeper } from '../../src/lab/record-keeper.ts';
+import { RecordStore } from '../../src/lab/record-keeper.ts';
 import { readProgressFile } from '../../src/progress/progress-file.ts';
 import { exportProgress, importProgress } from '../../src/progress/progress-store.ts';
 import { Storage } from '../back-in-time/storage.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabHarness } from './lab-desk.ts';
 
 const FOLDER = 'tests/host/stored/b6f1e498';
 const EXPORT = 'progress-file-1.json';
@@ -31,12 +31,12 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllGlobals());
 
-async function replay(keeper: RecordKeeper): Promise<LabDesk> {
-  const desk = new LabDesk();
-  await desk.open(keeper.open());
-  desk.pass(2_000);
-  expect(desk.all('replayed').map(({ divergence }) => divergence)).toEqual([undefined]);
-  return desk;
+async function replay(keeper: RecordStore): Promise<LabHarness> {
+  const harness = new LabHarness();
+  await harness.open(keeper.open());
+  harness.pass(2_000);
+  expect(harness.all('replayed').map(({ divergence }) => divergence)).toEqual([undefined]);
+  return harness;
 }
 
 it('has the steps, answers and predictions', () => {
@@ -62,22 +62,22 @@ it('has the unsaved edit', () => {
 });
 
 it('replays the lab with its saved file', async () => {
-  const desk = await replay(new RecordKeeper('quorum', 'later'));
-  expect(desk.output()).toMatch(/saved text\s+branch\s+current/);
+  const harness = await replay(new RecordStore('quorum', 'later'));
+  expect(harness.output()).toMatch(/saved text\s+branch\s+current/);
 });
 
 it('replays the run that a rewind left behind', async () => {
-  const keeper = new RecordKeeper('quorum', 'later');
-  keeper.adopt(new Ways('quorum').all.value[0]!);
-  const desk = await replay(keeper);
-  desk.send({ type: 'type', terminal: 'workstation', text: 'etcdctl get branch\r' });
-  desk.pass(2_000);
-  expect(desk.output()).toMatch(/branch\r\nabandoned/);
+  const keeper = new RecordStore('quorum', 'later');
+  keeper.adopt(new Branches('quorum').all.value[0]!);
+  const harness = await replay(keeper);
+  harness.send({ type: 'type', terminal: 'workstation', text: 'etcdctl get branch\r' });
+  harness.pass(2_000);
+  expect(harness.output()).toMatch(/branch\r\nabandoned/);
 });
 
 it('replays the incident up to its passed check', async () => {
-  const desk = await replay(new RecordKeeper('incident/node-not-ready/1aaaaa', 'later'));
-  expect(desk.all('incident-status').at(-1)?.status.check.state).toBe('passed');
+  const harness = await replay(new RecordStore('incident/node-not-ready/1aaaaa', 'later'));
+  expect(harness.all('incident-status').at(-1)?.status.check.state).toBe('passed');
 });
 
 it('imports the exported file as the same progress', async () => {

@@ -1,8 +1,8 @@
 import type { CommandTrace } from '../../labs/host/protocol/protocol.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabHarness } from './lab-desk.ts';
 
 /** A lab that is traced through the same protocol as on the page. */
-export class TracedLab extends LabDesk {
+export class TracedLab extends LabHarness {
   get latest(): CommandTrace | undefined {
     return this.all('trace').at(-1)?.trace;
   }

@@ -1,19 +1,19 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { WireRow } from '../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../../src/lab/lab-session.ts';
-import { WireFeed } from '../../src/lab/wire-feed.ts';
+import { RequestFeed } from '../../src/lab/wire-feed.ts';
 
 afterEach(() => vi.useRealTimers());
 
 test('a backlog of replies updates the request list once', () => {
   vi.useFakeTimers();
   const onWire: LabSession['onWire'] = new Set();
-  const feed = new WireFeed({ onWire } as LabSession);
+  const feed = new RequestFeed({ onWire } as LabSession);
   const updates: number[][] = [];
   feed.rows.subscribe((rows) => updates.push(rows.map(({ id }) => id)));
   for (const id of [1, 2, 3]) {
     const rows = [{ id, inputs: [] } as Partial<WireRow> as WireRow];
-    for (const hear of onWire) hear({ type: 'wire', rows, inputs: [] });
+    for (const onReply of onWire) onReply({ type: 'wire', rows, inputs: [] });
   }
   vi.runAllTimers();
   expect(updates).toEqual([[], [1, 2, 3]]);

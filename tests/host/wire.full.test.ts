@@ -1,7 +1,7 @@
 /* The request log: the messages between cluster components, as the reader sees them. */
 import { beforeAll, expect, test } from 'vitest';
 import type { LabRequest, WireRow } from '../../labs/host/protocol/protocol.ts';
-import { LabDesk } from './lab-desk.ts';
+import { LabHarness } from './lab-desk.ts';
 
 const create = 'kubectl create deployment web --image=nginx';
 
@@ -9,36 +9,36 @@ const create = 'kubectl create deployment web --image=nginx';
 beforeAll(() => import('../../labs/host/reporter/wire-report.ts'));
 const loaded = () => new Promise((resolve) => setTimeout(resolve, 5));
 
-async function open(lesson: string, ...requests: LabRequest[]): Promise<LabDesk> {
-  const desk = new LabDesk();
-  await desk.open({ lesson });
-  for (const request of requests) desk.send(request);
+async function open(lesson: string, ...requests: LabRequest[]): Promise<LabHarness> {
+  const harness = new LabHarness();
+  await harness.open({ lesson });
+  for (const request of requests) harness.send(request);
   await loaded();
-  desk.pass(1_000);
-  return desk;
+  harness.pass(1_000);
+  return harness;
 }
 
-function run(desk: LabDesk, line: string, ms = 6_000): void {
-  desk.send({ type: 'type', terminal: 'workstation', text: `${line}\r` });
-  desk.pass(ms);
+function run(harness: LabHarness, line: string, ms = 6_000): void {
+  harness.send({ type: 'type', terminal: 'workstation', text: `${line}\r` });
+  harness.pass(ms);
 }
 
 /** The latest state of each row. */
-function rowsOf(desk: LabDesk): WireRow[] {
+function rowsOf(harness: LabHarness): WireRow[] {
   const rows = new Map<number, WireRow>();
-  for (const reply of desk.all('wire')) for (const row of reply.rows) rows.set(row.id, row);
+  for (const reply of harness.all('wire')) for (const row of reply.rows) rows.set(row.id, row);
   return [...rows.values()];
 }
 
 test('the request log shows what a command caused, without changing the trace', async () => {
-  const desk = await open('wish', { type: 'wire', look: 'shown', hasRaft: false });
-  run(desk, create);
-  const rows = rowsOf(desk);
+  const harness = await open('wish', { type: 'wire', look: 'shown', hasRaft: false });
+  run(harness, create);
+  const rows = rowsOf(harness);
   const caused = rows.filter(({ inputs }) => inputs.includes(1));
-  const sayings = caused.map(({ from, path, status, verb }) => {
+  const summaries = caused.map(({ from, path, status, verb }) => {
     return `${from.who} ${verb} ${path.replace(/\?.*|web-\w+-\w+/g, '')} ${status}`;
   });
-  for (const saying of [
+  for (const summary of [
     'kubectl POST /apis/apps/v1/namespaces/default/deployments 201',
     'haproxy POST /apis/apps/v1/namespaces/default/deployments 201',
     'kube-apiserver Txn /registry/deployments/default/web OK',
@@ -46,25 +46,25 @@ test('the request log shows what a command caused, without changing the trace', 
     'kube-scheduler POST /api/v1/namespaces/default/pods//binding 201',
     'kubelet PATCH /api/v1/namespaces/default/pods//status 200',
   ]) {
-    expect(sayings).toContain(saying);
+    expect(summaries).toContain(summary);
   }
   const isLease = ({ path }: WireRow): boolean => path.includes('/leases/kube-');
   expect(rows.some(isLease)).toBe(true);
   expect(caused.some(isLease)).toBe(false);
 
-  desk.send({ type: 'ask-body', row: caused[0]!.id });
+  harness.send({ type: 'ask-body', row: caused[0]!.id });
   await loaded();
-  expect(desk.all('body')[0]?.body?.asked).toContain('"image":"nginx"');
+  expect(harness.all('body')[0]?.body?.asked).toContain('"image":"nginx"');
 
-  const blind = await open('wish');
-  run(blind, create);
-  expect(desk.recording().traceHash).toBe(blind.recording().traceHash);
+  const unobserved = await open('wish');
+  run(unobserved, create);
+  expect(harness.recording().traceHash).toBe(unobserved.recording().traceHash);
 
   // A log that is opened afterwards shows the same requests.
-  blind.send({ type: 'wire', look: 'shown', hasRaft: false });
+  unobserved.send({ type: 'wire', look: 'shown', hasRaft: false });
   await loaded();
-  blind.pass(1_000);
-  const told = ({ atUs, path, status, tookUs }: WireRow) => ({ atUs, path, status, tookUs });
+  unobserved.pass(1_000);
+  const summarize = ({ atUs, path, status, tookUs }: WireRow) => ({ atUs, path, status, tookUs });
   const post = ({ from, verb }: WireRow): boolean => from.who === 'kubectl' && verb === 'POST';
-  expect(rowsOf(blind).filter(post).map(told)).toEqual(rows.filter(post).map(told));
+  expect(rowsOf(unobserved).filter(post).map(summarize)).toEqual(rows.filter(post).map(summarize));
 });

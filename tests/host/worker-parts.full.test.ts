@@ -44,11 +44,11 @@ describe("a worker's first download", () => {
     for (const pattern of onDemand) {
       expect(sources.filter((source) => pattern.test(source))).toEqual([]);
     }
-    const brought = lessons
+    const bundled = lessons
       .map(({ words }) => words.id)
       .filter((id) => sources.includes(`labs/lessons/${id}/lesson.ts`));
     const expected = worker === 'etcd-worker' ? etcdLessons.map(({ words }) => words.id) : [];
-    expect(brought, 'An etcd lesson needs an etcd-worker.ts, like quorum').toEqual(expected);
+    expect(bundled, 'An etcd lesson needs an etcd-worker.ts, like quorum').toEqual(expected);
   });
 
   it("can leave lessons out, because each one's id names its folder", async () => {

@@ -23,8 +23,8 @@ test.each([
   type(`kubectl create configmap ${image} --from-literal=default.conf=wrong`);
   const volumes = [{ name: 'v', configMap: { name: image } }];
   run(image, { image, volumeMounts: [{ name: 'v', mountPath }] }, { volumes });
-  const said = /not part of this lab: \S+default.conf has no effect/;
-  expect(type(`sleep 6; kubectl logs ${image}`)).toMatch(said);
+  const expected = /not part of this lab: \S+default.conf has no effect/;
+  expect(type(`sleep 6; kubectl logs ${image}`)).toMatch(expected);
   expect(type(`kubectl exec ${image} -- ${image} -t`)).toMatch(/this lab.*exit code 1/s);
   expect(type(`kubectl exec ${image} -- ${image} -v`)).toContain('version: ');
 });

@@ -11,10 +11,10 @@ test.each([
   ['busybox:1.28', 'nslookup kubernetes.default', /Address 1: 10\.96\.0\.1 kubernetes\.default\./],
   ['busybox:1.28.4', 'nslookup nope', /Address 1: \S+ kube-dns.*can't resolve 'nope'/s],
   ['busybox', 'netstat -tln', /netstat: not part of this lab/],
-])('%s runs %s', (image, line, said) => {
+])('%s runs %s', (image, line, expected) => {
   const name = image.replace(/\W/g, '-');
   run(name, { image, command: line.split(' ') }, { restartPolicy: 'Never' });
-  expect(type(`sleep 16; kubectl logs ${name}`)).toMatch(said);
+  expect(type(`sleep 16; kubectl logs ${name}`)).toMatch(expected);
 });
 
 test('pulling an unknown tag explains that the lab has no registry', () => {

@@ -1,6 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { ConnectionEnd } from '../../labs/host/protocol/protocol.ts';
-import { manifestPath, shelvedPath, staticPodNames } from '../../labs/topology/static-pods.ts';
+import {
+  manifestPath,
+  disabledManifestPath,
+  staticPodNames,
+} from '../../labs/topology/static-pods.ts';
 import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
 import { openObservedLab, type ObservedLab } from './observed-lab.ts';
 
@@ -17,7 +21,7 @@ function commandsOf(name: string): Record<string, string> {
 }
 
 test.each([...staticPodNames])('the command that stops %s matches its fault', (pod) => {
-  const folder = shelvedPath(pod).replace(/[^/]+$/, '');
+  const folder = disabledManifestPath(pod).replace(/[^/]+$/, '');
   expect(commandsOf(pod)[`Stop ${pod}`]).toBe(`ssh cp-1 mv ${manifestPath(pod)} ${folder}`);
 });
 

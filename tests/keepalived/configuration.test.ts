@@ -82,8 +82,8 @@ function run(text: string, argv: readonly string[]) {
   });
   kernel.run(SECOND);
   expect(kernel.panics).toEqual([]);
-  const said = stderr.text.split('\n').slice(0, -1);
-  return { code: process.exit?.code, stdout: stdout.text, stderr: said };
+  const output = stderr.text.split('\n').slice(0, -1);
+  return { code: process.exit?.code, stdout: stdout.text, stderr: output };
 }
 
 /**
@@ -106,16 +106,16 @@ test.each(recorded.map((it) => ({ ...it, what: it.changes.map(([, to]) => to).jo
 );
 
 test('reports a missing file and bad options, and prints its version', () => {
-  const said = (...argv: string[]) => {
+  const output = (...argv: string[]) => {
     const { code, stderr } = run(good, argv);
     return [code, ...stderr];
   };
-  expect(said('--config-test', '--use-file=nope.conf')).toEqual([
+  expect(output('--config-test', '--use-file=nope.conf')).toEqual([
     0,
     "Config files missing 'nope.conf'.",
   ]);
-  expect(said('--bogus')).toEqual([1, 'Unknown option --bogus']);
-  expect(said('-Z')).toEqual([1, 'Unknown option -Z']);
-  expect(said('-f')).toEqual([1, 'Missing parameter for option -f']);
-  expect(said('-v').slice(0, 2)).toEqual([0, 'Keepalived v2.2.7 (01/16,2022)']);
+  expect(output('--bogus')).toEqual([1, 'Unknown option --bogus']);
+  expect(output('-Z')).toEqual([1, 'Unknown option -Z']);
+  expect(output('-f')).toEqual([1, 'Missing parameter for option -f']);
+  expect(output('-v').slice(0, 2)).toEqual([0, 'Keepalived v2.2.7 (01/16,2022)']);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { journal, makeTwo, viewOf, type Lab } from './two-balancers.ts';
+import { journal, makeBalancerPair, viewOf, type Lab } from './two-balancers.ts';
 
 /** VRRP's Master_Down_Interval: three advert intervals of one second, plus the skew. */
 const downSeconds = (priority: number): number => 3 + (256 - priority) / 256;
 
 /** Waits until the first load balancer holds the VIP and has sent a few adverts. */
-function settled(...settings: Parameters<typeof makeTwo>): Lab {
-  const lab = makeTwo(...settings);
+function settled(...settings: Parameters<typeof makeBalancerPair>): Lab {
+  const lab = makeBalancerPair(...settings);
   lab.until(lab.one);
   lab.run(5.2);
   return lab;
@@ -20,13 +20,13 @@ function newLines({ one, two }: Lab, act: () => void): [string[], string[]] {
 }
 
 /** Partitions or reconnects the two load balancers, in both directions. */
-function setCable({ network, one, two }: Lab, change: { readonly isCut: boolean }): void {
+function setPartition({ network, one, two }: Lab, change: { readonly isCut: boolean }): void {
   network.setLink(one, two, change);
   network.setLink(two, one, change);
 }
 
 test('both start as BACKUP, and the one with the higher priority takes the VIP', () => {
-  const lab = makeTwo();
+  const lab = makeBalancerPair();
   expect(lab.ask()).toBe('ETIMEDOUT');
   expect(lab.until(lab.one) + 0.61).toBeCloseTo(downSeconds(101), 1);
   lab.run(10);
@@ -115,7 +115,7 @@ test('the VIP moves away when HAProxy stops, and back when it starts', () => {
 });
 
 test('a failed first check counts immediately, and a higher priority fails over sooner', () => {
-  const lab = makeTwo({}, { scriptMore: 'weight 100' });
+  const lab = makeBalancerPair({}, { scriptMore: 'weight 100' });
   lab.two.systemd.request('stop', 'haproxy.service');
   lab.two.systemd.request('restart', 'keepalived.service');
   lab.until(lab.one);
@@ -190,12 +190,12 @@ test.each([
 test('in a split brain both hold the VIP, and clients follow the latest announcement', () => {
   const lab = settled();
   expect(lab.ask()).toBe('lb-1');
-  setCable(lab, { isCut: true });
+  setPartition(lab, { isCut: true });
   const [kept, taken] = newLines(lab, () => lab.until(lab.two));
   expect([kept, taken]).toEqual([[], ['(VI_1) Entering MASTER STATE']]);
   lab.run(30);
   expect([lab.holders(), lab.ask()]).toEqual([['lb-1', 'lb-2'], 'lb-2']);
-  setCable(lab, { isCut: false });
+  setPartition(lab, { isCut: false });
   const [winner, loser] = newLines(lab, () => lab.run(3));
   expect(lab.holders()).toEqual(['lb-1']);
   expect(lab.ask()).toBe('lb-1');

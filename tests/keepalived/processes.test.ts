@@ -1,11 +1,18 @@
 import { expect, test } from 'vitest';
 import type { Machine } from '../../labs/cluster/machine/index.ts';
-import { configuration, journal, makeTwo, VIP, viewOf, type Lab } from './two-balancers.ts';
+import {
+  configuration,
+  journal,
+  makeBalancerPair,
+  VIP,
+  viewOf,
+  type Lab,
+} from './two-balancers.ts';
 
 const FILE = '/etc/keepalived/keepalived.conf';
 
-function settled(...settings: Parameters<typeof makeTwo>): Lab {
-  const lab = makeTwo(...settings);
+function settled(...settings: Parameters<typeof makeBalancerPair>): Lab {
+  const lab = makeBalancerPair(...settings);
   lab.until(lab.one);
   lab.run(5.2);
   return lab;
@@ -135,7 +142,7 @@ test('a fatal configuration error stops keepalived, and the VIP fails over', () 
 });
 
 test('non-fatal configuration errors are logged, and keepalived still runs', () => {
-  const lab = makeTwo({ priority: 300, scriptMore: 'timeout 3s' });
+  const lab = makeBalancerPair({ priority: 300, scriptMore: 'timeout 3s' });
   lab.until(lab.one);
   expect(journal(lab.one).slice(0, 3)).toEqual([
     `(${FILE}: Line 13) WARNING - invalid number '3s'`,
@@ -160,7 +167,7 @@ test('keepalived exits if its configuration file is missing', () => {
 });
 
 test('a mismatched password, IP list, interval or version causes a split brain', () => {
-  for (const [from, to, said] of [
+  for (const [from, to, logged] of [
     ['auth_pass 42', 'auth_pass 43', 'received an invalid passwd!'],
     [VIP, `${VIP} \n 10.0.0.101`, 'received an unexpected ip number count 1, expected 2!'],
     ['priority', 'advert_int 2\n priority', "mismatch mine=2 sec rcv'd=1 sec"],
@@ -170,7 +177,7 @@ test('a mismatched password, IP list, interval or version causes a split brain',
     lab.two.files.write(FILE, configuration(2).replace(from, to));
     lab.two.systemd.request('restart', 'keepalived.service');
     lab.run(10);
-    expect(journal(lab.two).filter((line) => line.endsWith(said)).length).toBeGreaterThan(2);
+    expect(journal(lab.two).filter((line) => line.endsWith(logged)).length).toBeGreaterThan(2);
     expect(lab.holders()).toEqual(['lb-1', 'lb-2']);
   }
 });

@@ -84,7 +84,7 @@ vrrp_instance VI_1 {
 }
 
 /** Two load balancers that share a VIP in front of one server, and a client. */
-export function makeTwo(first: Settings = {}, second: Settings = {}) {
+export function makeBalancerPair(first: Settings = {}, second: Settings = {}) {
   const kernel = new Kernel('keepalived');
   const make = (name: string, address: string, files = {}): Machine => {
     const programs = new Map([
@@ -145,7 +145,7 @@ export function makeTwo(first: Settings = {}, second: Settings = {}) {
   };
 }
 
-export type Lab = ReturnType<typeof makeTwo>;
+export type Lab = ReturnType<typeof makeBalancerPair>;
 
 function holds(machine: Machine): boolean {
   return machine.netns.movableAddresses.has(VIP);

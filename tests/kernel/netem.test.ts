@@ -10,7 +10,7 @@ import {
 import { makeHosts, spawn } from './bare-lab.ts';
 
 /** Sends 200 packets from the host with netem (to it if `isBack`), and returns their latencies. */
-function flightsOf(netem: { delayUs: number; jitterUs: number; loss: number }, isBack = false) {
+function latenciesOf(netem: { delayUs: number; jitterUs: number; loss: number }, isBack = false) {
   const { kernel, hosts } = makeHosts(2);
   const [from, to] = isBack ? [hosts[1], hosts[0]] : hosts;
   hosts[0].netem = netem;
@@ -29,13 +29,13 @@ const none = { delayUs: 0, jitterUs: 0, loss: 0 };
 
 test('delay applies to outgoing packets only', () => {
   const delay = { ...none, delayUs: 100 * MILLISECOND };
-  expect(Math.min(...flightsOf(delay))).toBeGreaterThanOrEqual(100 * MILLISECOND + LAN.latencyUs);
-  expect(Math.max(...flightsOf(delay))).toBeLessThan(101 * MILLISECOND);
-  expect(Math.max(...flightsOf(delay, true))).toBeLessThan(MILLISECOND);
+  expect(Math.min(...latenciesOf(delay))).toBeGreaterThanOrEqual(100 * MILLISECOND + LAN.latencyUs);
+  expect(Math.max(...latenciesOf(delay))).toBeLessThan(101 * MILLISECOND);
+  expect(Math.max(...latenciesOf(delay, true))).toBeLessThan(MILLISECOND);
 });
 
 test('jitter varies the delay in both directions', () => {
-  const flights = flightsOf({ ...none, delayUs: 100 * MILLISECOND, jitterUs: 20 * MILLISECOND });
+  const flights = latenciesOf({ ...none, delayUs: 100 * MILLISECOND, jitterUs: 20 * MILLISECOND });
   expect(Math.min(...flights)).toBeGreaterThan(80 * MILLISECOND);
   expect(Math.min(...flights)).toBeLessThan(85 * MILLISECOND);
   expect(Math.max(...flights)).toBeGreaterThan(115 * MILLISECOND);
@@ -43,9 +43,9 @@ test('jitter varies the delay in both directions', () => {
 });
 
 test('loss drops the configured share of outgoing packets only', () => {
-  expect(flightsOf({ ...none, loss: 0.3 }).length).toBeGreaterThan(115);
-  expect(flightsOf({ ...none, loss: 0.3 }).length).toBeLessThan(165);
-  expect(flightsOf({ ...none, loss: 0.3 }, true)).toHaveLength(200);
+  expect(latenciesOf({ ...none, loss: 0.3 }).length).toBeGreaterThan(115);
+  expect(latenciesOf({ ...none, loss: 0.3 }).length).toBeLessThan(165);
+  expect(latenciesOf({ ...none, loss: 0.3 }, true)).toHaveLength(200);
 });
 
 test('netem doesn’t affect loopback, and is cleared by a power cycle', () => {
@@ -66,7 +66,7 @@ test('restoring a link resets all of its settings', () => {
   network.setLink(host, other, { isCut: true, loss: 0.5 });
   network.setLink(host, other, { latencyUs: SECOND });
   expect(network.link(host, other)).toMatchObject({ isCut: true, loss: 0.5, latencyUs: SECOND });
-  network.mendLink(host, other);
+  network.restoreLink(host, other);
   expect(network.link(host, other)).toEqual(LAN);
 });
 

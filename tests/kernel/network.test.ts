@@ -146,7 +146,7 @@ test('after a partition, data waits for the retransmission timer', () => {
   client.connection!.send({ kind: 'x/n', body: 1 });
   client.connection!.send({ kind: 'x/n', body: 2 });
   kernel.run(kernel.nowUs + 300 * MILLISECOND);
-  kernel.network.mendLink(hosts[0], hosts[1]);
+  kernel.network.restoreLink(hosts[0], hosts[1]);
   kernel.run(kernel.nowUs + 200 * MILLISECOND);
   expect(got).toEqual([]);
   kernel.run(kernel.nowUs + 200 * MILLISECOND);

@@ -33,7 +33,7 @@ function makeLab() {
       isolation: { netns, mounts: [] },
     });
   /** Accepted connections, as `SERVER from CLIENT`. */
-  const heard: string[] = [];
+  const accepted: string[] = [];
   const serve = (netns: NetworkNamespace, port = 80): Listener => {
     let listener: Listener | undefined;
     start(netns, function* (process) {
@@ -41,7 +41,7 @@ function makeLab() {
       for (;;) {
         const connection = yield* listener.accept();
         if (connection === undefined) return 0;
-        heard.push(`${netns.addresses[0]} from ${connection.remote.address}`);
+        accepted.push(`${netns.addresses[0]} from ${connection.remote.address}`);
       }
     });
     kernel.settle();
@@ -57,9 +57,11 @@ function makeLab() {
       tookUs = kernel.nowUs - startUs;
       return 0;
     });
-    heard.length = 0;
+    accepted.length = 0;
     kernel.run(kernel.nowUs + 11 * SECOND);
-    return typeof result === 'string' ? `${result} ${Math.round(tookUs / SECOND)}` : heard.join();
+    return typeof result === 'string'
+      ? `${result} ${Math.round(tookUs / SECOND)}`
+      : accepted.join();
   };
   return { ...pods, dial, kernel, network, one, outside: outside!, serve, start, two };
 }
@@ -88,7 +90,7 @@ test('a cut link separates pods on different hosts, but not on the same host', (
   expect(dial(far, '10.244.1.2')).toBe('ETIMEDOUT 10');
   expect(dial(b, '10.244.1.2')).toBe('10.244.1.2 from 10.244.1.3');
   expect(dial(one.netns, '10.244.1.2')).toBe('10.244.1.2 from 10.244.1.1');
-  network.mendLink(one, two);
+  network.restoreLink(one, two);
   expect(dial(a, '10.244.2.2')).toBe('10.244.2.2 from 10.244.1.2');
 });
 
@@ -107,7 +109,7 @@ test('a deleted pod’s IP is unreachable, or times out if its host is too', () 
   expect(dial(outside.netns, '10.244.1.2')).toBe('EHOSTUNREACH 3');
   kernel.network.setLink(outside, one, { isCut: true });
   expect(dial(outside.netns, '10.244.1.2')).toBe('ETIMEDOUT 10');
-  kernel.network.mendLink(outside, one);
+  kernel.network.restoreLink(outside, one);
   one.powerOff();
   expect(one.namespaces.size).toBe(0);
   expect(dial(outside.netns, '10.244.1.3')).toBe('ETIMEDOUT 10');
@@ -196,7 +198,7 @@ test('a retransmitted SYN goes to the same DNAT backend', () => {
     port === 8080 ? { address: pods.shift()!, port: 80 } : undefined,
   );
   network.setLink(one, outside, { isCut: true });
-  kernel.after(2 * SECOND, () => network.mendLink(one, outside));
+  kernel.after(2 * SECOND, () => network.restoreLink(one, outside));
   expect(dial(outside.netns, '10.0.0.1', 8080)).toBe('10.244.1.2 from 10.0.0.3');
   expect(pods).toEqual(['10.244.1.3']);
 });

@@ -87,16 +87,20 @@ test('SIGSTOP pauses a process, SIGCONT resumes it, and SIGKILL works while paus
 
 test('a signal to a stopped process is delivered on SIGCONT', () => {
   const { hosts } = makeHosts(1);
-  const heard: string[] = [];
+  const received: string[] = [];
   const [plain, careful] = [0, 1].map(() => spawn(hosts[0], () => wait(never)));
-  careful!.onSignal('SIGTERM', () => heard.push('SIGTERM'));
+  careful!.onSignal('SIGTERM', () => received.push('SIGTERM'));
   for (const process of [plain!, careful!]) {
     process.signal('SIGSTOP');
     process.signal('SIGTERM');
-    expect([process.state, heard]).toEqual(['stopped', []]);
+    expect([process.state, received]).toEqual(['stopped', []]);
     process.signal('SIGCONT');
   }
-  expect([plain!.exit?.signal, careful!.state, heard]).toEqual(['SIGTERM', 'running', ['SIGTERM']]);
+  expect([plain!.exit?.signal, careful!.state, received]).toEqual([
+    'SIGTERM',
+    'running',
+    ['SIGTERM'],
+  ]);
 });
 
 test('a container’s PID 1 ignores unhandled signals, except SIGKILL', () => {

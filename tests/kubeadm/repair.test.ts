@@ -5,7 +5,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
-import { seen } from '../../labs/lessons/starts.ts';
+import { ensure } from '../../labs/lessons/starts.ts';
 import * as build from '../drills/by-hand.ts';
 import { shell } from '../topology/observed-lab.ts';
 
@@ -21,7 +21,9 @@ const lesson: Lesson = {
     steps: [{ ...findLesson('stacked')!.words.steps[0]!, id: 'look', solution: [LOOK] }],
   },
   checks: { look: ({ commands }) => (commands.at(-1)?.code === 0 ? undefined : 'List the nodes.') },
-  starts: { look: [seen(({ object }) => object?.('/registry/minions/cp-1') !== undefined, setup)] },
+  starts: {
+    look: [ensure(({ object }) => object?.('/registry/minions/cp-1') !== undefined, setup)],
+  },
 };
 
 test('keeps the work of kubeadm, and undoes only what was broken by hand', async () => {

@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
-let desk: Desk;
+let workstation: Workstation;
 
 beforeAll(() => {
-  desk = new Desk(new ApiLab('apply').start());
+  workstation = new Workstation(new ApiLab('apply').start());
 });
 
 /** Applies a pod manifest and returns kubectl's output. */
@@ -15,18 +15,19 @@ kind: Pod
 metadata: {name: p, ${fields}}
 spec: {containers: [{name: c, image: "nginx:1.27", ports: [{containerPort: 80}]}]${spec}}
 `;
-  const { stderr, stdout } = desk.run('kubectl apply -f -', pod);
+  const { stderr, stdout } = workstation.run('kubectl apply -f -', pod);
   return stdout + stderr;
 }
 
-const read = (path: string): string => desk.run(`kubectl get pod p -o jsonpath='{${path}}'`).stdout;
+const read = (path: string): string =>
+  workstation.run(`kubectl get pod p -o jsonpath='{${path}}'`).stdout;
 
 test('apply is idempotent, and leaves fields that the manifest never set', () => {
   expect(applyPod('labels: {a: b, c: d}')).toBe('pod/p created\n');
   const tolerations = read('.spec.tolerations');
   expect(tolerations).toContain('node.kubernetes.io/not-ready');
   expect(applyPod('labels: {a: b, c: d}')).toBe('pod/p unchanged\n');
-  expect(desk.run('kubectl label pod p own=1').stdout).toBe('pod/p labeled\n');
+  expect(workstation.run('kubectl label pod p own=1').stdout).toBe('pod/p labeled\n');
   expect(applyPod('labels: {a: b}')).toBe('pod/p configured\n');
   expect(read('.metadata.labels')).toBe('{"a":"b","own":"1"}');
   expect(read('.spec.tolerations')).toBe(tolerations);
@@ -34,24 +35,24 @@ test('apply is idempotent, and leaves fields that the manifest never set', () =>
 });
 
 test('view-last-applied prints the last applied manifest', () => {
-  desk.run('kubectl apply -f -', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: v}\n');
-  expect(desk.run('kubectl apply view-last-applied cm/v').stdout).toBe(
+  workstation.run('kubectl apply -f -', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: v}\n');
+  expect(workstation.run('kubectl apply view-last-applied cm/v').stdout).toBe(
     'apiVersion: v1\nkind: ConfigMap\n' +
       'metadata:\n  annotations: {}\n  name: v\n  namespace: default\n',
   );
-  const absent = desk.run('kubectl apply edit-last-applied cm/v').stderr;
+  const absent = workstation.run('kubectl apply edit-last-applied cm/v').stderr;
   expect(absent).toBe('error: kubectl apply edit-last-applied is not part of this lab\n');
 });
 
 test('--server-side takes over the fields of an earlier client-side apply', () => {
   const apply = (data: string, how: string): string => {
     const file = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: s}\ndata: ${data}\n`;
-    const { stderr, stdout } = desk.run(`kubectl apply ${how} -f -`, file);
+    const { stderr, stdout } = workstation.run(`kubectl apply ${how} -f -`, file);
     return stdout + stderr;
   };
   expect(apply('{a: b, c: d}', '')).toBe('configmap/s created\n');
   expect(apply('{a: b}', '--server-side')).toBe('configmap/s serverside-applied\n');
-  expect(desk.run('kubectl get cm s -o jsonpath={.data}').stdout).toBe('{"a":"b"}');
+  expect(workstation.run('kubectl get cm s -o jsonpath={.data}').stdout).toBe('{"a":"b"}');
   const refused = apply('{a: x}', '--server-side --field-manager=other');
   expect(refused).toMatch(
     /^error: Apply failed with 1 conflict: conflict with "kubectl": \.data\.a\n/,
@@ -61,7 +62,7 @@ test('--server-side takes over the fields of an earlier client-side apply', () =
 
 test('apply rejects empty input, and tolerations that drop a pod’s existing ones', () => {
   const added = ', tolerations: [{key: k, operator: Exists}]';
-  const { stderr, stdout } = desk.run('kubectl apply -f - --dry-run=client', '');
+  const { stderr, stdout } = workstation.run('kubectl apply -f - --dry-run=client', '');
   expect(stdout + stderr).toBe('error: no objects passed to apply\n');
   expect(applyPod('labels: {a: b}', added)).toBe(
     'The Pod "p" is invalid: spec.tolerations: Forbidden: existing toleration can not be ' +
@@ -71,12 +72,12 @@ test('apply rejects empty input, and tolerations that drop a pod’s existing on
 
 test('apply --force recreates an immutable object', () => {
   const file = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m}\nimmutable: true\ndata: ';
-  desk.run('kubectl apply -f -', `${file}{a: b}`);
-  const uid = desk.run('kubectl get cm m -o jsonpath={.metadata.uid}').stdout;
-  const refused = desk.run('kubectl apply -f -', `${file}{a: c}`);
+  workstation.run('kubectl apply -f -', `${file}{a: b}`);
+  const uid = workstation.run('kubectl get cm m -o jsonpath={.metadata.uid}').stdout;
+  const refused = workstation.run('kubectl apply -f -', `${file}{a: c}`);
   expect(refused.stderr).toContain('data: Forbidden: field is immutable when `immutable` is set');
-  expect(desk.run('kubectl apply --force -f -', `${file}{a: c}`).stdout).toBe(
+  expect(workstation.run('kubectl apply --force -f -', `${file}{a: c}`).stdout).toBe(
     'configmap/m configured\n',
   );
-  expect(desk.run('kubectl get cm m -o jsonpath={.metadata.uid}').stdout).not.toBe(uid);
+  expect(workstation.run('kubectl get cm m -o jsonpath={.metadata.uid}').stdout).not.toBe(uid);
 });

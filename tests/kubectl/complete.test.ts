@@ -3,15 +3,15 @@ import { Console } from '../../labs/cluster/machine/index.ts';
 import { completeKubectl } from '../../labs/shell/kubectl/cli/complete.ts';
 import { ApiLab } from '../apiserver/harness.ts';
 import { Screen } from '../shell/screen.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 import { makeNodes } from './nodes.ts';
 
 test('Tab completes object names from the API server', () => {
   const lab = new ApiLab('complete').start();
-  const desk = new Desk(lab);
-  makeNodes(desk, 2);
-  desk.run('kubectl create configmap settings; kubectl create configmap secrets-not');
-  const console = new Console(desk.machine, { columns: 80, rows: 24 });
+  const workstation = new Workstation(lab);
+  makeNodes(workstation, 2);
+  workstation.run('kubectl create configmap settings; kubectl create configmap secrets-not');
+  const console = new Console(workstation.machine, { columns: 80, rows: 24 });
   const screen = new Screen(80);
   const type = (keys: string): string => {
     console.tty.input(keys);

@@ -1,36 +1,40 @@
 import { expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
-const desk = new Desk(new ApiLab('config').start());
-const say = (line: string): string => {
-  const { stderr, stdout } = desk.run(line);
+const workstation = new Workstation(new ApiLab('config').start());
+const outputOf = (line: string): string => {
+  const { stderr, stdout } = workstation.run(line);
   return stdout + stderr;
 };
-const file = say('echo -n ${KUBECONFIG:-/root/.kube/config}');
+const file = outputOf('echo -n ${KUBECONFIG:-/root/.kube/config}');
 const admin = 'admin@kubernetes';
 const elsewhere =
   'The connection to the server localhost:8080 was refused' +
   ' - did you specify the right host or port?\n';
 
 test('without a server in the kubeconfig, kubectl tries localhost:8080', () => {
-  expect(say('kubectl --kubeconfig /dev/null version')).toContain(elsewhere);
-  expect(say('kubectl --kubeconfig /dev/null config view')).toContain('\nclusters: null\n');
-  expect(say('kubectl config unset current-context')).toBe('Property "current-context" unset.\n');
-  expect(say('kubectl version')).toContain(elsewhere);
-  expect(say(`kubectl config use-context ${admin}`)).toMatch(/^Switched/);
+  expect(outputOf('kubectl --kubeconfig /dev/null version')).toContain(elsewhere);
+  expect(outputOf('kubectl --kubeconfig /dev/null config view')).toContain('\nclusters: null\n');
+  expect(outputOf('kubectl config unset current-context')).toBe(
+    'Property "current-context" unset.\n',
+  );
+  expect(outputOf('kubectl version')).toContain(elsewhere);
+  expect(outputOf(`kubectl config use-context ${admin}`)).toMatch(/^Switched/);
 });
 
 test('a renamed context stays the current one', () => {
   const rename = 'kubectl config rename-context';
-  expect(say(`${rename} ${admin} prod`)).toBe(`Context "${admin}" renamed to "prod".\n`);
-  expect(say('kubectl config current-context')).toBe('prod\n');
-  expect(say('kubectl get ns default -o name')).toBe('namespace/default\n');
-  expect(say(`${rename} a b`)).toBe(`error: cannot rename the context "a", it's not in ${file}\n`);
-  expect(say(`${rename} prod prod`)).toBe(
+  expect(outputOf(`${rename} ${admin} prod`)).toBe(`Context "${admin}" renamed to "prod".\n`);
+  expect(outputOf('kubectl config current-context')).toBe('prod\n');
+  expect(outputOf('kubectl get ns default -o name')).toBe('namespace/default\n');
+  expect(outputOf(`${rename} a b`)).toBe(
+    `error: cannot rename the context "a", it's not in ${file}\n`,
+  );
+  expect(outputOf(`${rename} prod prod`)).toBe(
     `error: cannot rename the context "prod", the context "prod" already exists in ${file}\n`,
   );
-  say(`${rename} prod ${admin}`);
+  outputOf(`${rename} prod ${admin}`);
 });
 
 test.each([
@@ -38,46 +42,46 @@ test.each([
   ['current-context.a', 'unable to parse one or more field values of current-context.a'],
   ['context', 'unable to parse context after [] at api.Config'],
 ])('config unset rejects the path %s', (path, why) => {
-  expect(say(`kubectl config unset ${path}`)).toBe(`error: ${why}\n`);
+  expect(outputOf(`kubectl config unset ${path}`)).toBe(`error: ${why}\n`);
 });
 
 test.each(['unset', 'rename-context', 'use-context'])('config %s requires arguments', (name) => {
-  expect(desk.run(`kubectl config ${name}`)).toMatchObject({
-    stdout: desk.run(`kubectl config ${name} --help`).stdout,
+  expect(workstation.run(`kubectl config ${name}`)).toMatchObject({
+    stdout: workstation.run(`kubectl config ${name} --help`).stdout,
     stderr: 'error: Unexpected args: []\n',
     code: 1,
   });
 });
 
 test('config unset handles a context name that contains a dot', () => {
-  say('kubectl config set-context a.b --cluster=c --user=u --namespace=n');
-  say('kubectl config unset contexts.a.b.namespace');
-  expect(say('kubectl config get-contexts a.b --no-headers')).toMatch(/^ +a\.b +c +u +\n$/);
-  say('kubectl config unset contexts.a.b');
-  expect(say('kubectl config get-contexts a.b')).toContain('error: context a.b not found\n');
+  outputOf('kubectl config set-context a.b --cluster=c --user=u --namespace=n');
+  outputOf('kubectl config unset contexts.a.b.namespace');
+  expect(outputOf('kubectl config get-contexts a.b --no-headers')).toMatch(/^ +a\.b +c +u +\n$/);
+  outputOf('kubectl config unset contexts.a.b');
+  expect(outputOf('kubectl config get-contexts a.b')).toContain('error: context a.b not found\n');
 });
 
 test('set-credentials adds a user, and replaces its token', () => {
-  expect(say('kubectl config set-credentials ci --token=old')).toBe('User "ci" set.\n');
-  say('kubectl config set-credentials ci --token=new');
+  expect(outputOf('kubectl config set-credentials ci --token=old')).toBe('User "ci" set.\n');
+  outputOf('kubectl config set-credentials ci --token=new');
   const token = `-o jsonpath='{.users[?(@.name=="ci")].user.token}'`;
-  expect(say(`kubectl config view --raw ${token}`)).toBe('new');
-  expect(say('kubectl config set-credentials ci --exec-command=x')).toContain(
+  expect(outputOf(`kubectl config view --raw ${token}`)).toBe('new');
+  expect(outputOf('kubectl config set-credentials ci --exec-command=x')).toContain(
     'not part of this lab',
   );
-  say('kubectl config delete-user ci');
+  outputOf('kubectl config delete-user ci');
 });
 
 test('delete-context warns about the active context, and unknown names are errors', () => {
-  expect(say(`kubectl config delete-context ${admin}`)).toBe(
+  expect(outputOf(`kubectl config delete-context ${admin}`)).toBe(
     `deleted context ${admin} from ${file}\nwarning: this removed your active context, use` +
       ' "kubectl config use-context" to select a different one\n',
   );
-  expect(say('kubectl get ns')).toBe(
+  expect(outputOf('kubectl get ns')).toBe(
     `Error in configuration: context was not found for specified context: ${admin}\n`,
   );
   for (const kind of ['context', 'cluster', 'user']) {
-    expect(say(`kubectl config delete-${kind} none`)).toBe(
+    expect(outputOf(`kubectl config delete-${kind} none`)).toBe(
       `error: cannot delete ${kind} none, not in ${file}\n`,
     );
   }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
-const desk = new Desk(new ApiLab('credentials').start());
+const desk = new Workstation(new ApiLab('credentials').start());
 const say = (line: string): string => desk.run(`{ ${line}; } 2>&1`).stdout;
 const ALICE = '--client-certificate pki/alice.crt --client-key pki/alice.key';
 const WHOAMI = 'auth whoami -o jsonpath={.status.userInfo.username}';

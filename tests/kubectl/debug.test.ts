@@ -1,15 +1,15 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Pod } from '../../labs/cluster/api/index.ts';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 import { makeNodes } from './nodes.ts';
 
-let desk: Desk;
+let workstation: Workstation;
 
 beforeAll(() => {
-  desk = new Desk(new ApiLab('debug').start());
-  makeNodes(desk, 1);
-  desk.run('kubectl run web --image=nginx; kubectl create deployment shop --image=nginx');
+  workstation = new Workstation(new ApiLab('debug').start());
+  makeNodes(workstation, 1);
+  workstation.run('kubectl run web --image=nginx; kubectl create deployment shop --image=nginx');
 });
 
 test.each([
@@ -32,7 +32,10 @@ test.each([
   ],
   ['deploy/shop --image=busybox', '"apps/v1, Kind=Deployment" not supported by debug'],
 ])('kubectl debug %s is refused', (line, why) => {
-  expect(desk.run(`kubectl debug ${line}`)).toMatchObject({ stderr: `error: ${why}\n`, code: 1 });
+  expect(workstation.run(`kubectl debug ${line}`)).toMatchObject({
+    stderr: `error: ${why}\n`,
+    code: 1,
+  });
 });
 
 test.each([
@@ -44,7 +47,7 @@ test.each([
   'the %s profile sets the debug container’s privileges',
   (profile, inPod, onNode, joins, hasFiles) => {
     const how = `--image=busybox --profile=${profile} -q -c ${profile}`;
-    const { stdout } = desk.run(
+    const { stdout } = workstation.run(
       `kubectl debug web node/worker-1 ${how} --env=A=b -- date -u; kubectl get pods -o json`,
     );
     const { items } = JSON.parse(stdout) as { items: Pod[] };
@@ -66,12 +69,12 @@ test('--copy-to drops labels and probes, unless only --set-image is used', () =>
   const livenessProbe = { tcpSocket: { port: 80 } };
   const containers = [{ name: 'app', image: 'nginx', args: ['-t'], livenessProbe }];
   const metadata = { name: 'app', labels: { app: 'shop' } };
-  desk.run(
+  workstation.run(
     'kubectl create -f -',
     JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } }),
   );
   const copy = (name: string, how: string): Pod => {
-    const { stdout } = desk.run(
+    const { stdout } = workstation.run(
       `kubectl debug app -q --copy-to=${name} ${how}; kubectl get pod ${name} -o json`,
     );
     return JSON.parse(stdout) as Pod;
@@ -87,5 +90,5 @@ test('--copy-to drops labels and probes, unless only --set-image is used', () =>
   const renewed = copy('renewed', '--set-image=app=httpd --replace');
   expect(renewed.metadata.labels).toEqual({ app: 'shop' });
   expect(renewed.spec.containers[0]).toMatchObject({ image: 'httpd', args: ['-t'], livenessProbe });
-  expect(desk.run('kubectl get pod app').stderr).toMatch(/NotFound/);
+  expect(workstation.run('kubectl get pod app').stderr).toMatch(/NotFound/);
 });

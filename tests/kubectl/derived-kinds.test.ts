@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
-let desk: Desk;
+let desk: Workstation;
 
 beforeAll(() => {
-  desk = new Desk(new ApiLab('derived-kinds').start());
+  desk = new Workstation(new ApiLab('derived-kinds').start());
 });
 
 function say(line: string, stdin?: object): string {

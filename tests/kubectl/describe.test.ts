@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
 /*
  * Compares the output with a recording, including whitespace. The objects are built so that every
@@ -139,7 +139,7 @@ function event(name: string, of: object, reason: string, from: string, message: 
 
 describe('kubectl describe', () => {
   const lab = new ApiLab('describe').start();
-  const desk = new Desk(lab);
+  const workstation = new Workstation(lab);
   const uidOf = (path: string): string =>
     (JSON.parse(lab.request('GET', path).body) as { metadata: { uid: string } }).metadata.uid;
   lab.request('POST', '/api/v1/nodes', { body: node });
@@ -168,7 +168,7 @@ describe('kubectl describe', () => {
     // A node's events are in the default namespace, but their involvedObject has no namespace.
     lab.request('POST', events, { body });
     lab.run(1.2);
-    const { stdout } = desk.run('kubectl describe node worker-1');
+    const { stdout } = workstation.run('kubectl describe node worker-1');
     expect(stdout.split('\n').map(masked)).toEqual(recorded('describe-node').map(masked));
   });
 
@@ -177,7 +177,7 @@ describe('kubectl describe', () => {
     const of = { kind: 'Pod', name: POD, namespace: 'default', uid };
     const what = `Successfully assigned default/${POD} to worker-1`;
     lab.request('POST', events, { body: event('p1', of, 'Scheduled', 'default-scheduler', what) });
-    const { stdout } = desk.run(`kubectl describe pod ${POD}`);
+    const { stdout } = workstation.run(`kubectl describe pod ${POD}`);
     const mounts = /Mounts:|serviceaccount from/;
     const untilVolumes = (lines: readonly string[]): string[] =>
       lines
@@ -195,8 +195,10 @@ describe('kubectl describe', () => {
   });
 
   it('matches a name prefix, and reports a missing object', () => {
-    expect(desk.run('kubectl describe pod web-').stdout).toContain(`Name:             ${POD}\n`);
-    expect(desk.run('kubectl describe pod nosuch').stderr).toBe(
+    expect(workstation.run('kubectl describe pod web-').stdout).toContain(
+      `Name:             ${POD}\n`,
+    );
+    expect(workstation.run('kubectl describe pod nosuch').stderr).toBe(
       'Error from server (NotFound): pods "nosuch" not found\n',
     );
   });

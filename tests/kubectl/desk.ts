@@ -7,7 +7,7 @@ import { kubeconfig } from '../api/kubeconfig.ts';
 import { type ApiLab, users } from '../apiserver/harness.ts';
 import { shellPrograms, Sink, textStream } from '../shell/run.ts';
 
-export interface DeskRun {
+export interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly code: number;
@@ -15,7 +15,7 @@ export interface DeskRun {
 }
 
 /** A test workstation next to a control plane, with a shell, kubectl, curl and kubeconfig files. */
-export class Desk {
+export class Workstation {
   readonly lab: ApiLab;
   readonly machine: Machine;
 
@@ -56,7 +56,7 @@ export class Desk {
   }
 
   /** Runs a command to completion. Throws if it takes more than `limit` seconds. */
-  run(line: string, stdin = '', limit = 120): DeskRun {
+  run(line: string, stdin = '', limit = 120): CommandResult {
     const { kernel } = this.lab;
     const startUs = kernel.nowUs;
     const { process, out, err } = this.start(line, stdin);

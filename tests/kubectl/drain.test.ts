@@ -1,14 +1,14 @@
 import { beforeEach, expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 import { makeNodes } from './nodes.ts';
 
 /** There are no kubelets here, so a pod that is deleted with a grace period never goes away. */
-let desk: Desk;
+let workstation: Workstation;
 
 beforeEach(() => {
-  desk = new Desk(new ApiLab('drain').start());
-  makeNodes(desk, 2);
+  workstation = new Workstation(new ApiLab('drain').start());
+  makeNodes(workstation, 2);
 });
 
 function makePod(name: string, node: string, spec: object = {}): void {
@@ -18,7 +18,7 @@ function makePod(name: string, node: string, spec: object = {}): void {
     metadata: { name, labels: { app: name } },
     spec: { nodeName: node, containers: [{ name: 'c', image: 'nginx' }], ...spec },
   };
-  expect(desk.run('kubectl create -f -', JSON.stringify(pod)).code).toBe(0);
+  expect(workstation.run('kubectl create -f -', JSON.stringify(pod)).code).toBe(0);
 }
 
 const scratch = { volumes: [{ name: 'tmp', emptyDir: {} }] };
@@ -29,7 +29,7 @@ test('unmanaged pods and emptyDir data block a drain unless flags allow it', () 
   makePod('other', 'worker-2');
   const bare = 'cannot delete Pods that declare no controller (use --force to override)';
   const local = 'cannot delete Pods with local storage (use --delete-emptydir-data to override)';
-  const refused = desk.run('kubectl drain worker-1');
+  const refused = workstation.run('kubectl drain worker-1');
   expect(refused.code).toBe(1);
   expect(refused.stdout).toBe('node/worker-1 cordoned\n');
   expect(refused.stderr).toBe(
@@ -38,16 +38,16 @@ test('unmanaged pods and emptyDir data block a drain unless flags allow it', () 
       'There are pending nodes to be drained:\n worker-1\n' +
       `${bare}: default/bare\n${local}: default/cache\n`,
   );
-  expect(desk.run('kubectl get pods -o name').stdout.split('\n')).toHaveLength(4);
+  expect(workstation.run('kubectl get pods -o name').stdout.split('\n')).toHaveLength(4);
   const meant = '--force --delete-emptydir-data --grace-period=0';
-  const drained = desk.run(`kubectl drain worker-1 ${meant}`);
+  const drained = workstation.run(`kubectl drain worker-1 ${meant}`);
   expect(drained.code).toBe(0);
   expect(drained.stderr).toBe(
     'Warning: deleting Pods that declare no controller: default/bare, default/cache\n',
   );
   expect(drained.stdout).toContain('evicting pod default/bare\n');
   expect(drained.stdout).toMatch(/pod\/cache evicted\nnode\/worker-1 drained\n$/);
-  expect(desk.run('kubectl get pods -o name').stdout).toBe('pod/other\n');
+  expect(workstation.run('kubectl get pods -o name').stdout).toBe('pod/other\n');
 });
 
 test('drain times out on a pod that does not terminate', () => {
@@ -55,7 +55,7 @@ test('drain times out on a pod that does not terminate', () => {
   const why =
     'error when waiting for pod "slow" in namespace "default" to terminate: ' +
     'context deadline exceeded';
-  const late = desk.run('kubectl drain worker-1 --force --timeout=4s');
+  const late = workstation.run('kubectl drain worker-1 --force --timeout=4s');
   expect(late.code).toBe(1);
   expect(late.seconds).toBeGreaterThan(3.9);
   expect(late.seconds).toBeLessThan(5);
@@ -65,34 +65,34 @@ test('drain times out on a pod that does not terminate', () => {
       `error: unable to drain node "worker-1" due to error: ${why}, continuing command...\n` +
       `There are pending nodes to be drained:\n worker-1\n${why}\n`,
   );
-  desk.run('sleep 40');
-  expect(desk.run('kubectl drain worker-1 --force --skip-wait-for-delete-timeout=5').stdout).toBe(
-    'node/worker-1 already cordoned\nnode/worker-1 drained\n',
-  );
+  workstation.run('sleep 40');
+  expect(
+    workstation.run('kubectl drain worker-1 --force --skip-wait-for-delete-timeout=5').stdout,
+  ).toBe('node/worker-1 already cordoned\nnode/worker-1 drained\n');
 });
 
 test('--pod-selector limits the drain, and --disable-eviction deletes directly', () => {
   makePod('a', 'worker-1');
   makePod('b', 'worker-1');
   const flags = '--force --disable-eviction --grace-period=0 --pod-selector=app=b';
-  expect(desk.run(`kubectl drain node/worker-1 ${flags}`).stdout).toBe(
+  expect(workstation.run(`kubectl drain node/worker-1 ${flags}`).stdout).toBe(
     'node/worker-1 cordoned\npod/b deleted\nnode/worker-1 drained\n',
   );
-  expect(desk.run('kubectl get pods -o name').stdout).toBe('pod/a\n');
+  expect(workstation.run('kubectl get pods -o name').stdout).toBe('pod/a\n');
 });
 
 test('drain rejects missing, conflicting and invalid arguments', () => {
-  const say = (line: string): string => desk.run(line).stderr;
+  const stderrOf = (line: string): string => workstation.run(line).stderr;
   const help = "See 'kubectl drain -h' for help and examples\n";
-  expect(say('kubectl drain')).toBe(`error: USAGE: drain NODE [flags]\n${help}`);
-  expect(say('kubectl drain worker-1 -l a=b')).toBe(
+  expect(stderrOf('kubectl drain')).toBe(`error: USAGE: drain NODE [flags]\n${help}`);
+  expect(stderrOf('kubectl drain worker-1 -l a=b')).toBe(
     `error: cannot specify both a node name and a --selector option\n${help}`,
   );
-  expect(say("kubectl drain worker-1 --pod-selector='a b'")).toBe(
+  expect(stderrOf("kubectl drain worker-1 --pod-selector='a b'")).toBe(
     'error: --pod-selector=<pod_selector> must be a valid label selector\n',
   );
-  desk.run('kubectl create cm a');
-  expect(say('kubectl drain worker-1 cm/a')).toBe(
+  workstation.run('kubectl create cm a');
+  expect(stderrOf('kubectl drain worker-1 cm/a')).toBe(
     'error: expected resource of type node, got "/v1, Resource=configmaps"\n',
   );
 });

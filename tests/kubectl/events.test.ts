@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
-interface Noticed {
+interface EventOptions {
   readonly kind: string;
   readonly type: string;
   readonly at: string;
   readonly count?: number;
 }
 
-function event(name: string, { at, count = 1, kind, type }: Noticed): object {
+function event(name: string, { at, count = 1, kind, type }: EventOptions): object {
   const apiVersion = kind === 'Pod' ? 'v1' : 'apps/v1';
   return {
     metadata: { name, namespace: 'default' },
@@ -22,47 +22,55 @@ function event(name: string, { at, count = 1, kind, type }: Noticed): object {
 
 describe('kubectl events', () => {
   const lab = new ApiLab('events').start();
-  const desk = new Desk(lab);
+  const workstation = new Workstation(lab);
   const path = '/api/v1/namespaces/default/events';
-  const post = (name: string, noticed: Noticed): unknown =>
+  const post = (name: string, noticed: EventOptions): unknown =>
     lab.request('POST', path, { body: event(name, noticed) });
 
   it('reports when there are no events', () => {
-    expect(desk.run('kubectl events').stderr).toBe('No events found in default namespace.\n');
-    expect(desk.run('kubectl events -A').stderr).toBe('No events found.\n');
+    expect(workstation.run('kubectl events').stderr).toBe(
+      'No events found in default namespace.\n',
+    );
+    expect(workstation.run('kubectl events -A').stderr).toBe('No events found.\n');
   });
 
   it('lists the newest last, with repeat counts', () => {
     lab.run(60 - lab.kernel.nowUs / 1_000_000);
     post('a', { kind: 'Deployment', type: 'Normal', at: '30', count: 3 });
     post('b', { kind: 'Pod', type: 'Warning', at: '00' });
-    expect(desk.run('kubectl events').stdout).toBe(
+    expect(workstation.run('kubectl events').stdout).toBe(
       'LAST SEEN           TYPE      REASON    OBJECT           MESSAGE\n' +
         '60s                 Warning   Noticed   Pod/web          b was noticed\n' +
         '30s (x3 over 60s)   Normal    Noticed   Deployment/web   a was noticed\n',
     );
     // The server-side table doesn't include the repeat count.
-    expect(desk.run('kubectl get events').stdout).toMatch(/^30s +Normal/m);
+    expect(workstation.run('kubectl get events').stdout).toMatch(/^30s +Normal/m);
   });
 
   it('filters by object and by type', () => {
-    expect(desk.run('kubectl events --for deploy/web --no-headers').stdout).toContain('a was');
-    expect(desk.run('kubectl events --for deploy/web').stdout).not.toContain('b was');
-    expect(desk.run('kubectl events --types=warning -o name').stdout).toBe('event/b\n');
-    expect(desk.run('kubectl events -o jsonpath={.kind}').stdout).toBe('EventList');
+    expect(workstation.run('kubectl events --for deploy/web --no-headers').stdout).toContain(
+      'a was',
+    );
+    expect(workstation.run('kubectl events --for deploy/web').stdout).not.toContain('b was');
+    expect(workstation.run('kubectl events --types=warning -o name').stdout).toBe('event/b\n');
+    expect(workstation.run('kubectl events -o jsonpath={.kind}').stdout).toBe('EventList');
   });
 
   it('rejects invalid --for and --types values', () => {
-    const said = (line: string): string => desk.run(line).stderr;
-    expect(said('kubectl events --for web')).toBe('error: --for must be in resource/name form\n');
-    expect(said('kubectl events --types=Bad')).toBe('error: valid --types are Normal or Warning\n');
-    expect(said('kubectl events --for shop/web')).toBe(
+    const stderrOf = (line: string): string => workstation.run(line).stderr;
+    expect(stderrOf('kubectl events --for web')).toBe(
+      'error: --for must be in resource/name form\n',
+    );
+    expect(stderrOf('kubectl events --types=Bad')).toBe(
+      'error: valid --types are Normal or Warning\n',
+    );
+    expect(stderrOf('kubectl events --for shop/web')).toBe(
       'the server doesn\'t have a resource type "shop"\n',
     );
   });
 
   it('streams new events with --watch', () => {
-    const { out, process } = desk.start('kubectl events --watch --types=Normal');
+    const { out, process } = workstation.start('kubectl events --watch --types=Normal');
     lab.run(1);
     post('c', { kind: 'Pod', type: 'Normal', at: '59' });
     post('d', { kind: 'Pod', type: 'Warning', at: '59' });

@@ -1,45 +1,47 @@
 import { beforeAll, expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
-let desk: Desk;
+let workstation: Workstation;
 
 beforeAll(() => {
-  desk = new Desk(new ApiLab('everyday').start());
+  workstation = new Workstation(new ApiLab('everyday').start());
 });
 
 /** Returns standard output followed by standard error. */
-function say(line: string, stdin = ''): string {
-  const { stderr, stdout } = desk.run(line, stdin);
+function outputOf(line: string, stdin = ''): string {
+  const { stderr, stdout } = workstation.run(line, stdin);
   return stdout + stderr;
 }
 
 test('a manifest with a BOM and CRLF line endings is accepted', () => {
   const file = 'apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: windows}\r\n';
-  expect(say('kubectl apply -f -', `\ufeff${file}`)).toBe('configmap/windows created\n');
-  desk.machine.files.write('/srv/w.yaml', `\ufeff${file}`);
-  expect(say('kubectl apply -f w.yaml')).toBe('configmap/windows unchanged\n');
+  expect(outputOf('kubectl apply -f -', `\ufeff${file}`)).toBe('configmap/windows created\n');
+  workstation.machine.files.write('/srv/w.yaml', `\ufeff${file}`);
+  expect(outputOf('kubectl apply -f w.yaml')).toBe('configmap/windows unchanged\n');
   const two = `\ufeff${file}---\r\n${file.replace('windows', 'more')}`;
-  expect(say('kubectl create -f - --dry-run=client', two)).toBe(
+  expect(outputOf('kubectl create -f - --dry-run=client', two)).toBe(
     'configmap/windows created (dry run)\nconfigmap/more created (dry run)\n',
   );
 });
 
 test('a server dry run fails as the real request would, and stores nothing', () => {
-  expect(say('kubectl create ns default --dry-run=server')).toBe(
+  expect(outputOf('kubectl create ns default --dry-run=server')).toBe(
     'Error from server (AlreadyExists): namespaces "default" already exists\n',
   );
-  expect(say('kubectl create ns new --dry-run=server')).toBe(
+  expect(outputOf('kubectl create ns new --dry-run=server')).toBe(
     'namespace/new created (server dry run)\n',
   );
-  expect(say('kubectl get ns new')).toContain('not found');
-  expect(say('kubectl create cm x -n none --dry-run=server')).toContain(
+  expect(outputOf('kubectl get ns new')).toContain('not found');
+  expect(outputOf('kubectl create cm x -n none --dry-run=server')).toContain(
     'namespaces "none" not found',
   );
 });
 
 test('a watch ends at --request-timeout', () => {
-  const { code, seconds, stdout } = desk.run('kubectl get ns default -w --request-timeout=2s');
+  const { code, seconds, stdout } = workstation.run(
+    'kubectl get ns default -w --request-timeout=2s',
+  );
   expect(stdout).toContain('default   Active');
   expect(seconds).toBeGreaterThan(1.9);
   expect(seconds).toBeLessThan(3);
@@ -47,10 +49,10 @@ test('a watch ends at --request-timeout', () => {
 });
 
 test('a watch lists existing objects once, and shows one that stops matching as DELETED', () => {
-  say('kubectl create cm a; kubectl create cm b; kubectl label cm a b x=y');
+  outputOf('kubectl create cm a; kubectl create cm b; kubectl label cm a b x=y');
   const meanwhile = '(sleep 1; kubectl label cm a x-; kubectl create cm c) >/dev/null &';
   const watch = 'timeout 3 kubectl get cm -l x=y -w --output-watch-events --no-headers';
-  const rows = say(`${meanwhile} ${watch}`).trim().split('\n');
+  const rows = outputOf(`${meanwhile} ${watch}`).trim().split('\n');
   expect(rows.map((row) => row.split(/\s+/).slice(0, 2).join(' '))).toEqual([
     'ADDED a',
     'ADDED b',
@@ -59,9 +61,9 @@ test('a watch lists existing objects once, and shows one that stops matching as 
 });
 
 test('--sort-by compares the numbers in names numerically', () => {
-  for (const name of ['w-10', 'w-2', 'w-1']) say(`kubectl create cm ${name}`);
-  say('kubectl label cm w-10 w-2 w-1 sort=it');
-  expect(say('kubectl get cm -l sort=it --sort-by=.metadata.name -o name')).toBe(
+  for (const name of ['w-10', 'w-2', 'w-1']) outputOf(`kubectl create cm ${name}`);
+  outputOf('kubectl label cm w-10 w-2 w-1 sort=it');
+  expect(outputOf('kubectl get cm -l sort=it --sort-by=.metadata.name -o name')).toBe(
     'configmap/w-1\nconfigmap/w-2\nconfigmap/w-10\n',
   );
 });
@@ -74,35 +76,35 @@ test('an unknown kind skips one document, and a YAML error stops at that documen
   const unknown =
     'resource mapping not found for name: "f" namespace: "" from "STDIN": ' +
     'no matches for kind "Foo" in version "x/v1"\nensure CRDs are installed first';
-  expect(say('kubectl apply -f -', map('part-1') + foo + map('part-2'))).toBe(
+  expect(outputOf('kubectl apply -f -', map('part-1') + foo + map('part-2'))).toBe(
     `configmap/part-1 created\nconfigmap/part-2 created\nerror: ${unknown}\n`,
   );
   const exists = (name: string): string => {
     const why = `error when creating "STDIN": configmaps "${name}" already exists`;
     return `Error from server (AlreadyExists): ${why}\n`;
   };
-  expect(say('kubectl create -f -', map('part-1') + foo + map('part-2') + foo)).toBe(
+  expect(outputOf('kubectl create -f -', map('part-1') + foo + map('part-2') + foo)).toBe(
     `${exists('part-1')}${exists('part-2')}[${unknown}]\n`,
   );
-  expect(say('kubectl create -f -', `${map('part-3')}a: b: c\n---\n${map('part-4')}`)).toBe(
+  expect(outputOf('kubectl create -f -', `${map('part-3')}a: b: c\n---\n${map('part-4')}`)).toBe(
     'configmap/part-3 created\nerror: error parsing STDIN: error converting YAML to JSON: ' +
       'yaml: mapping values are not allowed in this context\n',
   );
-  expect(say('kubectl delete -f - --ignore-not-found=false', map('part-4'))).toBe(
+  expect(outputOf('kubectl delete -f - --ignore-not-found=false', map('part-4'))).toBe(
     'Error from server (NotFound): error when deleting "STDIN": configmaps "part-4" not found\n',
   );
 });
 
 test('a single-quoted JSON patch gets the server’s BadRequest error', () => {
-  say('kubectl create cm patched');
-  expect(say(`kubectl patch cm patched -p "{'data':{'a':'b'}}"`)).toBe(
+  outputOf('kubectl create cm patched');
+  expect(outputOf(`kubectl patch cm patched -p "{'data':{'a':'b'}}"`)).toBe(
     String.raw`Error from server (BadRequest): invalid character '\'' looking for beginning of ` +
       'object key string\n',
   );
 });
 
 test('describe shows the conditions that block a namespace’s deletion', () => {
-  say('kubectl create ns held');
+  outputOf('kubectl create ns held');
   const condition = {
     type: 'NamespaceFinalizersRemaining',
     status: 'True',
@@ -113,62 +115,64 @@ test('describe shows the conditions that block a namespace’s deletion', () => 
       'example.com/hold in 1 resource instances',
   };
   const patch = JSON.stringify({ status: { conditions: [condition] } });
-  say(`kubectl patch ns held --subresource=status --type=merge -p '${patch}'`);
-  const said = say('kubectl describe ns held');
-  expect(said).toMatch(/^  Type +Status +LastTransitionTime +Reason +Message$/m);
-  expect(said).toContain(`SomeFinalizersRemain  ${condition.message}\n`);
+  outputOf(`kubectl patch ns held --subresource=status --type=merge -p '${patch}'`);
+  const description = outputOf('kubectl describe ns held');
+  expect(description).toMatch(/^  Type +Status +LastTransitionTime +Reason +Message$/m);
+  expect(description).toContain(`SomeFinalizersRemain  ${condition.message}\n`);
 });
 
 test('missing template labels are reported as null', () => {
   const file =
     'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bare}\nspec: {template: {}}';
-  expect(say('kubectl apply -f -', file)).toContain(
+  expect(outputOf('kubectl apply -f -', file)).toContain(
     '* spec.template.metadata.labels: Invalid value: null: `selector` does not match template',
   );
 });
 
 test('set-context creates a context or changes its default namespace', () => {
-  expect(say('kubectl config set-context --current --namespace=kube-system')).toMatch(
+  expect(outputOf('kubectl config set-context --current --namespace=kube-system')).toMatch(
     /^Context ".+" modified\.\n$/,
   );
-  expect(say('kubectl create cm there')).toBe('configmap/there created\n');
-  expect(say('kubectl config view --minify')).toContain('    namespace: kube-system\n');
-  say('kubectl config set-context --current --namespace=default');
-  expect(say('kubectl get cm -n kube-system -o name')).toContain('configmap/there\n');
-  expect(say('kubectl config set-context dev --cluster=c --user=u')).toBe(
+  expect(outputOf('kubectl create cm there')).toBe('configmap/there created\n');
+  expect(outputOf('kubectl config view --minify')).toContain('    namespace: kube-system\n');
+  outputOf('kubectl config set-context --current --namespace=default');
+  expect(outputOf('kubectl get cm -n kube-system -o name')).toContain('configmap/there\n');
+  expect(outputOf('kubectl config set-context dev --cluster=c --user=u')).toBe(
     'Context "dev" created.\n',
   );
-  expect(say('kubectl config get-contexts dev --no-headers')).toMatch(/^ +dev +c +u +\n$/);
-  expect(say('kubectl config set-context')).toBe(
+  expect(outputOf('kubectl config get-contexts dev --no-headers')).toMatch(/^ +dev +c +u +\n$/);
+  expect(outputOf('kubectl config set-context')).toBe(
     'error: you must specify a non-empty context name or --current\n',
   );
 });
 
 test('errors for APIs that no real cluster serves do not mention the lab', () => {
   const old = 'apiVersion: extensions/v1beta1\nkind: Ingress\n';
-  expect(say('kubectl apply -f -; kubectl get sts.batch', old)).not.toContain('this lab');
+  expect(outputOf('kubectl apply -f -; kubectl get sts.batch', old)).not.toContain('this lab');
 });
 
 test.each(['apply', 'create', 'delete', 'diff', 'get', 'replace'])(
   'kubectl %s -f URL says that the lab is offline, and what to do instead',
   (command) => {
-    const { code, stderr } = desk.run(`kubectl ${command} -f https://shop.example/k8s/shop.yaml`);
+    const { code, stderr } = workstation.run(
+      `kubectl ${command} -f https://shop.example/k8s/shop.yaml`,
+    );
     expect(stderr).toMatch(/unable to read URL .*this lab is offline\n.*Files pane.*-f shop.yaml/s);
     expect(code).not.toBe(0);
   },
 );
 
 test('kubectl delete --ignore-not-found is silent about a missing object', () => {
-  const run = desk.run('kubectl delete configmap gone --ignore-not-found');
+  const run = workstation.run('kubectl delete configmap gone --ignore-not-found');
   expect(run).toMatchObject({ stdout: '', stderr: '', code: 0 });
 });
 
 test('kubectl logs headers at -v=7, and bodies at -v=8', () => {
-  const headers = say('kubectl get namespace default -v=7');
+  const headers = outputOf('kubectl get namespace default -v=7');
   expect(headers).toMatch(/"Request" verb="GET" url=\S+ headers=<\n\tAccept: /);
   expect(headers).not.toContain('Body');
-  const bodies = say('kubectl get clusterroles -v=8');
+  const bodies = outputOf('kubectl get clusterroles -v=8');
   expect(bodies).toMatch(/"Response Body" body=".*\[truncated \d+ chars\]"/);
   expect(bodies).toContain('\tContent-Type: application/json\n');
-  expect(say('kubectl --kubeconfig badtoken.conf get ns -v=7')).toContain('Bearer <masked>');
+  expect(outputOf('kubectl --kubeconfig badtoken.conf get ns -v=7')).toContain('Bearer <masked>');
 });

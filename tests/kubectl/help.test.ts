@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
-const desk = new Desk(new ApiLab('help').start());
+const workstation = new Workstation(new ApiLab('help').start());
 
 test.each([
   ['run --help', /Options:.*--image=''.*-i, --stdin=false.*Not part of this lab:.*--detach-keys/s],
@@ -12,7 +12,7 @@ test.each([
   ['rollout -h', /Commands:\s+history/],
   ['options', /-n, --namespace=''/],
 ])('kubectl %s lists the available commands or options', (line, listed) => {
-  const { code, stdout } = desk.run(`kubectl ${line}`);
+  const { code, stdout } = workstation.run(`kubectl ${line}`);
   expect(stdout).toMatch(listed);
   expect(code).toBe(0);
 });
@@ -21,8 +21,8 @@ test.each([
   ['set', 'Available Commands:\n  env\n'],
   ['create svc frob', 'unknown command "frob"\nSee \'kubectl create service -h\''],
   ['create secret docker-registry a', 'kubectl create secret docker-registry is not part'],
-])('kubectl %s fails with an explanation', (line, said) => {
-  const { code, stderr } = desk.run(`kubectl ${line}`);
-  expect(stderr).toContain(said);
+])('kubectl %s fails with an explanation', (line, message) => {
+  const { code, stderr } = workstation.run(`kubectl ${line}`);
+  expect(stderr).toContain(message);
   expect(code).toBe(1);
 });

@@ -1,8 +1,8 @@
-import type { Desk } from './desk.ts';
+import type { Workstation } from './desk.ts';
 
 /** Creates Nodes and Leases like those of the recorded cluster, without running kubelets. */
-export function makeNodes(desk: Desk, count: number): void {
-  const { lab } = desk;
+export function makeNodes(workstation: Workstation, count: number): void {
+  const { lab } = workstation;
   for (let at = 1; at <= count; at++) {
     const name = `worker-${at}`;
     const amounts = { cpu: '1', 'ephemeral-storage': '0', memory: '3840Mi', pods: '110' };

@@ -1,25 +1,25 @@
 import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { spoiled } from '../apiserver/odd-input.ts';
+import { corruptedJson } from '../apiserver/odd-input.ts';
 import { validObjects } from '../apiserver/valid-objects.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
 const INPUTS = process.env['DEEP'] === '1' ? 2_000 : 100;
 
-let desk: Desk;
+let workstation: Workstation;
 
 beforeAll(() => {
-  desk = new Desk(new ApiLab('odd-manifests').start());
+  workstation = new Workstation(new ApiLab('odd-manifests').start());
 });
 
 test('kubectl accepts a corrupted manifest or prints an error, and never panics', () => {
-  const text = fc.constantFrom(...validObjects).chain(({ object }) => spoiled(object));
+  const text = fc.constantFrom(...validObjects).chain(({ object }) => corruptedJson(object));
   const command = fc.constantFrom('apply', 'create', 'replace', 'diff', 'delete --wait=false');
   fc.assert(
     fc.property(command, text, (verb, file) => {
-      desk.machine.files.write('/srv/x.yaml', file);
-      const { code, stderr, stdout } = desk.run(`kubectl ${verb} -f x.yaml`);
+      workstation.machine.files.write('/srv/x.yaml', file);
+      const { code, stderr, stdout } = workstation.run(`kubectl ${verb} -f x.yaml`);
       expect(code).toBeLessThanOrEqual(2);
       expect(stdout + stderr).toMatch(code === 0 ? /^/ : /\S/);
       expect(stderr).not.toMatch(/panic|InternalError/);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk, type DeskRun } from './desk.ts';
+import { Workstation, type CommandResult } from './desk.ts';
 import { mask } from '../fidelity/mask.ts';
 import { makeNodes } from './nodes.ts';
 
@@ -26,18 +26,18 @@ const cases = readdirSync(folder)
 const RECORDED = /127\.0\.0\.1:1[68]443/g;
 const OURS = 'cp-1:6443';
 
-function told(result: Partial<DeskRun>): unknown {
-  const text = (said = ''): string => mask(said.replaceAll(OURS, '127.0.0.1:16443'));
+function normalize(result: Partial<CommandResult>): unknown {
+  const text = (output = ''): string => mask(output.replaceAll(OURS, '127.0.0.1:16443'));
   return { stdout: text(result.stdout), stderr: text(result.stderr), code: result.code };
 }
 
-function check(desk: Desk, recorded: Case): void {
+function check(workstation: Workstation, recorded: Case): void {
   for (const [name, text] of Object.entries(recorded.files ?? {})) {
-    desk.machine.files.write(`/srv/${name}`, text);
+    workstation.machine.files.write(`/srv/${name}`, text);
   }
-  const got = desk.run(recorded.cmd.replace(RECORDED, OURS), recorded.stdin ?? '', 150);
+  const got = workstation.run(recorded.cmd.replace(RECORDED, OURS), recorded.stdin ?? '', 150);
   if (recorded.stdout === undefined) return;
-  expect(told(got)).toEqual(told(recorded));
+  expect(normalize(got)).toEqual(normalize(recorded));
   const { seconds = 0 } = recorded;
   if (seconds >= 3) {
     expect(Math.abs(got.seconds - seconds)).toBeLessThan(Math.max(1, seconds * 0.2));
@@ -52,22 +52,22 @@ spec: {containers: [{name: c, image: nginx}]}
 `;
 
 describe('kubectl and curl compared with recordings of the real ones', () => {
-  const desk = new Desk(new ApiLab('recorded').start());
-  makeNodes(desk, 3);
-  desk.run('kubectl create cm kube-root-ca.crt --from-literal=ca.crt=x');
+  const workstation = new Workstation(new ApiLab('recorded').start());
+  makeNodes(workstation, 3);
+  workstation.run('kubectl create cm kube-root-ca.crt --from-literal=ca.crt=x');
   it.each(cases.filter(({ id }) => !id.startsWith('fault')).map((one) => [one.id, one]))(
     '%s',
     (_, recorded) => {
-      if (recorded.id === '138-delete-force') desk.run('kubectl create -f -', hugecpu);
-      check(desk, recorded);
+      if (recorded.id === '138-delete-force') workstation.run('kubectl create -f -', hugecpu);
+      check(workstation, recorded);
     },
   );
 });
 
 describe('with components killed', () => {
-  const desk = new Desk(new ApiLab('faults').start());
-  const { lab } = desk;
-  desk.run('kubectl create cm c1 --from-literal=a=b; kubectl get nodes');
+  const workstation = new Workstation(new ApiLab('faults').start());
+  const { lab } = workstation;
+  workstation.run('kubectl create cm c1 --from-literal=a=b; kubectl get nodes');
   const prepare = (id: string): void => {
     if (id === 'fault-11-api-dead') lab.node.apiserver!.signal('SIGKILL');
     if (id === 'fault-15-etcd-dead-list') {
@@ -82,7 +82,7 @@ describe('with components killed', () => {
     '%s',
     (_, recorded) => {
       prepare(recorded.id);
-      check(desk, recorded);
+      check(workstation, recorded);
     },
   );
 });

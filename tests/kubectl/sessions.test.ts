@@ -3,18 +3,20 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ApiLab } from '../apiserver/harness.ts';
-import { Desk } from './desk.ts';
+import { Workstation } from './desk.ts';
 
 const folder = new URL('sessions/', import.meta.url);
 
 test.each(readdirSync(folder))('kubectl prints what the real one did: %s', (file) => {
   const name = file.replace('.json', '');
-  const desk = new Desk(new ApiLab(name).start());
-  desk.run(`kubectl create ns ${name}; kubectl config set-context --current --namespace ${name}`);
-  desk.run('kubectl create serviceaccount default');
+  const workstation = new Workstation(new ApiLab(name).start());
+  workstation.run(
+    `kubectl create ns ${name}; kubectl config set-context --current --namespace ${name}`,
+  );
+  workstation.run('kubectl create serviceaccount default');
   const lines = JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as { line: string }[];
   for (const { line, ...printed } of lines) {
-    const result = desk.run(line);
+    const result = workstation.run(line);
     // The lab's API server didn't send this warning when the sessions were recorded.
     const stderr = result.stderr.replace('Warning: subsets is not modelled in this lab\n', '');
     expect.soft({ ...result, stderr }, line).toMatchObject(printed);

@@ -29,7 +29,7 @@ function setUp(right: string, own: object = {}) {
     const [method, path] = line.split(' ');
     const headers = token ? { authorization: `Bearer ${token}` } : {};
     const stream = { link: {}, request: { method, path, headers } } as unknown as HttpStream;
-    return (access.judge(stream).next().value as { status: number } | undefined)?.status ?? 200;
+    return (access.authorize(stream).next().value as { status: number } | undefined)?.status ?? 200;
   };
   return { ask, process, reviews };
 }

@@ -109,9 +109,9 @@ test('the kubelet re-sends a pod status that another client overwrote', () => {
 test('the kubelet records an event when it starts a container', () => {
   const cluster = new SmallCluster();
   cluster.run(30);
-  const told = cluster
+  const recorded = cluster
     .list<Event>('events', 'kube-system')!
     .filter(({ involvedObject }) => involvedObject.name === 'etcd-cp-1')
     .map(({ reason, message, involvedObject }) => [reason, message, involvedObject.fieldPath]);
-  expect(told).toContainEqual(['Started', 'Container started', 'spec.containers{etcd}']);
+  expect(recorded).toContainEqual(['Started', 'Container started', 'spec.containers{etcd}']);
 });

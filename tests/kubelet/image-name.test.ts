@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   checkImageName,
   digestNameOf,
-  wholeName,
+  normalizeImageName,
 } from '../../labs/cluster/kubelet/runtime/image-name.ts';
 
 const digest = `sha256:${'0123456789abcdef'.repeat(4)}`;
@@ -16,7 +16,7 @@ test.each([
   ['registry.k8s.io/pause:3.10', 'registry.k8s.io/pause:3.10'],
   [`nginx:1.27@${digest}`, `docker.io/library/nginx@${digest}`],
 ])('%s normalizes to %s', (name, whole) => {
-  expect(wholeName(name)).toBe(whole);
+  expect(normalizeImageName(name)).toBe(whole);
   expect(checkImageName(name)).toBeUndefined();
 });
 

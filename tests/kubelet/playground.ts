@@ -11,8 +11,8 @@ export function openPlayground() {
     const containers = [{ name: 'c', image: 'nginx', ...own }];
     const spec = { nodeName: 'worker-1', containers, ...rest };
     const pod = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec });
-    const said = type(`echo '${pod}' | kubectl create -f -`);
-    if (!said.includes('created')) throw new Error(said);
+    const output = type(`echo '${pod}' | kubectl create -f -`);
+    if (!output.includes('created')) throw new Error(output);
   };
   return { run, type };
 }

@@ -45,7 +45,7 @@ function conditionOf(name: string, type: string) {
 }
 
 /** Returns a container's log lines, across restarts. */
-function said(pod: string, container: string): string[] {
+function logLinesOf(pod: string, container: string): string[] {
   const { files } = cluster.worker;
   const folder = `/var/log/pods/default_${pod}_${podNamed(pod).metadata.uid}/${container}`;
   const logs = (files.list(folder) ?? []).map((name) => files.read(`${folder}/${name}`) ?? '');
@@ -114,7 +114,7 @@ describe('probes', () => {
     ],
     ['an open port, by its name', { tcpSocket: { port: 'web' } }, true, undefined],
     ['a port without gRPC', { grpc: { port: 8099 } }, false, /failed to connect service at/],
-  ])('%s', (title, action, isReady, complaint) => {
+  ])('%s', (title, action, isReady, expectedEvent) => {
     const name = title.replace(/\W+/g, '-').toLowerCase();
     const ports = [{ name: 'web', containerPort: ++port }];
     const probe = { ...action, ...quick };
@@ -122,7 +122,7 @@ describe('probes', () => {
     cluster.run(4);
     expect(podNamed(name).status?.containerStatuses?.[0]?.ready).toBe(isReady);
     const unhealthy = eventsOf(name).find((event) => event.startsWith('Unhealthy'));
-    if (complaint) expect(unhealthy).toMatch(complaint);
+    if (expectedEvent) expect(unhealthy).toMatch(expectedEvent);
     else expect(unhealthy).toBeUndefined();
   });
 });
@@ -162,7 +162,7 @@ describe('init containers', () => {
     });
     cluster.run(5);
     expect(podNamed('broken').status?.phase).toBe('Failed');
-    expect(said('broken', 'main')).toEqual([]);
+    expect(logLinesOf('broken', 'main')).toEqual([]);
   });
 
   test('that are sidecars run alongside the main containers, and stop after them', () => {
@@ -196,7 +196,7 @@ describe('container configuration', () => {
     ];
     run('env', [task('c', 'say:$(BOTH)', { env })]);
     cluster.run(3);
-    expect(said('env', 'c')).toEqual(['hello, env']);
+    expect(logLinesOf('env', 'c')).toEqual(['hello, env']);
   });
 
   test('is mounted from volumes, and follows ConfigMap updates', () => {
@@ -225,7 +225,7 @@ describe('container configuration', () => {
     const contentType = 'application/merge-patch+json';
     send('PATCH', path, { data: { 'app.conf': 'port=81' } }, { contentType });
     cluster.run(100);
-    expect(said('files', 'c')).toEqual(['port=80', 'app="files"', 'port=81']);
+    expect(logLinesOf('files', 'c')).toEqual(['port=80', 'app="files"', 'port=81']);
   });
 
   test('from a missing ConfigMap is reported in the pod’s events or status', () => {

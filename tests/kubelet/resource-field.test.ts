@@ -13,6 +13,6 @@ test('resourceFieldRef rounds up, and uses the node’s value for an unset limit
   const resourceFieldRef = { containerName: 'c', resource: 'limits.memory', divisor: '1Mi' };
   const volumes = [{ name: 'v', downwardAPI: { items: [{ path: 'e', resourceFieldRef }] } }];
   run('told', { env, resources, volumeMounts: [{ name: 'v', mountPath: '/v' }] }, { volumes });
-  const said = type("sleep 4; kubectl exec told -- sh -c 'echo $A $B $C $D $(cat /v/e)'");
-  expect(said).toContain('1 125 2 67108864 64');
+  const output = type("sleep 4; kubectl exec told -- sh -c 'echo $A $B $C $D $(cat /v/e)'");
+  expect(output).toContain('1 125 2 67108864 64');
 });

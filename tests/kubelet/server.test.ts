@@ -6,7 +6,7 @@ import { SmallCluster } from './cluster.ts';
 
 /** Sends a GET to the control-plane node's kubelet. Returns the status and body: `200 ok`. */
 function ask(cluster: SmallCluster, path: string, subject?: Subject, token?: string): string {
-  let said = 'nothing';
+  let outcome = 'nothing';
   cluster.worker.spawn({
     argv: ['test'],
     streams: [],
@@ -20,12 +20,12 @@ function ask(cluster: SmallCluster, path: string, subject?: Subject, token?: str
         ...(token !== undefined && { token }),
       });
       const answer = yield* client.request('GET', path);
-      said = 'status' in answer ? `${answer.status} ${answer.body}` : answer.message;
+      outcome = 'status' in answer ? `${answer.status} ${answer.body}` : answer.message;
       return 0;
     },
   });
   cluster.run(1);
-  return said;
+  return outcome;
 }
 
 const master: Subject = {

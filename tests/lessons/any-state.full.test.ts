@@ -7,7 +7,7 @@ import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { objectAt } from '../../labs/topology/objects.ts';
-import { chosenLessons, findLack } from './chosen.ts';
+import { chosenLessons, explainUnpassedStep } from './chosen.ts';
 import { doAction, drawActions } from './disturbances.ts';
 import { essentialActions, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
@@ -16,7 +16,7 @@ const isDeep = process.env['DEEP'] === '1';
 const SEEDS = isDeep ? 24 : 1;
 
 /** How long a fault gets to take effect before the step is solved. */
-const LOOKS_US = 12 * SECOND;
+const SETTLE_US = 12 * SECOND;
 
 /** A power cut loses what was written this recently, and nothing can bring back a CA's key. */
 const WRITEBACK_US = 30 * SECOND;
@@ -35,7 +35,7 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
     const passed = lesson.needs?.[id] ?? ids.slice(0, ids.indexOf(id));
     const session = await openSession({ lesson, passed });
     playStep(session, id);
-    expect(findLack(session, id)).toBe('');
+    expect(explainUnpassedStep(session, id)).toBe('');
   });
 
   const actions = essentialActions[lesson.words.id];
@@ -53,9 +53,9 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
       if (name === 'off' && usesKubeadm(lesson.topology))
         session.advance(session.nowUs + WRITEBACK_US, Number.MAX_SAFE_INTEGER);
       doAction(session, action);
-      session.advance(session.nowUs + LOOKS_US, Number.MAX_SAFE_INTEGER);
+      session.advance(session.nowUs + SETTLE_US, Number.MAX_SAFE_INTEGER);
       playStep(session, id);
-      const lack = findLack(session, id);
+      const lack = explainUnpassedStep(session, id);
       expect(lack && `After ${name}, ${JSON.stringify(action)}: ${lack}`).toBe('');
     }
     const members = [...session.cluster.machines.values()].flatMap((one) => viewMember(one) ?? []);
@@ -83,7 +83,7 @@ async function expectActionsNeeded(
     expect.soft(passed(), `'${id}' without '${actions[id]}'`).toEqual(earlier);
     step.solution = solution;
     playStep(session, id);
-    expect(findLack(session, id)).toBe('');
+    expect(explainUnpassedStep(session, id)).toBe('');
   }
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { findLack } from './chosen.ts';
+import { explainUnpassedStep } from './chosen.ts';
 import { attempt, testAttempts } from './your-turn.ts';
 
 const PKI = '/etc/kubernetes/pki';
@@ -35,7 +35,7 @@ test('certificates: Solve renews first for a reader who jumped a year too early'
   });
   session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 366 } });
   playStep(session, 'user');
-  expect(findLack(session, 'user')).toBe('');
+  expect(explainUnpassedStep(session, 'user')).toBe('');
 });
 
 test('certificates: a year that passes after a renewal doesn’t count as an expiry', async () => {

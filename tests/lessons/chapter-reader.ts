@@ -4,7 +4,7 @@ import type { Session } from '../../labs/host/session.ts';
 import type { Action, RunTag } from './chapter-text.ts';
 
 /** The timeout for one command, in virtual time. */
-const PATIENCE_US = 600 * SECOND;
+const COMMAND_TIMEOUT_US = 600 * SECOND;
 
 /** The shell turns bracketed paste on before each prompt, and off once a line is entered. */
 const PROMPT = '\u001b[?2004h';
@@ -31,7 +31,7 @@ function follow(session: Session, run: RunTag): string[] {
   session.takeOutput(machine);
   session.input({ type: 'type', terminal: machine, text: `${command}\r` });
   while (session.endedCommands(machine) === ended) {
-    if (session.nowUs > startUs + PATIENCE_US) return [`\`${command}\` does not end`];
+    if (session.nowUs > startUs + COMMAND_TIMEOUT_US) return [`\`${command}\` does not end`];
     session.advance(session.nowUs + SECOND / 100, Number.MAX_SAFE_INTEGER);
   }
   const { code, atUs } = session.commands.at(-1)!;

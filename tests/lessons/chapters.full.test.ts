@@ -7,7 +7,7 @@ import { isChosen } from './chosen.ts';
 import { attempt } from './your-turn.ts';
 
 /** Steps that the reader does in the diagram, because the host isn't known until the lab runs. */
-const inPicture: Readonly<Record<string, readonly string[]>> = { leases: ['holder-off'] };
+const diagramSteps: Readonly<Record<string, readonly string[]>> = { leases: ['holder-off'] };
 
 /*
  * Following a chapter must produce the output it describes, with or without pauses between
@@ -27,12 +27,12 @@ describe.each(chapters)('$name', ({ name, lab, actions, pauses }) => {
     const undone = session
       .checkSteps()
       .filter(({ id, state }) => state !== 'passed' && id !== task?.id);
-    const drawn = inPicture[name] ?? [];
+    const drawn = diagramSteps[name] ?? [];
     const missed = undone.filter(({ id }) => !drawn.includes(id));
     expect(missed.map(({ id }) => `Step '${id}' is not done by then.`).join('\n')).toBe('');
     expect(undone).toHaveLength(drawn.length);
     if (task === undefined) return;
-    session.goOn({ passed: drawn, solving: session.recording(0).solving });
+    session.resumeProgress({ passed: drawn, solving: session.recording(0).solving });
     expect(attempt(session, task.id, []), 'the text gives the task away').toBeDefined();
     expect(attempt(session, task.id, task.solution)).toBeUndefined();
   });

@@ -13,7 +13,7 @@ export const chosenLessons: readonly Lesson[] = one ? [one] : [...lessons, ...te
 export const isChosen = (lab: string): boolean => one === undefined || lab === name;
 
 /** Tells the lab's author why a solution didn't pass its step. Returns '' if it did. */
-export function findLack(session: Session, id: string): string {
+export function explainUnpassedStep(session: Session, id: string): string {
   const step = session.checkSteps().find((one) => one.id === id);
   if (step?.state === 'passed') return '';
   const why =

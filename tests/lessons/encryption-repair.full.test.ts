@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { lesson } from '../../labs/lessons/etcd/lesson.ts';
 import { shell } from '../topology/observed-lab.ts';
-import { findLack } from './chosen.ts';
+import { explainUnpassedStep } from './chosen.ts';
 
 test('solving a step deletes a Secret that the restored API server can’t decrypt', async () => {
   const session = await openSession({ lesson });
@@ -13,6 +13,6 @@ test('solving a step deletes a Secret that the restored API server can’t decry
     'tried to read encrypted data',
   );
   playStep(session, 'find');
-  expect(findLack(session, 'find')).toBe('');
+  expect(explainUnpassedStep(session, 'find')).toBe('');
   expect(shell(session, 'kubectl get secret a 2>&1').join()).toContain('not found');
 });

@@ -4,7 +4,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
-import { chosenLessons, findLack } from './chosen.ts';
+import { chosenLessons, explainUnpassedStep } from './chosen.ts';
 import { attempt } from './your-turn.ts';
 
 const chapters = readChapters();
@@ -66,7 +66,7 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
         expect(followText(session, setup, 0)).toEqual([]);
         attempt(session, id, solution);
       } else playStep(session, id);
-      expect(findLack(session, id)).toBe('');
+      expect(explainUnpassedStep(session, id)).toBe('');
       const passed = session.checkSteps().filter(({ state }) => state === 'passed');
       expect(passed.map((step) => step.id)).toEqual(steps.slice(0, at + 1).map((step) => step.id));
     }

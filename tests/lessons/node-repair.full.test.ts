@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { lesson } from '../../labs/lessons/kubelet/lesson.ts';
 import { shell } from '../topology/observed-lab.ts';
-import { findLack } from './chosen.ts';
+import { explainUnpassedStep } from './chosen.ts';
 
 test('solving a step undoes drop-ins, containerd settings and disk pressure', async () => {
   const session = await openSession({ lesson });
@@ -17,7 +17,7 @@ test('solving a step undoes drop-ins, containerd settings and disk pressure', as
   shell(session, 'fallocate -l 18G /big; sleep 12; rm /big', 'worker-2');
   const { id } = lesson.words.steps[0]!;
   playStep(session, id);
-  expect(findLack(session, id)).toBe('');
+  expect(explainUnpassedStep(session, id)).toBe('');
   expect(shell(session, 'systemctl is-active containerd', 'worker-1')).toEqual(['active']);
   expect(shell(session, `ls ${folder}`, 'worker-1')).toEqual([]);
   expect(shell(session, 'kubectl describe nodes | grep disk-pressure')).toEqual([]);

@@ -6,7 +6,7 @@ import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { run } from '../records/terminal.ts';
 import { readChapters } from './chapter-text.ts';
-import { findLack } from './chosen.ts';
+import { explainUnpassedStep } from './chosen.ts';
 
 /** Opens a lab with the steps before `step` marked as done, but not performed. */
 function openAt(lab: string, step: string): Promise<Session> {
@@ -21,7 +21,7 @@ test('backup: the last task’s solution keeps what was written after the backup
   run(session, 'ssh cp-1 etcdctl snapshot save backup.db');
   run(session, 'kubectl create secret generic newer');
   playStep(session, 'your-turn');
-  expect(findLack(session, 'your-turn')).toBe('');
+  expect(explainUnpassedStep(session, 'your-turn')).toBe('');
   expect(run(session, 'kubectl get secret newer -o name')).toBe('secret/newer');
 });
 

@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { lesson } from '../../labs/lessons/rollouts/lesson.ts';
 import { followText } from './chapter-reader.ts';
-import { findLack } from './chosen.ts';
+import { explainUnpassedStep } from './chosen.ts';
 
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 
@@ -15,7 +15,7 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   };
   const solve = (step: string): void => {
     playStep(session, step);
-    expect(findLack(session, step)).toBe('');
+    expect(explainUnpassedStep(session, step)).toBe('');
   };
 
   const create = 'kubectl create deployment shop --image=nginx:1.27 --replicas=4; sleep 10';

@@ -4,7 +4,7 @@ import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { followText } from './chapter-reader.ts';
-import { findLack } from './chosen.ts';
+import { explainUnpassedStep } from './chosen.ts';
 
 const TYPO = 'kubectl create deployment shop --image=ngnix --replicas=3';
 const SHOP = 'kubectl create deployment shop --image=nginx --replicas=3';
@@ -46,7 +46,7 @@ test.each(mistakes)('%s, %s: Solve repairs `%s`', async (id, step, command, advi
   const session = await openAfter(id, step, command);
   expect(adviceOf(session)).toContain(advice);
   playStep(session, step);
-  expect(findLack(session, step)).toBe('');
+  expect(explainUnpassedStep(session, step)).toBe('');
   const failedCreates = session.commands.filter(
     ({ code, line }) => code !== 0 && /kubectl (create|run|expose)/.test(line),
   );
@@ -57,14 +57,14 @@ test('the suggested command fixes the typo', async () => {
   const session = await openAfter('wish', 'wish', TYPO);
   const [, fix] = /Run `(.+)`/.exec(adviceOf(session)!)!;
   followText(session, [{ run: { command: `${fix}; sleep 30; kubectl get pods` } }], 0);
-  expect(findLack(session, 'wish')).toBe('');
+  expect(explainUnpassedStep(session, 'wish')).toBe('');
 });
 
 test('another image that works is accepted, and Solve keeps it', async () => {
   const command = 'kubectl create deployment shop --image=httpd --replicas=3';
   const session = await openAfter('wish', 'no-node', command);
   playStep(session, 'no-node');
-  expect(findLack(session, 'no-node')).toBe('');
+  expect(explainUnpassedStep(session, 'no-node')).toBe('');
   expect(session.commands.filter(({ line }) => line.includes('delete'))).toEqual([]);
 });
 

@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
 import { install, join } from '../../labs/lessons/build-stacked/words.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { findLack } from './chosen.ts';
+import { explainUnpassedStep } from './chosen.ts';
 import { attempt, testAttempts } from './your-turn.ts';
 
 const addWorker = [install('worker-2'), ...join('worker-2')];
@@ -36,5 +36,5 @@ test('Solve recovers from a wrong init, a join in the wrong role and a failed jo
   ];
   expect(attempt(session, 'second', unfinished)).toContain('hasn’t finished joining');
   playStep(session, 'second');
-  expect(findLack(session, 'second')).toBe('');
+  expect(explainUnpassedStep(session, 'second')).toBe('');
 });

@@ -4,17 +4,17 @@ import { journalLines, makeMachine, unit } from './fake-lab.ts';
 
 /** Reloads box.service, waits a second, and returns the result. */
 function reload(lab: ReturnType<typeof makeMachine>): string {
-  let told = 'nothing';
+  let outcome = 'nothing';
   lab.machine.spawn({
     argv: ['test'],
     streams: [],
     program: function* () {
-      told = yield* lab.machine.systemd.reloadUnit('box.service');
+      outcome = yield* lab.machine.systemd.reloadUnit('box.service');
       return 0;
     },
   });
   lab.kernel.run(lab.kernel.nowUs + SECOND);
-  return told;
+  return outcome;
 }
 
 function makeBox(lines: string) {

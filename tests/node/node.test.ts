@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { loadedModules } from '../../labs/cluster/kernel/index.ts';
 import { prefetchModules } from '../../labs/host/modules/index.ts';
 import { shellPrograms } from '../shell/run.ts';
-import { Seat } from '../shell/terminal.ts';
+import { TestTerminal } from '../shell/terminal.ts';
 import { node, run } from './run-node.ts';
 
 afterEach(() => {
@@ -96,7 +96,7 @@ test.each([
 
 describe('as a process', () => {
   const TICK = `"setInterval(() => console.log('tick'), 1000)"`;
-  const openTerminal = () => new Seat(200, new Map(), new Map([...shellPrograms, ...node]));
+  const openTerminal = () => new TestTerminal(200, new Map(), new Map([...shellPrograms, ...node]));
 
   test('it ends on Ctrl-C and pkill, and gives its memory back', () => {
     const seat = openTerminal();

@@ -8,13 +8,13 @@ import { keepRevealed } from '../../src/components/quiz/revealed-predictions.ts'
 import { LeaveGuard } from '../../src/components/storage/leave-guard.ts';
 import { setCurrentAttempt } from '../../src/incidents/attempts.ts';
 import { addResults } from '../../src/incidents/results.ts';
-import { waysOf, Ways } from '../../src/lab/back-in-time/ways.ts';
+import { branchesOf, Branches } from '../../src/lab/back-in-time/ways.ts';
 import { Drafts } from '../../src/lab/files/drafts.ts';
 import { readLink, readMark } from '../../src/lab/lab-link.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';
 import { canMakeOwnLab, saveAsOwnLab } from '../../src/lab/make-own-lab.ts';
 import { RECORD_FORMAT, type LabRecord } from '../../src/lab/record-format.ts';
-import { RecordKeeper } from '../../src/lab/record-keeper.ts';
+import { RecordStore } from '../../src/lab/record-keeper.ts';
 import { reportUnsavedLab } from '../../src/lab/report-unsaved-lab.ts';
 import { unsaved, writeStored, type UnsavedWork } from '../../src/lab/stored.ts';
 import { exportProgress } from '../../src/progress/progress-store.ts';
@@ -106,7 +106,7 @@ test('a lab, its previous runs and unsaved edits are offered as files', async ()
   expect(await open(await expectNotice(() => keeper.exchange(now)))).toMatchObject({
     inputs: now.inputs,
   });
-  expect(await open(await expectNotice(() => waysOf(keeper).leave(left)))).toMatchObject({
+  expect(await open(await expectNotice(() => branchesOf(keeper).leave(left)))).toMatchObject({
     inputs: left.inputs,
   });
   vi.stubGlobal('sessionStorage', storage);
@@ -116,7 +116,7 @@ test('a lab, its previous runs and unsaved edits are offered as files', async ()
 });
 
 test('a record that only partly fits leaves the stored one whole', () => {
-  const keeper = new RecordKeeper('quorum', 'b');
+  const keeper = new RecordStore('quorum', 'b');
   keeper.exchange(record(Array(200).fill('old')));
   const before = new Map(storage.texts);
   storage.room = 10_000;
@@ -125,7 +125,7 @@ test('a record that only partly fits leaves the stored one whole', () => {
 });
 
 test('a previous run that doesn’t fit leaves the stored ones alone', () => {
-  const ways = new Ways('quorum');
+  const ways = new Branches('quorum');
   ways.leave(record(['old']));
   const before = new Map(storage.texts);
   storage.room = 1_000;
@@ -165,8 +165,8 @@ test('leaving would lose an unsaved lab that changed since its download', async 
   expect(guard.wouldLoseWork).toBe(true);
 });
 
-function linkedLab(lines: readonly string[]): RecordKeeper {
-  const keeper = new RecordKeeper('quorum', 'b', { link: 'eNq' });
+function linkedLab(lines: readonly string[]): RecordStore {
+  const keeper = new RecordStore('quorum', 'b', { link: 'eNq' });
   keeper.adopt(record(lines));
   return keeper;
 }
@@ -176,14 +176,14 @@ test('a linked lab becomes the reader’s own, and the replaced one a previous r
   const linked = linkedLab(['second']);
   expect(saveAsOwnLab(linked).text).toContain('“Previous runs”');
   expect(linked.readOwnLab().inputs.value).toEqual(record(['second']).inputs);
-  expect(new Ways('quorum').all.value).toMatchObject([{ inputs: record(['first']).inputs }]);
+  expect(new Branches('quorum').all.value).toMatchObject([{ inputs: record(['first']).inputs }]);
 });
 
 test.each([
   ['the linked lab', 'own', 'x'.repeat(1_000)],
   ['the replaced lab', 'x'.repeat(1_000), 'linked'],
 ])('the reader’s own lab stays if %s doesn’t fit', (_, own, linked) => {
-  new RecordKeeper('quorum', 'b').exchange(record([own]));
+  new RecordStore('quorum', 'b').exchange(record([own]));
   const before = new Map(storage.texts);
   storage.room = 1_000;
   const outcome = saveAsOwnLab(linkedLab([linked]));

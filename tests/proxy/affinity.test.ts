@@ -23,12 +23,14 @@ test('ClientIP affinity survives rule updates until its pod is gone', () => {
     sticky: new Map(),
     nowUs: () => 0,
   };
-  const visit = (pods: readonly string[]): string | undefined =>
+  const pickBackend = (pods: readonly string[]): string | undefined =>
     translationOf([ruleOf(pods)], place)({ address: '10.96.0.7', port: 80 }, client)?.address;
   const pods = ['10.244.1.2', '10.244.2.2', '10.244.3.2'];
-  const first = visit(pods)!;
-  const later = Array.from({ length: 20 }, (_, at) => visit([...pods, `10.244.1.${at + 10}`]));
+  const first = pickBackend(pods)!;
+  const later = Array.from({ length: 20 }, (_, at) =>
+    pickBackend([...pods, `10.244.1.${at + 10}`]),
+  );
   expect(new Set(later)).toEqual(new Set([first]));
-  expect(pods).toContain(visit(pods.filter((pod) => pod !== first)));
-  expect(visit(pods)).not.toBe(first);
+  expect(pods).toContain(pickBackend(pods.filter((pod) => pod !== first)));
+  expect(pickBackend(pods)).not.toBe(first);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Service } from '../../labs/cluster/api/index.ts';
 import { Random, SECOND, type NetworkNamespace } from '../../labs/cluster/kernel/index.ts';
 import { formatFilter } from '../../labs/cluster/proxy/chains.ts';
-import { translationOf, type Place } from '../../labs/cluster/proxy/iptables.ts';
+import { translationOf, type NodeState } from '../../labs/cluster/proxy/iptables.ts';
 import { rulesOf } from '../../labs/cluster/proxy/rules.ts';
 
 const [CLUSTER_IP, NODE, POD, OUTSIDER] = ['10.96.0.7', '10.0.0.31', '10.244.1.9', '10.0.0.99'];
@@ -114,7 +114,7 @@ describe("a Service's backends", () => {
 function connector(
   services: Service[],
   slices: EndpointSlice[],
-  rest: Partial<Place> = {},
+  rest: Partial<NodeState> = {},
 ): (from: string, to: string) => string {
   const translate = translationOf(rulesOf(services, slices, 'here'), {
     clusterRange: { address: '10.244.0.0', prefixLength: 16 },

@@ -8,7 +8,7 @@ import { LabDriver } from '../transcripts/lab-driver.ts';
 describe('a Service', () => {
   const lab = new LabDriver();
   const $ = (line: string): string => lab.run(`$ ${line}`).join('\n');
-  const visit = (from: string, address: string): string =>
+  const curlExitCode = (from: string, address: string): string =>
     $(`ssh ${from} curl -s -o /dev/null -m 2 http://${address}/; echo $?`).split('\n')[0]!;
 
   beforeAll(() => {
@@ -23,8 +23,8 @@ describe('a Service', () => {
     expect($('kubectl get service shop')).toMatch(
       /shop +NodePort +10\.\d+\.\d+\.\d+ +<none> +80:3\d+/,
     );
-    expect(visit('worker-1', '$ip')).toBe('0');
-    expect(visit('cp-1', '$ip')).toBe('0');
+    expect(curlExitCode('worker-1', '$ip')).toBe('0');
+    expect(curlExitCode('cp-1', '$ip')).toBe('0');
     expect($('curl -s -m 2 http://$ip/; echo $?').split('\n')[0]).toBe('28');
     expect($('curl -s http://cp-1:$port/ | grep -c Welcome')).toBe('2');
   });
@@ -32,17 +32,17 @@ describe('a Service', () => {
   it('routes to ready pods, and refuses connections when it has none', () => {
     expect($('kubectl describe service shop')).toMatch(/Endpoints: +(10\.244\.\d\.\d+:80,?){3}/);
     $('kubectl scale deployment shop --replicas=0; sleep 35');
-    expect(visit('worker-1', '$ip')).toBe('7');
+    expect(curlExitCode('worker-1', '$ip')).toBe('7');
     $('kubectl scale deployment shop --replicas=2; sleep 6');
-    expect(visit('worker-1', '$ip')).toBe('0');
+    expect(curlExitCode('worker-1', '$ip')).toBe('0');
   });
 
   it('uses stale rules on a node whose kube-proxy is frozen', () => {
     $('ssh worker-1 pkill -STOP kube-proxy; kubectl delete pods -l app=shop; sleep 8');
-    expect(visit('worker-1', '$ip')).not.toBe('0');
-    expect(visit('worker-2', '$ip')).toBe('0');
+    expect(curlExitCode('worker-1', '$ip')).not.toBe('0');
+    expect(curlExitCode('worker-2', '$ip')).toBe('0');
     $('ssh worker-1 pkill -CONT kube-proxy; sleep 3');
-    expect(visit('worker-1', '$ip')).toBe('0');
+    expect(curlExitCode('worker-1', '$ip')).toBe('0');
   });
 
   it('can’t request a cluster IP that is already allocated', () => {

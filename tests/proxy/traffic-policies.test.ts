@@ -5,7 +5,7 @@ const lab = new LabDriver();
 const $ = (line: string): string => lab.run(`$ ${line}`).join('\n');
 const outcomes: Record<string, string> = { 0: 'answered', 7: 'refused', 28: 'dropped' };
 
-function visit(address: string, from?: string): string | undefined {
+function curlOutcome(address: string, from?: string): string | undefined {
   const curl = `${from ? `ssh ${from} ` : ''}curl -s -o /dev/null -m 2 ${address}`;
   return outcomes[$(`${curl}; echo $?`).split('\n')[0]!];
 }
@@ -29,27 +29,27 @@ beforeAll(() => {
 
 test('a node reaches a Service at localhost and at an external IP', () => {
   change({ externalIPs: ['192.0.2.1'] });
-  expect(visit('localhost:$port', 'worker-2')).toBe('answered');
-  expect(visit('192.0.2.1', 'worker-2')).toBe('answered');
+  expect(curlOutcome('localhost:$port', 'worker-2')).toBe('answered');
+  expect(curlOutcome('192.0.2.1', 'worker-2')).toBe('answered');
 });
 
 test('externalTrafficPolicy: Local drops external traffic on a node with no pod', () => {
   change({ externalTrafficPolicy: 'Local', internalTrafficPolicy: 'Cluster' });
-  expect(visit('worker-1:$port')).toBe('answered');
-  expect(visit('worker-2:$port')).toBe('dropped');
-  expect(visit('$far:$port', 'worker-2')).toBe('answered');
-  expect(visit('$ip', 'worker-2')).toBe('answered');
+  expect(curlOutcome('worker-1:$port')).toBe('answered');
+  expect(curlOutcome('worker-2:$port')).toBe('dropped');
+  expect(curlOutcome('$far:$port', 'worker-2')).toBe('answered');
+  expect(curlOutcome('$ip', 'worker-2')).toBe('answered');
   expect($('kubectl exec box -- wget -qO- -T 2 $far:$port')).toContain('Welcome');
 });
 
 test('internalTrafficPolicy: Local affects the cluster IP, but not the node port', () => {
   change({ externalTrafficPolicy: 'Cluster', internalTrafficPolicy: 'Local' });
-  expect(visit('$ip', 'worker-1')).toBe('answered');
-  expect(visit('$ip', 'worker-2')).toBe('dropped');
-  expect(visit('worker-2:$port')).toBe('answered');
+  expect(curlOutcome('$ip', 'worker-1')).toBe('answered');
+  expect(curlOutcome('$ip', 'worker-2')).toBe('dropped');
+  expect(curlOutcome('worker-2:$port')).toBe('answered');
 });
 
 test('a Service that becomes a ClusterIP gives up its node port', () => {
   change({ type: 'ClusterIP' });
-  expect(visit('worker-1:$port')).toBe('refused');
+  expect(curlOutcome('worker-1:$port')).toBe('refused');
 });

@@ -4,10 +4,10 @@ import { parts } from '../../labs/host/parts.ts';
 import { INPUTS_KEPT } from '../../labs/host/protocol/protocol.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { RecordKeeper } from '../../src/lab/record-keeper.ts';
+import { RecordStore } from '../../src/lab/record-keeper.ts';
 import { formatReplay } from '../../src/lab/record-notes.ts';
 import { Storage } from '../back-in-time/storage.ts';
-import { LabDesk } from '../host/lab-desk.ts';
+import { LabHarness } from '../host/lab-desk.ts';
 import { run, wait } from './terminal.ts';
 
 beforeEach(() => vi.stubGlobal('localStorage', new Storage()));
@@ -18,9 +18,9 @@ const quorum = findLesson('quorum')!;
 /** Opens the saved lab in a build whose `~/script` does something else. Returns the notice. */
 async function visit(script: string, lines: readonly string[] = []): Promise<string> {
   const topology = { ...quorum.topology, files: { '/root/script': script } };
-  const desk = new LabDesk({ ...parts, labs: [{ ...quorum, topology }] });
-  const keeper = new RecordKeeper('quorum', script);
-  desk.hear = () => keeper.hear(desk.replies.at(-1)!);
+  const desk = new LabHarness({ ...parts, labs: [{ ...quorum, topology }] });
+  const keeper = new RecordStore('quorum', script);
+  desk.hear = () => keeper.handleReply(desk.replies.at(-1)!);
   await desk.open(keeper.open());
   desk.pass(100);
   for (const line of lines) {

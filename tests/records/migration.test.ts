@@ -8,7 +8,7 @@ import { startMigration } from '../../labs/host/records/start-migration.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { readRecord } from '../../src/lab/record-format.ts';
 import { formatReplay } from '../../src/lab/record-notes.ts';
-import { LabDesk } from '../host/lab-desk.ts';
+import { LabHarness } from '../host/lab-desk.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
 
 const quorum = findLesson('quorum')!;
@@ -30,14 +30,14 @@ function requestFor(format: number, lesson: string, inputs: readonly RecordedInp
   return { lesson, seed: record.head.seed!, replay };
 }
 
-async function open(format: number, lesson: string, own: Partial<Parts> = {}): Promise<LabDesk> {
-  const desk = new LabDesk({ ...parts, labs: [quorum, team], ...own });
+async function open(format: number, lesson: string, own: Partial<Parts> = {}): Promise<LabHarness> {
+  const desk = new LabHarness({ ...parts, labs: [quorum, team], ...own });
   await desk.open(requestFor(format, lesson, [STATUS]));
   desk.pass(100);
   return desk;
 }
 
-const leaderOf = (desk: LabDesk): string => /10\.0\.0\.\d+/.exec(desk.output())![0];
+const leaderOf = (desk: LabHarness): string => /10\.0\.0\.\d+/.exec(desk.output())![0];
 
 it.each([
   [1, 'quorum'],
@@ -94,7 +94,7 @@ it('opens on a host without the frozen builds, and says that details may differ'
 
 it('reports a failed download instead of replaying the record without its migration', async () => {
   const modules = { ...parts.modules, 'node-packages': () => Promise.reject(new Error('offline')) };
-  const desk = new LabDesk({ ...parts, modules });
+  const desk = new LabHarness({ ...parts, modules });
   desk.send({ type: 'open', ...requestFor(4, 'write-scheduler', [typed(9, 'node scheduler.ts')]) });
   const crash = await vi.waitUntil(() => desk.all('crash')[0] ?? desk.all('replayed')[0], {
     timeout: 120_000,

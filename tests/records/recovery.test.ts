@@ -4,7 +4,7 @@ import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { parts } from '../../labs/host/parts.ts';
 import type { LabHost } from '../../labs/host/protocol/protocol.ts';
 import { words } from '../../labs/lessons/quorum/words.ts';
-import { waysOf } from '../../src/lab/back-in-time/ways.ts';
+import { branchesOf } from '../../src/lab/back-in-time/ways.ts';
 import { splitCodeSpans } from '../../src/lab/code-span.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';
 import { previewActions } from '../../src/lab/record-actions.ts';
@@ -70,7 +70,7 @@ it.each(['hang', 'sleep 4; hang'])('reopens just before `%s` and names it', asyn
   expect([session.boot.value, session.failure.value]).toEqual(['ready', undefined]);
   expect(session.keeper!.note.value).toContain(`after \`${line}\` on workstation`);
   expect(saved(session)).toEqual(['`echo kept` on workstation']);
-  expect(previewActions(waysOf(session.keeper!).all.value[0]!.inputs)).toHaveLength(2);
+  expect(previewActions(branchesOf(session.keeper!).all.value[0]!.inputs)).toHaveLength(2);
   session.close();
   expect(saved(await load(110))).toEqual(['`echo kept` on workstation']);
 });

@@ -1,5 +1,5 @@
 import { findLesson } from '../../labs/lessons/index.ts';
-import { withPast } from '../../labs/topology/spec.ts';
+import { withSetup } from '../../labs/topology/spec.ts';
 import { LabDriver } from '../transcripts/lab-driver.ts';
 
 export interface Result {
@@ -15,7 +15,7 @@ export class PlaygroundShell {
   constructor(topology: string, setup: readonly string[] = []) {
     const lesson = findLesson(`playground/${topology}`)!;
     this.#lab.openLesson(
-      setup.length > 0 ? { ...lesson, topology: withPast(lesson.topology, ...setup) } : lesson,
+      setup.length > 0 ? { ...lesson, topology: withSetup(lesson.topology, ...setup) } : lesson,
     );
   }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../labs/cluster/api/index.ts';
 import { createFilter, decide } from '../../labs/cluster/scheduler/framework.ts';
-import { describeMisfit } from '../../labs/cluster/scheduler/misfit.ts';
+import { formatFitError } from '../../labs/cluster/scheduler/misfit.ts';
 import type { NodeInfo } from '../../labs/cluster/scheduler/node-info.ts';
 import {
   cpuPod,
@@ -354,7 +354,7 @@ describe('a nominated pod', () => {
 
 it('FailedScheduling counts the nodes for each reason, sorted as text', () => {
   const nodes = [node('a'), node('b'), node('c', { unschedulable: true })];
-  expect(describeMisfit(3, decide(cycleOf(cpuPod('3'), nodes)).rejections)).toBe(
+  expect(formatFitError(3, decide(cycleOf(cpuPod('3'), nodes)).rejections)).toBe(
     '0/3 nodes are available: 1 node(s) were unschedulable, 2 Insufficient cpu.',
   );
 });

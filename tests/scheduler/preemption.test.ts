@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod, PodDisruptionBudget } from '../../labs/cluster/api/index.ts';
-import { findUnsparable } from '../../labs/cluster/scheduler/budgets.ts';
+import { findBudgetViolators } from '../../labs/cluster/scheduler/budgets.ts';
 import { decide } from '../../labs/cluster/scheduler/framework.ts';
 import type { NodeInfo } from '../../labs/cluster/scheduler/node-info.ts';
 import { findVictims } from '../../labs/cluster/scheduler/preemption.ts';
@@ -205,7 +205,7 @@ it.each<[string, PodDisruptionBudget, string]>([
   ['matches nothing with an empty selector', budget(0, { spec: { selector: {} } }), ''],
 ])('a PodDisruptionBudget %s', (_, one, expected) => {
   const pods = ['a', 'b'].map((name) => running(name, '1', 0, guarded));
-  expect([...findUnsparable(pods, [one])].map(({ metadata }) => metadata.name).join()).toBe(
+  expect([...findBudgetViolators(pods, [one])].map(({ metadata }) => metadata.name).join()).toBe(
     expected,
   );
 });

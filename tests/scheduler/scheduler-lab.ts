@@ -45,7 +45,7 @@ current-context: x
     return machine.spawn({ program: kubeScheduler, argv, streams });
   }
 
-  addNode(name: string, { cpu = '2', labels = {}, ...spec }: NodeWish = {}): void {
+  addNode(name: string, { cpu = '2', labels = {}, ...spec }: TestNodeOptions = {}): void {
     const metadata = { name, labels: { 'kubernetes.io/hostname': name, ...labels } };
     const allocatable = { cpu, memory: '4Gi', pods: '110' };
     this.#expect('POST', '/api/v1/nodes', { metadata, spec });
@@ -78,7 +78,7 @@ current-context: x
   }
 
   /** Maps each pod's name to its node, or to '' if it isn't scheduled. */
-  get places(): Record<string, string> {
+  get nodesByPod(): Record<string, string> {
     const list = JSON.parse(this.request('GET', pods).body) as KubeList<Pod>;
     return Object.fromEntries(
       list.items.map(({ metadata, spec }) => [metadata.name!, spec.nodeName ?? '']),
@@ -106,7 +106,7 @@ current-context: x
   }
 }
 
-interface NodeWish {
+interface TestNodeOptions {
   readonly cpu?: string;
   readonly labels?: Record<string, string>;
   readonly taints?: readonly object[];

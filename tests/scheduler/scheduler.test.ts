@@ -16,15 +16,15 @@ describe('kube-scheduler', () => {
     lab.addNode('a');
     lab.addPod('early');
     lab.run(5);
-    expect(lab.places).toEqual({ early: '' });
+    expect(lab.nodesByPod).toEqual({ early: '' });
     expect(lab.messagesOf('early')).toEqual([]);
     lab.startScheduler();
     lab.run(3);
-    expect(lab.places).toEqual({ early: 'a' });
+    expect(lab.nodesByPod).toEqual({ early: 'a' });
     expect(lab.messagesOf('early')).toEqual(['Successfully assigned default/early to a']);
     lab.addPod('others', { schedulerName: 'mine' });
     lab.run(2);
-    expect(lab.places['others']).toBe('');
+    expect(lab.nodesByPod['others']).toBe('');
   });
 
   it('binds a pod only once, even if it is updated meanwhile', () => {
@@ -42,7 +42,7 @@ describe('kube-scheduler', () => {
       yield* client.request('PATCH', `${PODS}/web`, { body: change, contentType });
     });
     lab.run(20);
-    expect(lab.places['web']).not.toBe('');
+    expect(lab.nodesByPod['web']).not.toBe('');
     expect(calls.filter((what) => what.endsWith('/pods/web/binding'))).toHaveLength(1);
   });
 
@@ -52,15 +52,15 @@ describe('kube-scheduler', () => {
     lab.startScheduler();
     lab.addPod('picky', { nodeSelector: { disk: 'ssd' } });
     lab.run(3);
-    const said = "2 node(s) didn't match Pod's node affinity/selector";
+    const filterReason = "2 node(s) didn't match Pod's node affinity/selector";
     const why = `${NO_CLAIMS}2 nodes are available: 2 Preemption is not helpful for scheduling.`;
-    expect(lab.messagesOf('picky')).toEqual([`0/2 nodes are available: ${said}. ${why}`]);
+    expect(lab.messagesOf('picky')).toEqual([`0/2 nodes are available: ${filterReason}. ${why}`]);
     lab.changeNode('a', { metadata: { labels: { disk: 'hdd' } } });
     lab.run(2);
     expect(lab.messagesOf('picky')).toHaveLength(1);
     lab.changeNode('b', { metadata: { labels: { disk: 'ssd' } } });
     lab.run(2);
-    expect(lab.places).toEqual({ picky: 'b' });
+    expect(lab.nodesByPod).toEqual({ picky: 'b' });
   });
 
   it('fits pods by their resource requests', () => {
@@ -69,11 +69,11 @@ describe('kube-scheduler', () => {
     lab.run(2);
     for (const name of ['one', 'two', 'three']) lab.addBusyPod(name, '900m');
     lab.run(3);
-    expect(Object.values(lab.places).filter(Boolean)).toHaveLength(2);
+    expect(Object.values(lab.nodesByPod).filter(Boolean)).toHaveLength(2);
     expect(lab.messagesOf('three').join()).toMatch(/1 Insufficient cpu\. .* No preemption victims/);
     lab.deletePod('one');
     lab.run(2);
-    expect(lab.places).toEqual({ two: 'a', three: 'a' });
+    expect(lab.nodesByPod).toEqual({ two: 'a', three: 'a' });
     // The request exceeds the node's capacity, so preemption can't help.
     lab.addBusyPod('huge', '64');
     lab.run(2);
@@ -110,13 +110,13 @@ describe('kube-scheduler', () => {
     lab.addPod('plain');
     lab.addPod('agent', { tolerations: [{ key, operator: 'Exists' }] });
     lab.run(3);
-    expect(lab.places).toEqual({ plain: '', agent: 'cp' });
+    expect(lab.nodesByPod).toEqual({ plain: '', agent: 'cp' });
     expect(lab.messagesOf('plain').join()).toContain(
       '1 node(s) had untolerated taint(s), 1 node(s) were unschedulable',
     );
     lab.changeNode('off', { spec: { unschedulable: null } });
     lab.run(2);
-    expect(lab.places['plain']).toBe('off');
+    expect(lab.nodesByPod['plain']).toBe('off');
   });
 
   it('separates pods with the same hostPort, and pods with anti-affinity', () => {
@@ -135,7 +135,7 @@ describe('kube-scheduler', () => {
       lab.addPod(name, { affinity: { podAntiAffinity } }, { app: 'db' });
     }
     lab.run(3);
-    const { 'db-1': one, 'db-2': two, 'db-3': three, 'web-3': last } = lab.places;
+    const { 'db-1': one, 'db-2': two, 'db-3': three, 'web-3': last } = lab.nodesByPod;
     expect([one, two].sort()).toEqual(['a', 'b']);
     expect([three, last]).toEqual(['', '']);
     expect(lab.messagesOf('web-3').join()).toContain("2 node(s) didn't have free ports");
@@ -155,7 +155,7 @@ describe('kube-scheduler', () => {
     lab.addPod('beside', { containers: [at('10.0.0.2')] });
     lab.addPod('sidecar', { initContainers: [{ ...at('0.0.0.0'), restartPolicy: 'Always' }] });
     lab.run(3);
-    expect(lab.places).toEqual({ first: 'a', beside: 'a', sidecar: '' });
+    expect(lab.nodesByPod).toEqual({ first: 'a', beside: 'a', sidecar: '' });
   });
 
   it('spreads pods across zones within maxSkew', () => {
@@ -173,7 +173,7 @@ describe('kube-scheduler', () => {
       lab.addPod(`web-${at}`, { topologySpreadConstraints: [rule] }, { app: 'web' });
     }
     lab.run(3);
-    expect(Object.values(lab.places).filter((node) => node === 'c')).toHaveLength(2);
+    expect(Object.values(lab.nodesByPod).filter((node) => node === 'c')).toHaveLength(2);
   });
 
   const pool = { pool: 'web' };
@@ -199,7 +199,7 @@ describe('kube-scheduler', () => {
     for (const at of [1, 2, 3, 4])
       lab.addPod(`web-${at}`, spec, { app: 'web', version: `v${at % 2}` });
     lab.run(3);
-    expect(Object.values(lab.places).filter(Boolean)).toHaveLength(placed);
+    expect(Object.values(lab.nodesByPod).filter(Boolean)).toHaveLength(placed);
   });
 
   it('skips a pod with a scheduling gate, which reports SchedulingGated', () => {
@@ -207,7 +207,7 @@ describe('kube-scheduler', () => {
     lab.startScheduler();
     lab.addPod('gated', { schedulingGates: [{ name: 'wait' }] });
     lab.run(3);
-    expect(lab.places).toEqual({ gated: '' });
+    expect(lab.nodesByPod).toEqual({ gated: '' });
     expect(lab.request('GET', `${PODS}/gated`).body).toContain('SchedulingGated');
   });
 
@@ -222,7 +222,7 @@ describe('kube-scheduler', () => {
     // There is no kubelet to finish deleting the pod.
     lab.deletePod('small');
     lab.run(2);
-    expect(lab.places).toEqual({ vital: 'a' });
+    expect(lab.nodesByPod).toEqual({ vital: 'a' });
     const { status } = JSON.parse(lab.request('GET', `${PODS}/vital`).body);
     expect(status).not.toHaveProperty('nominatedNodeName');
   });
@@ -237,13 +237,13 @@ describe('kube-scheduler', () => {
     lab.deletePod('quick');
     lab.addBusyPod('late', '1');
     lab.run(2);
-    expect(lab.places).toEqual({ slow: 'a', vital: '', late: '' });
+    expect(lab.nodesByPod).toEqual({ slow: 'a', vital: '', late: '' });
     expect(lab.messagesOf('vital').at(-1)).toContain('a terminating pod on the nominated node');
     const { status } = JSON.parse(lab.request('GET', `${PODS}/vital`).body);
     expect(status.nominatedNodeName).toBe('a');
     lab.deletePod('vital');
     lab.run(1);
-    expect(lab.places).toEqual({ slow: 'a', late: 'a' });
+    expect(lab.nodesByPod).toEqual({ slow: 'a', late: 'a' });
   });
 
   it('schedules a waiting pod as soon as a taint is removed', () => {
@@ -251,10 +251,10 @@ describe('kube-scheduler', () => {
     lab.startScheduler();
     lab.addPod('web');
     lab.run(3);
-    expect(lab.places).toEqual({ web: '' });
+    expect(lab.nodesByPod).toEqual({ web: '' });
     lab.changeNode('a', { spec: { taints: null } });
     lab.run(1);
-    expect(lab.places).toEqual({ web: 'a' });
+    expect(lab.nodesByPod).toEqual({ web: 'a' });
   });
 
   it('exits on invalid leader election timings', () => {

@@ -18,7 +18,7 @@ import { LAB_MEMORY_MAX, VARIABLES_MAX } from '../../labs/shell/memory.ts';
 import { PRECISION_MAX } from '../../labs/shell/number-format.ts';
 import { OPEN_FILES_MAX } from '../../labs/shell/open.ts';
 import { INPUTS_KEPT } from '../../labs/host/protocol/protocol.ts';
-import { WAYS_KEPT } from '../../src/lab/back-in-time/ways.ts';
+import { BRANCHES_KEPT } from '../../src/lab/back-in-time/ways.ts';
 import { ADDRESS_MAX } from '../../src/lab/lab-link.ts';
 
 const page = readFileSync(new URL('../../content/limits.mdx', import.meta.url), 'utf8');
@@ -54,7 +54,7 @@ const limits = {
   'Journal, per host': JOURNAL_CAPACITY,
   'Saved inputs': INPUTS_KEPT,
   'Characters in a link': ADDRESS_MAX,
-  'Earlier runs': WAYS_KEPT,
+  'Earlier runs': BRANCHES_KEPT,
 };
 
 test.each(Object.entries(limits))('the limits page matches the code: %s', (label, limit) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
-import { Seat } from './terminal.ts';
+import { TestTerminal } from './terminal.ts';
 
 const P = 'root@box:~# ';
 const [UP, DOWN, RIGHT, LEFT] = ['\u001b[A', '\u001b[B', '\u001b[C', '\u001b[D'];
@@ -41,67 +41,67 @@ describe('keys', () => {
     ['a combining mark goes with its letter', `e\u0301x${LEFT}\u007f`, '|x'],
     ['emoji', `😀b${LEFT}${LEFT}a`, 'a|😀b'],
   ])('%s', (_, keys, expected) => {
-    const seat = new Seat().type(keys);
+    const terminal = new TestTerminal().type(keys);
     const at = expected.indexOf('|');
-    expect(seat.lastLine).toBe((P + expected.replace('|', '')).trimEnd());
+    expect(terminal.lastLine).toBe((P + expected.replace('|', '')).trimEnd());
     const before = expected.slice(0, at);
     const width = [...before].reduce((sum, char) => sum + (char > '\u2000' ? 2 : 1), 0);
-    expect(seat.screen.column).toBe(P.length + width);
+    expect(terminal.screen.column).toBe(P.length + width);
   });
 
   it('editing takes no virtual time', () => {
-    const seat = new Seat();
-    const before = seat.kernel.nowUs;
-    seat.type('echo a b c').type('\n').type('\t\t').type(UP);
-    expect(seat.kernel.nowUs).toBe(before);
+    const terminal = new TestTerminal();
+    const before = terminal.kernel.nowUs;
+    terminal.type('echo a b c').type('\n').type('\t\t').type(UP);
+    expect(terminal.kernel.nowUs).toBe(before);
   });
 
   it('^L clears the screen and keeps the line', () => {
-    expect(new Seat().type('echo hi\nabc').type(ctrl('L')).text).toBe(`${P}abc`);
+    expect(new TestTerminal().type('echo hi\nabc').type(ctrl('L')).text).toBe(`${P}abc`);
   });
 
   it('^C gives a fresh prompt and exit status 130', () => {
-    expect(new Seat().type(`abc${ctrl('C')}`).type('echo $?\n').text).toBe(
+    expect(new TestTerminal().type(`abc${ctrl('C')}`).type('echo $?\n').text).toBe(
       `${P}abc^C\n${P}echo $?\n130\n${P.trimEnd()}`,
     );
   });
 
   it('^D on an empty line logs out, and a new shell starts', () => {
-    const seat = new Seat().type(ctrl('D'));
-    expect(seat.text).toBe('root@box:~#\nlogout');
-    expect(seat.wait(1).lastLine).toBe(P.trimEnd());
+    const terminal = new TestTerminal().type(ctrl('D'));
+    expect(terminal.text).toBe('root@box:~#\nlogout');
+    expect(terminal.wait(1).lastLine).toBe(P.trimEnd());
   });
 });
 
 describe('history', () => {
   it('Up and Down move through it, and restore the unfinished line', () => {
-    const seat = new Seat().type('echo one\necho two\nbegun');
-    expect(seat.type(UP).lastLine).toBe(`${P}echo two`);
-    expect(seat.type(UP).lastLine).toBe(`${P}echo one`);
-    expect(seat.type(UP).lastLine).toBe(`${P}echo one`);
-    expect(seat.type(DOWN).lastLine).toBe(`${P}echo two`);
-    expect(seat.type(DOWN).lastLine).toBe(`${P}begun`);
+    const terminal = new TestTerminal().type('echo one\necho two\nbegun');
+    expect(terminal.type(UP).lastLine).toBe(`${P}echo two`);
+    expect(terminal.type(UP).lastLine).toBe(`${P}echo one`);
+    expect(terminal.type(UP).lastLine).toBe(`${P}echo one`);
+    expect(terminal.type(DOWN).lastLine).toBe(`${P}echo two`);
+    expect(terminal.type(DOWN).lastLine).toBe(`${P}begun`);
   });
 
   it('keeps duplicates, numbers its entries, and joins multi-line commands', () => {
-    const seat = new Seat().type('true\ntrue\nfor i in 1\ndo echo $i\ndone\nhistory\n');
-    expect(seat.text).toContain(
+    const terminal = new TestTerminal().type('true\ntrue\nfor i in 1\ndo echo $i\ndone\nhistory\n');
+    expect(terminal.text).toContain(
       '    1  true\n    2  true\n    3  for i in 1; do echo $i; done\n    4  history',
     );
   });
 
   it('^R searches, a second ^R finds an older match, and Enter runs it', () => {
-    const seat = new Seat().type('echo first\necho second\n').type(`${ctrl('R')}ech`);
-    expect(seat.lastLine).toBe("(reverse-i-search)`ech': echo second");
-    seat.type(ctrl('R'));
-    expect(seat.lastLine).toBe("(reverse-i-search)`ech': echo first");
-    expect(seat.type('\n').text.endsWith(`${P}echo first\nfirst\n${P.trimEnd()}`)).toBe(true);
+    const terminal = new TestTerminal().type('echo first\necho second\n').type(`${ctrl('R')}ech`);
+    expect(terminal.lastLine).toBe("(reverse-i-search)`ech': echo second");
+    terminal.type(ctrl('R'));
+    expect(terminal.lastLine).toBe("(reverse-i-search)`ech': echo first");
+    expect(terminal.type('\n').text.endsWith(`${P}echo first\nfirst\n${P.trimEnd()}`)).toBe(true);
   });
 
   it('^R reports a failed search, and ^G cancels it', () => {
-    const seat = new Seat().type('echo a\nxy').type(`${ctrl('R')}q`);
-    expect(seat.lastLine).toMatch(/^\(failed reverse-i-search\)`q': /);
-    expect(seat.type(ctrl('G')).lastLine).toBe(`${P}xy`);
+    const terminal = new TestTerminal().type('echo a\nxy').type(`${ctrl('R')}q`);
+    expect(terminal.lastLine).toMatch(/^\(failed reverse-i-search\)`q': /);
+    expect(terminal.type(ctrl('G')).lastLine).toBe(`${P}xy`);
   });
 });
 
@@ -109,43 +109,43 @@ describe('lines longer than the screen', () => {
   const long = 'echo 0123456789abcdefghij';
 
   it('wrap, and can be edited across rows', () => {
-    const seat = new Seat(20).type(long);
-    expect(seat.text).toBe('root@box:~# echo 012\n3456789abcdefghij');
-    seat.type(`${HOME}X`);
-    expect(seat.text).toBe('root@box:~# Xecho 01\n23456789abcdefghij');
-    expect([seat.screen.row, seat.screen.column]).toEqual([0, 13]);
-    seat.type(`${END}\u007f\u007f`);
-    expect(seat.text).toBe('root@box:~# Xecho 01\n23456789abcdefgh');
+    const terminal = new TestTerminal(20).type(long);
+    expect(terminal.text).toBe('root@box:~# echo 012\n3456789abcdefghij');
+    terminal.type(`${HOME}X`);
+    expect(terminal.text).toBe('root@box:~# Xecho 01\n23456789abcdefghij');
+    expect([terminal.screen.row, terminal.screen.column]).toEqual([0, 13]);
+    terminal.type(`${END}\u007f\u007f`);
+    expect(terminal.text).toBe('root@box:~# Xecho 01\n23456789abcdefgh');
   });
 
   it('put the cursor on the next row once the last column is filled', () => {
-    const seat = new Seat(20).type('12345678');
-    expect([seat.screen.row, seat.screen.column]).toEqual([1, 0]);
-    expect(seat.type('9').text).toBe('root@box:~# 12345678\n9');
-    expect(seat.type('\u007f\u007f').text).toBe('root@box:~# 1234567');
-    expect([seat.screen.row, seat.screen.column]).toEqual([0, 19]);
+    const terminal = new TestTerminal(20).type('12345678');
+    expect([terminal.screen.row, terminal.screen.column]).toEqual([1, 0]);
+    expect(terminal.type('9').text).toBe('root@box:~# 12345678\n9');
+    expect(terminal.type('\u007f\u007f').text).toBe('root@box:~# 1234567');
+    expect([terminal.screen.row, terminal.screen.column]).toEqual([0, 19]);
   });
 
   it('move a wide character to the next row instead of splitting it', () => {
-    const seat = new Seat(20).type('1234567你x');
-    expect(seat.text).toBe('root@box:~# 1234567\n你x');
-    expect(seat.type(`${LEFT}${LEFT}${LEFT}\u007f`).text).toBe(
+    const terminal = new TestTerminal(20).type('1234567你x');
+    expect(terminal.text).toBe('root@box:~# 1234567\n你x');
+    expect(terminal.type(`${LEFT}${LEFT}${LEFT}\u007f`).text).toBe(
       'root@box:~# 123457你\nx'.replace('你\n', '你\n'),
     );
   });
 
   it('are fully erased by ^U', () => {
-    expect(new Seat(20).type(`${long}${ctrl('U')}`).text).toBe(P.trimEnd());
+    expect(new TestTerminal(20).type(`${long}${ctrl('U')}`).text).toBe(P.trimEnd());
   });
 
   it('are fully replaced by a shorter history entry', () => {
-    const seat = new Seat(20).type(`true\n${long}`).type(UP);
-    expect(seat.text).toBe(`${P}true\n${P}true`);
+    const terminal = new TestTerminal(20).type(`true\n${long}`).type(UP);
+    expect(terminal.text).toBe(`${P}true\n${P}true`);
   });
 
   it('are not overwritten by output when Enter is pressed mid-line', () => {
-    const seat = new Seat(20).type(`${long}${HOME}\n`);
-    expect(seat.text).toBe(
+    const terminal = new TestTerminal(20).type(`${long}${HOME}\n`);
+    expect(terminal.text).toBe(
       `root@box:~# echo 012\n3456789abcdefghij\n0123456789abcdefghij\n\n${P}`
         .trimEnd()
         .replace('ghij\n\n', 'ghij\n'),
@@ -153,18 +153,18 @@ describe('lines longer than the screen', () => {
   });
 
   it('are redrawn after a resize', () => {
-    const seat = new Seat(40).type('echo 0123456789').resize(20);
-    expect(seat.lastLine.startsWith('3456789')).toBe(true);
-    seat.type('x\n');
-    expect(seat.text).toContain('0123456789x');
+    const terminal = new TestTerminal(40).type('echo 0123456789').resize(20);
+    expect(terminal.lastLine.startsWith('3456789')).toBe(true);
+    terminal.type('x\n');
+    expect(terminal.text).toContain('0123456789x');
   });
 });
 
 describe('multi-line input', () => {
   it('shows a continuation prompt for an incomplete command', () => {
-    const seat = new Seat().type('if true\n');
-    expect(seat.lastLine).toBe('>');
-    expect(seat.type('then echo yes\nfi\n').text).toContain('> fi\nyes\n');
+    const terminal = new TestTerminal().type('if true\n');
+    expect(terminal.lastLine).toBe('>');
+    expect(terminal.type('then echo yes\nfi\n').text).toContain('> fi\nyes\n');
   });
 
   it.each([
@@ -175,89 +175,89 @@ describe('multi-line input', () => {
     ['a function', 'f() {\necho in f\n}\nf\n', 'in f'],
     ['a substitution', 'echo $(\necho x\n)\n', 'x'],
   ])('%s', (_, keys, expected) => {
-    const seat = new Seat().type(keys);
-    expect(seat.text).toMatch(/^> /m);
-    expect(seat.text.endsWith(`\n${expected}\n${P.trimEnd()}`)).toBe(true);
+    const terminal = new TestTerminal().type(keys);
+    expect(terminal.text).toMatch(/^> /m);
+    expect(terminal.text.endsWith(`\n${expected}\n${P.trimEnd()}`)).toBe(true);
   });
 
   it('^C cancels a continuation prompt', () => {
-    const seat = new Seat().type(`for i in 1\n${ctrl('C')}`);
-    expect(seat.lastLine).toBe(P.trimEnd());
-    expect(seat.type('echo ok\n').text).toContain('ok\n');
+    const terminal = new TestTerminal().type(`for i in 1\n${ctrl('C')}`);
+    expect(terminal.lastLine).toBe(P.trimEnd());
+    expect(terminal.type('echo ok\n').text).toContain('ok\n');
   });
 
   it('reports a syntax error and keeps running', () => {
-    const seat = new Seat().type('echo )\n');
-    expect(seat.text).toContain("-bash: syntax error near unexpected token `)'");
-    expect(seat.type('echo $?\n').text).toContain('\n2\n');
+    const terminal = new TestTerminal().type('echo )\n');
+    expect(terminal.text).toContain("-bash: syntax error near unexpected token `)'");
+    expect(terminal.type('echo $?\n').text).toContain('\n2\n');
   });
 
   it('runs an unbracketed paste line by line', () => {
-    expect(new Seat().type('echo one\necho two\n').text).toBe(
+    expect(new TestTerminal().type('echo one\necho two\n').text).toBe(
       `${P}echo one\none\n${P}echo two\ntwo\n${P.trimEnd()}`,
     );
   });
 
   it('waits for Enter after a bracketed paste', () => {
-    const seat = new Seat();
-    expect(seat.screen.isPasteBracketed).toBe(true);
-    seat.type('\u001b[200~echo one\necho two\u001b[201~');
-    expect(seat.text).toBe(`${P}echo one\necho two`);
-    expect(seat.type('\n').text).toContain('echo two\none\ntwo\n');
+    const terminal = new TestTerminal();
+    expect(terminal.screen.isPasteBracketed).toBe(true);
+    terminal.type('\u001b[200~echo one\necho two\u001b[201~');
+    expect(terminal.text).toBe(`${P}echo one\necho two`);
+    expect(terminal.type('\n').text).toContain('echo two\none\ntwo\n');
   });
 
   it('accepts a paste that arrives in chunks', () => {
-    const seat = new Seat().type('\u001b[200~ech').type('o hi\u001b[20').type('1~');
-    expect(seat.type('\n').text).toContain('\nhi\n');
+    const terminal = new TestTerminal().type('\u001b[200~ech').type('o hi\u001b[20').type('1~');
+    expect(terminal.type('\n').text).toContain('\nhi\n');
   });
 });
 
 describe('completion', () => {
   it('completes a command and adds a space', () => {
-    expect(new Seat().type('unali\tx').lastLine).toBe(`${P}unalias x`);
+    expect(new TestTerminal().type('unali\tx').lastLine).toBe(`${P}unalias x`);
   });
 
   it('completes paths, with a slash after a directory', () => {
-    const seat = new Seat().type('cat /etc/profi\tla\t');
-    expect(seat.lastLine).toBe(`${P}cat /etc/profile.d/lab.sh`);
+    const terminal = new TestTerminal().type('cat /etc/profi\tla\t');
+    expect(terminal.lastLine).toBe(`${P}cat /etc/profile.d/lab.sh`);
   });
 
   it('completes the common prefix, and lists the candidates on a second Tab', () => {
-    const seat = new Seat().type('cd /tmp; touch notes-a notes-b; cat no\t');
-    seat.type(ctrl('U')).type('cd /tmp; touch notes-a notes-b\ncat no').type('\t');
-    expect(seat.lastLine).toBe('root@box:/tmp# cat notes-');
-    const { bells } = seat.screen;
-    seat.type('\t\t');
-    expect(seat.screen.bells).toBeGreaterThan(bells - 1);
-    expect(seat.text.endsWith('notes-a  notes-b\nroot@box:/tmp# cat notes-')).toBe(true);
+    const terminal = new TestTerminal().type('cd /tmp; touch notes-a notes-b; cat no\t');
+    terminal.type(ctrl('U')).type('cd /tmp; touch notes-a notes-b\ncat no').type('\t');
+    expect(terminal.lastLine).toBe('root@box:/tmp# cat notes-');
+    const { bells } = terminal.screen;
+    terminal.type('\t\t');
+    expect(terminal.screen.bells).toBeGreaterThan(bells - 1);
+    expect(terminal.text.endsWith('notes-a  notes-b\nroot@box:/tmp# cat notes-')).toBe(true);
   });
 
   it('escapes a space in a file name', () => {
-    const seat = new Seat().type("touch 'a b'\ncat a\t");
-    expect(seat.lastLine).toBe(`${P}cat a\\ b`);
+    const terminal = new TestTerminal().type("touch 'a b'\ncat a\t");
+    expect(terminal.lastLine).toBe(`${P}cat a\\ b`);
   });
 
   it('completes variables, directories for cd, and commands after a pipe', () => {
-    expect(new Seat().type('echo $QUOR\t').lastLine).toBe(`${P}echo $QUORATE`);
-    expect(new Seat().type('true | unali\t').lastLine).toBe(`${P}true | unalias`);
-    expect(new Seat().type('cd /etc/pro\t').lastLine).toBe(`${P}cd /etc/profile.d/`);
+    expect(new TestTerminal().type('echo $QUOR\t').lastLine).toBe(`${P}echo $QUORATE`);
+    expect(new TestTerminal().type('true | unali\t').lastLine).toBe(`${P}true | unalias`);
+    expect(new TestTerminal().type('cd /etc/pro\t').lastLine).toBe(`${P}cd /etc/profile.d/`);
   });
 
   it('uses a program’s own completions', () => {
     const words = new Map([['ctl', () => ['status', 'start', 'stop']]]);
-    expect(new Seat(80, words).type('ctl stat\t').lastLine).toBe(`${P}ctl status`);
+    expect(new TestTerminal(80, words).type('ctl stat\t').lastLine).toBe(`${P}ctl status`);
   });
 
   it('asks before listing a large number of candidates', () => {
-    const seat = new Seat().type('\t\t');
-    expect(seat.lastLine).toMatch(/^Display all \d+ possibilities\? \(y or n\)$/);
-    expect(seat.type('n').lastLine).toBe(P.trimEnd());
+    const terminal = new TestTerminal().type('\t\t');
+    expect(terminal.lastLine).toMatch(/^Display all \d+ possibilities\? \(y or n\)$/);
+    expect(terminal.type('n').lastLine).toBe(P.trimEnd());
   });
 });
 
 it('records every command in the trace, with its exit status', () => {
-  const seat = new Seat().type('false\n').type('sleep 2\n').wait(3);
-  const commands = seat.kernel.trace.since(0).filter(({ kind }) => kind === 'command');
+  const terminal = new TestTerminal().type('false\n').type('sleep 2\n').wait(3);
+  const commands = terminal.kernel.trace.since(0).filter(({ kind }) => kind === 'command');
   expect(commands.map(({ what, code, from }) => [from, what, code])).toEqual([
     ['box', 'false', 1],
     ['box', 'sleep 2', 0],

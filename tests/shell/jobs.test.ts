@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Seat } from './terminal.ts';
+import { TestTerminal } from './terminal.ts';
 import { makeMachine, runBash } from './run.ts';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 
@@ -8,11 +8,11 @@ const [INTERRUPT, STOP] = ['\u0003', '\u001a'];
 
 describe('jobs at a terminal', () => {
   it('^C interrupts the running command and skips the rest of the line', () => {
-    const seat = new Seat().type('sleep 100; echo never\n').wait(1).type(INTERRUPT);
-    expect(seat.type('echo $?\n').text).toBe(
+    const terminal = new TestTerminal().type('sleep 100; echo never\n').wait(1).type(INTERRUPT);
+    expect(terminal.type('echo $?\n').text).toBe(
       `${P} sleep 100; echo never\n^C\n${P} echo $?\n130\n${P}`,
     );
-    expect([...seat.machine.processes.values()].some(({ argv }) => argv[0] === 'sleep')).toBe(
+    expect([...terminal.machine.processes.values()].some(({ argv }) => argv[0] === 'sleep')).toBe(
       false,
     );
   });
@@ -27,99 +27,109 @@ describe('jobs at a terminal', () => {
     ['a function', 'f() { sleep 100; echo never; }; f'],
     ['wait', 'sleep 100 & wait'],
   ])('^C interrupts %s', (_, line) => {
-    const seat = new Seat().type(`${line}\n`).wait(3);
-    expect(seat.lastLine).not.toBe(P);
-    seat.type(INTERRUPT);
-    expect(seat.lastLine).toBe(P);
-    expect(seat.type('echo $?\n').text).toContain('\n130\n');
-    expect(seat.text).not.toContain('\nnever');
+    const terminal = new TestTerminal().type(`${line}\n`).wait(3);
+    expect(terminal.lastLine).not.toBe(P);
+    terminal.type(INTERRUPT);
+    expect(terminal.lastLine).toBe(P);
+    expect(terminal.type('echo $?\n').text).toContain('\n130\n');
+    expect(terminal.text).not.toContain('\nnever');
   });
 
   it('a finished background job is reported at the next prompt', () => {
-    const seat = new Seat().type('sleep 2 &\n');
-    expect(seat.text).toMatch(/^\[1\] \d+$/m);
-    expect(seat.type('jobs\n').text).toContain('[1]+  Running                 sleep 2 &');
-    seat.wait(3).type('\n');
-    expect(seat.text).toContain('[1]+  Done                    sleep 2\n');
-    expect(seat.type('jobs\n').text.endsWith(`jobs\n${P}`)).toBe(true);
+    const terminal = new TestTerminal().type('sleep 2 &\n');
+    expect(terminal.text).toMatch(/^\[1\] \d+$/m);
+    expect(terminal.type('jobs\n').text).toContain('[1]+  Running                 sleep 2 &');
+    terminal.wait(3).type('\n');
+    expect(terminal.text).toContain('[1]+  Done                    sleep 2\n');
+    expect(terminal.type('jobs\n').text.endsWith(`jobs\n${P}`)).toBe(true);
   });
 
   it('an alias runs in the background with its arguments', () => {
-    const seat = new Seat().type("alias e='echo said'\n").type('e hello &\n').wait(1).type('\n');
-    expect(seat.text).toContain('said hello\n');
+    const terminal = new TestTerminal()
+      .type("alias e='echo said'\n")
+      .type('e hello &\n')
+      .wait(1)
+      .type('\n');
+    expect(terminal.text).toContain('said hello\n');
   });
 
   it('each background job gets a copy of the variables at its start', () => {
-    const seat = new Seat().type('for i in 1 2 3; do (echo "got $i") & done; i=9\n').wait(1);
-    expect(seat.text.match(/got \d/g)).toEqual(['got 1', 'got 2', 'got 3']);
+    const terminal = new TestTerminal()
+      .type('for i in 1 2 3; do (echo "got $i") & done; i=9\n')
+      .wait(1);
+    expect(terminal.text.match(/got \d/g)).toEqual(['got 1', 'got 2', 'got 3']);
   });
 
   it('killed and failed jobs are reported', () => {
-    const seat = new Seat().type('sleep 9 &\nkill %1\nfalse &\n').wait(1).type('\n');
-    expect(seat.text).toContain('[1]+  Terminated              sleep 9\n');
-    expect(seat.text).toContain('Exit 1                  false\n');
+    const terminal = new TestTerminal().type('sleep 9 &\nkill %1\nfalse &\n').wait(1).type('\n');
+    expect(terminal.text).toContain('[1]+  Terminated              sleep 9\n');
+    expect(terminal.text).toContain('Exit 1                  false\n');
   });
 
   it('^Z stops a job, and fg or bg resumes it', () => {
-    const seat = new Seat().type('sleep 20\n').wait(1).type(STOP);
-    expect(seat.text).toContain('^Z\n[1]+  Stopped                 sleep 20\n');
-    expect(seat.wait(10).type('jobs\n').text).toContain('[1]+  Stopped                 sleep 20\n');
-    seat.type('fg\n');
-    expect(seat.text.endsWith('fg\nsleep 20')).toBe(true);
-    expect(seat.wait(15).lastLine).toBe(P);
-    seat.type('sleep 5\n').wait(1).type(STOP).type('bg\n');
-    expect(seat.text).toContain('[1]+ sleep 5 &\n');
-    expect(seat.wait(6).type('\n').text).toContain('[1]+  Done                    sleep 5\n');
+    const terminal = new TestTerminal().type('sleep 20\n').wait(1).type(STOP);
+    expect(terminal.text).toContain('^Z\n[1]+  Stopped                 sleep 20\n');
+    expect(terminal.wait(10).type('jobs\n').text).toContain(
+      '[1]+  Stopped                 sleep 20\n',
+    );
+    terminal.type('fg\n');
+    expect(terminal.text.endsWith('fg\nsleep 20')).toBe(true);
+    expect(terminal.wait(15).lastLine).toBe(P);
+    terminal.type('sleep 5\n').wait(1).type(STOP).type('bg\n');
+    expect(terminal.text).toContain('[1]+ sleep 5 &\n');
+    expect(terminal.wait(6).type('\n').text).toContain('[1]+  Done                    sleep 5\n');
   });
 
   it('exit warns once about stopped jobs', () => {
-    const seat = new Seat().type('sleep 50\n').wait(1).type(STOP).type('exit\n');
-    expect(seat.text.endsWith(`exit\nlogout\nThere are stopped jobs.\n${P}`)).toBe(true);
-    expect(seat.type('exit\n').text.endsWith(`${P} exit\nlogout`)).toBe(true);
+    const terminal = new TestTerminal().type('sleep 50\n').wait(1).type(STOP).type('exit\n');
+    expect(terminal.text.endsWith(`exit\nlogout\nThere are stopped jobs.\n${P}`)).toBe(true);
+    expect(terminal.type('exit\n').text.endsWith(`${P} exit\nlogout`)).toBe(true);
   });
 
   it('keystrokes go to the foreground job and are echoed', () => {
-    const seat = new Seat().type('cat\n').type('hello\n');
-    expect(seat.text).toBe(`${P} cat\nhello\nhello`);
-    expect(seat.type('\u0004').lastLine).toBe(P);
+    const terminal = new TestTerminal().type('cat\n').type('hello\n');
+    expect(terminal.text).toBe(`${P} cat\nhello\nhello`);
+    expect(terminal.type('\u0004').lastLine).toBe(P);
   });
 
   it('type-ahead reaches the job, including ^C', () => {
-    expect(new Seat().type(`sleep 100\n${INTERRUPT}`).wait(1).lastLine).toBe(P);
+    expect(new TestTerminal().type(`sleep 100\n${INTERRUPT}`).wait(1).lastLine).toBe(P);
   });
 
   it('input that a job does not read is kept for the next prompt', () => {
-    const seat = new Seat().type('sleep 2\n').wait(1).type('echo later\n');
-    expect(seat.wait(3).text.endsWith(`later\n${P}`)).toBe(true);
+    const terminal = new TestTerminal().type('sleep 2\n').wait(1).type('echo later\n');
+    expect(terminal.wait(3).text.endsWith(`later\n${P}`)).toBe(true);
   });
 
   it('the login shell reads the profile scripts', () => {
-    expect(new Seat().type('echo $QUORATE $0\n').text).toContain('\nquorate -bash\n');
+    expect(new TestTerminal().type('echo $QUORATE $0\n').text).toContain('\nquorate -bash\n');
   });
 
   it('an unknown command is reported with the -bash prefix', () => {
-    expect(new Seat().type('nope\n').text).toContain('\n-bash: nope: command not found\n');
+    expect(new TestTerminal().type('nope\n').text).toContain('\n-bash: nope: command not found\n');
   });
 
   it('aliases expand after a pipe too, but not recursively', () => {
-    const seat = new Seat().type("alias ls='ls -d' e=echo\nls /etc\ntrue | e hi\n");
-    expect(seat.text).toContain('# ls /etc\n/etc\n');
-    expect(seat.text).toContain('\nhi\n');
+    const terminal = new TestTerminal().type("alias ls='ls -d' e=echo\nls /etc\ntrue | e hi\n");
+    expect(terminal.text).toContain('# ls /etc\n/etc\n');
+    expect(terminal.text).toContain('\nhi\n');
   });
 });
 
 describe('streams', () => {
   it('a pipeline shows its first line before its first stage has ended', () => {
-    const seat = new Seat().type('(echo first; sleep 5; echo last) | cat | tee copy\n').wait(1);
-    expect(seat.lastLine).toBe('first');
-    expect(seat.wait(5).text).toContain('first\nlast\n');
+    const terminal = new TestTerminal()
+      .type('(echo first; sleep 5; echo last) | cat | tee copy\n')
+      .wait(1);
+    expect(terminal.lastLine).toBe('first');
+    expect(terminal.wait(5).text).toContain('first\nlast\n');
   });
 
   it('tail -f shows what is added, through a pipe', () => {
-    const seat = new Seat().type('touch log\n(sleep 2; echo ERROR x >> log) &\n');
-    seat.type('tail -f log | grep ERROR\n').wait(4);
-    expect(seat.text).toContain('\nERROR x');
-    expect(seat.type(INTERRUPT).lastLine).toBe(P);
+    const terminal = new TestTerminal().type('touch log\n(sleep 2; echo ERROR x >> log) &\n');
+    terminal.type('tail -f log | grep ERROR\n').wait(4);
+    expect(terminal.text).toContain('\nERROR x');
+    expect(terminal.type(INTERRUPT).lastLine).toBe(P);
   });
 
   it('a slow reader blocks its writer', () => {

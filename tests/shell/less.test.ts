@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { programs } from '../../labs/shell/linux-tools.ts';
-import { Seat } from './terminal.ts';
+import { TestTerminal } from './terminal.ts';
 
-function open(line: string): Seat {
-  return new Seat(80, new Map(), programs).type(`${line}\n`);
+function open(line: string): TestTerminal {
+  return new TestTerminal(80, new Map(), programs).type(`${line}\n`);
 }
 
 describe('less', () => {
@@ -23,8 +23,8 @@ describe('less', () => {
   });
 
   it('pages endless input and gives the terminal back', () => {
-    const seat = open('yes | less');
-    expect(seat.text).toMatch(/^y\ny\n/);
-    expect(seat.type('q').wait(1).lastLine).toBe('root@box:~#');
+    const terminal = open('yes | less');
+    expect(terminal.text).toMatch(/^y\ny\n/);
+    expect(terminal.type('q').wait(1).lastLine).toBe('root@box:~#');
   });
 });

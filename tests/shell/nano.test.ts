@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nanoPrograms } from '../../labs/shell/nano/index.ts';
-import { Seat } from './terminal.ts';
+import { TestTerminal } from './terminal.ts';
 
 const [CTRL_C, CTRL_K, CTRL_O, CTRL_U, CTRL_W, CTRL_X] = [3, 11, 15, 21, 23, 24].map((code) =>
   String.fromCharCode(code),
@@ -8,14 +8,14 @@ const [CTRL_C, CTRL_K, CTRL_O, CTRL_U, CTRL_W, CTRL_X] = [3, 11, 15, 21, 23, 24]
 const UP = '\u001b[A';
 const DOWN = '\u001b[B';
 
-function open(text?: string): Seat {
-  const seat = new Seat(80, new Map(), nanoPrograms);
-  if (text !== undefined) seat.machine.files.write('/etc/a.txt', text);
-  return seat.type('nano /etc/a.txt\n');
+function open(text?: string): TestTerminal {
+  const terminal = new TestTerminal(80, new Map(), nanoPrograms);
+  if (text !== undefined) terminal.machine.files.write('/etc/a.txt', text);
+  return terminal.type('nano /etc/a.txt\n');
 }
 
-function lines(seat: Seat): string[] {
-  return seat.text.split('\n');
+function lines(terminal: TestTerminal): string[] {
+  return terminal.text.split('\n');
 }
 
 describe('nano', () => {
@@ -31,65 +31,65 @@ describe('nano', () => {
   });
 
   it('saves the typed text and returns to the shell', () => {
-    const seat = open();
-    expect(lines(seat)[21]!.trim()).toBe('[ New File ]');
-    seat.type('hello\nworld');
-    expect(lines(seat)[0]).toContain('Modified');
-    seat.type(CTRL_O);
-    expect(lines(seat)[21]).toBe('File Name to Write: /etc/a.txt');
-    seat.type('\n');
-    expect(lines(seat)[21]!.trim()).toBe('[ Wrote 2 lines ]');
-    seat.type(`${CTRL_X}`);
-    expect(seat.lastLine).toBe('root@box:~#');
-    expect(seat.machine.files.read('/etc/a.txt')).toBe('hello\nworld\n');
-    expect(seat.type('echo back\n').text).toContain('back');
+    const terminal = open();
+    expect(lines(terminal)[21]!.trim()).toBe('[ New File ]');
+    terminal.type('hello\nworld');
+    expect(lines(terminal)[0]).toContain('Modified');
+    terminal.type(CTRL_O);
+    expect(lines(terminal)[21]).toBe('File Name to Write: /etc/a.txt');
+    terminal.type('\n');
+    expect(lines(terminal)[21]!.trim()).toBe('[ Wrote 2 lines ]');
+    terminal.type(`${CTRL_X}`);
+    expect(terminal.lastLine).toBe('root@box:~#');
+    expect(terminal.machine.files.read('/etc/a.txt')).toBe('hello\nworld\n');
+    expect(terminal.type('echo back\n').text).toContain('back');
   });
 
   it('asks before discarding changes', () => {
-    const seat = open('x\n').type(`y${CTRL_X}`);
-    expect(lines(seat)[21]!.trim()).toBe('Save modified buffer?');
-    seat.type(CTRL_C);
-    expect(lines(seat)[21]!.trim()).toBe('[ Cancelled ]');
-    seat.type(`${CTRL_X}n`);
-    expect(seat.machine.files.read('/etc/a.txt')).toBe('x\n');
-    expect(seat.lastLine).toBe('root@box:~#');
+    const terminal = open('x\n').type(`y${CTRL_X}`);
+    expect(lines(terminal)[21]!.trim()).toBe('Save modified buffer?');
+    terminal.type(CTRL_C);
+    expect(lines(terminal)[21]!.trim()).toBe('[ Cancelled ]');
+    terminal.type(`${CTRL_X}n`);
+    expect(terminal.machine.files.read('/etc/a.txt')).toBe('x\n');
+    expect(terminal.lastLine).toBe('root@box:~#');
   });
 
   it('cuts consecutive lines and pastes them together', () => {
-    const seat = open('one\ntwo\nthree\n').type(`${CTRL_K}${CTRL_K}`);
-    expect(lines(seat).slice(1, 3)).toEqual(['three', '']);
-    seat.type(`${DOWN}${CTRL_U}`);
-    expect(lines(seat).slice(1, 4)).toEqual(['one', 'two', 'three']);
-    seat.type(`${UP}${CTRL_U}${CTRL_X}y\n`);
-    expect(seat.machine.files.read('/etc/a.txt')).toBe('one\none\ntwo\ntwo\nthree\n');
+    const terminal = open('one\ntwo\nthree\n').type(`${CTRL_K}${CTRL_K}`);
+    expect(lines(terminal).slice(1, 3)).toEqual(['three', '']);
+    terminal.type(`${DOWN}${CTRL_U}`);
+    expect(lines(terminal).slice(1, 4)).toEqual(['one', 'two', 'three']);
+    terminal.type(`${UP}${CTRL_U}${CTRL_X}y\n`);
+    expect(terminal.machine.files.read('/etc/a.txt')).toBe('one\none\ntwo\ntwo\nthree\n');
   });
 
   it('searches from the cursor and wraps around', () => {
-    const seat = open('apple\nbanana\napple pie\n').type(`${CTRL_W}apple\n`);
-    seat.type(CTRL_C);
-    expect(lines(seat)[21]!.trim()).toMatch(/^\[ line 3\/3 \(100%\), col 1\/10 \(10%\)/);
-    seat.type(`${CTRL_W}\n`);
-    expect(lines(seat)[21]!.trim()).toBe('[ Search Wrapped ]');
-    seat.type(`${CTRL_W}cherry\n`);
-    expect(lines(seat)[21]!.trim()).toBe('[ "cherry" not found ]');
+    const terminal = open('apple\nbanana\napple pie\n').type(`${CTRL_W}apple\n`);
+    terminal.type(CTRL_C);
+    expect(lines(terminal)[21]!.trim()).toMatch(/^\[ line 3\/3 \(100%\), col 1\/10 \(10%\)/);
+    terminal.type(`${CTRL_W}\n`);
+    expect(lines(terminal)[21]!.trim()).toBe('[ Search Wrapped ]');
+    terminal.type(`${CTRL_W}cherry\n`);
+    expect(lines(terminal)[21]!.trim()).toBe('[ "cherry" not found ]');
   });
 
   it('scrolls a long line horizontally', () => {
-    const seat = open(`${'0123456789'.repeat(10)}\n`);
-    expect(lines(seat)[1]).toBe(`${'0123456789'.repeat(8).slice(0, 79)}>`);
-    seat.type('\u001b[F');
-    expect(lines(seat)[1]).toMatch(/^<.*9$/);
+    const terminal = open(`${'0123456789'.repeat(10)}\n`);
+    expect(lines(terminal)[1]).toBe(`${'0123456789'.repeat(8).slice(0, 79)}>`);
+    terminal.type('\u001b[F');
+    expect(lines(terminal)[1]).toMatch(/^<.*9$/);
   });
 
   it('scrolls with Page Down', () => {
     const text = Array.from({ length: 60 }, (_, at) => `line ${at + 1}\n`).join('');
-    const seat = open(text).type('\u001b[6~\u001b[6~');
-    expect(seat.text).toContain('line 37');
-    expect(seat.text).not.toContain('line 5\n');
+    const terminal = open(text).type('\u001b[6~\u001b[6~');
+    expect(terminal.text).toContain('line 37');
+    expect(terminal.text).not.toContain('line 5\n');
   });
 
   it('needs a terminal', () => {
-    const seat = new Seat(80, new Map(), nanoPrograms).type('echo x | nano\n');
-    expect(seat.text).toContain('Standard input is not a terminal');
+    const terminal = new TestTerminal(80, new Map(), nanoPrograms).type('echo x | nano\n');
+    expect(terminal.text).toContain('Standard input is not a terminal');
   });
 });

@@ -100,8 +100,8 @@ describe('iptables rules', () => {
       machine,
     );
     const { netns } = machine;
-    expect(netns.filter.judge('INPUT', netns, netns, { destination: 22 })).toBe('DROP');
-    expect(netns.filter.judge('INPUT', netns, netns, { source: 6443 })).toBe('ACCEPT');
+    expect(netns.filter.evaluate('INPUT', netns, netns, { destination: 22 })).toBe('DROP');
+    expect(netns.filter.evaluate('INPUT', netns, netns, { source: 6443 })).toBe('ACCEPT');
   });
 
   test.each([

@@ -4,9 +4,9 @@ import { parseOneYaml } from '../../labs/cluster/encoding/yaml/yaml.ts';
 import { BURST_WORK } from '../../labs/cluster/kernel/cpu.ts';
 import { MIB } from '../../labs/cluster/kernel/index.ts';
 import { runBash, shellPrograms } from './run.ts';
-import { Seat } from './terminal.ts';
+import { TestTerminal } from './terminal.ts';
 
-const openTerminal = (): Seat => new Seat(200, new Map(), shellPrograms);
+const openTerminal = (): TestTerminal => new TestTerminal(200, new Map(), shellPrograms);
 
 test.each([
   'seq 1e9 | wc -l',

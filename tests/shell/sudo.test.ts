@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { makeMachine, runBash } from './run.ts';
 
 test('sudo runs a command, passing on its streams, variables and exit code', () => {
-  const say = (line: string): string => {
+  const outputOf = (line: string): string => {
     const { err, out } = runBash(line, makeMachine());
     return out + err;
   };
-  expect(say('echo hi | sudo cat; sudo false; echo $?')).toBe('hi\n1\n');
-  expect(say("sudo -E A=b c=d env | grep '^[Ac]='")).toBe('A=b\nc=d\n');
-  expect(say("sudo sh -c 'echo x > /opt/x; cat /opt/x'; sudo -i echo y")).toBe('x\ny\n');
-  expect(say('sudo nosuch; echo $?')).toBe('1\nsudo: nosuch: command not found\n');
-  expect(say('sudo -u nobody id')).toBe('sudo: unknown user nobody\n');
+  expect(outputOf('echo hi | sudo cat; sudo false; echo $?')).toBe('hi\n1\n');
+  expect(outputOf("sudo -E A=b c=d env | grep '^[Ac]='")).toBe('A=b\nc=d\n');
+  expect(outputOf("sudo sh -c 'echo x > /opt/x; cat /opt/x'; sudo -i echo y")).toBe('x\ny\n');
+  expect(outputOf('sudo nosuch; echo $?')).toBe('1\nsudo: nosuch: command not found\n');
+  expect(outputOf('sudo -u nobody id')).toBe('sudo: unknown user nobody\n');
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { runBash, shellPrograms } from './run.ts';
-import { Seat } from './terminal.ts';
+import { TestTerminal } from './terminal.ts';
 
 const UNIT = '[Service]\nExecStart=/bin/sleep 99\n';
 const FOLDER = '/etc/systemd/system/job.service.d';
 
-function makeSeat(): Seat {
-  const seat = new Seat(200, new Map(), shellPrograms);
+function makeSeat(): TestTerminal {
+  const seat = new TestTerminal(200, new Map(), shellPrograms);
   seat.machine.install('/lib/systemd/system/job.service', UNIT);
   seat.type('systemctl start job\n').wait(1);
   return seat;

@@ -8,7 +8,7 @@ import { procpsPrograms } from '../../labs/shell/procps/index.ts';
 import { Screen } from './screen.ts';
 
 /** A host with a console that tests can type into and read from. */
-export class Seat {
+export class TestTerminal {
   readonly kernel = new Kernel('seat');
   readonly machine: Machine;
   readonly console: Console;
@@ -40,19 +40,19 @@ export class Seat {
   type(keys: string): this {
     this.console.tty.input(keys.replaceAll('\n', '\r'));
     this.kernel.settle(1_000_000);
-    return this.#look();
+    return this.#updateScreen();
   }
 
   wait(seconds: number): this {
     this.kernel.run(this.kernel.nowUs + seconds * SECOND);
-    return this.#look();
+    return this.#updateScreen();
   }
 
   resize(columns: number): this {
     this.screen.columns = columns;
     this.console.tty.resize({ columns, rows: 24 });
     this.kernel.settle(1_000_000);
-    return this.#look();
+    return this.#updateScreen();
   }
 
   get text(): string {
@@ -63,7 +63,7 @@ export class Seat {
     return this.screen.lastLine;
   }
 
-  #look(): this {
+  #updateScreen(): this {
     this.screen.write(this.console.tty.takeOutput());
     const [panic] = this.kernel.panics;
     if (panic) throw panic.error;

@@ -1,42 +1,42 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { vimPrograms } from '../../labs/shell/vim/index.ts';
-import { Seat } from './terminal.ts';
+import { TestTerminal } from './terminal.ts';
 
 const ESC = '\u001b';
 const paste = (text: string): string => `${ESC}[200~${text}${ESC}[201~`;
 
-function open(text?: string, columns = 80): Seat {
-  const seat = new Seat(columns, new Map(), vimPrograms);
-  if (text !== undefined) seat.machine.files.write('/etc/a.txt', text);
-  return seat.type('vi /etc/a.txt\n');
+function open(text?: string, columns = 80): TestTerminal {
+  const terminal = new TestTerminal(columns, new Map(), vimPrograms);
+  if (text !== undefined) terminal.machine.files.write('/etc/a.txt', text);
+  return terminal.type('vi /etc/a.txt\n');
 }
 
 function edit(text: string, ...keys: readonly string[]): string | undefined {
-  const seat = open(text);
-  for (const each of keys) seat.type(each);
-  seat.type(ESC).type(':wq\n');
-  expect(seat.lastLine).toBe('root@box:~#');
-  return seat.machine.files.read('/etc/a.txt');
+  const terminal = open(text);
+  for (const each of keys) terminal.type(each);
+  terminal.type(ESC).type(':wq\n');
+  expect(terminal.lastLine).toBe('root@box:~#');
+  return terminal.machine.files.read('/etc/a.txt');
 }
 
 it('has vi’s layout, and reports the size of what it read and wrote', () => {
-  const seat = open('one\ntwo\n');
-  const shown = seat.text.split('\n');
+  const terminal = open('one\ntwo\n');
+  const shown = terminal.text.split('\n');
   expect(shown.slice(0, 4)).toEqual(['one', 'two', '~', '~']);
-  expect(seat.lastLine).toMatch(/^"\/etc\/a\.txt" 2L, 8B +1,1$/);
-  seat.type('i');
-  expect(seat.lastLine).toMatch(/^-- INSERT --/);
-  seat.type('x').type(ESC).type(':w\n');
-  expect(seat.lastLine).toMatch(/^"\/etc\/a\.txt" 2L, 9B written/);
+  expect(terminal.lastLine).toMatch(/^"\/etc\/a\.txt" 2L, 8B +1,1$/);
+  terminal.type('i');
+  expect(terminal.lastLine).toMatch(/^-- INSERT --/);
+  terminal.type('x').type(ESC).type(':w\n');
+  expect(terminal.lastLine).toMatch(/^"\/etc\/a\.txt" 2L, 9B written/);
 });
 
 it('refuses :q with unsaved changes, and rejects unknown commands', () => {
-  const seat = open('a\n').type('x').type(':q\n');
-  expect(seat.lastLine).toContain('E37: No write since last change (add ! to override)');
-  seat.type(':q!\n');
-  expect(seat.lastLine).toBe('root@box:~#');
-  expect(seat.machine.files.read('/etc/a.txt')).toBe('a\n');
+  const terminal = open('a\n').type('x').type(':q\n');
+  expect(terminal.lastLine).toContain('E37: No write since last change (add ! to override)');
+  terminal.type(':q!\n');
+  expect(terminal.lastLine).toBe('root@box:~#');
+  expect(terminal.machine.files.read('/etc/a.txt')).toBe('a\n');
   expect(open('a\n').type(':nosuch\n').lastLine).toContain('E492: Not an editor command: nosuch');
 });
 
@@ -64,17 +64,17 @@ it.each([
 });
 
 it('saves with ZZ', () => {
-  const seat = open().type('ihello').type(ESC).type('ZZ');
-  expect(seat.machine.files.read('/etc/a.txt')).toBe('hello\n');
+  const terminal = open().type('ihello').type(ESC).type('ZZ');
+  expect(terminal.machine.files.read('/etc/a.txt')).toBe('hello\n');
 });
 
 it('keeps unsaved edits when a search reaches the step limit', () => {
-  const seat = open(`x${'a'.repeat(60)}\n`)
+  const terminal = open(`x${'a'.repeat(60)}\n`)
     .type('x')
     .type('/\\(a*\\)*\\1b\n');
-  const { kernel } = seat.machine;
+  const { kernel } = terminal.machine;
   kernel.run(kernel.nowUs + SECOND);
-  expect(seat.type('').text).toContain('regular expression too complex');
-  seat.type(':wq\n');
-  expect(seat.machine.files.read('/etc/a.txt')).toBe(`${'a'.repeat(60)}\n`);
+  expect(terminal.type('').text).toContain('regular expression too complex');
+  terminal.type(':wq\n');
+  expect(terminal.machine.files.read('/etc/a.txt')).toBe(`${'a'.repeat(60)}\n`);
 });

@@ -11,10 +11,10 @@ import { RpcError } from '../../labs/cluster/net/grpc/grpc.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import { peerUrlOf } from './member-unit.ts';
 
-const PATIENCE_US = 2 * SECOND;
+const TIMEOUT_US = 2 * SECOND;
 const PAUSE_US = SECOND / 5;
 /** The longest pause between two member replacements. */
-const THINKING_US = 6 * SECOND;
+const THINK_TIME_MAX_US = 6 * SECOND;
 
 /**
  * Replaces members one at a time while faults are injected: removes a member, wipes its disk and
@@ -25,7 +25,7 @@ export function administratorProgram(cluster: SimulatedCluster, untilUs: number)
   return function* (process) {
     const { random } = process;
     for (;;) {
-      yield* sleep(random.int(0, THINKING_US));
+      yield* sleep(random.int(0, THINK_TIME_MAX_US));
       if (process.nowUs >= untilUs) return 0;
       yield* replace(cluster, process, random.pick(cluster.members));
     }
@@ -37,7 +37,7 @@ function* replace(cluster: SimulatedCluster, process: Process, machine: Machine)
   const isThere = (members: readonly Member[]): Member | undefined =>
     members.find(({ peerURLs }) => peerURLs.includes(peerURL));
   cluster.replacing = machine;
-  yield* insist(cluster, process, function* (client, members, options) {
+  yield* retryUntilDone(cluster, process, function* (client, members, options) {
     const member = isThere(members);
     if (member === undefined) return true;
     const running = cluster.processOf(machine);
@@ -47,7 +47,7 @@ function* replace(cluster: SimulatedCluster, process: Process, machine: Machine)
   });
   const isLearner = process.random.chance(0.5);
   let initialCluster = '';
-  yield* insist(cluster, process, function* (client, members, options) {
+  yield* retryUntilDone(cluster, process, function* (client, members, options) {
     const pairs = members.map(({ name, peerURLs }) => `${name || machine.name}=${peerURLs[0]}`);
     initialCluster = pairs.join(',');
     if (isThere(members) !== undefined) return true;
@@ -55,7 +55,7 @@ function* replace(cluster: SimulatedCluster, process: Process, machine: Machine)
     return false;
   });
   cluster.wipe(machine, initialCluster);
-  yield* insist(cluster, process, function* (client, members, options) {
+  yield* retryUntilDone(cluster, process, function* (client, members, options) {
     const member = isThere(members);
     if (member === undefined || (member.name !== '' && !member.isLearner)) return true;
     // The member may have fetched a stale member list and adopted its old ID.
@@ -68,7 +68,7 @@ function* replace(cluster: SimulatedCluster, process: Process, machine: Machine)
 }
 
 /** Lists the members and runs `step`, repeating until `step` returns true. */
-function* insist(
+function* retryUntilDone(
   { endpoints }: SimulatedCluster,
   process: Process,
   step: (
@@ -79,7 +79,7 @@ function* insist(
 ): Task<void> {
   for (;;) {
     const client = new EtcdClient(process, { endpoints });
-    const options = { deadlineUs: process.nowUs + PATIENCE_US };
+    const options = { deadlineUs: process.nowUs + TIMEOUT_US };
     const list = yield* client.memberList(options);
     const isDone = list instanceof RpcError ? false : yield* step(client, list.members, options);
     client.close();

@@ -23,7 +23,7 @@ export interface Archive {
 }
 
 const PAUSE_US = SECOND;
-const PATIENCE_US = SECOND;
+const TIMEOUT_US = SECOND;
 /** One request in this many is a compaction. The rest are reads at past revisions. */
 const COMPACTIONS = 4;
 /** The most revisions that a compaction leaves in place. */
@@ -32,7 +32,7 @@ const KEPT_MAX = 20;
 const BEHIND = 3;
 
 /** Periodically compacts the store and reads keys at past revisions. */
-export function archivistProgram(
+export function compactorProgram(
   endpoints: readonly string[],
   keys: readonly string[],
   untilUs: number,
@@ -59,11 +59,11 @@ export function archivistProgram(
 function* compact(client: EtcdClient, archive: Archive, revision: number): Task<void> {
   if (revision <= archive.compactRevision) return;
   archive.compactRevision = revision;
-  yield* client.compact({ revision }, { deadlineUs: client.process.nowUs + PATIENCE_US });
+  yield* client.compact({ revision }, { deadlineUs: client.process.nowUs + TIMEOUT_US });
 }
 
 function* look(client: EtcdClient, archive: Archive, key: string, revision: number): Task<void> {
-  const options = { deadlineUs: client.process.nowUs + PATIENCE_US };
+  const options = { deadlineUs: client.process.nowUs + TIMEOUT_US };
   const reply = yield* client.range({ key, revision }, options);
   const isCompacted = reply instanceof RpcError && reply.message === etcdError('compacted').message;
   if (reply instanceof RpcError && !isCompacted) return;

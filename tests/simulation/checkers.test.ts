@@ -37,7 +37,7 @@ function read(line: string): Operation {
   };
 }
 
-function judge(
+function runChecker(
   checker: Checker,
   lines: readonly string[],
   changes: readonly Change[],
@@ -57,47 +57,47 @@ const puts = ['a put x=1 @2 0-10', 'a put x=2 @3 20-30'];
 test('accepts a valid history', () => {
   const lines = [...puts, 'b get x=1 @2 5-12', 'b get x=2 @3 21-25', 'c stale x=1 @2 40-41'];
   for (const check of [checkAcknowledgedWrites, checkLinearizableReads, checkLinearizability]) {
-    expect(judge(check(), lines, changes)).toBeUndefined();
+    expect(runChecker(check(), lines, changes)).toBeUndefined();
   }
 });
 
 test('flags an acknowledged write that is lost, at the wrong revision or duplicated', () => {
   const rule = 'acknowledged writes survive';
-  expect(judge(checkAcknowledgedWrites(), puts, changes.slice(0, 1))).toBe(rule);
-  expect(judge(checkAcknowledgedWrites(), ['a put x=1 @3 0-10'], changes)).toBe(rule);
+  expect(runChecker(checkAcknowledgedWrites(), puts, changes.slice(0, 1))).toBe(rule);
+  expect(runChecker(checkAcknowledgedWrites(), ['a put x=1 @3 0-10'], changes)).toBe(rule);
   const twice = [...changes, { revision: 4, key: 'x', value: '1' }];
-  expect(judge(checkAcknowledgedWrites(), puts, twice)).toBe(rule);
+  expect(runChecker(checkAcknowledgedWrites(), puts, twice)).toBe(rule);
 });
 
 test('allows an unanswered write to be applied or not', () => {
   const lines = ['a put x=1 @2 0-10', 'a put x=2 20-?'];
-  expect(judge(checkAcknowledgedWrites(), lines, changes)).toBeUndefined();
-  expect(judge(checkAcknowledgedWrites(), lines, changes.slice(0, 1))).toBeUndefined();
+  expect(runChecker(checkAcknowledgedWrites(), lines, changes)).toBeUndefined();
+  expect(runChecker(checkAcknowledgedWrites(), lines, changes.slice(0, 1))).toBeUndefined();
 });
 
 test('flags a stale read, with and without using revisions', () => {
   const stale = [...puts, 'b get x=1 @2 40-41'];
-  expect(judge(checkLinearizableReads(), stale, changes)).toBe('reads are linearizable');
-  expect(judge(checkLinearizability(), stale, changes)).toBe('registers are linearizable');
+  expect(runChecker(checkLinearizableReads(), stale, changes)).toBe('reads are linearizable');
+  expect(runChecker(checkLinearizability(), stale, changes)).toBe('registers are linearizable');
 });
 
 test('flags a client whose revisions go backwards', () => {
   const back = [...puts, 'b get x=2 @3 21-22', 'b get x=1 @2 23-24'];
-  expect(judge(checkLinearizableReads(), back, changes)).toBe('revisions never go back');
-  expect(judge(checkLinearizability(), back, changes)).toBe('registers are linearizable');
+  expect(runChecker(checkLinearizableReads(), back, changes)).toBe('revisions never go back');
+  expect(runChecker(checkLinearizability(), back, changes)).toBe('registers are linearizable');
 });
 
 test('flags a read that returns the wrong value for its revision', () => {
   const wrong = [...puts, 'b get x=1 @3/2 40-41'];
-  expect(judge(checkLinearizableReads(), wrong, changes)).toBe('reads are linearizable');
+  expect(runChecker(checkLinearizableReads(), wrong, changes)).toBe('reads are linearizable');
   const nothing = [...puts, 'b get x= @3 40-41'];
-  expect(judge(checkLinearizableReads(), nothing, changes)).toBe('reads are linearizable');
-  expect(judge(checkLinearizability(), nothing, changes)).toBe('registers are linearizable');
+  expect(runChecker(checkLinearizableReads(), nothing, changes)).toBe('reads are linearizable');
+  expect(runChecker(checkLinearizability(), nothing, changes)).toBe('registers are linearizable');
 });
 
 test('flags a value that is read before its write started', () => {
   const early = ['a put x=1 @2 0-10', 'b get x=2 @3 12-14', 'a put x=2 @3 20-30'];
-  expect(judge(checkLinearizability(), early, changes)).toBe('registers are linearizable');
+  expect(runChecker(checkLinearizability(), early, changes)).toBe('registers are linearizable');
 });
 
 test('flags a write that is ordered before one that had already finished', () => {
@@ -106,29 +106,30 @@ test('flags a write that is ordered before one that had already finished', () =>
     { revision: 3, key: 'y', value: '1' },
   ];
   const lines = ['a put y=1 @3 0-10', 'b put x=2 20-?'];
-  expect(judge(checkLinearizableReads(), lines, swapped)).toBe('reads are linearizable');
+  expect(runChecker(checkLinearizableReads(), lines, swapped)).toBe('reads are linearizable');
 });
 
 test('flags a watch that skips, repeats or invents an event', () => {
-  const judgeTold = (told: readonly Change[]) => judge(checkWatches(), [], changes, { told });
+  const checkReceived = (received: readonly Change[]) =>
+    runChecker(checkWatches(), [], changes, { told: received });
   const [first, second] = changes as [Change, Change];
   const rule = 'watches tell all once';
-  expect(judgeTold([first])).toBeUndefined();
-  expect(judgeTold(changes)).toBeUndefined();
-  expect(judgeTold([second])).toBe(rule);
-  expect(judgeTold([first, first, second])).toBe(rule);
-  expect(judgeTold([first, { ...second, value: '3' }])).toBe(rule);
+  expect(checkReceived([first])).toBeUndefined();
+  expect(checkReceived(changes)).toBeUndefined();
+  expect(checkReceived([second])).toBe(rule);
+  expect(checkReceived([first, first, second])).toBe(rule);
+  expect(checkReceived([first, { ...second, value: '3' }])).toBe(rule);
 });
 
 test('flags a historical read with a wrong value or an unrequested compaction', () => {
   const look = { key: 'x', revision: 2, value: '1', isCompacted: false, compactRevision: 2 };
-  const judgeLook = (change: Partial<typeof look>) =>
-    judge(checkPast(), [], changes, { lookups: [{ ...look, ...change }] });
+  const checkLookup = (change: Partial<typeof look>) =>
+    runChecker(checkPast(), [], changes, { lookups: [{ ...look, ...change }] });
   const rule = 'the past stays as it was';
-  expect(judgeLook({})).toBeUndefined();
-  expect(judgeLook({ value: '2' })).toBe(rule);
-  expect(judgeLook({ isCompacted: true })).toBe(rule);
-  expect(judgeLook({ isCompacted: true, compactRevision: 3 })).toBeUndefined();
+  expect(checkLookup({})).toBeUndefined();
+  expect(checkLookup({ value: '2' })).toBe(rule);
+  expect(checkLookup({ isCompacted: true })).toBe(rule);
+  expect(checkLookup({ isCompacted: true, compactRevision: 3 })).toBeUndefined();
 });
 
 test.each([
@@ -140,5 +141,5 @@ test.each([
   checker.see?.({ ...seconds(5, 0), kind: 'role', from: 'etcd-2', what: 'leader@2' });
   const renewals = [seconds(before, 1), seconds(5.4, 2)];
   const leases = [{ id: 'a', ttlUs: 4_000_000, renewals, gone: seconds(5.5, 2) }];
-  expect(judge(checker, [], [], { leases })).toBe(rule);
+  expect(runChecker(checker, [], [], { leases })).toBe(rule);
 });

@@ -19,8 +19,8 @@ export interface ClientOptions {
 }
 
 /** The request timeout, and the longest pause between requests. */
-const PATIENCE_US = 1.5 * SECOND;
-const THINKING_US = 100_000;
+const TIMEOUT_US = 1.5 * SECOND;
+const THINK_TIME_MAX_US = 100_000;
 
 /** Of every 10 requests, 5 are puts, 4 are linearizable gets and 1 is a serializable get. */
 const PUTS = 5;
@@ -36,7 +36,7 @@ export function clientProgram(options: ClientOptions): Program {
     const { random } = process;
     let client = connect(process, options);
     for (let number = 1; process.nowUs < options.untilUs; number++) {
-      yield* sleep(random.int(0, THINKING_US));
+      yield* sleep(random.int(0, THINK_TIME_MAX_US));
       const operation = draw(process, options, number);
       options.record.push(operation);
       if (yield* perform(client, operation)) continue;
@@ -57,12 +57,12 @@ function connect(process: Process, { endpoints }: ClientOptions): EtcdClient {
 
 function draw(process: Process, { name, keys }: ClientOptions, number: number): Operation {
   const { random, nowUs } = process;
-  const lot = random.int(0, ALL);
-  const isPut = lot < PUTS;
+  const roll = random.int(0, ALL);
+  const isPut = roll < PUTS;
   return {
     client: name,
     kind: isPut ? 'put' : 'get',
-    isSerializable: lot >= PUTS + GETS,
+    isSerializable: roll >= PUTS + GETS,
     key: random.pick(keys),
     startUs: nowUs,
     value: isPut ? `${name}.${number}` : undefined,
@@ -76,10 +76,10 @@ function draw(process: Process, { name, keys }: ClientOptions, number: number): 
 export function* perform(
   client: EtcdClient,
   operation: Operation,
-  patienceUs = PATIENCE_US,
+  timeoutUs = TIMEOUT_US,
 ): Task<boolean> {
   const { key, value = '', isSerializable } = operation;
-  const options = { deadlineUs: client.process.nowUs + patienceUs };
+  const options = { deadlineUs: client.process.nowUs + timeoutUs };
   if (operation.kind === 'put') {
     const reply = yield* client.put({ key, value }, options);
     if (reply instanceof RpcError) return false;

@@ -146,7 +146,7 @@ export class SimulatedCluster {
   heal(): void {
     const machines = [...this.members, ...this.clients];
     const { network } = this.kernel;
-    for (const { from, to } of network.changedLinks()) network.mendLink(from, to);
+    for (const { from, to } of network.changedLinks()) network.restoreLink(from, to);
     for (const machine of machines) {
       machine.disk.syncUs = DISK_SYNC_US;
       machine.boot();

@@ -25,7 +25,7 @@ export function beginFault(cluster: SimulatedCluster, fault: Fault): void {
     setLinks(cluster, fault, fault.change);
     return;
   }
-  for (const name of fault.members) strike(cluster, cluster.member(name), fault);
+  for (const name of fault.members) inject(cluster, cluster.member(name), fault);
 }
 
 /** Undoes a fault. This may also end an overlapping fault early, which is fine. */
@@ -43,7 +43,7 @@ export function endFault(cluster: SimulatedCluster, fault: Fault): void {
   }
 }
 
-function strike(cluster: SimulatedCluster, machine: Machine, fault: Fault): void {
+function inject(cluster: SimulatedCluster, machine: Machine, fault: Fault): void {
   switch (fault.kind) {
     case 'kill':
       cluster.signal(machine, 'SIGKILL');

@@ -8,7 +8,7 @@ import { until, type Plan } from './plan.ts';
 
 /** One-way latency, high enough to cut a link while a message is in flight. */
 const LATENCY_US = 20 * MILLISECOND;
-const PATIENCE_US = 10 * SECOND;
+const TIMEOUT_US = 10 * SECOND;
 
 /**
  * Reproduces Figure 8 of the Raft paper on five machines, using partitions and power losses:
@@ -22,7 +22,7 @@ const PATIENCE_US = 10 * SECOND;
  * (bug `commit-old-term`) loses a committed entry in the fourth.
  */
 export function* figure8(cluster: SimulatedCluster): Plan {
-  yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, PATIENCE_US);
+  yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, TIMEOUT_US);
   const first = cluster.leader()!;
   beginFault(cluster, everywhere(cluster, { latencyUs: LATENCY_US, jitterUs: 0 }));
   yield SECOND;
@@ -34,7 +34,7 @@ export function* figure8(cluster: SimulatedCluster): Plan {
   yield 10 * MILLISECOND;
   first.powerOff();
 
-  const second = yield* electInSilence(cluster);
+  const second = yield* electIsolatedLeader(cluster);
   yield 30 * MILLISECOND;
   second.powerOff();
   // From here on only three members are up, so a quorum needs all of them.
@@ -43,7 +43,7 @@ export function* figure8(cluster: SimulatedCluster): Plan {
   beginFault(cluster, everywhere(cluster, { isCut: false }));
   first.boot();
   const hasX = (): boolean => hasBig(third!) && hasBig(fourth!);
-  yield* until(cluster, 'X on a majority', hasX, PATIENCE_US);
+  yield* until(cluster, 'X on a majority', hasX, TIMEOUT_US);
   beginFault(cluster, cut([first], [third!, fourth!]));
   // The acknowledgements still arrive, so the first member learns that a majority has X.
   yield 100 * MILLISECOND;
@@ -51,16 +51,16 @@ export function* figure8(cluster: SimulatedCluster): Plan {
 
   second.boot();
   const isElected = (): boolean => cluster.leader() === second;
-  yield* until(cluster, 'the second leader again', isElected, PATIENCE_US);
+  yield* until(cluster, 'the second leader again', isElected, TIMEOUT_US);
   yield SECOND;
   endFault(cluster, everywhere(cluster, {}));
 }
 
 /** Elects a leader whose outgoing links are cut right after it sends its vote requests. */
-function* electInSilence(cluster: SimulatedCluster): Generator<number, Machine> {
+function* electIsolatedLeader(cluster: SimulatedCluster): Generator<number, Machine> {
   const candidate = (): Machine | undefined =>
     cluster.members.find((machine) => cluster.viewOf(machine)?.role === 'candidate');
-  yield* until(cluster, 'a candidate', () => candidate() !== undefined, PATIENCE_US);
+  yield* until(cluster, 'a candidate', () => candidate() !== undefined, TIMEOUT_US);
   const second = candidate()!;
   // The candidate syncs its own vote first. After this wait, its vote requests are in flight.
   yield LATENCY_US / 2;

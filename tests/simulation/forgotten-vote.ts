@@ -6,7 +6,7 @@ import { until, type Plan } from './plan.ts';
 
 /** One-way latency, high enough to cut a link while a message is in flight. */
 const LATENCY_US = 20 * MILLISECOND;
-const PATIENCE_US = 10 * SECOND;
+const TIMEOUT_US = 10 * SECOND;
 
 /**
  * Tests that a vote survives a restart. The leader of three loses power. A second member wins the
@@ -15,7 +15,7 @@ const PATIENCE_US = 10 * SECOND;
  * that it has already voted.
  */
 export function* forgottenVote(cluster: SimulatedCluster): Plan {
-  yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, PATIENCE_US);
+  yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, TIMEOUT_US);
   yield SECOND;
   const old = cluster.leader()!;
   const survivors = others(cluster, old);
@@ -23,7 +23,7 @@ export function* forgottenVote(cluster: SimulatedCluster): Plan {
   yield SECOND;
   old.powerOff();
   const elected = () => survivors.find((machine) => cluster.viewOf(machine)?.role === 'leader');
-  yield* until(cluster, 'the next leader', () => elected() !== undefined, PATIENCE_US);
+  yield* until(cluster, 'the next leader', () => elected() !== undefined, TIMEOUT_US);
   const next = elected()!;
   const [voter] = survivors.filter((machine) => machine !== next);
   beginFault(cluster, cut([next], others(cluster, next)));

@@ -3,8 +3,8 @@ import { EtcdClient, Watch } from '../../labs/cluster/client/etcd/index.ts';
 import { perform } from './client.ts';
 import type { Change, Operation } from './history.ts';
 
-/** The history that `historianProgram` has read back so far. */
-export interface Recollection {
+/** The history that `historyReaderProgram` has read back so far. */
+export interface RecoveredHistory {
   /** Oldest first. Starts out with the changes that have been compacted. */
   changes: Change[];
   readonly compactRevision: number;
@@ -13,17 +13,17 @@ export interface Recollection {
   isComplete: boolean;
 }
 
-const PATIENCE_US = 3 * SECOND;
+const TIMEOUT_US = 3 * SECOND;
 const PAUSE_US = SECOND / 5;
 
 /**
  * Runs after the faults have ended. Writes through each member, retrying until it succeeds, then
  * reads every uncompacted change from the last member with a watch.
  */
-export function historianProgram(
+export function historyReaderProgram(
   endpoints: readonly string[],
   record: Operation[],
-  found: Recollection,
+  found: RecoveredHistory,
 ): Program {
   return function* (process) {
     let revision = 0;
@@ -33,7 +33,7 @@ export function historianProgram(
         const client = new EtcdClient(process, { endpoints: [endpoint] });
         const put = finalPut(`historian.${index}.${attempt}`, process.nowUs);
         record.push(put);
-        const isDone = yield* perform(client, put, PATIENCE_US);
+        const isDone = yield* perform(client, put, TIMEOUT_US);
         client.close();
         revision = put.revision;
         if (isDone) break;

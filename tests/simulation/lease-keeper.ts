@@ -14,7 +14,7 @@ import {
 import { RpcError } from '../../labs/cluster/net/grpc/grpc.ts';
 
 /** The time of a lease request or response, and the term of the member that answered. */
-interface Told {
+interface LeaseResponse {
   readonly atUs: number;
   readonly term: number;
 }
@@ -23,14 +23,14 @@ export interface KeptLease {
   readonly id: string;
   readonly ttlUs: number;
   /** Successful renewals, timed by when the request was sent. */
-  readonly renewals: Told[];
+  readonly renewals: LeaseResponse[];
   /** The response that reported the lease as expired, timed by its arrival. */
-  gone: Told | undefined;
+  gone: LeaseResponse | undefined;
 }
 
 const TTL_SECONDS = 4;
 const PAUSE_US = SECOND / 2;
-const PATIENCE_US = SECOND;
+const TIMEOUT_US = SECOND;
 
 /** Keeps a lease alive, gets a new one whenever it expires, and records every response. */
 export function leaseKeeperProgram(
@@ -59,7 +59,7 @@ export function leaseKeeperProgram(
 function* grant(client: EtcdClient): Task<KeptLease | undefined> {
   const askedAtUs = client.process.nowUs;
   const request = { ID: '0', TTL: TTL_SECONDS };
-  const options = { deadlineUs: askedAtUs + PATIENCE_US };
+  const options = { deadlineUs: askedAtUs + TIMEOUT_US };
   const method = 'Lease/LeaseGrant';
   const granted = yield* client.invoke<LeaseGrantResponse>(method, request, false, options);
   if (granted instanceof RpcError) return undefined;
@@ -70,11 +70,11 @@ function* grant(client: EtcdClient): Task<KeptLease | undefined> {
 
 function* renew({ channel, process }: EtcdClient, lease: KeptLease): Task<void> {
   const askedAtUs = process.nowUs;
-  const options = { deadlineUs: askedAtUs + PATIENCE_US };
+  const options = { deadlineUs: askedAtUs + TIMEOUT_US };
   const request = { ID: lease.id };
   const stream = yield* channel.stream('etcdserverpb.Lease/LeaseKeepAlive', request, options);
   if (stream instanceof RpcError) return;
-  const first = yield* select({ answer: stream.readable, timeout: after(PATIENCE_US) });
+  const first = yield* select({ answer: stream.readable, timeout: after(TIMEOUT_US) });
   const answer = first.which === 'answer' ? yield* stream.receive() : undefined;
   stream.cancel();
   if (answer === undefined || answer instanceof RpcError) return;

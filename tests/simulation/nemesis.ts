@@ -57,19 +57,19 @@ export class Nemesis {
 
   #draw(): Fault[] {
     const random = this.#random;
-    const lot = random.int(0, 16);
-    if (lot < 2) return [{ kind: 'kill', members: this.#some() }];
-    if (lot < 3) return [{ kind: 'terminate', members: this.#some() }];
-    if (lot < 4) return [{ kind: 'restart', members: this.#some() }];
-    if (lot < 6) return [{ kind: 'power', members: this.#some() }];
-    if (lot < 7) return [{ kind: 'freeze', members: this.#some() }];
-    if (lot < 9) {
+    const roll = random.int(0, 16);
+    if (roll < 2) return [{ kind: 'kill', members: this.#some() }];
+    if (roll < 3) return [{ kind: 'terminate', members: this.#some() }];
+    if (roll < 4) return [{ kind: 'restart', members: this.#some() }];
+    if (roll < 6) return [{ kind: 'power', members: this.#some() }];
+    if (roll < 7) return [{ kind: 'freeze', members: this.#some() }];
+    if (roll < 9) {
       const syncMs = random.pick([10, 50, 200, 500, 1_500]);
       return [{ kind: 'disk', members: random.chance(0.5) ? this.#all() : this.#some(), syncMs }];
     }
-    if (lot < 12) return this.#partition();
-    if (lot < 14) return [this.#cut()];
-    return this.#spoil();
+    if (roll < 12) return this.#partition();
+    if (roll < 14) return [this.#cut()];
+    return this.#degradeLinks();
   }
 
   #all(): string[] {
@@ -79,11 +79,11 @@ export class Nemesis {
   /** Picks the members to hit: usually one, often the leader, sometimes several or all. */
   #some(): string[] {
     const random = this.#random;
-    const lot = random.int(0, 10);
-    if (lot === 0) return this.#all();
-    if (lot < 3) return this.#all().filter(() => random.chance(0.5));
+    const roll = random.int(0, 10);
+    if (roll === 0) return this.#all();
+    if (roll < 3) return this.#all().filter(() => random.chance(0.5));
     const leader = this.#cluster.leader();
-    if (lot < 6 && leader !== undefined) return [leader.name];
+    if (roll < 6 && leader !== undefined) return [leader.name];
     return [random.pick(this.#all())];
   }
 
@@ -109,7 +109,7 @@ export class Nemesis {
   }
 
   /** Adds latency or packet loss to the links of some or all members. */
-  #spoil(): Fault[] {
+  #degradeLinks(): Fault[] {
     const random = this.#random;
     const ms = random.pick([2, 10, 50, 150]);
     const change = random.chance(0.5)

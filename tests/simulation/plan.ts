@@ -32,11 +32,11 @@ export function followPlan<C extends Timed>(make: (cluster: C) => Plan) {
 export function* until(
   cluster: Timed,
   what: string,
-  isSo: () => boolean,
-  patienceUs: number,
+  condition: () => boolean,
+  timeoutUs: number,
 ): Plan {
-  const untilUs = cluster.nowUs + patienceUs;
-  while (!isSo()) {
+  const untilUs = cluster.nowUs + timeoutUs;
+  while (!condition()) {
     if (cluster.nowUs >= untilUs) throw new Error(`the plan fails: ${what} does not come`);
     yield MILLISECOND;
   }

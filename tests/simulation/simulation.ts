@@ -33,15 +33,15 @@ import type { Bug } from '../../labs/cluster/etcd/raft/index.ts';
 import { makeEtcd } from '../../labs/cluster/etcd/member.ts';
 import { makeCheckers, type Checker, type Finding } from './checkers/index.ts';
 import { administratorProgram } from './administrator.ts';
-import { archivistProgram, type Archive } from './archivist.ts';
+import { compactorProgram, type Archive } from './archivist.ts';
 import { clientProgram } from './client.ts';
 import { SimulatedCluster } from './cluster.ts';
 import type { Change, History, Operation } from './history.ts';
-import { historianProgram, type Recollection } from './historian.ts';
+import { historyReaderProgram, type RecoveredHistory } from './historian.ts';
 import { leaseKeeperProgram, type KeptLease } from './lease-keeper.ts';
 import { Nemesis } from './nemesis.ts';
 import type { Violation } from './violation.ts';
-import { witnessProgram } from './witness.ts';
+import { watcherProgram } from './witness.ts';
 
 /** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
 export interface Enemy {
@@ -77,10 +77,10 @@ const DURATION_US = 20 * SECOND;
  * which first spends a second per peer checking whether it's already bootstrapped.
  */
 const START_US = 8 * SECOND;
-const LOOK_US = 50 * MILLISECOND;
+const CHECK_INTERVAL_US = 50 * MILLISECOND;
 /** How long the cluster has to recover after the faults end. */
 const RECOVERY_US = 60 * SECOND;
-/** The limit on kernel steps per `LOOK_US`. An idle cluster takes about 100. */
+/** The limit on kernel steps per `CHECK_INTERVAL_US`. An idle cluster takes about 100. */
 const STEPS_MAX = 200_000;
 const KEYS = ['a', 'b', 'c'];
 const CLIENTS = 4;
@@ -118,8 +118,8 @@ class Simulation {
     this.#runTo(START_US);
     const untilUs = START_US + (this.#options.durationUs ?? DURATION_US);
     const clients = this.#options.isQuiet ? [] : this.#startClients(untilUs);
-    this.#suffer(untilUs);
-    if (this.#violation === undefined) this.#judge(clients);
+    this.#injectFaults(untilUs);
+    if (this.#violation === undefined) this.#verifyRecovery(clients);
     const { kernel } = this.#cluster;
     return {
       seed: this.#options.seed,
@@ -143,25 +143,25 @@ class Simulation {
     const keeper = leaseKeeperProgram(endpoints, untilUs, this.#leases);
     programs.push(cluster.spawn(first, 'lease-keeper', keeper));
     if (this.#options.enemy !== undefined) return programs;
-    cluster.spawn(first, 'witness', witnessProgram(endpoints, this.#told));
-    const archivist = archivistProgram(endpoints, KEYS, untilUs, this.#archive);
+    cluster.spawn(first, 'witness', watcherProgram(endpoints, this.#told));
+    const compactor = compactorProgram(endpoints, KEYS, untilUs, this.#archive);
     const administrator = administratorProgram(cluster, untilUs);
-    programs.push(cluster.spawn(first, 'archivist', archivist));
+    programs.push(cluster.spawn(first, 'archivist', compactor));
     return [...programs, cluster.spawn(last, 'administrator', administrator)];
   }
 
-  #suffer(untilUs: number): void {
-    const enemy = this.#options.enemy?.(this.#cluster) ?? new Nemesis(this.#cluster);
+  #injectFaults(untilUs: number): void {
+    const injector = this.#options.enemy?.(this.#cluster) ?? new Nemesis(this.#cluster);
     while (this.#violation === undefined && this.#cluster.nowUs < untilUs) {
-      this.#runTo(Math.min(enemy.nextAtUs, untilUs));
+      this.#runTo(Math.min(injector.nextAtUs, untilUs));
       if (this.#violation !== undefined || this.#cluster.nowUs >= untilUs) return;
-      enemy.act();
-      this.#look();
+      injector.act();
+      this.#runPeriodicChecks();
     }
   }
 
   /** Ends all faults, waits for the cluster to recover, and runs the final checks. */
-  #judge(clients: readonly Process[]): void {
+  #verifyRecovery(clients: readonly Process[]): void {
     this.#cluster.heal();
     this.#awaitAll(clients);
     const history = this.#recover();
@@ -173,7 +173,7 @@ class Simulation {
     const untilUs = this.#cluster.nowUs + RECOVERY_US;
     const busy = (): Process | undefined => clients.find(({ state }) => state !== 'exited');
     while (this.#violation === undefined && busy() !== undefined) {
-      this.#runTo(this.#cluster.nowUs + LOOK_US);
+      this.#runTo(this.#cluster.nowUs + CHECK_INTERVAL_US);
       if (this.#cluster.nowUs < untilUs) continue;
       const what = `${busy()?.argv.join(' ')} has not come to its end yet`;
       this.#note({ rule: 'the cluster serves again', what });
@@ -185,8 +185,8 @@ class Simulation {
     const cluster = this.#cluster;
     const { compactRevision, lookups } = this.#archive;
     const forgotten = this.#told.filter(({ revision }) => revision <= compactRevision);
-    const found: Recollection = { changes: forgotten, compactRevision, isComplete: false };
-    const program = historianProgram(cluster.endpoints, this.#operations, found);
+    const found: RecoveredHistory = { changes: forgotten, compactRevision, isComplete: false };
+    const program = historyReaderProgram(cluster.endpoints, this.#operations, found);
     cluster.spawn(cluster.clients[0]!, 'historian', program);
     const untilUs = cluster.nowUs + RECOVERY_US;
     while (!found.isComplete && this.#violation === undefined) {
@@ -195,7 +195,7 @@ class Simulation {
         this.#note({ rule: 'the cluster serves again', what });
         return undefined;
       }
-      this.#runTo(Math.min(cluster.nowUs + LOOK_US, untilUs));
+      this.#runTo(Math.min(cluster.nowUs + CHECK_INTERVAL_US, untilUs));
     }
     this.#runTo(cluster.nowUs + SECOND);
     const { changes } = found;
@@ -212,15 +212,15 @@ class Simulation {
   #runTo(atUs: number): void {
     const { kernel } = this.#cluster;
     while (this.#violation === undefined && kernel.nowUs < atUs) {
-      if (!kernel.run(Math.min(atUs, kernel.nowUs + LOOK_US), STEPS_MAX)) {
-        const what = `${STEPS_MAX} steps within ${LOOK_US / MILLISECOND} ms`;
+      if (!kernel.run(Math.min(atUs, kernel.nowUs + CHECK_INTERVAL_US), STEPS_MAX)) {
+        const what = `${STEPS_MAX} steps within ${CHECK_INTERVAL_US / MILLISECOND} ms`;
         this.#note({ rule: 'time goes on', what });
       }
-      this.#look();
+      this.#runPeriodicChecks();
     }
   }
 
-  #look(): void {
+  #runPeriodicChecks(): void {
     for (const { look } of this.#checkers) if (look) this.#note(look(this.#cluster));
   }
 

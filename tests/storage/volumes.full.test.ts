@@ -107,7 +107,7 @@ describe('an NFS volume', () => {
     expect(write('n2', 'lost')).toContain('Input/output error');
     lab.apply(pod('n3', 'n', on('worker-2')));
     expect(lab.sh('kubectl describe pod n3')).toContain('mount.nfs: Connection timed out');
-    cluster.kernel.network.mendLink(...ends);
+    cluster.kernel.network.restoreLink(...ends);
     expect(read('n2')).toBe('shared');
     lab.sh('kubectl delete pod n1 n2 n3 --now; kubectl delete pvc n; sleep 5');
     expect(lab.sh('ls /srv/nfs')).toBe('');

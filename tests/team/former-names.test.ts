@@ -5,7 +5,7 @@ import {
   etcdTopology,
   stackedTopology,
   withFiles,
-  withPast,
+  withSetup,
   type Lesson,
 } from '../../labs/lessons/for-teams.ts';
 import { toLesson } from '../../labs/lessons/team.ts';
@@ -31,7 +31,7 @@ describe('a team’s lab that uses the released names', () => {
   });
 
   it('finds the user’s pods under `guests`', async () => {
-    const topology = withPast(stackedTopology(1, 1), 'kubectl run shop --image=nginx');
+    const topology = withSetup(stackedTopology(1, 1), 'kubectl run shop --image=nginx');
     const session = await openSession({ lesson: toLesson('team/own', { ...released, topology }) });
     run(session, 'kubectl wait --for=condition=Ready pod/shop');
     const worker = session.takeScene().machines.find(({ name }) => name === 'worker-1');

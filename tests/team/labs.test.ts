@@ -7,7 +7,7 @@ import {
   findObject,
   stackedTopology,
   withFiles,
-  withPast,
+  withSetup,
 } from '../../labs/lessons/for-teams.ts';
 
 const shop = `apiVersion: v1
@@ -36,7 +36,7 @@ const lesson: Lesson = {
     }),
   },
   seed: 'shop',
-  topology: withPast(ready, 'kubectl apply -f shop.yaml'),
+  topology: withSetup(ready, 'kubectl apply -f shop.yaml'),
   checks: {
     first: (view: LabView) => {
       const found = findObject(view, '/registry/services/specs/default/shop');
@@ -58,7 +58,7 @@ test('a lab can start with files and setup commands, and its checks can find obj
 });
 
 test('a failed setup command is reported with its output', async () => {
-  const topology = withPast(ready, 'cat nothing.yaml');
+  const topology = withSetup(ready, 'cat nothing.yaml');
   await expect(openSession({ lesson: { ...lesson, topology } })).rejects.toThrow(
     /`cat nothing\.yaml` exited with code 1\. Output: cat: nothing\.yaml: No such file/,
   );
@@ -66,7 +66,7 @@ test('a failed setup command is reported with its output', async () => {
 
 test('setup commands in an etcd lab have the etcdctl endpoints configured', async () => {
   const words = { ...lesson.words, profile: 'etcd' as const };
-  const topology = withPast(etcdTopology(1), 'etcdctl put colour blue');
+  const topology = withSetup(etcdTopology(1), 'etcdctl put colour blue');
   const session = await openSession({ lesson: { ...lesson, words, topology } });
   expect(session.cluster.kernel.panics).toEqual([]);
 });

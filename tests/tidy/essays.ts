@@ -27,8 +27,8 @@ export function checkEssays(sources: Source[]): string[] {
     const candidates = mainFilesOf(folder);
     const mains = candidates.filter((path) => texts.has(path));
     if (mains.length === 0) return [`${folder}: has no main file: ${candidates.join(' or ')}`];
-    const told = mains.some((path) => opensWithEssay(texts.get(path) ?? ''));
-    return told ? [] : [`${mains[0]}:1: opens without an essay`];
+    const hasOverview = mains.some((path) => opensWithEssay(texts.get(path) ?? ''));
+    return hasOverview ? [] : [`${mains[0]}:1: opens without an essay`];
   });
 }
 

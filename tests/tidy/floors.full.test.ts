@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { checkFloors } from './floors.ts';
+import { checkLayers } from './floors.ts';
 import { isCode, readSources } from './source.ts';
 
 test('every import in labs, src and content respects the layers', () => {
-  expect(readSources().filter(isCode).flatMap(checkFloors)).toEqual([]);
+  expect(readSources().filter(isCode).flatMap(checkLayers)).toEqual([]);
 });
 
 function check(path: string, text: string): string[] {
-  return checkFloors({ path, text });
+  return checkLayers({ path, text });
 }
 
 const allowed: [path: string, text: string][] = [

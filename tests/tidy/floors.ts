@@ -38,7 +38,7 @@ const libraries = [
   ['client'],
 ];
 const components = libraries.length;
-const floorNames = [
+const layerNames = [
   ...libraries.map(([first]) => first),
   ...['components', 'shell', 'topology', 'lessons', 'incidents', 'host', 'src', 'content'],
 ];
@@ -83,7 +83,7 @@ const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/host\/serve\//, /^(?:node:.*|node-forge|ws)$/],
 ];
 
-export const checkFloors: Rule = (source) => {
+export const checkLayers: Rule = (source) => {
   const from = locate(source.path);
   if (from === undefined) {
     return /^labs\/.*\.tsx?$/.test(source.path)
@@ -101,7 +101,7 @@ function checkImport(path: string, from: Place, found: Import): string | undefin
   if (target === undefined) return checkPackage(path, found.specifier);
   const to = locate(target);
   if (to === undefined) return undefined;
-  if (from.floor >= floorNames.indexOf('src')) return checkPage(path, from, target, to, found);
+  if (from.floor >= layerNames.indexOf('src')) return checkPage(path, from, target, to, found);
 
   if (!found.typeOnly && protocol.test(path) && !protocol.test(target)) {
     return 'the page loads the protocol, so it takes only types from elsewhere';
@@ -130,7 +130,7 @@ function checkImport(path: string, from: Place, found: Import): string | undefin
 }
 
 function checkPage(path: string, from: Place, target: string, to: Place, found: Import) {
-  if (to.floor >= floorNames.indexOf('src')) {
+  if (to.floor >= layerNames.indexOf('src')) {
     return to.floor > from.floor ? `imports go down: src may not import content` : undefined;
   }
   if (found.worker) {
@@ -163,7 +163,7 @@ function isProgram(target: string): boolean {
 
 function locate(path: string): Place | undefined {
   const [top = '', second = '', third = '', fourth = '', fifth] = path.split('/');
-  if (top === 'src' || top === 'content') return { floor: floorNames.indexOf(top), part: top };
+  if (top === 'src' || top === 'content') return { floor: layerNames.indexOf(top), part: top };
   if (top !== 'labs') return undefined;
   if (second !== 'cluster') {
     const above = ['shell', 'topology', 'lessons', 'incidents', 'host'].indexOf(second);

@@ -11,7 +11,7 @@ import type { Rule } from './source.ts';
 import { checkVocabulary } from './vocabulary.ts';
 import {
   checkLockfile,
-  checkPlaces,
+  checkAbsolutePaths,
   checkStyles,
   checkSwitchedOff,
   checkUnfinished,
@@ -143,7 +143,7 @@ const examples: Example[] = [
     ],
   },
   {
-    rule: checkPlaces,
+    rule: checkAbsolutePaths,
     about: 'no path of the machine that it was built on',
     good: [
       ['labs/shell/coreutils/ls.ts', "'/tmp/notes'; '/root/.kube/config'"],

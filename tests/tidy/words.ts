@@ -20,7 +20,7 @@ export const checkSwitchedOff: Rule = (source) =>
     'every test runs, every time: mend it or take it out',
   );
 
-export const checkPlaces: Rule = (source) => {
+export const checkAbsolutePaths: Rule = (source) => {
   const everywhere = /(?<![\w.~-])\/(work|Users)\/|\b[A-Z]:\\Users\\/;
   const onOurs = /(?<![\w.~-])\/(work|Users|home|root|tmp)\/|\b[A-Z]:\\Users\\/;
   const places = aboutMachines.test(source.path) ? everywhere : onOurs;

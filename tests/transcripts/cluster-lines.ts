@@ -1,8 +1,8 @@
 import type {
   BalancedServer,
-  SeenEtcd,
-  SeenMachine,
-  SeenPod,
+  EtcdSnapshot,
+  MachineSnapshot,
+  StaticPodSnapshot,
   Scene,
 } from '../../labs/topology/scene-shape.ts';
 
@@ -21,7 +21,7 @@ export function clusterLines({ machines }: Scene): string[] {
   });
 }
 
-function describe(machine: SeenMachine): string | undefined {
+function describe(machine: MachineSnapshot): string | undefined {
   const { role, units, pods } = machine;
   switch (role) {
     case 'etcd': {
@@ -38,13 +38,13 @@ function describe(machine: SeenMachine): string | undefined {
   }
 }
 
-function describeBalancer({ units }: SeenMachine): string | undefined {
+function describeBalancer({ units }: MachineSnapshot): string | undefined {
   const haproxy = units.find(({ name }) => name === 'haproxy');
   if (haproxy?.isFrozen) return 'frozen';
   return haproxy?.balancer?.servers.map(describeServer).join(', ') ?? haproxy?.state;
 }
 
-function describeRouter({ units, heldAddresses = [] }: SeenMachine): string[] {
+function describeRouter({ units, heldAddresses = [] }: MachineSnapshot): string[] {
   const keepalived = units.find(({ name }) => name === 'keepalived');
   if (keepalived === undefined) return [];
   const { isFrozen, router, state } = keepalived;
@@ -58,11 +58,11 @@ const podNames = new Map([
   ['kube-scheduler', 'scheduler'],
 ]);
 
-function describePod(pod: SeenPod): string {
+function describePod(pod: StaticPodSnapshot): string {
   return `${podNames.get(pod.name) ?? pod.name} ${stateOf(pod)}`;
 }
 
-function stateOf(pod: SeenPod): string {
+function stateOf(pod: StaticPodSnapshot): string {
   const { apiserver, etcd, hasManifest, isFrozen, manager, scheduler, state } = pod;
   if (state === 'absent') return hasManifest ? 'down' : 'gone';
   if (isFrozen) return 'frozen';
@@ -73,7 +73,7 @@ function stateOf(pod: SeenPod): string {
   return 'starts';
 }
 
-function roleOf({ role, term }: SeenEtcd): string {
+function roleOf({ role, term }: EtcdSnapshot): string {
   return `${role}@${term}`;
 }
 

@@ -35,7 +35,7 @@ import { clusterLines } from './cluster-lines.ts';
 const MILLISECOND = 1_000;
 const SECOND = 1_000 * MILLISECOND;
 /** The timeout for one command, in virtual time. */
-const PATIENCE_US = 1_200 * SECOND;
+const COMMAND_TIMEOUT_US = 1_200 * SECOND;
 
 const parts = {
   etcd: { profile: etcdProfile, toolbox: etcdToolbox },
@@ -105,7 +105,7 @@ export class LabDriver {
     this.#type(`${line}\r`);
     let stepUs = MILLISECOND;
     while (session.endedCommands(this.#terminal) === ended) {
-      if (session.nowUs - startUs > PATIENCE_US) throw new Error(`'${line}' did not end`);
+      if (session.nowUs - startUs > COMMAND_TIMEOUT_US) throw new Error(`'${line}' did not end`);
       session.advance(session.nowUs + stepUs, Number.MAX_SAFE_INTEGER);
       stepUs = 10 * MILLISECOND;
     }

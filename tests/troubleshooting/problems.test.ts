@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RecordKeeper } from '../../src/lab/record-keeper.ts';
+import { RecordStore } from '../../src/lab/record-keeper.ts';
 import { problems } from '../../src/troubleshooting/index.ts';
 import { expectMessage, keeperFor, openLab } from './reproduce.ts';
 
@@ -53,6 +53,6 @@ test('a problem is saved apart from the playground and from other problems', asy
   const keeper = keeperFor(etcdProblem);
   await openLab(keeper);
   expect(keeper.isKnown).toBe(true);
-  expect(new RecordKeeper(`playground/${etcdProblem.topology}`, 'test').isKnown).toBe(false);
+  expect(new RecordStore(`playground/${etcdProblem.topology}`, 'test').isKnown).toBe(false);
   expect(keeperFor({ ...etcdProblem, id: 'other' }).isKnown).toBe(false);
 });

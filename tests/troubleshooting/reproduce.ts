@@ -1,29 +1,29 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
 import { isTableRow } from '../../src/components/lab/terminal/table-row.ts';
-import { RecordKeeper } from '../../src/lab/record-keeper.ts';
+import { RecordStore } from '../../src/lab/record-keeper.ts';
 import { reproductionOf, type Problem } from '../../src/troubleshooting/problem.ts';
-import { LabDesk } from '../host/lab-desk.ts';
+import { LabHarness } from '../host/lab-desk.ts';
 
 const PROMPT = 'root@workstation:~# ';
 
 /** The record keeper that the playground creates for `?problem=ID`. */
-export function keeperFor(problem: Problem): RecordKeeper {
+export function keeperFor(problem: Problem): RecordStore {
   const addressed = { problem: reproductionOf(problem) };
-  return new RecordKeeper(`playground/${problem.topology}`, 'test', addressed);
+  return new RecordStore(`playground/${problem.topology}`, 'test', addressed);
 }
 
 /** Opens the lab that a keeper asks for. No real time passes on the desk's clock. */
-export async function openLab(keeper: RecordKeeper): Promise<LabDesk> {
-  const desk = new LabDesk();
-  desk.hear = () => keeper.hear(desk.replies.at(-1)!);
+export async function openLab(keeper: RecordStore): Promise<LabHarness> {
+  const desk = new LabHarness();
+  desk.hear = () => keeper.handleReply(desk.replies.at(-1)!);
   await desk.open(keeper.open());
   desk.pass(100);
   return desk;
 }
 
 /** Checks that the terminal ends with the entry's message and a prompt. */
-export function expectMessage(desk: LabDesk, { message }: Problem): void {
+export function expectMessage(desk: LabHarness, { message }: Problem): void {
   const commands = stripVTControlCharacters(desk.output()).split(PROMPT);
   expect(commands.at(-1)).toBe('');
   // Drop the echoed command line, which could contain the message itself.

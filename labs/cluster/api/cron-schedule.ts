@@ -134,11 +134,11 @@ function findNext(
   after: number,
   hours: ReadonlySet<number>,
   minutes: ReadonlySet<number>,
-  isRight: (date: CalendarDate) => boolean,
+  matchesDate: (date: CalendarDate) => boolean,
 ): number | undefined {
   const today = Math.floor(after / DAY);
   for (const [days, date] of datesFrom(today)) {
-    if (!isRight(date)) continue;
+    if (!matchesDate(date)) continue;
     for (let minute = 0; minute < DAY / 60; minute++) {
       const at = days * DAY + minute * 60;
       const isTime = minutes.has(minute % 60) && hours.has(Math.floor(minute / 60));

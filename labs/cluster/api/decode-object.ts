@@ -7,13 +7,13 @@ import { hasField } from './type-shape.ts';
  * Receives messages about unknown and duplicate fields, such as `unknown field "spec.nodename"`.
  * Returns an error message to reject the object, or undefined to accept it.
  */
-export type Complain = (faults: readonly string[]) => string | undefined;
+export type FieldFaultHandler = (faults: readonly string[]) => string | undefined;
 
 /** Decodes JSON into an object of the given kind, or returns an error message. */
 export function decodeObject(
   json: unknown,
   kind: Kind,
-  complain: Complain = () => undefined,
+  onFieldFaults: FieldFaultHandler = () => undefined,
   duplicates: readonly string[] = [],
 ): KubeObject | string {
   const decoded =
@@ -21,7 +21,7 @@ export function decodeObject(
     decodeAs<Partial<KubeObject>>(kind.typeName ?? kind.kind, json ?? {});
   if (typeof decoded === 'string') return decoded;
   const { unknown, value } = decoded;
-  return complain([...duplicates, ...unknown.map(describeUnknown)]) ?? complete(value, kind);
+  return onFieldFaults([...duplicates, ...unknown.map(describeUnknown)]) ?? complete(value, kind);
 }
 
 export function describeUnknown(field: string): string {

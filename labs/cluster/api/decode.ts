@@ -36,7 +36,7 @@ class Decoder {
   readonly #describe: Mismatch;
   /** The first type mismatch. An error from a custom unmarshaler takes precedence over it. */
   #mismatch: string | undefined;
-  #complaint: string | undefined;
+  #customError: string | undefined;
   /** The current position: the innermost struct type, and the path from the root. */
   #struct = '';
   readonly #steps: (string | number)[] = [];
@@ -46,7 +46,7 @@ class Decoder {
   }
 
   get refusal(): string | undefined {
-    return this.#complaint ?? this.#mismatch;
+    return this.#customError ?? this.#mismatch;
   }
 
   /** Returns undefined for an absent value. */
@@ -118,9 +118,9 @@ class Decoder {
   }
 
   #decodeOwn(type: string, json: unknown): unknown {
-    const read = ownTypes[type];
-    const complaint = read?.complain(json);
-    this.#complaint ??= complaint;
+    const read = customUnmarshalers[type];
+    const unmarshalError = read?.validate(json);
+    this.#customError ??= unmarshalError;
     return read?.convert?.(json) ?? json;
   }
 
@@ -144,7 +144,11 @@ function describePlace(steps: readonly (string | number)[]): string {
 
 function describeJson(json: unknown, type: string, place: string): string {
   const where = place === '' ? 'Go value' : `Go struct field ${place}`;
-  return cannot(/^int\d\d$/.test(type) ? literalOf(json) : nameOf(json), where, goType(type));
+  return formatUnmarshalError(
+    /^int\d\d$/.test(type) ? literalOf(json) : nameOf(json),
+    where,
+    goType(type),
+  );
 }
 
 /** Adds the Go package name: `[]Container` becomes `[]v1.Container`. */
@@ -189,13 +193,13 @@ function literalOf(json: unknown): string {
   return typeof json === 'number' ? `number ${json}` : nameOf(json);
 }
 
-function cannot(what: string, where: string, type: string): string {
+function formatUnmarshalError(what: string, where: string, type: string): string {
   return `json: cannot unmarshal ${what} into ${where} of type ${type}`;
 }
 
 /** A type with its own `UnmarshalJSON` in Go. */
-interface OwnType {
-  complain(json: unknown): string | undefined;
+interface CustomUnmarshaler {
+  validate(json: unknown): string | undefined;
   /** Normalizes the value, if it's stored in a different form than it was sent. */
   convert?(json: unknown): unknown;
 }
@@ -204,10 +208,10 @@ export const NO_QUANTITY =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
 /** Unlike Go, the error for an invalid timestamp always blames the year. */
-function timeType(layout: string): OwnType {
+function timeType(layout: string): CustomUnmarshaler {
   return {
-    complain: (json) => {
-      if (typeof json !== 'string') return cannot(nameOf(json), 'Go value', 'string');
+    validate: (json) => {
+      if (typeof json !== 'string') return formatUnmarshalError(nameOf(json), 'Go value', 'string');
       if (parseTimestamp(json) !== undefined) return undefined;
       const text = JSON.stringify(json);
       return `parsing time ${text} as ${JSON.stringify(layout)}: cannot parse ${text} as "2006"`;
@@ -219,18 +223,18 @@ const time = timeType('2006-01-02T15:04:05Z07:00');
 const microTime = timeType('2006-01-02T15:04:05.000000Z07:00');
 
 /** Types with a custom unmarshaler that aren't listed here accept any JSON. */
-const ownTypes: Readonly<Record<string, OwnType>> = {
+const customUnmarshalers: Readonly<Record<string, CustomUnmarshaler>> = {
   'resource.Quantity': {
-    complain: (json) => {
+    validate: (json) => {
       const isAmount = typeof json === 'string' || typeof json === 'number';
       return isAmount && parseQuantity(json) !== undefined ? undefined : NO_QUANTITY;
     },
     convert: String,
   },
   'intstr.IntOrString': {
-    complain: (json) => {
+    validate: (json) => {
       if (typeof json === 'string' || isInteger(json, 'int32')) return undefined;
-      return cannot(literalOf(json), 'Go value', 'int32');
+      return formatUnmarshalError(literalOf(json), 'Go value', 'int32');
     },
   },
   Time: time,

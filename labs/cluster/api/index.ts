@@ -22,7 +22,12 @@ export { decodeBase64, encodeBase64, sizeOfBase64 } from './base64.ts';
 export * from './bootstrap-token.ts';
 export { escapeUrl } from './escape.ts';
 export * from './certificate.ts';
-export { complete, decodeObject, describeUnknown, type Complain } from './decode-object.ts';
+export {
+  complete,
+  decodeObject,
+  describeUnknown,
+  type FieldFaultHandler,
+} from './decode-object.ts';
 export { parseSchedule, type CronSchedule } from './cron-schedule.ts';
 export { decodeAs, goType, NO_QUANTITY, type Decoded } from './decode.ts';
 export * from './field-error.ts';
@@ -46,7 +51,7 @@ export { applyMergePatch } from './merge-patch.ts';
 export * from './meta-selector.ts';
 export { isLabelValue, isQualifiedName, nameAlphabet } from './name-rule.ts';
 export * from './object.ts';
-export { isNodeWanted, matchesTerm, type NamedNode } from './node-affinity.ts';
+export { matchesRequiredNodeAffinity, matchesTerm, type NamedNode } from './node-affinity.ts';
 export { requestsOf, thousandthsOf, type Resources } from './pod-requests.ts';
 export { parseQuantity } from './quantity.ts';
 export * from './selector.ts';

@@ -9,10 +9,10 @@ export const END = 'unexpected end of JSON input';
 
 /** Returns a syntax error unless the text is exactly one JSON value. */
 export function findJsonFault(text: string): JsonFault | undefined {
-  const end = passJson(text);
+  const end = scanJson(text);
   if (typeof end !== 'number') return end;
   const at = skipSpace(text, end);
-  return at < text.length ? wrong(text, at, 'after top-level value') : undefined;
+  return at < text.length ? syntaxError(text, at, 'after top-level value') : undefined;
 }
 
 /**
@@ -22,7 +22,7 @@ export function findJsonFault(text: string): JsonFault | undefined {
  *
  * @returns The index just past the value, or the syntax error.
  */
-export function passJson(text: string, from = 0): number | JsonFault {
+export function scanJson(text: string, from = 0): number | JsonFault {
   const open: ('{' | '[')[] = [];
   let at = skipSpace(text, from);
   let wants: 'value' | 'first value' | 'name' | 'first name' = 'value';
@@ -34,11 +34,11 @@ export function passJson(text: string, from = 0): number | JsonFault {
       open.pop();
       at++;
     } else if (wants.endsWith('name')) {
-      if (char !== '"') return wrong(text, at, 'looking for beginning of object key string');
-      const end = passText(text, at);
+      if (char !== '"') return syntaxError(text, at, 'looking for beginning of object key string');
+      const end = scanString(text, at);
       if (typeof end !== 'number') return end;
       at = skipSpace(text, end);
-      if (text[at] !== ':') return wrong(text, at, 'after object key');
+      if (text[at] !== ':') return syntaxError(text, at, 'after object key');
       at = skipSpace(text, at + 1);
       wants = 'value';
       continue;
@@ -48,11 +48,11 @@ export function passJson(text: string, from = 0): number | JsonFault {
       wants = char === '{' ? 'first name' : 'first value';
       continue;
     } else {
-      const end = passScalar(text, at);
+      const end = scanScalar(text, at);
       if (typeof end !== 'number') return end;
       at = end;
     }
-    const next = passEnds(text, at, open);
+    const next = scanClosingBrackets(text, at, open);
     if (typeof next !== 'number') return next;
     if (open.length === 0) return next;
     at = skipSpace(text, next + 1);
@@ -61,14 +61,18 @@ export function passJson(text: string, from = 0): number | JsonFault {
 }
 
 /** Skips the closing brackets after a value. Returns the index of the next comma or the end. */
-function passEnds(text: string, from: number, open: ('{' | '[')[]): number | JsonFault {
+function scanClosingBrackets(text: string, from: number, open: ('{' | '[')[]): number | JsonFault {
   let at = from;
   while (open.length > 0) {
     at = skipSpace(text, at);
     if (text[at] === ',') return at;
     const isObject = open.at(-1) === '{';
     if (text[at] !== (isObject ? '}' : ']')) {
-      return wrong(text, at, isObject ? 'after object key:value pair' : 'after array element');
+      return syntaxError(
+        text,
+        at,
+        isObject ? 'after object key:value pair' : 'after array element',
+      );
     }
     open.pop();
     at++;
@@ -76,61 +80,61 @@ function passEnds(text: string, from: number, open: ('{' | '[')[]): number | Jso
   return at;
 }
 
-function passScalar(text: string, at: number): number | JsonFault {
+function scanScalar(text: string, at: number): number | JsonFault {
   const char = text[at] ?? '';
-  if (char === '"') return passText(text, at);
+  if (char === '"') return scanString(text, at);
   const word = ['true', 'false', 'null'].find((one) => one[0] === char);
   if (word !== undefined) {
     for (let next = 1; next < word.length; next++) {
       if (text[at + next] === word[next]) continue;
-      return wrong(text, at + next, `in literal ${word} (expecting '${word[next]}')`);
+      return syntaxError(text, at + next, `in literal ${word} (expecting '${word[next]}')`);
     }
     return at + word.length;
   }
-  if (!/[-\d]/.test(char)) return wrong(text, at, 'looking for beginning of value');
-  return passNumber(text, at);
+  if (!/[-\d]/.test(char)) return syntaxError(text, at, 'looking for beginning of value');
+  return scanNumber(text, at);
 }
 
-function passNumber(text: string, from: number): number | JsonFault {
+function scanNumber(text: string, from: number): number | JsonFault {
   let at = from + (text[from] === '-' ? 1 : 0);
-  const passDigits = (why: string): JsonFault | undefined => {
-    if (!isDigit(text[at])) return wrong(text, at, why);
+  const scanDigits = (why: string): JsonFault | undefined => {
+    if (!isDigit(text[at])) return syntaxError(text, at, why);
     while (isDigit(text[at])) at++;
     return undefined;
   };
   if (text[at] === '0') at++;
   else {
-    const fault = passDigits('in numeric literal');
+    const fault = scanDigits('in numeric literal');
     if (fault) return fault;
   }
   if (text[at] === '.') {
     at++;
-    const fault = passDigits('after decimal point in numeric literal');
+    const fault = scanDigits('after decimal point in numeric literal');
     if (fault) return fault;
   }
   if (text[at] === 'e' || text[at] === 'E') {
     at += /[-+]/.test(text[at + 1] ?? '') ? 2 : 1;
-    const fault = passDigits('in exponent of numeric literal');
+    const fault = scanDigits('in exponent of numeric literal');
     if (fault) return fault;
   }
   return at;
 }
 
-function passText(text: string, from: number): number | JsonFault {
+function scanString(text: string, from: number): number | JsonFault {
   for (let at = from + 1; ; at++) {
     const char = text[at] ?? '';
     if (char === '"') return at + 1;
-    if (char < ' ') return wrong(text, at, 'in string literal');
+    if (char < ' ') return syntaxError(text, at, 'in string literal');
     if (char !== '\\') continue;
     at++;
     if (text[at] === 'u') {
       for (let digit = 0; digit < 4; digit++) {
         at++;
         if (/[\da-f]/i.test(text[at] ?? '')) continue;
-        return wrong(text, at, String.raw`in \u hexadecimal character escape`);
+        return syntaxError(text, at, String.raw`in \u hexadecimal character escape`);
       }
     } else if (!'"\\/bfnrt'.includes(text[at] ?? '?')) {
-      return wrong(text, at, 'in string escape code');
+      return syntaxError(text, at, 'in string escape code');
     }
   }
 }
@@ -146,7 +150,7 @@ export function skipSpace(text: string, from: number): number {
 }
 
 /** Go scans bytes, so it reports only the first byte of a multi-byte character. */
-function wrong(text: string, at: number, where: string): JsonFault {
+function syntaxError(text: string, at: number, where: string): JsonFault {
   const encoder = new TextEncoder();
   const before = encoder.encode(text.slice(0, at)).length;
   if (at >= text.length) return { offset: before, text: END };

@@ -27,7 +27,7 @@ export function checkMeta(object: KubeObject, rules: MetaRules, old?: KubeObject
       errors.push(invalidValue(`${FINALIZERS}[${index}]`, name, why));
     }
   }
-  return old ? [...errors, ...checkKept(metadata, old.metadata)] : errors;
+  return old ? [...errors, ...checkMetaUpdate(metadata, old.metadata)] : errors;
 }
 
 const FINALIZERS = 'metadata.finalizers';
@@ -99,7 +99,7 @@ export function checkAnnotations(
 
 const immutableFields = ['name', 'namespace', 'uid', 'creationTimestamp'] as const;
 
-function checkKept(metadata: ObjectMeta, old: ObjectMeta): FieldError[] {
+function checkMetaUpdate(metadata: ObjectMeta, old: ObjectMeta): FieldError[] {
   const added = (metadata.finalizers ?? []).filter((name) => !old.finalizers?.includes(name));
   const errors: FieldError[] = [];
   if (old.deletionTimestamp !== undefined && added.length > 0) {

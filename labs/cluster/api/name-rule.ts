@@ -20,11 +20,11 @@ const whole = new Map(
   ]),
 );
 
-function isWhole(pattern: string, text: string): boolean {
+function matchesFully(pattern: string, text: string): boolean {
   return whole.get(pattern)!.test(text);
 }
 
-function say(what: string, examples: readonly string[], pattern: string): string {
+function formatRegexError(what: string, examples: readonly string[], pattern: string): string {
   const shown = examples.map((example) => `'${example}'`).join(',  or ');
   return `${what} (e.g. ${shown}, regex used for validation is '${pattern}')`;
 }
@@ -35,20 +35,20 @@ function atMost(length: number): string {
 
 export const isDnsSubdomain: NameRule = (text) => {
   const errors = text.length > 253 ? [atMost(253)] : [];
-  if (isWhole(SUBDOMAIN, text)) return errors;
+  if (matchesFully(SUBDOMAIN, text)) return errors;
   const what =
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or " +
     `'.', ${ALPHANUMERIC_ENDS}`;
-  return [...errors, say(what, ['example.com'], SUBDOMAIN)];
+  return [...errors, formatRegexError(what, ['example.com'], SUBDOMAIN)];
 };
 
 export const isDnsLabel: NameRule = (text) => {
   const errors = text.length > 63 ? [atMost(63)] : [];
-  if (isWhole(LABEL, text)) return errors;
+  if (matchesFully(LABEL, text)) return errors;
   const what =
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', " +
     ALPHANUMERIC_ENDS;
-  return [...errors, say(what, ['my-name', '123-abc'], LABEL)];
+  return [...errors, formatRegexError(what, ['my-name', '123-abc'], LABEL)];
 };
 
 /** Validates a label or annotation key, such as `app` or `example.com/app`. */
@@ -60,18 +60,18 @@ export const isQualifiedName: NameRule = (text) => {
   if (parts.length > 2) {
     const optional = " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')";
     return [
-      `a qualified name ${say(what, ['MyName', 'my.name', '123-abc'], QUALIFIED)}${optional}`,
+      `a qualified name ${formatRegexError(what, ['MyName', 'my.name', '123-abc'], QUALIFIED)}${optional}`,
     ];
   }
   const name = parts.at(-1)!;
   const errors = parts.length === 2 ? prefixErrors(parts[0]!) : [];
   if (name === '') return [...errors, 'name part must be non-empty', nameShape(what)];
   if (name.length > 63) errors.push(`name part ${atMost(63)}`);
-  return isWhole(QUALIFIED, name) ? errors : [...errors, nameShape(what)];
+  return matchesFully(QUALIFIED, name) ? errors : [...errors, nameShape(what)];
 };
 
 function nameShape(what: string): string {
-  return `name part ${say(what, ['MyName', 'my.name', '123-abc'], QUALIFIED)}`;
+  return `name part ${formatRegexError(what, ['MyName', 'my.name', '123-abc'], QUALIFIED)}`;
 }
 
 function prefixErrors(prefix: string): string[] {
@@ -81,21 +81,21 @@ function prefixErrors(prefix: string): string[] {
 
 export const isLabelValue: NameRule = (text) => {
   const errors = text.length > 63 ? [atMost(63)] : [];
-  if (isWhole(LABEL_VALUE, text)) return errors;
+  if (matchesFully(LABEL_VALUE, text)) return errors;
   const what =
     "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or " +
     `'.', ${ALPHANUMERIC_ENDS}`;
-  return [...errors, say(what, ['MyValue', 'my_value', '12345'], LABEL_VALUE)];
+  return [...errors, formatRegexError(what, ['MyValue', 'my_value', '12345'], LABEL_VALUE)];
 };
 
 export const isConfigMapKey: NameRule = (text) => {
   const errors = text.length > 253 ? [atMost(253)] : [];
-  if (isWhole(CONFIG_MAP_KEY, text)) {
+  if (matchesFully(CONFIG_MAP_KEY, text)) {
     if (text === '.' || text === '..') return [...errors, `must not be '${text}'`];
     return text.startsWith('..') ? [...errors, "must not start with '..'"] : errors;
   }
   const what = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'";
-  return [...errors, say(what, ['key.name', 'KEY_NAME', 'key-name'], CONFIG_MAP_KEY)];
+  return [...errors, formatRegexError(what, ['key.name', 'KEY_NAME', 'key-name'], CONFIG_MAP_KEY)];
 };
 
 /** Validates a URL path segment, which is the only restriction on RBAC object names. */

@@ -11,7 +11,10 @@ export interface NamedNode {
  *
  * Source: component-helpers scheduling/corev1/nodeaffinity `GetRequiredNodeAffinity`
  */
-export function isNodeWanted({ spec: { affinity, nodeSelector = {} } }: Pod, node: NamedNode) {
+export function matchesRequiredNodeAffinity(
+  { spec: { affinity, nodeSelector = {} } }: Pod,
+  node: NamedNode,
+) {
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const hasLabels = Object.entries(nodeSelector).every(([key, value]) => {
     return node.labels[key] === value;

@@ -81,10 +81,10 @@ const LEAVE_MAX_US = 20 * SECOND;
 export const kubeApiserver = makeKubeApiserver();
 
 /**
- * @param onlookers Filters that see each request after authentication, like an audit log. Used by
+ * @param auditFilters Filters that see each request after authentication, like an audit log. Used by
  * tests.
  */
-export function makeKubeApiserver(onlookers: readonly Filter[] = []): Program {
+export function makeKubeApiserver(auditFilters: readonly Filter[] = []): Program {
   return function* (process, argv) {
     const config = parseFlags(argv, runningVersion(process));
     if ('problem' in config) {
@@ -99,7 +99,7 @@ export function makeKubeApiserver(onlookers: readonly Filter[] = []): Program {
     for (const warning of [...config.warnings, config.admissionPlugins.warning]) {
       if (warning !== undefined) log.plain('W', 'lab', warning);
     }
-    const why = yield* run(process, config, log, onlookers);
+    const why = yield* run(process, config, log, auditFilters);
     if (why !== undefined) log.error('run.go:72', 'command failed', why);
     yield* log.flush();
     return why === undefined ? 0 : 1;
@@ -111,7 +111,7 @@ function* run(
   process: Process,
   given: ApiServerConfig,
   log: Klog,
-  onlookers: readonly Filter[],
+  auditFilters: readonly Filter[],
 ): Task<string | undefined> {
   const invalid = checkConfig(given);
   if (invalid !== undefined) return invalid;
@@ -135,7 +135,14 @@ function* run(
     return 'error creating storage factory: context deadline exceeded';
   }
   yield* sleep(process.random.int(SETUP_MIN_US, SETUP_MAX_US));
-  const server = new ApiServer(process, config, client, log, { ...files, transformer }, onlookers);
+  const server = new ApiServer(
+    process,
+    config,
+    client,
+    log,
+    { ...files, transformer },
+    auditFilters,
+  );
   let served = files.serving();
   process.view = () => viewOf(server, served);
   yield* server.awaitRoles();

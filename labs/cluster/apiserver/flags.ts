@@ -4,7 +4,7 @@ import {
   refuseArguments,
   type Daemon,
   type DaemonFlags,
-  type NoStart,
+  type EarlyExit,
 } from '../flags/index.ts';
 import { parseRange } from '../kernel/index.ts';
 import { selectPlugins, type PluginSelection } from './admission/selection.ts';
@@ -111,7 +111,7 @@ const daemon: Daemon = {
 };
 
 /** Source: cmd/kube-apiserver/app/server.go */
-export function parseFlags(argv: readonly string[], version?: string): ApiServerConfig | NoStart {
+export function parseFlags(argv: readonly string[], version?: string): ApiServerConfig | EarlyExit {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
   const problem = checkAddresses(flags) ?? refuseArguments(daemon.program, flags.args);

@@ -91,7 +91,7 @@ export class Health {
       const check = rest.join('/');
       if (!all.includes(check)) return answerWith(unknownPath());
       const probe = this.#probes.get(check);
-      const isOk = probe ? yield* probe.passes() : isFine(check, this.#state());
+      const isOk = probe ? yield* probe.passes() : passesLocalCheck(check, this.#state());
       return isOk ? answerText(200, 'ok') : answerText(500, `internal server error: ${check}\n`);
     }
     const excluded = new Set(readAll(head.path, 'exclude'));
@@ -100,7 +100,7 @@ export class Health {
     for (const check of all) {
       if (excluded.has(check)) continue;
       const probe = this.#probes.get(check);
-      if (!(probe ? yield* probe.passes() : isFine(check, state))) failed.push(check);
+      if (!(probe ? yield* probe.passes() : passesLocalCheck(check, state))) failed.push(check);
     }
     if (failed.length > 0) {
       this.#log.plain('I', 'healthz.go:280', `${failed.join(',')} check failed: ${name}`);
@@ -129,7 +129,7 @@ function listChecks(
 }
 
 /** Evaluates a check that depends only on local state. */
-function isFine(check: string, state: HealthState): boolean {
+function passesLocalCheck(check: string, state: HealthState): boolean {
   if (check === 'informer-sync') return state.areInformersSynced;
   if (check === 'shutdown') return !state.isShuttingDown;
   return state.areHooksDone || always.has(check);

@@ -73,7 +73,7 @@ const HOOKS_MIN_US = 1_000_000;
 const HOOKS_MAX_US = 1_300_000;
 /** How long startup waits for the default roles, and how often it polls. */
 const ROLES_MAX_US = SECOND;
-const ROLES_LOOK_US = SECOND / 200;
+const ROLES_POLL_US = SECOND / 200;
 
 /** The credentials and keys that the API server loads from files at startup. */
 export interface ServerFiles {
@@ -109,7 +109,7 @@ export class ApiServer {
     client: EtcdClient,
     log: Klog,
     files: ServerFiles & { readonly transformer: Transformer },
-    onlookers: readonly Filter[] = [],
+    auditFilters: readonly Filter[] = [],
   ) {
     this.process = process;
     this.#config = config;
@@ -159,7 +159,7 @@ export class ApiServer {
       checkTimeout,
       authentication(files.trust, tokens, config.allowsAnonymous, log),
       impersonation(authorizer),
-      ...onlookers,
+      ...auditFilters,
       fairness(this.inFlight),
       gate,
     ];
@@ -179,7 +179,7 @@ export class ApiServer {
    */
   *awaitRoles(): Task<void> {
     const endUs = this.process.nowUs + ROLES_MAX_US;
-    while (!this.#areRolesMade && this.process.nowUs < endUs) yield* sleep(ROLES_LOOK_US);
+    while (!this.#areRolesMade && this.process.nowUs < endUs) yield* sleep(ROLES_POLL_US);
   }
 
   /** What `/readyz` would report, based on the most recent checks. */
@@ -310,9 +310,9 @@ export class ApiServer {
   }
 
   /** Waits until each cache has synced or has hit a value that it can't decrypt. */
-  *#awaitCaches(lookUs: number): Task<void> {
+  *#awaitCaches(pollUs: number): Task<void> {
     const caches = this.#bootCaches();
-    while (!caches.every((cache) => cache.isReady || cache.unreadableKey)) yield* sleep(lookUs);
+    while (!caches.every((cache) => cache.isReady || cache.unreadableKey)) yield* sleep(pollUs);
   }
 
   *#syncInformers(): Task<void> {
@@ -321,7 +321,7 @@ export class ApiServer {
   }
 
   *#makeRoles(): Task<void> {
-    yield* this.#awaitCaches(ROLES_LOOK_US);
+    yield* this.#awaitCaches(ROLES_POLL_US);
     const registryOf = this.#registryOf.bind(this);
     yield* makePriorityClasses(this.process, this.#registryOf(priorityClassKind));
     yield* ensureDefaultRoles(this.process, registryOf, () => contextAt(this.process));

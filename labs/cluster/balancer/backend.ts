@@ -52,26 +52,26 @@ export class Backend {
       case 'source':
         return bySource(servers, client);
       case 'roundrobin':
-        return inTurn(servers);
+        return pickRoundRobin(servers);
     }
   }
 
-  /** Logs a change in a server's health. `isTurn` means that the server went up or down. */
-  tell(server: Server, isPassed: boolean, isTurn: boolean, logger: Logger): void {
+  /** Logs a change in a server's health. `isTransition` means that the server went up or down. */
+  tell(server: Server, isPassed: boolean, isTransition: boolean, logger: Logger): void {
     const { name, options } = this.proxy;
-    const isTold = options.has('log-health-checks');
-    if (isTold) {
+    const logsChecks = options.has('log-health-checks');
+    if (logsChecks) {
       const title = `${name}/${server.config.name}`;
       const outcome = `${isPassed ? 'succeeded' : 'failed'}, reason: ${server.lastCheck}`;
-      const text = `Health check for server ${title} ${outcome}, status: ${server.standing}.`;
+      const text = `Health check for server ${title} ${outcome}, status: ${server.healthStatus}.`;
       logger.announce('WARNING', text, 'notice');
     }
-    if (!isTurn) return;
-    const why = isTold ? '' : `, reason: ${server.lastCheck}`;
+    if (!isTransition) return;
+    const why = logsChecks ? '' : `, reason: ${server.lastCheck}`;
     const what = `${this.#title(server)} is ${server.isUp ? 'UP' : 'DOWN'}${why}`;
-    const text = `${what}. ${this.#rest(server)}`;
+    const text = `${what}. ${this.#formatRemaining(server)}`;
     logger.announce('WARNING', text, server.isUp ? 'notice' : 'alert');
-    this.#turn(server.uptime.changedUs, logger);
+    this.#updateUptime(server.uptime.changedUs, logger);
   }
 
   /**
@@ -84,20 +84,24 @@ export class Backend {
     if (before === state) return;
     server.setAdmin(state, nowUs);
     const title = this.#title(server);
-    logger.announce('WARNING', `${title} ${this.#news(server, before, wasUp)}`, 'notice');
-    this.#turn(nowUs, logger);
+    logger.announce(
+      'WARNING',
+      `${title} ${this.#formatAdminChange(server, before, wasUp)}`,
+      'notice',
+    );
+    this.#updateUptime(nowUs, logger);
   }
 
-  #news(server: Server, before: AdminState, wasUp: boolean): string {
+  #formatAdminChange(server: Server, before: AdminState, wasUp: boolean): string {
     if (server.admin === 'maint') {
       if (!wasUp) return 'was DOWN and now enters maintenance.';
-      return `is going DOWN for maintenance. ${this.#rest(server)}`;
+      return `is going DOWN for maintenance. ${this.#formatRemaining(server)}`;
     }
     const now = server.isUp ? 'UP' : 'DOWN';
     if (before === 'maint') {
       return `is ${now}/${server.admin.toUpperCase()} (leaving forced maintenance).`;
     }
-    if (server.admin === 'drain') return `enters drain state. ${this.#rest(server)}`;
+    if (server.admin === 'drain') return `enters drain state. ${this.#formatRemaining(server)}`;
     return `is ${now} (leaving forced drain).`;
   }
 
@@ -107,7 +111,7 @@ export class Backend {
   }
 
   /** The count of available servers that HAProxy appends to a server's state-change message. */
-  #rest({ isUp, sessions }: Server): string {
+  #formatRemaining({ isUp, sessions }: Server): string {
     const { active, backup } = this.count();
     const onBackup = backup > 0 && active === 0 ? ' Running on backup.' : '';
     const rest = isUp
@@ -117,7 +121,7 @@ export class Backend {
   }
 
   /** Updates the backend's own up/down state, and logs an alert if no server is left. */
-  #turn(nowUs: number, logger: Logger): void {
+  #updateUptime(nowUs: number, logger: Logger): void {
     const { active, backup } = this.count();
     const isUp = active + backup > 0;
     if (isUp !== this.uptime.isUp) this.uptime.turn(isUp, nowUs);
@@ -136,7 +140,7 @@ export class Backend {
 }
 
 /** Smooth weighted round-robin, which spreads each server's turns evenly over the cycle. */
-function inTurn(servers: readonly Server[]): Server | undefined {
+function pickRoundRobin(servers: readonly Server[]): Server | undefined {
   let chosen: Server | undefined;
   let sum = 0;
   for (const server of servers) {
@@ -152,7 +156,7 @@ function inTurn(servers: readonly Server[]): Server | undefined {
 function least(servers: readonly Server[]): Server | undefined {
   const load = ({ sessions, config }: Server): number => sessions.size / config.weight;
   const lowest = Math.min(...servers.map(load));
-  return inTurn(servers.filter((server) => load(server) === lowest));
+  return pickRoundRobin(servers.filter((server) => load(server) === lowest));
 }
 
 /** Hashes the client IP, so a client keeps its server while the same servers stay up. */

@@ -23,7 +23,9 @@ export function startChecks(
       .filter(({ config }) => config.isChecked)
       .map((server) => ({ backend, server }));
   });
-  const pauses = checked.map(({ server }) => server.pauseUs).filter((us) => us >= SPREAD_FROM_US);
+  const pauses = checked
+    .map(({ server }) => server.checkIntervalUs)
+    .filter((us) => us >= SPREAD_FROM_US);
   const spreadUs = pauses.length > 0 ? Math.min(...pauses) : 0;
   return checked.map(({ backend, server }, at) => {
     const delayUs = Math.floor((spreadUs * at) / checked.length);
@@ -41,7 +43,7 @@ function* checkForever(
   yield* sleep(delayUs);
   for (;;) {
     if (server.admin !== 'maint') yield* checkOnce(process, backend, server, logger);
-    yield* sleep(server.pauseUs);
+    yield* sleep(server.checkIntervalUs);
   }
 }
 

@@ -55,12 +55,13 @@ export const haproxy: Program = function* (process, argv) {
   const loader = new Loader(process, options.file);
   const parsed = yield* loader.read();
   if (parsed === undefined) return 1;
-  if (options.flags.has('-c')) return yield* judge(process, parsed, options.flags.has('-q'));
+  if (options.flags.has('-c'))
+    return yield* reportCheckResult(process, parsed, options.flags.has('-q'));
   return yield* serve(process, parsed, loader, options);
 };
 
 /** Prints the result of `-c` for a file that has no errors, and returns the exit code. */
-function* judge(process: Process, parsed: Parsed, isQuiet: boolean): Task<number> {
+function* reportCheckResult(process: Process, parsed: Parsed, isQuiet: boolean): Task<number> {
   const hasListener = parsed.proxies.some(({ binds }) => binds.length > 0);
   if (!isQuiet) {
     if (parsed.findings.length > 0) yield* process.print('Warnings were found.\n');

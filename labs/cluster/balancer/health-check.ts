@@ -44,7 +44,7 @@ export function* checkServer(
   if (outcome instanceof HttpLink) {
     const endUs = answerUs === undefined ? startUs + limitUs : process.nowUs + answerUs;
     const link = outcome;
-    outcome = yield* ask(link, check, endUs);
+    outcome = yield* sendCheckRequest(link, check, endUs);
     link.close();
   }
   return { ...outcome, durationMs: Math.floor((process.nowUs - startUs) / MILLISECOND) };
@@ -97,7 +97,7 @@ function layer4(cause: string, step: string): Outcome {
   return fail('Layer4 connection problem', `${info}${step}`);
 }
 
-function* ask(link: HttpLink, check: HealthCheck, endUs: number): Task<Outcome> {
+function* sendCheckRequest(link: HttpLink, check: HealthCheck, endUs: number): Task<Outcome> {
   const { process } = link.connection;
   if (check.kind !== 'http') {
     const layer = check.isTls ? 6 : 4;

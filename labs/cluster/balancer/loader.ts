@@ -11,7 +11,7 @@ import { VERSION } from './version.ts';
 export class Loader {
   readonly #process: Process;
   readonly #path: string;
-  #hasGreeted = false;
+  #hasPrintedBanner = false;
 
   constructor(process: Process, path: string) {
     this.#process = process;
@@ -37,8 +37,8 @@ export class Loader {
   *say(level: Level, text: string): Task<void> {
     const { pid } = this.#process;
     let lines = formatFinding(pid, level, text);
-    if (level !== 'NOTICE' && !this.#hasGreeted) {
-      this.#hasGreeted = true;
+    if (level !== 'NOTICE' && !this.#hasPrintedBanner) {
+      this.#hasPrintedBanner = true;
       const version = formatFinding(pid, 'NOTICE', `haproxy version is ${VERSION}`);
       const path = formatFinding(pid, 'NOTICE', 'path to executable is /usr/sbin/haproxy');
       lines = version + path + lines;
@@ -47,7 +47,7 @@ export class Loader {
   }
 
   /** The real master re-executes itself on reload, so it prints its version again. */
-  forget(): void {
-    this.#hasGreeted = false;
+  resetBanner(): void {
+    this.#hasPrintedBanner = false;
   }
 }

@@ -54,14 +54,14 @@ export class Logger {
   }
 
   /** Writes `text` to stderr and `logged` to the log targets. */
-  announce(level: Level, text: string, urgency: string, logged = text): void {
+  announce(level: Level, text: string, levelName: string, logged = text): void {
     this.#writer.write(2, formatFinding(this.#writer.process.pid, level, text));
-    this.log(logged, urgency);
+    this.log(logged, levelName);
   }
 
-  /** `urgency` is a syslog level name, such as `info` or `alert`. */
-  log(message: string, urgency: string): void {
-    const level = logLevels.indexOf(urgency);
+  /** `levelName` is a syslog level name, such as `info` or `alert`. */
+  log(message: string, levelName: string): void {
+    const level = logLevels.indexOf(levelName);
     for (const target of this.#targets)
       if (level <= target.maxLevel) this.#send(target, message, level);
   }

@@ -45,7 +45,7 @@ export class Master {
       if (event === 'reload') yield* this.#reload();
       else if (typeof event === 'string') return yield* this.#stop(event);
       else {
-        yield* this.#mourn(event);
+        yield* this.#handleWorkerExit(event);
         if (event === this.#current?.process) return yield* this.#fail(exitStatus(event.exit!));
       }
     }
@@ -53,7 +53,7 @@ export class Master {
 
   *#reload(): Task<void> {
     yield* this.#loader.say('NOTICE', 'Reloading HAProxy');
-    this.#loader.forget();
+    this.#loader.resetBanner();
     const parsed = yield* this.#loader.read();
     const isStarted = parsed !== undefined && (yield* this.#start(parsed));
     if (!isStarted) yield* this.#loader.say('WARNING', 'Loading failure!');
@@ -83,7 +83,7 @@ export class Master {
     this.#current = { process: child, worker };
     this.#workers.push(child);
     process.go(this.#watch(child));
-    process.hold({ release: (isPowerLoss) => endWith(child, isPowerLoss) });
+    process.hold({ release: (isPowerLoss) => killOrphan(child, isPowerLoss) });
     yield* this.#loader.say('NOTICE', `New worker (${child.pid}) forked`);
     yield* this.#loader.say('NOTICE', 'Loading success.');
     return true;
@@ -95,7 +95,7 @@ export class Master {
   }
 
   /** Removes a worker that has exited, and logs its exit code. */
-  *#mourn(child: Process): Task<void> {
+  *#handleWorkerExit(child: Process): Task<void> {
     this.#workers = this.#workers.filter((other) => other !== child);
     const code = exitStatus(child.exit!);
     const isCurrent = child === this.#current?.process;
@@ -121,7 +121,7 @@ export class Master {
     while (this.#workers.length > 0) {
       const event = (yield* this.#events.take())!;
       if (event === 'SIGTERM') for (const child of this.#workers) child.signal('SIGTERM');
-      else if (typeof event !== 'string') yield* this.#mourn(event);
+      else if (typeof event !== 'string') yield* this.#handleWorkerExit(event);
     }
     yield* this.#loader.say('WARNING', `All workers exited. Exiting... (${code})`);
     return code;
@@ -129,7 +129,7 @@ export class Master {
 }
 
 /** Kills a worker when its master exits. */
-function endWith(child: Process, isPowerLoss: boolean): void {
+function killOrphan(child: Process, isPowerLoss: boolean): void {
   if (!isPowerLoss) child.signal('SIGKILL');
 }
 

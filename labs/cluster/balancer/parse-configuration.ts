@@ -27,7 +27,7 @@ export function parseConfiguration(machine: Machine, path: string, text: string)
   const lines = text.split('\n');
   const rest = lines.pop()!;
   lines.forEach((line, index) => reader.take(line, index + 1));
-  if (rest !== '') reader.takeUnended(rest, lines.length + 1);
+  if (rest !== '') reader.reportMissingNewline(rest, lines.length + 1);
   return reader.finish();
 }
 
@@ -38,7 +38,7 @@ class Reader {
   readonly #proxies: Proxy[] = [];
   readonly #globalLogs: LogTarget[] = [];
   /** Errors that are reported after parsing, and only if there were no others. */
-  readonly #afterwards: string[] = [];
+  readonly #deferredErrors: string[] = [];
   readonly #unresolved: string[] = [];
   readonly #serverLines = new Map<string, number>();
   readonly #statsSockets: StatsSocket[] = [];
@@ -47,7 +47,7 @@ class Reader {
   #defaults: Proxy | undefined;
   #section = '';
   #proxy: Proxy | undefined;
-  #isHopeless = false;
+  #isAborted = false;
 
   constructor(machine: Machine, path: string) {
     this.#machine = machine;
@@ -55,7 +55,7 @@ class Reader {
   }
 
   take(raw: string, number: number): void {
-    if (this.#isHopeless) return;
+    if (this.#isAborted) return;
     const at = `[${this.#path}:${number}]`;
     const quote = unmatchedQuote(raw);
     if (quote >= 0) {
@@ -79,7 +79,7 @@ class Reader {
   }
 
   /** Reports a last line with no newline, which HAProxy treats as a truncated file. */
-  takeUnended(raw: string, number: number): void {
+  reportMissingNewline(raw: string, number: number): void {
     const what = 'Missing LF on last line, file might have been truncated at position';
     this.#findings.alert(`parsing [${this.#path}:${number}]: ${what} ${raw.length + 1}.`);
   }
@@ -88,9 +88,9 @@ class Reader {
     const findings = this.#findings;
     const proxies = this.#proxies;
     if (findings.hasAlert) findings.alert(`Error(s) found in configuration file : ${this.#path}`);
-    if (!this.#isHopeless) {
+    if (!this.#isAborted) {
       if (!findings.hasAlert) {
-        for (const fault of this.#afterwards) findings.alert(fault);
+        for (const fault of this.#deferredErrors) findings.alert(fault);
         checkWhole(proxies, findings);
       }
       if (findings.hasAlert) findings.alert('Fatal errors found in configuration.');
@@ -124,7 +124,7 @@ class Reader {
     const odd = /[^\w.:-]/.exec(name)?.[0];
     if (name === '') {
       this.#findings.alert(`parsing [${where}] : '${kind}' expects an <id> argument`);
-      this.#isHopeless = true;
+      this.#isAborted = true;
     } else if (odd !== undefined) {
       const what = `character '${odd}' is not permitted in '${kind}' name '${name}'.`;
       this.#findings.alert(`parsing [${where}] : ${what}`);
@@ -134,22 +134,22 @@ class Reader {
       this.#findings.alert(`parsing [${where}] : ${what}`);
     } else {
       this.#proxy = newProxy(kind, name, where, this.#defaults);
-      this.#complainOfTwin(this.#proxy);
+      this.#reportDuplicateName(this.#proxy);
       this.#proxies.push(this.#proxy);
     }
   }
 
-  #complainOfTwin({ kind, name, where }: Proxy): void {
-    const twin = this.#proxies.find((other) => {
+  #reportDuplicateName({ kind, name, where }: Proxy): void {
+    const duplicate = this.#proxies.find((other) => {
       return other.name === name && (other.kind === kind || [other.kind, kind].includes('listen'));
     });
-    if (twin === undefined) return;
-    const same = `has the same name as ${twin.kind} '${twin.name}' declared at ${twin.where}`;
+    if (duplicate === undefined) return;
+    const same = `has the same name as ${duplicate.kind} '${duplicate.name}' declared at ${duplicate.where}`;
     this.#findings.alert(`Parsing [${where}]: ${kind} '${name}' ${same}.`);
   }
 
   #takeGlobal(keyword: string, words: readonly string[], at: string): void {
-    if (!globalKeywords.includes(keyword)) this.#complain(at, keyword, globalKeywords);
+    if (!globalKeywords.includes(keyword)) this.#reportUnknownKeyword(at, keyword, globalKeywords);
     else if (keyword === 'daemon') this.#isDaemon = true;
     else if (keyword === 'maxconn') this.#maxConnections = Number(words[0]) || MAX_CONNECTIONS;
     else if (keyword === 'stats') {
@@ -181,7 +181,8 @@ class Reader {
       const isTight = hasNo || (keyword === 'option' && words.length === 0);
       const colon = isTight || (keyword === 'stats' && !fault?.startsWith("'")) ? ':' : ' :';
       if (fault !== undefined) this.#findings.alert(`parsing ${at}${colon} ${fault}`);
-    } else if (!proxyKeywords.includes(keyword)) this.#complain(at, keyword, proxyKeywords);
+    } else if (!proxyKeywords.includes(keyword))
+      this.#reportUnknownKeyword(at, keyword, proxyKeywords);
   }
 
   #takeServer(proxy: Proxy, keyword: string, words: readonly string[], number: number): void {
@@ -201,7 +202,7 @@ class Reader {
     if ('fault' in server) {
       const text = `${at} : ${server.fault}`;
       if (server.said === 'now') findings.alert(text);
-      else if (server.said === 'end') this.#afterwards.push(text);
+      else if (server.said === 'end') this.#deferredErrors.push(text);
       else this.#unresolved.push(text);
       const path = /ca-file '(.*)' \(/.exec(text)?.[1];
       if (path !== undefined) findings.alert(`'ca-file' : unable to load ${path}.`);
@@ -210,16 +211,16 @@ class Reader {
     if (isIPv6(server.address)) {
       findings.warn(`${at} : IPv6 is not modelled in this lab: '${server.name}' is unreachable.`);
     }
-    const twin = this.#serverLines.get(`${proxy.name}/${server.name}`);
+    const duplicate = this.#serverLines.get(`${proxy.name}/${server.name}`);
     this.#serverLines.set(`${proxy.name}/${server.name}`, number);
     proxy.servers.push(server);
-    if (twin === undefined) return;
-    const why = `another server named '${server.name}' was already defined at line ${twin}`;
+    if (duplicate === undefined) return;
+    const why = `another server named '${server.name}' was already defined at line ${duplicate}`;
     const what = `backend '${proxy.name}', ${why}, please use distinct names.`;
-    this.#afterwards.push(`parsing ${at} : ${what}`);
+    this.#deferredErrors.push(`parsing ${at} : ${what}`);
   }
 
-  #complain(at: string, keyword: string, known: readonly string[]): void {
+  #reportUnknownKeyword(at: string, keyword: string, known: readonly string[]): void {
     const what = `unknown keyword '${keyword}' in '${this.#section}' section`;
     this.#findings.alert(`parsing ${at} : ${what}${didYouMean(keyword, known)}`);
   }

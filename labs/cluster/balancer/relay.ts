@@ -11,7 +11,7 @@ import {
 import type { Tally } from './tally.ts';
 
 /** The idle timeouts: `timeout client` and `timeout server`. */
-export interface Patience {
+export interface IdleTimeouts {
   readonly clientUs: number;
   readonly serverUs: number;
 }
@@ -29,10 +29,10 @@ export class Relay {
   readonly #process: Process;
   readonly #client: Connection;
   readonly #server: Connection;
-  readonly #patience: Patience;
+  readonly #timeouts: IdleTimeouts;
   readonly #tallies: readonly Tally[];
   readonly #ended = new Condition();
-  #heardUs: number;
+  #lastActivityUs: number;
   /** The session's two-letter termination state. Empty while the relay is running. */
   #flags = '';
 
@@ -40,27 +40,27 @@ export class Relay {
     process: Process,
     client: Connection,
     server: Connection,
-    patience: Patience,
+    timeouts: IdleTimeouts,
     tallies: readonly Tally[],
   ) {
     this.#tallies = tallies;
     this.#process = process;
     this.#client = client;
     this.#server = server;
-    this.#patience = patience;
-    this.#heardUs = process.nowUs;
+    this.#timeouts = timeouts;
+    this.#lastActivityUs = process.nowUs;
   }
 
   /** Returns the termination state for the log, such as `--`, `CD` or `sD`. */
   *run(): Task<string> {
-    const { clientUs, serverUs } = this.#patience;
+    const { clientUs, serverUs } = this.#timeouts;
     const threads = [
       this.#process.go(this.#pass(this.#client, this.#server, 'CD')),
       this.#process.go(this.#pass(this.#server, this.#client, 'SD')),
     ];
-    const patienceUs = Math.min(clientUs, serverUs);
+    const idleTimeoutUs = Math.min(clientUs, serverUs);
     while (this.#flags === '') {
-      const leftUs = this.#heardUs + patienceUs - this.#process.nowUs;
+      const leftUs = this.#lastActivityUs + idleTimeoutUs - this.#process.nowUs;
       if (leftUs <= 0) this.end(clientUs <= serverUs ? 'cD' : 'sD');
       else {
         const idle = leftUs === Infinity ? never : after(leftUs);
@@ -85,7 +85,7 @@ export class Relay {
         this.end(message === 'EOF' ? '--' : flags);
         return;
       }
-      this.#heardUs = this.#process.nowUs;
+      this.#lastActivityUs = this.#process.nowUs;
       const isRequest = from === this.#client;
       const bytes = sizeOf(message);
       if (isRequest) this.hasClientSpoken = true;

@@ -75,14 +75,14 @@ export class Server {
   }
 
   /** The status in health check log lines, such as `3/3 UP` or `1/2 DOWN`. */
-  get standing(): string {
+  get healthStatus(): string {
     const { rise, fall } = this.config;
     if (!this.isUp) return `${this.#health}/${rise} DOWN`;
     return `${this.#health - rise + 1}/${fall} UP`;
   }
 
   /** The delay before the next check. See `srv_getinter` in HAProxy's src/check.c. */
-  get pauseUs(): number {
+  get checkIntervalUs(): number {
     const { rise, fall, interUs, fastInterUs, downInterUs } = this.config;
     if (this.#health === rise + fall - 1) return interUs;
     return (this.#health === 0 ? downInterUs : fastInterUs) ?? interUs;

@@ -37,7 +37,7 @@ export class Session {
   #isRedispatched = false;
   #bytes = 0;
   #flags = 'SC';
-  #hasSpoken = false;
+  #hasClientData = false;
 
   constructor(
     process: Process,
@@ -62,14 +62,14 @@ export class Session {
     backend.tally.enter(this.#startUs);
     const server = yield* this.#reach(backend);
     if (server !== undefined) yield* this.#relay(backend, this.#server!, server);
-    else this.#hasSpoken = client.poll() !== undefined;
+    else this.#hasClientData = client.poll() !== undefined;
     backend.tally.leave();
     client.close();
   }
 
   /** `option dontlognull` suppresses sessions in which the client sent nothing. */
   get isLogged(): boolean {
-    return this.#hasSpoken || !this.#frontend.proxy.options.has('dontlognull');
+    return this.#hasClientData || !this.#frontend.proxy.options.has('dontlognull');
   }
 
   /**
@@ -116,12 +116,12 @@ export class Session {
       }
       this.#retries++;
       for (const tally of tallies) tally.retries++;
-      const canTurn = balance === 'roundrobin' && backend.usable.length > 1;
-      if (options.has('redispatch') && (canTurn || this.#retries === retries)) {
+      const canRedispatchNow = balance === 'roundrobin' && backend.usable.length > 1;
+      if (options.has('redispatch') && (canRedispatchNow || this.#retries === retries)) {
         const other = backend.choose(client, server);
         this.#isRedispatched ||= other !== server;
         if (other !== server) for (const tally of tallies) tally.redispatches++;
-        if (canTurn) {
+        if (canRedispatchNow) {
           server = other;
           continue;
         }
@@ -138,8 +138,8 @@ export class Session {
     const { client: clientUs = Infinity } = this.#frontend.proxy.timeouts;
     const { server: serverUs = Infinity } = backend.proxy.timeouts;
     const tallies = [this.#frontend.tally, backend.tally, server.tally];
-    const patience = { clientUs, serverUs };
-    const relay = new Relay(this.#process, this.#client, connection, patience, tallies);
+    const idleTimeouts = { clientUs, serverUs };
+    const relay = new Relay(this.#process, this.#client, connection, idleTimeouts, tallies);
     const leave = this.#enter(server, () => relay.end('DD'));
     server.tally.enter(this.#process.nowUs);
     this.#flags = yield* relay.run();
@@ -150,7 +150,7 @@ export class Session {
       if (this.#flags.startsWith('S')) tally.serverAborts++;
     }
     this.#bytes = relay.bytes;
-    this.#hasSpoken = relay.hasClientSpoken;
+    this.#hasClientData = relay.hasClientSpoken;
   }
 
   /** Registers a connection with a server, and returns a function that unregisters it. */

@@ -55,18 +55,18 @@ export class Rate {
   #before = 0;
 
   add(nowUs: number): void {
-    this.#turn(nowUs);
+    this.#advancePeriod(nowUs);
     this.#now++;
     this.max = Math.max(this.max, this.read(nowUs));
   }
 
   read(nowUs: number): number {
-    this.#turn(nowUs);
+    this.#advancePeriod(nowUs);
     const left = 1 - (nowUs - this.#periodUs) / SECOND;
     return this.#now + Math.floor(this.#before * left);
   }
 
-  #turn(nowUs: number): void {
+  #advancePeriod(nowUs: number): void {
     const periods = Math.floor((nowUs - this.#periodUs) / SECOND);
     if (periods <= 0) return;
     this.#before = periods === 1 ? this.#now : 0;

@@ -14,7 +14,7 @@ import {
   refuseArguments,
   type Daemon,
   type DaemonFlags,
-  type NoStart,
+  type EarlyExit,
 } from '../flags/index.ts';
 import { parseRange } from '../kernel/index.ts';
 import { controllerManagerFlags } from './flag-table.ts';
@@ -76,7 +76,7 @@ const daemon: Daemon = {
 };
 
 /** Source: cmd/kube-controller-manager/app/options */
-export function parseFlags(argv: readonly string[], version?: string): ManagerOptions | NoStart {
+export function parseFlags(argv: readonly string[], version?: string): ManagerOptions | EarlyExit {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
   const problem = refuseArguments(daemon.program, flags.args);

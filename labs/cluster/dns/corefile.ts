@@ -111,11 +111,11 @@ function tokenize(text: string): Token[] {
 /** Parses a server address such as `.:53`, `example.org` or `dns://example.org:1053`. */
 function readServer(text: string, defaultPort: number): { zone: string; port: number } {
   const [, name = '', port] = /^(?:dns:\/\/)?(.*?)(?::(\d+))?,?$/.exec(text) ?? [];
-  return { zone: wholeName(name), port: Number(port ?? defaultPort) };
+  return { zone: toFqdn(name), port: Number(port ?? defaultPort) };
 }
 
 /** Makes a name fully qualified: `cluster.local` becomes `cluster.local.` */
-export function wholeName(name: string): string {
+export function toFqdn(name: string): string {
   const lower = name.toLowerCase();
   return lower.endsWith('.') ? lower : `${lower}.`;
 }

@@ -14,7 +14,7 @@ import {
 } from './plugin.ts';
 
 /** Source: coredns plugin/forward: forward.go `defaultTimeout`; plugin/pkg/proxy `readTimeout` */
-const GIVES_UP_US = 5 * SECOND;
+const FORWARD_TIMEOUT_US = 5 * SECOND;
 const READ_TIMEOUT_S = 2;
 const SERVERS_MAX = 15;
 /** Ends a forwarding loop that a real server would follow until it ran out of memory. */
@@ -79,7 +79,7 @@ function readUpstreams(process: Process, targets: readonly string[]): string[] |
 
 function* ask(process: Process, servers: readonly string[], request: DnsRequest): Task<Answer> {
   const { question, random } = request;
-  const endUs = process.nowUs + GIVES_UP_US;
+  const endUs = process.nowUs + FORWARD_TIMEOUT_US;
   const reachable = servers.filter((server) => !/:.*:/.test(server));
   let fault = 'the lab does not model IPv6 upstreams';
   for (let at = 0; process.nowUs < endUs && reachable.length > 0; at++) {

@@ -1,5 +1,5 @@
 import { readerOf } from '../machine/index.ts';
-import { optionArgs, wholeName, type Directive } from './corefile.ts';
+import { optionArgs, toFqdn, type Directive } from './corefile.ts';
 import {
   addressOfReverse,
   fallsThrough,
@@ -26,9 +26,7 @@ export function hostsPlugin({ process, zones: own }: PluginContext, directive: D
     ...directive.options.map(({ name, args }) => [name, ...args]),
     ...lines.map((line) => line.replace(/#.*/, '').trim().split(/\s+/)),
   ]
-    .flatMap(([address = '', ...hosts]) =>
-      hosts.map((host) => ({ address, host: wholeName(host) })),
-    )
+    .flatMap(([address = '', ...hosts]) => hosts.map((host) => ({ address, host: toFqdn(host) })))
     .filter(({ address }) => isIPv4(address) || address.includes(':'))
     .filter(({ host }) => isInAnyZone(host, zones));
   const ttl = Number(optionArgs(directive, 'ttl')?.[0] ?? DEFAULT_TTL);

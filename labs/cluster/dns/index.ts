@@ -15,4 +15,4 @@
  * Source: coredns 1.14, which kubeadm 1.36 installs; kubernetes/dns docs/specification.md
  */
 export { corednsImages } from './image.ts';
-export { outerNameServer } from './outer-server.ts';
+export { upstreamDnsServer } from './outer-server.ts';

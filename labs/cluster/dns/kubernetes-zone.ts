@@ -1,7 +1,7 @@
 import { SERVICE_LABEL, type EndpointSlice, type Namespace, type Service } from '../api/index.ts';
 import type { DnsQuestion, DnsRecord } from '../net/dns/index.ts';
 import type { Lister } from '../client/informer/lister.ts';
-import { optionArgs, wholeName, type Directive } from './corefile.ts';
+import { optionArgs, toFqdn, type Directive } from './corefile.ts';
 import {
   addressOfReverse,
   fallsThrough,
@@ -63,7 +63,7 @@ export function kubernetesPlugin(
   serverZones: readonly string[],
   directive: Directive,
 ): Plugin | string {
-  const zones = directive.args.length > 0 ? directive.args.map(wholeName) : serverZones;
+  const zones = directive.args.length > 0 ? directive.args.map(toFqdn) : serverZones;
   const primary = zones.find((zone) => !zone.endsWith('.arpa.'));
   if (primary === undefined) return 'non-reverse zone name must be used';
   const longestFirst = zones.toSorted((a, b) => b.length - a.length);
@@ -130,9 +130,7 @@ function recordsOf(view: View, { name, type }: DnsQuestion, zone: string): DnsRe
   if (!found) return undefined;
   const { externalName = '', type: serviceType } = found.spec;
   if (serviceType === 'ExternalName') {
-    return rest.length > 0
-      ? undefined
-      : [{ name, type: 'CNAME', ttl, data: wholeName(externalName) }];
+    return rest.length > 0 ? undefined : [{ name, type: 'CNAME', ttl, data: toFqdn(externalName) }];
   }
   const targets = targetsOf(view, found, `${service}.${namespace}.svc.${zone}`, rest);
   if (targets.length === 0) return undefined;

@@ -27,7 +27,7 @@ const root: DnsRecord = {
  * The upstream DNS server on the nodes' network, like the one a hosting provider runs. It stands in
  * for the whole internet, and resolves only the three names above.
  */
-export const outerNameServer: Program = function* (process) {
+export const upstreamDnsServer: Program = function* (process) {
   const socket = DatagramSocket.open(process, DNS_PORT);
   if (typeof socket === 'string') return 1;
   for (;;) {

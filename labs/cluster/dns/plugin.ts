@@ -6,7 +6,7 @@ import {
   type Random,
   type Task,
 } from '../kernel/index.ts';
-import { optionArgs, wholeName, type Directive } from './corefile.ts';
+import { optionArgs, toFqdn, type Directive } from './corefile.ts';
 
 export interface DnsRequest {
   readonly id: number;
@@ -44,7 +44,7 @@ export function isInZone(name: string, zone: string): boolean {
 
 /** The zones may omit the trailing dot, as they can in a Corefile. */
 export function isInAnyZone(name: string, zones: readonly string[]): boolean {
-  return zones.some((zone) => isInZone(name, wholeName(zone)));
+  return zones.some((zone) => isInZone(name, toFqdn(zone)));
 }
 
 /** True if the plugin's `fallthrough` option passes an unknown name to the next plugin. */

@@ -13,7 +13,7 @@ import {
 import type { ClusterNames } from './kubernetes-zone.ts';
 
 /** The sync timeout and poll interval. Source: coredns plugin/kubernetes `defaultStartupTimeout` */
-const PATIENCE_US = 5 * SECOND;
+const STARTUP_TIMEOUT_US = 5 * SECOND;
 const PAUSE_US = 500 * MILLISECOND;
 
 /**
@@ -51,7 +51,7 @@ export function* watchCluster(process: Process, userAgent: string): Task<Cluster
       return EPOCH_SECONDS + Math.floor(changedAtUs / SECOND);
     },
   };
-  const endUs = process.nowUs + PATIENCE_US;
+  const endUs = process.nowUs + STARTUP_TIMEOUT_US;
   while (!names.hasSynced) {
     if (process.nowUs >= endUs) {
       const what = 'starting server with unsynced Kubernetes API';

@@ -1,7 +1,7 @@
 import { Condition, type Wait } from '../kernel/index.ts';
 
-/** A one-shot value, like a promise that tasks can wait on. Only the first `give` counts. */
-export class Answer<T> {
+/** A one-shot value, like a promise that tasks can wait on. Only the first `resolve` counts. */
+export class Deferred<T> {
   readonly #given = new Condition();
   #value: { readonly value: T } | undefined;
 
@@ -15,7 +15,7 @@ export class Answer<T> {
     },
   };
 
-  give(value: T): void {
+  resolve(value: T): void {
     if (this.#value !== undefined) return;
     this.#value = { value };
     this.#given.notify();

@@ -85,7 +85,7 @@ const defaults: Readonly<Record<string, string>> = {
 };
 
 /** Values of unmodelled flags that need no warning: etcd's defaults and the values kubeadm sets. */
-const usual: Readonly<Record<string, string>> = {
+const harmlessValues: Readonly<Record<string, string>> = {
   'auto-compaction-mode': 'periodic',
   'auto-compaction-retention': '0',
   'experimental-initial-corrupt-check': 'true',
@@ -148,8 +148,8 @@ export function parseFlags(
 
 function buildConfig(given: ReadonlyMap<string, string>): EtcdConfig | FlagError {
   const values: Readonly<Record<string, string>> = { ...defaults, ...Object.fromEntries(given) };
-  const absent = [...given.keys()].filter(
-    (name) => !(name in defaults) && name !== 'version' && given.get(name) !== usual[name],
+  const unmodelledFlags = [...given.keys()].filter(
+    (name) => !(name in defaults) && name !== 'version' && given.get(name) !== harmlessValues[name],
   );
   const text = (name: string): string => values[name] ?? '';
   const list = (name: string): string[] => text(name).split(',').filter(Boolean);
@@ -188,7 +188,7 @@ function buildConfig(given: ReadonlyMap<string, string>): EtcdConfig | FlagError
     isStrict: parseBool(text('strict-reconfig-check')) === true,
     peerTls: tlsFlags(text, 'peer-'),
     clientTls: tlsFlags(text, ''),
-    warning: describeUnmodelled(absent),
+    warning: describeUnmodelled(unmodelledFlags),
   };
 }
 

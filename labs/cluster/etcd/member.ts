@@ -38,7 +38,7 @@ import {
 } from '../kernel/index.ts';
 import type { KeyValue, Member } from '../client/etcd/index.ts';
 import { machineOf } from '../machine/machine.ts';
-import { placeOf } from '../machine/mounts.ts';
+import { hostPathOf } from '../machine/mounts.ts';
 import { resolvePath } from '../machine/path.ts';
 import { formatDuration } from '../logging/zap.ts';
 import { bootstrap, logRestart } from './membership/bootstrap.ts';
@@ -104,7 +104,7 @@ function* runProgram(
   }
   const log = new EtcdLog(process);
   // etcd logs this warning after parsing the flags but before validating them together.
-  if (!('code' in config) || config.verify?.startsWith('--')) logOnePort(log);
+  if (!('code' in config) || config.verify?.startsWith('--')) warnSinglePort(log);
   log.info('etcdmain/etcd.go:73', 'Running: ', { args: argv });
   if ('code' in config) {
     const error = config.verify ?? '';
@@ -132,7 +132,7 @@ const GATEWAY_STACK = [
   'embed.(*Etcd).serveClients.func1 embed/etcd.go:818',
 ];
 
-function logOnePort(log: EtcdLog): void {
+function warnSinglePort(log: EtcdLog): void {
   const message = 'Running http and grpc server on single port.';
   log.warn('embed/config.go:689', `${message} This is not recommended for production.`);
 }
@@ -167,13 +167,13 @@ function* runMember(
 ): Task<string | undefined> {
   const machine = machineOf(process);
   const dataDir = resolvePath(process.cwd, config.dataDir);
-  const storage = new Storage(machine, placeOf(process, dataDir));
+  const storage = new Storage(machine, hostPathOf(process, dataDir));
   const isInitialized = storage.exists;
   if (isInitialized) {
     const fields = { 'data-dir': config.dataDir, 'dir-type': 'member' };
     log.info('etcdmain/etcd.go:116', 'server has been already initialized', fields);
   }
-  logOnePort(log);
+  warnSinglePort(log);
   const ports = openPorts(process, config, log);
   if (typeof ports === 'string') return failStart(ports, config, isInitialized, log);
   logStart(config, isInitialized, log);

@@ -1,7 +1,7 @@
 import { after, Channel, Condition, select, type Task } from '../kernel/index.ts';
 import { etcdError } from '../client/etcd/index.ts';
 import { RpcError } from '../net/grpc/grpc.ts';
-import { Answer } from './answer.ts';
+import { Deferred } from './answer.ts';
 import { rawId, type LogFields } from './log.ts';
 import type { ReadState } from './raft/index.ts';
 
@@ -33,7 +33,7 @@ export class ReadIndexLoop {
   readonly #states = new Channel<ReadState>(READ_STATES_MAX);
   readonly #leaderChanged = new Condition();
   readonly #firstCommit = new Condition();
-  #next = new Answer<RpcError | undefined>();
+  #next = new Deferred<RpcError | undefined>();
   #isWanted = false;
 
   constructor(context: ReadIndexContext) {
@@ -65,12 +65,12 @@ export class ReadIndexLoop {
       while (!this.#isWanted) yield this.#wanted;
       this.#isWanted = false;
       const batch = this.#next;
-      this.#next = new Answer();
+      this.#next = new Deferred();
       const index = yield* this.#currentIndex();
-      if (index instanceof RpcError) batch.give(index);
+      if (index instanceof RpcError) batch.resolve(index);
       else {
         while (appliedIndex() < index) yield applied;
-        batch.give(undefined);
+        batch.resolve(undefined);
       }
     }
   }

@@ -12,7 +12,7 @@ import { etcdError, type ResponseHeader } from '../client/etcd/index.ts';
 import { RpcError } from '../net/grpc/grpc.ts';
 import { adjustTicks } from './adjust-ticks.ts';
 import { AlarmStore } from './apply/alarm.ts';
-import { Answer } from './answer.ts';
+import { Deferred } from './answer.ts';
 import { applyEntries, type ApplyContext } from './apply/apply.ts';
 import { ApplyQueue } from './apply/apply-queue.ts';
 import { AuthStore, type AuthInfo } from './auth/index.ts';
@@ -35,7 +35,7 @@ import { ReadIndexLoop } from './read-index.ts';
 import { RequestIds } from './request-id.ts';
 import type { InternalRequest, Proposal } from './apply/requests.ts';
 import { applySnapshot, maybeSnapshot, mergeSnapshot } from './storage/snapshot.ts';
-import { Slowness } from './metrics/slowness.ts';
+import { LatencyMonitor } from './metrics/slowness.ts';
 import type { Recovered, Storage } from './storage/storage.ts';
 import { maybeSetVersion, monitorVersions } from './membership/version-monitor.ts';
 import { timeoutError } from './timeout-error.ts';
@@ -67,7 +67,7 @@ export class EtcdServer {
   readonly store: Store;
   readonly alarms = new AlarmStore();
   readonly auth: AuthStore;
-  readonly slowness: Slowness;
+  readonly slowness: LatencyMonitor;
   readonly quota: Quota;
   readonly storage: Storage;
   /** Test-only, see raft/bug.ts. */
@@ -79,14 +79,14 @@ export class EtcdServer {
   readonly counters: Counters;
   /** Notified whenever the leader changes or is lost. */
   readonly leadership = new Condition();
-  readonly published = new Answer<void>();
+  readonly published = new Deferred<void>();
   /** Resolves with an error message when this member is removed from the cluster. */
-  readonly failed = new Answer<string>();
+  readonly failed = new Deferred<string>();
   readonly applied = new Condition();
   appliedIndex = 0;
   appliedTerm = 0;
   lastTickAtUs = 0;
-  readonly #waiters = new Map<string, Answer<Body | RpcError>>();
+  readonly #waiters = new Map<string, Deferred<Body | RpcError>>();
   readonly #queue: ApplyQueue;
   readonly #apply: ApplyContext;
   readonly #ids: RequestIds;
@@ -115,7 +115,7 @@ export class EtcdServer {
     this.#consistentIndex = recovered.consistentIndex;
     const electionUs = config.electionTicks * config.heartbeatUs;
     this.requestTimeoutUs = REQUEST_TIMEOUT_US + 2 * electionUs;
-    this.slowness = new Slowness(log, this.counters, config.heartbeatUs, process);
+    this.slowness = new LatencyMonitor(log, this.counters, config.heartbeatUs, process);
     this.#ids = new RequestIds(membership.localId, process.wallUs);
     this.store = new Store(
       new Lessor({
@@ -156,7 +156,7 @@ export class EtcdServer {
         this.node.pump();
       },
       isRemoved: (id) => membership.isRemoved(id),
-      fail: (error) => this.failed.give(error),
+      fail: (error) => this.failed.resolve(error),
     });
     this.#queue = new ApplyQueue(process, this.counters.commits, (entries, waitedUs) =>
       this.#applyAll(entries, waitedUs),
@@ -213,7 +213,7 @@ export class EtcdServer {
     const id = this.newId();
     const data = JSON.stringify({ id, request, who } satisfies Proposal);
     if (data.length > this.config.maxRequestBytes) return etcdError('requestTooLarge');
-    return yield* this.#agree(id, { kind: 'EntryNormal', data });
+    return yield* this.#proposeAndWait(id, { kind: 'EntryNormal', data });
   }
 
   /**
@@ -225,7 +225,7 @@ export class EtcdServer {
   *configure(change: ConfChange): Task<Body | RpcError> {
     const id = this.newId();
     const data = JSON.stringify({ id, change });
-    const result = yield* this.#agree(id, { kind: 'EntryConfChange', data });
+    const result = yield* this.#proposeAndWait(id, { kind: 'EntryConfChange', data });
     this.log.info('etcdserver/server.go:2051', 'applied a configuration change through raft', {
       'local-member-id': this.membership.localId,
       'raft-conf-change': change.type,
@@ -234,13 +234,13 @@ export class EtcdServer {
     return result;
   }
 
-  *#agree(id: string, { kind, data }: ProposedEntry): Task<Body | RpcError> {
+  *#proposeAndWait(id: string, { kind, data }: ProposedEntry): Task<Body | RpcError> {
     const startUs = this.process.nowUs;
     const endUs = startUs + this.requestTimeoutUs;
     if (!(yield* this.waitLeader(endUs))) {
       return new RpcError('DeadlineExceeded', 'context deadline exceeded');
     }
-    const answer = new Answer<Body | RpcError>();
+    const answer = new Deferred<Body | RpcError>();
     this.#waiters.set(id, answer);
     const outcome = this.node.raft.propose(data, kind);
     this.node.pump();
@@ -291,7 +291,7 @@ export class EtcdServer {
   /** @see etcdserver/server.go `applyEntries`, `stopWithDelay` */
   *#leave(): Task<void> {
     yield* sleep(REMOVED_DELAY_US);
-    this.failed.give(MEMBER_REMOVED);
+    this.failed.resolve(MEMBER_REMOVED);
   }
 
   *#tick(): Task<void> {
@@ -314,7 +314,7 @@ export class EtcdServer {
   }
 
   #leadershipChanged(isNewLeader: boolean): void {
-    this.slowness.forget();
+    this.slowness.resetHeartbeats();
     const { process, node } = this;
     const { nowUs, kernel } = process;
     const from = machineOf(process).name;
@@ -370,7 +370,7 @@ export class EtcdServer {
       ...{ store, alarms, auth, membership, quota, log },
       consistentIndex: this.#consistentIndex,
       raft: this.node.raft,
-      done: (id, result) => this.#waiters.get(id)?.give(result),
+      done: (id, result) => this.#waiters.get(id)?.resolve(result),
       applied: (proposal, result, tookUs) =>
         this.slowness.noteApply(proposal, result, this.header(), tookUs),
       firstInTerm: () => {

@@ -23,7 +23,7 @@ export function readTls(process: Process, files: TlsFiles): Credentials | string
  *
  * @see etcd client/pkg/transport/listener.go `ServerConfig`, listener_tls.go
  */
-export function greet(
+export function makeTlsHandshake(
   process: Process,
   tls: TlsFlags,
   endpoint: 'client' | 'peer',

@@ -33,7 +33,7 @@ export interface DaemonFlags {
 }
 
 /** The program exits instead of starting, with `--help` or `--version` output or a usage error. */
-export type NoStart = { readonly stdout: string } | { readonly problem: string };
+export type EarlyExit = { readonly stdout: string } | { readonly problem: string };
 
 /**
  * Parses a daemon's arguments, with pflag's error messages. Underscores in flag names are treated
@@ -45,7 +45,7 @@ export function parseDaemonFlags(
   words: readonly string[],
   { program, table, modelled, usual }: Daemon,
   version = '',
-): DaemonFlags | NoStart {
+): DaemonFlags | EarlyExit {
   const normal = words.map((word) =>
     word.replace(/^--[\w-]+/, (name) => name.replaceAll('_', '-')),
   );

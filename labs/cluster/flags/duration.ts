@@ -13,7 +13,7 @@ const unitsUs: Readonly<Record<string, number>> = {
 };
 
 /** A Go duration is an int64 of nanoseconds, which allows about 292 years. */
-const MOST_US = 2 ** 63 / 1_000;
+const DURATION_MAX_US = 2 ** 63 / 1_000;
 
 /**
  * Parses a duration like Go's `time.ParseDuration`: `1h30m`, `500ms`, `-1.5s`, `0`.
@@ -50,5 +50,5 @@ function readDuration(text: string): number | string {
     us += Number(number) * unitUs;
     rest = rest.slice(all.length);
   }
-  return us < MOST_US ? sign * Math.round(us) || 0 : invalid;
+  return us < DURATION_MAX_US ? sign * Math.round(us) || 0 : invalid;
 }

@@ -28,13 +28,13 @@ export function parseGoFlags(words: readonly string[], table: FlagTable): GoFlag
     if (type === undefined) return `flag provided but not defined: -${name}`;
     const given = value ?? (type === 'bool' ? 'true' : words[++at]);
     if (given === undefined) return `flag needs an argument: -${name}`;
-    if (checkValue(type, given) !== undefined) return complain(type, name, given);
+    if (checkValue(type, given) !== undefined) return formatValueError(type, name, given);
     values.set(name === 'h' ? 'help' : name, given);
   }
   return { values, args: [] };
 }
 
-function complain(type: FlagType, name: string, value: string): string {
+function formatValueError(type: FlagType, name: string, value: string): string {
   const quoted = JSON.stringify(value);
   return type === 'bool'
     ? `invalid boolean value ${quoted} for -${name}: parse error`

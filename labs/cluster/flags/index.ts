@@ -23,7 +23,7 @@ export {
   refuseArguments,
   type Daemon,
   type DaemonFlags,
-  type NoStart,
+  type EarlyExit,
 } from './daemon.ts';
 export { checkDuration, parseDuration } from './duration.ts';
 export { formatNames, joinFlags, listFlags, type FlagTable } from './flag-table.ts';

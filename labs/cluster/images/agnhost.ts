@@ -18,7 +18,7 @@ import {
   type Signal,
   type Task,
 } from '../kernel/index.ts';
-import { surroundingsOf, type Image } from '../machine/index.ts';
+import { processEnvironmentOf, type Image } from '../machine/index.ts';
 import { commonNames, machinePrograms } from './machine-programs.ts';
 import { wget } from './wget.ts';
 
@@ -28,7 +28,7 @@ interface Command {
 }
 
 const commands: Readonly<Record<string, Command>> = {
-  liveness: { flags: [], run: beAliveForAWhile },
+  liveness: { flags: [], run: serveLiveness },
   netexec: {
     flags: [
       flag('http-port', 'int64', '8080', 'HTTP Listen Port'),
@@ -85,20 +85,20 @@ function* pause(process: Process): Task<number> {
 }
 
 function* waitForSignal(process: Process, signals: readonly Signal[]): Task<Signal> {
-  const asked = new Condition();
+  const signalled = new Condition();
   let which: Signal = 'SIGTERM';
   for (const signal of signals) {
     process.onSignal(signal, () => {
       which = signal;
-      asked.notify();
+      signalled.notify();
     });
   }
-  yield* wait(asked.changed);
+  yield* wait(signalled.changed);
   return which;
 }
 
 function* serveHostname(process: Process, { values }: ParsedFlags): Task<number> {
-  const { name } = surroundingsOf(process);
+  const { name } = processEnvironmentOf(process);
   const port = Number(values.get('port'));
   const listener = yield* listen(process, port);
   if (listener === undefined) return 1;
@@ -113,7 +113,7 @@ function* serveHostname(process: Process, { values }: ParsedFlags): Task<number>
 }
 
 /** `/healthz` starts failing after ten seconds, to demonstrate liveness probes. */
-function* beAliveForAWhile(process: Process): Task<number> {
+function* serveLiveness(process: Process): Task<number> {
   const listener = yield* listen(process, 8080);
   if (listener === undefined) return 1;
   serveHttp(process, listener, function* (stream) {
@@ -143,36 +143,38 @@ function* answerEndpoint(process: Process, stream: HttpStream): Task<void> {
     const text = found.slice(name.length + 1).replace(/\+/g, ' ');
     return text.replace(/(?:%[0-7][\dA-F])+/gi, decodeURIComponent);
   };
-  const say = (text: string): Task<void> => note(process, `GET ${text}`);
+  const logRequest = (text: string): Task<void> => note(process, `GET ${text}`);
   const reply = (status: number, text: string): boolean => answer(process, stream, status, text);
   switch (path) {
     case '/hostname':
     case '/hostName':
-      yield* say(path);
-      return void reply(200, surroundingsOf(process).name);
+      yield* logRequest(path);
+      return void reply(200, processEnvironmentOf(process).name);
     case '/clientip':
-      yield* say(path);
+      yield* logRequest(path);
       return void reply(200, clientOf(stream));
     case '/healthz':
-      yield* say(path);
+      yield* logRequest(path);
       return void reply(200, '');
     case '/echo':
-      yield* say(`/echo?msg=${value('msg')}&code=${value('code')}`);
+      yield* logRequest(`/echo?msg=${value('msg')}&code=${value('code')}`);
       return void reply(Number(value('code')) || 200, value('msg'));
     case '/shell': {
       const command = value('shellCommand') || value('cmd');
-      yield* say(`/shell?cmd=${command}`);
+      yield* logRequest(`/shell?cmd=${command}`);
       return void reply(200, JSON.stringify(yield* runShell(process, command)));
     }
     case '/shutdown':
-      yield* say(path);
+      yield* logRequest(path);
       return process.end({ code: 0 });
     case '/exit':
-      yield* say(`/exit?code=${value('code')}&timeout=${value('timeout')}&wait=${value('wait')}`);
+      yield* logRequest(
+        `/exit?code=${value('code')}&timeout=${value('timeout')}&wait=${value('wait')}`,
+      );
       yield* sleep(parseDuration(value('wait')) ?? 0);
       return process.end({ code: Number(value('code')) || 0 });
     default: {
-      yield* say('/');
+      yield* logRequest('/');
       const now = formatRfc3339(process.wallUs, 6).replace('T', ' ').replace('Z', '');
       const since = ((process.nowUs - process.startedAtUs) / SECOND).toFixed(9);
       return void reply(200, `NOW: ${now} +0000 UTC m=+${since}`);
@@ -181,7 +183,7 @@ function* answerEndpoint(process: Process, stream: HttpStream): Task<void> {
 }
 
 function* runShell(process: Process, command: string): Task<Record<string, string>> {
-  const { program } = surroundingsOf(process).findProgram('/bin/sh', '/')!;
+  const { program } = processEnvironmentOf(process).findProgram('/bin/sh', '/')!;
   const { reader, writer } = makePipe();
   reader.retain();
   const { env, host } = process;

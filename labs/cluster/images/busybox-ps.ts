@@ -1,5 +1,5 @@
 import type { Program } from '../kernel/index.ts';
-import { processName, surroundingsOf } from '../machine/index.ts';
+import { processName, processEnvironmentOf } from '../machine/index.ts';
 
 /**
  * BusyBox's `ps`, which lists every visible process regardless of flags. In a pod, that shows whose
@@ -7,14 +7,14 @@ import { processName, surroundingsOf } from '../machine/index.ts';
  *
  * @see busybox 1.37 procps/ps.c, built with `DESKTOP`
  */
-export function makePs(machines: Program): Program {
+export function makePs(hostPs: Program): Program {
   return function* (process, argv, env) {
     const words = argv.slice(1);
     if (words.some((word) => /^-[aAdefl]*o/.test(word))) {
-      return yield* machines(process, ['ps', '-e', ...words], env);
+      return yield* hostPs(process, ['ps', '-e', ...words], env);
     }
     const width = process.streams[1]?.terminal?.size.columns;
-    const rows = [...surroundingsOf(process).processes].map(([pid, other]) => {
+    const rows = [...processEnvironmentOf(process).processes].map(([pid, other]) => {
       const command = other.argv.join(' ') || `[${processName(other)}]`;
       return `${String(pid).padStart(5)} ${'root'.padEnd(8)}  0:00 ${command}`;
     });

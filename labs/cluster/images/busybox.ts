@@ -1,5 +1,5 @@
 import type { Program } from '../kernel/index.ts';
-import { surroundingsOf, type Image, type ProgramTable } from '../machine/index.ts';
+import { processEnvironmentOf, type Image, type ProgramTable } from '../machine/index.ts';
 import { nslookup } from './busybox-nslookup.ts';
 import { oldNslookup } from './busybox-old-nslookup.ts';
 import { makePs } from './busybox-ps.ts';
@@ -45,7 +45,7 @@ function makeMulticall(version: string): Program {
       );
       return 0;
     }
-    const found = surroundingsOf(process).findProgram(`/bin/${name}`, '/');
+    const found = processEnvironmentOf(process).findProgram(`/bin/${name}`, '/');
     if (found !== undefined) return yield* found.program(process, [name, ...rest], env);
     yield* process.warn(`${name}: applet not found\n`);
     return 127;

@@ -11,8 +11,8 @@ import {
 } from '../kernel/index.ts';
 import { DEFAULT_PATH, type Image } from '../machine/index.ts';
 import { commonNames, machinePrograms } from './machine-programs.ts';
-import { clock, findPage, logTime, monthName, two } from './static-site.ts';
-import { formatUnread, STAND_IN } from './unread-configuration.ts';
+import { clock, findPage, logTime, monthName, padTwoDigits } from './static-site.ts';
+import { formatUnread, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
 
 const PORT = 80;
 const ROOT = '/usr/local/apache2/htdocs';
@@ -56,7 +56,7 @@ export function makeHttpd(version: string): Image {
       ['/usr/local/bin/httpd-foreground', httpd],
       ...machinePrograms('/usr/bin', [...commonNames, 'bash', 'getent']),
     ]),
-    files: { [`${ROOT}/index.html`]: WELCOME, [`${CONFIGURATION}/httpd.conf`]: STAND_IN },
+    files: { [`${ROOT}/index.html`]: WELCOME, [`${CONFIGURATION}/httpd.conf`]: PLACEHOLDER_CONFIG },
     environment: { PATH: `/usr/local/apache2/bin:${DEFAULT_PATH}` },
     size: 45_200_000,
     entrypoint: [],
@@ -67,7 +67,7 @@ export function makeHttpd(version: string): Image {
 }
 
 function* serve(process: Process, version: string): Task<number> {
-  const asked = new Condition();
+  const stopRequested = new Condition();
   let last = '';
   for (const [signal, words] of [
     ['SIGWINCH', 'AH00492: caught SIGWINCH, shutting down gracefully'],
@@ -75,7 +75,7 @@ function* serve(process: Process, version: string): Task<number> {
   ] as const) {
     process.onSignal(signal, () => {
       last = words;
-      asked.notify();
+      stopRequested.notify();
     });
   }
   const [address] = process.netns.addresses;
@@ -97,7 +97,7 @@ function* serve(process: Process, version: string): Task<number> {
   yield* note(process, 'mpm_event', `AH00489: ${name} configured -- resuming normal operations`);
   yield* note(process, 'core', "AH00094: Command line: 'httpd -D FOREGROUND'");
   const server = serveHttp(process, listener, (stream) => answer(process, stream, name));
-  yield* wait(asked.changed);
+  yield* wait(stopRequested.changed);
   server.close();
   yield* note(process, 'mpm_event', last);
   return 0;
@@ -108,7 +108,7 @@ function* answer(process: Process, stream: HttpStream, server: string): Task<voi
   const page = findPage(process, ROOT, path);
   const isRead = method === 'GET' || method === 'HEAD';
   const status = isRead ? (page ? 200 : 404) : 405;
-  const body = status === 200 ? page!.text : fault(status);
+  const body = status === 200 ? page!.text : errorPage(status);
   const headers = {
     Date: httpDate(process.wallUs),
     Server: server,
@@ -122,7 +122,7 @@ function* answer(process: Process, stream: HttpStream, server: string): Task<voi
   yield* process.print(`${client} - - [${logTime(process.wallUs)}] ${rest}\n`);
 }
 
-function fault(status: number): string {
+function errorPage(status: number): string {
   const [title, text] =
     status === 404
       ? ['404 Not Found', '<p>The requested URL was not found on this server.</p>']
@@ -143,6 +143,6 @@ function fault(status: number): string {
 function note(process: Process, module: string, text: string): Task<void> {
   const { day, microsecond, month, weekday, year } = calendarTime(process.wallUs);
   const time = `${clock(process.wallUs)}.${String(microsecond).padStart(6, '0')}`;
-  const date = `${weekdays[weekday]} ${monthName(month)} ${two(day)} ${time} ${year}`;
+  const date = `${weekdays[weekday]} ${monthName(month)} ${padTwoDigits(day)} ${time} ${year}`;
   return process.warn(`[${date}] [${module}:notice] [pid 1:tid 1] ${text}\n`);
 }

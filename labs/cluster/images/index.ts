@@ -71,7 +71,7 @@ export const baseImages: ReadonlyMap<string, Image> = new Map([
 ]);
 
 /** Preloaded on every node, because the lab's sample web servers use it. */
-export const deliveredImages: ReadonlyMap<string, Image> = new Map(
+export const preloadedImages: ReadonlyMap<string, Image> = new Map(
   [...baseImages].filter(([name]) => name === 'docker.io/library/nginx:latest'),
 );
 

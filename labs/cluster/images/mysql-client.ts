@@ -1,6 +1,6 @@
 import type { Environment, Process, Program, Task } from '../kernel/index.ts';
 import { baseName } from '../machine/index.ts';
-import { logIn, PORT, SOCKET, type Refusal } from './mysql-login.ts';
+import { logIn, PORT, SOCKET, type LoginError } from './mysql-login.ts';
 
 /** Options whose value may be the next argument. A password must be attached to its option. */
 const withValue = [
@@ -39,12 +39,12 @@ function parse(words: readonly string[]): Request {
 }
 
 /** Logs in for `mysql` or `mysqladmin`. Returns the error if the login fails. */
-function* enter(
+function* connectAndLogIn(
   process: Process,
   name: string,
   { options }: Request,
   env: Environment,
-): Task<Refusal | undefined> {
+): Task<LoginError | undefined> {
   const given = options.get('p');
   if (given) {
     const why = 'Using a password on the command line interface can be insecure.';
@@ -71,7 +71,7 @@ export const mysqladmin: Program = function* (process, argv, env) {
     yield* process.warn(`mysqladmin: '${other ?? ''}' is not part of this lab; try ping\n`);
     return 1;
   }
-  const refusal = yield* enter(process, 'mysqladmin', request, env);
+  const refusal = yield* connectAndLogIn(process, 'mysqladmin', request, env);
   if (refusal === undefined) {
     yield* process.print('mysqld is alive\n');
     return 0;
@@ -100,7 +100,7 @@ export const mysqladmin: Program = function* (process, argv, env) {
 export const mysql: Program = function* (process, argv, env) {
   const request = parse(argv.slice(1));
   const name = baseName(argv[0] ?? 'mysql');
-  const refusal = yield* enter(process, name, request, env);
+  const refusal = yield* connectAndLogIn(process, name, request, env);
   if (refusal) {
     const state = refusal.code === 1045 ? '28000' : 'HY000';
     yield* process.warn(`ERROR ${refusal.code} (${state}): ${refusal.text}\n`);

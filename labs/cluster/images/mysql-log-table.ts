@@ -2,7 +2,7 @@
 export type LogLine = readonly [pauseMs: number, words: string];
 
 /** The entrypoint script's first lines. It re-executes itself as the `mysql` user. */
-export const begun: readonly LogLine[] = [
+export const entrypointLines: readonly LogLine[] = [
   [100, 'Entrypoint script for MySQL Server VERSION-1.el9 started.'],
   [150, "Switching to dedicated user 'mysql'"],
   [100, 'Entrypoint script for MySQL Server VERSION-1.el9 started.'],
@@ -29,12 +29,12 @@ export const firstStart: readonly LogLine[] = [
 ];
 
 /** Logged once the temporary server is up. It listens only on the Unix socket. */
-export const prepared: readonly LogLine[] = [[20, 'Temporary server started.']];
+export const temporaryServerStartLines: readonly LogLine[] = [[20, 'Temporary server started.']];
 
 /** The time spent loading the time zone tables, the slowest step of initialization. */
-export const PREPARES_MS = 1_900;
+export const TIME_ZONE_LOAD_MS = 1_900;
 
-export const unprepared: readonly LogLine[] = [
+export const temporaryServerStopLines: readonly LogLine[] = [
   [0, 'Stopping temporary server'],
   [
     30,
@@ -46,13 +46,13 @@ export const unprepared: readonly LogLine[] = [
 ];
 
 /** The startup of the permanent server, which starts listening at the last line. */
-export const served = startOf(
+export const startupLines = startOf(
   'process 1',
   "Bind-address: '::' port: 33060, socket: /var/run/mysqld/mysqlx.sock",
   3306,
 );
 
-export const ended: readonly LogLine[] = [
+export const shutdownLines: readonly LogLine[] = [
   [
     1,
     '0 [System] [MY-013172] [Server] Received SHUTDOWN from user <via user signal>. Shutting down mysqld (Version: VERSION).',

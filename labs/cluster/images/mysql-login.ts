@@ -1,6 +1,6 @@
 import { lookUpHost } from '../net/dns/index.ts';
 import type { Connection, Listener, Process, Task } from '../kernel/index.ts';
-import { surroundingsOf } from '../machine/index.ts';
+import { processEnvironmentOf } from '../machine/index.ts';
 
 export const PORT = 3306;
 export const SOCKET = '/var/run/mysqld/mysqld.sock';
@@ -17,14 +17,14 @@ export interface Login {
 }
 
 /** Where a client connects. For `localhost`, it uses the Unix socket unless told to use TCP. */
-export interface Place {
+export interface ServerLocation {
   readonly host: string;
   readonly port: number;
   readonly isByNetwork: boolean;
 }
 
 /** A failed login, with MySQL's error code. */
-export interface Refusal {
+export interface LoginError {
   readonly code: 1045 | 2002 | 2003 | 2005;
   readonly text: string;
 }
@@ -50,8 +50,8 @@ function* admit(process: Process, connection: Connection): Task<void> {
 }
 
 /** The message is ER_ACCESS_DENIED_ERROR from MySQL's messages_to_clients.txt. */
-function check(process: Process, { password, user }: Login, from: string): Refusal | undefined {
-  const accounts = JSON.parse(surroundingsOf(process).files.read(TABLES) ?? '{}') as Accounts;
+function check(process: Process, { password, user }: Login, from: string): LoginError | undefined {
+  const accounts = JSON.parse(processEnvironmentOf(process).files.read(TABLES) ?? '{}') as Accounts;
   if (accounts[user] === password) return undefined;
   const using = `using password: ${password === '' ? 'NO' : 'YES'}`;
   return { code: 1045, text: `Access denied for user '${user}'@'${from}' (${using})` };
@@ -64,10 +64,14 @@ function check(process: Process, { password, user }: Login, from: string): Refus
  * @returns the error if the login fails
  * @see MySQL's include/errmsg.h, libmysql/errmsg.cc
  */
-export function* logIn(process: Process, place: Place, login: Login): Task<Refusal | undefined> {
+export function* logIn(
+  process: Process,
+  place: ServerLocation,
+  login: Login,
+): Task<LoginError | undefined> {
   const { host, port } = place;
   if (!place.isByNetwork) {
-    const isThere = surroundingsOf(process).files.read(SOCKET) !== undefined;
+    const isThere = processEnvironmentOf(process).files.read(SOCKET) !== undefined;
     if (isThere) return check(process, login, 'localhost');
     const text = `Can't connect to local MySQL server through socket '${SOCKET}' (2)`;
     return { code: 2002, text };
@@ -85,6 +89,6 @@ export function* logIn(process: Process, place: Place, login: Login): Task<Refus
   connection.send({ kind: 'mysql/login', body: login });
   const answer = yield* connection.receive();
   connection.close();
-  if (typeof answer !== 'string') return answer.body as Refusal | undefined;
+  if (typeof answer !== 'string') return answer.body as LoginError | undefined;
   return { code: 2003, text: `Can't connect to MySQL server on '${host}:${port}' (104)` };
 }

@@ -10,17 +10,17 @@ import {
   type Program,
   type Task,
 } from '../kernel/index.ts';
-import { baseName, parentPath, surroundingsOf, type Image } from '../machine/index.ts';
+import { baseName, parentPath, processEnvironmentOf, type Image } from '../machine/index.ts';
 import { commonNames, machinePrograms } from './machine-programs.ts';
 import { mysql, mysqladmin } from './mysql-client.ts';
 import {
-  begun,
-  ended,
+  entrypointLines,
+  shutdownLines,
   firstStart,
-  prepared,
-  PREPARES_MS,
-  served,
-  unprepared,
+  temporaryServerStartLines,
+  TIME_ZONE_LOAD_MS,
+  startupLines,
+  temporaryServerStopLines,
   type LogLine,
 } from './mysql-log-table.ts';
 import { checkVariables, drawPassword, readVariables } from './mysql-settings.ts';
@@ -58,7 +58,7 @@ function makeScript(mysqld: Program): Program {
     const words = argv.slice(1);
     const [name = ''] = words;
     if (name === 'mysqld' || name.startsWith('-')) return yield* mysqld(process, words, env);
-    const found = surroundingsOf(process).findProgram(name, process.cwd, env['PATH']);
+    const found = processEnvironmentOf(process).findProgram(name, process.cwd, env['PATH']);
     if (found) return yield* found.program(process, words, env);
     yield* process.warn(`${SCRIPT}: line 413: exec: ${name}: not found\n`);
     return 127;
@@ -66,52 +66,52 @@ function makeScript(mysqld: Program): Program {
 }
 
 function* serve(process: Process, version: string, given: Environment): Task<number> {
-  const { files } = surroundingsOf(process);
-  const say = function* (lines: readonly LogLine[]): Task<void> {
+  const { files } = processEnvironmentOf(process);
+  const logLines = function* (lines: readonly LogLine[]): Task<void> {
     for (const [pauseMs, words] of lines) {
       yield* sleep(pauseMs * MILLISECOND);
       yield* process.warn(formatLine(process.wallUs, words.replaceAll('VERSION', version)));
     }
   };
   for (const path of [TABLES, SOCKET]) files.makeDirectory(parentPath(path), true);
-  yield* say(begun.slice(0, 1));
+  yield* logLines(entrypointLines.slice(0, 1));
   const env = readVariables(given, files, SCRIPT);
   if (typeof env === 'string') {
-    yield* env.startsWith('[') ? say([[50, env]]) : process.warn(`${env}\n`);
+    yield* env.startsWith('[') ? logLines([[50, env]]) : process.warn(`${env}\n`);
     return 1;
   }
-  yield* say(begun.slice(1));
+  yield* logLines(entrypointLines.slice(1));
   if (files.read(TABLES) === undefined) {
     const fault = checkVariables(env);
-    if (fault) yield* say([[400, fault]]);
+    if (fault) yield* logLines([[400, fault]]);
     if (fault.startsWith('[ERROR]')) return 1;
-    yield* say(firstStart);
-    yield* prepare(process, env, say);
+    yield* logLines(firstStart);
+    yield* prepare(process, env, logLines);
   }
-  yield* say(served.slice(0, -1));
+  yield* logLines(startupLines.slice(0, -1));
   const listener = Listener.open(process, PORT);
   if (typeof listener === 'string') return 1;
   files.write(SOCKET, '');
   process.go(admitClients(process, listener));
-  const asked = new Condition();
-  process.onSignal('SIGTERM', () => asked.notify());
-  yield* say(served.slice(-1));
-  yield* wait(asked.changed);
+  const stopRequested = new Condition();
+  process.onSignal('SIGTERM', () => stopRequested.notify());
+  yield* logLines(startupLines.slice(-1));
+  yield* wait(stopRequested.changed);
   files.remove(SOCKET);
-  yield* say(ended);
+  yield* logLines(shutdownLines);
   return 0;
 }
 
-type Say = (lines: readonly LogLine[]) => Task<void>;
+type LogLines = (lines: readonly LogLine[]) => Task<void>;
 
 /** Runs the temporary, socket-only server, which probes often mistake for the real one. */
-function* prepare(process: Process, env: Environment, say: Say): Task<void> {
-  const { files } = surroundingsOf(process);
+function* prepare(process: Process, env: Environment, logLines: LogLines): Task<void> {
+  const { files } = processEnvironmentOf(process);
   const write = (accounts: Accounts): unknown => files.write(TABLES, JSON.stringify(accounts));
   write({ root: '' });
   files.write(SOCKET, '');
-  yield* say(prepared);
-  yield* sleep(PREPARES_MS * MILLISECOND);
+  yield* logLines(temporaryServerStartLines);
+  yield* sleep(TIME_ZONE_LOAD_MS * MILLISECOND);
   const {
     MYSQL_DATABASE: database,
     MYSQL_PASSWORD: password,
@@ -119,15 +119,15 @@ function* prepare(process: Process, env: Environment, say: Say): Task<void> {
     MYSQL_USER: user,
   } = env;
   const root = isRandom ? drawPassword(process.random) : (env['MYSQL_ROOT_PASSWORD'] ?? '');
-  if (isRandom) yield* say([[0, `GENERATED ROOT PASSWORD: ${root}`]]);
+  if (isRandom) yield* logLines([[0, `GENERATED ROOT PASSWORD: ${root}`]]);
   write({ root, ...(user && password && { [user]: password }) });
-  if (database) yield* say([[0, `Creating database ${database}`]]);
+  if (database) yield* logLines([[0, `Creating database ${database}`]]);
   if (user && password) {
-    yield* say([[0, `Creating user ${user}`]]);
-    if (database) yield* say([[0, `Giving user ${user} access to schema ${database}`]]);
+    yield* logLines([[0, `Creating user ${user}`]]);
+    if (database) yield* logLines([[0, `Giving user ${user} access to schema ${database}`]]);
   }
   files.remove(SOCKET);
-  yield* say(unprepared);
+  yield* logLines(temporaryServerStopLines);
 }
 
 /** The server's timestamps have microseconds; the entrypoint script's have whole seconds. */

@@ -12,11 +12,11 @@ import {
   type Signal,
   type Task,
 } from '../kernel/index.ts';
-import { LINUX_RELEASE, pidOf, surroundingsOf, type Image } from '../machine/index.ts';
+import { LINUX_RELEASE, pidOf, processEnvironmentOf, type Image } from '../machine/index.ts';
 import { commonNames, machinePrograms } from './machine-programs.ts';
 import { parseOptions, signals } from './nginx-options.ts';
-import { clock, fileOf, findPage, logTime, two } from './static-site.ts';
-import { formatUnread, STAND_IN } from './unread-configuration.ts';
+import { clock, fileOf, findPage, logTime, padTwoDigits } from './static-site.ts';
+import { formatUnread, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
 import { WELCOME } from './welcome-page.ts';
 
 const PORT = 80;
@@ -30,7 +30,7 @@ const BIND_TRIES = 5;
 const BIND_PAUSE_US = 500 * MILLISECOND;
 
 /** The output of docker-nginx's entrypoint script, printed before the server starts. */
-const prepared = `
+const entrypointOutput = `
 /docker-entrypoint.sh: /docker-entrypoint.d/ is not empty, will attempt to perform configuration
 /docker-entrypoint.sh: Looking for shell scripts in /docker-entrypoint.d/
 /docker-entrypoint.sh: Launching /docker-entrypoint.d/10-listen-on-ipv6-by-default.sh
@@ -84,8 +84,8 @@ export function makeNginx(version: string): Image {
     ]),
     files: {
       [`${ROOT}/index.html`]: WELCOME,
-      [CONFIGURATION]: STAND_IN,
-      '/etc/nginx/conf.d/default.conf': STAND_IN,
+      [CONFIGURATION]: PLACEHOLDER_CONFIG,
+      '/etc/nginx/conf.d/default.conf': PLACEHOLDER_CONFIG,
     },
     size: 72_223_946,
     // The real entrypoint script just execs its arguments, so it's omitted.
@@ -109,7 +109,7 @@ function* testConfiguration(process: Process, unread: string, isQuiet: boolean):
 
 /** Finds the server by its process. Writing a PID file would instantiate all the image's files. */
 function* signalServer(process: Process, signal: Signal): Task<number> {
-  const { processes } = surroundingsOf(process);
+  const { processes } = processEnvironmentOf(process);
   yield* note(process, 'notice', 'signal process started');
   const server = [...processes.values()].find((one) => versions.has(one) && one.view !== undefined);
   if (server === undefined) {
@@ -128,7 +128,7 @@ function* reconfigure(process: Process, unread: string): Task<void> {
 }
 
 function* serve(process: Process, unread: () => string): Task<number> {
-  const asked = new Condition();
+  const stopRequested = new Condition();
   let signal = '';
   for (const [name, words] of [
     ['SIGTERM', 'signal 15 (SIGTERM) received, exiting'],
@@ -136,12 +136,12 @@ function* serve(process: Process, unread: () => string): Task<number> {
   ] as const) {
     process.onSignal(name, () => {
       signal = words;
-      asked.notify();
+      stopRequested.notify();
     });
   }
   process.onSignal('SIGHUP', () => process.go(reconfigure(process, unread())));
   process.onSignal('SIGUSR1', () => process.go(note(process, 'notice', 'reopening logs')));
-  yield* process.print(prepared);
+  yield* process.print(entrypointOutput);
   const listener = yield* bind(process);
   if (!listener) return 1;
   process.view = (): NginxView => ({ kind: 'nginx' });
@@ -158,7 +158,7 @@ function* serve(process: Process, unread: () => string): Task<number> {
     yield* note(process, 'notice', line);
   }
   const server = serveHttp(process, listener, (stream) => answer(process, stream));
-  yield* wait(asked.changed);
+  yield* wait(stopRequested.changed);
   yield* note(process, 'notice', signal);
   server.close();
   yield* note(process, 'notice', 'exit');
@@ -207,13 +207,15 @@ function pageFor(
   path: string,
 ): [status: number, body: string, headers: Headers] {
   const html = { 'Content-Type': 'text/html' };
-  if (method !== 'GET' && method !== 'HEAD') return [405, fault(process, '405 Not Allowed'), html];
+  if (method !== 'GET' && method !== 'HEAD')
+    return [405, errorPage(process, '405 Not Allowed'), html];
   const page = findPage(process, ROOT, path);
   if (page === undefined) {
     const folder = folderOf(path);
-    return folder !== undefined && surroundingsOf(process).files.isDirectory(folder.slice(0, -1))
-      ? [403, fault(process, '403 Forbidden'), html]
-      : [404, fault(process, '404 Not Found'), html];
+    return folder !== undefined &&
+      processEnvironmentOf(process).files.isDirectory(folder.slice(0, -1))
+      ? [403, errorPage(process, '403 Forbidden'), html]
+      : [404, errorPage(process, '404 Not Found'), html];
   }
   const { modifiedAtUs, text, type } = page;
   return [200, text, { 'Content-Type': type, 'Last-Modified': httpDate(modifiedAtUs) }];
@@ -226,7 +228,7 @@ function folderOf(path: string): string | undefined {
     : undefined;
 }
 
-function fault(process: Process, title: string): string {
+function errorPage(process: Process, title: string): string {
   return [
     '<html>',
     `<head><title>${title}</title></head>`,
@@ -243,6 +245,6 @@ function fault(process: Process, title: string): string {
 function* note(process: Process, level: string, text: string): Task<void> {
   const at = calendarTime(process.wallUs);
   const pid = pidOf(process);
-  const date = [at.year, two(at.month), two(at.day)].join('/');
+  const date = [at.year, padTwoDigits(at.month), padTwoDigits(at.day)].join('/');
   yield* process.warn(`${date} ${clock(process.wallUs)} [${level}] ${pid}#${pid}: ${text}\n`);
 }

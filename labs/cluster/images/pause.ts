@@ -7,7 +7,7 @@ const pause: Program = function* (process, argv) {
     yield* process.print('pause.c v3.10.1\n');
     return 0;
   }
-  const asked = new Condition();
+  const stopRequested = new Condition();
   let last = '';
   for (const [signal, name] of [
     ['SIGINT', 'Interrupt'],
@@ -15,10 +15,10 @@ const pause: Program = function* (process, argv) {
   ] as const) {
     process.onSignal(signal, () => {
       last = name;
-      asked.notify();
+      stopRequested.notify();
     });
   }
-  yield* wait(asked.changed);
+  yield* wait(stopRequested.changed);
   yield* process.warn(`Shutting down, got signal: ${last}\n`);
   return 0;
 };

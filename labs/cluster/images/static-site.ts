@@ -1,5 +1,5 @@
 import { calendarTime, type Process } from '../kernel/index.ts';
-import { resolvePath, surroundingsOf } from '../machine/index.ts';
+import { resolvePath, processEnvironmentOf } from '../machine/index.ts';
 
 const months = [
   ...['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun'],
@@ -15,7 +15,7 @@ export interface Page {
 /** Resolves a request path to a file under the document root. */
 export function findPage(process: Process, root: string, path: string): Page | undefined {
   const file = fileOf(root, path);
-  const { files } = surroundingsOf(process);
+  const { files } = processEnvironmentOf(process);
   const text = files.read(file);
   if (text === undefined) return undefined;
   const type = file.endsWith('.html') ? 'text/html' : 'text/plain';
@@ -34,16 +34,16 @@ export function fileOf(root: string, path: string): string {
 /** An access log timestamp, such as `02/Nov/2026:08:00:01 +0000`. */
 export function logTime(atUs: number): string {
   const { day, month, year } = calendarTime(atUs);
-  return `${two(day)}/${months[month - 1]}/${year}:${clock(atUs)} +0000`;
+  return `${padTwoDigits(day)}/${months[month - 1]}/${year}:${clock(atUs)} +0000`;
 }
 
 /** Formats the time of day as `08:00:01`. */
 export function clock(atUs: number): string {
   const { hour, minute, second } = calendarTime(atUs);
-  return [hour, minute, second].map(two).join(':');
+  return [hour, minute, second].map(padTwoDigits).join(':');
 }
 
-export function two(value: number): string {
+export function padTwoDigits(value: number): string {
   return String(value).padStart(2, '0');
 }
 

@@ -10,7 +10,7 @@ const units: Readonly<Record<string, number>> = { B: 1, K: 1_024, M: 1_048_576, 
 const names: Readonly<Record<string, string>> = {
   ...{ c: 'cpu', i: 'io', m: 'vm', d: 'hdd', t: 'timeout', q: 'quiet', v: 'verbose' },
 };
-const choices = ['quiet', 'verbose', 'vm-keep'];
+const booleanFlags = ['quiet', 'verbose', 'vm-keep'];
 const values = ['cpu', 'io', 'vm', 'hdd', 'timeout', 'vm-bytes', 'vm-hang', 'vm-stride', 'backoff'];
 
 /**
@@ -44,7 +44,7 @@ function parse(words: readonly string[]): ReadonlyMap<string, string> | string {
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, dashes, letters = '', value] = /^(--?)([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
     const name = dashes === '-' ? names[letters] : letters;
-    if (name !== undefined && choices.includes(name)) given.set(name, '');
+    if (name !== undefined && booleanFlags.includes(name)) given.set(name, '');
     else if (name !== undefined && values.includes(name))
       given.set(name, value ?? rest.shift() ?? '');
     else return `unrecognized option: ${word}`;

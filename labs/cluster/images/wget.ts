@@ -2,7 +2,7 @@ import { lookUpHost } from '../net/dns/index.ts';
 import { dialHttp, requestHttp, type HttpResponse } from '../net/http/http.ts';
 import { statusTexts } from '../net/http/status.ts';
 import { after, select, SECOND, type Process, type Program, type Task } from '../kernel/index.ts';
-import { baseName, resolvePath, surroundingsOf } from '../machine/index.ts';
+import { baseName, resolvePath, processEnvironmentOf } from '../machine/index.ts';
 
 const USAGE = `Usage: wget [-cqS] [--spider] [-O FILE] [--header STR]
 	[--post-data STR] [-P DIR] [-U AGENT] [-T SEC] URL...
@@ -26,7 +26,7 @@ const TIMEOUT = 900;
 const REDIRECTS_MAX = 5;
 
 const withValue = ['O', 'T', 'U', 'P', 'o', 'Y', 'header', 'post-data'];
-const choices = ['c', 'q', 'S', 'spider', 'no-check-certificate'];
+const booleanFlags = ['c', 'q', 'S', 'spider', 'no-check-certificate'];
 const longNames: Readonly<Record<string, string>> = {
   'output-document': 'O',
   'user-agent': 'U',
@@ -90,7 +90,7 @@ function parse(words: readonly string[]): Request | string {
     const long = /^--([^=]+)(?:=(.*))?$/s.exec(word);
     const name = long ? (longNames[long[1]!] ?? long[1]!) : word[1]!;
     const given = long ? long[2] : word.slice(2) || undefined;
-    if (choices.includes(name)) {
+    if (booleanFlags.includes(name)) {
       values.set(name, '');
       if (!long && given !== undefined) rest.unshift(`-${given}`);
     } else if (withValue.includes(name)) {
@@ -109,10 +109,10 @@ function parse(words: readonly string[]): Request | string {
 /** Downloads a URL, following redirects. Returns wget's error message on failure. */
 function* fetch(process: Process, request: Request, url: string): Task<string | undefined> {
   const isQuiet = request.values.has('q');
-  const say = (text: string): Task<void> => process.warn(isQuiet ? '' : text);
+  const printProgress = (text: string): Task<void> => process.warn(isQuiet ? '' : text);
   let target = url;
   for (let count = 0; count <= REDIRECTS_MAX; count++) {
-    const answer = yield* ask(process, request, target, say);
+    const answer = yield* sendRequest(process, request, target, printProgress);
     if (typeof answer === 'string') return answer;
     const { headers, status } = answer;
     const line = `HTTP/1.1 ${status} ${statusTexts[status] ?? ''}`.trim();
@@ -128,18 +128,19 @@ function* fetch(process: Process, request: Request, url: string): Task<string | 
       continue;
     }
     if (status < 200 || status >= 300) return `server returned error: ${line}`;
-    if (!request.values.has('spider')) return yield* save(process, request, url, answer.body, say);
-    yield* say('remote file exists\n');
+    if (!request.values.has('spider'))
+      return yield* save(process, request, url, answer.body, printProgress);
+    yield* printProgress('remote file exists\n');
     return undefined;
   }
   return 'too many redirections';
 }
 
-function* ask(
+function* sendRequest(
   process: Process,
   { headers, values }: Request,
   url: string,
-  say: (text: string) => Task<void>,
+  printProgress: (text: string) => Task<void>,
 ): Task<HttpResponse | string> {
   const parts = /^(?:(\w+):\/\/)?([^/:]+)(?::(\d+))?(\/.*)?$/s.exec(url);
   if (parts === null || (parts[1] ?? 'http') !== 'http') return `not an http or ftp url: ${url}`;
@@ -149,7 +150,7 @@ function* ask(
   if (typeof found === 'string')
     return `bad address '${host}${given === undefined ? '' : `:${given}`}'`;
   const address = found[0]!;
-  yield* say(
+  yield* printProgress(
     `Connecting to ${host}${given === undefined ? '' : `:${given}`} (${address}:${port})\n`,
   );
   const link = yield* dialHttp(process, address, port);
@@ -183,20 +184,22 @@ function* save(
   { values }: Request,
   url: string,
   body: string,
-  say: (text: string) => Task<void>,
+  printProgress: (text: string) => Task<void>,
 ): Task<string | undefined> {
   const own = baseName(url.replace(/^\w+:\/\/[^/]*|[?#].*$/gs, '')) || 'index.html';
   const name = values.get('O') ?? own;
   const isOut = name === '-';
-  yield* say(isOut ? 'writing to stdout\n' : `saving to '${name}'\n`);
+  yield* printProgress(isOut ? 'writing to stdout\n' : `saving to '${name}'\n`);
   if (isOut) yield* process.print(body);
   else {
     const folder = resolvePath(process.cwd, values.get('P') ?? '.');
-    const error = surroundingsOf(process).files.write(resolvePath(folder, name), body);
+    const error = processEnvironmentOf(process).files.write(resolvePath(folder, name), body);
     if (error) return `can't open '${name}': No such file or directory`;
   }
   const size = String(body.length).padStart(5);
-  yield* say(`\r${name.slice(0, 20).padEnd(20)} 100% |${'*'.repeat(32)}| ${size}  0:00:00 ETA\n`);
-  yield* say(isOut ? 'written to stdout\n' : `'${name}' saved\n`);
+  yield* printProgress(
+    `\r${name.slice(0, 20).padEnd(20)} 100% |${'*'.repeat(32)}| ${size}  0:00:00 ETA\n`,
+  );
+  yield* printProgress(isOut ? 'written to stdout\n' : `'${name}' saved\n`);
   return undefined;
 }

@@ -4,7 +4,7 @@ export type Severity = 'fatal' | 'error' | 'security';
 const ranks: readonly Severity[] = ['fatal', 'error', 'security'];
 
 /** Thrown when a keyword lacks a required parameter. keepalived then stops parsing and exits. */
-export class MissingWord extends Error {}
+export class MissingParameterError extends Error {}
 
 /**
  * Collects configuration diagnostics, each prefixed with its line number.
@@ -38,12 +38,12 @@ export class Findings {
     if (!this.isTest) this.lines.push(text);
   }
 
-  /** Returns a required parameter. If it's missing, reports that and throws `MissingWord`. */
+  /** Returns a required parameter. If it's missing, reports that and throws `MissingParameterError`. */
   word(words: readonly string[], at: number): string {
     const word = words[at];
     if (word !== undefined) return word;
     const line = `*** Configuration line starting \`${words[0]}\` is missing a parameter`;
     this.report(`${line} after keyword \`${words[at - 1]}\` at word position ${at + 1}`);
-    throw new MissingWord();
+    throw new MissingParameterError();
   }
 }

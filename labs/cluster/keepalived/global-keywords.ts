@@ -11,7 +11,7 @@ const UNSIGNED_MAX = 4_294_967_295;
 export const users = new Set(['root', 'nobody', 'daemon']);
 
 /** Keywords that are accepted but have no effect. */
-const idle = [
+const ignoredKeywords = [
   ...['router_id', 'process_name', 'vrrp_process_name', 'notification_email_from', 'smtp_server'],
   ...['smtp_helo_name', 'smtp_connect_timeout', 'smtp_alert', 'no_email_faults', 'vrrp_iptables'],
   ...['dynamic_interfaces', 'default_interface', 'vrrp_mcast_group4', 'vrrp_mcast_group6'],
@@ -47,7 +47,7 @@ export function globalKeywords(globals: GlobalSettings, findings: Findings): Key
   const flag = (set: () => void): Keyword => ({ take: set });
   const block: Keyword = { take: (words, reader) => reader.values(words, () => undefined) };
   return new Map<string, Keyword>([
-    ...idle.map((name): [string, Keyword] => [name, {}]),
+    ...ignoredKeywords.map((name): [string, Keyword] => [name, {}]),
     ['notification_email', block],
     ['script_user', { take: (words) => takeUser(globals, words, findings) }],
     ['enable_script_security', flag(() => (globals.isScriptSecurityOn = true))],

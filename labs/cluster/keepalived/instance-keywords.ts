@@ -18,7 +18,7 @@ const ADVERT_SECONDS_MAX = 255;
 const PASSWORD_LENGTH = 8;
 
 /** Keywords that are accepted but have no effect. */
-const idle = [
+const ignoredKeywords = [
   ...['use_vmac', 'use_vmac_addr', 'vmac_xmit_base', 'use_ipvlan', 'native_ipv6', 'vrf', 'debug'],
   ...['dont_track_primary', 'track_src_ip', 'unicast_ttl', 'mcast_dst_ip', 'accept', 'no_accept'],
   ...['promote_secondaries', 'linkbeat_use_polling', 'skip_check_adv_addr', 'smtp_alert'],
@@ -27,7 +27,7 @@ const idle = [
   ...['garp_extra_if', 'kernel_rx_buf_size', 'old_unicast_checksum', 'check_unicast_src'],
   ...['garp_master_refresh', 'garp_master_refresh_repeat'],
 ];
-const idleBlocks = [
+const ignoredBlocks = [
   ...['virtual_ipaddress_excluded', 'virtual_routes', 'virtual_rules', 'track_file'],
   ...['track_process', 'track_bfd'],
 ];
@@ -54,8 +54,8 @@ export function instanceKeyword(draft: Draft, findings: Findings): Keyword {
     meet: () => (draft.hasVrrp = true),
     take: (words, reader) => beginInstance(draft, words, findings, reader),
     block: new Map<string, Keyword>([
-      ...idle.map((name): [string, Keyword] => [name, {}]),
-      ...idleBlocks.map((name): [string, Keyword] => [name, values(() => undefined)]),
+      ...ignoredKeywords.map((name): [string, Keyword] => [name, {}]),
+      ...ignoredBlocks.map((name): [string, Keyword] => [name, values(() => undefined)]),
       ...repeatKeywords(latest, findings),
       ['state', text(scalar.state)],
       ['interface', text(scalar.interface)],

@@ -40,7 +40,7 @@ export class Parent {
   #childStartUs = 0;
   #restartSeconds = 0;
   /** The number of "configuration loaded" notifications that the child still owes. */
-  #unread = 0;
+  #pendingLoads = 0;
   #hasStarted = false;
 
   constructor(file: string, isDetailed: boolean) {
@@ -84,7 +84,7 @@ export class Parent {
       else if (event === 'reload') globals = this.#reload() ?? globals;
       else if (event === 'stop') return yield* this.#stop();
       else {
-        const code = yield* this.#mourn(globals);
+        const code = yield* this.#handleChildExit(globals);
         if (code !== undefined) return code;
       }
     }
@@ -101,7 +101,7 @@ export class Parent {
     return reading;
   }
 
-  #startChild(globals: GlobalSettings, unread: number): void {
+  #startChild(globals: GlobalSettings, pendingLoads: number): void {
     const process = this.#process;
     const file = resolvePath(process.cwd, this.#file);
     const onRead = (): void => void this.#events.offer('read');
@@ -117,7 +117,7 @@ export class Parent {
     child.view = () => vrrp.view();
     this.#child = child;
     this.#childStartUs = process.nowUs;
-    this.#unread = unread;
+    this.#pendingLoads = pendingLoads;
     this.#log(`Starting VRRP child process, pid=${child.pid}`);
     process.go(this.#await(child));
   }
@@ -128,11 +128,11 @@ export class Parent {
   }
 
   #noteRead(): void {
-    if (this.#unread === 0) {
+    if (this.#pendingLoads === 0) {
       this.#log('read eventfd count 1, num_reloading 0');
       return;
     }
-    this.#unread--;
+    this.#pendingLoads--;
     this.#log(`${this.#hasStarted ? 'Reload' : 'Startup'} complete`);
     this.#hasStarted = true;
     machineOf(this.#process).systemd.notifyReady(this.#process);
@@ -145,13 +145,13 @@ export class Parent {
     const draft = text === undefined ? undefined : this.#read(text).draft;
     if (this.#child !== undefined) {
       this.#child.signal('SIGHUP');
-      this.#unread++;
+      this.#pendingLoads++;
     } else if (draft?.hasVrrp) this.#startChild(draft.globals, 1);
     return draft?.globals;
   }
 
   /** Handles the child's exit. Returns an exit code, or undefined if the child was restarted. */
-  *#mourn(globals: GlobalSettings): Task<number | undefined> {
+  *#handleChildExit(globals: GlobalSettings): Task<number | undefined> {
     const { exit, pid } = this.#child!;
     this.#child = undefined;
     if (exit!.signal === undefined && exit!.code === EXIT_CONFIG) {

@@ -8,7 +8,7 @@ import {
   type GlobalSettings,
   type Instance,
 } from './configuration.ts';
-import { Findings, MissingWord } from './findings.ts';
+import { Findings, MissingParameterError } from './findings.ts';
 import { globalKeywords } from './global-keywords.ts';
 import { instanceKeyword } from './instance-keywords.ts';
 import { KeywordReader, type Keyword, type Keywords } from './keyword-reader.ts';
@@ -50,7 +50,7 @@ export function readPart(
   try {
     reader.read(rootKeywords(draft, findings, part, isReload));
   } catch (error) {
-    if (!(error instanceof MissingWord)) throw error;
+    if (!(error instanceof MissingParameterError)) throw error;
     return { draft, findings, isWhole: false };
   }
   return { draft, findings, isWhole: true };

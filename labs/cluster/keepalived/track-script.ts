@@ -128,19 +128,19 @@ export class ScriptTracker {
     if (outcome.kind === 'exited' && outcome.code === 0) {
       if (this.#result < rise - 1) this.#result++;
       else {
-        const isTurn = this.#result < rise;
+        const isTransition = this.#result < rise;
         this.#result = rise + fall - 1;
-        if (isTurn) this.#turn({ before, isOk: true }, 'succeeded', changed);
+        if (isTransition) this.#transition({ before, isOk: true }, 'succeeded', changed);
       }
     } else if (this.#result > rise) this.#result--;
     else {
-      const isTurn = this.#result === rise || isFirst;
+      const isTransition = this.#result === rise || isFirst;
       this.#result = 0;
-      if (isTurn) this.#turn({ before, isOk: false }, describe(outcome), changed);
+      if (isTransition) this.#transition({ before, isOk: false }, describe(outcome), changed);
     }
   }
 
-  #turn(change: ScriptChange, how: string, changed: (change: ScriptChange) => void): void {
+  #transition(change: ScriptChange, how: string, changed: (change: ScriptChange) => void): void {
     this.#condition = change.isOk ? 'ok' : 'failed';
     this.#log(`VRRP_Script(${this.script.name}) ${how}`);
     changed(change);

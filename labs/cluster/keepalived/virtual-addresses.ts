@@ -14,15 +14,15 @@ export interface Announcer {
 export class VirtualAddresses {
   areHeld = false;
   readonly #instance: Instance;
-  readonly #around: Announcer;
+  readonly #context: Announcer;
 
-  constructor(instance: Instance, around: Announcer) {
+  constructor(instance: Instance, context: Announcer) {
     this.#instance = instance;
-    this.#around = around;
+    this.#context = context;
   }
 
   take(): void {
-    const { netns } = this.#around;
+    const { netns } = this.#context;
     for (const { address, prefixLength } of this.#instance.addresses) {
       netns.takeAddress(address, prefixLength);
     }
@@ -30,14 +30,14 @@ export class VirtualAddresses {
   }
 
   giveUp(): void {
-    for (const { address } of this.#instance.addresses) this.#around.netns.giveUpAddress(address);
+    for (const { address } of this.#instance.addresses) this.#context.netns.giveUpAddress(address);
     this.areHeld = false;
   }
 
   /** Sends `repeat` gratuitous ARPs now, and again after `delayUs` unless that is 0. */
   announce(repeat: number, delayUs = 0): void {
     if (!this.areHeld) return;
-    const { netns, logDetail } = this.#around;
+    const { netns, logDetail } = this.#context;
     const { addresses, interface: device, name } = this.#instance;
     for (let round = 0; round < repeat; round++) {
       for (const { address } of addresses) {
@@ -47,13 +47,13 @@ export class VirtualAddresses {
         netns.announce(address);
       }
     }
-    if (delayUs > 0) this.#around.afterwards(delayUs, () => this.announce(repeat));
+    if (delayUs > 0) this.#context.afterwards(delayUs, () => this.announce(repeat));
   }
 
   /** After a reload, takes over the held VIPs and removes those that are no longer configured. */
   adopt(former: VirtualAddresses): void {
     if (!former.areHeld) return;
-    const { netns, log } = this.#around;
+    const { netns, log } = this.#context;
     const { addresses, garpRepeat } = this.#instance;
     const isGone = ({ address }: VirtualAddress): boolean =>
       addresses.every((other) => other.address !== address);

@@ -11,7 +11,7 @@ import { VirtualAddresses, type Announcer } from './virtual-addresses.ts';
 export type RouterState = 'INIT' | 'BACKUP' | 'MASTER' | 'FAULT';
 
 /** A router's access to its host, the journal, the clock and its peers. */
-export interface Surroundings extends Announcer {
+export interface RouterContext extends Announcer {
   readonly send: (instance: Instance, advert: Advert) => void;
 }
 
@@ -48,7 +48,7 @@ export class VirtualRouter {
   priority: number;
   /** The number of unweighted scripts that have no result yet. */
   pendingScripts = 0;
-  readonly #around: Surroundings;
+  readonly #context: RouterContext;
   #totalPriority: number;
   #faults = 0;
   #wanted: 'BACKUP' | 'MASTER' | 'FAULT';
@@ -58,10 +58,10 @@ export class VirtualRouter {
   #downUs: number;
   #preemptAtUs: number | undefined;
 
-  constructor(instance: Instance, around: Surroundings) {
+  constructor(instance: Instance, context: RouterContext) {
     this.instance = instance;
-    this.#around = around;
-    this.addresses = new VirtualAddresses(instance, around);
+    this.#context = context;
+    this.addresses = new VirtualAddresses(instance, context);
     this.priority = instance.priority;
     this.#totalPriority = instance.priority;
     this.#wanted = instance.state;
@@ -70,7 +70,7 @@ export class VirtualRouter {
   }
 
   get #nowUs(): number {
-    return this.#around.netns.host.kernel.nowUs;
+    return this.#context.netns.host.kernel.nowUs;
   }
 
   /** Shorter for higher priorities, so the best backup takes over first. */
@@ -154,7 +154,7 @@ export class VirtualRouter {
     } else if (condition === 'pending') this.pendingScripts++;
     else if (condition === 'failed') {
       this.#faults++;
-      this.#around.log(`(${this.instance.name}): entering FAULT state due to script ${name}`);
+      this.#context.log(`(${this.instance.name}): entering FAULT state due to script ${name}`);
       this.state = 'FAULT';
     }
   }
@@ -261,19 +261,19 @@ export class VirtualRouter {
     this.addresses.announce(this.instance.garpRepeat, this.instance.garpDelayUs);
   }
 
-  #leaveMaster(isToldAll: boolean): void {
+  #leaveMaster(sendsStopAdvert: boolean): void {
     const state = this.#wanted === 'FAULT' ? 'FAULT' : 'BACKUP';
     this.#log(`Entering ${state} STATE`);
     if (state === 'BACKUP') this.#preemptAtUs = undefined;
     else this.#send(PRIORITY_STOP);
-    this.#release(isToldAll);
+    this.#release(sendsStopAdvert);
     this.state = state;
     this.#downUs = this.#masterDownUs;
     this.#arm();
   }
 
-  #release(isToldAll: boolean): void {
-    if (isToldAll) {
+  #release(sendsStopAdvert: boolean): void {
+    if (sendsStopAdvert) {
       this.#send(PRIORITY_STOP);
       this.#detail('sent 0 priority');
     }
@@ -324,7 +324,7 @@ export class VirtualRouter {
   }
 
   #send(priority: number): void {
-    this.#around.send(this.instance, makeAdvert(this.instance, priority));
+    this.#context.send(this.instance, makeAdvert(this.instance, priority));
   }
 
   #arm(): void {
@@ -334,11 +334,11 @@ export class VirtualRouter {
   }
 
   #log(text: string): void {
-    this.#around.log(`(${this.instance.name}) ${text}`);
+    this.#context.log(`(${this.instance.name}) ${text}`);
   }
 
   #detail(text: string): void {
-    this.#around.logDetail(`(${this.instance.name}) ${text}`);
+    this.#context.logDetail(`(${this.instance.name}) ${text}`);
   }
 }
 

@@ -17,7 +17,7 @@ import type { Advert } from './advert.ts';
 import type { Configuration, GlobalSettings, Instance } from './configuration.ts';
 import { complete, readPart } from './read-configuration.ts';
 import { ScriptTracker, type ScriptChange } from './track-script.ts';
-import { VirtualRouter, type RouterState, type Surroundings } from './virtual-router.ts';
+import { VirtualRouter, type RouterState, type RouterContext } from './virtual-router.ts';
 
 /** The instance state that the diagram shows. */
 export interface VirtualRouterView {
@@ -36,7 +36,7 @@ export const EXIT_CONFIG = 2;
 
 const SIGNALS_MAX = 16;
 /** The delay between the last advert and exit. See `vrrp_terminate_phase1` in vrrp_daemon.c. */
-const FAREWELL_US = SECOND;
+const SHUTDOWN_DELAY_US = SECOND;
 
 /** The child process that runs VRRP. It logs as `Keepalived_vrrp`. */
 export class VrrpProcess {
@@ -126,8 +126,8 @@ export class VrrpProcess {
       const former = formerTrackers.find(({ script }) => script.name === tracker.script.name);
       if (former !== undefined) tracker.adopt(former);
     }
-    const around = this.#surroundings();
-    this.#routers = instances.map((instance) => new VirtualRouter(instance, around));
+    const context = this.#routerContext();
+    this.#routers = instances.map((instance) => new VirtualRouter(instance, context));
     for (const router of this.#routers) this.#beginScripts(router);
     for (const former of formerRouters) {
       const router = this.#routers.find(({ instance }) => isSame(instance, former.instance));
@@ -208,12 +208,12 @@ export class VrrpProcess {
     for (const thread of this.#threads) thread.cancel();
     for (const router of this.#routers) router.stop();
     this.#socket.close();
-    if (this.#routers.length > 0) yield* sleep(FAREWELL_US);
+    if (this.#routers.length > 0) yield* sleep(SHUTDOWN_DELAY_US);
     this.#log('Stopped');
     return 0;
   }
 
-  #surroundings(): Surroundings {
+  #routerContext(): RouterContext {
     const process = this.#process;
     const log = (text: string): void => this.#log(text);
     return {

@@ -14,7 +14,7 @@
 import { SECOND } from './time.ts';
 
 /** How long after a command ends its effects are still attributed to it. */
-const FOLLOWED_US = 30 * SECOND;
+const CAUSE_TTL_US = 30 * SECOND;
 
 /** One user input, or several whose effects were batched together. */
 export class Cause {
@@ -27,8 +27,8 @@ export class Cause {
   constructor(inputs: readonly number[], nowUs: number, parts: readonly Cause[] = []) {
     this.inputs = inputs;
     this.#parts = parts;
-    this.#endsAtUs = nowUs + FOLLOWED_US;
-    wasAny = true;
+    this.#endsAtUs = nowUs + CAUSE_TTL_US;
+    hasAnyCause = true;
   }
 
   /**
@@ -36,7 +36,7 @@ export class Cause {
    */
   count(change: 1 | 0 | -1, nowUs: number): void {
     this.#running += change;
-    this.#endsAtUs = nowUs + FOLLOWED_US;
+    this.#endsAtUs = nowUs + CAUSE_TTL_US;
     for (const part of this.#parts) part.count(change, nowUs);
   }
 
@@ -46,7 +46,7 @@ export class Cause {
 }
 
 /** Lets an untouched cluster skip all cause lookups until the first input. */
-let wasAny = false;
+let hasAnyCause = false;
 /** The cause of the current step. */
 let current: Cause | undefined;
 /** The running thread's own cause, which takes precedence over any other. */
@@ -89,12 +89,12 @@ export function keepCause(thing: object): void {
 
 /** Adopts the cause attached to a dequeued item, unless the thread has its own. */
 export function takeCause(thing: object): void {
-  if (wasAny) current = own ?? kept.get(thing);
+  if (hasAnyCause) current = own ?? kept.get(thing);
 }
 
 /** Runs a function with the combined causes of several queued items. */
 export function withCausesOf(things: readonly object[], run: () => void): void {
-  if (!wasAny || things.length === 0) run();
+  if (!hasAnyCause || things.length === 0) run();
   else withCause(causeOf(things), run);
 }
 

@@ -4,7 +4,7 @@ import type { Kernel } from './kernel.ts';
 import type { Listener } from './listener.ts';
 import type { NetworkNamespace } from './network-namespace.ts';
 import type { Process } from './process.ts';
-import type { Destination, Passage } from './packet-filter.ts';
+import type { Destination, PacketRoute } from './packet-filter.ts';
 import { MILLISECOND, SECOND } from './time.ts';
 import type { Disarm, Task, Wait } from './wait.ts';
 
@@ -74,7 +74,7 @@ export class Connection {
   #isParked = false;
   #peer: Connection | undefined;
   /** The ports and forwarding node that outgoing packets carry. */
-  #passage: Passage = {};
+  #passage: PacketRoute = {};
   #end: ConnectionEnd | undefined;
   #isClosed = false;
   /** How long data may stay unacknowledged, like TCP_USER_TIMEOUT. */
@@ -176,7 +176,7 @@ export class Connection {
    */
   handle(handler: Handler): void {
     this.#handler = handler;
-    this.#hasNews();
+    this.#notifyReader();
   }
 
   /** Sends without waiting. Returns false if this end is closed, was reset or timed out. */
@@ -192,7 +192,7 @@ export class Connection {
 
   /** Transfers this end to another process on the host, as a forking server does. */
   handTo(process: Process): void {
-    this.process.letGo(this);
+    this.process.unhold(this);
     this.process = process;
     process.hold(this);
   }
@@ -204,7 +204,7 @@ export class Connection {
 
   /** Closes this end; the peer reads what was sent before, then 'EOF'. */
   close(): void {
-    this.process.letGo(this);
+    this.process.unhold(this);
     this.release(false);
   }
 
@@ -212,7 +212,7 @@ export class Connection {
     if (this.#isClosed) return;
     this.#isClosed = true;
     if (isPowerLoss) {
-      this.vanish();
+      this.discard();
       return;
     }
     this.#finish('closed');
@@ -221,7 +221,7 @@ export class Connection {
   }
 
   /** Discards this end without notifying the peer, when the host loses power. */
-  vanish(): void {
+  discard(): void {
     this.#isClosed = true;
     this.#stopRetry();
     this.#unsent = [];
@@ -236,10 +236,10 @@ export class Connection {
     }
     this.process.account?.add(COST.message);
     this.#inbox.push(message);
-    this.#hasNews();
+    this.#notifyReader();
   }
 
-  #hasNews(): void {
+  #notifyReader(): void {
     const { process } = this;
     if (this.#handler === undefined) this.#changed.notify();
     else if (process.state === 'running') process.kernel.runAs(process, this.#handOver);
@@ -247,7 +247,7 @@ export class Connection {
       this.#isParked = true;
       process.park(() => {
         this.#isParked = false;
-        this.#hasNews();
+        this.#notifyReader();
       });
     }
   }
@@ -277,7 +277,7 @@ export class Connection {
   #finish(why: ConnectionEnd): void {
     if (this.#end === undefined) for (const tap of this.#kernel.network.taps) tap.ended(this, why);
     if (this.#end === undefined || why === 'ECONNRESET') this.#end = why;
-    this.#hasNews();
+    this.#notifyReader();
   }
 
   /** Sends in order. A lost message, and everything after it, is queued for retransmission. */

@@ -90,7 +90,7 @@ export class DatagramSocket {
   }
 
   close(): void {
-    this.process.letGo(this);
+    this.process.unhold(this);
     this.release();
   }
 

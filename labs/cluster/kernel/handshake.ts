@@ -67,7 +67,7 @@ class Syn {
   readonly #to: Destination;
   readonly #outcome: Outcome;
   /** Each host's DNAT result, kept so that retransmissions go to the same backend. */
-  readonly #led = new Map<NetworkNamespace, Destination>();
+  readonly #translations = new Map<NetworkNamespace, Destination>();
 
   constructor(network: Network, from: NetworkNamespace, to: Destination, outcome: Outcome) {
     this.#network = network;
@@ -90,7 +90,7 @@ class Syn {
   #arrive(target: NetworkNamespace): void {
     const to = this.#to;
     const isFromOutside = target.host !== this.#from.host;
-    const reached = isFromOutside ? this.#leadAt(target) : to;
+    const reached = isFromOutside ? this.#translateAt(target) : to;
     if (reached.isDropped) return;
     if (reached === to) {
       this.#answer(target, { address: to.address }, to.port);
@@ -106,11 +106,11 @@ class Syn {
     }
   }
 
-  #leadAt(target: NetworkNamespace): Destination {
-    const known = this.#led.get(target);
+  #translateAt(target: NetworkNamespace): Destination {
+    const known = this.#translations.get(target);
     if (known !== undefined) return known;
     const to = target.filter.translate(this.#to, this.#from);
-    if (!to.isDropped) this.#led.set(target, to);
+    if (!to.isDropped) this.#translations.set(target, to);
     return to;
   }
 

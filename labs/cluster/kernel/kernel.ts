@@ -203,7 +203,7 @@ export class Kernel implements Timers {
     if (event === undefined) return false;
     this.#steps++;
     this.#nowUs = event.atUs;
-    enterCause(this.#lasting(event.cause), undefined);
+    enterCause(this.#unlessExpired(event.cause), undefined);
     // Timer and packet callbacks don't belong to any process.
     this.guard(undefined, event.run!);
     return true;
@@ -231,14 +231,14 @@ export class Kernel implements Timers {
       const { thread, value, cause } = runnable;
       if (thread.isDone) continue;
       const { process } = thread;
-      enterCause(this.#lasting(cause), thread.cause);
+      enterCause(this.#unlessExpired(cause), thread.cause);
       if (process.state === 'stopped') process.park(() => this.resume(thread, value, cause));
       else this.#advance(thread, value);
     }
   }
 
   /** Returns the cause unless it has expired. */
-  #lasting(cause: Cause | undefined): Cause | undefined {
+  #unlessExpired(cause: Cause | undefined): Cause | undefined {
     return cause?.isOver(this.#nowUs) ? undefined : cause;
   }
 

@@ -57,7 +57,7 @@ export class Listener {
   }
 
   close(): void {
-    this.process.letGo(this);
+    this.process.unhold(this);
     this.release(false);
   }
 

@@ -53,7 +53,8 @@ export class Neighbours {
     const holders = this.#holders.get(address);
     if (holders === undefined || holders.includes(from)) return holders && from;
     const known = from.neighbours.get(address);
-    if (known !== undefined && holders.includes(known) && this.#hear(known, from)) return known;
+    if (known !== undefined && holders.includes(known) && this.#isReachable(known, from))
+      return known;
     const found = this.#ask(holders, from);
     if (found === undefined) from.neighbours.delete(address);
     else from.neighbours.set(address, found);
@@ -67,13 +68,13 @@ export class Neighbours {
 
   /** Models an ARP request: the lowest-latency holder replies first, with ties broken at random. */
   #ask(holders: readonly NetworkNamespace[], from: NetworkNamespace): NetworkNamespace | undefined {
-    const all = holders.filter((host) => this.#hear(host, from));
+    const all = holders.filter((host) => this.#isReachable(host, from));
     const nearest = Math.min(...all.map((host) => this.#network.path(host, from).latencyUs));
     const first = all.filter((host) => this.#network.path(host, from).latencyUs === nearest);
     return first.length > 1 ? this.#random.pick(first) : first[0];
   }
 
-  #hear(host: NetworkNamespace, from: NetworkNamespace): boolean {
+  #isReachable(host: NetworkNamespace, from: NetworkNamespace): boolean {
     const { isCut } = this.#network.path(host, from);
     return host.isUp && !isCut && !this.#network.path(from, host).isCut;
   }

@@ -87,7 +87,7 @@ export class NetworkNamespace {
 
   /** Clears all in-memory network state. */
   losePower(): void {
-    for (const connection of [...this.connections]) connection.vanish();
+    for (const connection of [...this.connections]) connection.discard();
     this.listeners.clear();
     this.datagramSockets.clear();
     for (const address of this.movableAddresses.keys()) this.giveUpAddress(address);

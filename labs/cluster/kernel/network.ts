@@ -6,7 +6,7 @@ import type { Kernel } from './kernel.ts';
 import { BRIDGE, LAN, LOOPBACK, type Link, type Netem } from './link.ts';
 import { Neighbours } from './neighbours.ts';
 import type { NetworkNamespace } from './network-namespace.ts';
-import type { Destination, Passage, Ports } from './packet-filter.ts';
+import type { Destination, PacketRoute, Ports } from './packet-filter.ts';
 import type { Process } from './process.ts';
 import { SECOND } from './time.ts';
 import type { Tap } from './tap.ts';
@@ -30,8 +30,8 @@ const SYN_GIVES_UP_US = 127 * SECOND;
 export class Network {
   readonly kernel: Kernel;
   readonly #owners = new Map<string, NetworkNamespace>();
-  /** `#laid` has baseline links that differ from `defaultLink`. `#links` has later changes. */
-  readonly #laid = new Map<string, Link>();
+  /** `#baselines` has baseline links that differ from `defaultLink`. `#links` has later changes. */
+  readonly #baselines = new Map<string, Link>();
   readonly #links = new Map<string, Link>();
   readonly #random;
   readonly #neighbours: Neighbours;
@@ -91,27 +91,27 @@ export class Network {
   }
 
   /** The effective link for a packet between two namespaces, optionally forwarded by `via`. */
-  path(from: NetworkNamespace, to: NetworkNamespace, { ports, via }: Passage = {}): Link {
+  path(from: NetworkNamespace, to: NetworkNamespace, { ports, via }: PacketRoute = {}): Link {
     if (from === to && via === undefined) return LOOPBACK;
     const way = via
-      ? joinLinks(this.#way(from.host, via.host), this.#way(via.host, to.host))
-      : this.#way(from.host, to.host);
+      ? joinLinks(this.#hostLink(from.host, via.host), this.#hostLink(via.host, to.host))
+      : this.#hostLink(from.host, to.host);
     return from.filter.isOpen && to.filter.isOpen ? way : throughFilters(way, from, to, ports);
   }
 
   /** Traffic within a host uses its bridge. All other traffic uses the link between the hosts. */
-  #way(from: Host, to: Host): Link {
+  #hostLink(from: Host, to: Host): Link {
     if (from === to) return BRIDGE;
     const cable = this.#cable(from, to);
-    return from.netem === undefined ? cable : throughCard(cable, from.netem);
+    return from.netem === undefined ? cable : applyNetem(cable, from.netem);
   }
 
   /** Sets the baseline (healthy) link in one direction. */
-  lay(from: Host, to: Host, link: Link): void {
-    this.#laid.set(keyOf(from, to), link);
+  setBaselineLink(from: Host, to: Host, link: Link): void {
+    this.#baselines.set(keyOf(from, to), link);
   }
 
-  /** Overrides a link's properties in one direction until `mendLink` is called. */
+  /** Overrides a link's properties in one direction until `restoreLink` is called. */
   setLink(from: Host, to: Host, change: Partial<Link>): void {
     this.#links.set(keyOf(from, to), { ...this.#cable(from, to), ...change });
     const what = Object.entries(change)
@@ -121,7 +121,7 @@ export class Network {
   }
 
   /** Restores one direction of a link to its baseline. */
-  mendLink(from: Host, to: Host): void {
+  restoreLink(from: Host, to: Host): void {
     this.#links.delete(keyOf(from, to));
     this.#noteLink(from, to, 'mended');
   }
@@ -138,19 +138,19 @@ export class Network {
     return hosts.flatMap((from) =>
       hosts.flatMap((to) => {
         const link = this.link(from, to);
-        return from === to || link === this.laidLink(from, to) ? [] : [{ from, to, link }];
+        return from === to || link === this.baselineLink(from, to) ? [] : [{ from, to, link }];
       }),
     );
   }
 
   /** The baseline (healthy) link in one direction. */
-  laidLink(from: Host, to: Host): Link {
-    return this.#laid.get(keyOf(from, to)) ?? this.defaultLink;
+  baselineLink(from: Host, to: Host): Link {
+    return this.#baselines.get(keyOf(from, to)) ?? this.defaultLink;
   }
 
   #cable(from: Host, to: Host): Link {
-    if (this.#links.size === 0 && this.#laid.size === 0) return this.defaultLink;
-    return this.#links.get(keyOf(from, to)) ?? this.laidLink(from, to);
+    if (this.#links.size === 0 && this.#baselines.size === 0) return this.defaultLink;
+    return this.#links.get(keyOf(from, to)) ?? this.baselineLink(from, to);
   }
 
   #noteLink({ name: from }: Host, { name: to }: Host, what: string): void {
@@ -169,7 +169,7 @@ export class Network {
     to: NetworkNamespace,
     arrive: () => void,
     notBeforeUs = 0,
-    passage: Passage = {},
+    passage: PacketRoute = {},
   ): number | undefined {
     const link = this.path(from, to, passage);
     if (passage.via?.isUp === false) return undefined;
@@ -247,7 +247,7 @@ function keyOf({ name: from }: Host, { name: to }: Host): string {
 }
 
 /** Applies the sender's netem settings to a link. */
-function throughCard(cable: Link, netem: Netem): Link {
+function applyNetem(cable: Link, netem: Netem): Link {
   const { delayUs, jitterUs, loss } = netem;
   const leastUs = Math.max(0, delayUs - jitterUs);
   return {
@@ -276,8 +276,8 @@ function throughFilters(
   ports: Ports | undefined,
 ): Link {
   const verdicts = [
-    from.filter.judge('OUTPUT', from, to, ports),
-    to.filter.judge('INPUT', from, to, ports),
+    from.filter.evaluate('OUTPUT', from, to, ports),
+    to.filter.evaluate('INPUT', from, to, ports),
   ];
   return verdicts.includes('DROP') ? { ...cable, isCut: true } : cable;
 }

@@ -11,7 +11,7 @@ export interface Ports {
 }
 
 /** A packet's routing details, other than its source and destination. */
-export interface Passage {
+export interface PacketRoute {
   /** The node that forwards the packet, if that is neither the sender's nor the receiver's. */
   readonly via?: NetworkNamespace | undefined;
   readonly ports?: Ports;
@@ -87,7 +87,7 @@ export class PacketFilter {
   }
 
   /** Returns a chain's verdict for a packet. Omit `ports` if it isn't TCP. */
-  judge(chain: Chain, from: NetworkNamespace, to: NetworkNamespace, ports?: Ports): Verdict {
+  evaluate(chain: Chain, from: NetworkNamespace, to: NetworkNamespace, ports?: Ports): Verdict {
     // Only a SYN is evaluated without a source port.
     const state = ports?.source === undefined ? 'NEW' : 'ESTABLISHED';
     const rule = this.rules[chain].find(

@@ -188,7 +188,7 @@ export class Process {
     this.#resources.add(resource);
   }
 
-  letGo(resource: Resource): void {
+  unhold(resource: Resource): void {
     this.#resources.delete(resource);
   }
 

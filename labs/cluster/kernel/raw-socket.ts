@@ -60,7 +60,7 @@ export class RawSocket {
   }
 
   close(): void {
-    this.#process.letGo(this);
+    this.#process.unhold(this);
     this.release();
   }
 

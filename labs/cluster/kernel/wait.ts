@@ -78,10 +78,10 @@ function firstOf<W extends Record<string, Wait<unknown>>>(waits: W): Wait<Select
       let done = false;
       const disarm = (): void => {
         done = true;
-        for (const give of armed) give();
+        for (const disarmOne of armed) disarmOne();
       };
       for (const which in waits) {
-        const give = waits[which]!.arm((value) => {
+        const disarmOne = waits[which]!.arm((value) => {
           if (done) return;
           disarm();
           // A timeout isn't caused by any input, so clear the inherited cause.
@@ -89,10 +89,10 @@ function firstOf<W extends Record<string, Wait<unknown>>>(waits: W): Wait<Select
           wake({ which, value } as Selected<W>);
         }, timers);
         if (done) {
-          give();
+          disarmOne();
           break;
         }
-        armed.push(give);
+        armed.push(disarmOne);
       }
       return disarm;
     },

@@ -1,7 +1,7 @@
 import {
   hostPortsOf,
   isHostPortTaken,
-  isNodeWanted,
+  matchesRequiredNodeAffinity,
   requestsOf,
   thousandthsOf,
   tolerates,
@@ -45,7 +45,7 @@ export function whyNotAdmitted(
     return outOf(name, wanted / unit, used / unit, all / unit);
   }
   const { labels = {}, name = '' } = node.metadata;
-  if (!isNodeWanted(pod, { name, labels })) {
+  if (!matchesRequiredNodeAffinity(pod, { name, labels })) {
     return failed('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
   }
   if (hostPortsOf(pod).some((port) => isHostPortTaken(port, others))) {

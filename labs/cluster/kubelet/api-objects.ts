@@ -7,7 +7,7 @@ import { Tokens, type TokenSource } from './volumes/tokens.ts';
 import type { Place } from './volumes/volumes.ts';
 import { WatchedObjects, type DataObject } from './volumes/watched-objects.ts';
 
-const ALONE = 'this kubelet has no API server configured';
+const STANDALONE_ERROR = 'this kubelet has no API server configured';
 
 /**
  * Fetches the API objects that this node's pods refer to: ConfigMaps, Secrets, claims and tokens.
@@ -28,12 +28,12 @@ export class ApiObjects {
   }
 
   *get(kind: 'configmap' | 'secret', namespace: string, name: string): Task<DataObject | string> {
-    return this.#objects ? yield* this.#objects.get(kind, namespace, name) : ALONE;
+    return this.#objects ? yield* this.#objects.get(kind, namespace, name) : STANDALONE_ERROR;
   }
 
   /** Gets a token for the pod's service account. */
   *token(pod: Pod, source: TokenSource): Task<{ readonly token: string } | string> {
-    return this.#tokens ? yield* this.#tokens.get(pod, source) : ALONE;
+    return this.#tokens ? yield* this.#tokens.get(pod, source) : STANDALONE_ERROR;
   }
 
   /** Mounts a claim or an NFS volume, once for each pod. */

@@ -39,7 +39,7 @@ export class ApiPods {
   readonly #node: () => Node | undefined;
   readonly #changed = new Condition();
   /** Statuses waiting to be sent, by pod UID. */
-  readonly #untold = new Map<string, Entry>();
+  readonly #unsent = new Map<string, Entry>();
   /** The latest entry of each static pod, by `namespace/name`, for recreating its mirror pod. */
   readonly #statics = new Map<string, Entry>();
   /** The latest entry of each pod that hasn't been torn down, by UID. */
@@ -62,7 +62,7 @@ export class ApiPods {
     else if (this.#statics.get(podKey(pod))?.pod === pod) this.#statics.delete(podKey(pod));
     if (isOver) this.#latest.delete(pod.metadata.uid!);
     else this.#latest.set(pod.metadata.uid!, entry);
-    this.#untold.set(pod.metadata.uid!, entry);
+    this.#unsent.set(pod.metadata.uid!, entry);
     this.#changed.notify();
   }
 
@@ -73,11 +73,11 @@ export class ApiPods {
       const present = new Set(staying.map(podKey));
       for (const [key, entry] of this.#statics) {
         const uid = entry.pod.metadata.uid!;
-        if (!present.has(key) && !this.#untold.has(uid)) this.#untold.set(uid, entry);
+        if (!present.has(key) && !this.#unsent.has(uid)) this.#unsent.set(uid, entry);
       }
     }
     this.#present = pods;
-    if (this.#compareAtUs === undefined && this.#altered().length > 0) {
+    if (this.#compareAtUs === undefined && this.#findOverwritten().length > 0) {
       this.#compareAtUs = this.#context.process.nowUs + COMPARE_US;
     }
     this.#changed.notify();
@@ -86,11 +86,11 @@ export class ApiPods {
   *run(): Task<void> {
     for (;;) {
       let isFaulty = false;
-      for (const [uid, entry] of this.#untold) {
-        if (!(yield* this.#tell(entry))) isFaulty = true;
-        else if (this.#untold.get(uid) === entry) this.#untold.delete(uid);
+      for (const [uid, entry] of this.#unsent) {
+        if (!(yield* this.#send(entry))) isFaulty = true;
+        else if (this.#unsent.get(uid) === entry) this.#unsent.delete(uid);
       }
-      const isMore = [...this.#untold.keys()].length > 0;
+      const isMore = [...this.#unsent.keys()].length > 0;
       if (isMore && !isFaulty) continue;
       const { nowUs } = this.#context.process;
       const first = yield* select({
@@ -105,28 +105,28 @@ export class ApiPods {
   /** Requeues the statuses that another client overwrote. */
   #compare(): void {
     this.#compareAtUs = undefined;
-    for (const entry of this.#altered()) this.#untold.set(entry.pod.metadata.uid!, entry);
+    for (const entry of this.#findOverwritten()) this.#unsent.set(entry.pod.metadata.uid!, entry);
   }
 
   /**
    * Entries whose status in the API differs from ours. Source: status_manager.go `needsReconcile`
    */
-  #altered(): Entry[] {
+  #findOverwritten(): Entry[] {
     const altered: Entry[] = [];
     for (const { metadata, status } of this.#present) {
       const uid = metadata.annotations?.[MIRROR] ?? metadata.uid ?? '';
       const entry = this.#latest.get(uid);
       // Skip pods that haven't changed since the last comparison.
       if (entry === undefined || (status && entry.foundIn === status)) continue;
-      if (this.#untold.has(uid)) continue;
-      if (!isTold(status, entry)) altered.push(entry);
+      if (this.#unsent.has(uid)) continue;
+      if (!isUpToDate(status, entry)) altered.push(entry);
       else if (status) entry.foundIn = status;
     }
     return altered;
   }
 
   /** Sends one entry to the API server. Returns false if it must be retried. */
-  *#tell({ pod, status, isOver }: Entry): Task<boolean> {
+  *#send({ pod, status, isOver }: Entry): Task<boolean> {
     const { name = '', namespace = '', uid = '' } = pod.metadata;
     const pods = new ResourceClient(this.#client, podKind, namespace, RETRY_US);
     const there = this.#present.find(({ metadata }) => {
@@ -155,7 +155,7 @@ export class ApiPods {
     const patched = yield* pods.patch(pod.metadata.name!, { status }, 'merge', 'status');
     if (!isFailure(patched) || (isStatus(patched) && patched.code === 404 && !isStatic(pod)))
       return true;
-    this.#complain('Failed to update status for pod', pod, patched.message ?? '');
+    this.#logError('Failed to update status for pod', pod, patched.message ?? '');
     return false;
   }
 
@@ -175,7 +175,7 @@ export class ApiPods {
     // The mirror pod may exist without being in our cache yet.
     const isThere = isStatus(created) && created.reason === 'AlreadyExists';
     if (isFailure(created) && !isThere) {
-      this.#complain('Failed creating a mirror pod', pod, created.message ?? '');
+      this.#logError('Failed creating a mirror pod', pod, created.message ?? '');
       return false;
     }
     return yield* this.#patch(pods, pod, status);
@@ -187,13 +187,13 @@ export class ApiPods {
     return !isFailure(deleted) || (isStatus(deleted) && deleted.code === 404);
   }
 
-  #complain(what: string, pod: Pod, err: string): void {
+  #logError(what: string, pod: Pod, err: string): void {
     const fields = { podUID: pod.metadata.uid ?? '', pod: podKey(pod) };
     this.#context.log.error('status_manager.go:1041', what, err, fields);
   }
 }
 
 /** Whether the status in the API matches ours, ignoring conditions that other clients own. */
-function isTold(there: PodStatus | undefined, { status }: Entry): boolean {
+function isUpToDate(there: PodStatus | undefined, { status }: Entry): boolean {
   return isSame(there, withOthersConditions(status, there));
 }

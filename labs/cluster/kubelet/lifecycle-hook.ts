@@ -5,7 +5,7 @@ import { referenceTo, runProbe } from './probes/index.ts';
 import type { Container, ContainerRuntime } from './runtime/index.ts';
 
 /** Hooks have no timeout of their own, so this is effectively unlimited. */
-const PATIENCE_SECONDS = 24 * 3_600;
+const HOOK_TIMEOUT_SECONDS = 24 * 3_600;
 
 /**
  * Runs a postStart or preStop hook, and returns the error, if any. An HTTP hook succeeds on any
@@ -30,7 +30,7 @@ export function* runHook(
   if (exec) {
     if (container.placeholder) return undefined;
     const { command = [] } = exec;
-    const done = yield* runtime.execSync(container, command, PATIENCE_SECONDS * SECOND);
+    const done = yield* runtime.execSync(container, command, HOOK_TIMEOUT_SECONDS * SECOND);
     if (typeof done === 'object' && done.code === 0) return undefined;
     const [why, output] =
       typeof done === 'object'
@@ -40,7 +40,7 @@ export function* runHook(
     return `${failed}, message: ${JSON.stringify(output)}`;
   }
   if (!httpGet) return undefined;
-  const probe = { httpGet, timeoutSeconds: PATIENCE_SECONDS };
+  const probe = { httpGet, timeoutSeconds: HOOK_TIMEOUT_SECONDS };
   const outcome = yield* runProbe(context, spec, probe, container);
   const why = 'error' in outcome ? outcome.error : outcome.output;
   if (why === '' || why.startsWith('HTTP probe failed')) return undefined;

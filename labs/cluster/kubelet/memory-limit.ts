@@ -1,5 +1,5 @@
 import { thousandthsOf, type Container as ContainerSpec, type Pod } from '../api/index.ts';
-import { lastingContainers } from './probes/index.ts';
+import { longRunningContainers } from './probes/index.ts';
 
 /** The limit in bytes, or Infinity if it's unset or 0. */
 export function memoryLimitOf({ resources }: ContainerSpec): number {
@@ -12,6 +12,6 @@ export function memoryLimitOf({ resources }: ContainerSpec): number {
  * Source: pkg/kubelet/cm/helpers_linux.go `ResourceConfigForPod`
  */
 export function podMemoryLimitOf(pod: Pod): number {
-  const together = lastingContainers(pod).reduce((sum, one) => sum + memoryLimitOf(one), 0);
+  const together = longRunningContainers(pod).reduce((sum, one) => sum + memoryLimitOf(one), 0);
   return Math.max(together, ...(pod.spec.initContainers ?? []).map(memoryLimitOf));
 }

@@ -10,8 +10,8 @@ const LONGEST_STEP_US = 7 * SECOND;
 /** Source: kubelet.go `nodeStatusUpdateRetry` */
 const TRIES_MAX = 5;
 /** Until the node has a pod CIDR, the kubelet polls at this interval, for a limited time. */
-const RANGE_STEP_US = SECOND;
-const RANGE_PATIENCE_US = 2 * MINUTE;
+const POD_CIDR_POLL_US = SECOND;
+const POD_CIDR_WAIT_US = 2 * MINUTE;
 /** The events recorded on each registration attempt. Source: nodestatus/setters.go */
 const FIRST_REASONS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'];
 
@@ -32,7 +32,7 @@ export class NodeStatusReporter {
   readonly #fault: () => string | undefined;
   #reportedUs = 0;
   #podRange = '';
-  #toldBootId: string | undefined;
+  #reportedBootId: string | undefined;
 
   constructor(context: KubeletContext, client: RestClient, fault: () => string | undefined) {
     this.#context = context;
@@ -64,8 +64,8 @@ export class NodeStatusReporter {
         const err = 'update node status exceeds retry count';
         log.error('kubelet_node_status.go:561', 'Unable to update node status', err);
       }
-      const isNew = process.nowUs - process.startedAtUs < RANGE_PATIENCE_US;
-      const pauseUs = this.#podRange === '' && isNew ? RANGE_STEP_US : settings.statusUpdateUs;
+      const isNew = process.nowUs - process.startedAtUs < POD_CIDR_WAIT_US;
+      const pauseUs = this.#podRange === '' && isNew ? POD_CIDR_POLL_US : settings.statusUpdateUs;
       yield* sleep(pauseUs + process.random.int(0, Math.floor(pauseUs / 25)));
     }
   }
@@ -78,7 +78,7 @@ export class NodeStatusReporter {
       yield* sleep(stepUs);
       stepUs = Math.min(stepUs * 2, LONGEST_STEP_US);
       log.info('kubelet_node_status.go:75', 'Attempting to register node', { node });
-      for (const reason of FIRST_REASONS) this.#tell(reason);
+      for (const reason of FIRST_REASONS) this.#recordStatusEvent(reason);
       const created = yield* this.#nodes.create(makeNode(this.#context, this.#fault()));
       if (!isFailure(created)) {
         log.info('kubelet_node_status.go:78', 'Successfully registered node', { node });
@@ -113,12 +113,12 @@ export class NodeStatusReporter {
     const found = yield* this.#nodes.get(nodeName, tries === 0 ? { resourceVersion: '0' } : {});
     if (isFailure(found)) return `error getting node "${nodeName}": ${failureText(found)}`;
     this.node = found;
-    yield* this.#takePodRange(found.spec?.podCIDR ?? '');
+    yield* this.#updatePodCidr(found.spec?.podCIDR ?? '');
     const fault = this.#fault();
     const status = makeNodeStatus(this.#context, fault, found.status);
-    this.#tellReboot(found, status);
+    this.#recordReboot(found, status);
     this.#recordPressureChanges(found, status);
-    this.#tellChange(found, fault === undefined);
+    this.#recordReadyChange(found, fault === undefined);
     if (settings.foreignIp !== '') {
       const why = `node IP: "${settings.foreignIp}" not found in the host's network interfaces`;
       const [what, err] = [
@@ -143,7 +143,7 @@ export class NodeStatusReporter {
   }
 
   /** Passes the node's pod CIDR to the container runtime. Source: kubelet_network.go */
-  *#takePodRange(range: string): Task<void> {
+  *#updatePodCidr(range: string): Task<void> {
     const { log } = this.#context;
     const runtime = connectRuntime(this.#context);
     if (range === '' || range === this.#podRange || typeof runtime === 'string') return;
@@ -158,10 +158,10 @@ export class NodeStatusReporter {
   }
 
   /** Records an event if Ready changes, including from an Unknown that the controller wrote. */
-  #tellChange({ status }: Node, isReady: boolean): void {
+  #recordReadyChange({ status }: Node, isReady: boolean): void {
     const before = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
     if (before === undefined || before === (isReady ? 'True' : 'False')) return;
-    this.#tell(isReady ? 'NodeReady' : 'NodeNotReady');
+    this.#recordStatusEvent(isReady ? 'NodeReady' : 'NodeNotReady');
   }
 
   /** Each event is named after the condition's new reason. Source: nodestatus/setters.go */
@@ -169,21 +169,21 @@ export class NodeStatusReporter {
     for (const { reason = '', status, type } of now.conditions ?? []) {
       const old = before?.conditions?.find((condition) => condition.type === type);
       if (type === 'Ready' || old === undefined || old.status === status) continue;
-      this.#tell(reason.replace('Kubelet', 'Node'));
+      this.#recordStatusEvent(reason.replace('Kubelet', 'Node'));
     }
   }
 
   /** Source: nodestatus/setters.go `MachineInfo` */
-  #tellReboot({ status: before }: Node, { nodeInfo }: NonNullable<Node['status']>): void {
+  #recordReboot({ status: before }: Node, { nodeInfo }: NonNullable<Node['status']>): void {
     const [old, bootId = ''] = [before?.nodeInfo?.['bootID'], nodeInfo?.['bootID']];
-    if (old === undefined || old === bootId || this.#toldBootId === bootId) return;
-    this.#toldBootId = bootId;
+    if (old === undefined || old === bootId || this.#reportedBootId === bootId) return;
+    this.#reportedBootId = bootId;
     const { nodeName: name } = this.#context.settings;
     const message = `Node ${name} has been rebooted, boot id: ${bootId}`;
     this.#record('Warning', 'Rebooted', message);
   }
 
-  #tell(reason: string): void {
+  #recordStatusEvent(reason: string): void {
     const { nodeName: name } = this.#context.settings;
     this.#record('Normal', reason, `Node ${name} status is now: ${reason}`);
   }

@@ -51,13 +51,13 @@ export class Pleg {
     for (const [id, { uid, state }] of now) {
       if (this.#seen.get(id) === state) continue;
       this.#seen.set(id, state);
-      if (state === 'running') this.#tell(uid, id, 'ContainerStarted');
-      if (state === 'exited') this.#tell(uid, id, 'ContainerDied');
+      if (state === 'running') this.#emit(uid, id, 'ContainerStarted');
+      if (state === 'exited') this.#emit(uid, id, 'ContainerDied');
     }
     for (const id of this.#seen.keys()) if (!now.has(id)) this.#seen.delete(id);
   }
 
-  #tell(uid: string, id: string, type: 'ContainerStarted' | 'ContainerDied'): void {
+  #emit(uid: string, id: string, type: 'ContainerStarted' | 'ContainerDied'): void {
     const worker = this.#workers.find(uid);
     if (!worker) return;
     const raw = JSON.stringify({ ID: uid, Type: type, Data: id });

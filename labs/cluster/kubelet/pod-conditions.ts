@@ -1,7 +1,7 @@
 import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../api/index.ts';
 import { formatRfc3339 } from '../kernel/index.ts';
 import type { PodFacts } from './pod-status.ts';
-import { isSidecar, lastingContainers } from './probes/index.ts';
+import { isSidecar, longRunningContainers } from './probes/index.ts';
 import { isReady } from './runtime/container.ts';
 
 interface ContainerFacts {
@@ -32,9 +32,9 @@ export function conditionsOf(
 ): PodCondition[] {
   const { pod, sandbox } = facts;
   const unready = whyNotReady(pod, known);
-  const gated = unready ?? whyNotThrough(pod);
+  const gated = unready ?? checkReadinessGates(pod);
   const is = (type: string, isTrue: boolean, why: Why = {}): PodCondition =>
-    dated({ type, status: isTrue ? 'True' : 'False', ...why }, facts, previous);
+    withTimestamps({ type, status: isTrue ? 'True' : 'False', ...why }, facts, previous);
   return [
     is('PodReadyToStartContainers', sandbox !== undefined && isReady(sandbox)),
     is('Initialized', known.isInitialized, initializedReason(pod, known)),
@@ -53,7 +53,7 @@ function whyNotReady(
   if (phase === 'Succeeded') return { reason: 'PodCompleted' };
   if (phase === 'Failed') return { reason: 'PodFailed' };
   const statuses = [...initStatuses, ...containerStatuses];
-  const names = lastingContainers(pod).map(({ name }) => name);
+  const names = longRunningContainers(pod).map(({ name }) => name);
   const unready = names.filter((name) => !statuses.find((one) => one.name === name)?.ready);
   if (unready.length === 0) return undefined;
   const message = `containers with unready status: [${unready.join(' ')}]`;
@@ -77,7 +77,7 @@ function initializedReason({ spec }: Pod, known: ContainerFacts): Why {
 /**
  * Checks readiness gates: conditions that another client must set to True for the pod to be Ready.
  */
-function whyNotThrough(pod: Pod): Why | undefined {
+function checkReadinessGates(pod: Pod): Why | undefined {
   const words = gateConditions(pod).flatMap(({ type, status }) => {
     if (status === undefined) {
       return [`corresponding condition of pod readiness gate "${type}" does not exist.`];
@@ -102,15 +102,18 @@ export function gateConditions({ spec, status }: Pod) {
  *
  * Source: status_manager.go `mergePodStatus`
  */
-export function withOthersConditions(status: PodStatus, there: PodStatus | undefined): PodStatus {
+export function withOthersConditions(
+  status: PodStatus,
+  apiStatus: PodStatus | undefined,
+): PodStatus {
   const isSet = (type: string) => status.conditions?.some((one) => one.type === type);
-  const others = (there?.conditions ?? []).filter(({ type }) => !own.has(type) && !isSet(type));
+  const others = (apiStatus?.conditions ?? []).filter(({ type }) => !own.has(type) && !isSet(type));
   if (others.length === 0) return status;
   return { ...status, conditions: [...others, ...(status.conditions ?? [])] };
 }
 
 /** Adds timestamps, keeping the previous `lastTransitionTime` if the status is unchanged. */
-function dated(
+function withTimestamps(
   condition: PodCondition,
   { wallUs, pod }: PodFacts,
   previous: readonly PodCondition[],

@@ -15,7 +15,7 @@ import { isTerminalPhase, phaseOf, type PodPhase } from './pod-phase.ts';
 import { isSidecar } from './probes/index.ts';
 import { shouldRestart } from './restart-policy.ts';
 import { podIpOf, type Container, type Sandbox } from './runtime/container.ts';
-import { digestNameOf, wholeName } from './runtime/image-name.ts';
+import { digestNameOf, normalizeImageName } from './runtime/image-name.ts';
 import { isStatic } from './static-pods.ts';
 
 /** Why a container is waiting. `kubectl get pods` shows the reason under STATUS. */
@@ -58,7 +58,7 @@ export function makePodStatus(facts: PodFacts, previous: PodStatus | undefined):
     initContainers.every((spec, at) => hasCompletedInit(spec, initStatuses[at]!));
   const phase = nextPhase(facts, [...initStatuses, ...containerStatuses], before);
   const known = { initStatuses, containerStatuses, isInitialized, phase };
-  const added = ephemeralContainers.map((spec) => addedStatusOf(spec, facts, before));
+  const added = ephemeralContainers.map((spec) => ephemeralStatusOf(spec, facts, before));
   const podIp = podIpNow(facts, before);
   const { reason, message } = facts.isExpired ? EXCEEDED : phase === before.phase ? before : {};
   const status: PodStatus = {
@@ -110,7 +110,11 @@ function initStatusOf(spec: ContainerSpec, facts: PodFacts, before: PodStatus): 
 }
 
 /** An ephemeral container has no probes, so it omits `started` and is never ready. */
-function addedStatusOf(spec: ContainerSpec, facts: PodFacts, before: PodStatus): ContainerStatus {
+function ephemeralStatusOf(
+  spec: ContainerSpec,
+  facts: PodFacts,
+  before: PodStatus,
+): ContainerStatus {
   const earlier = before.ephemeralContainerStatuses;
   const { started: _started, ...status } = containerStatusOf(spec, facts, earlier);
   return { ...status, ready: false };
@@ -141,7 +145,7 @@ function containerStatusOf(
       started: false,
     };
   }
-  const image = wholeName(now.image);
+  const image = normalizeImageName(now.image);
   const known = {
     name,
     image,
@@ -177,8 +181,8 @@ function stateOf(container: Container, { calendar }: PodFacts): ContainerState {
   if (state === 'running') return { running: { startedAt } };
   const finishedAt = formatRfc3339(calendar.wallAt(finishedAtUs));
   const containerID = `containerd://${id}`;
-  const said = message === '' ? {} : { message };
-  return { terminated: { exitCode, reason, ...said, startedAt, finishedAt, containerID } };
+  const messageField = message === '' ? {} : { message };
+  return { terminated: { exitCode, reason, ...messageField, startedAt, finishedAt, containerID } };
 }
 
 export function isSameStatus(a: PodStatus | undefined, b: PodStatus): boolean {

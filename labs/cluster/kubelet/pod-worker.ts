@@ -157,7 +157,7 @@ export class PodWorker {
     const { process, settings } = this.#context;
     const runtime = connectRuntime(this.#context);
     if (typeof runtime === 'string') {
-      this.#complain([runtime]);
+      this.#logErrors([runtime]);
       return this.#jittered(FAULT_PAUSE_US);
     }
     if (!this.#isExpired && (this.#eviction || this.#leftUs <= 0)) yield* this.#expire(runtime);
@@ -179,7 +179,7 @@ export class PodWorker {
       this.#report(runtime);
       return this.#jittered(settings.syncUs);
     }
-    this.#complain(faults.map(({ error }) => error));
+    this.#logErrors(faults.map(({ error }) => error));
     const pauseUs = earliest(faults, process.nowUs) ?? FAULT_PAUSE_US;
     return this.#jittered(Math.max(0, Math.min(pauseUs, settings.syncUs)));
   }
@@ -194,7 +194,7 @@ export class PodWorker {
     for (;;) {
       const runtime = connectRuntime(this.#context);
       if (typeof runtime === 'string') {
-        this.#complain([runtime]);
+        this.#logErrors([runtime]);
         yield* sleep(this.#jittered(FAULT_PAUSE_US));
         continue;
       }
@@ -202,7 +202,7 @@ export class PodWorker {
       const fault = yield* this.#stopSandboxes(runtime);
       if (fault !== undefined) {
         this.#report(runtime);
-        this.#complain([fault]);
+        this.#logErrors([fault]);
         yield* sleep(this.#jittered(FAULT_PAUSE_US));
         continue;
       }
@@ -253,8 +253,8 @@ export class PodWorker {
       if (why === undefined) continue;
       const what = `failed to "KillPodSandbox" for "${this.#uid}" with KillPodSandboxError`;
       const fault = `${what}: ${JSON.stringify(why)}`;
-      const said = `error killing pod: ${fault}`;
-      this.#context.events?.record(referenceTo(this.pod), 'Warning', 'FailedKillPod', said);
+      const eventMessage = `error killing pod: ${fault}`;
+      this.#context.events?.record(referenceTo(this.pod), 'Warning', 'FailedKillPod', eventMessage);
       return fault;
     }
     return undefined;
@@ -320,7 +320,7 @@ export class PodWorker {
     this.#publish(this.pod, status, isOver);
   }
 
-  #complain(faults: readonly string[]): void {
+  #logErrors(faults: readonly string[]): void {
     const err = faults.length === 1 ? faults[0]! : `[${faults.join(', ')}]`;
     const fields = { pod: podKey(this.pod), podUID: this.#uid };
     this.#context.log.error('pod_workers.go:1324', 'Error syncing pod, skipping', err, fields);

@@ -37,7 +37,7 @@ export class PodWorkers {
   readonly #context: KubeletContext;
   readonly #publish: StatusSink;
   readonly #workers = new Map<string, PodWorker>();
-  readonly #unheard: Set<PodSource>;
+  readonly #unsyncedSources: Set<PodSource>;
   readonly #ownNode: OwnNode | undefined;
   /** The UIDs of pods that failed admission. */
   readonly #rejected = new Set<string>();
@@ -56,7 +56,7 @@ export class PodWorkers {
     this.#ownNode = ownNode;
     this.#context = context;
     this.#publish = publish;
-    this.#unheard = new Set(sources);
+    this.#unsyncedSources = new Set(sources);
   }
 
   /** Applies one source's full pod list: starts new pods and terminates removed ones. */
@@ -75,22 +75,22 @@ export class PodWorkers {
       const worker = this.#workers.get(uid!);
       return worker === undefined || (worker.isEnding && deletionTimestamp === undefined);
     });
-    this.#say(
+    this.#logPods(
       'SyncLoop REMOVE',
       source,
       gone.map(({ pod }) => pod),
     );
     for (const worker of gone) worker.terminate();
     const changed = pods.filter((pod) => this.#workers.get(pod.metadata.uid!)?.update(pod));
-    this.#say('SyncLoop UPDATE', source, changed);
-    this.#say('SyncLoop ADD', source, fresh);
+    this.#logPods('SyncLoop UPDATE', source, changed);
+    this.#logPods('SyncLoop ADD', source, fresh);
     for (const pod of fresh) if (!this.#maybeReject(source, pod)) this.#add(pod);
     for (const [uid, { metadata }] of wanted) {
       if (metadata.deletionTimestamp === undefined) continue;
       this.#workers.get(uid)?.terminate(metadata.deletionGracePeriodSeconds);
     }
-    if (source === 'api') this.#isSettled = pods.every((pod) => this.#isAtWork(pod));
-    if (this.#unheard.delete(source) && this.#unheard.size === 0) {
+    if (source === 'api') this.#isSettled = pods.every((pod) => this.#hasActiveWorker(pod));
+    if (this.#unsyncedSources.delete(source) && this.#unsyncedSources.size === 0) {
       this.#context.process.go(this.#cleanUp());
     }
   }
@@ -105,14 +105,14 @@ export class PodWorkers {
     if (!this.#isSettled || pod.metadata.deletionTimestamp !== undefined) return false;
     const worker = this.#workers.get(pod.metadata.uid!);
     if (worker === undefined) {
-      this.#say('SyncLoop ADD', 'api', [pod]);
+      this.#logPods('SyncLoop ADD', 'api', [pod]);
       if (!this.#maybeReject('api', pod)) this.#add(pod);
-      this.#isSettled = this.#isAtWork(pod);
-    } else if (worker.update(pod)) this.#say('SyncLoop UPDATE', 'api', [pod]);
+      this.#isSettled = this.#hasActiveWorker(pod);
+    } else if (worker.update(pod)) this.#logPods('SyncLoop UPDATE', 'api', [pod]);
     return true;
   }
 
-  #isAtWork({ metadata }: Pod): boolean {
+  #hasActiveWorker({ metadata }: Pod): boolean {
     const worker = this.#workers.get(metadata.uid!);
     return worker?.isEnding === false && metadata.deletionTimestamp === undefined;
   }
@@ -165,17 +165,21 @@ export class PodWorkers {
     const { message, reason } = rejection;
     if ((reason === 'NodeAffinity' || reason === 'TaintToleration') && !isNodeFresh) {
       this.#held.set(uid, pod);
-      this.#context.process.go(this.#lookAgain(uid));
+      this.#context.process.go(this.#retryAdmission(uid));
       return true;
     }
     this.#rejected.add(uid);
     this.#context.events?.record(referenceTo(pod), 'Warning', reason, message);
-    const said = { phase: 'Failed' as const, reason, message: `Pod was rejected: ${message}` };
-    this.#publish(pod, { ...said, qosClass: qosClassOf(pod.spec) }, false);
+    const rejectedStatus = {
+      phase: 'Failed' as const,
+      reason,
+      message: `Pod was rejected: ${message}`,
+    };
+    this.#publish(pod, { ...rejectedStatus, qosClass: qosClassOf(pod.spec) }, false);
     return true;
   }
 
-  *#lookAgain(uid: string): Task<void> {
+  *#retryAdmission(uid: string): Task<void> {
     yield* this.#ownNode!.refresh();
     const pod = this.#held.get(uid);
     this.#held.delete(uid);
@@ -216,7 +220,7 @@ export class PodWorkers {
     }
   }
 
-  #say(what: string, source: PodSource, pods: readonly Pod[]): void {
+  #logPods(what: string, source: PodSource, pods: readonly Pod[]): void {
     if (pods.length === 0) return;
     const raw = `[${pods.map((pod) => JSON.stringify(podKey(pod))).join(',')}]`;
     this.#context.log.info('kubelet.go:2537', what, { source, pods: { raw } });

@@ -5,7 +5,7 @@ import type { ContainerRuntime } from './runtime/index.ts';
 
 /** Source: kubelet.go `updateRuntimeUp` every 5 s; `maxWaitForContainerRuntime` 30 s. */
 const CHECK_US = 5 * SECOND;
-const PATIENCE_US = 30 * SECOND;
+const RUNTIME_TIMEOUT_US = 30 * SECOND;
 /** Source: kubelet.go `genericPlegRelistThreshold` */
 const PLEG_THRESHOLD_US = 3 * MINUTE;
 
@@ -36,7 +36,7 @@ export class RuntimeHealth {
         if (fault) log.error('kubelet.go:2452', 'Skipping pod synchronization', fault);
       } else {
         this.#answeredUs = process.nowUs;
-        this.#tellNetwork(runtime.networkFault);
+        this.#logNetworkState(runtime.networkFault);
       }
       onTick();
       yield* sleep(CHECK_US);
@@ -44,7 +44,7 @@ export class RuntimeHealth {
   }
 
   /** Logs only if the network worked before. On a new node it just hasn't been set up yet. */
-  #tellNetwork(networkReady: string | undefined): void {
+  #logNetworkState(networkReady: string | undefined): void {
     if (networkReady === undefined) this.#hadNetwork = true;
     else if (this.#hadNetwork) {
       const what = 'Container runtime network not ready';
@@ -68,7 +68,7 @@ export class RuntimeHealth {
       const threshold = `threshold is ${formatDuration(PLEG_THRESHOLD_US)}`;
       return `[container runtime is down, PLEG is not healthy: ${seen}; ${threshold}]`;
     }
-    if (sinceUs >= PATIENCE_US) return 'container runtime is down';
+    if (sinceUs >= RUNTIME_TIMEOUT_US) return 'container runtime is down';
     return networkFaultOf(connectRuntime(this.#context));
   }
 }

@@ -12,7 +12,7 @@ import {
 import type { Klog } from '../logging/klog.ts';
 
 /** How long a container start waits for the Service informer to sync. */
-const PATIENCE_US = SECOND;
+const SYNC_TIMEOUT_US = SECOND;
 
 /**
  * Environment variables for the Services in a pod's namespace, and always for the API server
@@ -48,7 +48,7 @@ export class ServiceVariables {
     const services = this.#services;
     if (!services.hasSynced) {
       const synced = this.#process.go(services.synced());
-      yield* select({ synced: synced.done, late: after(PATIENCE_US) });
+      yield* select({ synced: synced.done, late: after(SYNC_TIMEOUT_US) });
     }
     if (!services.hasSynced) {
       return 'services have not yet been read at least once, cannot construct envvars';

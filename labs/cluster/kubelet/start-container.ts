@@ -38,25 +38,25 @@ export function* startContainer(
     if (old.name === spec.name && old.attempt < attempt - 1) runtime.store.removeContainer(old);
   }
   const volumes = mountsOf(machineOf(context.process), context.objects, pod, spec);
-  const misfit = (message: string): SyncFault => {
+  const configError = (message: string): SyncFault => {
     reasons.set(spec.name, { reason: 'CreateContainerConfigError', message });
     note('Warning', 'Failed', `Error: ${message}`);
     return { error: startFault(spec.name, 'CreateContainerConfigError', message) };
   };
-  if (typeof volumes === 'string') return misfit(volumes);
+  if (typeof volumes === 'string') return configError(volumes);
   const isPlain = !isStatic(pod);
   const services = isPlain ? yield* context.services.of(pod) : {};
-  if (typeof services === 'string') return misfit(services);
+  if (typeof services === 'string') return configError(services);
   const env = yield* environmentOf(context.objects, withAddresses(sync, sandbox), spec, services);
-  if (typeof env === 'string') return misfit(env);
+  if (typeof env === 'string') return configError(env);
   const command = expandWords(spec.command ?? [], env);
-  if (typeof command === 'string') return misfit(command);
+  if (typeof command === 'string') return configError(command);
   const args = expandWords(spec.args ?? [], env);
-  if (typeof args === 'string') return misfit(args);
-  const root = whyNotAsRoot(pod, spec, placeholder !== undefined);
-  if (root !== undefined) return misfit(root);
+  if (typeof args === 'string') return configError(args);
+  const root = verifyRunAsNonRoot(pod, spec, placeholder !== undefined);
+  if (root !== undefined) return configError(root);
   const target = targetOf(sync, spec);
-  if (typeof target === 'string') return misfit(target);
+  if (typeof target === 'string') return configError(target);
   const { settings, process } = context;
   const podIp = podIpOf(sandbox, settings.nodeIp);
   const names = isPlain ? nameMounts(machineOf(process), settings, pod, podIp) : [];
@@ -79,7 +79,7 @@ export function* startContainer(
   const failed = yield* runtime.startContainer(container);
   if (failed === undefined) {
     note('Normal', 'Started', 'Container started');
-    return yield* greet(sync, spec, container, note);
+    return yield* runPostStart(sync, spec, container, note);
   }
   reasons.set(spec.name, { reason: 'RunContainerError', message: failed });
   note('Warning', 'Failed', `Error: ${failed}`);
@@ -91,7 +91,11 @@ export function* startContainer(
  *
  * Source: pkg/kubelet/kuberuntime/security_context.go `verifyRunAsNonRoot`
  */
-function whyNotAsRoot(pod: Pod, spec: ContainerSpec, isPlaceholder: boolean): string | undefined {
+function verifyRunAsNonRoot(
+  pod: Pod,
+  spec: ContainerSpec,
+  isPlaceholder: boolean,
+): string | undefined {
   const context = { ...pod.spec.securityContext, ...spec.securityContext };
   const { runAsNonRoot, runAsUser } = context as { runAsNonRoot?: boolean; runAsUser?: number };
   // The real image might specify a non-root user.
@@ -116,7 +120,7 @@ function targetOf(
 }
 
 /** Runs the postStart hook, and kills the container if it fails. */
-function* greet(
+function* runPostStart(
   { context, pod, reasons, runtime }: PodSync,
   spec: ContainerSpec,
   container: Container,

@@ -43,9 +43,9 @@ export class StaticPods {
     this.#log.info('file.go:69', 'Watching path', { path: folder });
     let nextListUs = this.#machine.kernel.nowUs;
     for (;;) {
-      const isWhole = this.#machine.kernel.nowUs >= nextListUs;
-      if (isWhole) nextListUs = this.#machine.kernel.nowUs + this.#settings.fileCheckUs;
-      this.#read(folder, isWhole);
+      const isRescan = this.#machine.kernel.nowUs >= nextListUs;
+      if (isRescan) nextListUs = this.#machine.kernel.nowUs + this.#settings.fileCheckUs;
+      this.#read(folder, isRescan);
       yield* select({
         changed: files.watch(folder),
         due: after(nextListUs - this.#machine.kernel.nowUs),
@@ -53,9 +53,9 @@ export class StaticPods {
     }
   }
 
-  #read(folder: string, isWhole: boolean): void {
+  #read(folder: string, isRescan: boolean): void {
     const { files } = this.#machine;
-    if (isWhole && files.stat(folder) === undefined) {
+    if (isRescan && files.stat(folder) === undefined) {
       const [what, err] = ['Unable to read config path', 'path does not exist, ignoring'];
       this.#log.error('file.go:104', what, err, { path: folder });
     }
@@ -70,7 +70,7 @@ export class StaticPods {
       const known = this.#pods.get(path);
       if (known?.text === text) continue;
       const pod = this.#decode(path, text);
-      if (typeof pod === 'string') this.#complain(path, pod, isWhole);
+      if (typeof pod === 'string') this.#logInvalidManifest(path, pod, isRescan);
       else
         this.#pods.set(path, {
           text,
@@ -82,8 +82,8 @@ export class StaticPods {
     this.#onChange([...new Map(pods.map((pod) => [podKey(pod), pod])).values()]);
   }
 
-  #complain(path: string, fault: string, isWhole: boolean): void {
-    if (isWhole) {
+  #logInvalidManifest(path: string, fault: string, isRescan: boolean): void {
+    if (isRescan) {
       this.#pods.delete(path);
       this.#log.error('file.go:182', 'Could not process manifest file', fault, { path });
     } else {

@@ -23,7 +23,7 @@ export function* syncContainer(
   const last = latest(sync, spec);
   const ended = runsOf(sync, spec).find(({ state }) => state === 'exited');
   if (last?.state === 'running') {
-    const why = whyNotOn(prober, spec, last);
+    const why = killReason(prober, spec, last);
     if (why === undefined) return undefined;
     // A container whose spec changed is restarted regardless of the restart policy.
     const isAgain = why.isChanged || restartPolicyOf(sync.pod.spec, spec) !== 'Never';
@@ -49,7 +49,7 @@ export function* syncContainer(
 }
 
 /** Why a running container must be killed, if it must. */
-function whyNotOn(
+function killReason(
   prober: PodSync['prober'],
   spec: ContainerSpec,
   running: Container,
@@ -110,8 +110,8 @@ function checkBackOff(sync: PodSync, spec: ContainerSpec, ended: Container): Syn
   const what = `restarting failed container=${spec.name} pod=${named}`;
   const message = `back-off ${formatDuration(waitUs)} ${what}`;
   reasons.set(spec.name, { reason: 'CrashLoopBackOff', message });
-  const said = `Back-off restarting failed container ${spec.name} in pod ${named}`;
-  events?.record(referenceTo(pod, spec.name), 'Warning', 'BackOff', said);
+  const eventMessage = `Back-off restarting failed container ${spec.name} in pod ${named}`;
+  events?.record(referenceTo(pod, spec.name), 'Warning', 'BackOff', eventMessage);
   return {
     error: startFault(spec.name, 'CrashLoopBackOff', message),
     retryAtUs: finishedAtUs + waitUs,

@@ -65,7 +65,7 @@ export function* syncPod(sync: PodSync): Task<SyncFault[]> {
     if (typeof made === 'string') return [failSandbox(sync, made)];
     sandbox = made;
   }
-  const faults = yield* addContainers(sync, sandbox);
+  const faults = yield* startEphemeralContainers(sync, sandbox);
   if (!(yield* initialize(sync, sandbox, faults))) return faults;
   for (const spec of pod.spec.containers) {
     const fault = yield* syncContainer(sync, sandbox, spec);
@@ -75,7 +75,7 @@ export function* syncPod(sync: PodSync): Task<SyncFault[]> {
 }
 
 /** Starts new ephemeral containers. They never block other containers, and aren't restarted. */
-function* addContainers(sync: PodSync, sandbox: Sandbox): Task<SyncFault[]> {
+function* startEphemeralContainers(sync: PodSync, sandbox: Sandbox): Task<SyncFault[]> {
   const faults: SyncFault[] = [];
   for (const spec of sync.pod.spec.ephemeralContainers ?? []) {
     if (latest(sync, spec) !== undefined) continue;
@@ -157,8 +157,8 @@ function failSandbox({ context, pod }: PodSync, why: string): SyncFault {
   log.error('kuberuntime_manager.go:1404', 'CreatePodSandbox for pod failed', why, {
     pod: podKey(pod),
   });
-  const said = `Failed to create pod sandbox: ${why}`;
-  events?.record(referenceTo(pod), 'Warning', 'FailedCreatePodSandBox', said);
+  const eventMessage = `Failed to create pod sandbox: ${why}`;
+  events?.record(referenceTo(pod), 'Warning', 'FailedCreatePodSandBox', eventMessage);
   const whole = `${name}_${namespace}(${uid})`;
   const message = `Failed to create sandbox for pod "${whole}": ${why}`;
   const what = `failed to "CreatePodSandbox" for "${whole}" with CreatePodSandboxError`;

@@ -5,10 +5,10 @@ import { filesBehind } from './guarded-files.ts';
 import { resolveHostName } from './hosts-file.ts';
 import type { Image } from './image.ts';
 import type { Machine } from './machine.ts';
-import { isBelow, MountedFiles, type Files, type SeeThrough } from './mounted-files.ts';
+import { isBelow, MountedFiles, type Files, type ProcRootResolver } from './mounted-files.ts';
 import { parentPath, resolvePath } from './path.ts';
 import { PidNamespace } from './pid-namespace.ts';
-import { containerOf, type ContainerSurroundings, type Pids } from './surroundings.ts';
+import { containerOf, type ContainerEnvironment, type Pids } from './surroundings.ts';
 
 /** Standard Linux directories, created in every container. */
 const folders = ['/dev', '/etc', '/proc', '/root', '/run', '/sys', '/tmp', '/usr', '/var'];
@@ -35,13 +35,13 @@ export interface ContainerRootOptions {
  * Files written outside volumes are lost with the container. Unlike on a real node, they don't use
  * space on the host's disk.
  */
-export class ContainerRoot implements ContainerSurroundings {
+export class ContainerRoot implements ContainerEnvironment {
   readonly name: string;
   readonly netns: NetworkNamespace;
   readonly mounts: readonly Mount[];
   readonly files: Files;
   readonly pids: Pids;
-  readonly #whole: ContainerRoot;
+  readonly #container: ContainerRoot;
   readonly #machine: Machine;
   readonly #image: Image | undefined;
   readonly #memoryLimit: number;
@@ -54,7 +54,7 @@ export class ContainerRoot implements ContainerSurroundings {
     const { hostName, image, machine, memoryLimit, mounts, netns, pids, within } = options;
     this.name = hostName;
     this.netns = netns;
-    this.#whole = within ?? this;
+    this.#container = within ?? this;
     this.pids = pids ?? new PidNamespace(machine);
     this.mounts = mounts.map((mount) => ({ ...mount, at: resolvePath('/', mount.at) }));
     this.#machine = machine;
@@ -63,7 +63,7 @@ export class ContainerRoot implements ContainerSurroundings {
     const { files } = machine;
     const own = image ? () => (this.#own ??= this.#unpack(image)) : () => files;
     const behind = (mount: Mount): Files => filesBehind(machine, mount);
-    this.files = new MountedFiles(own, behind, this.mounts, (path) => this.#seeThrough(path));
+    this.files = new MountedFiles(own, behind, this.mounts, (path) => this.#resolveProcRoot(path));
   }
 
   get processes(): ReadonlyMap<number, Process> {
@@ -71,7 +71,7 @@ export class ContainerRoot implements ContainerSurroundings {
   }
 
   /** Resolves a path like `/proc/1/root/etc` into the file system of that process's container. */
-  #seeThrough(path: string): ReturnType<SeeThrough> {
+  #resolveProcRoot(path: string): ReturnType<ProcRootResolver> {
     const [, pid, rest = '/'] = /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path) ?? [];
     const process = pid === undefined ? undefined : this.processes.get(Number(pid));
     const container = process && containerOf(process);
@@ -96,14 +96,14 @@ export class ContainerRoot implements ContainerSurroundings {
 
   /** True for any process in this container, including chrooted ones. */
   holds({ isolation }: Process): boolean {
-    return isolation instanceof ContainerRoot && isolation.#whole === this;
+    return isolation instanceof ContainerRoot && isolation.#container === this;
   }
 
   rootAt(folder: string): ContainerRoot | undefined {
     if (folder === '/') return this;
     if (!this.mounts.some(({ at, from }) => at === folder && from === '/')) return undefined;
     const { name: hostName, netns, pids } = this;
-    const [machine, within] = [this.#machine, this.#whole];
+    const [machine, within] = [this.#machine, this.#container];
     return new ContainerRoot({
       ...{ machine, hostName, netns, pids, within, mounts: [], image: undefined },
     });
@@ -120,7 +120,7 @@ export class ContainerRoot implements ContainerSurroundings {
    * Source: pkg/kubelet/kuberuntime `memory.oom.group`
    */
   takeMemory(process: Process, bytes: number): void {
-    if (this.#whole !== this) return this.#whole.takeMemory(process, bytes);
+    if (this.#container !== this) return this.#container.takeMemory(process, bytes);
     this.#memory += bytes;
     process.hold({ release: () => (this.#memory -= bytes) });
     if (this.#memory > this.#memoryLimit) this.killForMemory();
@@ -137,11 +137,11 @@ export class ContainerRoot implements ContainerSurroundings {
   /** Builds the container's file system from the image, and creates the mount points. */
   #unpack({ files, programs }: Image): FileSystem {
     const { kernel } = this.#machine;
-    let isThere = false;
+    let isUnpacked = false;
     // Backdates the image's files so that they are older than the container.
     const clock = {
       get wallUs() {
-        return isThere ? kernel.wallUs : 0;
+        return isUnpacked ? kernel.wallUs : 0;
       },
     };
     const own = new FileSystem(new Disk(kernel), clock);
@@ -157,7 +157,7 @@ export class ContainerRoot implements ContainerSurroundings {
       if (filesBehind(this.#machine, mount).isFile(mount.from)) put(mount.at, '', 0o644);
       else own.makeDirectory(mount.at, true);
     }
-    isThere = true;
+    isUnpacked = true;
     return own;
   }
 }

@@ -155,10 +155,10 @@ export class FileSystem {
 
   /**
    * Sets a directory's single listener, which gets an event for each change to a direct child. Omit
-   * `hear` to remove it.
+   * `listener` to remove it.
    */
-  listen(folder: string, hear?: (event: FileEvent) => void): void {
-    if (hear) this.#listeners.set(folder, hear);
+  listen(folder: string, listener?: (event: FileEvent) => void): void {
+    if (listener) this.#listeners.set(folder, listener);
     else this.#listeners.delete(folder);
   }
 

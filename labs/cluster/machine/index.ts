@@ -20,7 +20,7 @@ export { LOGIN_ARGV, LOGIN_SHELL, loginEnvironment } from './login.ts';
 export { Machine, machineOf, type Binaries, type MachineOptions } from './machine.ts';
 export { MEMORY_TOTAL } from './memory.ts';
 export { isBelow, MountedFiles, type Files } from './mounted-files.ts';
-export { placeOf, readerOf, type FileReader } from './mounts.ts';
+export { hostPathOf, readerOf, type FileReader } from './mounts.ts';
 export {
   buildOf,
   installedVersion,
@@ -46,10 +46,10 @@ export type { ShutdownKind } from './shutdown.ts';
 export {
   containerOf,
   pidOf,
-  surroundingsOf,
+  processEnvironmentOf,
   takeMemory,
   type Pids,
-  type Surroundings,
+  type ProcessEnvironment,
 } from './surroundings.ts';
 export { syslog } from './syslog.ts';
 export { Systemd, type UnitError } from './systemd.ts';

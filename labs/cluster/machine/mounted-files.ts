@@ -5,7 +5,7 @@ import type { FileError, FileSystem, FileStatus } from './files.ts';
 export type Files = Pick<FileSystem, Exclude<keyof FileSystem, 'recover' | 'listen' | 'link'>>;
 
 /** Resolves a path that points into another file system, such as `/proc/PID/root/…`. */
-export type SeeThrough = (path: string) => [files: Files, place: string] | undefined;
+export type ProcRootResolver = (path: string) => [files: Files, place: string] | undefined;
 
 /**
  * A container's view of the file system: its own files, plus mounts from its host or an NFS server.
@@ -16,14 +16,14 @@ export class MountedFiles implements Files {
   readonly #own: () => Files;
   readonly #behind: (mount: Mount) => Files;
   readonly #mounts: readonly Mount[];
-  readonly #seeThrough: SeeThrough;
+  readonly #seeThrough: ProcRootResolver;
 
   /** `own` is lazy: it is only called for paths that no mount covers. */
   constructor(
     own: () => Files,
     behind: (mount: Mount) => Files,
     mounts: readonly Mount[],
-    seeThrough: SeeThrough = () => undefined,
+    seeThrough: ProcRootResolver = () => undefined,
   ) {
     this.#own = own;
     this.#seeThrough = seeThrough;
@@ -136,12 +136,12 @@ export class MountedFiles implements Files {
   #find(path: string): [files: Files, place: string] {
     const mount = this.#mounts.find((one) => isBelow(path, one.at));
     if (mount === undefined) return this.#seeThrough(path) ?? [this.#own(), path];
-    return [this.#behind(mount), placeBelow(mount, path)];
+    return [this.#behind(mount), sourcePathOf(mount, path)];
   }
 }
 
 /** Maps a path under a mount point to its source path. The source may be the host's `/`. */
-export function placeBelow({ at, from }: Mount, path: string): string {
+export function sourcePathOf({ at, from }: Mount, path: string): string {
   const rest = path.slice(at.length);
   return from === '/' ? rest || '/' : from + rest;
 }

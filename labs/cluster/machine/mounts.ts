@@ -1,16 +1,16 @@
 import type { Process } from '../kernel/index.ts';
-import { surroundingsOf } from './surroundings.ts';
-import { isBelow, placeBelow, type Files } from './mounted-files.ts';
+import { processEnvironmentOf } from './surroundings.ts';
+import { isBelow, sourcePathOf, type Files } from './mounted-files.ts';
 
 /**
  * Maps an absolute path in a process to its path on the host, following volume mounts. Unlike in a
  * real container, a path outside any mount maps to the same path on the host.
  */
-export function placeOf(process: Process, path: string): string {
+export function hostPathOf(process: Process, path: string): string {
   const mounts = process.isolation?.mounts ?? [];
   const holding = mounts.filter(({ at }) => isBelow(path, at));
   const deepest = holding.sort((a, b) => b.at.length - a.at.length)[0];
-  return deepest ? placeBelow(deepest, path) : path;
+  return deepest ? sourcePathOf(deepest, path) : path;
 }
 
 export interface FileReader {
@@ -19,5 +19,5 @@ export interface FileReader {
 
 /** Reads files as the process sees them, inside its container if it has one. */
 export function readerOf(process: Process): FileReader {
-  return surroundingsOf(process);
+  return processEnvironmentOf(process);
 }

@@ -1,9 +1,9 @@
 import { MILLISECOND, sleep, type StreamError, type Task } from '../kernel/index.ts';
 import { Tty } from './tty.ts';
 
-/** A writer pauses for `REST_US` after this many characters. */
+/** A writer pauses for `PAUSE_US` after this many characters. */
 const BURST = 1_048_576;
-const REST_US = 50 * MILLISECOND;
+const PAUSE_US = 50 * MILLISECOND;
 /** The most characters buffered for the UI. Past this, only the newest half is kept. */
 const SHOWN_MAX = 4 * BURST;
 
@@ -31,7 +31,7 @@ export class ScreenTty extends Tty {
     this.#drawn += text.length;
     if (this.#drawn > BURST) {
       this.#drawn = 0;
-      yield* sleep(REST_US);
+      yield* sleep(PAUSE_US);
     }
     const error = yield* super.write(text);
     this.forgetBeyond(SHOWN_MAX);

@@ -35,11 +35,11 @@ const exitStatusNames: Readonly<Record<number, string>> = {
 };
 
 /**
- * Maps the main process's exit to a service result. `fine` lists the codes and signals in
+ * Maps the main process's exit to a service result. `successStatuses` lists the codes and signals in
  * SuccessExitStatus=.
  */
-export function resultOfExit(exit: Exit, fine: readonly string[] = []): ServiceResult {
-  if (fine.includes(exit.signal ?? String(exit.code))) return 'success';
+export function resultOfExit(exit: Exit, successStatuses: readonly string[] = []): ServiceResult {
+  if (successStatuses.includes(exit.signal ?? String(exit.code))) return 'success';
   if (exit.signal === undefined) return exit.code === 0 ? 'success' : 'exit-code';
   if (cleanSignals.has(exit.signal)) return 'success';
   return exit.signal === 'SIGQUIT' ? 'core-dump' : 'signal';

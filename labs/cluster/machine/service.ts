@@ -282,8 +282,10 @@ export class Service {
   #enterDead(mayRestart: boolean): void {
     this.#stopTimer();
     const isSuccess = this.result === 'success';
-    const said = isSuccess ? 'Deactivated successfully.' : `Failed with result '${this.result}'.`;
-    this.#log(`${this.name}: ${said}`);
+    const outcome = isSuccess
+      ? 'Deactivated successfully.'
+      : `Failed with result '${this.result}'.`;
+    this.#log(`${this.name}: ${outcome}`);
     this.#endLeftovers();
     this.#main = undefined;
     this.#setSub(isSuccess ? 'dead' : 'failed');
@@ -354,7 +356,7 @@ export class Service {
   #arm(delayUs: number, run: () => void): void {
     this.#stopTimer();
     if (delayUs < Number.MAX_SAFE_INTEGER) {
-      this.#stopTimer = this.#systemd.afterwards(delayUs, run);
+      this.#stopTimer = this.#systemd.setTimer(delayUs, run);
     }
   }
 

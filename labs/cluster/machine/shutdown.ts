@@ -8,7 +8,7 @@ export type ShutdownKind = 'reboot' | 'poweroff';
 export const REBOOT_US = 5 * SECOND;
 
 /** How long remaining processes get between SIGTERM and SIGKILL (`DefaultTimeoutStopSec`). */
-const LAST_WARNING_US = 90 * SECOND;
+const FINAL_STOP_TIMEOUT_US = 90 * SECOND;
 
 /** The shutdown sequence in PID 1: ends sessions, stops units, syncs the disk and powers off. */
 export function* shutDown(machine: Machine, systemd: Systemd, kind: ShutdownKind): Task<void> {
@@ -38,7 +38,7 @@ function* endTheRest(machine: Machine): Task<void> {
     process.signal('SIGTERM');
     process.signal('SIGCONT');
   }
-  const deadlineUs = machine.kernel.nowUs + LAST_WARNING_US;
+  const deadlineUs = machine.kernel.nowUs + FINAL_STOP_TIMEOUT_US;
   for (const process of rest) {
     const timeout = after(Math.max(0, deadlineUs - machine.kernel.nowUs));
     const first = yield* select({ exited: process.exited, timeout });

@@ -4,7 +4,7 @@ import { machineOf } from './machine.ts';
 import type { Files } from './mounted-files.ts';
 
 /** A process's view of the system: its host's, or its container's. */
-export interface Surroundings {
+export interface ProcessEnvironment {
   /** The hostname. */
   readonly name: string;
   readonly files: Files;
@@ -24,7 +24,7 @@ export interface Pids {
 }
 
 /** Implemented by `ContainerRoot`, whose code a machine without containers doesn't need to load. */
-export interface ContainerSurroundings extends Isolation, Surroundings {
+export interface ContainerEnvironment extends Isolation, ProcessEnvironment {
   readonly pids: Pids;
   /** True if the path is known to match the image, without having to unpack it. */
   isUntouched(path: string): boolean;
@@ -33,15 +33,15 @@ export interface ContainerSurroundings extends Isolation, Surroundings {
    * Returns the view after a chroot to `folder`. Only `/` and a mount of the host's root are
    * supported. Any other directory gives undefined.
    */
-  rootAt(folder: string): ContainerSurroundings | undefined;
+  rootAt(folder: string): ContainerEnvironment | undefined;
 }
 
 /** Returns a process's container. Undefined on the host, or if only its network is isolated. */
-export function containerOf({ isolation }: Process): ContainerSurroundings | undefined {
-  return isolation && 'files' in isolation ? (isolation as ContainerSurroundings) : undefined;
+export function containerOf({ isolation }: Process): ContainerEnvironment | undefined {
+  return isolation && 'files' in isolation ? (isolation as ContainerEnvironment) : undefined;
 }
 
-export function surroundingsOf(process: Process): Surroundings {
+export function processEnvironmentOf(process: Process): ProcessEnvironment {
   return containerOf(process) ?? machineOf(process);
 }
 

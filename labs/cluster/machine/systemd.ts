@@ -84,7 +84,7 @@ export class Systemd {
     if (known !== undefined) return known;
     const file = this.store.read(name);
     if (file === undefined) return undefined;
-    for (const complaint of file.complaints) this.log(complaint, name);
+    for (const warning of file.complaints) this.log(warning, name);
     const service = new Service(this, file);
     this.#services.set(name, service);
     return service;
@@ -125,7 +125,7 @@ export class Systemd {
     this.log('Reloading.', undefined);
     for (const service of this.units) {
       const file = this.store.read(service.name);
-      for (const complaint of file?.complaints ?? []) this.log(complaint, service.name);
+      for (const warning of file?.complaints ?? []) this.log(warning, service.name);
       if (file !== undefined) service.file = file;
       else if (service.state === 'inactive') this.#services.delete(service.name);
     }
@@ -159,7 +159,7 @@ export class Systemd {
   }
 
   /** Calls back after a delay, unless the machine powers off first. */
-  afterwards(delayUs: number, run: () => void): Disarm {
+  setTimer(delayUs: number, run: () => void): Disarm {
     return this.go(
       (function* () {
         yield* sleep(delayUs);

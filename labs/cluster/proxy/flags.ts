@@ -9,7 +9,7 @@ import {
   parseDuration,
   refuseArguments,
   type Daemon,
-  type NoStart,
+  type EarlyExit,
 } from '../flags/index.ts';
 import { parseRange, SECOND, type AddressRange } from '../kernel/index.ts';
 import type { FileReader } from '../machine/index.ts';
@@ -74,7 +74,7 @@ export function parseFlags(
   argv: readonly string[],
   { files }: FileReader,
   version?: string,
-): ProxyOptions | InvalidConfig | NoStart {
+): ProxyOptions | InvalidConfig | EarlyExit {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
   const problem = refuseArguments(daemon.program, flags.args);

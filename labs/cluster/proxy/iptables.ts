@@ -13,7 +13,7 @@ export interface Sticky {
 }
 
 /** The node's state that the rules depend on. */
-export interface Place {
+export interface NodeState {
   /** The cluster's pod CIDR. */
   readonly clusterRange: AddressRange | undefined;
   /** False if NodePorts are closed on 127.0.0.1. */
@@ -35,7 +35,10 @@ export interface ProxyTranslation extends Translation {
  *
  * Source: pkg/proxy/iptables/proxier.go `syncProxyRules`
  */
-export function translationOf(rules: readonly ServiceRule[], place: Place): ProxyTranslation {
+export function translationOf(
+  rules: readonly ServiceRule[],
+  nodeState: NodeState,
+): ProxyTranslation {
   const byAddress = new Map<string, ServiceRule>();
   const byPort = new Map<string, ServiceRule>();
   for (const rule of rules) {
@@ -46,28 +49,31 @@ export function translationOf(rules: readonly ServiceRule[], place: Place): Prox
   const translate: Translation = (to, from) => {
     const { address, port, protocol = 'TCP' } = to;
     const client = from.addresses[0]!;
-    const isFromNode = place.addresses.includes(client);
+    const isFromNode = nodeState.addresses.includes(client);
     const isOwn = address.startsWith('127.')
-      ? isFromNode && place.hasLocalhostNodePorts !== false
-      : place.addresses.includes(address);
+      ? isFromNode && nodeState.hasLocalhostNodePorts !== false
+      : nodeState.addresses.includes(address);
     const rule =
       byAddress.get(`${protocol} ${address}:${port}`) ??
       (isOwn ? byPort.get(`${protocol} ${port}`) : undefined);
     if (!rule) return undefined;
-    if (rule.backends.length === 0) return { address: place.addresses[0]!, port: REFUSED_PORT };
-    const isFromPod = place.clusterRange !== undefined && isInRange(client, place.clusterRange);
+    if (rule.backends.length === 0) return { address: nodeState.addresses[0]!, port: REFUSED_PORT };
+    const isFromPod =
+      nodeState.clusterRange !== undefined && isInRange(client, nodeState.clusterRange);
     const isLocal =
       address === rule.address
         ? rule.isInternalLocal
         : rule.isExternalLocal && !isFromNode && !isFromPod;
     const backends = isLocal ? rule.localBackends : rule.backends;
-    return backends.length > 0 ? choose(rule, backends, client, place) : { ...to, isDropped: true };
+    return backends.length > 0
+      ? choose(rule, backends, client, nodeState)
+      : { ...to, isDropped: true };
   };
   return Object.assign(translate, {
     owner: 'kube-proxy',
     rules,
     list: (table: 'nat' | 'filter') =>
-      table === 'nat' ? formatNat(rules, place.clusterRange) : formatFilter(rules),
+      table === 'nat' ? formatNat(rules, nodeState.clusterRange) : formatFilter(rules),
   });
 }
 
@@ -75,14 +81,14 @@ function choose(
   rule: ServiceRule,
   backends: readonly Backend[],
   client: string,
-  place: Place,
+  nodeState: NodeState,
 ): Backend {
   const key = `${rule.name} ${client}`;
-  const patienceUs = (rule.affinitySeconds ?? 0) * 1_000_000;
-  const before = patienceUs > 0 ? place.sticky.get(key) : undefined;
-  const isFresh = before && place.nowUs() - before.atUs < patienceUs;
+  const affinityUs = (rule.affinitySeconds ?? 0) * 1_000_000;
+  const before = affinityUs > 0 ? nodeState.sticky.get(key) : undefined;
+  const isFresh = before && nodeState.nowUs() - before.atUs < affinityUs;
   const kept = isFresh ? backends.find((backend) => isSame(backend, before.backend)) : undefined;
-  const backend = kept ?? place.random.pick(backends);
-  if (patienceUs > 0) place.sticky.set(key, { backend, atUs: place.nowUs() });
+  const backend = kept ?? nodeState.random.pick(backends);
+  if (affinityUs > 0) nodeState.sticky.set(key, { backend, atUs: nodeState.nowUs() });
   return backend;
 }

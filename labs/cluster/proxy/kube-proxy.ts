@@ -7,7 +7,7 @@ import { allSynced } from '../client/informer/shared-informers.ts';
 import { Condition, sleep, wait, type Process, type Program, type Task } from '../kernel/index.ts';
 import { readerOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { parseFlags, type ProxyOptions } from './flags.ts';
-import { translationOf, type Place } from './iptables.ts';
+import { translationOf, type NodeState } from './iptables.ts';
 import { rulesOf, type ServiceRule } from './rules.ts';
 
 const NAME = 'kube-proxy';
@@ -57,7 +57,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
   }
   const node = options.node || process.host.name;
   const { clusterRange, hasLocalhostNodePorts, minSyncUs } = options;
-  const sticky: Place['sticky'] = new Map();
+  const sticky: NodeState['sticky'] = new Map();
   const picksSeed = backendPicksSeed(process);
   let written: readonly ServiceRule[] | undefined;
   // Two syncs may follow each other at once (`burstSyncs`); a third waits for `minSyncPeriod`.
@@ -79,7 +79,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
 /** Replaces kube-proxy's rules in the node's kernel. */
 function write(
   process: Process,
-  place: Pick<Place, 'clusterRange' | 'hasLocalhostNodePorts' | 'sticky'>,
+  place: Pick<NodeState, 'clusterRange' | 'hasLocalhostNodePorts' | 'sticky'>,
   rules: readonly ServiceRule[],
   picksSeed: string,
 ): void {

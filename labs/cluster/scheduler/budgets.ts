@@ -6,20 +6,20 @@ import { asSelector, isBudgetOf, type Pod, type PodDisruptionBudget } from '../a
  *
  * Source: defaultpreemption `filterPodsWithPDBViolation`
  */
-export function findUnsparable(
+export function findBudgetViolators(
   pods: readonly Pod[],
   budgets: readonly PodDisruptionBudget[],
 ): ReadonlySet<Pod> {
-  const asking = budgets.filter(({ spec }) => asSelector(spec?.selector ?? {}).length > 0);
-  const allowed = new Map(asking.map((one) => [one, one.status?.disruptionsAllowed ?? 0]));
-  const unsparable = new Set<Pod>();
+  const withSelector = budgets.filter(({ spec }) => asSelector(spec?.selector ?? {}).length > 0);
+  const allowed = new Map(withSelector.map((one) => [one, one.status?.disruptionsAllowed ?? 0]));
+  const violators = new Set<Pod>();
   for (const pod of pods) {
     for (const [budget, left] of allowed) {
       const isGranted = budget.status?.disruptedPods?.[pod.metadata.name ?? ''] !== undefined;
       if (isGranted || !isBudgetOf(budget, pod)) continue;
       allowed.set(budget, left - 1);
-      if (left <= 0) unsparable.add(pod);
+      if (left <= 0) violators.add(pod);
     }
   }
-  return unsparable;
+  return violators;
 }

@@ -8,7 +8,7 @@ import {
   readDelegationFlags,
   type DelegationOptions,
 } from '../client/rest/delegated-authentication.ts';
-import { parseDaemonFlags, refuseArguments, type Daemon, type NoStart } from '../flags/index.ts';
+import { parseDaemonFlags, refuseArguments, type Daemon, type EarlyExit } from '../flags/index.ts';
 import type { FileReader } from '../machine/index.ts';
 import { readConfig } from './config.ts';
 import { schedulerFlags } from './flag-table.ts';
@@ -48,7 +48,7 @@ export function parseFlags(
   argv: readonly string[],
   reader: FileReader,
   version?: string,
-): SchedulerOptions | NoStart | { readonly failure: string } {
+): SchedulerOptions | EarlyExit | { readonly failure: string } {
   const given = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in given)) return given;
   const file = given.text('config') === '' ? undefined : readConfig(reader, given.text('config'));

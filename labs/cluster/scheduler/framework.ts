@@ -2,7 +2,7 @@
 import type { NodeInfo } from './node-info.ts';
 import {
   priorityOf,
-  refuseForGood,
+  refuseUnresolvable,
   type Cycle,
   type Judgement,
   type Plugin,
@@ -77,7 +77,8 @@ function judgeAll(cycle: Cycle): Judged[] {
 
 function firstRejection(judged: readonly Judged[], node: NodeInfo): Rejection | undefined {
   const plugin = judged.find(({ isCandidate }) => isCandidate?.(node) === false)?.name;
-  if (plugin) return { plugin, ...refuseForGood(`node(s) didn't satisfy plugin(s) [${plugin}]`) };
+  if (plugin)
+    return { plugin, ...refuseUnresolvable(`node(s) didn't satisfy plugin(s) [${plugin}]`) };
   for (const { name, filter } of judged) {
     const refusal = filter?.(node);
     if (refusal) return { plugin: name, ...refusal };

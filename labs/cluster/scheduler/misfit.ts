@@ -7,7 +7,7 @@ import type { Refusal } from './plugin.ts';
  *
  * Source: pkg/scheduler/framework/types.go `FitError`
  */
-export function describeMisfit(nodes: number, refusals: ReadonlyMap<string, Refusal>): string {
+export function formatFitError(nodes: number, refusals: ReadonlyMap<string, Refusal>): string {
   const counts = new Map<string, number>();
   for (const { reasons } of refusals.values()) {
     for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);

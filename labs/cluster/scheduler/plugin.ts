@@ -67,7 +67,7 @@ export function refuse(...reasons: string[]): Refusal {
 }
 
 /** A rejection that preemption can't resolve. */
-export function refuseForGood(...reasons: string[]): Refusal {
+export function refuseUnresolvable(...reasons: string[]): Refusal {
   return { reasons, isFinal: true };
 }
 

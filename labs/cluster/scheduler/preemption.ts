@@ -1,10 +1,10 @@
 /* Source: pkg/scheduler/framework/preemption/preemption.go, plugins/defaultpreemption */
 import { parseTimestamp, type Pod, type PodDisruptionBudget } from '../api/index.ts';
-import { findUnsparable } from './budgets.ts';
+import { findBudgetViolators } from './budgets.ts';
 import { createFilter, replaceNode } from './framework.ts';
-import { describeMisfit } from './misfit.ts';
+import { formatFitError } from './misfit.ts';
 import type { NodeInfo } from './node-info.ts';
-import { priorityOf, refuseForGood, type Cycle, type Refusal } from './plugin.ts';
+import { priorityOf, refuseUnresolvable, type Cycle, type Refusal } from './plugin.ts';
 
 /** The pods to delete so that a higher-priority pod fits a node. */
 export interface Preemption {
@@ -22,8 +22,8 @@ export interface NoPreemption {
 }
 
 export const PREEMPTION_REASON = 'PreemptionByScheduler';
-const NOT_HELPFUL = refuseForGood('Preemption is not helpful for scheduling');
-const NO_VICTIMS = refuseForGood('No preemption victims found for incoming pod');
+const NOT_HELPFUL = refuseUnresolvable('Preemption is not helpful for scheduling');
+const NO_VICTIMS = refuseUnresolvable('No preemption victims found for incoming pod');
 /** Makes every priority positive, so that another victim never lowers the sum. */
 const PRIORITY_OFFSET = 0x8000_0000;
 
@@ -53,7 +53,7 @@ export function findVictims(
     else reasons.set(node.name, result);
   }
   if (candidates.length === 0) {
-    return { message: describeMisfit(nodes.length, reasons), keepsNomination: false };
+    return { message: formatFitError(nodes.length, reasons), keepsNomination: false };
   }
   return candidates.reduce((best, next) => (costsLess(next, best) ? next : best));
 }
@@ -84,7 +84,7 @@ function selectVictims(
   for (const pod of lower) trial.remove(pod);
   const refusal = check();
   if (refusal) return refusal;
-  const guarded = findUnsparable(lower, budgets);
+  const guarded = findBudgetViolators(lower, budgets);
   const victims: Pod[] = [];
   for (const pod of [...guarded, ...lower.filter((other) => !guarded.has(other))]) {
     trial.add(pod);

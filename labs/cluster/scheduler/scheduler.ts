@@ -26,7 +26,7 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { decide, type Rejection } from './framework.ts';
-import { describeMisfit } from './misfit.ts';
+import { formatFitError } from './misfit.ts';
 import { Nominations } from './nominations.ts';
 import { priorityOf, type Cycle, type Volumes } from './plugin.ts';
 import { plugins } from './plugins/index.ts';
@@ -86,7 +86,7 @@ export class Scheduler {
     this.#budgets = new Informer(process, client, podDisruptionBudgetKind, { log });
   }
 
-  *run(forgottenUs: number): Task<never> {
+  *run(maxUnschedulableUs: number): Task<never> {
     yield* allSynced(this.#nodes, this.#pods, this.#replicaSets, this.#budgets);
     this.#nodes.onEvent({
       onAdd: (node) => this.#requeue({ event: 'node-added', node: this.#snapshot.setNode(node) }),
@@ -101,7 +101,7 @@ export class Scheduler {
       onUpdate: (old, pod) => this.#handlePod(old, pod),
       onDelete: (pod) => this.#handlePodEnd(pod),
     });
-    this.#process.go(this.#remember(forgottenUs));
+    this.#process.go(this.#flushUnschedulable(maxUnschedulableUs));
     for (;;) {
       const queued = yield* this.#queue.next();
       yield* sleep(CYCLE_US);
@@ -116,10 +116,10 @@ export class Scheduler {
     return yield* watchVolumes(this.#process, this.#client, this.#log, onChange);
   }
 
-  *#remember(forgottenUs: number): Task<never> {
+  *#flushUnschedulable(maxUnschedulableUs: number): Task<never> {
     for (;;) {
       yield* sleep(FLUSH_US);
-      this.#queue.wake(({ sinceUs }) => this.#process.nowUs - sinceUs > forgottenUs);
+      this.#queue.wake(({ sinceUs }) => this.#process.nowUs - sinceUs > maxUnschedulableUs);
     }
   }
 
@@ -180,7 +180,7 @@ export class Scheduler {
   }
 
   *#schedule(popped: QueuedPod): Task<void> {
-    if (this.#isSettled(popped.pod)) return;
+    if (this.#shouldSkip(popped.pod)) return;
     // An update since the pod was popped has queued it again. This attempt covers that update.
     const pod = this.#latest(popped.pod)!;
     const queued = { ...popped, pod };
@@ -231,7 +231,7 @@ export class Scheduler {
     rejections: ReadonlyMap<string, Rejection>,
   ): Task<void> {
     const { pod } = queued;
-    let message = describeMisfit(cycle.nodes.length, rejections);
+    let message = formatFitError(cycle.nodes.length, rejections);
     const before = this.#nominations.nodeOf(pod);
     const outcome = findVictims(cycle, rejections, this.#budgets.lister.list(), before);
     if ('victims' in outcome) this.#nominate(pod, outcome.node);
@@ -250,7 +250,7 @@ export class Scheduler {
    *
    * Source: schedule_one.go `skipPodSchedule`
    */
-  #isSettled(pod: Pod): boolean {
+  #shouldSkip(pod: Pod): boolean {
     const known = this.#latest(pod);
     return known?.metadata.deletionTimestamp !== undefined || !known || this.#snapshot.has(pod);
   }

@@ -28,7 +28,7 @@ import { Controls } from '../server/controls.ts';
 import {
   AFTER_S,
   BEFORE_S,
-  type Fate,
+  type TrialResult,
   type Layout,
   type Loss,
   type Request,
@@ -49,12 +49,12 @@ const SETTLE_US = 15 * SECOND;
  * Runs a trial on one cluster. `lesson` supplies the topology, whose host names must match those in
  * `faultsOf`.
  */
-export function* undergo(
+export function* runTrial(
   lesson: Lesson,
   profile: Profile,
   layout: Layout,
   trial: Trial,
-): HostTask<Fate> {
+): HostTask<TrialResult> {
   const session = new Session({ lesson, profile });
   yield* session.boot();
   // Installs kube-proxy and CoreDNS, which the diagram would otherwise show as stopped.
@@ -97,7 +97,7 @@ export function* undergo(
   // Run long enough for the last measured request to reach its timeout.
   yield* run(AFTER_S * SECOND + LIMIT_US + SECOND);
   const scene = { ...session.takeScene(), cluster: readState() };
-  return { ...sumUp(layout, samples, lostUs), scene };
+  return { ...summarize(layout, samples, lostUs), scene };
 }
 
 /** One read and one write per period, half a period apart. */
@@ -136,11 +136,11 @@ function faultsOf(loss: Loss, layout: Layout): Fault[] {
   }
 }
 
-function sumUp(
+function summarize(
   layout: Layout,
   samples: Readonly<Record<Request['kind'], readonly Sample[]>>,
   lostUs: number,
-): Omit<Fate, 'scene'> {
+): Omit<TrialResult, 'scene'> {
   const seconds = (us: number): number => Math.round((us - lostUs) / MILLISECOND) / 1_000;
   const requestsOf = (kind: Request['kind']): Request[] =>
     samples[kind]

@@ -24,9 +24,9 @@ import type { CheckState } from '../protocol/incident.ts';
 import { STEADY_US, type RequestHistory } from './request-history.ts';
 
 /** How long a fix gets to take effect. */
-const FIX_PATIENCE_US = 120 * SECOND;
+const FIX_TIMEOUT_US = 120 * SECOND;
 /** A container that crashed during the incident can be in a five-minute back-off. */
-const RESTART_PATIENCE_US = 360 * SECOND;
+const RESTART_TIMEOUT_US = 360 * SECOND;
 const RETRY_US = 5 * SECOND;
 const LINE_TIMEOUT_US = 200 * SECOND;
 /** Longer than any request's timeout, so one that's in flight has been counted. */
@@ -90,7 +90,7 @@ export class Check {
   *#judge(): Task<CheckState> {
     const { cause, incident } = this.#setting.scenario;
     yield* sleep(IN_FLIGHT_US);
-    const problem = yield* this.#awaitHealth(FIX_PATIENCE_US);
+    const problem = yield* this.#awaitHealth(FIX_TIMEOUT_US);
     const advice = this.#hasRelapsed ? RELAPSED : BACK_OFF;
     if (problem !== undefined) return { state: 'failed', message: `${problem} ${advice}` };
     const own = [...(cause.shortcuts ?? []), ...(incident.shortcuts ?? [])];
@@ -124,16 +124,16 @@ export class Check {
       else if ((yield* this.#runLine(step.run)) !== 0) problem ??= step.otherwise;
     }
     yield* sleep(STEADY_US);
-    problem ??= yield* this.#awaitHealth(RESTART_PATIENCE_US);
+    problem ??= yield* this.#awaitHealth(RESTART_TIMEOUT_US);
     this.isRestarting = false;
     this.#excusedFailures += customers.failures - failures;
     return problem;
   }
 
   /** Returns the remaining problem if the cluster isn't healthy by the timeout. */
-  *#awaitHealth(patienceUs: number): Task<string | undefined> {
+  *#awaitHealth(timeoutUs: number): Task<string | undefined> {
     const { kernel } = this.#setting.cluster;
-    const deadlineUs = kernel.nowUs + patienceUs;
+    const deadlineUs = kernel.nowUs + timeoutUs;
     for (;;) {
       // Expectations take time, in which a late rollout can make requests fail again.
       const problem =

@@ -15,7 +15,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { findLesson, labs } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { entrancesOf } from '../../topology/entrances.ts';
+import { apiEndpointsOf } from '../../topology/entrances.ts';
 import { chooseByShortName, chooseIncident, listOfIncidents } from './incidents.ts';
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
 import { runInTerminal } from './terminal.ts';
@@ -132,13 +132,13 @@ async function open(
   folder?: string,
 ): Promise<void> {
   const { topology, words } = lesson;
-  if (entrancesOf(topology).length === 0) {
+  if (apiEndpointsOf(topology).length === 0) {
     complain(`The lab '${words.id}' has no API server to serve: it only runs etcd.`);
     return;
   }
-  const { ApiHost, checkPlace } = await import('../serve/index.ts');
+  const { ApiHost, checkKubeconfigPath } = await import('../serve/index.ts');
   const file = kubeconfig && fromCaller(kubeconfig);
-  const fault = file && checkPlace(file);
+  const fault = file && checkKubeconfigPath(file);
   if (fault) return complain(fault);
   if (folder !== undefined && !copyFiles(lesson, folder)) return;
   const formatHint = (written: string): string => formatRunHint(lesson, folder, written);

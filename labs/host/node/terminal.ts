@@ -48,14 +48,14 @@ class NodeTerminal {
   #step: StepResult | undefined;
   #skippedUs = 0;
   #isAsleep = false;
-  #hasLeft = false;
+  #isShutDown = false;
 
   constructor(words: LessonWords, makeApiHost: MakeApiHost | undefined) {
     this.#words = words;
     this.#api = makeApiHost?.(
       // Closing the ports cancels their requests, but the lab has already shut down by then.
-      (request) => void (this.#hasLeft || this.#server.receive(request)),
-      (text) => this.#tell(text),
+      (request) => void (this.#isShutDown || this.#server.receive(request)),
+      (text) => this.#printAbovePrompt(text),
     );
     this.#server = new LabServer(
       { now: () => performance.now(), later: (run, ms) => void setTimeout(run, ms) },
@@ -76,15 +76,15 @@ class NodeTerminal {
     this.#type(typeAhead);
     stdout.on('resize', () => this.#resize());
     // A closed pipe, as with `| head`, ends the lab.
-    stdout.on('error', () => this.#leave(0));
+    stdout.on('error', () => this.#shutDown(0));
     if (stdin.isTTY) stdin.setRawMode(true);
     stdin.setEncoding('utf8');
     stdin.on('data', (data: string) => this.#type(data));
     stdin.on('end', () => {
-      if (!this.#hasLeft && !this.#api) setTimeout(() => this.#leave(0), LINGER_MS);
+      if (!this.#isShutDown && !this.#api) setTimeout(() => this.#shutDown(0), LINGER_MS);
     });
     for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'] as const) {
-      process.on(signal, () => this.#leave(0));
+      process.on(signal, () => this.#shutDown(0));
     }
     if (process.env['npm_lifecycle_event'] !== undefined) this.#endWithNpm();
   }
@@ -93,8 +93,8 @@ class NodeTerminal {
   #endWithNpm(): void {
     const { ppid } = process;
     const timer = setInterval(() => {
-      if (this.#hasLeft) clearInterval(timer);
-      else if (process.ppid !== ppid) this.#leave(0);
+      if (this.#isShutDown) clearInterval(timer);
+      else if (process.ppid !== ppid) this.#shutDown(0);
     }, PARENT_MS);
   }
 
@@ -125,7 +125,7 @@ class NodeTerminal {
           this.#skippedUs,
         );
         this.#promptLine = undefined;
-        this.#carryOut(command);
+        this.#execute(command);
         this.#type([...keys].slice(at + 1).join(''));
         return;
       }
@@ -136,9 +136,9 @@ class NodeTerminal {
     }
   }
 
-  #carryOut(command: PromptCommand): void {
+  #execute(command: PromptCommand): void {
     if (command.kind === 'leave') {
-      this.#leave(0);
+      this.#shutDown(0);
       return;
     }
     if (command.kind === 'words') process.stdout.write(command.text.replaceAll('\n', '\r\n'));
@@ -158,9 +158,9 @@ class NodeTerminal {
     this.#server.receive({ type: 'resize', terminal, columns, rows });
   }
 
-  #leave(code: number): void {
-    if (this.#hasLeft) return;
-    this.#hasLeft = true;
+  #shutDown(code: number): void {
+    if (this.#isShutDown) return;
+    this.#isShutDown = true;
     this.#server.close();
     this.#api?.close();
     if (process.stdin.isTTY) process.stdin.setRawMode(false);
@@ -176,7 +176,7 @@ class NodeTerminal {
       this.#api?.followClock(reply.clock);
       const { isAsleep } = reply.clock;
       if (isAsleep && !this.#isAsleep)
-        this.#tell('The lab is idle, so time is paused until you type.\n');
+        this.#printAbovePrompt('The lab is idle, so time is paused until you type.\n');
       this.#isAsleep = isAsleep;
     }
     if (reply.type === 'output' && reply.terminal === this.#words.firstTerminal) {
@@ -191,7 +191,7 @@ class NodeTerminal {
       this.#api?.follow(reply.entrances);
     } else if (reply.type === 'crash') {
       process.stderr.write(`\r\nThe lab stopped: ${reply.message}\r\n`);
-      this.#leave(1);
+      this.#shutDown(1);
     }
   }
 
@@ -207,11 +207,11 @@ class NodeTerminal {
     const text = step
       ? `Step ${at + 1} of ${steps.length}: ${step.title}. ${step.text}`
       : 'All steps are done.';
-    this.#tell(`\u001b[7m ${text.replaceAll('`', '')} \u001b[0m\n`);
+    this.#printAbovePrompt(`\u001b[7m ${text.replaceAll('`', '')} \u001b[0m\n`);
   }
 
   /** Prints lines above the one that is being typed. */
-  #tell(text: string): void {
+  #printAbovePrompt(text: string): void {
     process.stdout.write(`\r\u001b[K${text.replaceAll('\n', '\r\n')}${this.#lastLine}`);
   }
 }

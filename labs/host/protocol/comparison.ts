@@ -41,7 +41,7 @@ export interface Request {
 }
 
 /** The client's results in one cluster. */
-export interface Fate {
+export interface TrialResult {
   readonly layout: Layout;
   readonly requests: readonly Request[];
   /** Seconds of downtime for reads and for writes. */
@@ -56,5 +56,5 @@ export const BEFORE_S = 5;
 export const AFTER_S = 60;
 
 export type ComparisonReply =
-  | { readonly type: 'fate'; readonly fate: Fate }
+  | { readonly type: 'fate'; readonly fate: TrialResult }
   | { readonly type: 'failed'; readonly message: string };

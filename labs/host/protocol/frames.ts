@@ -45,7 +45,7 @@ export interface Decoded {
 export class FrameDecoder {
   readonly #sender: Side;
   /** The incomplete frame received so far, including its separator. */
-  #begun = '';
+  #partialFrame = '';
   /** True right after a frame, when any further CR or LF is still part of its line ending. */
   #isAfterFrame = false;
 
@@ -59,22 +59,22 @@ export class FrameDecoder {
     let diagnostics = '';
     for (const part of chunk.split(/(?=\x1e)/)) {
       if (part.startsWith(SEPARATOR)) {
-        diagnostics += this.#begun;
-        this.#begun = '';
+        diagnostics += this.#partialFrame;
+        this.#partialFrame = '';
         this.#isAfterFrame = false;
-      } else if (this.#begun === '') {
+      } else if (this.#partialFrame === '') {
         diagnostics += this.#outside(part);
         continue;
       }
       const end = part.search(/[\r\n]/);
-      this.#begun += end === -1 ? part : part.slice(0, end);
+      this.#partialFrame += end === -1 ? part : part.slice(0, end);
       if (end === -1) {
-        if (this.#begun.length > FRAME_MAX) diagnostics += this.#giveUp();
+        if (this.#partialFrame.length > FRAME_MAX) diagnostics += this.#takePartialFrame();
         continue;
       }
-      const frame = this.#giveUp();
+      const frame = this.#takePartialFrame();
       this.#isAfterFrame = true;
-      const opened = openFrame(frame);
+      const opened = parseFrame(frame);
       if (opened === undefined) diagnostics += frame;
       else if (this.#sender in opened) messages.push(opened[this.#sender]);
       diagnostics += this.#outside(part.slice(end));
@@ -82,9 +82,9 @@ export class FrameDecoder {
     return { messages, diagnostics };
   }
 
-  #giveUp(): string {
-    const begun = this.#begun;
-    this.#begun = '';
+  #takePartialFrame(): string {
+    const begun = this.#partialFrame;
+    this.#partialFrame = '';
     return begun;
   }
 
@@ -96,7 +96,7 @@ export class FrameDecoder {
 }
 
 /** Returns undefined if the text isn't a valid frame from either side. */
-function openFrame(frame: string): Readonly<Record<string, unknown>> | undefined {
+function parseFrame(frame: string): Readonly<Record<string, unknown>> | undefined {
   try {
     const value: unknown = JSON.parse(frame.slice(SEPARATOR.length));
     const isFrame =

@@ -11,7 +11,12 @@
 import type { Decision } from '../../cluster/kernel/index.ts';
 import type { SceneReply } from './scene.ts';
 import type { Fault } from '../../topology/fault.ts';
-import type { Entrance, HttpPiece, HttpRequest, HttpWord } from '../../topology/gateway-shape.ts';
+import type {
+  ApiEndpoint,
+  HttpChunk,
+  HttpRequest,
+  HttpClientMessage,
+} from '../../topology/gateway-shape.ts';
 import type { CommandTrace } from '../../topology/trace/trace-shape.ts';
 import type { WireBody, WireRow } from '../../topology/wire/wire-shape.ts';
 import type { FileReply, FileRequest, WriteFileInput } from './files.ts';
@@ -19,23 +24,28 @@ import type { IncidentReply } from './incident.ts';
 import type { LogReply, LogRequest } from './logs.ts';
 
 export type { Fault } from '../../topology/fault.ts';
-export type { Entrance, HttpPiece, HttpRequest, HttpWord } from '../../topology/gateway-shape.ts';
+export type {
+  ApiEndpoint,
+  HttpChunk,
+  HttpRequest,
+  HttpClientMessage,
+} from '../../topology/gateway-shape.ts';
 export type * from '../../topology/state/state-shape.ts';
 export type { ProfileName } from '../../topology/spec.ts';
 export type {
-  SeenApiServer,
-  SeenApplication,
+  ApiServerSnapshot,
+  ApplicationSnapshot,
   BalancedServer,
-  SeenDisk,
-  SeenEtcd,
-  Insight,
-  SeenLink,
-  SeenMachine,
-  SeenPod,
-  SeenRouter,
+  DiskSnapshot,
+  EtcdSnapshot,
+  ComponentDetails,
+  LinkSnapshot,
+  MachineSnapshot,
+  StaticPodSnapshot,
+  RouterSnapshot,
   Scene,
   Traffic,
-  SeenUnit,
+  UnitSnapshot,
 } from '../../topology/scene-shape.ts';
 export type {
   CommandTrace,
@@ -65,7 +75,7 @@ export type Input =
   /** An external client's request to an API server, sent through the workstation. */
   | ({ readonly type: 'http' } & HttpRequest)
   /** More data from that client on an upgraded connection, such as `exec`. */
-  | ({ readonly type: 'http-word' } & HttpWord)
+  | ({ readonly type: 'http-word' } & HttpClientMessage)
   /** The client has abandoned its request. */
   | { readonly type: 'http-cancel'; readonly id: number };
 
@@ -305,8 +315,8 @@ export type LabReply =
   /** The trace so far. It's missing once the trace is closed. */
   | { readonly type: 'trace'; readonly trace?: CommandTrace }
   /** Part of a response to an external client. */
-  | { readonly type: 'http'; readonly piece: HttpPiece }
-  | { readonly type: 'entrances'; readonly entrances: readonly Entrance[] }
+  | { readonly type: 'http'; readonly piece: HttpChunk }
+  | { readonly type: 'entrances'; readonly entrances: readonly ApiEndpoint[] }
   /** The lab has crashed. The page offers to restart it. */
   | { readonly type: 'crash'; readonly message: string; readonly cause?: CrashCause };
 

@@ -36,7 +36,7 @@ export class InputLog {
   /** The decisions made before the first input, which are stored in the seed. */
   readonly bootDecisions: Decision[] = [];
   /** The index of the first input that hasn't been reported. */
-  #told = 0;
+  #reportedCount = 0;
   /** The prompt where the last input was typed, as long as more keys can be merged into it. */
   #openPrompt: number | undefined;
 
@@ -53,7 +53,7 @@ export class InputLog {
     ) {
       const text = last.input.text + input.text;
       this.inputs[this.inputs.length - 1] = { ...last, ...recorded, input: { ...input, text } };
-      this.#told = Math.min(this.#told, this.inputs.length - 1);
+      this.#reportedCount = Math.min(this.#reportedCount, this.inputs.length - 1);
     } else if (this.inputs.length < INPUTS_KEPT) {
       this.inputs.push(recorded);
     } else {
@@ -92,7 +92,7 @@ export class InputLog {
   #amend(fields: Partial<RecordedInput>): void {
     const index = this.lastIndex;
     this.inputs[index] = { ...this.inputs[index]!, ...fields };
-    this.#told = Math.min(this.#told, index);
+    this.#reportedCount = Math.min(this.#reportedCount, index);
   }
 
   /** Adds a saved input. Its results, decisions and references are recorded again. */
@@ -107,17 +107,17 @@ export class InputLog {
   }
 
   get firstUnreported(): number {
-    return this.#told;
+    return this.#reportedCount;
   }
 
-  get hasNews(): boolean {
-    return this.#told < this.inputs.length;
+  get hasUnreported(): boolean {
+    return this.#reportedCount < this.inputs.length;
   }
 
   /** Returns the index of the first input that changed since the last call, if any did. */
-  takeNews(): number | undefined {
-    const since = this.#told;
-    this.#told = this.inputs.length;
+  takeUnreported(): number | undefined {
+    const since = this.#reportedCount;
+    this.#reportedCount = this.inputs.length;
     return since < this.inputs.length ? since : undefined;
   }
 }

@@ -7,16 +7,20 @@ const EDITS_MAX = 6;
  * Returns a command that restores a file's text and backs up the current version in /root. It uses
  * `sed` if only a few lines differ.
  */
-export function editBack(path: string, current: string | undefined, text: string): string {
-  if (current === undefined) return writeAnew(path, text);
+export function restoreFileCommand(
+  path: string,
+  current: string | undefined,
+  text: string,
+): string {
+  if (current === undefined) return overwriteCommand(path, text);
   const edits = findEdits(current.split('\n'), text.split('\n'));
   const keep = `cp ${path} /root/${baseName(path)}.edited; `;
   if (edits === undefined || edits.some((edit) => edit.includes("'")))
-    return keep + writeAnew(path, text);
+    return keep + overwriteCommand(path, text);
   return `${keep}sed -i ${edits.map((edit) => `-e '${edit}'`).join(' ')} ${path}`;
 }
 
-function writeAnew(path: string, text: string): string {
+function overwriteCommand(path: string, text: string): string {
   return `cat > ${path} <<'END'\n${text.replace(/\n?$/, '\n')}END`;
 }
 

@@ -1,12 +1,12 @@
 import type { ApiServerView } from '../../cluster/apiserver/apiserver.ts';
-import type { Move } from './index.ts';
-import { command, findProcess, wantedMachines, type Situation } from './situation.ts';
+import type { RepairAction } from './index.ts';
+import { command, findProcess, wantedMachines, type RepairContext } from './situation.ts';
 
 /**
  * Restoring an API server's manifest turns off encryption at rest, and the server then isn't ready
  * while an encrypted Secret remains. Without its key, such a Secret can only be deleted from etcd.
  */
-export function* findEncryptionMoves(situation: Situation): Generator<Move> {
+export function* findEncryptionMoves(situation: RepairContext): Generator<RepairAction> {
   for (const machine of wantedMachines(situation)) {
     const view = findProcess(machine, 'kube-apiserver')?.view?.() as ApiServerView | undefined;
     const key = view?.unreadableKey;

@@ -1,10 +1,10 @@
 import { baseName, type FileSystem, type Machine } from '../../cluster/machine/index.ts';
 import { KUBELET_DROP_IN_PATH } from '../../shell/kubeadm/generate/kubelet.ts';
-import { manifestPath, shelvedPath } from '../../topology/static-pods.ts';
-import type { Move } from './index.ts';
-import { editBack } from './edit-back.ts';
+import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
+import type { RepairAction } from './index.ts';
+import { restoreFileCommand } from './edit-back.ts';
 import { enabledUnits } from './services.ts';
-import { command, managedMachines, type Situation } from './situation.ts';
+import { command, managedMachines, type RepairContext } from './situation.ts';
 
 /** Large directories that a reader is unlikely to move a cluster file into. */
 const UNSEARCHED = new Set(['/proc', '/sys', '/usr', '/var/lib/etcd', '/var/log']);
@@ -22,7 +22,7 @@ const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string]
 ];
 
 /** Restores each host's baseline files that have been moved, deleted or edited. */
-export function* findFileMoves(situation: Situation): Generator<Move> {
+export function* findFileMoves(situation: RepairContext): Generator<RepairAction> {
   const hasJumped = situation.cluster.kernel.calendar.skippedUs > 0;
   for (const machine of managedMachines(situation)) {
     if (!machine.systemd.isBooted) continue;
@@ -42,7 +42,7 @@ export function* findFileMoves(situation: Situation): Generator<Move> {
 }
 
 /** A drop-in overrides the original unit, so it's moved to /root unless the step needs it. */
-function* findDropInMoves(situation: Situation, machine: Machine): Generator<Move> {
+function* findDropInMoves(situation: RepairContext, machine: Machine): Generator<RepairAction> {
   for (const unit of enabledUnits(situation, machine)) {
     for (const { path } of machine.systemd.store.read(`${unit}.service`)?.sources.slice(1) ?? []) {
       if (path === KUBELET_DROP_IN_PATH) continue;
@@ -57,7 +57,7 @@ function* findDropInMoves(situation: Situation, machine: Machine): Generator<Mov
 
 /** Returns the command that restores a file, or undefined if it needs no repair. */
 function findRepair(
-  { starts }: Situation,
+  { starts }: RepairContext,
   { name, files }: Machine,
   path: string,
   text: string,
@@ -69,11 +69,13 @@ function findRepair(
     (start) =>
       start.kind === 'shelved' && start.machine === name && manifestPath(start.pod) === path,
   );
-  const place = isShelved ? shelvedPath(baseName(path).replace('.yaml', '')) : path;
+  const place = isShelved ? disabledManifestPath(baseName(path).replace('.yaml', '')) : path;
   const current = files.read(place);
   if (current === undefined) {
     const found = findMoved(files, isShelved ? path : baseName(path), text);
-    return found === undefined ? editBack(place, undefined, text) : `mv ${found} ${place}`;
+    return found === undefined
+      ? restoreFileCommand(place, undefined, text)
+      : `mv ${found} ${place}`;
   }
   const isWanted = starts.some(
     (start) =>
@@ -83,7 +85,7 @@ function findRepair(
       current.includes(start.text),
   );
   if (isWanted || withoutState(current) === withoutState(text)) return undefined;
-  return editBack(place, current, text);
+  return restoreFileCommand(place, current, text);
 }
 
 /**

@@ -30,11 +30,11 @@ import {
   needsOthers,
 } from './services.ts';
 import { isSettled } from './settled.ts';
-import type { Situation } from './situation.ts';
-import { findFirstUnmade, findStartMoves } from './starts.ts';
+import type { RepairContext } from './situation.ts';
+import { findFirstUnmet, findStartMoves } from './starts.ts';
 
 /** One repair action: a button to press, or a line to type into a host's terminal. */
-export type Move =
+export type RepairAction =
   | { readonly kind: 'press'; readonly fault: Fault }
   | { readonly kind: 'type'; readonly terminal: string; readonly line: string };
 
@@ -44,10 +44,10 @@ export const WAIT = 'sleep 10';
 /**
  * Yields the possible next actions, most urgent first, or none if the starting state is reached.
  */
-export function* findMoves(situation: Situation): Generator<Move> {
+export function* findMoves(situation: RepairContext): Generator<RepairAction> {
   const { starts, desk, view } = situation;
   // Set up whatever needs a working cluster before applying the conditions that break it.
-  const unmade = findFirstUnmade(situation);
+  const unmade = findFirstUnmet(situation);
   const isMade = unmade === -1;
   const kept = needsOthers(situation) ? [] : isMade ? starts : starts.slice(0, unmade);
   const leftAlone = starts.filter(({ kind }) => kind === 'left-alone');
@@ -70,7 +70,7 @@ export function* findMoves(situation: Situation): Generator<Move> {
 
 /** True if the cluster's state hasn't changed since the last command ended. */
 function wasSeen({ scene, commands }: LabView): boolean {
-  const standing = ({ machines, links, skippedUs }: Scene): string =>
+  const stateKey = ({ machines, links, skippedUs }: Scene): string =>
     JSON.stringify([
       skippedUs,
       links,
@@ -80,5 +80,5 @@ function wasSeen({ scene, commands }: LabView): boolean {
       ]),
     ]);
   const last = commands.at(-1);
-  return last !== undefined && standing(last.scene) === standing(scene);
+  return last !== undefined && stateKey(last.scene) === stateKey(scene);
 }

@@ -1,9 +1,9 @@
 import type { EtcdView } from '../../cluster/etcd/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import { etcdctlOn } from '../../topology/empty-host.ts';
-import { manifestPath, shelvedPath } from '../../topology/static-pods.ts';
-import type { Move } from './index.ts';
-import { command, findProcess, managedMachines, type Situation } from './situation.ts';
+import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
+import type { RepairAction } from './index.ts';
+import { command, findProcess, managedMachines, type RepairContext } from './situation.ts';
 
 const DATA = '/var/lib/etcd/member';
 const UNIT = '/etc/systemd/system/etcd.service';
@@ -17,28 +17,28 @@ export function viewMember(machine: Machine): EtcdView | undefined {
  * Replaces a member that was removed or lost its data. As in the etcd documentation, it's added
  * again and joins with an empty data directory.
  */
-export function* findMemberMoves(situation: Situation): Generator<Move> {
+export function* findMemberMoves(situation: RepairContext): Generator<RepairAction> {
   const { cluster } = situation;
   const machines = [...cluster.machines.values()];
-  const witness = machines.find((machine) => viewMember(machine)?.role === 'leader');
-  if (witness === undefined) return;
-  const known = viewMember(witness)!.members();
+  const leaderHost = machines.find((machine) => viewMember(machine)?.role === 'leader');
+  if (leaderHost === undefined) return;
+  const known = viewMember(leaderHost)!.members();
   const [scheme] = known[0]!.peerURLs[0]!.split('//');
   for (const machine of managedMachines(situation)) {
     const unit = machine.systemd.find('etcd.service');
     const files = situation.baseline.filesOf(machine);
     const isMember = UNIT in files || manifestPath('etcd') in files;
-    if (!isMember || machine === witness || !machine.systemd.isBooted) continue;
+    if (!isMember || machine === leaderHost || !machine.systemd.isBooted) continue;
     const place = `//${machine.addresses[0]}:2380`;
     const entry = known.find(({ peerURLs }) => peerURLs.some((url) => url.endsWith(place)));
     const isRight = entry?.peerURLs.includes(scheme + place) === true;
     const own = `${machine.name}=${scheme}${place}`;
     const hasData = machine.files.isDirectory(DATA);
-    const ask = (words: string): Move =>
+    const ask = (words: string): RepairAction =>
       command(
         situation,
-        unit ? cluster.machine(situation.desk) : witness,
-        `${etcdctlOn(cluster.topology, witness)} ${words}`,
+        unit ? cluster.machine(situation.desk) : leaderHost,
+        `${etcdctlOn(cluster.topology, leaderHost)} ${words}`,
       );
     if (isRight && (hasData || entry?.name === '')) continue;
     const isIdle = unit
@@ -46,7 +46,7 @@ export function* findMemberMoves(situation: Situation): Generator<Move> {
       : !machine.files.isFile(manifestPath('etcd')) && !findProcess(machine, 'etcd');
     if (entry) yield ask(`member remove ${entry.ID}`);
     else if (hasData || !isIdle)
-      yield command(situation, machine, emptyingLine(unit ? undefined : peersOf(known, own)));
+      yield command(situation, machine, wipeMemberCommand(unit ? undefined : peersOf(known, own)));
     else yield ask(`member add ${machine.name} --peer-urls=${scheme}${place}`);
   }
 }
@@ -57,8 +57,8 @@ function peersOf(members: ReturnType<EtcdView['members']>, own: string): string 
 }
 
 /** kubeadm lists only the members that existed when a node joined, so a manifest gets `peers`. */
-function emptyingLine(peers: string | undefined): string {
-  const [here, away] = [manifestPath('etcd'), shelvedPath('etcd')];
+function wipeMemberCommand(peers: string | undefined): string {
+  const [here, away] = [manifestPath('etcd'), disabledManifestPath('etcd')];
   const flags = `cluster=${peers}\\n    - --initial-cluster-state=existing`;
   return peers === undefined
     ? `systemctl stop etcd; rm -rf ${DATA}; ` +

@@ -1,6 +1,6 @@
 import type { Host } from '../../cluster/kernel/index.ts';
-import type { Move } from './index.ts';
-import { command, wantedMachines, type Situation } from './situation.ts';
+import type { RepairAction } from './index.ts';
+import { command, wantedMachines, type RepairContext } from './situation.ts';
 
 const RENEW_PLUGIN = 'systemctl restart kubelet; sleep 10';
 const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';
@@ -9,10 +9,10 @@ const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';
  * Flushes iptables rules, removes netem delays and restores cut links. A missing CNI config is
  * recreated by restarting the kubelet or the network add-on.
  */
-export function* findNetworkMoves(situation: Situation): Generator<Move> {
+export function* findNetworkMoves(situation: RepairContext): Generator<RepairAction> {
   const machines = wantedMachines(situation);
   for (const machine of machines) {
-    if (!machine.netns.filter.isOpen) yield command(situation, machine, openingLine(machine));
+    if (!machine.netns.filter.isOpen) yield command(situation, machine, flushRulesCommand(machine));
     if (machine.netem) yield command(situation, machine, 'tc qdisc del dev eth0 root');
     const seen = situation.view.scene.machines.find(({ name }) => name === machine.name);
     const renew = situation.cluster.topology.isEmpty ? RESTART_ADD_ON : RENEW_PLUGIN;
@@ -25,14 +25,14 @@ export function* findNetworkMoves(situation: Situation): Generator<Move> {
   }
 }
 
-function openingLine({ netns }: Host): string {
+function flushRulesCommand({ netns }: Host): string {
   const closed = (['INPUT', 'OUTPUT'] as const).filter(
     (chain) => netns.filter.policies[chain] === 'DROP',
   );
   return [...closed.map((chain) => `iptables -P ${chain} ACCEPT`), 'iptables -F'].join('; ');
 }
 
-function isToBeCut({ starts }: Situation, from: Host, to: Host): boolean {
+function isToBeCut({ starts }: RepairContext, from: Host, to: Host): boolean {
   return starts.some(
     (start) =>
       start.kind === 'cut' &&

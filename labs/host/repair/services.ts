@@ -2,19 +2,19 @@ import type { KubeletView } from '../../cluster/kubelet/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import { KUBELET_CONF } from '../../topology/empty-host.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import type { Move } from './index.ts';
+import type { RepairAction } from './index.ts';
 import {
   command,
   managedMachines,
   signalLine,
   wantedMachines,
-  type Situation,
+  type RepairContext,
 } from './situation.ts';
 
 const WANTS = /^\/etc\/systemd\/system\/multi-user\.target\.wants\/(.+)\.service$/;
 
 /** Powers hosts on and repairs their disks. */
-export function* findPowerMoves(situation: Situation): Generator<Move> {
+export function* findPowerMoves(situation: RepairContext): Generator<RepairAction> {
   const machines = wantedMachines(situation);
   for (const { isOn, name: machine } of machines) {
     if (!isOn) yield { kind: 'press', fault: { kind: 'power-on', machine } };
@@ -27,7 +27,7 @@ export function* findPowerMoves(situation: Situation): Generator<Move> {
 }
 
 /** Resumes frozen processes, except jobs that were suspended in a terminal. */
-export function* findThawMoves(situation: Situation): Generator<Move> {
+export function* findThawMoves(situation: RepairContext): Generator<RepairAction> {
   for (const machine of wantedMachines(situation)) {
     const frozen = [...machine.processes.values()].filter(
       ({ state, streams }) => state === 'stopped' && !streams[0]?.terminal,
@@ -43,7 +43,7 @@ export function* findThawMoves(situation: Situation): Generator<Move> {
 }
 
 /** A host on which `kubeadm init` or `join` failed halfway is reset, so that it can run again. */
-export function* findResetMoves(situation: Situation): Generator<Move> {
+export function* findResetMoves(situation: RepairContext): Generator<RepairAction> {
   for (const machine of managedMachines(situation)) {
     if (machine.systemd.isBooted && situation.baseline.isUnfinished(machine))
       yield command(situation, machine, 'kubeadm reset -f');
@@ -51,7 +51,7 @@ export function* findResetMoves(situation: Situation): Generator<Move> {
 }
 
 /** Starts enabled services that aren't running. */
-export function* findServiceMoves(situation: Situation): Generator<Move> {
+export function* findServiceMoves(situation: RepairContext): Generator<RepairAction> {
   for (const machine of managedMachines(situation)) {
     if (!machine.systemd.isBooted) continue;
     for (const unit of enabledUnits(situation, machine)) {
@@ -67,7 +67,7 @@ export function* findServiceMoves(situation: Situation): Generator<Move> {
 }
 
 /** A worker stays tainted for five minutes after its disk is freed, unless its kubelet restarts. */
-function hasLingeringTaint({ cluster }: Situation, { disk, name, systemd }: Machine): boolean {
+function hasLingeringTaint({ cluster }: RepairContext, { disk, name, systemd }: Machine): boolean {
   const view = systemd.find('kubelet.service')?.mainProcess?.view?.() as KubeletView | undefined;
   const isWorker = cluster.topology.machines.some(
     (one) => one.name === name && one.role === 'worker',
@@ -84,7 +84,7 @@ function startLine(unit: string): string {
  * True if an etcd member still has to start. That needs quorum, so it may need hosts that the step
  * wants down.
  */
-export function needsOthers(situation: Situation): boolean {
+export function needsOthers(situation: RepairContext): boolean {
   return wantedMachines(situation).some(
     (machine) =>
       enabledUnits(situation, machine).includes('etcd') &&
@@ -93,7 +93,7 @@ export function needsOthers(situation: Situation): boolean {
 }
 
 /** The host's originally enabled services, except those that the step wants stopped. */
-export function enabledUnits({ baseline, starts }: Situation, machine: Machine): string[] {
+export function enabledUnits({ baseline, starts }: RepairContext, machine: Machine): string[] {
   const stopped = starts.flatMap((start) =>
     start.kind === 'stopped' && start.machine === machine.name ? [start.unit] : [],
   );

@@ -1,7 +1,11 @@
-import type { SeenMachine, SeenPod, SeenUnit } from '../../topology/scene-shape.ts';
+import type {
+  MachineSnapshot,
+  StaticPodSnapshot,
+  UnitSnapshot,
+} from '../../topology/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { enabledUnits } from './services.ts';
-import { isLeftAlone, managedMachines, type Situation } from './situation.ts';
+import { isLeftAlone, managedMachines, type RepairContext } from './situation.ts';
 
 /**
  * True once the cluster has converged:
@@ -9,7 +13,7 @@ import { isLeftAlone, managedMachines, type Situation } from './situation.ts';
  * - every API server that can reach etcd is ready, and the load balancer uses exactly those
  * - the controller manager and the scheduler each have one leader
  */
-export function isSettled(situation: Situation): boolean {
+export function isSettled(situation: RepairContext): boolean {
   const machines = situation.view.scene.machines.map((one) =>
     withoutBrokenPods(situation, withInstalledPods(situation, one)),
   );
@@ -27,7 +31,7 @@ export function isSettled(situation: Situation): boolean {
 }
 
 /** Ignores static pods that kubeadm hasn't set up, and unready ones on a `left-alone` host. */
-function withInstalledPods(situation: Situation, machine: SeenMachine): SeenMachine {
+function withInstalledPods(situation: RepairContext, machine: MachineSnapshot): MachineSnapshot {
   const files = situation.baseline.filesOf(situation.cluster.machine(machine.name));
   const pods = machine.pods.filter(({ apiserver, etcd, manager, name, scheduler, state }) =>
     isLeftAlone(situation, machine.name)
@@ -40,7 +44,10 @@ function withInstalledPods(situation: Situation, machine: SeenMachine): SeenMach
 /**
  * Treats a pod as removed if the step deliberately breaks its manifest, since it will never serve.
  */
-function withoutBrokenPods({ cluster, starts }: Situation, machine: SeenMachine): SeenMachine {
+function withoutBrokenPods(
+  { cluster, starts }: RepairContext,
+  machine: MachineSnapshot,
+): MachineSnapshot {
   const isBroken = (pod: string): boolean =>
     starts.some(
       (start) =>
@@ -55,13 +62,13 @@ function withoutBrokenPods({ cluster, starts }: Situation, machine: SeenMachine)
   return { ...machine, pods };
 }
 
-type Program = SeenPod | SeenUnit;
+type Program = StaticPodSnapshot | UnitSnapshot;
 
-function programsOf({ isOn, pods, units }: SeenMachine): Program[] {
+function programsOf({ isOn, pods, units }: MachineSnapshot): Program[] {
   return isOn ? [...pods, ...units].filter(({ isFrozen }) => !isFrozen) : [];
 }
 
-function areMembersServing(machines: readonly SeenMachine[]): boolean {
+function areMembersServing(machines: readonly MachineSnapshot[]): boolean {
   const members = machines.filter(({ pods, units }) =>
     [...pods, ...units].some(({ name }) => name === 'etcd'),
   );
@@ -72,7 +79,7 @@ function areMembersServing(machines: readonly SeenMachine[]): boolean {
   );
 }
 
-function areServersReady(machines: readonly SeenMachine[]): boolean {
+function areServersReady(machines: readonly MachineSnapshot[]): boolean {
   const programs = machines.flatMap(programsOf);
   const hasLeader = programs.some(({ etcd }) => etcd?.role === 'leader');
   const ready = machines.filter((machine) =>
@@ -99,7 +106,7 @@ function areServersReady(machines: readonly SeenMachine[]): boolean {
 }
 
 /** True if the host should be running a program, as a systemd service or a static pod. */
-function isWanted({ isOn, pods, units }: SeenMachine, program: string): boolean {
+function isWanted({ isOn, pods, units }: MachineSnapshot, program: string): boolean {
   const pod = pods.find(({ name }) => name === program);
   const unit = units.find(({ name }) => name === program);
   const isMeant = pod?.hasManifest === true || (unit !== undefined && unit.state !== 'inactive');
@@ -107,7 +114,7 @@ function isWanted({ isOn, pods, units }: SeenMachine, program: string): boolean 
 }
 
 /** False if the host's API server depends on a local etcd member that is down or has no leader. */
-function hasStore(machine: SeenMachine): boolean {
+function hasStore(machine: MachineSnapshot): boolean {
   const own = machine.pods.find(({ name }) => name === 'etcd');
   return own === undefined || programsOf(machine).some(({ etcd }) => etcd?.leaderId !== undefined);
 }

@@ -4,10 +4,10 @@ import type { LabView } from '../../lessons/lesson.ts';
 import type { Start } from '../../lessons/starts.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Baseline } from './baseline.ts';
-import type { Move } from './index.ts';
+import type { RepairAction } from './index.ts';
 
 /** The context for choosing a repair action. */
-export interface Situation {
+export interface RepairContext {
   readonly cluster: Cluster;
   readonly baseline: Baseline;
   readonly view: LabView;
@@ -18,17 +18,17 @@ export interface Situation {
 }
 
 /** The hosts that should be on: all but those that the step wants powered off. */
-export function wantedMachines({ cluster, starts }: Situation): Machine[] {
+export function wantedMachines({ cluster, starts }: RepairContext): Machine[] {
   const dark = starts.flatMap((start) => (start.kind === 'off' ? [start.machine] : []));
   return [...cluster.machines.values()].filter(({ name }) => !dark.includes(name));
 }
 
 /** The hosts whose files, services and etcd member are repaired. */
-export function managedMachines(situation: Situation): Machine[] {
+export function managedMachines(situation: RepairContext): Machine[] {
   return wantedMachines(situation).filter(({ name }) => !isLeftAlone(situation, name));
 }
 
-export function isLeftAlone({ starts }: Situation, name: string): boolean {
+export function isLeftAlone({ starts }: RepairContext, name: string): boolean {
   return starts.some((start) => start.kind === 'left-alone' && start.machine === name);
 }
 
@@ -47,7 +47,11 @@ export function signalLine(signal: 'STOP' | 'CONT', program: string): string {
  * Runs a command on a host, over `ssh` from the reader's terminal if possible, and otherwise on the
  * host's own console.
  */
-export function command({ cluster, desk }: Situation, machine: Machine, line: string): Move {
+export function command(
+  { cluster, desk }: RepairContext,
+  machine: Machine,
+  line: string,
+): RepairAction {
   if (machine.name === desk) return { kind: 'type', terminal: desk, line };
   const isReached = answersSsh(cluster.machine(desk), machine);
   if (!isReached) return { kind: 'type', terminal: machine.name, line };

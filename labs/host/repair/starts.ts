@@ -3,30 +3,30 @@ import { DAY } from '../../cluster/kernel/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { Start } from '../../lessons/starts.ts';
 import type { Fault } from '../../topology/fault.ts';
-import { manifestPath, shelvedPath } from '../../topology/static-pods.ts';
+import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
 import { viewMember } from './members.ts';
-import type { Move } from './index.ts';
-import { command, findProcess, signalLine, type Situation } from './situation.ts';
+import type { RepairAction } from './index.ts';
+import { command, findProcess, signalLine, type RepairContext } from './situation.ts';
 
 /** Starting conditions that can be set up only while the cluster is working. */
 const NEEDS_CLUSTER: ReadonlySet<Start['kind']> = new Set(['leads', 'key', 'file', 'seen']);
 
 /** The index of the first unmet condition that needs a working cluster, or -1. */
-export function findFirstUnmade(situation: Situation): number {
+export function findFirstUnmet(situation: RepairContext): number {
   return situation.starts.findIndex(
-    (start) => NEEDS_CLUSTER.has(start.kind) && !isSo(situation, start),
+    (start) => NEEDS_CLUSTER.has(start.kind) && !isSatisfied(situation, start),
   );
 }
 
 /** Yields the actions that take a healthy cluster to the step's starting state. */
-export function* findStartMoves(situation: Situation): Generator<Move> {
+export function* findStartMoves(situation: RepairContext): Generator<RepairAction> {
   for (const start of situation.starts) {
     if (start.kind === 'left-alone' || start.kind === 'outage') continue;
-    if (!isSo(situation, start)) yield moveTo(situation, start);
+    if (!isSatisfied(situation, start)) yield moveTo(situation, start);
   }
 }
 
-function isSo(situation: Situation, start: Start): boolean {
+function isSatisfied(situation: RepairContext, start: Start): boolean {
   const { cluster, view } = situation;
   const machine = 'machine' in start ? cluster.machine(start.machine) : undefined;
   switch (start.kind) {
@@ -61,11 +61,12 @@ function isSo(situation: Situation, start: Start): boolean {
 }
 
 function moveTo(
-  situation: Situation,
+  situation: RepairContext,
   start: Exclude<Start, { kind: 'left-alone' | 'outage' }>,
-): Move {
+): RepairAction {
   const { cluster, desk } = situation;
-  const on = (name: string, line: string): Move => command(situation, cluster.machine(name), line);
+  const on = (name: string, line: string): RepairAction =>
+    command(situation, cluster.machine(name), line);
   switch (start.kind) {
     case 'off':
       return { kind: 'press', fault: { kind: 'power-off', machine: start.machine } };
@@ -78,7 +79,7 @@ function moveTo(
     case 'stopped':
       return on(start.machine, `systemctl stop ${start.unit}`);
     case 'shelved':
-      return on(start.machine, `mv ${manifestPath(start.pod)} ${shelvedPath(start.pod)}`);
+      return on(start.machine, `mv ${manifestPath(start.pod)} ${disabledManifestPath(start.pod)}`);
     case 'frozen':
       return on(start.machine, signalLine('STOP', start.program));
     case 'leads':
@@ -90,13 +91,13 @@ function moveTo(
   }
 }
 
-function daysJumped({ cluster }: Situation): number {
+function daysJumped({ cluster }: RepairContext): number {
   return cluster.kernel.calendar.skippedUs / DAY;
 }
 
 /** Shortens a solution's jumps by the days that the reader has already jumped beyond its start. */
 export function withRemainingJumps(
-  situation: Situation,
+  situation: RepairContext,
   solution: readonly (string | Fault)[],
 ): (string | Fault)[] {
   const starts = situation.starts.map((start) => (start.kind === 'jumped' ? start.days : 0));
@@ -119,7 +120,7 @@ function isLeading(machine: Machine, program: string): boolean {
  * etcd leadership can be transferred. A Lease moves only if the others are frozen until it expires.
  */
 function leadLine(
-  { cluster }: Situation,
+  { cluster }: RepairContext,
   { machine, program }: Extract<Start, { kind: 'leads' }>,
 ): string {
   const all = [...cluster.machines.values()];

@@ -30,7 +30,7 @@ export class Reporter {
   #checkMs = -CHECK_MS;
   #lastCommand: CommandRecord | undefined;
   /** The last report of each kind, for skipping duplicates. */
-  readonly #said = new Map<string, string>();
+  readonly #lastSent = new Map<string, string>();
 
   /** @param now The host's real clock, in milliseconds. */
   constructor(session: Session, now: () => number, reply: (reply: LabReply) => void) {
@@ -61,19 +61,19 @@ export class Reporter {
     for (const piece of session.takeHttp()) this.#reply({ type: 'http', piece });
     if (this.areEntrancesWatched) {
       const entrances = session.seeEntrances();
-      this.#sayNews('entrances', JSON.stringify(entrances), { type: 'entrances', entrances });
+      this.#sendIfChanged('entrances', JSON.stringify(entrances), { type: 'entrances', entrances });
     }
     const nowMs = this.#now();
     if (nowMs - this.#checkMs >= CHECK_MS) {
       this.#checkMs = nowMs;
       const steps = session.checkSteps();
-      this.#sayNews('steps', JSON.stringify(steps), { type: 'steps', steps });
+      this.#sendIfChanged('steps', JSON.stringify(steps), { type: 'steps', steps });
     }
     // A paused lab soon stops reporting, so a throttled scene might never be sent.
     const isPaused = pacer?.speed === 0 && !pacer.isBusy;
     if (this.isWatched && (isPaused || nowMs - this.#sceneMs >= this.#scenePauseMs)) {
       this.#sceneMs = nowMs;
-      this.#reportPicture();
+      this.#reportScene();
     }
     for (const reply of session.incident?.takeReplies() ?? []) this.#reply(reply);
     for (const report of this.extras) report();
@@ -82,7 +82,7 @@ export class Reporter {
 
   /** Keeps the page's watchdog from giving up on a lab that is busy but has nothing to show. */
   reportLoading(): void {
-    this.#sayNews('loading', String(Math.floor(this.#now() / 1_000)), { type: 'loading' });
+    this.#sendIfChanged('loading', String(Math.floor(this.#now() / 1_000)), { type: 'loading' });
   }
 
   /** Call before anything happens in the lab, since the debrief draws the cluster as it is now. */
@@ -99,17 +99,17 @@ export class Reporter {
     const nowMs = this.#now();
     if (nowMs - this.#sceneMs < this.#scenePauseMs) return;
     this.#sceneMs = nowMs;
-    this.sayReplay(endUs);
-    this.#reportPicture();
+    this.sendReplayProgress(endUs);
+    this.#reportScene();
   }
 
   /** Sends the scene that a replay ended on, so that later scenes hold only new changes. */
   reportReplayEnd(): void {
     this.#takeCommands();
-    this.#reportPicture();
+    this.#reportScene();
   }
 
-  sayReplay(endUs: number): void {
+  sendReplayProgress(endUs: number): void {
     const { nowUs, record } = this.#session;
     this.#reply({ type: 'replaying', inputs: record.length, nowUs, endUs });
   }
@@ -125,12 +125,12 @@ export class Reporter {
     return fresh;
   }
 
-  #reportPicture(): void {
+  #reportScene(): void {
     const scene = this.#session.takeScene();
     const cluster = this.state?.takeChanges();
     const traffic = this.#session.takeTraffic();
-    if (cluster || traffic.length > 0) this.#said.delete('scene');
-    this.#sayNews('scene', hostsKey(scene), {
+    if (cluster || traffic.length > 0) this.#lastSent.delete('scene');
+    this.#sendIfChanged('scene', hostsKey(scene), {
       type: 'scene',
       scene,
       traffic,
@@ -155,7 +155,7 @@ export class Reporter {
     // Redrawing the countdown after every slice would take CPU time from the simulation.
     const tenths = Math.floor(fastForward ? this.#now() / 100 : nowUs / 100_000);
     const news = JSON.stringify({ ...clock, nowUs: tenths });
-    this.#sayNews('clock', news, { type: 'clock', clock });
+    this.#sendIfChanged('clock', news, { type: 'clock', clock });
   }
 
   #waitingCommand(): string | undefined {
@@ -166,9 +166,9 @@ export class Reporter {
     return undefined;
   }
 
-  #sayNews(kind: string, news: string, reply: LabReply): void {
-    if (this.#said.get(kind) === news) return;
-    this.#said.set(kind, news);
+  #sendIfChanged(kind: string, news: string, reply: LabReply): void {
+    if (this.#lastSent.get(kind) === news) return;
+    this.#lastSent.set(kind, news);
     this.#reply(reply);
   }
 }

@@ -1,5 +1,5 @@
 import type { WireTape } from '../../topology/wire/tape.ts';
-import { Wire } from '../../topology/wire/wire.ts';
+import { TrafficDecoder } from '../../topology/wire/wire.ts';
 import type { Input, LabReply, LabRequest } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 
@@ -12,7 +12,7 @@ export class WireReport {
   readonly #tape: WireTape;
   readonly #now: () => number;
   readonly #reply: (reply: LabReply) => void;
-  #wire: Wire | undefined;
+  #wire: TrafficDecoder | undefined;
   #look: 'shown' | 'kept' | 'off' = 'off';
   #sentMs = -ROWS_MS;
 
@@ -29,7 +29,7 @@ export class WireReport {
     this.#reply = reply;
   }
 
-  hear(request: Extract<LabRequest, { type: 'wire' | 'ask-body' }>): void {
+  handleRequest(request: Extract<LabRequest, { type: 'wire' | 'ask-body' }>): void {
     switch (request.type) {
       case 'wire':
         this.#look = request.look;
@@ -63,7 +63,7 @@ export class WireReport {
   #maybeTap(): void {
     const isWanted = this.#look !== 'off';
     if (isWanted === (this.#wire !== undefined)) return;
-    this.#wire = isWanted ? new Wire(this.#session.cluster.kernel) : undefined;
+    this.#wire = isWanted ? new TrafficDecoder(this.#session.cluster.kernel) : undefined;
     this.#tape.playTo(this.#wire);
   }
 }

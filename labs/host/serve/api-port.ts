@@ -5,10 +5,10 @@ import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import { decodeCertificates, encodeCertificate, type Subject } from '../../cluster/api/index.ts';
 import { signClient } from '../../topology/kubernetes/pki.ts';
-import type { Entrance, HttpPiece, HttpRequest } from '../protocol/protocol.ts';
+import type { ApiEndpoint, HttpChunk, HttpRequest } from '../protocol/protocol.ts';
 import type { KeyPair } from './certificates.ts';
 import { ClockOffset } from './clock-offset.ts';
-import { converse } from './conversation.ts';
+import { handleStreamUpgrade } from './conversation.ts';
 import type { Exchange } from './exchange.ts';
 import { describeApi } from './openapi.ts';
 import { describeApiV2 } from './openapi-v2.ts';
@@ -48,23 +48,23 @@ export class ApiPort {
   readonly #exchange: Exchange;
   readonly #identify: (subject: Subject) => string;
   readonly #offset: ClockOffset;
-  readonly #speaker: ReturnType<typeof createSecureServer>;
+  readonly #http2Server: ReturnType<typeof createSecureServer>;
   /** Keyed by the client's port. */
   readonly #sockets = new Map<number, Socket>();
   /** Connections that are left hanging while the endpoint is unreachable. */
-  readonly #unheard = new Set<Socket>();
-  #entrance: Entrance;
+  readonly #pendingSockets = new Set<Socket>();
+  #entrance: ApiEndpoint;
   #listener: Server | undefined;
   #port: number;
 
-  constructor(entrance: Entrance, options: PortOptions) {
+  constructor(entrance: ApiEndpoint, options: PortOptions) {
     const { authority, exchange, identify, offset, pair, port } = options;
     this.#offset = offset ?? new ClockOffset();
     this.#entrance = entrance;
     this.#exchange = exchange;
     this.#identify = identify ?? ((subject) => signClient(subject).certificate);
     this.#port = port ?? 0;
-    this.#speaker = createSecureServer({
+    this.#http2Server = createSecureServer({
       cert: pair.certificate,
       key: pair.key,
       ca: authority,
@@ -72,17 +72,17 @@ export class ApiPort {
       rejectUnauthorized: false,
       allowHTTP1: true,
     });
-    this.#speaker.on('request', (request, response) => {
+    this.#http2Server.on('request', (request, response) => {
       const both = [request, response] as unknown as [IncomingMessage, ServerResponse];
       this.#take(...both).catch(() => response.destroy());
     });
-    this.#speaker.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+    this.#http2Server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       const asked = { ...this.#headOf(request), to: this.#addressFor(request) };
-      converse(this.#exchange, asked, request, socket, head);
+      handleStreamUpgrade(this.#exchange, asked, request, socket, head);
     });
     // Clients may disconnect or reject our certificate. Neither is an error here.
     for (const event of ['sessionError', 'tlsClientError', 'clientError']) {
-      this.#speaker.on(event, (_error: Error, socket?: { destroy?(): void }) =>
+      this.#http2Server.on(event, (_error: Error, socket?: { destroy?(): void }) =>
         socket?.destroy?.(),
       );
     }
@@ -95,7 +95,7 @@ export class ApiPort {
   /** Starts listening, on the previous port if there was one. Rejects if that fails. */
   async open(): Promise<void> {
     if (this.#listener) return;
-    const listener = createServer((socket) => this.#greet(socket));
+    const listener = createServer((socket) => this.#onConnection(socket));
     this.#listener = listener;
     await new Promise<void>((resolve, reject) => {
       listener.once('error', (error) => {
@@ -108,7 +108,7 @@ export class ApiPort {
   }
 
   /** Updates the port to match the endpoint's state. */
-  async follow(entrance: Entrance): Promise<void> {
+  async follow(entrance: ApiEndpoint): Promise<void> {
     this.#entrance = entrance;
     if (entrance.state === 'refused') {
       this.close();
@@ -116,8 +116,8 @@ export class ApiPort {
     }
     await this.open();
     if (entrance.state !== 'open') return;
-    for (const socket of this.#unheard) this.#speak(socket);
-    this.#unheard.clear();
+    for (const socket of this.#pendingSockets) this.#startTls(socket);
+    this.#pendingSockets.clear();
   }
 
   close(): void {
@@ -126,21 +126,21 @@ export class ApiPort {
     for (const socket of this.#sockets.values()) socket.destroy();
   }
 
-  #greet(socket: Socket): void {
+  #onConnection(socket: Socket): void {
     const { remotePort = 0 } = socket;
     this.#sockets.set(remotePort, socket);
     socket.on('error', () => socket.destroy());
     socket.on('close', () => {
       this.#sockets.delete(remotePort);
-      this.#unheard.delete(socket);
+      this.#pendingSockets.delete(socket);
     });
     const { state } = this.#entrance;
-    if (state === 'open') this.#speak(socket);
+    if (state === 'open') this.#startTls(socket);
     else if (state === 'closed') socket.once('data', () => socket.end());
-    else this.#unheard.add(socket);
+    else this.#pendingSockets.add(socket);
   }
 
-  #speak(socket: Socket): void {
+  #startTls(socket: Socket): void {
     socket.once('data', (first: Buffer) => {
       socket.pause();
       if (first[0] !== TLS_HANDSHAKE) {
@@ -148,7 +148,7 @@ export class ApiPort {
         return;
       }
       socket.unshift(first);
-      this.#speaker.emit('connection', socket);
+      this.#http2Server.emit('connection', socket);
     });
   }
 
@@ -218,7 +218,7 @@ function withText(head: Omit<HttpRequest, 'id'>, bytes: Buffer): Omit<HttpReques
 }
 
 /** Adds the built-in kinds to an OpenAPI v3 response. The lab describes only custom resources. */
-function addDescription(path: string, piece: HttpPiece): HttpPiece {
+function addDescription(path: string, piece: HttpChunk): HttpChunk {
   if (![200, 404].includes(piece.status ?? 0) || !path.startsWith('/openapi/v3')) return piece;
   let description = describeApi(path.replace(/\/?(\?.*)?$/, '')) as { paths: object } | undefined;
   if (!description) return piece;
@@ -246,7 +246,7 @@ async function readBody(request: IncomingMessage): Promise<Buffer | undefined> {
 /** Hop-by-hop headers, which HTTP/2 forbids. */
 const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|upgrade)$/;
 
-function answer(response: ServerResponse, piece: HttpPiece): void {
+function answer(response: ServerResponse, piece: HttpChunk): void {
   const { end, headers = {}, status, text = '' } = piece;
   if (status !== undefined) {
     const passed = Object.entries(headers).filter(([name]) => !HOP_BY_HOP.test(name));

@@ -1,5 +1,5 @@
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import type { ClockState, HttpPiece, HttpRequest } from '../protocol/protocol.ts';
+import type { ClockState, HttpChunk, HttpRequest } from '../protocol/protocol.ts';
 
 type Request = Omit<HttpRequest, 'id'>;
 
@@ -51,7 +51,7 @@ export class ClockOffset {
   }
 
   /** @param path The path of the request that `piece` responds to. */
-  toClient(path: string, piece: HttpPiece): HttpPiece {
+  toClient(path: string, piece: HttpChunk): HttpChunk {
     const { headers, text } = piece;
     const date = Date.parse(headers?.['date'] ?? '') + this.#seconds * 1_000;
     return {

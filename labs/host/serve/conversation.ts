@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { ChannelMessage, ChannelName } from '../../cluster/net/http/channels.ts';
-import type { HttpPiece, HttpRequest } from '../protocol/protocol.ts';
+import type { HttpChunk, HttpRequest } from '../protocol/protocol.ts';
 import { ByteDecoder, ByteEncoder } from './binary-text.ts';
 import type { Call, Exchange } from './exchange.ts';
 import { PortForwarder, type ByteStream } from './port-forwarder.ts';
@@ -43,14 +43,14 @@ interface Listener {
  * Handles a connection upgrade for `exec`, `attach` or `port-forward`. Current versions of kubectl
  * use WebSockets, and older ones use SPDY.
  */
-export function converse(
+export function handleStreamUpgrade(
   exchange: Exchange,
   asked: Omit<HttpRequest, 'id'>,
   request: IncomingMessage,
   socket: Duplex,
   head: Buffer,
 ): void {
-  let take = (piece: HttpPiece): void => {
+  let take = (piece: HttpChunk): void => {
     if (piece.status !== 101) refuse(socket, piece);
     else take = begin(call, request, socket, head);
   };
@@ -59,7 +59,7 @@ export function converse(
   socket.on('close', () => call.cancel());
 }
 
-function refuse(socket: Duplex, { headers = {}, status = 502, text = '' }: HttpPiece): void {
+function refuse(socket: Duplex, { headers = {}, status = 502, text = '' }: HttpChunk): void {
   const lines = Object.entries({ ...headers, connection: 'close' })
     .filter(([name]) => name !== 'content-length')
     .map(([name, value]) => `${name}: ${value}\r\n`);
@@ -72,7 +72,7 @@ function begin(
   request: IncomingMessage,
   socket: Duplex,
   head: Buffer,
-): (piece: HttpPiece) => void {
+): (piece: HttpChunk) => void {
   const isForwarding = /\/portforward(\?|$)/.test(request.url ?? '');
   if (/^spdy/i.test(request.headers.upgrade ?? '')) {
     const versions = String(request.headers['x-stream-protocol-version'] ?? '');
@@ -94,8 +94,8 @@ function begin(
   const protocol = known.find((name) => names.includes(name)) ?? names[0]!;
   agreed.set(request, protocol);
   request.headers = others;
-  let take: (piece: HttpPiece) => void = () => undefined;
-  const early: HttpPiece[] = [];
+  let take: (piece: HttpChunk) => void = () => undefined;
+  const early: HttpChunk[] = [];
   websockets.handleUpgrade(request, socket, head, (websocket) => {
     if (!isForwarding) take = overWebSocket(call, websocket);
     else if (protocol === TUNNEL) take = tunnel(call, websocket);
@@ -105,13 +105,13 @@ function begin(
   return (piece) => take(piece);
 }
 
-function tunnel(call: Call, websocket: WebSocket): (piece: HttpPiece) => void {
+function tunnel(call: Call, websocket: WebSocket): (piece: HttpChunk) => void {
   const session = new SpdySession((bytes) => websocket.send(bytes));
   websocket.on('message', (bytes) => session.push(bytes));
   return forward(call, session, () => websocket.close(1000));
 }
 
-function forward(call: Call, session: SpdySession, end: () => void): (piece: HttpPiece) => void {
+function forward(call: Call, session: SpdySession, end: () => void): (piece: HttpChunk) => void {
   const forwarder = new PortForwarder(call);
   const errors = new Map<string, SpdyStream>();
   session.onStream = (stream) => {
@@ -138,7 +138,7 @@ function forwardChannels(
   call: Call,
   websocket: WebSocket,
   ports: readonly number[],
-): (piece: HttpPiece) => void {
+): (piece: HttpChunk) => void {
   const forwarder = new PortForwarder(call);
   const open = new Map<number, ByteStream>();
   const closeIfDone = (): void => {
@@ -165,21 +165,21 @@ function forwardChannels(
   return passTo(forwarder, () => websocket.close(1000));
 }
 
-function passTo(forwarder: PortForwarder, end: () => void): (piece: HttpPiece) => void {
+function passTo(forwarder: PortForwarder, end: () => void): (piece: HttpChunk) => void {
   return ({ data, end: how }) => {
     if (data !== undefined) forwarder.take(data);
     if (how !== undefined) end();
   };
 }
 
-function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpPiece) => void {
+function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpChunk) => void {
   const input = new Input(call);
   websocket.on('message', (bytes) => {
     const [first = 0, second = 0] = bytes;
     if (first === CLOSED) input.end(channels[second]);
     else input.take(channels[first], bytes.subarray(1));
   });
-  return hear(call, {
+  return forwardOutput(call, {
     tell: (channel, bytes) => {
       const number = Buffer.from([channels.indexOf(channel)]);
       websocket.send(Buffer.concat([number, bytes]));
@@ -189,7 +189,7 @@ function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpPiece) => 
 }
 
 /** Each channel is a separate SPDY stream, opened by the client. */
-function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: HttpPiece) => void {
+function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: HttpChunk) => void {
   const input = new Input(call);
   const open = new Map<ChannelName, SpdyStream>();
   const early = new Map<ChannelName, Buffer[]>();
@@ -207,7 +207,7 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
     early.delete(channel);
     if (isOver) finish();
   };
-  return hear(call, {
+  return forwardOutput(call, {
     tell: (channel, bytes) => {
       const stream = open.get(channel);
       if (stream) stream.send(bytes);
@@ -221,7 +221,7 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
 }
 
 /** Forwards the lab's output to the client, and acknowledges it for flow control. */
-function hear(call: Call, { close, tell }: Listener): (piece: HttpPiece) => void {
+function forwardOutput(call: Call, { close, tell }: Listener): (piece: HttpChunk) => void {
   const stdout = new ByteEncoder();
   let unread = 0;
   return ({ data, end }) => {

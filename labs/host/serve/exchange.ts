@@ -1,4 +1,4 @@
-import type { HttpPiece, HttpRequest, LabRequest } from '../protocol/protocol.ts';
+import type { HttpChunk, HttpRequest, LabRequest } from '../protocol/protocol.ts';
 
 /** A request in flight in the lab. */
 export interface Call {
@@ -10,14 +10,14 @@ export interface Call {
 /** Sends requests to the lab, and routes each piece of a response back to its caller. */
 export class Exchange {
   readonly #ask: (request: LabRequest) => void;
-  readonly #waiting = new Map<number, (piece: HttpPiece) => void>();
+  readonly #waiting = new Map<number, (piece: HttpChunk) => void>();
   #nextId = 1;
 
   constructor(ask: (request: LabRequest) => void) {
     this.#ask = ask;
   }
 
-  open(request: Omit<HttpRequest, 'id'>, take: (piece: HttpPiece) => void): Call {
+  open(request: Omit<HttpRequest, 'id'>, take: (piece: HttpChunk) => void): Call {
     const id = this.#nextId++;
     this.#waiting.set(id, take);
     this.#ask({ type: 'http', id, ...request });
@@ -31,7 +31,7 @@ export class Exchange {
     };
   }
 
-  take(piece: HttpPiece): void {
+  take(piece: HttpChunk): void {
     const take = this.#waiting.get(piece.id);
     if (piece.end !== undefined) this.#waiting.delete(piece.id);
     take?.(piece);

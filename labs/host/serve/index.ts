@@ -25,12 +25,12 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import type { Subject } from '../../cluster/api/index.ts';
-import type { ClockState, Entrance, HttpPiece, LabRequest } from '../protocol/protocol.ts';
+import type { ClockState, ApiEndpoint, HttpChunk, LabRequest } from '../protocol/protocol.ts';
 import { ApiPort } from './api-port.ts';
 import { Authority } from './certificates.ts';
 import { ClockOffset } from './clock-offset.ts';
 import { Exchange } from './exchange.ts';
-import { formatKubeconfig, type Person } from './kubeconfig.ts';
+import { formatKubeconfig, type KubeconfigUser } from './kubeconfig.ts';
 
 /** kubeadm's administrator, a user without permissions, and the identity of a real scheduler. */
 const people: readonly Subject[] = [
@@ -69,7 +69,7 @@ export class ApiHost {
     process.on('exit', this.#remove);
   }
 
-  take(piece: HttpPiece): void {
+  take(piece: HttpChunk): void {
     this.#exchange.take(piece);
   }
 
@@ -78,7 +78,7 @@ export class ApiHost {
   }
 
   /** Opens a port for each endpoint on the first call, and updates their state on later calls. */
-  follow(entrances: readonly Entrance[]): void {
+  follow(entrances: readonly ApiEndpoint[]): void {
     this.#work = this.#work
       .then(async () => {
         if (this.#isClosed) return;
@@ -95,7 +95,7 @@ export class ApiHost {
     process.off('exit', this.#remove);
   }
 
-  async #begin(entrances: readonly Entrance[]): Promise<void> {
+  async #begin(entrances: readonly ApiEndpoint[]): Promise<void> {
     const authority = await this.#authority;
     const options = {
       authority: authority.certificate,
@@ -109,7 +109,7 @@ export class ApiHost {
       await port.open();
       await port.follow(one);
     }
-    const signed = people.map(async (subject): Promise<Person> => ({
+    const signed = people.map(async (subject): Promise<KubeconfigUser> => ({
       name: subject.commonName,
       ...(await authority.signClient(subject)),
     }));
@@ -143,7 +143,7 @@ export class ApiHost {
 }
 
 /** Returns why a kubeconfig can't be written at this path, or undefined if it can. */
-export function checkPlace(file: string): string | undefined {
+export function checkKubeconfigPath(file: string): string | undefined {
   if (existsSync(file)) return `${file} already exists. Choose a new file name.`;
   return existsSync(dirname(file)) ? undefined : `No such directory: ${dirname(file)}`;
 }

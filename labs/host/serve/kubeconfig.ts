@@ -1,12 +1,12 @@
 import type { KeyPair } from './certificates.ts';
 
 /** A user who authenticates with a client certificate. */
-export interface Person extends KeyPair {
+export interface KubeconfigUser extends KeyPair {
   readonly name: string;
 }
 
 /** An API endpoint on localhost. */
-export interface Place {
+export interface KubeconfigServer {
   readonly name: string;
   readonly url: string;
 }
@@ -17,8 +17,8 @@ export interface Place {
  */
 export function formatKubeconfig(
   authority: string,
-  places: readonly Place[],
-  people: readonly Person[],
+  places: readonly KubeconfigServer[],
+  people: readonly KubeconfigUser[],
 ): string {
   const [main, ...servers] = places.map((place, at) => ({
     ...place,

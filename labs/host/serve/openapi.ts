@@ -11,7 +11,7 @@ import {
   isNeeded,
   wordsOf,
 } from '../../shell/kubectl/commands/explain/descriptions.ts';
-import { placeOf } from './proto-fields.ts';
+import { protoGroupVersionOf } from './proto-fields.ts';
 
 export interface Schema {
   readonly $ref?: string;
@@ -109,7 +109,7 @@ function nameOf(type: string): string {
   if (/^APIService|_apiregistration$/.test(own)) {
     return `io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.${bare}`;
   }
-  const [group, version] = placeOf(own).split('/');
+  const [group, version] = protoGroupVersionOf(own).split('/');
   return `${group === 'meta' ? `${machinery}.apis` : 'io.k8s.api'}.${group}.${version}.${bare}`;
 }
 
@@ -119,8 +119,8 @@ function addSchema(schemas: Record<string, object>, type: string): void {
   if (schemas[name]) return;
   const shape = shapeOf(type);
   const description = descriptionOf(type);
-  const said = description === undefined ? {} : { description };
-  schemas[name] = { ...said, ...plainTypes[type.replace(/^.*\./, '')] };
+  const descriptionField = description === undefined ? {} : { description };
+  schemas[name] = { ...descriptionField, ...plainTypes[type.replace(/^.*\./, '')] };
   if (shape.is !== 'struct') return;
   const fields = [...shape.fields];
   const required = fields.map(([field]) => field).filter((field) => isNeeded(type, field));
@@ -130,7 +130,7 @@ function addSchema(schemas: Record<string, object>, type: string): void {
     return [field, { ...described, ...refer(schemas, of), ...patchStrategyOf(type, field) }];
   });
   schemas[name] = {
-    ...said,
+    ...descriptionField,
     type: 'object',
     properties: Object.fromEntries(properties),
     ...(required.length > 0 && { required }),

@@ -27,7 +27,7 @@ export function protoFieldsOf(type: string): ReadonlyMap<number, ProtoField> | u
 }
 
 /** A type's group and version, such as `core/v1`. Shared types are in `meta/v1`. */
-export function placeOf(type: string): string {
+export function protoGroupVersionOf(type: string): string {
   return readTable().get(type)?.place ?? 'meta/v1';
 }
 

@@ -1,10 +1,10 @@
 import { findFault } from '../../lessons/faults.ts';
-import { seeEntrances } from '../../topology/entrances.ts';
+import { observeApiEndpoints } from '../../topology/entrances.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { Gateway } from '../../topology/gateway.ts';
 import { machinesOf } from '../../topology/spec.ts';
 import { injectFault } from '../inject-fault.ts';
-import type { Entrance } from '../protocol/protocol.ts';
+import type { ApiEndpoint } from '../protocol/protocol.ts';
 import { Baseline } from '../repair/baseline.ts';
 import type { Session } from '../session.ts';
 import { Solver } from '../steps/solver.ts';
@@ -37,7 +37,7 @@ export class Controls {
   }
 
   /** The address and state of each API endpoint, for external clients. */
-  seeEntrances(): Entrance[] {
-    return seeEntrances(this.#session.cluster);
+  seeEntrances(): ApiEndpoint[] {
+    return observeApiEndpoints(this.#session.cluster);
   }
 }

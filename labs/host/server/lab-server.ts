@@ -80,7 +80,7 @@ export class LabServer {
     const given = { ...(seed !== undefined && { seed }), ...(passed && { passed }) };
     const session = new Session({ lesson, profile, ...given });
     this.#session = session;
-    this.#sayOpened(session);
+    this.#sendOpened(session);
     reply({ type: 'boot', state: 'booting' });
     const reporter = new Reporter(session, () => this.#clock.now(), reply);
     const whileBooting = (): void => {
@@ -92,8 +92,8 @@ export class LabServer {
     // A Kubernetes cluster isn't drawn until it's installed, or its add-ons would look broken.
     if (!observer) reporter.report(undefined);
     const guarded = (run: () => void): void => this.#guarded(run);
-    const around = { session, reporter, clock: this.#clock, reply, guarded };
-    const running = new RunningLab(around);
+    const labContext = { session, reporter, clock: this.#clock, reply, guarded };
+    const running = new RunningLab(labContext);
     await runLoading(modules, running.complete(await toolbox));
     if (observer) {
       reporter.state = new StateFeed((await observer)(session.cluster));
@@ -129,7 +129,7 @@ export class LabServer {
     for (const request of this.#queue.splice(0)) this.receive(request);
   }
 
-  #sayOpened({ lesson, seed, cluster }: Session): void {
+  #sendOpened({ lesson, seed, cluster }: Session): void {
     const { id, firstTerminal } = lesson.words;
     const terminals = [...cluster.consoles.keys()];
     this.#reply({ type: 'opened', lesson: id, seed, terminals, firstTerminal });

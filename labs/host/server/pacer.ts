@@ -8,7 +8,7 @@ import { deadlineOf, findWait, speedOf, waitForCheck, type Wait } from '../waits
 /** The longest that the simulation runs before yielding to the event loop. */
 const SLICE_MS = 8;
 /** How many kernel steps run between checks of the real clock. */
-const STEPS_PER_LOOK = 200;
+const STEPS_PER_CLOCK_CHECK = 200;
 /** If the simulation falls behind by more than this much real time, it doesn't try to catch up. */
 const LAG_MS = 250;
 /** The tick interval when idle, and while the reader is typing. */
@@ -29,7 +29,7 @@ export interface HostClock {
 
 /**
  * Advances a session's virtual time at a multiple of real time, in short slices. A slice overruns
- * `SLICE_MS` by at most `STEPS_PER_LOOK` steps.
+ * `SLICE_MS` by at most `STEPS_PER_CLOCK_CHECK` steps.
  */
 export class Pacer {
   readonly outsidePrograms: OutsidePrograms;
@@ -208,7 +208,7 @@ export class Pacer {
   #slice(): void {
     const endMs = this.#clock.now() + SLICE_MS;
     const untilUs = this.#untilUs;
-    while (!this.#session.isStalled && !this.#session.advance(untilUs, STEPS_PER_LOOK)) {
+    while (!this.#session.isStalled && !this.#session.advance(untilUs, STEPS_PER_CLOCK_CHECK)) {
       if (this.#clock.now() >= endMs || this.#wait?.process.state === 'exited') return;
     }
   }

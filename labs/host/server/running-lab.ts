@@ -23,7 +23,7 @@ import type * as tracing from '../reporter/trace-report.ts';
 import type { WireReport } from '../reporter/wire-report.ts';
 
 /** What `LabServer` provides to a running lab. */
-export interface Surroundings {
+export interface LabContext {
   readonly session: Session;
   readonly reporter: Reporter;
   readonly clock: HostClock;
@@ -34,33 +34,33 @@ export interface Surroundings {
 
 /** A booted lab that carries out the page's requests. */
 export class RunningLab {
-  readonly #around: Surroundings;
+  readonly #context: LabContext;
   readonly #tape: WireTape;
   #pacer: Pacer | undefined;
   /** Set when the Requests pane is first opened. */
   #wire: Promise<WireReport> | undefined;
   #trace: tracing.TraceReport | undefined;
 
-  constructor(around: Surroundings) {
-    this.#around = around;
+  constructor(around: LabContext) {
+    this.#context = around;
     this.#tape = new WireTape(around.session.cluster.kernel);
   }
 
   complete(toolbox: Toolbox): HostTask {
-    const { reporter, session } = this.#around;
+    const { reporter, session } = this.#context;
     return session.complete(toolbox, Controls, () => reporter.reportLoading());
   }
 
   /** Runs the replay, script or earlier steps that the open request asks for. */
   *prepare({ replay, script, step }: OpenRequest): HostTask {
-    if (replay) yield* this.#comeBack(replay);
+    if (replay) yield* this.#restore(replay);
     else if (script) yield* this.#setUp(scriptTask, script);
     else if (step !== undefined) yield* this.#setUp(stepsBeforeTask, step);
   }
 
   /** Starts the clock. */
   start(speed: number): void {
-    const { clock, guarded, reporter, session } = this.#around;
+    const { clock, guarded, reporter, session } = this.#context;
     const pacer = new Pacer(session, clock, speed, () => guarded(() => reporter.report(pacer)));
     this.#pacer = pacer;
     session.beforeInput = (input) => this.#announce(input);
@@ -71,7 +71,7 @@ export class RunningLab {
   }
 
   *carryOut(request: Exclude<LabRequest, OpenRequest>): HostTask {
-    const { reporter, session } = this.#around;
+    const { reporter, session } = this.#context;
     const pacer = this.#pacer!;
     switch (request.type) {
       case 'type':
@@ -114,7 +114,9 @@ export class RunningLab {
         break;
       case 'wire':
       case 'ask-body':
-        void this.#wireOf().then((wire) => this.#around.guarded(() => wire.hear(request)));
+        void this.#wireOf().then((wire) =>
+          this.#context.guarded(() => wire.handleRequest(request)),
+        );
         break;
       case 'trace':
         (yield* this.#loadTrace()).reset(request.isOn);
@@ -128,7 +130,7 @@ export class RunningLab {
         yield* session.cluster.kernel.runTask(session.nowUs);
         // Flush pending output first, since the lab may be about to move to another host.
         reporter.report(pacer);
-        this.#sayRecord(pacer, request.since ?? 0);
+        this.#sendRecord(pacer, request.since ?? 0);
         break;
       case 'replay':
         yield* this.#takeOver(request.recording, pacer);
@@ -138,27 +140,27 @@ export class RunningLab {
 
   /** Continues a lab that was running on another host. */
   *#takeOver(recording: Recording, pacer: Pacer): HostTask {
-    const { reporter, session } = this.#around;
+    const { reporter, session } = this.#context;
     // The page already has these inputs.
     session.beforeInput = undefined;
     yield* replayTask(session, recording, () => reporter.report(undefined));
     session.beforeInput = (input) => this.#announce(input);
-    session.goOn(recording);
+    session.resumeProgress(recording);
     reporter.report(pacer);
-    this.#sayRecord(pacer, session.record.length);
+    this.#sendRecord(pacer, session.record.length);
     pacer.skip(recording.skipUs);
   }
 
   /** Not a module of the engine, because a failed download shouldn't end the lab. */
   #sendLogs({ source }: LogRequest): void {
-    const { reply, session } = this.#around;
+    const { reply, session } = this.#context;
     import('./recent-logs.ts')
       .then(({ recentLogs }) => reply(recentLogs(session.cluster, source)))
       .catch(() => reply({ type: 'logs', source, lines: [], error: 'The logs failed to load.' }));
   }
 
   *#accessFile(request: FileRequest): HostTask {
-    const { reply, session } = this.#around;
+    const { reply, session } = this.#context;
     // A save must be checked against the same state that it is applied to.
     if (request.type === 'save-file') yield* session.cluster.kernel.runTask(session.nowUs);
     const result = handleFileRequest(session, request);
@@ -168,7 +170,7 @@ export class RunningLab {
 
   /** Reports a command or fault before it runs. Plain keys can wait for the next report. */
   #announce(input: Input): void {
-    const { reply, session } = this.#around;
+    const { reply, session } = this.#context;
     this.#trace?.noteInput(input);
     const startsWork =
       input.type === 'type'
@@ -178,18 +180,18 @@ export class RunningLab {
   }
 
   /** Restores a saved lab by replaying it, and reports progress. */
-  *#comeBack(replay: Replay): HostTask {
-    const { reply, reporter, session } = this.#around;
+  *#restore(replay: Replay): HostTask {
+    const { reply, reporter, session } = this.#context;
     reply({ type: 'boot', state: 'replaying' });
     session.beforeInput = () => {
-      reporter.sayReplay(replay.endUs);
+      reporter.sendReplayProgress(replay.endUs);
       // Some checks hold only until the next input, such as "the scheduler is stopped".
       if (replay.rechecksSteps) session.checkSteps();
     };
     const report = yield* replayTask(session, replay, () => reporter.reportReplay(replay.endUs));
-    reporter.sayReplay(replay.endUs);
+    reporter.sendReplayProgress(replay.endUs);
     reply({ type: 'replayed', ...report });
-    if (replay.solving) session.goOn({ passed: [], solving: replay.solving });
+    if (replay.solving) session.resumeProgress({ passed: [], solving: replay.solving });
   }
 
   /** Runs a script or the steps before a given one, and reports progress. */
@@ -197,7 +199,7 @@ export class RunningLab {
     task: (session: Session, goal: T, between: (share: number) => void) => HostTask,
     goal: T,
   ): HostTask {
-    const { reply, reporter, session } = this.#around;
+    const { reply, reporter, session } = this.#context;
     reply({ type: 'boot', state: 'preparing' });
     yield* task(session, goal, (share) =>
       reporter.reportReplay(session.nowUs / Math.max(share, 0.01)),
@@ -206,7 +208,7 @@ export class RunningLab {
 
   /** Loads the request log's code on first use, since most readers never open that pane. */
   #wireOf(): Promise<WireReport> {
-    const { clock, reply, reporter, session } = this.#around;
+    const { clock, reply, reporter, session } = this.#context;
     this.#wire ??= import('../reporter/wire-report.ts').then(({ WireReport: Report }) => {
       const wire = new Report(session, this.#tape, () => clock.now(), reply);
       reporter.extras.push(() => wire.report());
@@ -219,7 +221,7 @@ export class RunningLab {
   *#loadTrace(): HostTask<tracing.TraceReport> {
     if (this.#trace) return this.#trace;
     if (!loadedModules.has('trace')) yield 'trace';
-    const { clock, reply, reporter, session } = this.#around;
+    const { clock, reply, reporter, session } = this.#context;
     const { TraceReport } = loadedModules.get('trace') as typeof tracing;
     const trace = new TraceReport(session, reporter.state?.read, reply);
     reporter.extras.push(() => trace.report(clock.now()));
@@ -227,7 +229,7 @@ export class RunningLab {
     return trace;
   }
 
-  #sayRecord({ skipUs }: Pacer, since: number): void {
-    this.#around.reply({ type: 'record', ...this.#around.session.recording(since), skipUs });
+  #sendRecord({ skipUs }: Pacer, since: number): void {
+    this.#context.reply({ type: 'record', ...this.#context.session.recording(since), skipUs });
   }
 }

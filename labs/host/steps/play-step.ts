@@ -2,12 +2,12 @@ import { runPreloaded, SECOND, type HostTask } from '../../cluster/kernel/index.
 import type { Session } from '../session.ts';
 
 /** The most virtual time that solving a step may take, from any state. */
-const PATIENCE_US = 900 * SECOND;
+const STEP_TIMEOUT_US = 900 * SECOND;
 
 /**
  * Solves a step and runs the cluster until the solver finishes.
  *
- * @throws If that takes longer than `PATIENCE_US`, which indicates a bug in the lesson.
+ * @throws If that takes longer than `STEP_TIMEOUT_US`, which indicates a bug in the lesson.
  */
 function* stepTask(
   session: Session,
@@ -15,7 +15,7 @@ function* stepTask(
   between: () => void = () => undefined,
 ): HostTask {
   const { kernel } = session.cluster;
-  const endUs = session.nowUs + PATIENCE_US;
+  const endUs = session.nowUs + STEP_TIMEOUT_US;
   session.solve(step);
   yield* kernel.finishStall();
   while (session.isSolving) {

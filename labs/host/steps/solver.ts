@@ -1,17 +1,17 @@
 import { MILLISECOND } from '../../cluster/kernel/index.ts';
 import type { Fault, Solving } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
-import { findMoves, WAIT, type Move } from '../repair/index.ts';
+import { findMoves, WAIT, type RepairAction } from '../repair/index.ts';
 import { withRemainingJumps } from '../repair/starts.ts';
 
 /** The polling interval while waiting for a prompt, in virtual time. */
-const LOOK_US = 250 * MILLISECOND;
+const POLL_US = 250 * MILLISECOND;
 /** How many times a repair action is tried before moving on to the next one. */
 const TRIES = 3;
 /** The most ten-second waits for the cluster to settle. */
 const WAITS = 24;
 /** The most retries if the step still fails its check after the solution has run. */
-const LOOKS = 12;
+const RETRIES_MAX = 12;
 
 /** The keys that exit each program. Ctrl-C and then Ctrl-\ are the fallback. */
 const EXITS: Readonly<Record<string, readonly string[]>> = {
@@ -42,14 +42,14 @@ export class Solver {
   /** The terminal that is running the solver's last command. */
   #busy: string | undefined;
   #isArmed = false;
-  #isLooking = false;
+  #isPolling = false;
   #unsolved: string | undefined;
 
   constructor(session: Session) {
     this.#session = session;
   }
 
-  get isAtWork(): boolean {
+  get isActive(): boolean {
     return this.#step !== undefined;
   }
 
@@ -81,7 +81,7 @@ export class Solver {
   solve(step: string): void {
     const words = this.#session.lesson.words.steps.find(({ id }) => id === step);
     if (words === undefined || step === this.#step) return;
-    if (this.isAtWork) {
+    if (this.isActive) {
       this.#next = step;
       return;
     }
@@ -90,40 +90,40 @@ export class Solver {
     this.#isStarted = false;
     this.#lines = withRemainingJumps(this.#session.situationOf(step), words.solution);
     this.#tries = new Map();
-    this.#look();
+    this.#poll();
   }
 
   /** Call when a command ends. The next one is typed once the prompt is back. */
-  hearEnd(): void {
+  onCommandEnd(): void {
     this.#unsolved = undefined;
-    if (this.isAtWork) this.#session.cluster.kernel.whenSettled(() => this.#look());
+    if (this.isActive) this.#session.cluster.kernel.whenSettled(() => this.#poll());
   }
 
-  #look(): void {
+  #poll(): void {
     // An input takes effect immediately, so a command can end and re-enter this while it's typed.
-    if (this.#isLooking) return;
-    this.#isLooking = true;
+    if (this.#isPolling) return;
+    this.#isPolling = true;
     this.#keepActing(true);
   }
 
   /** Each action must see the full effect of the previous one, so a stall suspends the loop. */
   #keepActing(canAct: boolean): void {
     const { kernel } = this.#session.cluster;
-    while (canAct && this.isAtWork && !kernel.isStalled) canAct = this.#act();
+    while (canAct && this.isActive && !kernel.isStalled) canAct = this.#act();
     if (kernel.isStalled) return kernel.afterStall(() => this.#keepActing(canAct));
-    this.#isLooking = false;
+    this.#isPolling = false;
     this.#arm();
   }
 
   /** Schedules the next poll, because a prompt can return without a command ending. */
   #arm(): void {
-    if (this.#isArmed || !this.isAtWork) return;
+    if (this.#isArmed || !this.isActive) return;
     this.#isArmed = true;
     const { kernel } = this.#session.cluster;
-    kernel.after(LOOK_US - (kernel.nowUs % LOOK_US), () =>
+    kernel.after(POLL_US - (kernel.nowUs % POLL_US), () =>
       kernel.whenSettled(() => {
         this.#isArmed = false;
-        this.#look();
+        this.#poll();
       }),
     );
   }
@@ -144,7 +144,7 @@ export class Solver {
     }
     const line = this.#lines[0];
     if (line === undefined) return this.#end(this.#step!);
-    const move: Move =
+    const move: RepairAction =
       typeof line === 'string'
         ? { kind: 'type', terminal: firstTerminal, line }
         : { kind: 'press', fault: line };
@@ -162,7 +162,7 @@ export class Solver {
     const lines = solution.filter((line) => typeof line === 'string');
     const look = lines.pop();
     const isDone = this.#session.isDone(step);
-    if (look !== undefined && !isDone && this.#count(step) <= LOOKS)
+    if (look !== undefined && !isDone && this.#count(step) <= RETRIES_MAX)
       this.#lines = [WAIT, ...lines.filter((line) => this.#hasFailed(line)), look];
     else {
       this.#unsolved = isDone ? undefined : step;
@@ -179,7 +179,7 @@ export class Solver {
   }
 
   /** The first repair action that hasn't used up its attempts. */
-  #findMove(step: string): Move | undefined {
+  #findMove(step: string): RepairAction | undefined {
     for (const move of findMoves(this.#session.situationOf(step))) {
       const key = JSON.stringify(move);
       const tries = this.#tries.get(key) ?? 0;
@@ -191,7 +191,7 @@ export class Solver {
   }
 
   /** Returns false if the terminal isn't at a prompt yet. */
-  #make(move: Move): boolean {
+  #make(move: RepairAction): boolean {
     if (move.kind === 'press') {
       this.#count(JSON.stringify(move));
       this.#session.input({ type: 'fault', fault: move.fault });

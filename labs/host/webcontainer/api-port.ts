@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import process from 'node:process';
-import type { HttpPiece, LabRequest } from '../protocol/protocol.ts';
+import type { HttpChunk, LabRequest } from '../protocol/protocol.ts';
 
 /** In characters. It matches the API server's own limit. */
 const BODY_MAX = 3 * 1024 * 1024;
@@ -11,7 +11,7 @@ const BODY_MAX = 3 * 1024 * 1024;
  *
  * Request IDs are never reused, even by a later process that replays this one's record.
  */
-export class HttpDoor {
+export class HttpProxy {
   readonly #ask: (request: LabRequest) => void;
   readonly #waiting = new Map<number, ServerResponse>();
   #server: Server | undefined;
@@ -32,7 +32,7 @@ export class HttpDoor {
   }
 
   /** Forwards part of a response, unless the client has gone. */
-  answer({ end, headers, id, status, text = '' }: HttpPiece): void {
+  answer({ end, headers, id, status, text = '' }: HttpChunk): void {
     const response = this.#waiting.get(id);
     if (!response) return;
     if (status !== undefined) response.writeHead(status, { ...headers });

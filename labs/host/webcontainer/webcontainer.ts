@@ -15,7 +15,7 @@ import { encodeFrame, FrameDecoder } from '../protocol/frames.ts';
 import { LabServer } from '../server/lab-server.ts';
 import { parts } from '../parts.ts';
 import type { LabReply, LabRequest } from '../protocol/protocol.ts';
-import { HttpDoor } from './api-port.ts';
+import { HttpProxy } from './api-port.ts';
 import { FileSync } from './file-sync.ts';
 
 /** The default is `kubectl proxy`'s port. Set PORT to run several labs on one machine. */
@@ -25,7 +25,7 @@ const { stdin, stdout } = process;
 if (stdin.isTTY) stdin.setRawMode(true);
 stdin.setEncoding('utf8');
 
-const door = new HttpDoor((request) => server.receive(request));
+const httpProxy = new HttpProxy((request) => server.receive(request));
 const files = new FileSync(process.cwd(), (request) => server.receive(request));
 const server = new LabServer(
   { now: () => performance.now(), later: (run, ms) => void setTimeout(run, ms) },
@@ -36,12 +36,12 @@ const decoder = new FrameDecoder('page');
 
 function reply(message: LabReply): void {
   if (message.type === 'http') {
-    door.answer(message.piece);
+    httpProxy.answer(message.piece);
     return;
   }
   if (files.take(message)) return;
   stdout.write(encodeFrame('lab', message));
-  if (message.type === 'boot' && message.state === 'ready') door.open(port);
+  if (message.type === 'boot' && message.state === 'ready') httpProxy.open(port);
 }
 
 stdin.on('data', (chunk: string) => {

@@ -1,7 +1,7 @@
 /** The worker that runs the same failures against both etcd topologies, one after the other. */
 import { playgrounds } from '../../lessons/playground/lesson.ts';
 import { profile } from '../../topology/profiles/kubernetes-profile.ts';
-import { undergo } from '../comparison/comparison.ts';
+import { runTrial } from '../comparison/comparison.ts';
 import { kubernetesModules } from '../modules/kubernetes.ts';
 import { runLoading } from '../modules/index.ts';
 import {
@@ -26,7 +26,7 @@ async function compare(trial: Trial): Promise<void> {
   try {
     for (const layout of layouts) {
       const lesson = playgrounds.find(({ topology }) => topology.name === topologyNames[layout])!;
-      const fate = await runLoading(kubernetesModules, undergo(lesson, profile, layout, trial));
+      const fate = await runLoading(kubernetesModules, runTrial(lesson, profile, layout, trial));
       scope.postMessage({ type: 'fate', fate });
     }
   } catch (error) {

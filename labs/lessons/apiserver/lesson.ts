@@ -12,12 +12,12 @@ import {
   lookedThenReached,
   podsNamed,
   visitedWorkers,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified } from '../specs.ts';
-import { answering, keyExists, seen, shelved } from '../starts.ts';
+import { answering, keyExists, ensure, manifestMoved } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn, yourTurnStarts } from './your-turn.ts';
 
@@ -27,8 +27,8 @@ const hours = keyExists(
 );
 
 /** The solution creates `menu`, which would fail if the reader already has. */
-const noMenu = seen(({ commands }) => {
-  const last = commands.findLast((command) => worked(command, /\b(create|delete)\b.*\bmenu\b/));
+const noMenu = ensure(({ commands }) => {
+  const last = commands.findLast((command) => succeeded(command, /\b(create|delete)\b.*\bmenu\b/));
   return last === undefined || !CREATE.test(last.line);
 }, 'kubectl delete configmap menu');
 
@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     right: [role, binding],
     watch: [hours, noMenu],
     shut: [hours, answering],
-    open: [hours, shelved('cp-1', 'kube-apiserver')],
+    open: [hours, manifestMoved('cp-1', 'kube-apiserver')],
     'your-turn': yourTurnStarts,
   },
 };
@@ -81,7 +81,7 @@ const STOP_CONTAINER = /crictl\b.*\b(stop|stopp|rm|rmp)\b/;
 
 function checkStranger(view: LabView): string | undefined {
   const asked = view.commands.some(
-    (command) => worked(command, ASK) && !WITH_TOKEN.test(command.line),
+    (command) => succeeded(command, ASK) && !WITH_TOKEN.test(command.line),
   );
   if (asked) return undefined;
   const last = view.commands.findLast(({ line }) => ASK.test(line));
@@ -91,18 +91,18 @@ function checkStranger(view: LabView): string | undefined {
 }
 
 function checkRight({ commands }: LabView): string | undefined {
-  const bound = commands.findIndex((command) => worked(command, BIND));
+  const bound = commands.findIndex((command) => succeeded(command, BIND));
   if (bound === -1) return 'You haven’t created a role binding yet.';
-  if (commands.slice(bound).some((command) => worked(command, AS_OTHER))) return undefined;
+  if (commands.slice(bound).some((command) => succeeded(command, AS_OTHER))) return undefined;
   return 'The binding exists. Now list the nodes as its user, with `--as`.';
 }
 
 function checkChecked(view: LabView): string | undefined {
   const refused = view.commands.some(({ code, line }) => code !== 0 && CREATE_INVALID.test(line));
   if (!refused) return 'No ConfigMap has failed validation yet. Try an uppercase name.';
-  const created = view.commands.findIndex((command) => worked(command, CREATE));
+  const created = view.commands.findIndex((command) => succeeded(command, CREATE));
   if (created === -1) return 'That was rejected. Now create one with a valid name.';
-  if (view.commands.slice(created).some((one) => worked(one, /etcdctl\b.*\bget\b/)))
+  if (view.commands.slice(created).some((one) => succeeded(one, /etcdctl\b.*\bget\b/)))
     return undefined;
   return 'Run `etcdctl get` on `cp-1` to see which one was stored.';
 }
@@ -112,7 +112,7 @@ function checkWatch({ scene, commands }: LabView): string | undefined {
   const whole = commands.filter((command) => countServing(command.scene, 'kube-apiserver') > 0);
   const needed = Math.min(...whole.map((command) => countWatches(command.scene)));
   const isWatched = (at: Scene): boolean => countWatches(at) > needed;
-  if (commands.some((command) => worked(command, CREATE) && isWatched(command.scene))) {
+  if (commands.some((command) => succeeded(command, CREATE) && isWatched(command.scene))) {
     return undefined;
   }
   return isWatched(scene)
@@ -146,7 +146,7 @@ function checkShut(view: LabView): string | undefined {
  * `curl` can fail. The site being down then proves that the stop worked.
  */
 function hasStoppedSite(command: CommandRecord): boolean {
-  if (worked(command, STOP_CONTAINER)) return true;
+  if (succeeded(command, STOP_CONTAINER)) return true;
   return STOP_CONTAINER.test(command.line) && findLostSite(command.scene) !== undefined;
 }
 
@@ -157,7 +157,7 @@ function checkOpen(view: LabView): string | undefined {
   if (shut === -1) return 'You haven’t stopped the API server yet.';
   const isReady = (scene: Scene): boolean => countServing(scene, 'kube-apiserver') > 0;
   const isLook = (command: CommandRecord, at: number): boolean =>
-    at >= shut && worked(command, /kubectl\b.*\bget\b/);
+    at >= shut && succeeded(command, /kubectl\b.*\bget\b/);
   if (lookedThenReached(view, isLook, isReady)) return undefined;
   return isReady(view.scene)
     ? 'The API server is back. List the ConfigMaps.'

@@ -5,7 +5,7 @@
 import type { Role, RoleBinding } from '../../cluster/api/index.ts';
 import { listObjects, readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { seen, type Start } from '../starts.ts';
+import { ensure, type Start } from '../starts.ts';
 
 const NAMESPACE = 'kube-system';
 const EVERYONE = 'system:authenticated';
@@ -19,13 +19,13 @@ const SELECT_BINDINGS =
   `select(any(.subjects[]?; .name == "bob" or .name == "${EVERYONE}"))`;
 
 export const yourTurnStarts: readonly Start[] = [
-  seen(
+  ensure(
     (view) => bindingsOfBob(view).length === 0,
     'kubectl get rolebindings,clusterrolebindings -A -o json | ' +
       `jq '${SELECT_BINDINGS}' | kubectl delete -f -`,
   ),
   ...['role', 'rolebinding'].map((kind) =>
-    seen(
+    ensure(
       (view) => !readObject(view, `/registry/${kind}s/${NAMESPACE}/pod-watcher`),
       `kubectl delete ${kind} pod-watcher -n ${NAMESPACE}`,
     ),

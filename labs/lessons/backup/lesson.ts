@@ -12,11 +12,11 @@ import {
   staticPods,
   viewAt,
   visitedWorkers,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { fileExists, keyExists, off, seen, type Start } from '../starts.ts';
+import { fileExists, keyExists, off, ensure, type Start } from '../starts.ts';
 import { words } from './words.ts';
 import { checkSurvivor, RESTORE } from './your-turn.ts';
 
@@ -30,9 +30,9 @@ const hasCustomers = keyExists(
   'kubectl create configmap customers --from-literal=count=1200',
 );
 const restore = `${linesOf('accident')}; ${linesOf('all')}`;
-const restored: Start = seen(isRestored, restore);
+const restored: Start = ensure(isRestored, restore);
 /** Restarting the kubelet stops the orphaned pod, and then the restore has to be repeated. */
-const outlived: Start = seen(
+const outlived: Start = ensure(
   (view) => isRestored(view) && findLostSite(view.scene) === undefined,
   restore,
 );
@@ -72,9 +72,9 @@ const GET = /kubectl\b.*\bget\b/;
 const BUMPED = 100_000_000;
 
 function checkSnapshot({ commands }: LabView): string | undefined {
-  const deleted = commands.findIndex((command) => worked(command, DELETE_POD));
-  const created = commands.findIndex((command) => worked(command, CREATE));
-  const save = commands.findLastIndex((command) => worked(command, SAVE));
+  const deleted = commands.findIndex((command) => succeeded(command, DELETE_POD));
+  const created = commands.findIndex((command) => succeeded(command, CREATE));
+  const save = commands.findLastIndex((command) => succeeded(command, SAVE));
   if (created === -1) return 'There is no ConfigMap `customers`.';
   if (deleted === -1) return 'Delete the pod `web-2` before you take the snapshot.';
   return save > Math.max(created, deleted)
@@ -83,10 +83,11 @@ function checkSnapshot({ commands }: LabView): string | undefined {
 }
 
 function checkAccident({ commands }: LabView): string | undefined {
-  const save = commands.findIndex((command) => worked(command, SAVE));
+  const save = commands.findIndex((command) => succeeded(command, SAVE));
   const after = commands.slice(Math.max(0, save));
-  if (!after.some((command) => worked(command, APPLY))) return '`web-2` hasn’t been recreated yet.';
-  const isLost = after.some((command) => worked(command, DELETE_CONFIG_MAP));
+  if (!after.some((command) => succeeded(command, APPLY)))
+    return '`web-2` hasn’t been recreated yet.';
+  const isLost = after.some((command) => succeeded(command, DELETE_CONFIG_MAP));
   return isLost ? undefined : '`web-2` is back. Now delete `customers`.';
 }
 
@@ -98,8 +99,8 @@ function checkOneAlone(view: LabView): string | undefined {
     GET.test(command.line) &&
     staticPods(command.scene, 'etcd').every(({ hasManifest }) => hasManifest);
   if (restoredAt === -1) return 'No member has been restored from the snapshot yet.';
-  if (lookedThenReached(view, isLook, hasStranger)) return undefined;
-  return hasStranger(scene)
+  if (lookedThenReached(view, isLook, hasIsolatedMember)) return undefined;
+  return hasIsolatedMember(scene)
     ? 'The restored member is running. Look for `customers` with `kubectl get`.'
     : 'Restore and start one member while the other two keep running.';
 }
@@ -108,7 +109,7 @@ function checkAll(view: LabView): string | undefined {
   const { commands } = view;
   // The API answers as soon as two of the members are up.
   const isLook = (command: CommandRecord): boolean =>
-    worked(command, GET) && countRestored({ scene: command.scene, commands }) >= 2;
+    succeeded(command, GET) && countRestored({ scene: command.scene, commands }) >= 2;
   if (lookedThenReached(view, isLook, (scene) => isRestored({ scene, commands }))) return undefined;
   if (isRestored(view)) return 'All three are restored. Now list the ConfigMaps.';
   return 'The three members aren’t all running from the snapshot yet.';
@@ -137,7 +138,7 @@ function isVisit(command: CommandRecord): boolean {
 }
 
 /** Whether one running member has no leader while the other two have one. */
-function hasStranger(scene: Scene): boolean {
+function hasIsolatedMember(scene: Scene): boolean {
   const members = podsNamed(scene, 'etcd').map(({ etcd }) => etcd?.leaderId !== undefined);
   return members.length === 3 && members.filter((hasLeader) => hasLeader).length === 2;
 }

@@ -5,7 +5,7 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { virtualTopology } from '../../topology/spec.ts';
-import { GET_NODES, hasRun, worked } from '../checks.ts';
+import { GET_NODES, hasRun, succeeded } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { words } from './words.ts';
@@ -35,7 +35,8 @@ function checkTakenOver(view: LabView): string | undefined {
     const former = (before && findHolder(before.scene)) ?? 'lb-1';
     return findOff(at) === former && findHolder(at) !== undefined;
   };
-  if (commands.some((one) => worked(one, GET_NODES) && hasFailedOver(one.scene))) return undefined;
+  if (commands.some((one) => succeeded(one, GET_NODES) && hasFailedOver(one.scene)))
+    return undefined;
   if (hasFailedOver(scene)) return 'The virtual IP has failed over. List the nodes.';
   const off = findOff(scene);
   if (off === undefined)

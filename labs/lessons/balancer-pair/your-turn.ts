@@ -1,5 +1,5 @@
 /** The maintenance task. The check reads what each running HAProxy uses, not its files. */
-import type { SeenMachine } from '../../topology/scene-shape.ts';
+import type { MachineSnapshot } from '../../topology/scene-shape.ts';
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 
@@ -26,13 +26,13 @@ export function checkOutOfRotation({ scene }: LabView): string | undefined {
     : '`cp-3` is out of rotation for now, but a failover would bring it back.';
 }
 
-function isActive({ units }: SeenMachine, unit: string): boolean {
+function isActive({ units }: MachineSnapshot, unit: string): boolean {
   return units.some(
     ({ name, state, isFrozen }) => name === unit && state === 'active' && !isFrozen,
   );
 }
 
-function isInRotation({ units }: SeenMachine, backend: string): boolean {
+function isInRotation({ units }: MachineSnapshot, backend: string): boolean {
   const servers = units.flatMap(({ balancer }) => balancer?.servers ?? []);
   return servers.some(({ name, isUp, isDrained }) => name === backend && isUp && !isDrained);
 }

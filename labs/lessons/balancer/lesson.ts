@@ -18,15 +18,15 @@ import {
   lookedThenReached,
   podsNamed,
   visitedWorkers,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { answering, frozen, off, seen, shelved } from '../starts.ts';
+import { answering, frozen, off, ensure, manifestMoved } from '../starts.ts';
 import { words } from './words.ts';
 
 /** The node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
-const GIVEN_UP_US = 350 * 1_000_000;
+const EVICTION_US = 350 * 1_000_000;
 
 /** The earliest a worker becomes `NotReady`, since its last heartbeat may already be 10 s old. */
 const SILENT_US = 40 * 1_000_000;
@@ -46,10 +46,10 @@ export const lesson: Lesson = {
   needs: anyOrder(words),
   starts: {
     'one-left': [withoutConfigMap('one-is-enough')],
-    list: [shelved('cp-1', 'kube-apiserver'), shelved('cp-2', 'kube-apiserver')],
+    list: [manifestMoved('cp-1', 'kube-apiserver'), manifestMoved('cp-2', 'kube-apiserver')],
     dark: [frozen('cp-2', 'kube-apiserver')],
     'given-up': [answering, off('lb')],
-    returned: [off('lb'), seen(({ scene }) => darkFor(scene) >= GIVEN_UP_US, 'sleep 380')],
+    returned: [off('lb'), ensure(({ scene }) => offForUs(scene) >= EVICTION_US, 'sleep 380')],
   },
 };
 
@@ -57,7 +57,7 @@ const STATS = /curl\b.*:8404/;
 
 function checkOneLeft(view: LabView): string | undefined {
   const isAlone = (scene: Scene): boolean => podsNamed(scene, 'kube-apiserver').length === 1;
-  if (view.commands.some((command) => worked(command, CREATE) && isAlone(command.scene))) {
+  if (view.commands.some((command) => succeeded(command, CREATE) && isAlone(command.scene))) {
     return undefined;
   }
   if (countOff(view.scene) >= 2) {
@@ -77,7 +77,7 @@ function checkList(view: LabView): string | undefined {
   const lost = commands.findIndex((command) => countRunning(command.scene) < 3);
   if (lost === -1) return 'No API server has been stopped yet.';
   const isLook = (command: CommandRecord, at: number): boolean =>
-    at >= lost && worked(command, STATS) && countRunning(command.scene) === 3;
+    at >= lost && succeeded(command, STATS) && countRunning(command.scene) === 3;
   if (lookedThenReached(view, isLook, (one) => countInRotation(one) === 3)) return undefined;
   const up = countInRotation(scene);
   return up < 3
@@ -89,7 +89,7 @@ function checkFrozen(view: LabView): string | undefined {
   const { scene } = view;
   const isOut = (one: Scene): boolean => hasFrozen(one) && countInRotation(one) === 2;
   const isLook = (command: CommandRecord): boolean =>
-    worked(command, GET_NODES) && hasFrozen(command.scene);
+    succeeded(command, GET_NODES) && hasFrozen(command.scene);
   if (lookedThenReached(view, isLook, isOut)) return undefined;
   if (!hasFrozen(scene)) return 'No API server is frozen.';
   return isOut(scene) ? 'It’s out of rotation. List the nodes.' : 'Wait for the health checks.';
@@ -97,9 +97,9 @@ function checkFrozen(view: LabView): string | undefined {
 
 function checkDark(view: LabView): string | undefined {
   const listed = view.commands.filter(
-    (command) => worked(command, GET_NODES) && !hasBalancer(command.scene),
+    (command) => succeeded(command, GET_NODES) && !hasBalancer(command.scene),
   );
-  if (listed.some(({ scene }) => darkFor(scene) >= SILENT_US)) return undefined;
+  if (listed.some(({ scene }) => offForUs(scene) >= SILENT_US)) return undefined;
   if (hasBalancer(view.scene)) return 'The load balancer is still on. Power it off.';
   if (listed.length > 0) return 'The workers were still `Ready`. List the nodes after a minute.';
   return 'The load balancer is off. List the nodes directly from an API server.';
@@ -107,7 +107,7 @@ function checkDark(view: LabView): string | undefined {
 
 function checkGivenUp(view: LabView): string | undefined {
   const isLate = (command: CommandRecord): boolean =>
-    command.code === 0 && isVisit(command) && darkFor(command.scene) >= EARLIEST_EVICTION_US;
+    command.code === 0 && isVisit(command) && offForUs(command.scene) >= EARLIEST_EVICTION_US;
   if (view.commands.some(isLate)) return undefined;
   if (findLostSite(view.scene) !== undefined) {
     return hasBalancer(view.scene)
@@ -115,7 +115,7 @@ function checkGivenUp(view: LabView): string | undefined {
       : 'The pods are gone. Power on `lb`, run `kubectl apply -f web.yaml`, and power it off.';
   }
   if (hasBalancer(view.scene)) return 'The load balancer is on. Power it off and wait.';
-  return darkFor(view.scene) < GIVEN_UP_US
+  return offForUs(view.scene) < EVICTION_US
     ? 'It hasn’t been off for six minutes yet. Keep waiting.'
     : 'Six minutes have passed. Now `curl` the website on `worker-1`.';
 }
@@ -151,7 +151,7 @@ function foundNobody(command: CommandRecord): boolean {
 }
 
 /** How many microseconds the load balancer has been off, or 0 if it's on. */
-function darkFor({ atUs, machines }: Scene): number {
+function offForUs({ atUs, machines }: Scene): number {
   const { lostPowerUs = atUs } = machines.find(({ role }) => role === 'balancer') ?? {};
   return atUs - lostPowerUs;
 }

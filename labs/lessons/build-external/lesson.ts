@@ -4,10 +4,10 @@
  * Packages and the load balancer, which the previous chapter covers, are ready at the start.
  */
 import { decodeCertificates, isValidFor } from '../../cluster/api/index.ts';
-import type { Scene, SeenEtcd, SeenMachine } from '../../topology/scene-shape.ts';
-import { externalTopology, withEmptyHosts, withFiles, withPast } from '../../topology/spec.ts';
+import type { Scene, EtcdSnapshot, MachineSnapshot } from '../../topology/scene-shape.ts';
+import { externalTopology, withEmptyHosts, withFiles, withSetup } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { countInRotation, countServing, findObject, worked } from '../checks.ts';
+import { countInRotation, countServing, findObject, succeeded } from '../checks.ts';
 import type { Check, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { findJoinObstacle } from '../rejoin.ts';
@@ -38,7 +38,7 @@ const built: readonly Start[] = [
 export const lesson: Lesson = {
   words,
   seed: 'build-external-1',
-  topology: withPast(withFiles(withEmptyHosts(externalTopology(3, 2, 1)), files), ...setup),
+  topology: withSetup(withFiles(withEmptyHosts(externalTopology(3, 2, 1)), files), ...setup),
   checks: {
     kubelets: untilFormed(checkKubelets),
     certificates: untilFormed(checkCertificates),
@@ -146,7 +146,7 @@ function checkReset({ scene, commands }: LabView): string | undefined {
   );
   const isListed = commands
     .slice(built + 1)
-    .some((command) => isWiped(command.scene) && worked(command, MEMBER_LIST));
+    .some((command) => isWiped(command.scene) && succeeded(command, MEMBER_LIST));
   if (isListed && (built >= 0 || isWiped(scene))) return undefined;
   return isWiped(scene)
     ? '`etcd-3` is wiped. Now list etcd’s members.'
@@ -167,15 +167,15 @@ function checkReplaced(view: LabView): string | undefined {
   );
 }
 
-function hostOf({ machines }: Scene, name: string): SeenMachine {
+function hostOf({ machines }: Scene, name: string): MachineSnapshot {
   return machines.find((machine) => machine.name === name)!;
 }
 
-function hasKubelet({ units }: SeenMachine): boolean {
+function hasKubelet({ units }: MachineSnapshot): boolean {
   return units.some(({ name, state }) => name === 'kubelet' && state === 'active');
 }
 
-function memberOn(scene: Scene, host: string): SeenEtcd | undefined {
+function memberOn(scene: Scene, host: string): EtcdSnapshot | undefined {
   return hostOf(scene, host).pods.find(({ name, isFrozen }) => name === 'etcd' && !isFrozen)?.etcd;
 }
 

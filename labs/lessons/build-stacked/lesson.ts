@@ -6,7 +6,7 @@
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology, withEmptyHosts } from '../../topology/spec.ts';
 import { listObjects } from '../api-objects.ts';
-import { controlPlane, countServing, findLoss, podsNamed, worked } from '../checks.ts';
+import { controlPlane, countServing, findLoss, podsNamed, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { countBackends, findMissingFlag, findNode, hasJoined, isHalfJoined } from './progress.ts';
@@ -59,7 +59,7 @@ function checkInit(view: LabView): string | undefined {
   if (countServing(view.scene, 'kube-apiserver') === 0) return 'The API server isn’t ready.';
   if (!hasKubeconfig(view)) return 'Copy `admin.conf` to `~/.kube/config` on the workstation.';
   const isUsed = (command: CommandRecord): boolean =>
-    worked(command, KUBECTL) && countServing(command.scene, 'kube-apiserver') > 0;
+    succeeded(command, KUBECTL) && countServing(command.scene, 'kube-apiserver') > 0;
   return view.commands.some(isUsed) ? undefined : 'Now list the nodes.';
 }
 

@@ -1,6 +1,6 @@
 /* How far the reader has got with the cluster, read from the hosts' files and the API's objects. */
 import type { Node } from '../../cluster/api/index.ts';
-import type { Scene, SeenEtcd } from '../../topology/scene-shape.ts';
+import type { Scene, EtcdSnapshot } from '../../topology/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
@@ -71,7 +71,7 @@ export function isNodeReady(view: LabView, name: string): boolean {
   return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
 }
 
-export function memberOn({ machines }: Scene, host: string): SeenEtcd | undefined {
+export function memberOn({ machines }: Scene, host: string): EtcdSnapshot | undefined {
   const pods = machines.find(({ isOn, name }) => isOn && name === host)?.pods;
   return pods?.find(({ name }) => name === 'etcd')?.etcd;
 }

@@ -11,7 +11,7 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology, withFiles, withKubeadm } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
-import { controlPlane, findLoss, hasRun, visitedWorkers, withCause, worked } from '../checks.ts';
+import { controlPlane, findLoss, hasRun, visitedWorkers, withCause, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { answering, doneBy, jumped, outage, type Start } from '../starts.ts';
@@ -144,7 +144,7 @@ function checkExpire(view: LabView): string | undefined {
 
 function checkRenew(view: LabView): string | undefined {
   if (!isNextYear(view.scene)) return 'The certificates haven’t expired yet.';
-  const isBack = sinceJump(view).some((command) => worked(command, GET));
+  const isBack = sinceJump(view).some((command) => succeeded(command, GET));
   const advice = 'The nodes’ certificates are renewed. Update your kubeconfig and list the nodes.';
   return findExpired(view) ?? (isBack ? undefined : advice);
 }

@@ -8,7 +8,7 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { isOwned, isReady, listObjects, livePods, wallSecondsOf } from '../api-objects.ts';
 import {
-  copiesWanted,
+  desiredReplicas,
   CREATE_DEPLOYMENT,
   DELETE_DEPLOYMENT,
   DELETE_PODS,
@@ -16,12 +16,12 @@ import {
   GET_NODES,
   GET_PODS,
   podsNamed,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, working } from '../specs.ts';
-import { keyExists, off, seen, shelved } from '../starts.ts';
+import { keyExists, off, ensure, manifestMoved } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn } from './your-turn.ts';
 
@@ -36,8 +36,9 @@ const shop = [
   keyExists(spec.key, 'kubectl create deployment shop --image=nginx --replicas=3'),
 ];
 
-const threeReplicas = seen(
-  (view) => copiesWanted(view, 'shop') === 3 && livePods(view, 'shop-').filter(isReady).length >= 3,
+const threeReplicas = ensure(
+  (view) =>
+    desiredReplicas(view, 'shop') === 3 && livePods(view, 'shop-').filter(isReady).length >= 3,
   'kubectl scale deployment shop --replicas=3; sleep 10',
 );
 
@@ -59,9 +60,9 @@ export const lesson: Lesson = {
     unnoticed: shop,
     noticed: [
       ...shop,
-      shelved('cp-1', 'kube-controller-manager'),
+      manifestMoved('cp-1', 'kube-controller-manager'),
       off('worker-1'),
-      seen(({ scene }) => darkFor(scene) >= LONG_US, 'sleep 300'),
+      ensure(({ scene }) => offForUs(scene) >= LONG_US, 'sleep 300'),
     ],
     'your-turn': [...shop, threeReplicas],
   },
@@ -71,7 +72,7 @@ const hasManager = (scene: Scene): boolean =>
   podsNamed(scene, 'kube-controller-manager').length > 0;
 
 /** How many microseconds a worker has been powered off, or 0 if all are on. */
-function darkFor({ atUs, machines }: Scene): number {
+function offForUs({ atUs, machines }: Scene): number {
   const lost = machines.flatMap(({ lostPowerUs, role }) => {
     return role === 'worker' && lostPowerUs !== undefined ? [atUs - lostPowerUs] : [];
   });
@@ -80,20 +81,20 @@ function darkFor({ atUs, machines }: Scene): number {
 
 function checkReplaced(view: LabView): string | undefined {
   const { commands } = view;
-  const ended = commands.findLastIndex((one) => worked(one, DELETE_DEPLOYMENT));
-  const made = commands.findIndex((one, at) => at > ended && worked(one, CREATE_DEPLOYMENT));
+  const ended = commands.findLastIndex((one) => succeeded(one, DELETE_DEPLOYMENT));
+  const made = commands.findIndex((one, at) => at > ended && succeeded(one, CREATE_DEPLOYMENT));
   if (made === -1) {
     return ended === -1
       ? 'There is no Deployment yet.'
       : 'You deleted the Deployment itself. Create it again and delete only its pods.';
   }
-  const deleted = commands.findIndex((one, at) => at >= made && worked(one, DELETE_PODS));
+  const deleted = commands.findIndex((one, at) => at >= made && succeeded(one, DELETE_PODS));
   if (deleted === -1) return 'The Deployment exists. Now delete its pods.';
   // A deletion whose selector matches nothing succeeds too.
   if (!hasNewPod(view, commands[deleted - 1]?.scene)) {
     return 'No pod has been replaced yet. Delete the pods with `-l app=shop`.';
   }
-  const isSeen = commands.slice(deleted).some((one) => worked(one, GET_PODS));
+  const isSeen = commands.slice(deleted).some((one) => succeeded(one, GET_PODS));
   return isSeen ? undefined : 'The pods were deleted. List them again.';
 }
 
@@ -107,14 +108,14 @@ function hasNewPod(view: LabView, since: Scene | undefined): boolean {
 function checkContradict({ commands, scene }: LabView): string | undefined {
   const changed = commands.findIndex((one) => {
     const line = /kubectl\b.*\b(scale|edit|patch)\b.*\b(rs|replicasets?)\b/;
-    return worked(one, line) && hasManager(one.scene);
+    return succeeded(one, line) && hasManager(one.scene);
   });
   if (changed === -1) {
     return hasManager(scene)
       ? 'The ReplicaSet hasn’t been scaled yet.'
       : 'The controller manager is stopped, so nothing reconciles. Move its manifest back.';
   }
-  const isSeen = commands.slice(changed).some((one) => worked(one, /kubectl\b.*\bget\b/));
+  const isSeen = commands.slice(changed).some((one) => succeeded(one, /kubectl\b.*\bget\b/));
   return isSeen ? undefined : 'You scaled the ReplicaSet. Check it with `kubectl get rs`.';
 }
 
@@ -122,15 +123,15 @@ function checkUnnoticed(view: LabView): string | undefined {
   const { commands, scene } = view;
   if (isCalledDead(view)) return NOTICED;
   const isSeen = commands.some((one) => {
-    const isLate = !hasManager(one.scene) && darkFor(one.scene) >= LONG_US;
-    return isLate && worked(one, GET_NODES) && !wasNoticed(commands, one.scene);
+    const isLate = !hasManager(one.scene) && offForUs(one.scene) >= LONG_US;
+    return isLate && succeeded(one, GET_NODES) && !wasNoticed(commands, one.scene);
   });
   if (isSeen) return undefined;
   if (wasNoticed(commands, scene)) return NOTICED;
   if (hasManager(scene))
     return 'The controller manager is running. Move its manifest out on `cp-1`.';
-  if (darkFor(scene) === 0) return 'The controller manager is stopped. Power off a worker.';
-  return darkFor(scene) < LONG_US
+  if (offForUs(scene) === 0) return 'The controller manager is stopped. Power off a worker.';
+  return offForUs(scene) < LONG_US
     ? 'A worker is off. Wait five minutes (`sleep 300`), then list the nodes.'
     : 'Five minutes have passed. List the nodes.';
 }
@@ -152,7 +153,7 @@ function isCalledDead(view: LabView): boolean {
 
 /** Whether a controller manager was still running after the failed worker's grace period ended. */
 function wasNoticed(commands: LabView['commands'], scene: Scene): boolean {
-  const lostUs = scene.atUs - darkFor(scene);
+  const lostUs = scene.atUs - offForUs(scene);
   return [...commands.map((one) => one.scene), scene].some((at) => {
     return hasManager(at) && at.atUs <= scene.atUs && at.atUs - lostUs > GRACE_US;
   });
@@ -164,13 +165,13 @@ function checkNoticed(view: LabView): string | undefined {
   if (away === -1) return 'The controller manager hasn’t been stopped yet.';
   if (!hasManager(scene)) return 'The controller manager is still stopped. Move its manifest back.';
   const since = commands.slice(away + 1);
-  const lists = since.filter((one) => worked(one, GET_PODS) && darkFor(one.scene) > 0);
+  const lists = since.filter((one) => succeeded(one, GET_PODS) && offForUs(one.scene) > 0);
   if (lists.some(({ atUs }) => atUs - since[0]!.atUs >= LONG_US)) return undefined;
   // The same line may have restored the manifest and waited, or the list came a little early.
   if (hasEvicted(view)) {
     return lists.length > 0 ? undefined : 'The pods have been evicted. List them.';
   }
-  return darkFor(scene) === 0
+  return offForUs(scene) === 0
     ? 'Every worker is on, so there is nothing to evict. Power off `worker-1`.'
     : 'The controller manager is back. Wait for the eviction (seven minutes), then list the pods.';
 }

@@ -1,11 +1,11 @@
 /* The task: take a running pod away from its ReplicaSet, which then replaces it. */
 import type { Pod, ReplicaSet } from '../../cluster/api/index.ts';
 import { isOwned, isReady, listObjects, livePods } from '../api-objects.ts';
-import { copiesWanted } from '../checks.ts';
+import { desiredReplicas } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 
 export function checkYourTurn(view: LabView): string | undefined {
-  const wanted = copiesWanted(view, 'shop');
+  const wanted = desiredReplicas(view, 'shop');
   if (wanted === undefined) return 'The Deployment `shop` is gone. It has to keep running.';
   if (wanted !== 3) return `\`shop\` should have three replicas, not ${wanted}.`;
   const pods = livePods(view, '');

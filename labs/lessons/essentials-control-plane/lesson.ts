@@ -5,7 +5,7 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { DELETE_PODS, findObject, GET_NODES, GET_PODS, podsNamed, worked } from '../checks.ts';
+import { DELETE_PODS, findObject, GET_NODES, GET_PODS, podsNamed, succeeded } from '../checks.ts';
 import {
   checklists,
   countShopPods,
@@ -25,7 +25,7 @@ import {
   type Task,
 } from '../essentials/index.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
-import { keyExists, seen, type Start } from '../starts.ts';
+import { keyExists, ensure, type Start } from '../starts.ts';
 import { words } from './words.ts';
 
 const SCHEDULER = 'kube-scheduler';
@@ -42,7 +42,7 @@ const oneIsDown = when(
 );
 
 const deleteShopPod = (command: CommandRecord): boolean =>
-  worked(command, DELETE_PODS) && /\b(shop|all)\b/.test(command.line);
+  succeeded(command, DELETE_PODS) && /\b(shop|all)\b/.test(command.line);
 
 const refused = (line: RegExp): Task => ({
   isCommand: (command) => command.code !== 0 && line.test(command.line),
@@ -120,13 +120,16 @@ export const lesson: Lesson = {
     outage: [hasShop],
     'your-turn': [
       hasShop,
-      seen(({ scene }) => countRunning(scene) < 4, 'kubectl apply -f shop.yaml; sleep 10'),
+      ensure(({ scene }) => countRunning(scene) < 4, 'kubectl apply -f shop.yaml; sleep 10'),
     ],
   },
 };
 
 function withoutPod(name: string): Start {
-  return seen((view) => findObject(view, podKey(name)) === undefined, `kubectl delete pod ${name}`);
+  return ensure(
+    (view) => findObject(view, podKey(name)) === undefined,
+    `kubectl delete pod ${name}`,
+  );
 }
 
 function isLeading(pod: ReturnType<typeof podsNamed>[number]): boolean {
@@ -152,7 +155,7 @@ function adviseMoreReplicas({ scene }: LabView): string | undefined {
 
 function adviseWide({ commands }: LabView): string | undefined {
   const last = commands.at(-1);
-  return last && worked(last, GET_PODS) ? 'Add `-o wide` to get the `NODE` column.' : undefined;
+  return last && succeeded(last, GET_PODS) ? 'Add `-o wide` to get the `NODE` column.' : undefined;
 }
 
 function adviseFullName({ commands }: LabView): string | undefined {

@@ -6,7 +6,7 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { controlPlane, worked } from '../checks.ts';
+import { controlPlane, succeeded } from '../checks.ts';
 import {
   checklists,
   hasShop,
@@ -42,7 +42,7 @@ const stopLeader: Task = {
 };
 
 const seeNewLeader: Task = {
-  isCommand: (command) => worked(command, GET_LEASE),
+  isCommand: (command) => succeeded(command, GET_LEASE),
   findMissing: ({ scene }) => {
     if (hostsWithout(scene, MANAGER).length === 0)
       return 'Do this while the old leader is stopped.';

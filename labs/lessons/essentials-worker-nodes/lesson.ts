@@ -3,9 +3,9 @@
  * then loses a worker in stages: first its kubelet, then its power. Either worker will do. Past
  * scenes have no Node objects, so the checks tell `NotReady` from the time without a heartbeat.
  */
-import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { findObject, GET_NODES, GET_PODS, visitedWorkers, worked } from '../checks.ts';
+import { findObject, GET_NODES, GET_PODS, visitedWorkers, succeeded } from '../checks.ts';
 import {
   checklists,
   countPoweredOff,
@@ -21,7 +21,7 @@ import {
   type Task,
 } from '../essentials/index.ts';
 import type { LabView, Lesson } from '../lesson.ts';
-import { off, seen, stopped } from '../starts.ts';
+import { off, ensure, stopped } from '../starts.ts';
 import { words } from './words.ts';
 
 /** The node controller's grace period is 50 s, and it looks every 5 s. */
@@ -30,7 +30,7 @@ const HELLO = '/registry/pods/default/hello';
 const LOGS = /kubectl\b.*\blogs\b/;
 const SEE_NODES = /kubectl\b.*\bdescribe\s+nodes?\b/;
 
-const workers = ({ machines }: Scene): SeenMachine[] =>
+const workers = ({ machines }: Scene): MachineSnapshot[] =>
   machines.filter(({ role }) => role === 'worker');
 const isOneOff = (scene: Scene): boolean => countPoweredOff(scene, 'worker') === 1;
 const areBothOn = (scene: Scene): boolean => countPoweredOff(scene, 'worker') === 0;
@@ -40,7 +40,7 @@ const isReplaced = (scene: Scene): boolean =>
   isOneOff(scene) && workers(scene).some((worker) => countShopPods(worker) > 1);
 
 const listNodes = (isSo: (scene: Scene) => boolean, message: string): Task => ({
-  isCommand: (command) => worked(command, GET_NODES) || worked(command, SEE_NODES),
+  isCommand: (command) => succeeded(command, GET_NODES) || succeeded(command, SEE_NODES),
   findMissing: when(isSo, message),
 });
 
@@ -61,7 +61,7 @@ const lists = checklists(words, {
       reach(when(hasFrozenProxy)),
       {
         isCommand: (command) =>
-          worked(command, CURL) &&
+          succeeded(command, CURL) &&
           visitedWorkers(command).some(({ isProxyFrozen }) => isProxyFrozen),
         advise: adviseFrozenWorker,
       },
@@ -124,7 +124,7 @@ const lists = checklists(words, {
   },
 });
 
-const spread = seen(
+const spread = ensure(
   ({ scene }) => isSpread(scene) || !areBothOn(scene),
   'kubectl delete pods -l app=shop; sleep 10',
 );
@@ -136,7 +136,7 @@ export const lesson: Lesson = {
   ...lists,
   needs: { ...lists.needs, 'your-turn': ['eviction'] },
   starts: {
-    kubelet: [seen((view) => findObject(view, HELLO) === undefined, 'kubectl delete pod hello')],
+    kubelet: [ensure((view) => findObject(view, HELLO) === undefined, 'kubectl delete pod hello')],
     service: [hasShop],
     'kube-proxy': [hasShop],
     logs: [hasShop, spread],
@@ -146,7 +146,7 @@ export const lesson: Lesson = {
   },
 };
 
-function stoppedUs({ isOn, units }: SeenMachine): number | undefined {
+function stoppedUs({ isOn, units }: MachineSnapshot): number | undefined {
   return isOn ? units.find(({ name }) => name === 'kubelet')?.stoppedUs : undefined;
 }
 

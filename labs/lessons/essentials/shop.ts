@@ -1,9 +1,9 @@
 /* The application in every Essentials lab: two replicas behind a NodePort Service. */
-import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
-import { withFiles, withKubeadm, withPast, type TopologySpec } from '../../topology/spec.ts';
+import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
+import { withFiles, withKubeadm, withSetup, type TopologySpec } from '../../topology/spec.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
-import { seen, type Start } from '../starts.ts';
+import { ensure, type Start } from '../starts.ts';
 
 const manifest = `apiVersion: apps/v1
 kind: Deployment
@@ -48,14 +48,14 @@ spec:
 `;
 
 export function withShop(topology: TopologySpec): TopologySpec {
-  return withPast(
+  return withSetup(
     withFiles(withKubeadm(topology), { 'shop.yaml': manifest }),
     'kubectl delete -f web.yaml',
     'kubectl apply -f shop.yaml',
   );
 }
 
-export function countShopPods({ isOn, userPods = [] }: SeenMachine): number {
+export function countShopPods({ isOn, userPods = [] }: MachineSnapshot): number {
   return isOn ? (userPods.find(({ name }) => name === 'shop')?.count ?? 0) : 0;
 }
 
@@ -72,7 +72,7 @@ export function isShopMissing(view: LabView): boolean {
   return !replicas || findObject(view, '/registry/services/specs/default/shop') === undefined;
 }
 
-export const hasShop: Start = seen(
+export const hasShop: Start = ensure(
   (view) => !isShopMissing(view),
   'kubectl apply -f shop.yaml; sleep 10',
 );

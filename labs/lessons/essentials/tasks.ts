@@ -1,6 +1,6 @@
 /* Tasks and conditions that several Essentials labs use. */
-import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
-import { controlPlane, countInRotation, podsNamed, worked } from '../checks.ts';
+import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
+import { controlPlane, countInRotation, podsNamed, succeeded } from '../checks.ts';
 import type { Moment, Task } from './checklist.ts';
 
 type Condition = (moment: Moment) => string | undefined;
@@ -16,14 +16,14 @@ export function when(isSo: (scene: Scene) => boolean, message = ''): Condition {
 
 /** Run a command successfully, optionally while a condition holds. */
 export function run(line: RegExp, findMissing?: Condition): Task {
-  return { isCommand: (command) => worked(command, line), ...(findMissing && { findMissing }) };
+  return { isCommand: (command) => succeeded(command, line), ...(findMissing && { findMissing }) };
 }
 
 /** Like `run`, but it also counts runs from before the previous task was done. */
 export function haveRun(line: RegExp, times = 1): Task {
   return {
     findMissing: ({ commands }) => {
-      const count = commands.filter((command) => worked(command, line)).length;
+      const count = commands.filter((command) => succeeded(command, line)).length;
       if (count >= times) return undefined;
       return count === 0 ? '' : `That’s ${count} of ${times}. Press the Up arrow, then Enter.`;
     },
@@ -53,7 +53,7 @@ export function whileDown(component: string): Condition {
 }
 
 /** The control-plane nodes that have power, but on which a component doesn't run. */
-export function hostsWithout(scene: Scene, component: string): SeenMachine[] {
+export function hostsWithout(scene: Scene, component: string): MachineSnapshot[] {
   return controlPlane(scene).filter(
     ({ isOn, pods }) =>
       isOn &&
@@ -85,7 +85,7 @@ export const startApiServer: Task = start(
   ({ scene }) => countInRotation(scene) === controlPlane(scene).length,
 );
 
-export function countPoweredOff({ machines }: Scene, role: SeenMachine['role']): number {
+export function countPoweredOff({ machines }: Scene, role: MachineSnapshot['role']): number {
   return machines.filter((machine) => machine.role === role && !machine.isOn).length;
 }
 

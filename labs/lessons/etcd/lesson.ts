@@ -7,10 +7,10 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { withoutConfigMap } from '../api-objects.ts';
-import { findObject, hasRun, podsNamed, worked } from '../checks.ts';
+import { findObject, hasRun, podsNamed, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { fileSays, keyExists, seen, type Start } from '../starts.ts';
+import { fileContains, keyExists, ensure, type Start } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn, leaked, noCopies } from './your-turn.ts';
 
@@ -19,7 +19,7 @@ const solutionOf = (step: string): readonly string[] =>
   words.steps.find(({ id }) => id === step)!.solution as string[];
 const [limit = '', ...changes] = solutionOf('fill');
 const CONFIG_MAPS = '/registry/configmaps/default/';
-const smallQuota = fileSays('cp-1', MANIFEST, '--quota-backend-bytes=16000000', limit);
+const smallQuota = fileContains('cp-1', MANIFEST, '--quota-backend-bytes=16000000', limit);
 
 /**
  * A database that has hit its quota, with the large object that filled it. If the reader deleted
@@ -27,11 +27,11 @@ const smallQuota = fileSays('cp-1', MANIFEST, '--quota-backend-bytes=16000000', 
  */
 const full: readonly Start[] = [
   smallQuota,
-  seen(
+  ensure(
     (view) => !isFull(view.scene) || findObject(view, `${CONFIG_MAPS}diary`) !== undefined,
     solutionOf('make-room').slice(0, -1).join('; '),
   ),
-  seen(({ scene }) => isFull(scene), changes.join('; ')),
+  ensure(({ scene }) => isFull(scene), changes.join('; ')),
 ];
 
 const SAFE = '/registry/secrets/default/safe';
@@ -40,8 +40,8 @@ const encrypt = solutionOf('encrypt').join('; ');
 
 /** The manifest is kept only while the first holds, so a broken configuration is undone. */
 const encrypted: readonly Start[] = [
-  seen((view) => isEncrypted(view) && isServing(view.scene), encrypt),
-  fileSays('cp-1', manifestPath('kube-apiserver'), '--encryption-provider-config', encrypt),
+  ensure((view) => isEncrypted(view) && isServing(view.scene), encrypt),
+  fileContains('cp-1', manifestPath('kube-apiserver'), '--encryption-provider-config', encrypt),
 ];
 
 export const lesson: Lesson = {
@@ -88,16 +88,16 @@ const STILL_THERE =
 
 /** `etcdctl` also succeeds for a misspelled key. Compaction erases a deleted key's history. */
 function usesStoredKey(view: LabView, command: CommandRecord, verb: RegExp): boolean {
-  if (!worked(command, verb)) return false;
+  if (!succeeded(command, verb)) return false;
   const [key = '', resource, name] = OBJECT_KEY.exec(command.line) ?? [];
   if (/--(prefix|from-key)\b|\$/.test(command.line) || view.history?.(key).length) return true;
   const isCreation = (one: CommandRecord): boolean =>
-    worked(one, CREATE) && one.line.split(/[\s;]+/).includes(name ?? '');
+    succeeded(one, CREATE) && one.line.split(/[\s;]+/).includes(name ?? '');
   return /^(configmaps|secrets)$/.test(resource ?? '') && view.commands.some(isCreation);
 }
 
 function checkFind(view: LabView): string | undefined {
-  const created = view.commands.findIndex((command) => worked(command, CREATE));
+  const created = view.commands.findIndex((command) => succeeded(command, CREATE));
   if (created === -1) return 'You haven’t created an object yet.';
   if (view.commands.slice(created).some((one) => usesStoredKey(view, one, GET_KEY)))
     return undefined;
@@ -105,7 +105,7 @@ function checkFind(view: LabView): string | undefined {
 }
 
 function checkSecret(view: LabView): string | undefined {
-  const created = view.commands.findIndex((command) => worked(command, CREATE_SECRET));
+  const created = view.commands.findIndex((command) => succeeded(command, CREATE_SECRET));
   if (created === -1) return 'You haven’t created a Secret yet.';
   if (view.commands.slice(created).some((one) => usesStoredKey(view, one, GET_SECRET)))
     return undefined;
@@ -131,7 +131,7 @@ function checkFill({ scene, commands }: LabView): string | undefined {
 
 function checkDeleteObject({ scene, commands }: LabView): string | undefined {
   const whileFull = commands.filter((command) => isFull(command.scene));
-  const deleted = whileFull.findIndex((command) => worked(command, DELETE));
+  const deleted = whileFull.findIndex((command) => succeeded(command, DELETE));
   const isRefused = ({ code, line }: CommandRecord): boolean => code !== 0 && CREATE.test(line);
   if (deleted !== -1 && whileFull.slice(deleted).some(isRefused)) return undefined;
   if (!isFull(scene)) return 'The database is below its quota. Fill it first.';
@@ -144,7 +144,7 @@ function checkMakeRoom({ scene, commands }: LabView): string | undefined {
   const wasFull = commands.findLastIndex((command) => isFull(command.scene));
   if (wasFull === -1) return 'You haven’t filled the database yet.';
   if (isFull(scene)) return 'The `NOSPACE` alarm is still active.';
-  if (commands.slice(wasFull + 1).some((command) => worked(command, CREATE))) return undefined;
+  if (commands.slice(wasFull + 1).some((command) => succeeded(command, CREATE))) return undefined;
   return 'The alarm is cleared. Now create an object.';
 }
 

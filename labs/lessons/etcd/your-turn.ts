@@ -2,7 +2,7 @@
 import type { ConfigMap } from '../../cluster/api/index.ts';
 import { listObjects, readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { seen, type Start } from '../starts.ts';
+import { ensure, type Start } from '../starts.ts';
 
 const KEY = '/registry/configmaps/default/mailer';
 const PASSWORD = 'tr0ub4dor';
@@ -12,7 +12,7 @@ const HOST = 'smtp.example.com';
 const CREATE = /\bcreate\s+(?:(secret)\s+generic|configmap|cm)\s+([\w.-]+)/g;
 
 /** Listed before `leaked`, because it deletes `mailer` along with any copies. */
-export const noCopies: Start = seen(
+export const noCopies: Start = ensure(
   (view) =>
     findCopies(view).every(
       ({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === 'mailer',
@@ -22,7 +22,7 @@ export const noCopies: Start = seen(
     'kubectl delete -f -',
 );
 
-export const leaked: Start = seen(
+export const leaked: Start = ensure(
   (view) => readObject<ConfigMap>(view, KEY)?.data?.['password'] === PASSWORD,
   'kubectl delete configmap mailer --ignore-not-found; kubectl create configmap mailer ' +
     `--from-literal=host=${HOST} --from-literal=password=${PASSWORD}`,

@@ -14,7 +14,7 @@ import {
   GET_NODES,
   hasRun,
   lookedThenReached,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
@@ -53,7 +53,8 @@ function checkLook(view: LabView): string | undefined {
 function checkTwoPlanes(view: LabView): string | undefined {
   const { scene, commands } = view;
   const isSo = (one: Scene): boolean => countOff(one) === 2 && countMembersDown(one) === 0;
-  if (commands.some((command) => worked(command, CREATE) && isSo(command.scene))) return undefined;
+  if (commands.some((command) => succeeded(command, CREATE) && isSo(command.scene)))
+    return undefined;
   if (isSo(scene)) return `Two are off. ${askForConfigMap(view)}`;
   if (countMembersDown(scene) > 0) return 'This step needs all three etcd members running.';
   return `Control-plane nodes powered off: ${countOff(scene)}. This step needs two.`;
@@ -61,7 +62,7 @@ function checkTwoPlanes(view: LabView): string | undefined {
 
 function checkOneMember({ scene, commands }: LabView): string | undefined {
   const isSo = (one: Scene): boolean => countOff(one) === 0 && countMembersDown(one) === 1;
-  if (commands.some((command) => worked(command, GET_NODES) && isSo(command.scene))) {
+  if (commands.some((command) => succeeded(command, GET_NODES) && isSo(command.scene))) {
     return undefined;
   }
   if (countOff(scene) > 0) return 'A control-plane node is still off.';
@@ -87,7 +88,7 @@ function checkBack(view: LabView): string | undefined {
   if (lost === -1) return 'etcd hasn’t lost its quorum yet.';
   const isWhole = (one: Scene): boolean => countMembersDown(one) + countOff(one) === 0;
   const isLook = (command: CommandRecord, at: number): boolean =>
-    at >= lost && worked(command, GET_NODES);
+    at >= lost && succeeded(command, GET_NODES);
   if (lookedThenReached(view, isLook, isWhole)) return undefined;
   return isWhole(scene) ? 'All hosts are back. List the nodes.' : 'Some hosts are still down.';
 }

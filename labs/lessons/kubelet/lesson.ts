@@ -3,7 +3,7 @@
  * evicted and starts it again. `curl` shows what is running; the Node and Pod objects show what the
  * API reports.
  */
-import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   CREATE_DEPLOYMENT,
@@ -14,17 +14,17 @@ import {
   lookedThenReached,
   viewAt,
   visitedWorkers,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { deploymentSpec, working } from '../specs.ts';
-import { answering, seen, stopped } from '../starts.ts';
+import { answering, ensure, stopped } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn } from './your-turn.ts';
 
 /** The controller manager's node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
-const GIVEN_UP_US = 350 * 1_000_000;
+const EVICTION_US = 350 * 1_000_000;
 
 /**
  * Heartbeats are 10 s apart, so a node can be `NotReady` as early as 40 s after its kubelet stops.
@@ -32,16 +32,16 @@ const GIVEN_UP_US = 350 * 1_000_000;
 const NOT_READY_US = 40 * 1_000_000;
 
 /** After an eviction, all replicas are on one worker. Recreating them spreads them over both. */
-const spread = seen(
-  ({ scene }) => workersWithCopies(scene) > 1,
+const spread = ensure(
+  ({ scene }) => workersWithReplicas(scene) > 1,
   'kubectl delete deployment shop --ignore-not-found; ' +
     'kubectl create deployment shop --image=nginx --replicas=3; sleep 10',
 );
 
 /** The solution creates the Deployment, so delete an existing one that isn't on both workers. */
-const noneAside = seen(
+const noUnspreadDeployment = ensure(
   (view) =>
-    workersWithCopies(view.scene) > 1 ||
+    workersWithReplicas(view.scene) > 1 ||
     findObject(view, '/registry/deployments/default/shop') === undefined,
   'kubectl delete deployment shop; sleep 5',
 );
@@ -60,24 +60,24 @@ export const lesson: Lesson = {
   },
   needs: anyOrder(words),
   starts: {
-    pods: [working(deploymentSpec('shop', 'nginx', 3)), noneAside],
+    pods: [working(deploymentSpec('shop', 'nginx', 3)), noUnspreadDeployment],
     silent: [answering],
     'given-up': [spread, stopped('worker-1', 'kubelet')],
     returns: [
       spread,
       stopped('worker-1', 'kubelet'),
-      seen((view) => silenceOf(view) >= GIVEN_UP_US, 'sleep 380'),
+      ensure((view) => silenceOf(view) >= EVICTION_US, 'sleep 380'),
     ],
   },
 };
 
 function checkPods({ scene, commands }: LabView): string | undefined {
   const scenes = [scene, ...commands.map((command) => command.scene)];
-  if (Math.max(...scenes.map(workersWithCopies)) < 2) return adviseSpread(scene);
+  if (Math.max(...scenes.map(workersWithReplicas)) < 2) return adviseSpread(scene);
   const isMade = (command: CommandRecord): boolean =>
-    worked(command, CREATE_DEPLOYMENT) || workersWithCopies(command.scene) > 0;
+    succeeded(command, CREATE_DEPLOYMENT) || workersWithReplicas(command.scene) > 0;
   const isSeen = commands.some(
-    (command, at) => worked(command, GET_PODS) && commands.slice(0, at + 1).some(isMade),
+    (command, at) => succeeded(command, GET_PODS) && commands.slice(0, at + 1).some(isMade),
   );
   return isSeen ? undefined : 'The replicas are running. List the pods.';
 }
@@ -85,9 +85,9 @@ function checkPods({ scene, commands }: LabView): string | undefined {
 const DELETE_MIRROR = /kubectl\b.*\sdelete\b.*\bkube-apiserver-/;
 
 function checkMirror({ commands }: LabView): string | undefined {
-  const deleted = commands.findIndex((command) => worked(command, DELETE_MIRROR));
+  const deleted = commands.findIndex((command) => succeeded(command, DELETE_MIRROR));
   if (deleted === -1) return 'The pod `kube-apiserver-cp-1` has not been deleted yet.';
-  if (commands.slice(deleted).some((command) => worked(command, /crictl\b.*\bps\b/)))
+  if (commands.slice(deleted).some((command) => succeeded(command, /crictl\b.*\bps\b/)))
     return undefined;
   return '`kubectl` reports the pod deleted. Now list the containers on `cp-1`.';
 }
@@ -108,9 +108,9 @@ function checkGivenUp({ scene, commands }: LabView): string | undefined {
     (hasVisitedSilent(command) || hasVisitedCopies(command)) &&
     silenceOf(viewAt(commands, at)) >= EARLIEST_EVICTION_US;
   if (commands.some(isAnswered)) return undefined;
-  if (workersWithCopies(scene) < 2) return adviseSpread(scene);
+  if (workersWithReplicas(scene) < 2) return adviseSpread(scene);
   if (!hasSilent(scene)) return 'All kubelets are running. Stop the one on `worker-1`.';
-  if (silenceOf({ scene, commands }) < GIVEN_UP_US) return 'Six minutes have not passed yet.';
+  if (silenceOf({ scene, commands }) < EVICTION_US) return 'Six minutes have not passed yet.';
   return 'Six minutes have passed. Send a request to each pod IP.';
 }
 
@@ -122,7 +122,7 @@ function checkReturns(view: LabView): string | undefined {
   const isLook = (command: CommandRecord, at: number): boolean =>
     at > silent &&
     !hasSilent(command.scene) &&
-    (worked(command, GET_PODS) || visitedWorkers(command).length > 0);
+    (succeeded(command, GET_PODS) || visitedWorkers(command).length > 0);
   if (lookedThenReached(view, isLook, (at) => hasEnded(commands[silent]!.scene, at)))
     return undefined;
   const isEvicted = commands.some(
@@ -154,19 +154,19 @@ function hasEnded(before: Scene, after: Scene): boolean {
 }
 
 /** Counts a worker's web servers: the replicas plus the node's own `web` pod. */
-function countServers({ userPods = [], application }: SeenMachine): number {
+function countServers({ userPods = [], application }: MachineSnapshot): number {
   return userPods.reduce((sum, { count }) => sum + count, application?.isAnswering ? 1 : 0);
 }
 
 /** How many workers run replicas of the most widely spread workload. */
-function workersWithCopies({ machines }: Scene): number {
+function workersWithReplicas({ machines }: Scene): number {
   const names = machines.map(({ userPods = [] }) => userPods.map(({ name }) => name));
   const counts = names.flat().map((name) => names.filter((some) => some.includes(name)).length);
   return Math.max(0, ...counts);
 }
 
 /** Whether this is a powered-on worker whose kubelet is stopped or frozen. */
-function isSilent({ role, isOn, units }: SeenMachine): boolean {
+function isSilent({ role, isOn, units }: MachineSnapshot): boolean {
   return (
     role === 'worker' &&
     isOn &&
@@ -186,7 +186,7 @@ function hasVisitedSilent(command: CommandRecord): boolean {
 /** Whether a `curl` to a non-node address succeeded while a worker with pods had no kubelet. */
 function hasVisitedCopies(command: CommandRecord): boolean {
   return (
-    worked(command, /\bcurl\b/) &&
+    succeeded(command, /\bcurl\b/) &&
     visitedWorkers(command).length === 0 &&
     command.scene.machines.some((machine) => isSilent(machine) && machine.userPods !== undefined)
   );

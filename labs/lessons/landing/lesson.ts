@@ -5,14 +5,14 @@
  * are derived from the scene. The default `web` pods are deleted because no controller owns them,
  * so they wouldn't be replaced when their node is lost.
  */
-import { stackedTopology, withPast } from '../../topology/spec.ts';
+import { stackedTopology, withSetup } from '../../topology/spec.ts';
 import type { Lesson } from '../lesson.ts';
 import { words } from './words.ts';
 
 export const lesson: Lesson = {
   words,
   seed: 'landing',
-  topology: withPast(
+  topology: withSetup(
     stackedTopology(3, 2),
     'kubectl delete -f web.yaml',
     'kubectl create deployment shop --image=nginx --replicas=4',

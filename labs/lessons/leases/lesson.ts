@@ -3,9 +3,9 @@
  * active controller manager, and powers off the Lease holder's node. The checks compare the holder
  * at the end of two commands, so it doesn't matter which node had the Lease.
  */
-import type { Scene, SeenMachine } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { controlPlane, IN_KUBE_SYSTEM, lookedThenReached, worked } from '../checks.ts';
+import { controlPlane, IN_KUBE_SYSTEM, lookedThenReached, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { frozen, leads } from '../starts.ts';
@@ -43,7 +43,7 @@ const MOVE_LEADER = /etcdctl\b.*\bmove-leader\b/;
 
 /** Listing Leases in `default` succeeds even though there are none, so check the namespace. */
 function checkHolder({ commands }: LabView): string | undefined {
-  const lists = commands.filter((command) => worked(command, GET_LEASES));
+  const lists = commands.filter((command) => succeeded(command, GET_LEASES));
   if (lists.some(({ line }) => IN_KUBE_SYSTEM.test(line))) return undefined;
   return lists.length > 0
     ? 'That was a different namespace. Add `-n kube-system`.'
@@ -51,10 +51,10 @@ function checkHolder({ commands }: LabView): string | undefined {
 }
 
 function checkTwoElections(view: LabView): string | undefined {
-  const moved = view.commands.findIndex((command) => worked(command, MOVE_LEADER));
+  const moved = view.commands.findIndex((command) => succeeded(command, MOVE_LEADER));
   if (moved === -1) return 'The etcd leader hasn’t been moved yet.';
   const after = view.commands.slice(moved);
-  if (after.some((command) => worked(command, GET_LEASES))) return undefined;
+  if (after.some((command) => succeeded(command, GET_LEASES))) return undefined;
   return 'etcd has a new leader. Now check the Lease.';
 }
 
@@ -64,12 +64,12 @@ function checkTwoElections(view: LabView): string | undefined {
  */
 function checkTaken(
   { scene, commands }: LabView,
-  isOut: (machine: SeenMachine) => boolean,
+  isOut: (machine: MachineSnapshot) => boolean,
   advice: string,
 ): string | undefined {
   const isDone = commands.some((command, at) => {
     const holder = holderOf(command.scene);
-    if (!worked(command, GET_LEASES) || holder === undefined) return false;
+    if (!succeeded(command, GET_LEASES) || holder === undefined) return false;
     const out = controlPlane(command.scene).filter(isOut);
     const earlier = commands.slice(0, at);
     return out.some(({ name }) => name !== holder && heldUntilOut(name, earlier, isOut));
@@ -91,9 +91,9 @@ function checkTaken(
 function heldUntilOut(
   name: string,
   commands: readonly CommandRecord[],
-  isOut: (machine: SeenMachine) => boolean,
+  isOut: (machine: MachineSnapshot) => boolean,
 ): boolean {
-  const isIn = (machine: SeenMachine): boolean => machine.name === name && !isOut(machine);
+  const isIn = (machine: MachineSnapshot): boolean => machine.name === name && !isOut(machine);
   const last = commands.findLast(({ scene }) => scene.machines.some(isIn));
   return last === undefined || holderOf(last.scene) === name;
 }
@@ -103,27 +103,27 @@ function checkGoOn(view: LabView): string | undefined {
   const frozenAt = commands.findIndex((command) => command.scene.machines.some(isFrozen));
   if (frozenAt === -1) return 'No API server has been frozen.';
   const isLook = (command: CommandRecord, at: number): boolean =>
-    at > frozenAt && worked(command, GET_LEASES) && !command.scene.machines.some(isFrozen);
-  if (lookedThenReached(view, isLook, isWhole)) return undefined;
+    at > frozenAt && succeeded(command, GET_LEASES) && !command.scene.machines.some(isFrozen);
+  if (lookedThenReached(view, isLook, isHealthy)) return undefined;
   if (scene.machines.some(isFrozen)) return 'An API server is still frozen.';
-  return isWhole(scene)
+  return isHealthy(scene)
     ? 'The control plane is healthy. Check the Lease.'
     : 'Some components aren’t ready yet. Wait for them.';
 }
 
 /** The node with the active controller manager. */
 function holderOf(scene: Scene): string | undefined {
-  const leads = ({ isOn, pods }: SeenMachine): boolean =>
+  const leads = ({ isOn, pods }: MachineSnapshot): boolean =>
     isOn && pods.some(({ manager }) => manager?.isLeader === true);
   return controlPlane(scene).find(leads)?.name;
 }
 
-function isFrozen({ isOn, pods }: SeenMachine): boolean {
+function isFrozen({ isOn, pods }: MachineSnapshot): boolean {
   return isOn && pods.some((pod) => pod.name === 'kube-apiserver' && pod.isFrozen);
 }
 
 /** Whether every control-plane node is on, with all static pods running and a ready API server. */
-function isWhole(scene: Scene): boolean {
+function isHealthy(scene: Scene): boolean {
   return controlPlane(scene).every(
     ({ isOn, pods }) =>
       isOn &&

@@ -1,5 +1,5 @@
 /** The faster failover task. Each controller manager's flags are read from its mirror pod. */
-import type { SeenMachine } from '../../topology/scene-shape.ts';
+import type { MachineSnapshot } from '../../topology/scene-shape.ts';
 import { controlPlane, findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { fieldOf } from '../specs.ts';
@@ -28,7 +28,7 @@ export function checkFasterFailover(view: LabView): string | undefined {
     : 'All three are configured. Wait for one of them to acquire the Lease.';
 }
 
-function findProblem(view: LabView, node: SeenMachine): string | undefined {
+function findProblem(view: LabView, node: MachineSnapshot): string | undefined {
   if (/--leader-elect=false\b/.test(commandOf(view, node))) {
     return 'has leader election turned off, so it can be active alongside another one.';
   }
@@ -37,13 +37,13 @@ function findProblem(view: LabView, node: SeenMachine): string | undefined {
   return isRunning && isReady ? undefined : 'isn’t ready. If that lasts, read its log.';
 }
 
-function commandOf(view: LabView, node: SeenMachine): string {
+function commandOf(view: LabView, node: MachineSnapshot): string {
   return ['command', 'args']
     .flatMap((field) => fieldOfMirror(view, node, `spec.containers.0.${field}`) ?? [])
     .join(' ');
 }
 
-function fieldOfMirror(view: LabView, { name }: SeenMachine, path: string): unknown {
+function fieldOfMirror(view: LabView, { name }: MachineSnapshot, path: string): unknown {
   const pod = findObject(view, `/registry/pods/kube-system/kube-controller-manager-${name}`);
   return pod && fieldOf(pod, path);
 }

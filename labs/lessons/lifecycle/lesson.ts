@@ -5,12 +5,12 @@
  */
 import type { Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../topology/scene-shape.ts';
-import { stackedTopology, withFiles, withNames } from '../../topology/spec.ts';
+import { stackedTopology, withFiles, withCoreDns } from '../../topology/spec.ts';
 import { findPod, isReady, listObjects, withoutDeployment } from '../api-objects.ts';
-import { findObject, hasRun, worked } from '../checks.ts';
+import { findObject, hasRun, succeeded } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { keyExists, seen, type Start } from '../starts.ts';
+import { keyExists, ensure, type Start } from '../starts.ts';
 import { manifests } from './manifests.ts';
 import { eventsOf, hasEvent, uptimeOf } from './pod-history.ts';
 import { words } from './words.ts';
@@ -21,7 +21,7 @@ const REPORT = '/registry/deployments/default/report';
 export const lesson: Lesson = {
   words,
   seed: 'lifecycle-1',
-  topology: withFiles(withNames(stackedTopology(1, 2)), manifests),
+  topology: withFiles(withCoreDns(stackedTopology(1, 2)), manifests),
   checks: {
     init: checkInit,
     readiness: checkReadiness,
@@ -36,7 +36,7 @@ export const lesson: Lesson = {
     init: [absent('shop'), absent('catalog')],
     readiness: [...serving('catalog'), ...serving('shop')],
     'crash-loop': [absent('db')],
-    diagnose: [seen((view) => !findObject(view, REPORT), 'kubectl delete deployment report')],
+    diagnose: [ensure((view) => !findObject(view, REPORT), 'kubectl delete deployment report')],
     terminate: [...serving('catalog'), ...serving('shop')],
     'your-turn': [withoutDeployment('site')],
   },
@@ -52,7 +52,7 @@ const READ_SLICES = /kubectl\b.*\b(get|describe)\b.*\bendpointslices?\b/;
 const STABLE_SECONDS = 5;
 
 function absent(name: string): Start {
-  return seen((view) => !findPod(view, name), `kubectl delete pod ${name} --now`);
+  return ensure((view) => !findPod(view, name), `kubectl delete pod ${name} --now`);
 }
 
 /** The pod and the Service in `NAME.yaml` exist, and the pod is ready. */
@@ -62,7 +62,7 @@ function serving(name: string): Start[] {
     `kubectl delete pod ${name} --now --ignore-not-found; ${apply}; ` +
     `kubectl wait --for=condition=Ready pod/${name} --timeout=2m`;
   return [
-    seen((view) => isReady(findPod(view, name)), recreate),
+    ensure((view) => isReady(findPod(view, name)), recreate),
     keyExists(`/registry/services/specs/default/${name}`, apply),
   ];
 }
@@ -134,7 +134,7 @@ function checkTerminate(view: LabView): string | undefined {
   const deleted = commands.findLastIndex(({ line }) => DELETE_SHOP.test(line));
   const isSeen = commands
     .slice(deleted === -1 ? commands.length : deleted)
-    .some((command) => worked(command, READ_SLICES) && isShopRunning(command.scene));
+    .some((command) => succeeded(command, READ_SLICES) && isShopRunning(command.scene));
   const shop = findPod(view, 'shop');
   if (!shop) return isSeen ? undefined : 'The pod is gone. Apply `shop.yaml` and try again.';
   if (!shop.metadata.deletionTimestamp) return 'The pod `shop` hasn’t been deleted yet.';

@@ -1,12 +1,12 @@
 /* The task: make nginx recover by itself when its home page is deleted, and show that it does. */
 import type { Pod } from '../../cluster/api/index.ts';
 import { isReady, livePods } from '../api-objects.ts';
-import { copiesWanted } from '../checks.ts';
+import { desiredReplicas } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
 
 export function checkYourTurn(view: LabView): string | undefined {
-  if (copiesWanted(view, 'site') === undefined) return 'There is no Deployment `site` yet.';
+  if (desiredReplicas(view, 'site') === undefined) return 'There is no Deployment `site` yet.';
   const pods = livePods(view, 'site-');
   const probed = pods.filter(({ spec }) => spec.containers[0]?.livenessProbe);
   if (probed.length === 0) {

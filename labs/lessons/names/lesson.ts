@@ -3,12 +3,12 @@
  * DNS on one node by freezing its kube-proxy. The checks look at whether a lookup from a pod
  * succeeded, and at the commands before it.
  */
-import { stackedTopology, withNames } from '../../topology/spec.ts';
-import { CHANGE_COPIES, findObject, worked } from '../checks.ts';
+import { stackedTopology, withCoreDns } from '../../topology/spec.ts';
+import { CHANGE_REPLICAS, findObject, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
-import { keyExists, seen } from '../starts.ts';
+import { keyExists, ensure } from '../starts.ts';
 import { words } from './words.ts';
 import { ALIAS_KEY, checkShortName, CLIENT_KEY } from './your-turn.ts';
 
@@ -26,7 +26,7 @@ const shop = [
 ];
 
 /** The pod's node is only known at run time, so this can't use `frozen`. */
-const asleep = seen(
+const asleep = ensure(
   ({ scene }) => scene.machines.some(({ isProxyFrozen }) => isProxyFrozen),
   words.steps[3]!.solution.slice(0, 2).join('; '),
 );
@@ -35,13 +35,13 @@ const billing = [
   keyExists('/registry/namespaces/billing', 'kubectl create namespace billing'),
   keyExists(CLIENT_KEY, 'kubectl run client -n billing --image=busybox -- sleep infinity; sleep 8'),
   // The solution creates this Service, and `kubectl create` can't overwrite a failed attempt.
-  seen((view) => !findObject(view, ALIAS_KEY), 'kubectl delete service shop -n billing'),
+  ensure((view) => !findObject(view, ALIAS_KEY), 'kubectl delete service shop -n billing'),
 ];
 
 export const lesson: Lesson = {
   words,
   seed: 'names-1',
-  topology: withNames(stackedTopology(1, 2)),
+  topology: withCoreDns(stackedTopology(1, 2)),
   checks: {
     name: checkName,
     outside: checkOutside,
@@ -73,7 +73,7 @@ const LOG_PLUGIN = /\\n(\s|\\t)*log\b/;
 const OUTSIDE = /example\.com|kubernetes\.io/;
 
 function checkName({ commands }: LabView): string | undefined {
-  if (commands.some((command) => worked(command, /\bexec\b.*\b(wget|curl)\b.*\bshop\b/))) {
+  if (commands.some((command) => succeeded(command, /\bexec\b.*\b(wget|curl)\b.*\bshop\b/))) {
     return undefined;
   }
   return commands.some(({ line }) => IN_POD.test(line))
@@ -101,7 +101,7 @@ function checkQuestions(view: LabView): string | undefined {
     ({ code, line }) => code <= 1 && IN_POD.test(line) && OUTSIDE.test(line),
   );
   if (asked < 0) return 'No pod has looked up `example.com` yet.';
-  const isRead = commands.slice(asked).some((command) => worked(command, READ_LOG));
+  const isRead = commands.slice(asked).some((command) => succeeded(command, READ_LOG));
   return isRead ? undefined : 'The lookup was sent. Now read the CoreDNS logs.';
 }
 
@@ -110,7 +110,7 @@ const isFrozen = ({ scene }: Pick<CommandRecord, 'scene'>): boolean =>
 
 function checkStale({ commands, scene }: LabView): string | undefined {
   const meanwhile = commands.filter(isFrozen);
-  const replaced = meanwhile.findIndex((command) => CHANGE_COPIES.test(command.line));
+  const replaced = meanwhile.findIndex((command) => CHANGE_REPLICAS.test(command.line));
   // A request to an outside site fails in any case.
   const isFailure = ({ code, line }: CommandRecord): boolean =>
     code !== 0 && IN_POD.test(line) && (LOOK_UP.test(line) || !OUTSIDE.test(line));
@@ -128,7 +128,7 @@ function checkAwake({ commands, scene }: LabView): string | undefined {
   const last = commands.findLastIndex(isFrozen);
   if (last === -1) return 'kube-proxy hasn’t been frozen yet.';
   const since = commands.slice(last + 1);
-  return since.some((command) => worked(command, IN_POD))
+  return since.some((command) => succeeded(command, IN_POD))
     ? undefined
     : 'kube-proxy is running again. Fetch `http://shop/` from `tools`.';
 }

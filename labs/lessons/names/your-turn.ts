@@ -2,7 +2,7 @@
  * The cross-namespace task. A DNS alias, a search domain and a hosts entry all solve it, so the
  * evidence is a request from the client that succeeded after the reader's last change.
  */
-import { findObject, worked } from '../checks.ts';
+import { findObject, succeeded } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 
 export const CLIENT_KEY = '/registry/pods/billing/client';
@@ -29,7 +29,7 @@ export function checkShortName(view: LabView): string | undefined {
   if (findObject(view, '/registry/pods/default/client') !== undefined) {
     return 'The client has to stay in `billing`. Delete the one in `default`.';
   }
-  const changed = view.commands.findLastIndex((command) => worked(command, CHANGE));
+  const changed = view.commands.findLastIndex((command) => succeeded(command, CHANGE));
   const last = view.commands.slice(Math.max(0, changed)).findLast(({ line }) => REQUEST.test(line));
   if (last === undefined)
     return 'When you’re ready, repeat the `kubectl exec` request for `http://shop/`.';

@@ -12,7 +12,7 @@ import {
   virtualTopology,
   withEmptyHosts,
   withKubeadm,
-  withNames,
+  withCoreDns,
   withStorage,
   withVersion,
   zonedTopology,
@@ -47,7 +47,7 @@ export const playgrounds: readonly Lesson[] = choices.map(({ id, profile, title 
   topology: topologies.find(({ name }) => name === id)!,
   earlierRevisions: prebuilt
     .filter(({ name }) => name === id)
-    .map((topology) => ({ seed: id, topology: withNames(topology) })),
+    .map((topology) => ({ seed: id, topology: withCoreDns(topology) })),
   checks: {},
   starts: {},
 }));

@@ -5,11 +5,11 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { CHANGE_COPIES, worked } from '../checks.ts';
+import { CHANGE_REPLICAS, succeeded } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
-import { frozen, keyExists, seen } from '../starts.ts';
+import { frozen, keyExists, ensure } from '../starts.ts';
 import { readVisits } from './visits.ts';
 import { words } from './words.ts';
 import { CANARY_IMAGE, checkCanary } from './your-turn.ts';
@@ -30,7 +30,7 @@ const asleep = frozen('worker-1', 'kube-proxy');
 const CATCH_UP_US = 5_000_000;
 
 /** If kube-proxy were frozen again before catching up, it would keep rules for deleted pods. */
-const caughtUp = seen(({ commands, scene }) => {
+const caughtUp = ensure(({ commands, scene }) => {
   const last = commands.findLastIndex((one) => hasFrozenProxy(one.scene));
   const thawed = commands[last + 1];
   return last === -1 || (thawed !== undefined && scene.atUs - thawed.atUs >= CATCH_UP_US);
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
   checks: {
     service: checkService,
     rules: ({ commands }) =>
-      commands.some((command) => worked(command, /iptables-save|iptables\b.*\bnat\b/))
+      commands.some((command) => succeeded(command, /iptables-save|iptables\b.*\bnat\b/))
         ? undefined
         : 'You haven’t listed a node’s iptables rules yet.',
     frozen: checkFrozen,
@@ -73,7 +73,7 @@ const hasFrozenProxy = ({ machines }: Scene): boolean =>
   machines.some(({ isProxyFrozen }) => isProxyFrozen);
 
 function checkService({ commands }: LabView): string | undefined {
-  const made = commands.findIndex((command) => worked(command, MAKE_SERVICE));
+  const made = commands.findIndex((command) => succeeded(command, MAKE_SERVICE));
   if (made === -1) return 'There is no Service yet.';
   if (readVisits(commands.slice(made)).visits.some(({ code }) => code === 0)) return undefined;
   return 'The Service exists. Curl its cluster IP from `worker-1`, not from your workstation.';
@@ -94,7 +94,7 @@ function checkStale({ commands }: LabView): string | undefined {
   const { visits, frozen } = readVisits(commands);
   if (visits.some(({ isFrozen, code }) => isFrozen && LOST.includes(code))) return undefined;
   if (frozen[0] === undefined) return 'kube-proxy is running. Freeze it on `worker-1` first.';
-  if (!commands.some((command) => worked(command, CHANGE_COPIES)))
+  if (!commands.some((command) => succeeded(command, CHANGE_REPLICAS)))
     return 'The pods haven’t been replaced yet. Delete the `shop` pods.';
   return (
     `Curl the Service from \`${frozen[0]}\`, with \`curl -m 2\` on its own line. If you already ` +

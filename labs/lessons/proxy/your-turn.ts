@@ -1,5 +1,5 @@
 /** The canary task. A Service's rules pick among its ready endpoints, so the check counts those. */
-import type { SeenObject } from '../../topology/scene-shape.ts';
+import type { ObjectSnapshot } from '../../topology/scene-shape.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { fieldOf } from '../specs.ts';
@@ -12,7 +12,7 @@ interface Endpoint {
 }
 
 const isCanaryImage = (image: unknown): boolean => String(image).endsWith(CANARY_IMAGE);
-const isCanary = (pod: SeenObject): boolean =>
+const isCanary = (pod: ObjectSnapshot): boolean =>
   isCanaryImage(fieldOf(pod, 'spec.containers.0.image'));
 
 export function checkCanary(view: LabView): string | undefined {

@@ -4,8 +4,8 @@
  * `kill`, the power button or a partition.
  */
 import { etcdTopology } from '../../topology/spec.ts';
-import type { Scene, SeenEtcd } from '../../topology/scene-shape.ts';
-import { countMembersDown, hasRun, membersDown, worked } from '../checks.ts';
+import type { Scene, EtcdSnapshot } from '../../topology/scene-shape.ts';
+import { countMembersDown, hasRun, membersDown, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { stopped } from '../starts.ts';
@@ -41,7 +41,7 @@ const PUT = /etcdctl.*\bput\b/;
 const GET = /etcdctl.*\bget\b/;
 
 function checkOneDown(view: LabView): string | undefined {
-  const wrote = view.commands.some((command) => worked(command, PUT) && down(command) === 1);
+  const wrote = view.commands.some((command) => succeeded(command, PUT) && down(command) === 1);
   if (wrote) return undefined;
   const now = countMembersDown(view.scene);
   if (now === 0) return 'All three members are up. Stop etcd on one of them.';
@@ -66,7 +66,7 @@ function checkTwoDown(view: LabView): string | undefined {
 function checkStaleRead(view: LabView): string | undefined {
   const read = view.commands.some(
     (command) =>
-      worked(command, GET) && /--consistency[= ]"?s/.test(command.line) && down(command) === 2,
+      succeeded(command, GET) && /--consistency[= ]"?s/.test(command.line) && down(command) === 2,
   );
   if (read) return undefined;
   if (countMembersDown(view.scene) !== 2) return 'This step needs exactly one member up.';
@@ -78,8 +78,9 @@ function checkBack(view: LabView): string | undefined {
   const lost = commands.findIndex((command) => down(command) >= 2);
   if (lost === -1) return 'Quorum hasn’t been lost yet. Stop two members first.';
   const after = commands.slice(lost).filter((command) => down(command) <= 1);
-  const write = after.findIndex((command) => worked(command, PUT));
-  if (write !== -1 && after.slice(write).some((command) => worked(command, GET))) return undefined;
+  const write = after.findIndex((command) => succeeded(command, PUT));
+  if (write !== -1 && after.slice(write).some((command) => succeeded(command, GET)))
+    return undefined;
   if (countMembersDown(view.scene) >= 2) return 'Fewer than two members are up. Start one.';
   if (write === -1) return 'Two members are up again. Write a key with `etcdctl put`.';
   return 'The write succeeded. Now read the key with `etcdctl get`.';
@@ -109,7 +110,7 @@ function checkRigged({ commands, scene }: LabView): string | undefined {
   const scenes = [...commands.map((command) => command.scene), scene];
   const voters = ['etcd-1', 'etcd-2'].filter((host) => scenes.some((at) => follows(at, host)));
   const before = commands.filter((command) => !follows(command.scene, 'etcd-3'));
-  const write = before.findLast((command) => worked(command, PUT))?.scene;
+  const write = before.findLast((command) => succeeded(command, PUT))?.scene;
   // The guided steps also hold such an election, if `etcd-3` is the member that they leave running.
   const guided = before.find(isWriteWithoutQuorum);
   if (write && guided && guided.atUs > write.atUs) {
@@ -127,7 +128,7 @@ function checkRigged({ commands, scene }: LabView): string | undefined {
     : '`etcd-3` is the leader, but nothing kept the others from winning. Force a new election.';
 }
 
-function memberOn({ machines }: Scene, host: string): SeenEtcd | undefined {
+function memberOn({ machines }: Scene, host: string): EtcdSnapshot | undefined {
   return machines.find(({ name }) => name === host)?.units.find(({ etcd }) => etcd)?.etcd;
 }
 

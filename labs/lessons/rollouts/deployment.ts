@@ -1,6 +1,6 @@
 /* Reads the progress of the `shop` Deployment's rollout from the API objects. */
 import type { Event } from '../../cluster/api/index.ts';
-import type { SeenObject } from '../../topology/scene-shape.ts';
+import type { ObjectSnapshot } from '../../topology/scene-shape.ts';
 import { listObjects } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
@@ -9,12 +9,12 @@ interface ContainerStatus {
   readonly state?: { readonly waiting?: { readonly reason?: string } };
 }
 
-export function findShop(view: LabView): SeenObject | undefined {
+export function findShop(view: LabView): ObjectSnapshot | undefined {
   return findObject(view, '/registry/deployments/default/shop');
 }
 
 /** The revision of a Deployment or ReplicaSet, or 0 if it has none yet. */
-export function revisionOf(object: SeenObject | undefined): number {
+export function revisionOf(object: ObjectSnapshot | undefined): number {
   return Number(object?.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
 }
 

@@ -3,12 +3,12 @@
  * a ReplicaSet and removes a stale finalizer. Later steps overwrite the Deployment's state, so the
  * rollout checks also accept an earlier exit status of `kubectl rollout status` as evidence.
  */
-import { stackedTopology, withPast } from '../../topology/spec.ts';
-import { findObject, GET_PODS, hasRun, worked } from '../checks.ts';
+import { stackedTopology, withSetup } from '../../topology/spec.ts';
+import { findObject, GET_PODS, hasRun, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec } from '../specs.ts';
-import { keyExists, seen } from '../starts.ts';
+import { keyExists, ensure } from '../starts.ts';
 import {
   findShop,
   hasFailedToPull,
@@ -36,19 +36,19 @@ const RECREATE_SHOP =
   'kubectl create deployment shop --image=nginx:1.28 --replicas=4; ' +
   'kubectl rollout status deployment shop --timeout=1m';
 
-const schedulable = seen(
+const schedulable = ensure(
   (view) => !findObject(view, '/registry/minions/worker-2')?.spec?.['unschedulable'],
   'kubectl uncordon worker-2',
 );
-const healthy = seen(
+const healthy = ensure(
   (view) => isRolledOut(view) && findShop(view)?.spec?.['replicas'] === 4,
   RECREATE_SHOP,
 );
-const stuck = seen(
+const stuck = ensure(
   (view) => isStuck(view) && hasWorkingPredecessor(view),
   `${RECREATE_SHOP}; kubectl set image deployment/shop nginx=nginx:1.82; sleep 15`,
 );
-const noBudget = seen(
+const noBudget = ensure(
   (view) => findBudgets(view).length === 0 && !findObject(view, `${BUDGETS}shop`),
   'kubectl delete pdb --all',
 );
@@ -56,7 +56,7 @@ const noBudget = seen(
 export const lesson: Lesson = {
   words,
   seed: 'rollouts-1',
-  topology: withPast(stackedTopology(1, 2), ...CREATE_STAGING),
+  topology: withSetup(stackedTopology(1, 2), ...CREATE_STAGING),
   checks: {
     update: checkUpdate,
     stuck: checkStuck,
@@ -89,7 +89,7 @@ const NO_SHOP = 'There is no Deployment `shop`. Create it with four replicas.';
 
 /** The commands from the first successful one that matches onwards. */
 function since(commands: readonly CommandRecord[], line: RegExp): readonly CommandRecord[] {
-  const at = commands.findIndex((command) => worked(command, line));
+  const at = commands.findIndex((command) => succeeded(command, line));
   return at === -1 ? [] : commands.slice(at);
 }
 
@@ -103,7 +103,7 @@ function findBudgets(view: LabView): Readonly<Record<string, unknown>>[] {
 function checkUpdate(view: LabView): string | undefined {
   const shop = findShop(view);
   if (revisionOf(shop) === 1) return 'The Deployment exists. Now change its image.';
-  if (since(view.commands, CHANGE).some((command) => worked(command, STATUS))) return undefined;
+  if (since(view.commands, CHANGE).some((command) => succeeded(command, STATUS))) return undefined;
   if (shop === undefined) return NO_SHOP;
   return isRolledOut(view) ? undefined : 'The rollout hasn’t finished yet.';
 }
@@ -116,7 +116,7 @@ function checkStuck(view: LabView): string | undefined {
     const changed = commands.findLastIndex(({ line }) => CHANGE.test(line));
     const isSeen = commands
       .slice(Math.max(0, changed))
-      .some((command) => isFailedStatus(command) || worked(command, GET_PODS));
+      .some((command) => isFailedStatus(command) || succeeded(command, GET_PODS));
     return isSeen ? undefined : 'The image is set. Run `kubectl rollout status`, or list the pods.';
   }
   const failed = commands.findIndex(isFailedStatus);
@@ -126,7 +126,7 @@ function checkStuck(view: LabView): string | undefined {
 
 function checkUndo(view: LabView): string | undefined {
   if (isStuck(view)) return 'Some pods still have an image that can’t be pulled.';
-  if (since(view.commands, UNDO).some((command) => worked(command, STATUS))) return undefined;
+  if (since(view.commands, UNDO).some((command) => succeeded(command, STATUS))) return undefined;
   const shop = findShop(view);
   if (shop === undefined) return NO_SHOP;
   if (revisionOf(shop) < 3 || !(hasFailedToPull(view) || hasRun(view, UNDO))) {
@@ -139,7 +139,7 @@ function checkDrain(view: LabView): string | undefined {
   const budgets = findBudgets(view);
   if (budgets.length === 0) return 'No PodDisruptionBudget selects `app=shop` yet.';
   const later = since(view.commands, CREATE_BUDGET);
-  if (later.some((command) => worked(command, DRAIN))) return undefined;
+  if (later.some((command) => succeeded(command, DRAIN))) return undefined;
   // Mentioning the budget before the first attempt would give away the chapter's prediction.
   const hasTried = later.some(({ line }) => DRAIN.test(line));
   if (!hasTried) return 'The budget exists. Now drain `worker-1`.';
@@ -150,7 +150,7 @@ function checkDrain(view: LabView): string | undefined {
 
 function checkOrphan(view: LabView): string | undefined {
   const later = since(view.commands, ORPHAN);
-  if (later.some((command) => worked(command, GET))) return undefined;
+  if (later.some((command) => succeeded(command, GET))) return undefined;
   if (later.length > 0) return 'The Deployment is gone. List the ReplicaSets and pods.';
   return findShop(view) === undefined
     ? 'The Deployment is gone, and so are its pods. Create it again, then use `--cascade`.'

@@ -12,16 +12,16 @@ import {
   lookedThenReached,
   podsNamed,
   visitedWorkers,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { answering, fileSays } from '../starts.ts';
+import { answering, fileContains } from '../starts.ts';
 import { words } from './words.ts';
 import { badQuota, checkYourTurn } from './your-turn.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';
-const misspelt = fileSays(
+const misspelt = fileContains(
   'cp-1',
   MANIFEST,
   '--etcd-server=',
@@ -66,7 +66,7 @@ function checkBroken(view: LabView): string | undefined {
 }
 
 function checkReason(view: LabView): string | undefined {
-  const read = view.commands.some((command) => worked(command, LOGS) && isDown(command.scene));
+  const read = view.commands.some((command) => succeeded(command, LOGS) && isDown(command.scene));
   if (read) return undefined;
   return isDown(view.scene)
     ? 'You haven’t read the API server’s log yet.'
@@ -78,16 +78,16 @@ function checkMended(view: LabView): string | undefined {
   if (broken === -1) return 'The API server hasn’t been down yet.';
   const isLook = (command: CommandRecord, at: number): boolean =>
     at >= broken &&
-    worked(command, KUBECTL) &&
+    succeeded(command, KUBECTL) &&
     podsNamed(command.scene, 'kube-apiserver').length > 0;
   if (lookedThenReached(view, isLook, (scene) => !isDown(scene))) return undefined;
   return isDown(view.scene) ? 'The API server is still down.' : 'It’s back. Check with `kubectl`.';
 }
 
 function checkRestarted({ commands }: LabView): string | undefined {
-  const stopped = commands.findIndex((command) => worked(command, STOP));
+  const stopped = commands.findIndex((command) => succeeded(command, STOP));
   if (stopped === -1) return 'You haven’t stopped a container yet.';
-  if (commands.slice(stopped).some((command) => worked(command, GET_PODS))) return undefined;
+  if (commands.slice(stopped).some((command) => succeeded(command, GET_PODS))) return undefined;
   return 'The container was stopped. Now list the pods.';
 }
 

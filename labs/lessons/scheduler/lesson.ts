@@ -5,11 +5,11 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { copiesWanted, findObject, GET_PODS, podsNamed, worked } from '../checks.ts';
+import { desiredReplicas, findObject, GET_PODS, podsNamed, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec } from '../specs.ts';
-import { keyExists, seen, shelved } from '../starts.ts';
+import { keyExists, ensure, manifestMoved } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn, yourTurnStarts } from './your-turn.ts';
 
@@ -33,10 +33,10 @@ export const lesson: Lesson = {
   starts: {
     'nobody-looks': [
       asSpecified(podSpec('lonely', 'nginx')),
-      seen((view) => !hasNode(view, 'lonely'), 'kubectl delete pod lonely'),
+      ensure((view) => !hasNode(view, 'lonely'), 'kubectl delete pod lonely'),
     ],
-    'by-hand': [asSpecified(placedSpec), lonely, shelved('cp-1', 'kube-scheduler')],
-    picky: [asSpecified(pickySpec), lonely, shelved('cp-1', 'kube-scheduler')],
+    'by-hand': [asSpecified(placedSpec), lonely, manifestMoved('cp-1', 'kube-scheduler')],
+    picky: [asSpecified(pickySpec), lonely, manifestMoved('cp-1', 'kube-scheduler')],
     full: [asSpecified(deploymentSpec('big', 'nginx', 5))],
     stays: [asSpecified(deploymentSpec('small', 'nginx', 4))],
     'your-turn': yourTurnStarts,
@@ -74,8 +74,8 @@ function hasNode(view: LabView, pod: string): boolean {
 function checkNobodyLooks(view: LabView): string | undefined {
   const { commands, scene } = view;
   const alone = commands.filter((command) => isGone(command.scene));
-  const created = alone.findIndex((command) => worked(command, CREATE));
-  const isSeen = alone.slice(created).some((command) => worked(command, DESCRIBE));
+  const created = alone.findIndex((command) => succeeded(command, CREATE));
+  const isSeen = alone.slice(created).some((command) => succeeded(command, DESCRIBE));
   const pods = alone.flatMap(({ line }) => /\brun\s+(\w[\w.-]*)/.exec(line)?.[1] ?? []);
   if (isGone(scene) && pods.length > 0 && pods.every((pod) => hasNode(view, pod))) {
     const how = `\`kubectl delete pod ${pods.at(-1)}\``;
@@ -90,7 +90,7 @@ function checkNobodyLooks(view: LabView): string | undefined {
 
 function checkByHand({ commands, scene }: LabView): string | undefined {
   const placed = commands.findLastIndex((command, at) => {
-    return worked(command, CREATE) && names(NODE_NAME, commands, at) && isGone(command.scene);
+    return succeeded(command, CREATE) && names(NODE_NAME, commands, at) && isGone(command.scene);
   });
   if (placed === -1) {
     return isGone(scene)
@@ -102,7 +102,7 @@ function checkByHand({ commands, scene }: LabView): string | undefined {
     return `There is no node named \`${named}\`. Create a pod on \`worker-1\`.`;
   }
   const since = commands.slice(placed);
-  if (!since.some((command) => worked(command, GET_PODS))) {
+  if (!since.some((command) => succeeded(command, GET_PODS))) {
     return 'The pod has a node. Check its status with `kubectl get pods`.';
   }
   const isRunning = [...since.map((one) => one.scene), scene].some(({ machines }) =>
@@ -114,11 +114,11 @@ function checkByHand({ commands, scene }: LabView): string | undefined {
 function checkPicky({ commands, scene }: LabView): string | undefined {
   if (isGone(scene)) return 'The scheduler is still stopped. Move its manifest back.';
   const selectors = commands.map((one, at) =>
-    worked(one, CREATE) ? naming(SELECTOR, commands, at) : undefined,
+    succeeded(one, CREATE) ? naming(SELECTOR, commands, at) : undefined,
   );
   const asked = selectors.findIndex((selector) => selector !== undefined);
   if (asked === -1) return 'Create a pod with a node selector.';
-  const labels = commands.map((one) => (worked(one, LABEL) ? LABEL.exec(one.line)! : undefined));
+  const labels = commands.map((one) => (succeeded(one, LABEL) ? LABEL.exec(one.line)! : undefined));
   const labelled = labels.findIndex((label) =>
     selectors.some(
       (selector) => label && selector?.includes(label[1]!) && selector.includes(label[2]!),
@@ -130,31 +130,31 @@ function checkPicky({ commands, scene }: LabView): string | undefined {
       ? 'No node matches the pod’s selector. Add the label to a worker.'
       : `A node has the label \`${other[1]}=${other[2]}\`, but the pod selects a different one.`;
   }
-  const isSeen = commands.slice(Math.max(asked, labelled)).some((one) => worked(one, GET_PODS));
+  const isSeen = commands.slice(Math.max(asked, labelled)).some((one) => succeeded(one, GET_PODS));
   return isSeen ? undefined : 'A node has the label. List the pods.';
 }
 
 function checkFull(view: LabView): string | undefined {
   const { commands } = view;
   const isAsking = (command: CommandRecord): boolean =>
-    worked(command, /kubectl\b.*\b(set\s+resources|apply|create)\b/);
+    succeeded(command, /kubectl\b.*\b(set\s+resources|apply|create)\b/);
   const filled = commands.findIndex((command, at) => {
     return isAsking(command) && names(PROCESSOR, commands, at);
   });
   if (filled === -1) return 'No replicas request a whole CPU yet.';
-  if ((copiesWanted(view, 'big') ?? 5) < 5) {
+  if ((desiredReplicas(view, 'big') ?? 5) < 5) {
     return 'This step needs five replicas. Run `kubectl scale deployment big --replicas=5`.';
   }
-  const isSeen = commands.slice(filled).some((command) => worked(command, GET_PODS));
+  const isSeen = commands.slice(filled).some((command) => succeeded(command, GET_PODS));
   return isSeen ? undefined : 'The CPU requests are set. List the pods.';
 }
 
 function checkStays({ commands }: LabView): string | undefined {
-  const isGrowing = (command: CommandRecord): boolean => worked(command, GROW);
-  const closed = commands.findIndex((command) => worked(command, /kubectl\b.*\bcordon\b/));
+  const isGrowing = (command: CommandRecord): boolean => succeeded(command, GROW);
+  const closed = commands.findIndex((command) => succeeded(command, /kubectl\b.*\bcordon\b/));
   if (closed === -1) return 'No node has been cordoned yet. Use `kubectl cordon`.';
-  const opened = commands.findLastIndex((command) => worked(command, /kubectl\b.*\buncordon\b/));
-  const cordoned = commands.findLastIndex((command) => worked(command, /kubectl\b.*\bcordon\b/));
+  const opened = commands.findLastIndex((command) => succeeded(command, /kubectl\b.*\buncordon\b/));
+  const cordoned = commands.findLastIndex((command) => succeeded(command, /kubectl\b.*\bcordon\b/));
   if (opened < cordoned && !commands.slice(closed, opened + 1).some(isGrowing)) {
     return commands.slice(cordoned).some(isGrowing)
       ? 'The node is cordoned. Now run `kubectl uncordon`.'
@@ -163,6 +163,6 @@ function checkStays({ commands }: LabView): string | undefined {
   if (!commands.slice(closed, opened + 1).some(isGrowing)) {
     return 'No pod was created while the node was cordoned. Cordon it again and create some.';
   }
-  const isSeen = commands.slice(opened).some((command) => worked(command, GET_PODS));
+  const isSeen = commands.slice(opened).some((command) => succeeded(command, GET_PODS));
   return isSeen ? undefined : 'The node is uncordoned. Check where the pods are.';
 }

@@ -1,16 +1,20 @@
 /* The task: have the scheduler place a Deployment on the tainted control-plane node, only. */
-import { isNodeWanted, type Deployment, type Node } from '../../cluster/api/index.ts';
+import {
+  matchesRequiredNodeAffinity,
+  type Deployment,
+  type Node,
+} from '../../cluster/api/index.ts';
 import { isReady, listObjects, livePods, readObject, withoutDeployment } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { seen, type Start } from '../starts.ts';
+import { ensure, type Start } from '../starts.ts';
 
 const NODES = '/registry/minions/';
 const TAINT = 'node-role.kubernetes.io/control-plane';
 
 export const yourTurnStarts: readonly Start[] = [
   withoutDeployment('audit'),
-  seen(isTainted, `kubectl taint node cp-1 ${TAINT}:NoSchedule`),
-  seen((view) => !findControlPlane(view)?.spec?.unschedulable, 'kubectl uncordon cp-1'),
+  ensure(isTainted, `kubectl taint node cp-1 ${TAINT}:NoSchedule`),
+  ensure((view) => !findControlPlane(view)?.spec?.unschedulable, 'kubectl uncordon cp-1'),
 ];
 
 export function checkYourTurn(view: LabView): string | undefined {
@@ -32,7 +36,7 @@ export function checkYourTurn(view: LabView): string | undefined {
     return `An \`audit\` pod is on \`${stray.spec.nodeName}\`, not \`cp-1\`.`;
   const workers = listObjects<Node>(view, `${NODES}worker-`);
   const canStray = workers.some(({ metadata: { name = '', labels = {} } }) =>
-    pods.some((pod) => isNodeWanted(pod, { name, labels })),
+    pods.some((pod) => matchesRequiredNodeAffinity(pod, { name, labels })),
   );
   if (canStray) return 'It’s on `cp-1` for now, but nothing keeps its next pod off the workers.';
   return pods.every(isReady) ? undefined : 'The pod is on `cp-1`, but it isn’t running yet.';

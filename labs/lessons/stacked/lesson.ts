@@ -17,11 +17,11 @@ import {
   lookedThenReached,
   staticPods,
   withCause,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { off, shelved } from '../starts.ts';
+import { off, manifestMoved } from '../starts.ts';
 import { words } from './words.ts';
 import { checkRejoined } from './your-turn.ts';
 
@@ -42,7 +42,7 @@ export const lesson: Lesson = {
   },
   needs: anyOrder(words),
   starts: {
-    'member-back': [shelved('cp-2', 'etcd')],
+    'member-back': [manifestMoved('cp-2', 'etcd')],
     'two-machines': [off('cp-3')],
     back: [off('cp-2'), off('cp-3')],
     'your-turn': [off('cp-3')],
@@ -52,7 +52,7 @@ export const lesson: Lesson = {
 function checkLook(view: LabView): string | undefined {
   if (!hasRun(view, GET_NODES)) return 'Start by listing the nodes with `kubectl get nodes`.';
   const isSeen = view.commands.some(
-    (one) => worked(one, GET_PODS) && IN_KUBE_SYSTEM.test(one.line),
+    (one) => succeeded(one, GET_PODS) && IN_KUBE_SYSTEM.test(one.line),
   );
   return isSeen ? undefined : 'Now list the pods in `kube-system`.';
 }
@@ -61,7 +61,7 @@ function checkMember(view: LabView): string | undefined {
   const isOneDown = (at: Scene): boolean =>
     countOff(at) === 0 && (countStopped(at, 'etcd') === 1 || countServing(at, 'etcd') === 2);
   const isLook = (command: CommandRecord): boolean =>
-    worked(command, GET_NODES) && isOneDown(command.scene);
+    succeeded(command, GET_NODES) && isOneDown(command.scene);
   if (lookedThenReached(view, isLook, hasLostOnlyMember)) return undefined;
   if (countOff(view.scene) > 0) return 'This step needs all three control-plane nodes on.';
   const members = countServing(view.scene, 'etcd');
@@ -88,7 +88,7 @@ function checkMemberBack(view: LabView): string | undefined {
 function checkRecovered(view: LabView, lost: number): string | undefined {
   const isLook = (command: CommandRecord, at: number): boolean =>
     at >= lost &&
-    worked(command, GET_NODES) &&
+    succeeded(command, GET_NODES) &&
     countOff(command.scene) + countStopped(command.scene, 'etcd') === 0;
   return lookedThenReached(view, isLook, (scene) => findLoss(scene) === undefined)
     ? undefined
@@ -100,7 +100,7 @@ function checkServer(view: LabView): string | undefined {
   const isOneStopped = (at: Scene): boolean =>
     countServing(at, 'etcd') === 3 && countStopped(at, 'kube-apiserver') === 1;
   const isLook = (command: CommandRecord): boolean =>
-    worked(command, GET_NODES) && isOneStopped(command.scene);
+    succeeded(command, GET_NODES) && isOneStopped(command.scene);
   const isDown = (at: Scene): boolean =>
     isOneStopped(at) && countServing(at, 'kube-apiserver') <= 2;
   if (lookedThenReached(view, isLook, isDown)) return undefined;
@@ -118,7 +118,9 @@ function checkServer(view: LabView): string | undefined {
 function checkMachine(view: LabView): string | undefined {
   const hasStoppedServer = (at: Scene): boolean => countStopped(at, 'kube-apiserver') > 0;
   const isLook = (command: CommandRecord): boolean =>
-    worked(command, GET_NODES) && countOff(command.scene) === 1 && !hasStoppedServer(command.scene);
+    succeeded(command, GET_NODES) &&
+    countOff(command.scene) === 1 &&
+    !hasStoppedServer(command.scene);
   if (view.commands.some(isLook)) return undefined;
   if (hasStoppedServer(view.scene)) {
     return withCause('Restart the stopped API server first.', view.scene, 'kube-apiserver');
@@ -157,7 +159,7 @@ function hasLostOnlyMember(scene: Scene): boolean {
 
 function checkReplace(view: LabView): string | undefined {
   const added = view.commands.some(
-    (command) => worked(command, MEMBER_ADD) && countOff(command.scene) === 1,
+    (command) => succeeded(command, MEMBER_ADD) && countOff(command.scene) === 1,
   );
   if (added) return undefined;
   const now = countOff(view.scene);

@@ -8,12 +8,12 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import {
   stackedTopology,
   withFiles,
-  withNames,
-  withPast,
+  withCoreDns,
+  withSetup,
   withStorage,
 } from '../../topology/spec.ts';
 import { findPod, isReady, listObjects, livePods } from '../api-objects.ts';
-import { findObject, hasRun, worked } from '../checks.ts';
+import { findObject, hasRun, succeeded } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { manifests } from './manifests.ts';
@@ -24,8 +24,8 @@ import { words } from './words.ts';
 export const lesson: Lesson = {
   words,
   seed: 'storage-1',
-  topology: withPast(
-    withFiles(withStorage(withNames(stackedTopology(1, 2))), manifests),
+  topology: withSetup(
+    withFiles(withStorage(withCoreDns(stackedTopology(1, 2))), manifests),
     'kubectl delete -f web.yaml',
     'kubectl cordon worker-2',
   ),
@@ -81,7 +81,7 @@ function hasMoved(view: LabView, pod: string): boolean {
 function countInOrder({ commands }: LabView, ...patterns: RegExp[]): number {
   let count = 0;
   for (const command of commands) {
-    while (count < patterns.length && worked(command, patterns[count]!)) {
+    while (count < patterns.length && succeeded(command, patterns[count]!)) {
       count++;
       // One line may do several things, but a shell session counts only once.
       if (!/[;&]/.test(command.line)) break;
@@ -156,7 +156,7 @@ function checkForceDelete(view: LabView): string | undefined {
 }
 
 function checkOutOfService(view: LabView): string | undefined {
-  const taints = view.commands.filter((command) => worked(command, TAINT));
+  const taints = view.commands.filter((command) => succeeded(command, TAINT));
   const isFenced =
     taints.some(({ scene }) => isOff(scene)) || (isOutOfService(view) && isOff(view.scene));
   if (isFenced) return hasMoved(view, 'db-1') ? undefined : explainWait(view, 'db-1');

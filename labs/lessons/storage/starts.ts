@@ -3,7 +3,7 @@ import { STORAGE_MANIFEST } from '../../topology/with-storage.ts';
 import { findPod, isReady, livePods, readObject } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
-import { seen, stopped, type Start } from '../starts.ts';
+import { ensure, stopped, type Start } from '../starts.ts';
 import {
   findClaim,
   findVolumeOf,
@@ -37,14 +37,14 @@ export function isProvisionerUp(view: LabView): boolean {
 }
 
 function schedulable(node: string): Start {
-  return seen((view) => !findNode(view, node)?.spec?.unschedulable, `kubectl uncordon ${node}`);
+  return ensure((view) => !findNode(view, node)?.spec?.unschedulable, `kubectl uncordon ${node}`);
 }
 
 /** What every step needs. */
 const working: readonly Start[] = [
-  seen((view) => !isOutOfService(view), `kubectl taint node worker-1 ${OUT_OF_SERVICE}-`),
+  ensure((view) => !isOutOfService(view), `kubectl taint node worker-1 ${OUT_OF_SERVICE}-`),
   schedulable('worker-1'),
-  seen(
+  ensure(
     (view) =>
       isProvisionerUp(view) &&
       ['local', 'nfs'].every((name) => findObject(view, `/registry/storageclasses/${name}`)),
@@ -52,12 +52,12 @@ const working: readonly Start[] = [
   ),
 ];
 
-const cacheRunning = seen(
+const cacheRunning = ensure(
   (view) => livePods(view, 'cache-').some(isReady),
   'kubectl apply -f claim.yaml -f cache.yaml; kubectl rollout status deploy cache --timeout=2m',
 );
 
-const dbRunning = seen((view) => isReady(findPod(view, 'db-0')), APPLY_DB);
+const dbRunning = ensure((view) => isReady(findPod(view, 'db-0')), APPLY_DB);
 
 /** The pods run on worker-1, or did until they were evicted, and worker-2 could take them. */
 function onWorker1(...names: string[]): Start[] {
@@ -67,7 +67,7 @@ function onWorker1(...names: string[]): Start[] {
   };
   return [
     ...working,
-    seen(
+    ensure(
       (view) => names.every((name) => isThere(view, name)),
       `kubectl cordon worker-2; kubectl delete pod -l app=db; ${APPLY_DB}`,
     ),
@@ -79,20 +79,20 @@ function evicted(name: string): Start[] {
   return [
     ...onWorker1(name),
     stopped('worker-1', 'kubelet'),
-    seen(
+    ensure(
       (view) => Boolean(findPod(view, name)?.metadata.deletionTimestamp),
       `kubectl wait --for=jsonpath='{.metadata.deletionTimestamp}' pod/${name} --timeout=7m`,
     ),
   ];
 }
 
-const ordersSaved = seen((view) => {
+const ordersSaved = ensure((view) => {
   const volume = findVolumeOf(view, 'data-db-0');
   return volume !== undefined && hasOrders(view, volume);
 }, ADD_ORDER);
 
 /** A volume that the reader reserved could win the new claim. A stale UID releases it. */
-const noneReserved = seen(
+const noneReserved = ensure(
   (view) =>
     !listVolumes(view).some(
       ({ spec, status }) => spec.claimRef?.name === 'data-db-0' && status?.phase === 'Available',
@@ -101,7 +101,7 @@ const noneReserved = seen(
     `kubectl patch pv $pv -p '{"spec":{"claimRef":{"uid":"deleted"}}}'; done; sleep 20`,
 );
 
-const retained = seen(
+const retained = ensure(
   (view) => oldVolumesWithOrders(view).length > 0,
   [
     APPLY_DB,
@@ -115,7 +115,7 @@ const retained = seen(
 export const starts: Readonly<Record<string, readonly Start[]>> = {
   'no-volume': [
     ...working,
-    seen((view) => !findPod(view, 'scratch'), 'kubectl delete pod scratch'),
+    ensure((view) => !findPod(view, 'scratch'), 'kubectl delete pod scratch'),
   ],
   claim: working,
   outlive: [...working, cacheRunning],
@@ -126,7 +126,7 @@ export const starts: Readonly<Record<string, readonly Start[]>> = {
   reclaim: [...working, dbRunning, ordersSaved],
   'your-turn': [
     ...working,
-    seen((view) => !findObject(view, DB) && !findClaim(view, 'data-db-0'), DELETE_DB),
+    ensure((view) => !findObject(view, DB) && !findClaim(view, 'data-db-0'), DELETE_DB),
     noneReserved,
     retained,
   ],

@@ -5,7 +5,7 @@
  */
 import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { CHANGE_COPIES, podsNamed, visitedWorkers, worked } from '../checks.ts';
+import { CHANGE_REPLICAS, podsNamed, visitedWorkers, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, serviceSpec, working } from '../specs.ts';
@@ -51,7 +51,7 @@ const LOCAL_VISIT = /\bcurl\b.*\b(localhost|127\.0\.0\.1):\d+/;
 const INTERRUPTED = 130;
 
 const isRead = (command: CommandRecord): boolean =>
-  worked(command, LOGS) || (command.code === INTERRUPTED && LOGS.test(command.line));
+  succeeded(command, LOGS) || (command.code === INTERRUPTED && LOGS.test(command.line));
 const isRefused = ({ code, line }: CommandRecord): boolean => {
   return code !== 0 && code !== INTERRUPTED && LOOK_INSIDE.test(line);
 };
@@ -66,7 +66,7 @@ function checkFetch({ commands }: LabView): string | undefined {
 }
 
 function checkClosed({ commands }: LabView): string | undefined {
-  const closing = commands.findIndex((command) => worked(command, CLOSE));
+  const closing = commands.findIndex((command) => succeeded(command, CLOSE));
   if (closing === -1) return 'Port 10250 is open. Block it on `worker-1` with `iptables`.';
   const since = commands.slice(closing);
   if (!since.some(isVisit)) return 'The port is blocked. Curl the web server on `worker-1`.';
@@ -95,7 +95,7 @@ function checkLost({ commands }: LabView): string | undefined {
   const answered = visits.find(({ code }) => code === 0);
   if (!answered) return 'Forward a port to the Service and curl it first.';
   const since = commands.slice(commands.indexOf(answered));
-  const deleting = since.findIndex((command) => worked(command, CHANGE_COPIES));
+  const deleting = since.findIndex((command) => succeeded(command, CHANGE_REPLICAS));
   if (deleting === -1) return 'The pods haven’t been replaced yet. Delete the `shop` pods.';
   if (forwardedVisits(commands).some((one) => one.code !== 0 && since.indexOf(one) > deleting)) {
     return undefined;

@@ -8,13 +8,13 @@ import {
   stackedTopology,
   withFiles,
   withKubeadm,
-  withPast,
+  withSetup,
   withVersion,
 } from '../../topology/spec.ts';
-import { findObject, GET_NODES, worked } from '../checks.ts';
+import { findObject, GET_NODES, succeeded } from '../checks.ts';
 import type { Check, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { doneBy, seen, type Start } from '../starts.ts';
+import { doneBy, ensure, type Start } from '../starts.ts';
 import {
   checkDrained,
   checkKubelet,
@@ -41,26 +41,26 @@ const after = (step: string, check: Check): Start =>
   doneBy((view) => check(view) === undefined, solutionOf(step));
 
 const [switchRepository, installKubeadm] = solutionOf('plan');
-const switched = seen(
+const switched = ensure(
   (view) => NODES.every((node) => view.file?.(node, SOURCES)?.includes('v1.36')),
   switchRepository!,
 );
-const installed = seen((view) => !checkPackage(view, 'cp-1', 'kubeadm'), installKubeadm!);
+const installed = ensure((view) => !checkPackage(view, 'cp-1', 'kubeadm'), installKubeadm!);
 const applied = [switched, installed, after('apply', checkApply)];
 const controlPlaneDone = [...applied, after('control-plane', checkControlPlane)];
 const serving = [
-  seen(
+  ensure(
     (view) => findObject(view, '/registry/services/specs/default/shop') !== undefined,
     DEPLOY_SHOP,
   ),
-  seen(({ scene }) => isTrafficRunning(scene), START_TRAFFIC),
+  ensure(({ scene }) => isTrafficRunning(scene), START_TRAFFIC),
 ];
 const uncordoned = (node: string): Start =>
-  seen(
+  ensure(
     (view) => !findObject(view, `/registry/minions/${node}`)?.spec?.['unschedulable'],
     `kubectl uncordon ${node}`,
   );
-const noBudget = seen(
+const noBudget = ensure(
   (view) => !view.objects?.('/registry/poddisruptionbudgets/default/').length,
   'kubectl delete pdb --all',
 );
@@ -71,7 +71,7 @@ const cluster = withVersion(withKubeadm(stackedTopology(3, 2)), PREVIOUS_VERSION
 export const lesson: Lesson = {
   words,
   seed: 'upgrade-1',
-  topology: withPast(
+  topology: withSetup(
     withFiles(cluster, shopFiles),
     'kubectl delete -f web.yaml --wait=false && rm web.yaml',
     DEPLOY_SHOP,
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
       ...kubeletsDone,
       uncordoned('worker-2'),
       after('worker', (view) => checkKubelet(view, 'worker-1')),
-      seen(({ scene }) => isAllOnLastWorker(scene), RETRY),
+      ensure(({ scene }) => isAllOnLastWorker(scene), RETRY),
     ],
   },
 };
@@ -115,8 +115,8 @@ function findOnAny(
 
 /** True if a command that matches `later` succeeded, in or after the first that matches `first`. */
 function hasRunAfter({ commands }: LabView, first: RegExp, later: RegExp): boolean {
-  const at = commands.findIndex((command) => worked(command, first));
-  return at !== -1 && commands.slice(at).some((command) => worked(command, later));
+  const at = commands.findIndex((command) => succeeded(command, first));
+  return at !== -1 && commands.slice(at).some((command) => succeeded(command, later));
 }
 
 function checkPlan(view: LabView): string | undefined {

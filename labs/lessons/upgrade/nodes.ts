@@ -1,7 +1,7 @@
 /* How far each node's upgrade has come. Each function returns what is left to do, if anything. */
 import { LATEST_VERSION, packagedBinary } from '../../cluster/machine/packages.ts';
 import type { Scene } from '../../topology/scene-shape.ts';
-import { findObject, worked } from '../checks.ts';
+import { findObject, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView } from '../lesson.ts';
 import { fieldOf } from '../specs.ts';
 import { countShopPods } from './shop.ts';
@@ -43,7 +43,7 @@ export function checkKubelet(view: LabView, name: string): string | undefined {
 export function checkWorker(view: LabView, node: string): string | undefined {
   const isOnNode = ({ machine, line }: CommandRecord): boolean =>
     machine === node || line.includes(node) || /worker-[${]/.test(line);
-  const isConfigured = view.commands.some((one) => worked(one, UPGRADE_NODE) && isOnNode(one));
+  const isConfigured = view.commands.some((one) => succeeded(one, UPGRADE_NODE) && isOnNode(one));
   return (
     checkPackage(view, node, 'kubeadm') ??
     (isConfigured ? undefined : `Run \`kubeadm upgrade node\` on \`${node}\`.`) ??

@@ -7,7 +7,7 @@ import type { Scene } from '../../topology/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { withoutDeployment } from '../api-objects.ts';
 import {
-  copiesWanted,
+  desiredReplicas,
   countServing,
   CREATE_DEPLOYMENT,
   DELETE_PODS,
@@ -15,12 +15,12 @@ import {
   lookedThenReached,
   podsNamed,
   staticPods,
-  worked,
+  succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, working } from '../specs.ts';
-import { keyExists, seen, shelved } from '../starts.ts';
+import { keyExists, ensure, manifestMoved } from '../starts.ts';
 import { words } from './words.ts';
 import { checkYourTurn } from './your-turn.ts';
 
@@ -29,13 +29,13 @@ const spec = deploymentSpec('shop', 'nginx', 3);
 const shop = [working(spec), keyExists(spec.key, `${create}; sleep 10`)];
 
 /** If the reader has already scaled past three, the step's scale-up wouldn't add a pod. */
-const three = seen(
-  ({ commands }) => !(lastCopies(commands) > 3),
+const three = ensure(
+  ({ commands }) => !(lastReplicas(commands) > 3),
   'kubectl scale deployment shop --replicas=3; sleep 5',
 );
 
-const scheduler = shelved('cp-1', 'kube-scheduler');
-const manager = shelved('cp-1', 'kube-controller-manager');
+const scheduler = manifestMoved('cp-1', 'kube-scheduler');
+const manager = manifestMoved('cp-1', 'kube-controller-manager');
 
 export const lesson: Lesson = {
   words,
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
     'no-node': [...shop, three],
     unnoticed: [...shop, scheduler],
     visitor: [...shop, scheduler, manager],
-    back: [...shop, scheduler, manager, shelved('cp-1', 'kube-apiserver')],
+    back: [...shop, scheduler, manager, manifestMoved('cp-1', 'kube-apiserver')],
     'your-turn': [withoutDeployment('news')],
   },
 };
@@ -68,27 +68,27 @@ const isGone = (scene: Scene, name: string): boolean => podsNamed(scene, name).l
 function checkWish(view: LabView): string | undefined {
   const { commands, scene } = view;
   // A line can create the Deployment and still fail, in a later command or by Ctrl-C.
-  const exists = copiesWanted(view, 'shop') !== undefined;
+  const exists = desiredReplicas(view, 'shop') !== undefined;
   const created = commands.findIndex((command) =>
-    exists ? CREATE_DEPLOYMENT.test(command.line) : worked(command, CREATE_DEPLOYMENT),
+    exists ? CREATE_DEPLOYMENT.test(command.line) : succeeded(command, CREATE_DEPLOYMENT),
   );
   if (created === -1) return 'There is no Deployment yet. Create one.';
-  const wanted = copiesWanted(view, 'shop') ?? 3;
+  const wanted = desiredReplicas(view, 'shop') ?? 3;
   if (wanted < 3) {
     const how = '`kubectl scale deployment shop --replicas=3`';
     return `The Deployment has fewer than three replicas. Run ${how}.`;
   }
-  if (!commands.slice(created).some((command) => worked(command, GET_PODS))) {
+  if (!commands.slice(created).some((command) => succeeded(command, GET_PODS))) {
     return 'The Deployment exists. Now list the pods.';
   }
   const scenes = [...commands.map((one) => one.scene), scene];
-  return scenes.some((at) => countCopies(at) >= 3)
+  return scenes.some((at) => countReplicas(at) >= 3)
     ? undefined
     : 'Not all pods are running yet. Check `kubectl get pods`.';
 }
 
 /** The number of running replicas of the largest workload. */
-function countCopies({ machines }: Scene): number {
+function countReplicas({ machines }: Scene): number {
   const counts = new Map<string, number>();
   for (const { name, count } of machines.flatMap(({ userPods }) => userPods ?? []))
     counts.set(name, (counts.get(name) ?? 0) + count);
@@ -97,12 +97,12 @@ function countCopies({ machines }: Scene): number {
 
 function checkNoNode({ commands, scene }: LabView): string | undefined {
   const isAlone = (at: Scene): boolean => isGone(at, 'kube-scheduler');
-  const asking = commands.filter((one) => isAlone(one.scene) && worked(one, SCALE));
+  const asking = commands.filter((one) => isAlone(one.scene) && succeeded(one, SCALE));
   const asked = asking.find((one) => asksForMore(commands, one));
   const isSeen = commands
     .slice(asked === undefined ? commands.length : commands.indexOf(asked))
     .filter((one) => isAlone(one.scene) && !isGone(one.scene, 'kube-controller-manager'))
-    .some((one) => worked(one, GET_PODS));
+    .some((one) => succeeded(one, GET_PODS));
   if (isSeen) return undefined;
   if (!isAlone(scene)) return 'The scheduler is still running. Move its manifest on `cp-1`.';
   if (isGone(scene, 'kube-controller-manager')) {
@@ -116,11 +116,11 @@ function checkNoNode({ commands, scene }: LabView): string | undefined {
 
 /** False if the command's `--replicas` is no higher than the previous one. */
 function asksForMore(commands: readonly CommandRecord[], asking: CommandRecord): boolean {
-  return !(lastCopies([asking]) <= lastCopies(commands.slice(0, commands.indexOf(asking))));
+  return !(lastReplicas([asking]) <= lastReplicas(commands.slice(0, commands.indexOf(asking))));
 }
 
 /** The `--replicas` value of the last successful command that had one, or NaN. */
-function lastCopies(commands: readonly CommandRecord[]): number {
+function lastReplicas(commands: readonly CommandRecord[]): number {
   const lines = commands.flatMap(({ code, line }) => (code === 0 ? [line] : []));
   const copies = lines.flatMap((line) => /--replicas[= ](\d+)/.exec(line)?.[1] ?? []);
   return Number(copies.at(-1) ?? NaN);
@@ -134,7 +134,7 @@ function checkUnnoticed(view: LabView): string | undefined {
       isStopped(command.scene) && DELETE_PODS.test(command.line) && hasLostPod(view, at),
   );
   const since = deleted === -1 ? [] : commands.slice(deleted);
-  if (since.some((one) => isStopped(one.scene) && worked(one, GET_PODS))) return undefined;
+  if (since.some((one) => isStopped(one.scene) && succeeded(one, GET_PODS))) return undefined;
   if (!isStopped(scene))
     return 'The controller manager is still running. Move its manifest on `cp-1`.';
   return deleted === -1
@@ -147,12 +147,12 @@ function checkUnnoticed(view: LabView): string | undefined {
 function hasLostPod({ commands, scene }: LabView, at: number): boolean {
   const before = commands[at - 1]?.scene;
   const after = [commands[at]!.scene, commands[at + 1]?.scene ?? scene];
-  return before !== undefined && after.some((one) => countCopies(one) < countCopies(before));
+  return before !== undefined && after.some((one) => countReplicas(one) < countReplicas(before));
 }
 
 function checkVisitor({ commands, scene }: LabView): string | undefined {
   const isAnswered = (command: CommandRecord): boolean =>
-    isGone(command.scene, 'kube-apiserver') && worked(command, VISIT);
+    isGone(command.scene, 'kube-apiserver') && succeeded(command, VISIT);
   if (commands.some(isAnswered)) return undefined;
   return isGone(scene, 'kube-apiserver')
     ? 'The API server is stopped. Now `curl` a pod’s IP. If you didn’t note one, restore the ' +
@@ -175,7 +175,7 @@ function checkBack(view: LabView): string | undefined {
     countServing(at, 'kube-apiserver') > 0 && parts.every((name) => !isGone(at, name));
   const isSeen = lookedThenReached(
     view,
-    (command, at) => at >= away && worked(command, GET_PODS) && isRestored(command.scene),
+    (command, at) => at >= away && succeeded(command, GET_PODS) && isRestored(command.scene),
     isWhole,
   );
   // Your turn stops the other two again, and a replay runs this check only at its end.
@@ -183,8 +183,8 @@ function checkBack(view: LabView): string | undefined {
   if (missing !== undefined) return `\`${missing}\` isn’t running yet.`;
   if (!isSeen) return 'All three are running. List the pods.';
   // Capped, because a very large number of replicas wouldn't fit on the nodes.
-  const wanted = Math.min(copiesWanted(view, 'shop') ?? 0, 4);
-  return countCopies(scene) >= wanted
+  const wanted = Math.min(desiredReplicas(view, 'shop') ?? 0, 4);
+  return countReplicas(scene) >= wanted
     ? undefined
     : 'Some pods aren’t running yet. Wait 30 seconds, then list them again.';
 }

@@ -1,11 +1,11 @@
 /* The task: hold a Deployment's three replicas at three different stages of being started. */
 import type { Pod } from '../../cluster/api/index.ts';
 import { isOwned, isReady, livePods } from '../api-objects.ts';
-import { copiesWanted, podsNamed } from '../checks.ts';
+import { desiredReplicas, podsNamed } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 
 export function checkYourTurn(view: LabView): string | undefined {
-  const wanted = copiesWanted(view, 'news');
+  const wanted = desiredReplicas(view, 'news');
   if (wanted === undefined) return 'There is no Deployment `news` yet.';
   const named = livePods(view, 'news-');
   const pods = named.filter(isOwned);

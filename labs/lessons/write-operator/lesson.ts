@@ -4,7 +4,7 @@
  * exercises/drill.sh injects the failures, and leaves its verdict in a ConfigMap.
  */
 import type { ConfigMap, Deployment } from '../../cluster/api/index.ts';
-import { stackedTopology, withFiles, withPast } from '../../topology/spec.ts';
+import { stackedTopology, withFiles, withSetup } from '../../topology/spec.ts';
 import { readObject } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
@@ -28,7 +28,10 @@ export const lesson: Lesson = {
   words,
   seed: 'write-operator-1',
   // The usual `web` pods would look as if they belonged to a Website.
-  topology: withPast(withFiles(stackedTopology(1, 2), exerciseFiles), 'kubectl delete -f web.yaml'),
+  topology: withSetup(
+    withFiles(stackedTopology(1, 2), exerciseFiles),
+    'kubectl delete -f web.yaml',
+  ),
   checks: {
     define: checkDefine,
     create: checkCreate,

@@ -8,7 +8,7 @@ import {
 } from '../../cluster/api/index.ts';
 import { readObject, wallSecondsOf } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { keyExists, seen, type Start } from '../starts.ts';
+import { keyExists, ensure, type Start } from '../starts.ts';
 
 export interface Website extends KubeObject {
   spec: { message: string; replicas: number };
@@ -21,7 +21,7 @@ export const siteKey = (name: string): string => `/registry/example.com/websites
 export const deploymentKey = (name: string): string => `/registry/deployments/default/${name}`;
 
 export const withHello: readonly Start[] = [
-  seen(isDefined, 'kubectl apply -f website-crd.yaml; sleep 1'),
+  ensure(isDefined, 'kubectl apply -f website-crd.yaml; sleep 1'),
   keyExists(siteKey('hello'), 'kubectl apply -f website.yaml'),
 ];
 

@@ -4,7 +4,7 @@
  */
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
 import { wallSecondsOf } from '../api-objects.ts';
-import { worked } from '../checks.ts';
+import { succeeded } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { listNodes, type Finding } from './placement.ts';
 
@@ -30,10 +30,10 @@ function findChange(view: LabView, { ownCommands, pods }: Finding): string | und
     const ready = status?.conditions?.find(({ type }) => type === 'Ready');
     return isLater(parseTimestamp(ready?.lastTransitionTime ?? undefined));
   });
-  if (hasReadinessChanged || since.some((one) => worked(one, CHANGE_NODES)))
+  if (hasReadinessChanged || since.some((one) => succeeded(one, CHANGE_NODES)))
     return 'the nodes changed';
   const haveOthersChanged =
-    ownCommands && since.some((one) => worked(one, CHANGE_PODS) && !ownCommands.test(one.line));
+    ownCommands && since.some((one) => succeeded(one, CHANGE_PODS) && !ownCommands.test(one.line));
   return haveOthersChanged ? 'you changed the other pods' : undefined;
 }
 

@@ -9,7 +9,7 @@ import { findPod, livePods } from '../api-objects.ts';
 import { hasRun } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { seen, type Start } from '../starts.ts';
+import { ensure, type Start } from '../starts.ts';
 import { exerciseFiles } from './exercise-table.ts';
 import { explain } from './leftovers.ts';
 import {
@@ -26,20 +26,20 @@ import { checkYourTurn } from './your-turn.ts';
 const TAINT = 'node-role.kubernetes.io/control-plane';
 
 const usualNodes: readonly Start[] = [
-  seen(
+  ensure(
     (view) => !listNodes(view).some(({ spec }) => spec?.unschedulable),
     'kubectl uncordon cp-1 worker-1 worker-2 worker-3',
   ),
-  seen(
+  ensure(
     (view) => listNodes(view).some(({ spec }) => spec?.taints?.some(({ key }) => key === TAINT)),
     `kubectl taint node cp-1 ${TAINT}:NoSchedule`,
   ),
   // The kubelet rejects pods for five minutes after its disk was full, even when they're bound.
-  seen(
+  ensure(
     (view) => !listNodes(view).some(hasDiskPressure),
     'kubectl wait --for=condition=DiskPressure=False nodes --all --timeout=6m',
   ),
-  seen((view) => findUnfitWorker(view) === undefined, 'sleep 20'),
+  ensure((view) => findUnfitWorker(view) === undefined, 'sleep 20'),
 ];
 
 export const lesson: Lesson = {
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
   },
   needs: anyOrder(words),
   starts: {
-    'by-hand': [seen((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
+    'by-hand': [ensure((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
     bind: usualNodes,
     filter: usualNodes,
     score: usualNodes,

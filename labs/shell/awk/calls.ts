@@ -2,9 +2,9 @@ import { charge, COST, limitCount, type Task } from '../../cluster/kernel/index.
 import { evaluate, locate, patternText, type AwkRun } from './evaluate.ts';
 import { missingFunction, missingFunctions, simpleFunctions, substitute } from './functions.ts';
 import { splitFields } from './record.ts';
-import { AwkFault } from './token.ts';
+import { AwkError } from './token.ts';
 import type { Expression } from './tree.ts';
-import { fromOutside, type Value } from './value.ts';
+import { parseInputValue, type Value } from './value.ts';
 
 /** Built-in functions that need unevaluated arguments (arrays, lvalues, regexes) or streams. */
 const special: Readonly<
@@ -20,17 +20,17 @@ const special: Readonly<
     const { variables } = run;
     const text = variables.asText(yield* evaluate(run, of!));
     const separator = by ? yield* patternText(run, by) : variables.text('FS');
-    if (into?.kind !== 'variable') throw new AwkFault('run time error: split needs an array');
+    if (into?.kind !== 'variable') throw new AwkError('run time error: split needs an array');
     const array = variables.array(into.name);
     array.clear();
     const fields = splitFields(text, separator);
     limitCount(fields.length, 'fields');
     charge(fields.length / 2);
-    for (const [at, field] of fields.entries()) array.set(String(at + 1), fromOutside(field));
+    for (const [at, field] of fields.entries()) array.set(String(at + 1), parseInputValue(field));
     return fields.length;
   },
-  sub: change,
-  gsub: change,
+  sub: callSubstitute,
+  gsub: callSubstitute,
   *system(run, [command]) {
     return yield* run.streams.run(run.variables.asText(yield* evaluate(run, command!)));
   },
@@ -77,14 +77,14 @@ function callerOf({ process, variables }: AwkRun) {
   };
 }
 
-function* change(run: AwkRun, given: readonly Expression[], name: string): Task<Value> {
+function* callSubstitute(run: AwkRun, given: readonly Expression[], name: string): Task<Value> {
   const { variables } = run;
   const [pattern, by, to = { kind: 'field', index: { kind: 'number', value: 0 } } as const] = given;
   const source = yield* patternText(run, pattern!);
   const text = variables.asText(yield* evaluate(run, by!));
   const isPlace = to.kind === 'variable' || to.kind === 'field' || to.kind === 'element';
   if (!isPlace)
-    throw new AwkFault(`run time error: the third argument of ${name} is not a variable`);
+    throw new AwkError(`run time error: the third argument of ${name} is not a variable`);
   const place = yield* locate(run, to);
   const changed = substitute(variables.asText(place.get()), source, text, name === 'gsub');
   if (changed.count > 0) place.set(changed.text);

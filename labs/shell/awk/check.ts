@@ -1,5 +1,5 @@
 import { isBuiltin } from './calls.ts';
-import { AwkFault } from './token.ts';
+import { AwkError } from './token.ts';
 import type { AwkProgram } from './tree.ts';
 
 /** Minimum argument count for each function. */
@@ -10,16 +10,16 @@ const arities = new Map(
 /** @throws AwkFault if the program calls an undefined function or passes too few arguments. */
 export function checkCalls({ functions, rules }: AwkProgram): void {
   const bodies = [...functions.values()].map(({ body }) => body);
-  const look = (part: unknown): void => {
+  const visit = (part: unknown): void => {
     if (typeof part !== 'object' || part === null) return;
     const { kind, name, given } = part as { kind?: unknown; name?: string; given?: unknown[] };
     if (kind === 'call' && typeof name === 'string' && !functions.has(name) && !isBuiltin(name)) {
-      throw new AwkFault(`line 2: function ${name} never defined`);
+      throw new AwkError(`line 2: function ${name} never defined`);
     }
     if (kind === 'call' && given!.length < (arities.get(name!) ?? 0)) {
-      throw new AwkFault(`line 1: not enough arguments in call to ${name}`);
+      throw new AwkError(`line 1: not enough arguments in call to ${name}`);
     }
-    for (const inner of Object.values(part)) look(inner);
+    for (const inner of Object.values(part)) visit(inner);
   };
-  look([bodies, rules]);
+  visit([bodies, rules]);
 }

@@ -12,9 +12,9 @@ import { callFunction } from './calls.ts';
 import type { AwkInput } from './input.ts';
 import { findPattern } from './record.ts';
 import type { AwkStreams } from './streams.ts';
-import { AwkFault } from './token.ts';
-import type { AwkProgram, Expression, Place } from './tree.ts';
-import { compare, fromOutside, isTrue, toNumber, type Value } from './value.ts';
+import { AwkError } from './token.ts';
+import type { AwkProgram, Expression, LValue } from './tree.ts';
+import { compare, parseInputValue, isTrue, toNumber, type Value } from './value.ts';
 import type { AwkVariables } from './variables.ts';
 
 /** The interpreter state of a running awk program. */
@@ -32,10 +32,10 @@ export interface AwkRun {
 
 /** Sleep briefly after this many steps, so an infinite loop can't freeze the simulated clock. */
 const STEPS_PER_INSTANT = 20_000;
-const BREATH_US = 1_000;
+const PAUSE_US = 1_000;
 
 export function* evaluate(run: AwkRun, of: Expression): Task<Value> {
-  if (++run.steps % STEPS_PER_INSTANT === 0) yield* sleep(BREATH_US);
+  if (++run.steps % STEPS_PER_INSTANT === 0) yield* sleep(PAUSE_US);
   yield* pace(0.5);
   run.checkMemory();
   const { variables } = run;
@@ -94,7 +94,7 @@ export function* patternText(run: AwkRun, of: Expression): Task<string> {
 /** Resolves an lvalue once, so `a[i++] += 1` increments `i` only once. */
 export function* locate(
   run: AwkRun,
-  place: Place,
+  place: LValue,
 ): Task<{ get(): Value; set(value: Value): void }> {
   const { variables } = run;
   if (place.kind === 'variable') {
@@ -103,7 +103,7 @@ export function* locate(
   }
   if (place.kind === 'field') {
     const index = Math.trunc(toNumber(yield* evaluate(run, place.index)));
-    if (index < 0) throw new AwkFault(`run time error: negative field index $${index}`);
+    if (index < 0) throw new AwkError(`run time error: negative field index $${index}`);
     const { record } = variables;
     return { get: () => record.get(index), set: (value) => record.set(index, value) };
   }
@@ -145,8 +145,9 @@ function* combine(run: AwkRun, of: Extract<Expression, { kind: 'binary' }>): Tas
   if (!/^[<>=!]/.test(op)) return calculate(op, toNumber(left), toNumber(right));
   const order = compare(left, right, (number) => variables.asText(number));
   if (op === '!=') return order === 0 ? 0 : 1;
-  const isSo = order < 0 ? op[0] === '<' : order > 0 ? op[0] === '>' : order === 0 && op[1] === '=';
-  return isSo ? 1 : 0;
+  const isSatisfied =
+    order < 0 ? op[0] === '<' : order > 0 ? op[0] === '>' : order === 0 && op[1] === '=';
+  return isSatisfied ? 1 : 0;
 }
 
 function calculate(op: string, left: number, right: number): number {
@@ -198,7 +199,7 @@ function* getline(run: AwkRun, of: Extract<Expression, { kind: 'getline' }>): Ta
     }
   }
   if (text === undefined) return 0;
-  if (of.to) (yield* locate(run, of.to)).set(fromOutside(text));
+  if (of.to) (yield* locate(run, of.to)).set(parseInputValue(text));
   else variables.record.text = text;
   return 1;
 }

@@ -45,8 +45,8 @@ export function* execute(run: AwkRun, of: Statement, exit: Exit): Task<Flow> {
       }
       return undefined;
     case 'if': {
-      const isSo = isTrue(yield* evaluate(run, of.test));
-      const chosen = isSo ? of.yes : of.no;
+      const isSatisfied = isTrue(yield* evaluate(run, of.test));
+      const chosen = isSatisfied ? of.yes : of.no;
       return chosen && (yield* execute(run, chosen, exit));
     }
     case 'loop':
@@ -112,7 +112,7 @@ function* print(run: AwkRun, of: Extract<Statement, { kind: 'print' | 'printf' }
 }
 
 /** Whether the rule matches the current record. `open` tracks the active range patterns. */
-export function* concerns(run: AwkRun, rule: Rule, open: Set<Rule>): Task<boolean> {
+export function* ruleMatches(run: AwkRun, rule: Rule, open: Set<Rule>): Task<boolean> {
   const { until, when } = rule;
   if (when === undefined) return true;
   if (typeof when === 'string') return false;

@@ -1,5 +1,5 @@
 import type { TokenReader } from './reader.ts';
-import type { Expression, Place } from './tree.ts';
+import type { Expression, LValue } from './tree.ts';
 
 const ASSIGNMENTS = ['=', '+=', '-=', '*=', '/=', '%=', '^=', '**='];
 
@@ -13,7 +13,7 @@ const LEVELS: readonly (readonly string[])[] = [
 ];
 
 /**
- * Recursive-descent expression parser. Methods take `isPrinted`, which is true in the arguments of
+ * Recursive-descent expression parser. Methods take `isPrintArgument`, which is true in the arguments of
  * `print`, where `>` is a redirection rather than a comparison.
  */
 export class ExpressionParser {
@@ -23,28 +23,33 @@ export class ExpressionParser {
     this.#tokens = tokens;
   }
 
-  parse(isPrinted = false): Expression {
-    const test = this.#level(0, isPrinted);
+  parse(isPrintArgument = false): Expression {
+    const test = this.#level(0, isPrintArgument);
     const tokens = this.#tokens;
-    if (isPlace(test) && tokens.sees(...ASSIGNMENTS)) {
+    if (isPlace(test) && tokens.nextIs(...ASSIGNMENTS)) {
       const op = tokens.take().text.slice(0, -1);
       tokens.skipLines();
-      return { kind: 'assign', op: op === '**' ? '^' : op, to: test, value: this.parse(isPrinted) };
+      return {
+        kind: 'assign',
+        op: op === '**' ? '^' : op,
+        to: test,
+        value: this.parse(isPrintArgument),
+      };
     }
     if (tokens.maybeTake('?') === undefined) return test;
     tokens.skipLines();
-    const yes = this.parse(isPrinted);
+    const yes = this.parse(isPrintArgument);
     tokens.skipLines();
     tokens.expect(':');
     tokens.skipLines();
-    return { kind: 'choice', test, yes, no: this.parse(isPrinted) };
+    return { kind: 'choice', test, yes, no: this.parse(isPrintArgument) };
   }
 
-  list(end: string, isPrinted = false): Expression[] {
+  list(end: string, isPrintArgument = false): Expression[] {
     const items: Expression[] = [];
     const tokens = this.#tokens;
-    while (!tokens.sees(end) && !this.#isOver()) {
-      items.push(this.parse(isPrinted));
+    while (!tokens.nextIs(end) && !this.#isOver()) {
+      items.push(this.parse(isPrintArgument));
       if (tokens.maybeTake(',') === undefined) break;
       tokens.skipLines();
     }
@@ -53,16 +58,16 @@ export class ExpressionParser {
 
   #isOver(): boolean {
     const { kind } = this.#tokens.next;
-    return kind === 'line' || kind === 'end' || this.#tokens.sees(';', '}', '>', '>>', '|');
+    return kind === 'line' || kind === 'end' || this.#tokens.nextIs(';', '}', '>', '>>', '|');
   }
 
-  #level(level: number, isPrinted: boolean): Expression {
+  #level(level: number, isPrintArgument: boolean): Expression {
     const ops = LEVELS[level];
-    if (ops === undefined) return this.#joined();
+    if (ops === undefined) return this.#concatenation();
     const tokens = this.#tokens;
-    let left = this.#level(level + 1, isPrinted);
+    let left = this.#level(level + 1, isPrintArgument);
     for (;;) {
-      if (isPrinted && tokens.sees('>')) return left;
+      if (isPrintArgument && tokens.nextIs('>')) return left;
       const op = tokens.maybeTake(...ops);
       if (op === undefined) return left;
       if (op === 'in') {
@@ -71,25 +76,25 @@ export class ExpressionParser {
         continue;
       }
       if (level < 2) tokens.skipLines();
-      left = { kind: 'binary', op, left, right: this.#operand(level + 1, isPrinted) };
+      left = { kind: 'binary', op, left, right: this.#operand(level + 1, isPrintArgument) };
     }
   }
 
   /** Parses a right operand. It may be an assignment: `a && b = c` means `a && (b = c)`. */
-  #operand(level: number, isPrinted: boolean): Expression {
-    const right = this.#level(level, isPrinted);
+  #operand(level: number, isPrintArgument: boolean): Expression {
+    const right = this.#level(level, isPrintArgument);
     const tokens = this.#tokens;
-    if (!isPlace(right) || !tokens.sees(...ASSIGNMENTS)) return right;
+    if (!isPlace(right) || !tokens.nextIs(...ASSIGNMENTS)) return right;
     const op = tokens.take().text.slice(0, -1);
-    return { kind: 'assign', op, to: right, value: this.parse(isPrinted) };
+    return { kind: 'assign', op, to: right, value: this.parse(isPrintArgument) };
   }
 
   /** Parses string concatenation and `command | getline`. */
-  #joined(): Expression {
+  #concatenation(): Expression {
     const tokens = this.#tokens;
     let left = this.#sum();
     for (;;) {
-      if (tokens.sees('|') && tokens.second.text === 'getline') {
+      if (tokens.nextIs('|') && tokens.second.text === 'getline') {
         tokens.take();
         tokens.take();
         left = { kind: 'getline', from: 'command', source: left, ...this.#target() };
@@ -102,7 +107,7 @@ export class ExpressionParser {
   #beginsValue(): boolean {
     const { kind } = this.#tokens.next;
     if (['number', 'string', 'regex', 'name', 'call'].includes(kind)) return true;
-    return this.#tokens.sees('$', '!', '(', '-', '+', '++', '--');
+    return this.#tokens.nextIs('$', '!', '(', '-', '+', '++', '--');
   }
 
   #sum(): Expression {
@@ -124,12 +129,12 @@ export class ExpressionParser {
   }
 
   #power(): Expression {
-    const left = this.#stepped();
+    const left = this.#increment();
     if (this.#tokens.maybeTake('^', '**') === undefined) return left;
     return { kind: 'binary', op: '^', left, right: this.#signed() };
   }
 
-  #stepped(): Expression {
+  #increment(): Expression {
     const tokens = this.#tokens;
     const before = tokens.maybeTake('++', '--');
     const value = this.#value();
@@ -152,7 +157,7 @@ export class ExpressionParser {
     if (kind === 'call' || (kind === 'name' && text === 'length')) return this.#call();
     if (kind === 'name') return this.#variable();
     if (tokens.maybeTake('$') !== undefined) {
-      const isStep = tokens.sees('++', '--', '-');
+      const isStep = tokens.nextIs('++', '--', '-');
       return { kind: 'field', index: isStep ? this.#signedStep() : this.#value() };
     }
     if (tokens.maybeTake('getline') !== undefined) return this.#getline();
@@ -167,7 +172,7 @@ export class ExpressionParser {
   }
 
   #signedStep(): Expression {
-    return this.#tokens.sees('-') ? this.#signed() : this.#stepped();
+    return this.#tokens.nextIs('-') ? this.#signed() : this.#increment();
   }
 
   #call(): Expression {
@@ -181,7 +186,7 @@ export class ExpressionParser {
     return { kind: 'call', name, given };
   }
 
-  #variable(): Place {
+  #variable(): LValue {
     const name = this.#tokens.take().text;
     if (this.#tokens.maybeTake('[') === undefined) return { kind: 'variable', name };
     const keys = this.list(']');
@@ -194,16 +199,16 @@ export class ExpressionParser {
     if (this.#tokens.maybeTake('<') === undefined) {
       return { kind: 'getline', from: 'input', ...target };
     }
-    return { kind: 'getline', from: 'file', source: this.#stepped(), ...target };
+    return { kind: 'getline', from: 'file', source: this.#increment(), ...target };
   }
 
-  #target(): { to?: Place } {
-    if (this.#tokens.next.kind !== 'name' && !this.#tokens.sees('$')) return {};
+  #target(): { to?: LValue } {
+    if (this.#tokens.next.kind !== 'name' && !this.#tokens.nextIs('$')) return {};
     const to = this.#value();
     return isPlace(to) ? { to } : {};
   }
 }
 
-function isPlace(of: Expression): of is Place {
+function isPlace(of: Expression): of is LValue {
   return of.kind === 'variable' || of.kind === 'field' || of.kind === 'element';
 }

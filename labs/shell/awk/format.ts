@@ -1,6 +1,6 @@
 import { charge, COST, limitLength } from '../../cluster/kernel/index.ts';
 import { formatNumber } from '../number-format.ts';
-import { AwkFault } from './token.ts';
+import { AwkError } from './token.ts';
 import { toNumber, type Value } from './value.ts';
 
 /**
@@ -16,7 +16,7 @@ export function formatAwk(
   const rest = [...values];
   const take = (): Value => {
     if (rest.length > 0) return rest.shift();
-    throw new AwkFault(`run time error: not enough arguments passed to ${caller}("${format}")`);
+    throw new AwkError(`run time error: not enough arguments passed to ${caller}("${format}")`);
   };
   return format.replace(
     /%([-+ 0#]*)(\*|\d*)(?:\.(\*|\d*))?[hlL]*([a-zA-Z%])/g,
@@ -32,7 +32,7 @@ export function formatAwk(
       if (kind === 's') return pad(asText(take()).slice(0, digits), flags, size);
       if (kind === 'c') return pad(characterOf(take(), asText), flags, size);
       if (!/[diouxXeEfFgG]/.test(kind)) {
-        throw new AwkFault(`run time error: bad conversion in ${caller}("${format}")`);
+        throw new AwkError(`run time error: bad conversion in ${caller}("${format}")`);
       }
       const number = toNumber(take());
       return signed(kind, number, { flags, size, digits });

@@ -2,7 +2,7 @@ import { charge, COST } from '../../cluster/kernel/index.ts';
 import type { Match } from '../regex/index.ts';
 import { formatAwk } from './format.ts';
 import { findPattern, patternOf } from './record.ts';
-import { AwkFault } from './token.ts';
+import { AwkError } from './token.ts';
 import { toNumber, type Value } from './value.ts';
 
 /** The interpreter services available to built-in functions. */
@@ -57,7 +57,7 @@ export function substitute(
   text: string,
   pattern: string,
   by: string,
-  isEverywhere: boolean,
+  isGlobal: boolean,
 ): { readonly text: string; readonly count: number } {
   let count = 0;
   let end = -1;
@@ -71,10 +71,10 @@ export function substitute(
       return mark === '\\&' ? '&' : `\\${found}`;
     });
   };
-  const changed = patternOf(pattern).replace(text, replacer, isEverywhere ? Infinity : 1);
+  const changed = patternOf(pattern).replace(text, replacer, isGlobal ? Infinity : 1);
   return { text: changed, count };
 }
 
 export function missingFunction(name: string): never {
-  throw new AwkFault(`function ${name} is not part of this lab`);
+  throw new AwkError(`function ${name} is not part of this lab`);
 }

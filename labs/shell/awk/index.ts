@@ -20,19 +20,19 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { surroundingsOf, resolvePath } from '../../cluster/machine/index.ts';
+import { processEnvironmentOf, resolvePath } from '../../cluster/machine/index.ts';
 import { loadRegexEngine } from '../regex/index.ts';
 import { checkCalls } from './check.ts';
 import type { AwkRun } from './evaluate.ts';
 import { evaluate } from './evaluate.ts';
-import { AwkJump, concerns, execute, type Exit } from './execute.ts';
+import { AwkJump, ruleMatches, execute, type Exit } from './execute.ts';
 import { AwkInput } from './input.ts';
 import { readAwkOptions } from './options.ts';
 import { AwkStreams } from './streams.ts';
 import { parseAwk } from './syntax.ts';
-import { AwkFault, unescapeText } from './token.ts';
+import { AwkError, unescapeText } from './token.ts';
 import type { AwkProgram, Expression, Rule } from './tree.ts';
-import { fromOutside, type Value } from './value.ts';
+import { parseInputValue, type Value } from './value.ts';
 import { AwkVariables } from './variables.ts';
 
 const FAILED = 2;
@@ -40,7 +40,7 @@ const FAILED = 2;
 const awk: Program = function* (process, argv, env) {
   process.meter();
   const options = readAwkOptions(argv.slice(1), (name) =>
-    surroundingsOf(process).files.read(resolvePath(process.cwd, name)),
+    processEnvironmentOf(process).files.read(resolvePath(process.cwd, name)),
   );
   if ('said' in options) {
     yield* options.code === 0 ? process.print(options.said) : process.warn(options.said);
@@ -52,11 +52,11 @@ const awk: Program = function* (process, argv, env) {
     checkCalls(program);
     const variables = new AwkVariables();
     const given = [...options.variables, ...(options.separator ?? []).map((fs) => ['FS', fs])];
-    for (const [name, value] of given) variables.set(name!, fromOutside(unescapeText(value!)));
+    for (const [name, value] of given) variables.set(name!, parseInputValue(unescapeText(value!)));
     fillArrays(variables, argv[0]!, options.names, env);
     return yield* runProgram(process, program, variables, options.names, env);
   } catch (error) {
-    if (!(error instanceof AwkFault)) throw error;
+    if (!(error instanceof AwkError)) throw error;
     yield* process.warn(`awk: ${error.message}\n`);
     return FAILED;
   }
@@ -69,9 +69,10 @@ function fillArrays(
   env: Environment,
 ): void {
   const environment = variables.array('ENVIRON');
-  for (const [key, value] of Object.entries(env)) environment.set(key, fromOutside(value ?? ''));
+  for (const [key, value] of Object.entries(env))
+    environment.set(key, parseInputValue(value ?? ''));
   const words = variables.array('ARGV');
-  for (const [at, word] of [name, ...names].entries()) words.set(String(at), fromOutside(word));
+  for (const [at, word] of [name, ...names].entries()) words.set(String(at), parseInputValue(word));
   variables.set('ARGC', names.length + 1);
 }
 
@@ -93,8 +94,8 @@ function* runProgram(
   try {
     return yield* runRules(run, exit);
   } catch (error) {
-    const isOurs = error instanceof AwkFault && error.message.startsWith('run time error');
-    throw isOurs ? new AwkFault(`${error.message}\n${input.place}`) : error;
+    const isOurs = error instanceof AwkError && error.message.startsWith('run time error');
+    throw isOurs ? new AwkError(`${error.message}\n${input.place}`) : error;
   }
 }
 
@@ -131,7 +132,7 @@ function* runRecords(run: AwkRun, rules: readonly Rule[], exit: Exit): Task<void
     run.variables.record.text = text;
     try {
       for (const rule of rules) {
-        if (yield* concerns(run, rule, open)) yield* execute(run, rule.body, exit);
+        if (yield* ruleMatches(run, rule, open)) yield* execute(run, rule.body, exit);
       }
     } catch (error) {
       if (!(error instanceof AwkJump)) throw error;

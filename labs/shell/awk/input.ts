@@ -1,8 +1,8 @@
 import { Stream, type Process, type Task } from '../../cluster/kernel/index.ts';
 import { errorText, openFile } from '../open.ts';
 import { RecordReader } from './streams.ts';
-import { AwkFault, unescapeText } from './token.ts';
-import { fromOutside, toNumber } from './value.ts';
+import { AwkError, unescapeText } from './token.ts';
+import { parseInputValue, toNumber } from './value.ts';
 import type { AwkVariables } from './variables.ts';
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)=([^]*)$/;
@@ -55,7 +55,7 @@ export class AwkInput {
     for (let name = this.#names.shift(); name !== undefined; name = this.#names.shift()) {
       const assigned = ASSIGNMENT.exec(name);
       if (assigned) {
-        this.#variables.set(assigned[1]!, fromOutside(unescapeText(assigned[2]!)));
+        this.#variables.set(assigned[1]!, parseInputValue(unescapeText(assigned[2]!)));
         continue;
       }
       if (name === '') continue;
@@ -68,7 +68,7 @@ export class AwkInput {
     this.#hasRead = true;
     const stream = name === '-' ? this.#process.streams[0]! : openFile(this.#process, name, 'read');
     if (!(stream instanceof Stream)) {
-      throw new AwkFault(`cannot open ${name} (${errorText(stream)})`);
+      throw new AwkError(`cannot open ${name} (${errorText(stream)})`);
     }
     this.#variables.set('FNR', 0);
     if (name !== '-') this.#variables.set('FILENAME', name);

@@ -1,4 +1,4 @@
-import { AwkFault, type Token } from './token.ts';
+import { AwkError, type Token } from './token.ts';
 
 export class TokenReader {
   readonly #tokens: readonly Token[];
@@ -24,13 +24,13 @@ export class TokenReader {
   }
 
   /** Whether the next token is one of these operators or keywords. String literals never match. */
-  sees(...texts: readonly string[]): boolean {
+  nextIs(...texts: readonly string[]): boolean {
     const { kind, text } = this.next;
     return (kind === 'mark' || kind === 'word') && texts.includes(text);
   }
 
   maybeTake(...texts: readonly string[]): string | undefined {
-    return this.sees(...texts) ? this.take().text : undefined;
+    return this.nextIs(...texts) ? this.take().text : undefined;
   }
 
   /** Whether this keyword comes next, ignoring newlines and semicolons. */
@@ -52,9 +52,9 @@ export class TokenReader {
   /** Throws mawk's syntax error for the next token. */
   fail(): never {
     const { kind, line, text } = this.next;
-    if (kind === 'line') throw new AwkFault(`line ${line}: syntax error at or near end of line`);
-    if (kind === 'end') throw new AwkFault(`line ${line}: syntax error at or near end of file`);
-    if (text === '}') throw new AwkFault(`line ${line}: extra '}'`);
-    throw new AwkFault(`line ${line}: syntax error at or near ${text}`);
+    if (kind === 'line') throw new AwkError(`line ${line}: syntax error at or near end of line`);
+    if (kind === 'end') throw new AwkError(`line ${line}: syntax error at or near end of file`);
+    if (text === '}') throw new AwkError(`line ${line}: extra '}'`);
+    throw new AwkError(`line ${line}: syntax error at or near ${text}`);
   }
 }

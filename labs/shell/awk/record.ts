@@ -1,7 +1,7 @@
 import { charge, COST, joinLimited, limitCount } from '../../cluster/kernel/index.ts';
 import { compileRegex, type Match, type Regex } from '../regex/index.ts';
-import { AwkFault } from './token.ts';
-import { fromOutside, type Value } from './value.ts';
+import { AwkError } from './token.ts';
+import { parseInputValue, type Value } from './value.ts';
 
 /**
  * Compiles an awk regex. Braces are literal, as in mawk 1.3.4.
@@ -10,7 +10,7 @@ import { fromOutside, type Value } from './value.ts';
 export function patternOf(source: string): Regex {
   const compiled = compileRegex(source.replace(/(\\.)|([{}])/g, literal), 'extended');
   if ('error' in compiled) {
-    throw new AwkFault(`regular expression compile failed (${compiled.error})\n${source}`);
+    throw new AwkError(`regular expression compile failed (${compiled.error})\n${source}`);
   }
   return compiled;
 }
@@ -44,29 +44,29 @@ export function splitFields(text: string, separator: string): string[] {
 export class AwkRecord {
   #text = '';
   #fields: Value[] | undefined = [];
-  #isTextOld = false;
+  #isTextStale = false;
   readonly #separator: () => string;
-  readonly #joint: () => string;
+  readonly #outputSeparator: () => string;
   readonly #format: (value: Value) => string;
 
   constructor(separator: () => string, joint: () => string, format: (value: Value) => string) {
     this.#separator = separator;
-    this.#joint = joint;
+    this.#outputSeparator = joint;
     this.#format = format;
   }
 
   get text(): string {
-    if (this.#isTextOld) {
+    if (this.#isTextStale) {
       charge(this.#fields!.length * COST.scan);
-      this.#text = joinLimited(this.#fields!.map(this.#format), this.#joint());
+      this.#text = joinLimited(this.#fields!.map(this.#format), this.#outputSeparator());
     }
-    this.#isTextOld = false;
+    this.#isTextStale = false;
     return this.#text;
   }
 
   set text(text: string) {
     this.#text = text;
-    this.#isTextOld = false;
+    this.#isTextStale = false;
     this.#fields = undefined;
   }
 
@@ -80,11 +80,11 @@ export class AwkRecord {
     charge((count - fields.length) * COST.scan);
     while (fields.length < count) fields.push('');
     fields.length = count || 0;
-    this.#isTextOld = true;
+    this.#isTextStale = true;
   }
 
   get(index: number): Value {
-    return index === 0 ? fromOutside(this.text) : this.#split()[index - 1];
+    return index === 0 ? parseInputValue(this.text) : this.#split()[index - 1];
   }
 
   set(index: number, value: Value): void {
@@ -94,11 +94,11 @@ export class AwkRecord {
     }
     if (index > this.count) this.count = index;
     this.#split()[index - 1] = value;
-    this.#isTextOld = true;
+    this.#isTextStale = true;
   }
 
   #split(): Value[] {
-    this.#fields ??= splitFields(this.#text, this.#separator()).map(fromOutside);
+    this.#fields ??= splitFields(this.#text, this.#separator()).map(parseInputValue);
     return this.#fields;
   }
 }

@@ -10,10 +10,10 @@ import {
   type Process,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/index.ts';
+import { processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { errorText, OPEN_FILES_MAX, openFile } from '../open.ts';
 import { findPattern } from './record.ts';
-import { AwkFault } from './token.ts';
+import { AwkError } from './token.ts';
 import { holdInput } from '../hold-input.ts';
 
 /** Splits a stream into records. */
@@ -149,7 +149,7 @@ export class AwkStreams {
     }
     const stream = openFile(this.#process, name, kind === '>' ? 'write' : 'append');
     if (stream instanceof Stream) return { stream: stream.retain() };
-    throw new AwkFault(`cannot open ${JSON.stringify(name)} for output (${errorText(stream)})`);
+    throw new AwkError(`cannot open ${JSON.stringify(name)} for output (${errorText(stream)})`);
   }
 
   #limitOpenFiles(): void {
@@ -166,8 +166,8 @@ export class AwkStreams {
 
   #spawn(command: string, streams: readonly Stream[]): Process {
     const process = this.#process;
-    const program = surroundingsOf(process).findProgram('/bin/sh', '/')?.program;
-    if (program === undefined) throw new AwkFault('cannot run /bin/sh');
+    const program = processEnvironmentOf(process).findProgram('/bin/sh', '/')?.program;
+    if (program === undefined) throw new AwkError('cannot run /bin/sh');
     const argv = ['sh', '-c', command];
     const { group } = process;
     return process.host.spawn({ program, argv, env: this.#env, streams, group, parent: process });

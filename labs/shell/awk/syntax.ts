@@ -1,6 +1,6 @@
 import { ExpressionParser } from './expressions.ts';
 import { TokenReader } from './reader.ts';
-import { AwkFault, readTokens } from './token.ts';
+import { AwkError, readTokens } from './token.ts';
 import type { AwkFunction, AwkProgram, Redirection, Rule, Statement } from './tree.ts';
 
 const JUMPS = ['next', 'nextfile', 'break', 'continue'] as const;
@@ -47,14 +47,14 @@ class AwkParser {
     const tokens = this.#tokens;
     const edge = tokens.maybeTake('BEGIN', 'END') as 'BEGIN' | 'END' | undefined;
     if (edge !== undefined) return { when: edge, body: this.#block() };
-    if (tokens.sees('{')) return { when: undefined, body: this.#block() };
+    if (tokens.nextIs('{')) return { when: undefined, body: this.#block() };
     const when = this.#expressions.parse();
     let until;
     if (tokens.maybeTake(',') !== undefined) {
       tokens.skipLines();
       until = this.#expressions.parse();
     }
-    const body = tokens.sees('{') ? this.#block() : ({ kind: 'print', items: [] } as const);
+    const body = tokens.nextIs('{') ? this.#block() : ({ kind: 'print', items: [] } as const);
     return { when, body, ...(until && { until }) };
   }
 
@@ -66,18 +66,18 @@ class AwkParser {
       this.#skipEnds();
       if (tokens.maybeTake('}') !== undefined) return { kind: 'block', body };
       const { kind, line } = tokens.next;
-      if (kind === 'end') throw new AwkFault(`line ${line}: missing } near end of file`);
+      if (kind === 'end') throw new AwkError(`line ${line}: missing } near end of file`);
       body.push(this.#statement());
     }
   }
 
   #skipEnds(): void {
-    while (this.#tokens.next.kind === 'line' || this.#tokens.sees(';')) this.#tokens.take();
+    while (this.#tokens.next.kind === 'line' || this.#tokens.nextIs(';')) this.#tokens.take();
   }
 
   #statement(): Statement {
     const tokens = this.#tokens;
-    if (tokens.sees('{')) return this.#block();
+    if (tokens.nextIs('{')) return this.#block();
     if (tokens.maybeTake(';') !== undefined) return { kind: 'block', body: [] };
     if (tokens.maybeTake('if') !== undefined) return this.#if();
     if (tokens.maybeTake('while') !== undefined) {
@@ -98,7 +98,7 @@ class AwkParser {
   #ended(statement: Statement): Statement {
     const tokens = this.#tokens;
     const isOver = tokens.next.kind === 'line' || tokens.next.kind === 'end';
-    if (!isOver && !tokens.sees('}')) tokens.expect(';');
+    if (!isOver && !tokens.nextIs('}')) tokens.expect(';');
     return statement;
   }
 
@@ -119,7 +119,7 @@ class AwkParser {
     const test = this.#test();
     const yes = this.#inner();
     const tokens = this.#tokens;
-    while ((tokens.next.kind === 'line' || tokens.sees(';')) && tokens.isAhead('else'))
+    while ((tokens.next.kind === 'line' || tokens.nextIs(';')) && tokens.isAhead('else'))
       tokens.take();
     if (tokens.maybeTake('else') === undefined) return { kind: 'if', test, yes };
     return { kind: 'if', test, yes, no: this.#inner() };
@@ -135,13 +135,13 @@ class AwkParser {
       tokens.expect(')');
       return { kind: 'each', name, array, body: this.#inner() };
     }
-    const first = tokens.sees(';') ? undefined : this.#simple();
+    const first = tokens.nextIs(';') ? undefined : this.#simple();
     tokens.expect(';');
     tokens.skipLines();
-    const test = tokens.sees(';') ? undefined : this.#expressions.parse();
+    const test = tokens.nextIs(';') ? undefined : this.#expressions.parse();
     tokens.expect(';');
     tokens.skipLines();
-    const after = tokens.sees(')') ? undefined : this.#simple();
+    const after = tokens.nextIs(')') ? undefined : this.#simple();
     tokens.expect(')');
     const parts = { ...(first && { first }), ...(test && { test }), ...(after && { after }) };
     return { kind: 'loop', ...parts, body: this.#inner(), isTestedLater: false };
@@ -156,7 +156,7 @@ class AwkParser {
     const leave = tokens.maybeTake('exit', 'return') as 'exit' | 'return' | undefined;
     if (leave !== undefined) {
       const { kind } = tokens.next;
-      const isBare = kind === 'line' || kind === 'end' || tokens.sees(';', '}');
+      const isBare = kind === 'line' || kind === 'end' || tokens.nextIs(';', '}');
       return { kind: leave, ...(!isBare && { value: this.#expressions.parse() }) };
     }
     if (tokens.maybeTake('delete') === undefined) {

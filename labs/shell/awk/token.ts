@@ -5,13 +5,13 @@ export interface Token {
 }
 
 /** A syntax or runtime error. The message omits the `awk: ` prefix. */
-export class AwkFault extends Error {}
+export class AwkError extends Error {}
 
-const WORDS = new Set([
+const KEYWORDS = new Set([
   ...['BEGIN', 'END', 'function', 'func', 'if', 'else', 'while', 'for', 'do', 'break', 'continue'],
   ...['next', 'nextfile', 'exit', 'return', 'delete', 'in', 'getline', 'print', 'printf'],
 ]);
-const MARKS = /^(?:\*\*=|\*\*|\+\+|--|&&|\|\||>>|[-+*/%^<>=!]=|!~|[-+*/%^<>=!~?:,;(){}[\]$|])/;
+const OPERATORS = /^(?:\*\*=|\*\*|\+\+|--|&&|\|\||>>|[-+*/%^<>=!]=|!~|[-+*/%^<>=!~?:,;(){}[\]$|])/;
 
 /** After these token kinds, `/` is division rather than the start of a regex. */
 const VALUES = new Set(['number', 'string', 'regex', 'name']);
@@ -41,21 +41,21 @@ export function readTokens(source: string): Token[] {
     } else if (number !== undefined) add('number', number, number.length);
     else if (name !== undefined) {
       const isCall = rest[name.length] === '(';
-      add(WORDS.has(name) ? 'word' : isCall ? 'call' : 'name', name, name.length);
+      add(KEYWORDS.has(name) ? 'word' : isCall ? 'call' : 'name', name, name.length);
     } else if (rest.startsWith('"')) {
       const found = /^"((?:[^"\\\n]|\\[^])*)"/.exec(rest);
-      if (!found) throw new AwkFault(`line ${line}: runaway string constant ${shorten(rest)} ...`);
+      if (!found) throw new AwkError(`line ${line}: runaway string constant ${shorten(rest)} ...`);
       add('string', unescapeText(found[1]!), found[0].length);
     } else if (rest.startsWith('/') && !divides) {
       const found = /^\/((?:[^/\\\n]|\\.)*)\//.exec(rest);
       if (!found) {
-        throw new AwkFault(`line ${line}: runaway regular expression ${shorten(rest)} ...`);
+        throw new AwkError(`line ${line}: runaway regular expression ${shorten(rest)} ...`);
       }
       add('regex', found[1]!.replaceAll('\\/', '/'), found[0].length);
     } else {
-      const mark = MARKS.exec(rest)?.[0];
+      const mark = OPERATORS.exec(rest)?.[0];
       if (mark === undefined) {
-        throw new AwkFault(`${line}: unexpected character '${rest[0]}'`);
+        throw new AwkError(`${line}: unexpected character '${rest[0]}'`);
       }
       add('mark', mark, mark.length);
     }

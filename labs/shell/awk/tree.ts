@@ -2,9 +2,14 @@ export type Expression =
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'string'; readonly value: string }
   | { readonly kind: 'regex'; readonly source: string }
-  | Place
-  | { readonly kind: 'assign'; readonly op: string; readonly to: Place; readonly value: Expression }
-  | { readonly kind: 'step'; readonly by: 1 | -1; readonly isPrefix: boolean; readonly to: Place }
+  | LValue
+  | {
+      readonly kind: 'assign';
+      readonly op: string;
+      readonly to: LValue;
+      readonly value: Expression;
+    }
+  | { readonly kind: 'step'; readonly by: 1 | -1; readonly isPrefix: boolean; readonly to: LValue }
   | { readonly kind: 'unary'; readonly op: string; readonly of: Expression }
   | {
       readonly kind: 'binary';
@@ -25,11 +30,11 @@ export type Expression =
       readonly kind: 'getline';
       readonly from: 'input' | 'file' | 'command';
       readonly source?: Expression;
-      readonly to?: Place;
+      readonly to?: LValue;
     };
 
 /** An lvalue: the target of an assignment. */
-export type Place =
+export type LValue =
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'field'; readonly index: Expression }
   | { readonly kind: 'element'; readonly array: string; readonly keys: readonly Expression[] };

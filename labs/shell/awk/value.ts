@@ -1,20 +1,20 @@
 import { charge, COST } from '../../cluster/kernel/index.ts';
 
 /** A numeric string: input text that looks like a number, and so compares as one. */
-export interface Numeral {
+export interface NumericString {
   readonly text: string;
   readonly number: number;
 }
 
 /** Undefined is an uninitialized value, which acts as both '' and 0. */
-export type Value = number | string | Numeral | undefined;
+export type Value = number | string | NumericString | undefined;
 
 const NUMBER = /^\s*([-+]?(?:\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?))/;
 /** Integers that fit in a C `int` are printed without CONVFMT or OFMT. */
 const INT_MAX = 2_147_483_647;
 
 /** Converts input text (a field, argument or line) to a value, detecting numeric strings. */
-export function fromOutside(text: string): Value {
+export function parseInputValue(text: string): Value {
   const found = NUMBER.exec(text);
   const isWhole = found !== null && text.slice(found[0].length).trim() === '';
   return isWhole ? { text, number: Number(found[1]) } : text;
@@ -56,13 +56,13 @@ export class AwkArray extends Map<string, Value> {
   get ordered(): string[] {
     charge(this.size * 1.5);
     const keys = [...this.keys()].toReversed();
-    const places = new Map(keys.map((key) => [key, placeOf(key)]));
+    const places = new Map(keys.map((key) => [key, bucketOf(key)]));
     return keys.sort((a, b) => places.get(a)! - places.get(b)!);
   }
 }
 
 /** The key's hash bucket, as in mawk's hash.c: FNV-1a with 64 buckets. */
-function placeOf(key: string): number {
+function bucketOf(key: string): number {
   let hash = 2_166_136_261;
   for (let at = 0; at < key.length; at++) {
     hash = Math.imul(hash ^ key.charCodeAt(at), 16_777_619);

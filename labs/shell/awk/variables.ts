@@ -2,7 +2,7 @@ import { ENTRY_BYTES } from '../memory.ts';
 import { limitDepth } from '../../cluster/kernel/index.ts';
 import { formatAwk } from './format.ts';
 import { AwkRecord } from './record.ts';
-import { AwkFault } from './token.ts';
+import { AwkError } from './token.ts';
 import { AwkArray, toNumber, toText, type Value } from './value.ts';
 
 /** A variable. Its first use determines whether it's a scalar or an array. */
@@ -52,7 +52,7 @@ export class AwkVariables {
   get(name: string): Value {
     if (name === 'NF') return this.record.count;
     const cell = this.#cell(name);
-    if (cell.array) throw new AwkFault(`illegal reference to array ${name}`);
+    if (cell.array) throw new AwkError(`illegal reference to array ${name}`);
     return cell.value;
   }
 
@@ -60,14 +60,14 @@ export class AwkVariables {
     if (name === 'NF') this.record.count = Math.max(0, Math.trunc(toNumber(value)));
     else {
       const cell = this.#cell(name);
-      if (cell.array) throw new AwkFault(`illegal reference to array ${name}`);
+      if (cell.array) throw new AwkError(`illegal reference to array ${name}`);
       cell.value = value;
     }
   }
 
   array(name: string): AwkArray {
     const cell = this.#cell(name);
-    if (cell.value !== undefined) throw new AwkFault(`illegal reference to variable ${name}`);
+    if (cell.value !== undefined) throw new AwkError(`illegal reference to variable ${name}`);
     return arrayOf(cell);
   }
 

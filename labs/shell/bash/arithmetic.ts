@@ -46,7 +46,9 @@ export function* evaluateText(shell: Shell, text: string, depth = 0): Task<bigin
   const expression = command?.type === 'ArithmeticCommand' ? command.expression : undefined;
   if (errors !== undefined || expression === undefined) {
     const token = /\s*(\S+)$/.exec(trimmed)?.[1] ?? trimmed;
-    yield* shell.complain(`${trimmed}: syntax error: operand expected (error token is "${token}")`);
+    yield* shell.printError(
+      `${trimmed}: syntax error: operand expected (error token is "${token}")`,
+    );
     return unwind('abort', 1);
   }
   const { source } = shell;
@@ -63,7 +65,7 @@ function* valueOf(shell: Shell, text: string, depth: number): Task<bigint> {
   const number = parseNumber(text.trim());
   if (number !== undefined) return BigInt.asIntN(64, number);
   if (depth >= RECURSION_MAX) {
-    yield* shell.complain(
+    yield* shell.printError(
       `${text}: expression recursion level exceeded (error token is "${text}")`,
     );
     unwind('abort', 1);
@@ -79,7 +81,7 @@ function* valueOf(shell: Shell, text: string, depth: number): Task<bigint> {
     return yield* evaluateText(shell, value, depth + 1);
   }
   if (/^\d+$/.test(text)) {
-    yield* shell.complain(`${text}: value too great for base (error token is "${text}")`);
+    yield* shell.printError(`${text}: value too great for base (error token is "${text}")`);
     unwind('abort', 1);
   }
   return yield* evaluateText(shell, text, depth + 1);
@@ -156,7 +158,7 @@ function* binary(
     const text = shell.source.slice(node.pos, node.end);
     const token = shell.source.slice(node.right.pos, node.right.end);
     const name = shell.arithmeticName;
-    yield* shell.complain(`${name}${text}: division by 0 (error token is "${token}")`);
+    yield* shell.printError(`${name}${text}: division by 0 (error token is "${token}")`);
     unwind('abort', 1);
   }
   const value = BigInt.asIntN(64, apply(applied, left, right));

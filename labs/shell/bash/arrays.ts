@@ -7,7 +7,7 @@ import type { Shell } from './shell.ts';
 import { parseWord } from './syntax.ts';
 
 /** Whether the subscript selects all elements, as in `${a[@]}` and `${a[*]}`. */
-export function isWhole(index: Word | undefined): index is Word {
+export function selectsAll(index: Word | undefined): index is Word {
   return index?.text === '@' || index?.text === '*';
 }
 
@@ -23,7 +23,7 @@ export function* keyOf(shell: Shell, name: string, index: string, depth = 0): Ta
   if (number >= 0) return String(number);
   const last = Number(variables.keys(name).at(-1) ?? -1);
   if (last + 1 + number < 0) {
-    yield* shell.complain(`${name}: bad array subscript`);
+    yield* shell.printError(`${name}: bad array subscript`);
     return '';
   }
   return String(last + 1 + number);

@@ -5,6 +5,6 @@ import { unwind } from './unwind.ts';
 /** Sets a variable. If it's read-only, prints an error and aborts the command line. */
 export function* assign(shell: Shell, name: string, value: string): Task<void> {
   if (shell.variables.set(name, value)) return;
-  yield* shell.complain(`${name}: readonly variable`);
+  yield* shell.printError(`${name}: readonly variable`);
   unwind('abort', 1);
 }

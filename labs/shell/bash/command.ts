@@ -237,21 +237,21 @@ export function* findCommand(shell: Shell, name: string): Task<Found | number> {
   const path = isPath ? shell.resolve(name) : shell.findExecutable(name);
   const status = path === undefined ? undefined : shell.files.stat(path);
   if (path === undefined || name === '') {
-    yield* shell.complain(`${name}: command not found`);
-    const way = suggestInstead(name);
-    if (way !== undefined) yield* shell.process.warn(way);
+    yield* shell.printError(`${name}: command not found`);
+    const hint = suggestInstead(name);
+    if (hint !== undefined) yield* shell.process.warn(hint);
     return 127;
   }
   if (status === undefined) {
     const isNotFolder = shell.files.check(path, 'file') === 'ENOTDIR';
-    yield* shell.complain(
+    yield* shell.printError(
       `${name}: ${isNotFolder ? 'Not a directory' : 'No such file or directory'}`,
     );
     return isNotFolder ? 126 : 127;
   }
   if (status.kind === 'directory' || (status.mode & 0o111) === 0) {
     const why = status.kind === 'directory' ? 'Is a directory' : 'Permission denied';
-    yield* shell.complain(`${name}: ${why}`);
+    yield* shell.printError(`${name}: ${why}`);
     return 126;
   }
   const program = shell.programAt(path);
@@ -265,7 +265,7 @@ function* findInterpreter(shell: Shell, name: string, path: string): Task<Found 
   const interpreter = isEnv ? shell.findExecutable(words[1] ?? '') : words[0];
   const program = interpreter === undefined ? undefined : shell.programAt(interpreter);
   if (interpreter === undefined || program === undefined) {
-    yield* shell.complain(`${name}: cannot execute: required file not found`);
+    yield* shell.printError(`${name}: cannot execute: required file not found`);
     return 127;
   }
   const option = isEnv ? [] : words.slice(1);

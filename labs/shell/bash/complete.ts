@@ -1,6 +1,6 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import type { Question } from '../completion.ts';
-import type { Candidate, Proposal } from '../editor/index.ts';
+import type { Candidate, CompletionResult } from '../editor/index.ts';
 import { keywords } from './builtins/describe.ts';
 import { substitute } from './expand.ts';
 import { backslashWord } from './quote.ts';
@@ -10,7 +10,7 @@ import type { Shell } from './shell.ts';
 const commandStart = /(^|[|&;(`\n]|\$\(|\b(then|do|else|if|while|until|time)\s|!)\s*$/;
 
 /** Tab-completes the word before the cursor as a variable, command, argument or file name. */
-export function* completeLine(shell: Shell, before: string): Task<Proposal> {
+export function* completeLine(shell: Shell, before: string): Task<CompletionResult> {
   const typed = /(?:[^\s\\|&;<>()="'`]|\\[^])*$/.exec(before)![0];
   const quoted = /(["'])((?:(?!\1)[^])*)$/.exec(before);
   const isQuoted = quoted !== null && countQuotes(before, quoted[1]!) % 2 === 1;
@@ -75,7 +75,7 @@ function* argumentCandidates(
   if (offered !== undefined) {
     const complete = 'load' in offered ? yield* offered.load() : offered;
     const names = complete([...words, word], shell.machine);
-    if ('line' in names) return plainCandidates(yield* ask(shell, names), word);
+    if ('line' in names) return plainCandidates(yield* runCompletionQuery(shell, names), word);
     const fitting = plainCandidates(names, word);
     if (fitting.length > 0) return fitting;
   }
@@ -83,7 +83,7 @@ function* argumentCandidates(
 }
 
 /** Runs a completion command as `$(…)` would, but preserves `$?`. */
-function* ask(shell: Shell, { line, read }: Question): Task<readonly string[]> {
+function* runCompletionQuery(shell: Shell, { line, read }: Question): Task<readonly string[]> {
   const parsed = shell.language.parseScript(`${line} 2>/dev/null`);
   if (parsed.kind !== 'script') return [];
   const { status } = shell;

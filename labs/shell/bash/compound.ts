@@ -20,7 +20,7 @@ export function* runIf(shell: Shell, node: If): Task<number> {
 export function* runFor(shell: Shell, node: For): Task<number> {
   const name = node.name.value;
   if (!isName(name)) {
-    yield* shell.complain(`\`${name}': not a valid identifier`);
+    yield* shell.printError(`\`${name}': not a valid identifier`);
     return 1;
   }
   const words = node.wordlist ? yield* expandWords(shell, node.wordlist) : shell.positional;
@@ -45,7 +45,7 @@ export function* runNumericFor(shell: Shell, node: ArithmeticFor): Task<number> 
   if (node.initialize) yield* evaluate(shell, node.initialize);
   let status = 0;
   while (!node.test || (yield* evaluate(shell, node.test)) !== 0n) {
-    yield* shell.breathe();
+    yield* shell.throttle();
     const turn = yield* runBody(shell, node.body);
     status = turn.status;
     if (turn.isOver) break;

@@ -47,7 +47,7 @@ export function* runCondition(shell: Shell, list: CompoundList): Task<boolean> {
 
 /** Runs a command of any type, stores its exit status in `$?` and returns it. */
 export function* runNode(shell: Shell, node: CommandNode): Task<number> {
-  yield* shell.breathe();
+  yield* shell.throttle();
   const inherited = shell.substitutions.length;
   try {
     shell.status = yield* dispatch(shell, node);
@@ -98,7 +98,7 @@ function* dispatch(shell: Shell, node: CommandNode): Task<number> {
       return (yield* evaluate(shell, node.expression)) === 0n ? 1 : 0;
     case 'Select':
     case 'Coproc':
-      yield* shell.complain(`${node.type.toLowerCase()}: not modelled in this lab`);
+      yield* shell.printError(`${node.type.toLowerCase()}: not modelled in this lab`);
       return 2;
   }
 }

@@ -141,7 +141,7 @@ export function* addPart(
     case 'ProcessSubstitution':
       if (part.operator === '<')
         return fields.addQuoted(yield* openSubstitution(shell, part.script));
-      yield* shell.complain('>(…) is not modelled in this lab');
+      yield* shell.printError('>(…) is not modelled in this lab');
       return fields.addQuoted(part.text);
   }
 }

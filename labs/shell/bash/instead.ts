@@ -40,7 +40,7 @@ const absent = `cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-
 
 /** Returns a hint to print after "command not found", if there is one. */
 export function suggestInstead(name: string): string | undefined {
-  const way = instead.get(name);
-  if (way !== undefined) return `${name} is not part of this lab. ${way}\n`;
+  const hint = instead.get(name);
+  if (hint !== undefined) return `${name} is not part of this lab. ${hint}\n`;
   return absent.includes(name) ? `${name} is not part of this lab.\n` : undefined;
 }

@@ -59,18 +59,18 @@ export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> 
 function* readCommand(shell: Shell, editor: LineEditor): Task<EditResult> {
   const { variables, history } = shell;
   let text = '';
-  let remembered = '';
+  let historyEntry = '';
   for (let prompt = variables.get('PS1') ?? ''; ; prompt = variables.get('PS2') ?? '') {
     const line = yield* editor.read(expandPrompt(shell, prompt));
     if (line.kind === 'interrupt' || (line.kind === 'end' && text === '')) return line;
     if (line.kind === 'end') {
-      yield* shell.complain('syntax error: unexpected end of file');
+      yield* shell.printError('syntax error: unexpected end of file');
       return { kind: 'interrupt' };
     }
-    remembered += (remembered === '' ? '' : joiner(shell.language, text)) + line.text;
+    historyEntry += (historyEntry === '' ? '' : joiner(shell.language, text)) + line.text;
     text += `${line.text}\n`;
     if (isIncomplete(shell.language, text)) continue;
-    history.add(remembered.replace(/\n+$/, ''));
+    history.add(historyEntry.replace(/\n+$/, ''));
     return { kind: 'line', text };
   }
 }
@@ -107,7 +107,7 @@ function* runLine(shell: Shell, text: string, interrupted: Condition): Task<numb
   if (first.which === 'late') {
     // Pass any type-ahead, including ^C, to the job that is now running.
     const input = rewindable(process, 0);
-    if (input) shell.terminal?.retype(input.takeKept());
+    if (input) shell.terminal?.retype(input.takeUnread());
     first = yield* select(ends);
   }
   if (first.which === 'interrupted') {
@@ -134,7 +134,7 @@ function* runGuarded(shell: Shell, text: string): Task<number | undefined> {
     const limit = limitMessage(error);
     if (limit !== undefined) {
       shell.process.account = undefined;
-      yield* shell.complain(limit);
+      yield* shell.printError(limit);
       shell.status = 1;
       return undefined;
     }

@@ -1,6 +1,6 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import type { CompletionSource } from '../completion.ts';
-import type { Proposal } from '../editor/index.ts';
+import type { CompletionResult } from '../editor/index.ts';
 import type { Builtin } from './builtins/builtin.ts';
 import { sourceFile } from './builtins/flow.ts';
 import { builtins } from './builtins/index.ts';
@@ -21,7 +21,7 @@ export interface Language {
   runScript: typeof runScript;
   runText(shell: Shell, text: string, from: string): Task<number>;
   sourceFile(shell: Shell, path: string): Task<number>;
-  completeLine(shell: Shell, before: string): Task<Proposal>;
+  completeLine(shell: Shell, before: string): Task<CompletionResult>;
 }
 
 export const language: Language = {

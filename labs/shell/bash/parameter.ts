@@ -1,7 +1,7 @@
 import type { ParameterExpansionPart, ParameterOperation, Word } from 'unbash';
 import { charge, COST, type Task } from '../../cluster/kernel/index.ts';
 import { evaluateText } from './arithmetic.ts';
-import { isWhole, readElement } from './arrays.ts';
+import { selectsAll, readElement } from './arrays.ts';
 import { addWord, expandPattern, expandText } from './expand.ts';
 import type { Fields } from './fields.ts';
 import { matchesPattern, removeMatch, replaceMatch } from './pattern-match.ts';
@@ -19,10 +19,10 @@ export function* addParameter(
 ): Task<void> {
   const { operation, prefix, index } = part;
   if (operation?.type === 'Unknown' || !isParameter(part.parameter)) {
-    yield* shell.complain(`${part.text}: bad substitution`);
+    yield* shell.printError(`${part.text}: bad substitution`);
     unwind('abort', 1);
   }
-  if (isWhole(index)) return yield* addElements(shell, fields, part, isQuoted);
+  if (selectsAll(index)) return yield* addElements(shell, fields, part, isQuoted);
   let name = part.parameter;
   const add = (value: string): void =>
     isQuoted ? fields.addQuoted(value) : fields.addValue(value);
@@ -133,7 +133,7 @@ function* addDefault(
     return;
   }
   const fallback = isColon ? 'parameter null or not set' : 'parameter not set';
-  yield* shell.complain(`${name}: ${text || fallback}`);
+  yield* shell.printError(`${name}: ${text || fallback}`);
   unwind('abort', shell.isInteractive ? 1 : 127);
 }
 

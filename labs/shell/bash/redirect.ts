@@ -27,7 +27,7 @@ export function* openRedirects(
     const message = yield* openOne(shell, redirect, streams, opened);
     if (message === undefined) continue;
     closeAll(opened);
-    yield* shell.complain(message);
+    yield* shell.printError(message);
     return undefined;
   }
   for (let at = 0; at < streams.length; at++) streams[at] ??= new ClosedStream();
@@ -129,7 +129,10 @@ export function* withRedirects<T>(
 }
 
 /** Applies redirections permanently, for `exec > file`. Returns false after printing an error. */
-export function* redirectForGood(shell: Shell, redirects: readonly Redirection[]): Task<boolean> {
+export function* redirectPermanently(
+  shell: Shell,
+  redirects: readonly Redirection[],
+): Task<boolean> {
   const descriptors = yield* openRedirects(shell, redirects);
   if (descriptors === undefined) return false;
   const before = shell.process.streams.splice(0);

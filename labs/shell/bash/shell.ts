@@ -10,7 +10,11 @@ import {
   type Task,
   type Terminal,
 } from '../../cluster/kernel/index.ts';
-import { pidOf, surroundingsOf, type Surroundings } from '../../cluster/machine/surroundings.ts';
+import {
+  pidOf,
+  processEnvironmentOf,
+  type ProcessEnvironment,
+} from '../../cluster/machine/surroundings.ts';
 import { machineOf, type Machine } from '../../cluster/machine/machine.ts';
 import type { Files } from '../../cluster/machine/mounted-files.ts';
 import { DEFAULT_PATH, resolvePath } from '../../cluster/machine/path.ts';
@@ -34,7 +38,7 @@ export type ShellOption = 'errexit' | 'nounset' | 'xtrace' | 'noglob' | 'pipefai
 /** How many commands run at one instant of virtual time before the shell sleeps. */
 export const COMMANDS_PER_INSTANT = 1_000;
 /** Limits a loop to 100,000 commands per virtual second, a tenth of what a real CPU could run. */
-const BREATH_US = 10 * MILLISECOND;
+const PAUSE_US = 10 * MILLISECOND;
 
 /** How deep functions, subshells and `eval` may nest. */
 export const NESTING_MAX = 100;
@@ -46,7 +50,7 @@ const COMMAND_WORK = 6;
 export class Shell {
   readonly process: Process;
   readonly machine: Machine;
-  readonly #surroundings: Surroundings;
+  readonly #environment: ProcessEnvironment;
   /** `$0`, which also prefixes error messages. */
   name: string;
   variables = new Variables();
@@ -94,18 +98,18 @@ export class Shell {
     this.process = process;
     this.#parts = parts;
     this.machine = machineOf(process);
-    this.#surroundings = surroundingsOf(process);
+    this.#environment = processEnvironmentOf(process);
     this.name = name;
     this.pid = pid;
     this.#checkMemory = watchMemory(process, () => this.#bytes);
   }
 
   get files(): Files {
-    return this.#surroundings.files;
+    return this.#environment.files;
   }
 
   get hostName(): string {
-    return this.#surroundings.name;
+    return this.#environment.name;
   }
 
   get language(): Language {
@@ -143,7 +147,7 @@ export class Shell {
   }
 
   /** Prints a message as bash does: `-bash: …` at a prompt, `bash: line 3: …` elsewhere. */
-  *complain(message: string): Task<void> {
+  *printError(message: string): Task<void> {
     yield* this.process.warn(`${this.messagePrefix()}${message}\n`);
   }
 
@@ -156,9 +160,9 @@ export class Shell {
   }
 
   /** Called for every command, so that an infinite loop can't block the simulation. */
-  *breathe(): Task<void> {
+  *throttle(): Task<void> {
     this.#commands++;
-    if (this.#commands % COMMANDS_PER_INSTANT === 0) yield* sleep(BREATH_US);
+    if (this.#commands % COMMANDS_PER_INSTANT === 0) yield* sleep(PAUSE_US);
     yield* pace(COMMAND_WORK + this.nesting);
     this.#checkMemory();
   }
@@ -177,7 +181,7 @@ export class Shell {
    */
   *enter(what: string): Task<void> {
     if (this.nesting >= NESTING_MAX) {
-      yield* this.complain(`${what}: maximum function nesting level exceeded (${NESTING_MAX})`);
+      yield* this.printError(`${what}: maximum function nesting level exceeded (${NESTING_MAX})`);
       unwind('abort', 1);
     }
     this.nesting++;
@@ -208,6 +212,6 @@ export class Shell {
 
   /** Returns the program installed at `path`. Scripts have none: the shell interprets them. */
   programAt(path: string): Program | undefined {
-    return this.#surroundings.findProgram(path, '/')?.program;
+    return this.#environment.findProgram(path, '/')?.program;
   }
 }

@@ -31,7 +31,7 @@ export function* spawnProcess(
 ): Task<Process | undefined> {
   if (shell.machine.processes.size >= PROCESSES_MAX) {
     const problem = 'fork: retry: Resource temporarily unavailable';
-    yield* shell.complain(new LimitError(problem, PROCESSES_MAX, 'processes').message);
+    yield* shell.printError(new LimitError(problem, PROCESSES_MAX, 'processes').message);
     yield* sleep(SECOND);
     unwind('abort', 254);
   }
@@ -92,7 +92,7 @@ export function* waitForeground(
     }
   }
   const last = processes.at(-1)!;
-  yield* tellOfSignal(shell, last, text);
+  yield* reportSignal(shell, last, text);
   return exitStatus(last.exit!);
 }
 
@@ -106,7 +106,7 @@ function* suspend(shell: Shell, processes: readonly Process[], text: string): Ta
   return unwind('interrupt', 148);
 }
 
-function* tellOfSignal(shell: Shell, process: Process, text: string): Task<void> {
+function* reportSignal(shell: Shell, process: Process, text: string): Task<void> {
   const signal = process.exit?.signal;
   if (signal === undefined || signal === 'SIGPIPE') return;
   if (signal === 'SIGINT') {
@@ -118,7 +118,7 @@ function* tellOfSignal(shell: Shell, process: Process, text: string): Task<void>
   if (shell.isInteractive) yield* shell.process.warn(`${words}\n`);
   else if (signal !== 'SIGTERM') {
     const pid = String(pidOf(process)).padStart(5);
-    yield* shell.complain(`${pid} ${words.padEnd(24)}${text}`.trimStart());
+    yield* shell.printError(`${pid} ${words.padEnd(24)}${text}`.trimStart());
   } else yield* shell.process.warn(`${words}\n`);
 }
 

@@ -32,7 +32,7 @@ export function readParameter(shell: Shell, name: string): string | undefined {
 export function* parameterValue(shell: Shell, name: string): Task<string> {
   const value = readParameter(shell, name);
   if (value === undefined && shell.options.has('nounset') && !/^[@*]$/.test(name)) {
-    yield* shell.complain(`${name}: unbound variable`);
+    yield* shell.printError(`${name}: unbound variable`);
     unwind('abort', shell.isInteractive ? 1 : 127);
   }
   return value ?? '';

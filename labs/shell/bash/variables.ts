@@ -18,7 +18,7 @@ export interface Variable {
 export class Variables {
   readonly #variables = new Map<string, Variable>();
   /** One map per active function call, holding the variables that its locals shadow. */
-  readonly #hidden: Map<string, Variable | undefined>[] = [];
+  readonly #shadowed: Map<string, Variable | undefined>[] = [];
   readonly #argumentBytes: number[] = [];
 
   /** Makes an independent copy for a subshell. */
@@ -29,14 +29,14 @@ export class Variables {
       const elements = variable.elements && { elements: new Map(variable.elements) };
       copy.#variables.set(name, { ...variable, ...elements });
     }
-    for (const scope of this.#hidden) copy.#hidden.push(new Map(scope));
+    for (const scope of this.#shadowed) copy.#shadowed.push(new Map(scope));
     return copy;
   }
 
   /** An estimate of the memory in use, including shadowed variables and function arguments. */
   get bytes(): number {
     let bytes = this.#argumentBytes.reduce((sum, size) => sum + size, 0);
-    for (const scope of [this.#variables, ...this.#hidden]) {
+    for (const scope of [this.#variables, ...this.#shadowed]) {
       for (const [name, variable] of scope) {
         bytes += ENTRY_BYTES + name.length + (variable?.value?.length ?? 0);
         for (const [key, value] of variable?.elements ?? []) {
@@ -80,7 +80,7 @@ export class Variables {
     charge(keys.length * COST.scan);
     if (!this.#variables.get(name)?.isAssociative)
       return keys.sort((a, b) => Number(a) - Number(b));
-    return keys.sort((a, b) => placeOf(a) - placeOf(b));
+    return keys.sort((a, b) => bucketOf(a) - bucketOf(b));
   }
 
   /** Converts a variable to an array and returns its elements, or undefined if it's read-only. */
@@ -118,22 +118,22 @@ export class Variables {
   }
 
   get isInScope(): boolean {
-    return this.#hidden.length > 0;
+    return this.#shadowed.length > 0;
   }
 
   enterScope(args: readonly string[]): void {
     this.#argumentBytes.push(args.reduce((sum, arg) => sum + ENTRY_BYTES + arg.length, 0));
-    this.#hidden.push(new Map());
+    this.#shadowed.push(new Map());
   }
 
   leaveScope(): void {
     this.#argumentBytes.pop();
-    for (const [name, variable] of this.#hidden.pop() ?? []) this.restore(name, variable);
+    for (const [name, variable] of this.#shadowed.pop() ?? []) this.restore(name, variable);
   }
 
   /** Makes a variable local to the current function call. */
   makeLocal(name: string): void {
-    const scope = this.#hidden.at(-1);
+    const scope = this.#shadowed.at(-1);
     if (scope === undefined || scope.has(name)) return;
     const outer = this.#variables.get(name);
     scope.set(name, outer);
@@ -157,7 +157,7 @@ export class Variables {
 }
 
 /** The key's hash bucket, as in `hash_string` in bash's hashlib.c, with 1,024 buckets. */
-function placeOf(key: string): number {
+function bucketOf(key: string): number {
   let hash = 2_166_136_261;
   for (let at = 0; at < key.length; at++) {
     hash = Math.imul(hash, 16_777_619) ^ key.charCodeAt(at);

@@ -119,8 +119,8 @@ function format(
 ): string {
   const { answers, authority = [], code, id, isAuthoritative, question } = response;
   const flags = isAuthoritative ? 'qr aa rd' : 'qr rd ra';
-  const [found, behind] = [answers.length, authority.length];
-  const counts = `QUERY: 1, ANSWER: ${found}, AUTHORITY: ${behind}, ADDITIONAL: 0`;
+  const [found, authorityCount] = [answers.length, authority.length];
+  const counts = `QUERY: 1, ANSWER: ${found}, AUTHORITY: ${authorityCount}, ADDITIONAL: 0`;
   const head = [
     ';; Got answer:',
     `;; ->>HEADER<<- opcode: QUERY, status: ${code}, id: ${id}`,

@@ -14,9 +14,9 @@ export const base64 = makeTool(
   },
   function* (tool) {
     const { operands, process } = tool;
-    if (operands.length > 1) return yield* tool.refuse(`extra operand ‘${operands[1]}’`);
+    if (operands.length > 1) return yield* tool.usageError(`extra operand ‘${operands[1]}’`);
     const wrap = tool.value('wrap') ?? String(WIDTH);
-    if (!/^\d+$/.test(wrap)) return yield* tool.complain(`invalid wrap size: ‘${wrap}’`);
+    if (!/^\d+$/.test(wrap)) return yield* tool.printError(`invalid wrap size: ‘${wrap}’`);
     let isWrong = false;
     const status = yield* eachInput(tool, operands, function* ({ stream }) {
       const text = yield* readAll(stream, tool.process);
@@ -29,7 +29,7 @@ export const base64 = makeTool(
       isWrong = good !== letters || good.length % 4 !== 0;
       yield* process.print(decodeBase64(good) ?? '');
     });
-    return isWrong ? yield* tool.complain('invalid input') : status;
+    return isWrong ? yield* tool.printError('invalid input') : status;
   },
 );
 

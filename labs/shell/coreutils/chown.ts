@@ -7,14 +7,16 @@ export const chown = makeTool(
   { usage: '[OPTION]... [OWNER][:[GROUP]] FILE...', options: { recursive: 'R' } },
   function* (tool) {
     const [owner, ...names] = tool.operands;
-    if (owner === undefined) return yield* tool.refuse('missing operand');
-    if (names.length === 0) return yield* tool.refuse(`missing operand after ‘${owner}’`);
+    if (owner === undefined) return yield* tool.usageError('missing operand');
+    if (names.length === 0) return yield* tool.usageError(`missing operand after ‘${owner}’`);
     if (!owner.split(':').every((name) => ROOT.test(name))) {
-      return yield* tool.complain(`invalid user: ‘${owner}’ (this lab has only root)`);
+      return yield* tool.printError(`invalid user: ‘${owner}’ (this lab has only root)`);
     }
     let status = 0;
     for (const name of names.filter((one) => !tool.files.stat(tool.resolve(one)))) {
-      status = yield* tool.complain(`cannot access ${quoteName(name)}: No such file or directory`);
+      status = yield* tool.printError(
+        `cannot access ${quoteName(name)}: No such file or directory`,
+      );
     }
     return status;
   },

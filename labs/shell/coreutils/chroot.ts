@@ -19,22 +19,22 @@ export const chroot = makeTool(
   function* (tool) {
     const { files, process } = tool;
     const [folder, ...given] = tool.operands;
-    if (folder === undefined) return yield* tool.refuse('missing operand');
+    if (folder === undefined) return yield* tool.usageError('missing operand');
     const path = tool.resolve(folder);
     const error = files.check(path, 'directory');
     if (error) {
       const what = `cannot change root directory to ${quoteName(folder)}`;
-      yield* tool.complain(`${what}: ${fileErrorTexts[error]}`);
+      yield* tool.printError(`${what}: ${fileErrorTexts[error]}`);
       return FAILED;
     }
     const { env, group, host, streams } = process;
     const container = containerOf(process);
     const argv = given.length > 0 ? given : [env['SHELL'] ?? '/bin/sh', '-i'];
     const root = container?.rootAt(path);
-    const around = root ?? (container || path !== '/' ? undefined : machineOf(process));
-    const program = around?.findProgram(argv[0]!, '/', env['PATH'])?.program;
+    const environment = root ?? (container || path !== '/' ? undefined : machineOf(process));
+    const program = environment?.findProgram(argv[0]!, '/', env['PATH'])?.program;
     if (program === undefined) {
-      yield* tool.complain(`failed to run command ‘${argv[0]}’: No such file or directory`);
+      yield* tool.printError(`failed to run command ‘${argv[0]}’: No such file or directory`);
       return NOT_FOUND;
     }
     const where = { cwd: '/', parent: process, ...(root && { isolation: root }) };

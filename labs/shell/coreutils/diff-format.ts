@@ -28,11 +28,14 @@ export function formatNormal(old: Side, next: Side, changes: readonly Change[]):
   };
   return changes
     .map(({ newEnd, newStart, oldEnd, oldStart }) => {
-      const [gone, come] = [old.lines.slice(oldStart, oldEnd), next.lines.slice(newStart, newEnd)];
-      const verb = gone.length === 0 ? 'a' : come.length === 0 ? 'd' : 'c';
+      const [removed, added] = [
+        old.lines.slice(oldStart, oldEnd),
+        next.lines.slice(newStart, newEnd),
+      ];
+      const verb = removed.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c';
       const between = verb === 'c' ? '---\n' : '';
       const head = `${range(oldStart, oldEnd)}${verb}${range(newStart, newEnd)}\n`;
-      return head + show('< ', gone) + between + show('> ', come);
+      return head + show('< ', removed) + between + show('> ', added);
     })
     .join('');
 }

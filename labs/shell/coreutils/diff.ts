@@ -38,13 +38,13 @@ export const diff = makeTool(
   function* (tool) {
     const missing = absent.find((name) => tool.has(name));
     if (missing !== undefined) {
-      yield* tool.complain(`--${missing} is not part of this lab`);
+      yield* tool.printError(`--${missing} is not part of this lab`);
       return TROUBLE;
     }
     const [old, next, extra] = tool.operands;
-    if (extra !== undefined) return yield* tool.refuse(`extra operand ${quoteName(extra)}`);
+    if (extra !== undefined) return yield* tool.usageError(`extra operand ${quoteName(extra)}`);
     if (old === undefined || next === undefined) {
-      return yield* tool.refuse(`missing operand after ${quoteName(old ?? tool.name)}`);
+      return yield* tool.usageError(`missing operand after ${quoteName(old ?? tool.name)}`);
     }
     const isFolder = (name: string): boolean => tool.files.isDirectory(tool.resolve(name));
     if (isFolder(old) && isFolder(next)) return yield* compareFolders(tool, old, next);
@@ -124,7 +124,7 @@ function* readSide(tool: Tool, name: string): Task<Side | undefined> {
   }
   const input = openInput(tool, name);
   if ('error' in input) {
-    yield* tool.complain(`${name}: ${input.error}`);
+    yield* tool.printError(`${name}: ${input.error}`);
     return undefined;
   }
   const text = yield* readAll(input.stream, tool.process);

@@ -31,7 +31,7 @@ export const du = makeTool(
     for (const name of tool.operands.length === 0 ? ['.'] : tool.operands) {
       if (tool.files.stat(tool.resolve(name))) yield* showUsage(tool, name, 0, limit);
       else
-        status = yield* tool.complain(
+        status = yield* tool.printError(
           `cannot access ${quoteName(name)}: No such file or directory`,
         );
     }
@@ -58,16 +58,18 @@ export const df = makeTool(
   },
   function* (tool) {
     if (tool.has('inodes')) {
-      return yield* tool.complain('-i is not part of this lab: its disks never run out of inodes');
+      return yield* tool.printError(
+        '-i is not part of this lab: its disks never run out of inodes',
+      );
     }
     const block = readBlock(tool.value('block-size') ?? '1K');
     if (block === undefined) {
-      return yield* tool.complain(`invalid --block-size argument '${tool.value('block-size')}'`);
+      return yield* tool.printError(`invalid --block-size argument '${tool.value('block-size')}'`);
     }
     const wanted = tool.value('output')?.split(',') ?? columns;
     const unknown = wanted.find((name) => !columns.includes(name as Column));
     if (unknown !== undefined) {
-      return yield* tool.refuse(`option --output: field ‘${unknown}’ unknown`);
+      return yield* tool.usageError(`option --output: field ‘${unknown}’ unknown`);
     }
     const [head, cells] = describeDisk(tool, block);
     const line = (of: Cells): string => {
@@ -129,12 +131,14 @@ function describeDisk(tool: Tool, { bytes, name }: Block): readonly [head: Cells
 export const stat = makeTool(
   { usage: '[OPTION]... FILE...', options: { format: 'c:', printf: ':' } },
   function* (tool) {
-    if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
+    if (tool.operands.length === 0) return yield* tool.usageError('missing operand');
     let status = 0;
     for (const name of tool.operands) {
       const found = tool.files.stat(tool.resolve(name));
       if (found === undefined) {
-        status = yield* tool.complain(`cannot stat ${quoteName(name)}: No such file or directory`);
+        status = yield* tool.printError(
+          `cannot stat ${quoteName(name)}: No such file or directory`,
+        );
         continue;
       }
       const mode = found.mode.toString(8);

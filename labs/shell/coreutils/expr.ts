@@ -1,7 +1,7 @@
 import { charge, type Program } from '../../cluster/kernel/index.ts';
 import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 
-class ExprFault extends Error {}
+class ExprError extends Error {}
 
 const LEVELS: readonly (readonly string[])[] = [
   ['|'],
@@ -24,15 +24,15 @@ export const expr: Program = function* (process, argv) {
     const reader = new ExprReader(words);
     const value = reader.read();
     yield* process.print(`${value}\n`);
-    return isNothing(value) ? 1 : 0;
+    return isFalsy(value) ? 1 : 0;
   } catch (error) {
-    if (!(error instanceof ExprFault)) throw error;
+    if (!(error instanceof ExprError)) throw error;
     yield* process.warn(`expr: ${error.message}\n`);
     return 2;
   }
 };
 
-function isNothing(value: string): boolean {
+function isFalsy(value: string): boolean {
   return value === '' || /^-?0+$/.test(value);
 }
 
@@ -47,7 +47,7 @@ class ExprReader {
   read(): string {
     const value = this.#level(0);
     const rest = this.#words[this.#at];
-    if (rest !== undefined) throw new ExprFault(`syntax error: unexpected argument ‘${rest}’`);
+    if (rest !== undefined) throw new ExprError(`syntax error: unexpected argument ‘${rest}’`);
     return value;
   }
 
@@ -65,7 +65,7 @@ class ExprReader {
   #next(): string {
     const word = this.#words[this.#at++];
     if (word !== undefined) return word;
-    throw new ExprFault(`syntax error: missing argument after ‘${this.#words.at(-1)}’`);
+    throw new ExprError(`syntax error: missing argument after ‘${this.#words.at(-1)}’`);
   }
 
   #operand(): string {
@@ -74,7 +74,7 @@ class ExprReader {
       case '(': {
         const value = this.#level(0);
         if (this.#words[this.#at++] === ')') return value;
-        throw new ExprFault(`syntax error: expecting ')' after ‘${this.#words.at(-1)}’`);
+        throw new ExprError(`syntax error: expecting ')' after ‘${this.#words.at(-1)}’`);
       }
       case '+':
         return this.#next();
@@ -98,21 +98,21 @@ class ExprReader {
 }
 
 function combine(op: string, left: string, right: string): string {
-  if (op === '|') return isNothing(left) ? (isNothing(right) ? '0' : right) : left;
-  if (op === '&') return isNothing(left) || isNothing(right) ? '0' : left;
+  if (op === '|') return isFalsy(left) ? (isFalsy(right) ? '0' : right) : left;
+  if (op === '&') return isFalsy(left) || isFalsy(right) ? '0' : left;
   if (op === ':') return match(left, right);
   const areNumbers = [left, right].every((text) => /^-?\d+$/.test(text));
   if (/[<=>]/.test(op)) {
     const [a, b] = areNumbers ? [parseInteger(left), parseInteger(right)] : [left, right];
-    const isSo = {
+    const isSatisfied = {
       ...{ '<': a < b, '<=': a <= b, '=': a === b, '==': a === b },
       ...{ '!=': a !== b, '>=': a >= b, '>': a > b },
     }[op];
-    return isSo ? '1' : '0';
+    return isSatisfied ? '1' : '0';
   }
-  if (!areNumbers) throw new ExprFault('non-integer argument');
+  if (!areNumbers) throw new ExprError('non-integer argument');
   const [a, b] = [parseInteger(left), parseInteger(right)];
-  if ('/%'.includes(op) && b === 0n) throw new ExprFault('division by zero');
+  if ('/%'.includes(op) && b === 0n) throw new ExprError('division by zero');
   const results = { '+': () => a + b, '-': () => a - b, '*': () => a * b, '/': () => a / b };
   return String(op === '%' ? a % b : results[op as keyof typeof results]());
 }
@@ -123,7 +123,7 @@ function combine(op: string, left: string, right: string): string {
  */
 function match(text: string, pattern: string): string {
   const compiled = compileRegex(`^${pattern.replace(/^\^/, '')}`, 'basic');
-  if ('error' in compiled) throw new ExprFault(compiled.error);
+  if ('error' in compiled) throw new ExprError(compiled.error);
   const found = compiled.find(text);
   const hasBrackets = /\\\(/.test(pattern);
   return hasBrackets ? (found?.groups[1] ?? '') : String(found ? [...found.text].length : 0);

@@ -24,13 +24,13 @@ export const cut = makeTool(
   function* (tool) {
     const text = tool.value('fields') ?? tool.value('characters') ?? tool.value('bytes');
     if (text === undefined) {
-      return yield* tool.refuse('you must specify a list of bytes, characters, or fields');
+      return yield* tool.usageError('you must specify a list of bytes, characters, or fields');
     }
     const ranges = parseRanges(text);
-    if (typeof ranges === 'string') return yield* tool.refuse(ranges);
+    if (typeof ranges === 'string') return yield* tool.usageError(ranges);
     const delimiter = tool.value('delimiter') ?? '\t';
     if ([...delimiter].length !== 1) {
-      return yield* tool.refuse('the delimiter must be a single character');
+      return yield* tool.usageError('the delimiter must be a single character');
     }
     const isSelected = (at: number): boolean =>
       ranges.some(({ from, to }) => at >= from && at <= to) !== tool.has('complement');
@@ -78,7 +78,7 @@ export const uniq = makeTool(
   function* (tool) {
     const skipped = tool.value('skip-fields') ?? '0';
     if (!/^\d+$/.test(skipped)) {
-      return yield* tool.complain(`${skipped}: invalid number of fields to skip`);
+      return yield* tool.printError(`${skipped}: invalid number of fields to skip`);
     }
     const leading = new RegExp(`^(?:\\s*\\S+){0,${skipped}}`, 'u');
     const keyOf = (line: string): string => {

@@ -6,7 +6,7 @@ import { makeTool, quoteName, type Tool } from './tool.ts';
 export const mkdir = makeTool(
   { usage: '[OPTION]... DIRECTORY...', options: { parents: 'p', verbose: 'v', mode: 'm:' } },
   function* (tool) {
-    if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
+    if (tool.operands.length === 0) return yield* tool.usageError('missing operand');
     let status = 0;
     for (const name of tool.operands) {
       const path = tool.resolve(name);
@@ -20,7 +20,7 @@ export const mkdir = makeTool(
       }
       const place = tool.has('parents') ? obstacle(tool, name) : name;
       const why = fileErrorTexts[error];
-      status = yield* tool.complain(`cannot create directory ‘${place}’: ${why}`);
+      status = yield* tool.printError(`cannot create directory ‘${place}’: ${why}`);
     }
     return status;
   },
@@ -39,13 +39,13 @@ function obstacle(tool: Tool, name: string): string {
 export const rmdir = makeTool(
   { usage: '[OPTION]... DIRECTORY...', options: { parents: 'p', verbose: 'v' } },
   function* (tool) {
-    if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
+    if (tool.operands.length === 0) return yield* tool.usageError('missing operand');
     let status = 0;
     for (const name of tool.operands) {
       const path = tool.resolve(name);
       const error = tool.files.check(path, 'directory') ?? tool.files.remove(path);
       if (error === undefined) continue;
-      status = yield* tool.complain(
+      status = yield* tool.printError(
         `failed to remove ${quoteName(name)}: ${fileErrorTexts[error]}`,
       );
     }
@@ -56,7 +56,7 @@ export const rmdir = makeTool(
 export const touch = makeTool(
   { usage: '[OPTION]... FILE...', options: { 'no-create': 'c', a: '', m: '', date: 'd:' } },
   function* (tool) {
-    if (tool.operands.length === 0) return yield* tool.refuse('missing file operand');
+    if (tool.operands.length === 0) return yield* tool.usageError('missing file operand');
     let status = 0;
     for (const name of tool.operands) {
       const path = tool.resolve(name);
@@ -64,12 +64,12 @@ export const touch = makeTool(
       const missing = name.endsWith('/') ? tool.missing(name) : undefined;
       if (missing) {
         const why = fileErrorTexts[missing];
-        status = yield* tool.complain(`setting times of ${quoteName(name)}: ${why}`);
+        status = yield* tool.printError(`setting times of ${quoteName(name)}: ${why}`);
         continue;
       }
       const error = tool.files.touch(path);
       if (error === undefined) continue;
-      status = yield* tool.complain(`cannot touch ${quoteName(name)}: ${fileErrorTexts[error]}`);
+      status = yield* tool.printError(`cannot touch ${quoteName(name)}: ${fileErrorTexts[error]}`);
     }
     return status;
   },
@@ -82,13 +82,13 @@ export const rm = makeTool(
   },
   function* (tool) {
     if (tool.operands.length === 0 && !tool.has('force')) {
-      return yield* tool.refuse('missing operand');
+      return yield* tool.usageError('missing operand');
     }
     let status = 0;
     for (const name of tool.operands) {
       const problem = removeOne(tool, name);
       if (problem !== undefined) {
-        for (const line of problem) status = yield* tool.complain(line);
+        for (const line of problem) status = yield* tool.printError(line);
       } else if (tool.has('verbose')) yield* tool.process.print(`removed ${quoteName(name)}\n`);
     }
     return status;
@@ -131,10 +131,10 @@ export const chmod = makeTool(
   },
   function* (tool) {
     const [mode, ...names] = tool.operands;
-    if (mode === undefined) return yield* tool.refuse('missing operand');
-    if (names.length === 0) return yield* tool.refuse(`missing operand after ‘${mode}’`);
+    if (mode === undefined) return yield* tool.usageError('missing operand');
+    if (names.length === 0) return yield* tool.usageError(`missing operand after ‘${mode}’`);
     const change = parseMode(mode);
-    if (change === undefined) return yield* tool.refuse(`invalid mode: ‘${mode}’`);
+    if (change === undefined) return yield* tool.usageError(`invalid mode: ‘${mode}’`);
     let status = 0;
     for (const name of names) status ||= yield* changeOne(tool, name, change);
     return status;
@@ -145,7 +145,7 @@ function* changeOne(tool: Tool, name: string, change: (mode: number) => number):
   const path = tool.resolve(name);
   const found = tool.files.stat(path);
   if (found === undefined) {
-    return yield* tool.complain(`cannot access ${quoteName(name)}: No such file or directory`);
+    return yield* tool.printError(`cannot access ${quoteName(name)}: No such file or directory`);
   }
   tool.files.changeMode(path, change(found.mode));
   if (!tool.has('recursive')) return 0;

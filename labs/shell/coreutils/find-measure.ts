@@ -1,5 +1,5 @@
 import { MINUTE, type Process } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
 import { resolvePath } from '../../cluster/machine/path.ts';
 
 /** Tests a file's age or size. */
@@ -30,7 +30,7 @@ export function readMeasure(word: string, value: string): Measure | string {
     return sign === '-' ? found < Number(digits) : found === Number(digits);
   };
   return (process, path) => {
-    const status = surroundingsOf(process).files.stat(path);
+    const status = processEnvironmentOf(process).files.stat(path);
     if (status === undefined) return false;
     if (isSize) return compare(Math.ceil(status.size / units[unit || 'b']!));
     const age = process.wallUs - status.modifiedAtUs;
@@ -40,7 +40,7 @@ export function readMeasure(word: string, value: string): Measure | string {
 
 function isNewer(name: string): Measure {
   return (process, path) => {
-    const { files } = surroundingsOf(process);
+    const { files } = processEnvironmentOf(process);
     const other = files.stat(resolvePath(process.cwd, name));
     return (files.stat(path)?.modifiedAtUs ?? 0) > (other?.modifiedAtUs ?? 0);
   };

@@ -7,7 +7,7 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
 import { baseName, resolvePath } from '../../cluster/machine/path.ts';
 import { matchesPattern } from '../bash/pattern-match.ts';
 import { spawnChild } from '../procps/spawn-child.ts';
@@ -35,7 +35,7 @@ export const find: Program = function* (process, argv, env) {
   let status = 0;
   for (const name of names.length === 0 ? ['.'] : names) {
     const path = resolvePath(process.cwd, name);
-    if (surroundingsOf(process).files.stat(path)) yield* visit(process, plan, name, path, 0);
+    if (processEnvironmentOf(process).files.stat(path)) yield* visit(process, plan, name, path, 0);
     else {
       yield* process.warn(`find: ‘${name}’: No such file or directory\n`);
       status = 1;
@@ -51,7 +51,7 @@ function* visit(
   path: string,
   depth: number,
 ): Task<void> {
-  const { files } = surroundingsOf(process);
+  const { files } = processEnvironmentOf(process);
   const inner = depth < plan.maxDepth ? (files.list(path) ?? []) : [];
   if (depth >= plan.minDepth) {
     for (const predicate of plan.predicates) if (!(yield* predicate(process, name, path))) break;
@@ -75,10 +75,10 @@ function parse(words: readonly string[], env: Record<string, string>): Plan | st
   const predicates: Predicate[] = [];
   let [minDepth, maxDepth, hasAction, isNegated] = [0, Number.MAX_SAFE_INTEGER, false, false];
   const add = (predicate: Predicate): void => {
-    const isWrong = isNegated;
+    const shouldNegate = isNegated;
     isNegated = false;
     predicates.push(function* (...args) {
-      return (yield* predicate(...args)) !== isWrong;
+      return (yield* predicate(...args)) !== shouldNegate;
     });
   };
   const rest = [...words];
@@ -135,17 +135,17 @@ function* print(process: Process, name: string): Task<boolean> {
 }
 
 function* remove(process: Process, _name: string, path: string): Task<boolean> {
-  return surroundingsOf(process).files.removeAll(path) === undefined;
+  return processEnvironmentOf(process).files.removeAll(path) === undefined;
 }
 
 function* isEmpty(process: Process, _name: string, path: string): Task<boolean> {
-  const { files } = surroundingsOf(process);
+  const { files } = processEnvironmentOf(process);
   return files.isDirectory(path) ? files.list(path)!.length === 0 : files.stat(path)?.size === 0;
 }
 
 function testFor(word: string, value: string): Predicate {
   return function* (process, name, path) {
-    const { files } = surroundingsOf(process);
+    const { files } = processEnvironmentOf(process);
     if (word === '-type') {
       const status = files.stat(path);
       return (status?.target === undefined ? status?.kind : 'link')?.startsWith(value) ?? false;

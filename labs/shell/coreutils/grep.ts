@@ -49,7 +49,7 @@ export const grep = makeTool(spec, function* (tool) {
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
     // The usual status for a limit is 1, which a script would read as "no match".
-    yield* tool.complain(error.message);
+    yield* tool.printError(error.message);
     return 2;
   }
 });
@@ -57,19 +57,19 @@ export const grep = makeTool(spec, function* (tool) {
 function* runGrep(tool: Tool): Task<number> {
   const given = tool.values('regexp');
   const [first, ...rest] = tool.operands;
-  if (given.length === 0 && first === undefined) return yield* tool.refuse('');
+  if (given.length === 0 && first === undefined) return yield* tool.usageError('');
   const patterns = given.length > 0 ? given : [first!];
   const names = given.length > 0 ? tool.operands : rest;
   yield* loadRegexEngine();
   const expression = compile(tool, patterns.join('\n').split('\n'));
   if ('error' in expression) {
-    yield* tool.complain(expression.error);
+    yield* tool.printError(expression.error);
     return 2;
   }
   for (const option of ['after-context', 'before-context', 'context']) {
     const value = tool.value(option);
     if (value === undefined || /^\d+$/.test(value)) continue;
-    yield* tool.complain(`${value}: invalid context length argument`);
+    yield* tool.printError(`${value}: invalid context length argument`);
     return 2;
   }
   return yield* new Search(tool, expression).run(names);
@@ -140,7 +140,7 @@ class Search {
     const path = tool.resolve(name);
     if (name !== '-' && tool.files.isDirectory(path)) {
       if (!isRecursive) {
-        if (!tool.has('no-messages')) yield* tool.complain(`${name}: Is a directory`);
+        if (!tool.has('no-messages')) yield* tool.printError(`${name}: Is a directory`);
         return;
       }
       for (const inner of tool.files.list(path) ?? []) {
@@ -155,7 +155,7 @@ class Search {
     const input = openInput(tool, name);
     if ('error' in input) {
       this.#hasTrouble = true;
-      if (!tool.has('no-messages')) yield* tool.complain(`${name}: ${input.error}`);
+      if (!tool.has('no-messages')) yield* tool.printError(`${name}: ${input.error}`);
       return;
     }
     try {

@@ -46,7 +46,7 @@ function* readAmount(tool: Tool): Task<Amount | undefined> {
   const [unit, text] = given ?? ['lines', '10'];
   const match = /^([-+]?)(\d+)([bkKMG]?)$/.exec(text);
   if (match === null) {
-    yield* tool.complain(`invalid number of ${unit}: ‘${text}’`);
+    yield* tool.printError(`invalid number of ${unit}: ‘${text}’`);
     return undefined;
   }
   const count = Number(match[2]) * multipliers[match[3]!]!;
@@ -66,7 +66,7 @@ function* overInputs(tool: Tool, work: (stream: Stream, name: string) => Task<vo
   for (const name of operands.length === 0 ? ['-'] : operands) {
     if (name !== '-' && tool.files.isDirectory(tool.resolve(name))) {
       yield* tool.process.print(title(name));
-      status = yield* tool.complain(`error reading ${quoteName(name)}: Is a directory`);
+      status = yield* tool.printError(`error reading ${quoteName(name)}: Is a directory`);
       continue;
     }
     const failed = yield* eachInput(
@@ -141,7 +141,7 @@ export const tail = makeTool(
       }
     }
     if (followed.size > 0) yield* follow(tool, followed);
-    else if (status !== 0) yield* tool.complain('no files remaining');
+    else if (status !== 0) yield* tool.printError('no files remaining');
     return status;
   },
 );
@@ -210,13 +210,13 @@ function* reopen(tool: Tool, name: string, file: Followed): Task<void> {
   const text = tool.files.read(path);
   if (text === undefined) {
     if (file.stream === undefined || !tool.has('F')) return;
-    yield* tool.complain(`${quoteName(name)} has become inaccessible: No such file or directory`);
+    yield* tool.printError(`${quoteName(name)} has become inaccessible: No such file or directory`);
     file.stream = undefined;
   } else if (file.stream === undefined) {
-    yield* tool.complain(`${quoteName(name)} has appeared;  following new file`);
+    yield* tool.printError(`${quoteName(name)} has appeared;  following new file`);
     file.stream = new FileReader(tool.files, path);
   } else if (file.stream instanceof FileReader && text.length < file.stream.offset) {
-    yield* tool.complain(`${name}: file truncated`);
+    yield* tool.printError(`${name}: file truncated`);
     file.stream = new FileReader(tool.files, path);
   }
 }

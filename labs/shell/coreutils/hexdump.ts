@@ -9,7 +9,7 @@ export const hexdump = makeTool(
   { usage: '-C [-v] [FILE]...', options: { canonical: 'C', 'no-squeezing': 'v' } },
   function* (tool) {
     const { process } = tool;
-    if (!tool.has('canonical')) return yield* tool.complain('this lab only supports hexdump -C');
+    if (!tool.has('canonical')) return yield* tool.printError('this lab only supports hexdump -C');
     let text = '';
     const status = yield* eachInput(tool, tool.operands, function* ({ stream }) {
       text += yield* readAll(stream, process);

@@ -16,13 +16,13 @@ export const id = makeTool(
     const asked = only.filter((name) => tool.has(name));
     const { operands, process } = tool;
     if (asked.length > 1)
-      return yield* tool.complain('cannot print "only" of more than one choice');
+      return yield* tool.printError('cannot print "only" of more than one choice');
     if (asked.length === 0) {
       if (tool.has('name', 'real')) {
-        return yield* tool.complain('cannot print only names or real IDs in default format');
+        return yield* tool.printError('cannot print only names or real IDs in default format');
       }
       if (tool.has('zero')) {
-        return yield* tool.complain('option --zero not permitted in default format');
+        return yield* tool.printError('option --zero not permitted in default format');
       }
     }
     const one = tool.has('name') ? 'root' : '0';
@@ -31,7 +31,7 @@ export const id = makeTool(
     for (const user of operands.length === 0 ? ['root'] : operands) {
       if (user === 'root' || user === '0') {
         yield* process.print(`${line}${tool.has('zero') ? '\0' : '\n'}`);
-      } else status = yield* tool.complain(`‘${user}’: no such user`);
+      } else status = yield* tool.printError(`‘${user}’: no such user`);
     }
     return status;
   },

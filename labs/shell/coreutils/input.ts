@@ -45,7 +45,7 @@ export function* eachInput(
   for (const name of names.length === 0 ? ['-'] : names) {
     const input = openInput(tool, name);
     if ('error' in input) {
-      status = yield* tool.complain(format(name, input.error));
+      status = yield* tool.printError(format(name, input.error));
       continue;
     }
     try {

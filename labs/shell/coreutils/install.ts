@@ -18,11 +18,12 @@ export const install = makeTool(
   },
   function* (tool) {
     const change = parseMode(tool.value('mode') ?? '755');
-    if (!change) return yield* tool.complain(`invalid mode ‘${tool.value('mode')}’`);
+    if (!change) return yield* tool.printError(`invalid mode ‘${tool.value('mode')}’`);
     const mode = change(tool.has('mode') ? 0 : DEFAULT_MODE);
     for (const [option, what] of [['owner', 'user'] as const, ['group', 'group'] as const]) {
       const name = tool.value(option) ?? 'root';
-      if (name !== 'root' && name !== '0') return yield* tool.complain(`invalid ${what} ‘${name}’`);
+      if (name !== 'root' && name !== '0')
+        return yield* tool.printError(`invalid ${what} ‘${name}’`);
     }
     if (tool.has('directory')) return yield* makeFolders(tool, mode);
     return yield* eachSource(tool, (source, target) => installFile(tool, source, target, mode));
@@ -30,13 +31,13 @@ export const install = makeTool(
 );
 
 function* makeFolders(tool: Tool, mode: number): Task<number> {
-  if (tool.operands.length === 0) return yield* tool.refuse('missing file operand');
+  if (tool.operands.length === 0) return yield* tool.usageError('missing file operand');
   let status = 0;
   for (const name of tool.operands) {
     const path = tool.resolve(name);
     const error = tool.files.makeDirectory(path, true) ?? tool.files.changeMode(path, mode);
     if (error === undefined) continue;
-    status = yield* tool.complain(`cannot create directory ‘${name}’: ${fileErrorTexts[error]}`);
+    status = yield* tool.printError(`cannot create directory ‘${name}’: ${fileErrorTexts[error]}`);
   }
   return status;
 }
@@ -50,15 +51,15 @@ function* installFile(
   const { files } = tool;
   const from = tool.resolve(source);
   const [one, other] = [quoteName(source), quoteName(name)];
-  if (files.isDirectory(from)) return yield* tool.complain(`omitting directory ${one}`);
-  if (from === path) return yield* tool.complain(`${one} and ${other} are the same file`);
+  if (files.isDirectory(from)) return yield* tool.printError(`omitting directory ${one}`);
+  if (from === path) return yield* tool.printError(`${one} and ${other} are the same file`);
   if (files.isDirectory(path)) {
-    return yield* tool.complain(`cannot overwrite directory ${other} with non-directory`);
+    return yield* tool.printError(`cannot overwrite directory ${other} with non-directory`);
   }
   if (tool.has('D')) files.makeDirectory(parentPath(path), true);
   const error = name.endsWith('/') ? 'ENOTDIR' : files.write(path, files.read(from) ?? '', mode);
   if (error !== undefined) {
-    return yield* tool.complain(`cannot create regular file ${other}: ${fileErrorTexts[error]}`);
+    return yield* tool.printError(`cannot create regular file ${other}: ${fileErrorTexts[error]}`);
   }
   files.changeMode(path, mode);
   if (tool.has('verbose')) yield* tool.process.print(`${one} -> ${other}\n`);

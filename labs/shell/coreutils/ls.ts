@@ -42,7 +42,7 @@ export const ls = makeTool(
       const isWrong = found?.kind === 'file' && name.endsWith('/');
       if (found === undefined || isWrong) {
         const error = isWrong ? 'ENOTDIR' : (tool.files.check(path, 'file') ?? 'ENOENT');
-        yield* tool.complain(`cannot access ${quoteName(name)}: ${fileErrorTexts[error]}`);
+        yield* tool.printError(`cannot access ${quoteName(name)}: ${fileErrorTexts[error]}`);
         status = 2;
       } else {
         const isFolder = found.kind === 'directory' && !tool.has('directory');

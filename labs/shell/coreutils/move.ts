@@ -28,14 +28,14 @@ export function* eachSource(
   work: (source: string, target: Destination) => Task<number>,
 ): Task<number> {
   const names = [...tool.operands];
-  if (names.length === 0) return yield* tool.refuse('missing file operand');
+  if (names.length === 0) return yield* tool.usageError('missing file operand');
   const target = tool.value('target-directory') ?? names.pop()!;
   if (names.length === 0) {
-    return yield* tool.refuse(`missing destination file operand after ${quoteName(target)}`);
+    return yield* tool.usageError(`missing destination file operand after ${quoteName(target)}`);
   }
   if (names.length > 1 && !tool.files.isDirectory(tool.resolve(target))) {
     const error = tool.files.check(tool.resolve(target), 'directory')!;
-    return yield* tool.complain(`target ${quoteName(target)}: ${fileErrorTexts[error]}`);
+    return yield* tool.printError(`target ${quoteName(target)}: ${fileErrorTexts[error]}`);
   }
   let status = 0;
   for (const name of names) {
@@ -49,7 +49,7 @@ export function* eachSource(
 }
 
 function* cannotStat(tool: Tool, name: string): Task<number> {
-  return yield* tool.complain(
+  return yield* tool.printError(
     `cannot stat ${quoteName(name)}: ${fileErrorTexts[tool.missing(name)!]}`,
   );
 }
@@ -59,23 +59,26 @@ export const mv = makeTool({ usage: '[OPTION]... SOURCE... DEST', options }, (to
     const { files } = tool;
     const from = tool.resolve(source);
     const [one, other] = [quoteName(source), quoteName(target.name)];
-    if (from === target.path) return yield* tool.complain(`${one} and ${other} are the same file`);
+    if (from === target.path)
+      return yield* tool.printError(`${one} and ${other} are the same file`);
     if (tool.has('no-clobber') && files.stat(target.path)) return 0;
     const [isFolder, isOntoFolder] = [files.isDirectory(from), files.isDirectory(target.path)];
     if (isFolder && files.isFile(target.path)) {
-      return yield* tool.complain(`cannot overwrite non-directory ${other} with directory ${one}`);
+      return yield* tool.printError(
+        `cannot overwrite non-directory ${other} with directory ${one}`,
+      );
     }
     if (!isFolder && isOntoFolder) {
-      return yield* tool.complain(`cannot overwrite directory ${other} with non-directory`);
+      return yield* tool.printError(`cannot overwrite directory ${other} with non-directory`);
     }
     if (isFolder && isWithin(target.path, from)) {
-      return yield* tool.complain(`cannot move ${one} to a subdirectory of itself, ${other}`);
+      return yield* tool.printError(`cannot move ${one} to a subdirectory of itself, ${other}`);
     }
     if (isOntoFolder && files.list(target.path)!.length === 0) files.remove(target.path);
     const isNoFolder = !isFolder && target.name.endsWith('/');
     const failure = isNoFolder ? 'ENOTDIR' : files.rename(from, target.path);
     if (failure !== undefined) {
-      return yield* tool.complain(`cannot move ${one} to ${other}: ${fileErrorTexts[failure]}`);
+      return yield* tool.printError(`cannot move ${one} to ${other}: ${fileErrorTexts[failure]}`);
     }
     if (tool.has('verbose')) yield* tool.process.print(`renamed ${one} -> ${other}\n`);
     return 0;
@@ -93,12 +96,12 @@ export const cp = makeTool(
       const from = tool.resolve(source);
       const [one, other] = [quoteName(source), quoteName(target.name)];
       if (files.isDirectory(from) && !tool.has('recursive', 'archive')) {
-        return yield* tool.complain(`-r not specified; omitting directory ${one}`);
+        return yield* tool.printError(`-r not specified; omitting directory ${one}`);
       }
       if (from === target.path)
-        return yield* tool.complain(`${one} and ${other} are the same file`);
+        return yield* tool.printError(`${one} and ${other} are the same file`);
       if (files.isDirectory(from) && isWithin(target.path, from)) {
-        return yield* tool.complain(`cannot copy a directory, ${one}, into itself, ${other}`);
+        return yield* tool.printError(`cannot copy a directory, ${one}, into itself, ${other}`);
       }
       if (tool.has('no-clobber') && files.stat(target.path)) return 0;
       return yield* copy(tool, from, target);
@@ -110,22 +113,22 @@ function* copy(tool: Tool, from: string, target: Destination): Task<number> {
   const other = quoteName(target.name);
   if (files.isFile(from)) {
     if (target.name.endsWith('/')) {
-      return yield* tool.complain(`cannot create regular file ${other}: Not a directory`);
+      return yield* tool.printError(`cannot create regular file ${other}: Not a directory`);
     }
     const mode = files.stat(files.stat(from)!.target ?? from)?.mode;
     const error = files.write(target.path, files.read(from) ?? '', mode);
     if (error === undefined) return 0;
-    return yield* tool.complain(`cannot create regular file ${other}: ${fileErrorTexts[error]}`);
+    return yield* tool.printError(`cannot create regular file ${other}: ${fileErrorTexts[error]}`);
   }
   const names = files.list(from)!;
   if (files.isFile(target.path)) {
-    return yield* tool.complain(
+    return yield* tool.printError(
       `cannot overwrite non-directory ${other} with directory ${quoteName(from)}`,
     );
   }
   const error = files.isDirectory(target.path) ? undefined : files.makeDirectory(target.path);
   if (error !== undefined) {
-    return yield* tool.complain(`cannot create directory ${other}: ${fileErrorTexts[error]}`);
+    return yield* tool.printError(`cannot create directory ${other}: ${fileErrorTexts[error]}`);
   }
   let status = 0;
   for (const name of names) {

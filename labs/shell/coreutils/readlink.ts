@@ -3,7 +3,7 @@ import { makeTool } from './tool.ts';
 export const readlink = makeTool(
   { usage: '[OPTION]... FILE...', options: { canonicalize: 'f' } },
   function* (tool) {
-    if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
+    if (tool.operands.length === 0) return yield* tool.usageError('missing operand');
     let status = 0;
     for (const name of tool.operands) {
       const path = tool.resolve(name);

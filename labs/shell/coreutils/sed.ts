@@ -37,7 +37,7 @@ export const sed = makeTool(
     const commands = parseSed(text, tool.has('regexp-extended'));
     if (commands instanceof SedError) {
       const { at, message } = commands;
-      return yield* tool.complain(`-e expression #${given.length || 1}, char ${at}: ${message}`);
+      return yield* tool.printError(`-e expression #${given.length || 1}, char ${at}: ${message}`);
     }
     return yield* tool.has('in-place')
       ? editFiles(tool, commands, names)
@@ -58,7 +58,7 @@ function* stream(
     const input = isFolder ? { error: '' } : openInput(tool, name);
     if ('error' in input) {
       const text = isFolder ? `couldn't read ${name}` : `can't read ${name}: ${input.error}`;
-      yield* tool.complain(isFolder ? `read error on ${name}: Is a directory` : text);
+      yield* tool.printError(isFolder ? `read error on ${name}: Is a directory` : text);
       status = 2;
       continue;
     }
@@ -88,7 +88,7 @@ function* editFiles(
       const why = isFolder
         ? `couldn't edit ${name}: not a regular file`
         : `can't read ${name}: ${fileErrorTexts[error!]}`;
-      yield* tool.complain(why);
+      yield* tool.printError(why);
       status = isFolder ? 4 : 2;
       continue;
     }
@@ -119,7 +119,7 @@ class SedRun {
   readonly #waiting: { readonly line: string; readonly end: '\n' | '' }[] = [];
   /** The active ranges, with the line number on which each ends (huge if not yet known). */
   readonly #ranges = new Map<SedCommand, number>();
-  #space = '';
+  #patternSpace = '';
   #hold = '';
   #number = 0;
   #end: '\n' | '' = '\n';
@@ -162,18 +162,18 @@ class SedRun {
 
   *#cycle(): Task<void> {
     let at = 0;
-    if (this.#resumeAt === undefined) this.#space = this.#take();
+    if (this.#resumeAt === undefined) this.#patternSpace = this.#take();
     else {
       at = this.#resumeAt;
       this.#resumeAt = undefined;
       const isJoined = this.#commands[at - 1]!.name === 'N';
-      this.#space = isJoined ? `${this.#space}\n${this.#take()}` : this.#take();
+      this.#patternSpace = isJoined ? `${this.#patternSpace}\n${this.#take()}` : this.#take();
     }
     while (at < this.#commands.length) {
-      limitLength(Math.max(this.#space.length, this.#hold.length, this.#appended.length));
+      limitLength(Math.max(this.#patternSpace.length, this.#hold.length, this.#appended.length));
       const command = this.#commands[at]!;
       const scans = 'sypPD'.includes(command.name) || command.from?.kind === 'match';
-      yield* pace(0.5 + (scans ? this.#space.length * COST.copy : 0));
+      yield* pace(0.5 + (scans ? this.#patternSpace.length * COST.copy : 0));
       at++;
       if (this.#selects(command) === command.isNegated) {
         if (command.name === '{') at = command.end!;
@@ -188,7 +188,7 @@ class SedRun {
   }
 
   *#endCycle(): Task<void> {
-    if (!this.#isQuiet) yield* this.#write(this.#space + this.#end);
+    if (!this.#isQuiet) yield* this.#write(this.#patternSpace + this.#end);
     yield* this.#flush();
   }
 
@@ -203,15 +203,18 @@ class SedRun {
   #selects(command: SedCommand): boolean {
     const { from, to } = command;
     if (from === undefined) return true;
-    if (to === undefined) return this.#fits(from);
+    if (to === undefined) return this.#matchesAddress(from);
     const until = this.#ranges.get(command);
     if (until === undefined) {
-      if (!this.#fits(from)) return false;
+      if (!this.#matchesAddress(from)) return false;
       const last = this.#rangeEnd(to);
       if (last > this.#number) this.#ranges.set(command, last);
       return true;
     }
-    const isOver = to.kind === 'match' ? this.#fits(to) : this.#number >= until || this.#fits(to);
+    const isOver =
+      to.kind === 'match'
+        ? this.#matchesAddress(to)
+        : this.#number >= until || this.#matchesAddress(to);
     if (isOver) this.#ranges.delete(command);
     return to.kind !== 'line' || this.#number <= until;
   }
@@ -223,7 +226,7 @@ class SedRun {
     return to.kind === 'last' && this.#isLast ? this.#number : Number.MAX_SAFE_INTEGER;
   }
 
-  #fits(address: Address): boolean {
+  #matchesAddress(address: Address): boolean {
     switch (address.kind) {
       case 'line':
         return this.#number === address.line;
@@ -234,7 +237,7 @@ class SedRun {
           ? this.#number === address.first
           : this.#number >= address.first && (this.#number - address.first) % address.step === 0;
       case 'match':
-        return this.#expression(address.expression)?.test(this.#space) ?? false;
+        return this.#expression(address.expression)?.test(this.#patternSpace) ?? false;
       case 'count':
         return false;
     }
@@ -253,10 +256,10 @@ class SedRun {
     const { name, text } = command;
     switch (name) {
       case 'p':
-        yield* this.#write(`${this.#space}\n`);
+        yield* this.#write(`${this.#patternSpace}\n`);
         return undefined;
       case 'P':
-        yield* this.#write(`${this.#space.split('\n', 1)[0]!}\n`);
+        yield* this.#write(`${this.#patternSpace.split('\n', 1)[0]!}\n`);
         return undefined;
       case '=':
         yield* this.#write(`${this.#number}\n`);
@@ -295,9 +298,9 @@ class SedRun {
   }
 
   *#deleteFirst(): Task<'stop' | 0> {
-    const at = this.#space.indexOf('\n');
+    const at = this.#patternSpace.indexOf('\n');
     if (at < 0) return yield* this.#delete();
-    this.#space = this.#space.slice(at + 1);
+    this.#patternSpace = this.#patternSpace.slice(at + 1);
     return 0;
   }
 
@@ -317,15 +320,17 @@ class SedRun {
   #change({ name, text, translation }: SedCommand): number | 'end' | undefined {
     // Text from the hold space ends with a newline even if the input file doesn't.
     if ('gGx'.includes(name)) this.#end = '\n';
-    if (name === 'h') this.#hold = this.#space;
-    else if (name === 'H') this.#hold += `\n${this.#space}`;
-    else if (name === 'g') this.#space = this.#hold;
-    else if (name === 'G') this.#space += `\n${this.#hold}`;
-    else if (name === 'x') [this.#space, this.#hold] = [this.#hold, this.#space];
-    else if (name === 'z') this.#space = '';
+    if (name === 'h') this.#hold = this.#patternSpace;
+    else if (name === 'H') this.#hold += `\n${this.#patternSpace}`;
+    else if (name === 'g') this.#patternSpace = this.#hold;
+    else if (name === 'G') this.#patternSpace += `\n${this.#hold}`;
+    else if (name === 'x') [this.#patternSpace, this.#hold] = [this.#hold, this.#patternSpace];
+    else if (name === 'z') this.#patternSpace = '';
     else if (name === 'y') {
-      charge(this.#space.length * COST.scan * 2);
-      this.#space = [...this.#space].map((char) => translation!.get(char) ?? char).join('');
+      charge(this.#patternSpace.length * COST.scan * 2);
+      this.#patternSpace = [...this.#patternSpace]
+        .map((char) => translation!.get(char) ?? char)
+        .join('');
     } else if ('btT'.includes(name)) {
       const isTaken = name === 'b' || this.#hasSubstituted === (name === 't');
       if (name !== 'b') this.#hasSubstituted = false;
@@ -341,14 +346,14 @@ class SedRun {
     let count = 0;
     const expression = this.#expression(substitution.expression);
     if (expression === undefined || (number === 0 && !isGlobal)) return undefined;
-    this.#space = expression.replace(
-      this.#space,
+    this.#patternSpace = expression.replace(
+      this.#patternSpace,
       ({ groups, text }) => (++count < number ? text : fill(replacement, groups)),
       isGlobal ? Infinity : number,
     );
     if (count === 0 || count < number) return undefined;
     this.#hasSubstituted = true;
-    if (prints) yield* this.#write(`${this.#space}\n`);
+    if (prints) yield* this.#write(`${this.#patternSpace}\n`);
     return undefined;
   }
 }

@@ -32,7 +32,7 @@ function* check(tool: Tool, listName: string, list: string): Task<boolean> {
     .filter((match) => match !== null);
   if (entries.length === 0) {
     const shown = listName === '-' ? "'standard input'" : listName;
-    yield* tool.complain(`${shown}: no properly formatted checksum lines found`);
+    yield* tool.printError(`${shown}: no properly formatted checksum lines found`);
     return false;
   }
   let [unread, changed] = [0, 0];
@@ -45,7 +45,7 @@ function* check(tool: Tool, listName: string, list: string): Task<boolean> {
     if (result !== 'OK' || !tool.has('quiet')) yield* tool.process.print(`${name}: ${result}\n`);
   }
   const warn = (count: number, noun: string, what: string): Task<number> =>
-    tool.complain(`WARNING: ${count} ${noun}${count > 1 ? 's' : ''} ${what}`);
+    tool.printError(`WARNING: ${count} ${noun}${count > 1 ? 's' : ''} ${what}`);
   if (unread > 0) yield* warn(unread, 'listed file', 'could not be read');
   if (changed > 0) yield* warn(changed, 'computed checksum', 'did NOT match');
   return unread + changed === 0;

@@ -8,7 +8,7 @@ import {
   type Program,
   type Stream,
 } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
 import { DEFAULT_PATH, resolvePath } from '../../cluster/machine/path.ts';
 import { LINUX_RELEASE, LINUX_VERSION } from '../../cluster/machine/linux.ts';
 import { errorText, openFile } from '../open.ts';
@@ -63,7 +63,7 @@ export const clear: Program = function* (process) {
 };
 
 export const sleep = makeTool({ usage: 'NUMBER[SUFFIX]...' }, function* (tool) {
-  if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
+  if (tool.operands.length === 0) return yield* tool.usageError('missing operand');
   let totalUs = 0;
   for (const word of tool.operands) {
     if (word === 'infinity' || word === 'inf') {
@@ -71,7 +71,7 @@ export const sleep = makeTool({ usage: 'NUMBER[SUFFIX]...' }, function* (tool) {
       continue;
     }
     const durationUs = parseDuration(word);
-    if (durationUs === undefined) return yield* tool.refuse(`invalid time interval ‘${word}’`);
+    if (durationUs === undefined) return yield* tool.usageError(`invalid time interval ‘${word}’`);
     totalUs += durationUs;
   }
   yield* sleepFor(totalUs);
@@ -100,7 +100,7 @@ export const tee = makeTool(
     for (const name of tool.operands) {
       const stream = openFile(process, name, tool.has('append') ? 'append' : 'write');
       if (typeof stream === 'string')
-        status = yield* tool.complain(`${name}: ${errorText(stream)}`);
+        status = yield* tool.printError(`${name}: ${errorText(stream)}`);
       else outputs.push(stream);
     }
     if (tool.has('ignore-interrupts')) process.onSignal('SIGINT', 'ignore');
@@ -132,11 +132,11 @@ export const seq = makeTool(
   },
   function* (tool) {
     const { operands } = tool;
-    if (operands.length === 0) return yield* tool.refuse('missing operand');
-    if (operands.length > 3) return yield* tool.refuse(`extra operand ‘${operands[3]}’`);
+    if (operands.length === 0) return yield* tool.usageError('missing operand');
+    if (operands.length > 3) return yield* tool.usageError(`extra operand ‘${operands[3]}’`);
     const wrong = operands.find((word) => Number.isNaN(parseNumber(word)));
     if (wrong !== undefined) {
-      return yield* tool.refuse(`invalid floating point argument: ‘${wrong}’`);
+      return yield* tool.usageError(`invalid floating point argument: ‘${wrong}’`);
     }
     const digits = Math.max(...operands.slice(0, 2).concat(operands.at(-1)!).map(fractionDigits));
     const scale = Number(`1e${limitPrecision(digits)}`);
@@ -144,7 +144,7 @@ export const seq = makeTool(
     const last = scaled.at(-1)!;
     const first = scaled.length > 1 ? scaled[0]! : scale;
     const step = scaled.length > 2 ? scaled[1]! : scale;
-    if (step === 0) return yield* tool.refuse(`invalid Zero increment value: ‘${operands[1]}’`);
+    if (step === 0) return yield* tool.usageError(`invalid Zero increment value: ‘${operands[1]}’`);
     const format = (value: number): string =>
       digits === 0 ? String(value) : (value / scale).toFixed(digits);
     const width = tool.has('equal-width') ? Math.max(format(first).length, format(last).length) : 0;
@@ -191,9 +191,9 @@ export const basename = makeTool(
   { usage: 'NAME [SUFFIX]', options: { multiple: 'a', suffix: 's:' } },
   function* (tool) {
     const [name, suffix, extra] = tool.operands;
-    if (name === undefined) return yield* tool.refuse('missing operand');
+    if (name === undefined) return yield* tool.usageError('missing operand');
     const isMany = tool.has('multiple', 'suffix');
-    if (!isMany && extra !== undefined) return yield* tool.refuse(`extra operand ‘${extra}’`);
+    if (!isMany && extra !== undefined) return yield* tool.usageError(`extra operand ‘${extra}’`);
     const end = tool.value('suffix') ?? (isMany ? '' : (suffix ?? ''));
     for (const each of isMany ? tool.operands : [name]) {
       const base = trimSlashes(each).replace(/^.*\/(?=.)/, '');
@@ -205,7 +205,7 @@ export const basename = makeTool(
 );
 
 export const dirname = makeTool({ usage: '[OPTION] NAME...' }, function* (tool) {
-  if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
+  if (tool.operands.length === 0) return yield* tool.usageError('missing operand');
   for (const name of tool.operands) {
     const folder = trimSlashes(name.slice(0, trimSlashes(name).lastIndexOf('/') + 1));
     yield* tool.process.print(`${folder || '.'}\n`);
@@ -215,7 +215,7 @@ export const dirname = makeTool({ usage: '[OPTION] NAME...' }, function* (tool) 
 
 export const which: Program = function* (process, argv, env) {
   let status = argv.length > 1 ? 0 : 1;
-  const { files } = surroundingsOf(process);
+  const { files } = processEnvironmentOf(process);
   for (const name of argv.slice(1)) {
     const folders = name.includes('/') ? [''] : (env['PATH'] ?? DEFAULT_PATH).split(':');
     const path = folders
@@ -241,7 +241,7 @@ export const uname = makeTool(
   function* (tool) {
     const values = {
       'kernel-name': 'Linux',
-      nodename: surroundingsOf(tool.process).name,
+      nodename: processEnvironmentOf(tool.process).name,
       'kernel-release': LINUX_RELEASE,
       'kernel-version': LINUX_VERSION,
       machine: 'x86_64',
@@ -260,7 +260,7 @@ export const uname = makeTool(
 export const realpath = makeTool(
   { usage: '[OPTION]... FILE...', options: { 'canonicalize-existing': 'e', canonicalize: 'f' } },
   function* (tool) {
-    if (tool.operands.length === 0) return yield* tool.refuse('missing operand');
+    if (tool.operands.length === 0) return yield* tool.usageError('missing operand');
     for (const path of tool.operands.map((name) => tool.resolve(name))) {
       yield* tool.process.print(`${tool.files.stat(path)?.target ?? path}\n`);
     }

@@ -33,7 +33,7 @@ export const sort = makeTool(
   function* (tool) {
     const separator = tool.value('field-separator');
     if (separator !== undefined && separator.length !== 1) {
-      yield* tool.complain(`multi-character tab ‘${separator}’`);
+      yield* tool.printError(`multi-character tab ‘${separator}’`);
       return 2;
     }
     const keys: SortKey[] = [];
@@ -41,7 +41,7 @@ export const sort = makeTool(
       const key = parseKey(text);
       if (key === undefined) {
         const problem = `invalid number at field start: invalid count at start of ‘${text}’`;
-        yield* tool.complain(problem);
+        yield* tool.printError(problem);
         return 2;
       }
       keys.push(key);
@@ -83,7 +83,7 @@ function* readLines(tool: Tool): Task<string[] | undefined> {
   const lines: string[] = [];
   for (const name of tool.operands) {
     if (name === '-' || !tool.files.isDirectory(tool.resolve(name))) continue;
-    yield* tool.complain(`read failed: ${name}: Is a directory`);
+    yield* tool.printError(`read failed: ${name}: Is a directory`);
     return undefined;
   }
   let length = 0;
@@ -110,7 +110,7 @@ function* check(
   for (const [index, line] of lines.entries()) {
     yield* pace(cost);
     if (index === 0 || compare(lines[index - 1]!, line) <= 0) continue;
-    return yield* tool.complain(`${tool.operands[0] ?? '-'}:${index + 1}: disorder: ${line}`);
+    return yield* tool.printError(`${tool.operands[0] ?? '-'}:${index + 1}: disorder: ${line}`);
   }
   return 0;
 }

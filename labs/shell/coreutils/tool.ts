@@ -1,7 +1,7 @@
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
 import type { FileError } from '../../cluster/machine/files.ts';
 import type { Files } from '../../cluster/machine/mounted-files.ts';
-import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
 import { resolvePath } from '../../cluster/machine/path.ts';
 import {
   hasOption,
@@ -45,7 +45,7 @@ export class Tool {
   }
 
   get files(): Files {
-    return surroundingsOf(this.process).files;
+    return processEnvironmentOf(this.process).files;
   }
 
   has(...names: readonly string[]): boolean {
@@ -74,13 +74,13 @@ export class Tool {
   }
 
   /** Prints `name: message` to stderr and returns exit status 1. */
-  *complain(message: string): Task<number> {
+  *printError(message: string): Task<number> {
     yield* this.process.warn(`${this.name}: ${message}\n`);
     return 1;
   }
 
   /** Prints a usage error that points to `--help`, and returns the exit status. */
-  *refuse(message: string): Task<number> {
+  *usageError(message: string): Task<number> {
     const { help = `'${this.name} --help'`, hint = '', trouble = 1 } = this.spec;
     const lead = message === '' ? '' : `${this.name}: ${message}\n`;
     yield* this.process.warn(`${lead}${hint}Try ${help} for more information.\n`);
@@ -101,7 +101,7 @@ export function makeTool(spec: ToolSpec, run: (tool: Tool) => Task<number>): Pro
     const parsed = parseOptions(spec.rewrite?.(args) ?? args, table, rules);
     if ('error' in parsed) {
       const tool = new Tool(process, name, { options: [], operands: [] }, spec);
-      return yield* tool.refuse(parsed.error);
+      return yield* tool.usageError(parsed.error);
     }
     const tool = new Tool(process, name, parsed, spec);
     if (tool.has('help')) yield* process.print(formatHelp(name, spec));

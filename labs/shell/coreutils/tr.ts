@@ -55,22 +55,22 @@ export const tr = makeTool(
     const { process, operands } = tool;
     const [first, second, ...extra] = operands;
     const [isDeleting, isSqueezing] = [tool.has('delete'), tool.has('squeeze-repeats')];
-    if (first === undefined) return yield* tool.refuse('missing operand');
+    if (first === undefined) return yield* tool.usageError('missing operand');
     if (second === undefined && !isDeleting && !isSqueezing) {
       const why = 'Two strings must be given when translating.';
-      return yield* tool.refuse(`missing operand after ‘${first}’\n${why}`);
+      return yield* tool.usageError(`missing operand after ‘${first}’\n${why}`);
     }
     const isTwoTooMany = isDeleting && !isSqueezing && second !== undefined;
     if (isTwoTooMany || extra.length > 0) {
       const why = isTwoTooMany
         ? '\nOnly one string may be given when deleting without squeezing repeats.'
         : '';
-      return yield* tool.refuse(`extra operand ‘${isTwoTooMany ? second : extra[0]}’${why}`);
+      return yield* tool.usageError(`extra operand ‘${isTwoTooMany ? second : extra[0]}’${why}`);
     }
     const from = readSet(first);
     const to = second === undefined ? [] : readSet(second);
-    if ('error' in from) return yield* tool.complain(from.error);
-    if ('error' in to) return yield* tool.complain(to.error);
+    if ('error' in from) return yield* tool.printError(from.error);
+    if ('error' in to) return yield* tool.printError(to.error);
     const isComplement = tool.has('complement');
     const members = new Set(from);
     const isMember = (char: string): boolean => members.has(char) !== isComplement;

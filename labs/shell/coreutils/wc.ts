@@ -31,7 +31,7 @@ export const wc = makeTool(
       const counts: Counts = { lines: 0, words: 0, chars: 0, bytes: 0, 'max-line-length': 0 };
       const isFolder = name !== '' && tool.files.isDirectory(tool.resolve(name));
       const failed = isFolder
-        ? yield* tool.complain(`${name}: Is a directory`)
+        ? yield* tool.printError(`${name}: Is a directory`)
         : yield* eachInput(tool, [name || '-'], ({ stream }) => count(counts, () => stream.read()));
       status ||= failed;
       if (failed && !isFolder) continue;

@@ -31,11 +31,12 @@ export const xargs = makeTool(
     for (const [letter, name] of Object.entries({ n: 'max-args', L: 'L', l: 'max-lines' })) {
       const text = tool.value(name) || '1';
       const option = `for -${letter} option`;
-      if (!/^-?\d+$/.test(text)) return yield* tool.refuse(`invalid number "${text}" ${option}`);
-      if (Number(text) < 1) return yield* tool.refuse(`value ${text} ${option} should be >= 1`);
+      if (!/^-?\d+$/.test(text))
+        return yield* tool.usageError(`invalid number "${text}" ${option}`);
+      if (Number(text) < 1) return yield* tool.usageError(`value ${text} ${option} should be >= 1`);
     }
     if ((tool.value('max-procs') ?? '1') !== '1') {
-      yield* tool.complain('-P is not part of this lab: the commands run one after another');
+      yield* tool.printError('-P is not part of this lab: the commands run one after another');
     }
     const text = yield* readAll(process.streams[0]!, process);
     charge(text.length * COST.scan * 2);
@@ -104,12 +105,12 @@ function* runAll(tool: Tool, batches: readonly string[][]): Task<number> {
     if (tool.has('verbose')) yield* process.warn(`${words.join(' ')}\n`);
     const child = spawnChild(process, words, process.env);
     if ('why' in child) {
-      yield* tool.complain(`${words[0]}: ${child.why}`);
+      yield* tool.printError(`${words[0]}: ${child.why}`);
       return child.code;
     }
     const code = exitStatus(yield* wait(child.exited));
     if (code === 255) {
-      yield* tool.complain(`${words[0]}: exited with status 255; aborting`);
+      yield* tool.printError(`${words[0]}: exited with status 255; aborting`);
       return 124;
     }
     if (code !== 0) status = 123;

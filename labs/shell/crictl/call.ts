@@ -39,6 +39,6 @@ export function* connect(process: Process, endpoint = ''): Task<ContainerRuntime
   }
   const why = runtime === 'ENOENT' ? 'no such file or directory' : 'connection refused';
   const dial = `dial unix ${socket}: connect: ${why}`;
-  const said = `transport: Error while dialing: ${dial}`;
-  return `${lead}Unavailable desc = connection error: desc = "${said}"`;
+  const transportError = `transport: Error while dialing: ${dial}`;
+  return `${lead}Unavailable desc = connection error: desc = "${transportError}"`;
 }

@@ -34,7 +34,7 @@ interface Command {
   readonly run: (call: Call) => Task<number>;
 }
 
-const choice = (name: string, short?: string): Flag => flag(name, 'bool', 'false', '', short);
+const boolFlag = (name: string, short?: string): Flag => flag(name, 'bool', 'false', '', short);
 const text = (name: string, short?: string): Flag => flag(name, 'string', '', '', short);
 
 const commands: readonly Command[] = [
@@ -61,11 +61,11 @@ const globalFlags = [
   text('runtime-endpoint', 'r'),
   text('image-endpoint', 'i'),
   text('timeout', 't'),
-  choice('version', 'v'),
-  choice('help', 'h'),
+  boolFlag('version', 'v'),
+  boolFlag('help', 'h'),
 ];
 
-const commonFlags = [text('output', 'o'), choice('help', 'h')];
+const commonFlags = [text('output', 'o'), boolFlag('help', 'h')];
 
 /** Real crictl flags that the lab doesn't implement. */
 const ABSENT_FLAG =

@@ -12,7 +12,7 @@ export const logFlags: readonly Flag[] = [
 ];
 
 /** How often `--follow` polls the log file. */
-const LOOK_US = 200 * MILLISECOND;
+const POLL_INTERVAL_US = 200 * MILLISECOND;
 
 /**
  * Prints a container's log, sending each line to the stream it was originally written to. Lines in
@@ -35,7 +35,7 @@ export function* showLogs({ flags, process, runtime }: Call, container: Containe
       yield* process.writeTo(stream === 'stderr' ? 2 : 1, text);
     }
     if (!isOn('follow') || container.state === 'exited') return 0;
-    yield* sleep(LOOK_US);
+    yield* sleep(POLL_INTERVAL_US);
   }
 }
 

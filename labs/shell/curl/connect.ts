@@ -2,12 +2,12 @@ import { decodeCertificates, decodeKey, type Certificate } from '../../cluster/a
 import { HttpLink } from '../../cluster/net/http/http.ts';
 import { dialTls } from '../../cluster/net/tls/tls.ts';
 import { HOUR, type Process, type Task } from '../../cluster/kernel/index.ts';
-import { resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
+import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { connectFailure, tlsFailure, type CurlFailure } from './failure.ts';
 import type { CurlOptions } from './options.ts';
 
 /** A parsed URL. */
-export interface Place {
+export interface ParsedUrl {
   readonly isTls: boolean;
   readonly host: string;
   readonly port: number;
@@ -16,7 +16,7 @@ export interface Place {
 }
 
 /** Parses `https://host:port/path?query`. The scheme defaults to http. */
-export function readUrl(url: string): Place | CurlFailure {
+export function readUrl(url: string): ParsedUrl | CurlFailure {
   // Like curl, accept one to three slashes. An empty `$ip` leaves `http:///`, which has no host.
   const [, scheme = 'http', rest = ''] = /^(?:(\w+):\/{1,3})?(.*)$/s.exec(url)!;
   const match = /^(\[[\da-fA-F:.]+\]|[^/:?#[]+)(?::(\d+))?([/?][^#]*)?/.exec(rest);
@@ -46,7 +46,7 @@ const LONG_US = HOUR;
 export function* connect(
   process: Process,
   options: CurlOptions,
-  { host, isTls, port }: Place,
+  { host, isTls, port }: ParsedUrl,
   address: string,
 ): Task<Connected | CurlFailure> {
   const startUs = process.nowUs;
@@ -85,7 +85,7 @@ interface Identity {
 /** The files named by `--cacert`, `--cert` and `--key`. */
 function readIdentity(process: Process, options: CurlOptions): Identity | CurlFailure {
   const read = (path: string | undefined): string | undefined =>
-    surroundingsOf(process).files.read(resolvePath(process.cwd, path ?? ''));
+    processEnvironmentOf(process).files.read(resolvePath(process.cwd, path ?? ''));
   const authorityPath = options.value('cacert');
   const authorities = decodeCertificates(read(authorityPath) ?? '');
   if (authorityPath !== undefined && authorities.length === 0) {

@@ -28,7 +28,7 @@ const VERSION =
  *
  * Source: curl 7.88 lib/multi.c, where `Curl_connect` fails
  */
-const UNREAD: readonly number[] = [1, 3];
+const BAD_URL_CODES: readonly number[] = [1, 3];
 
 export const curl: Program = function* (process, argv) {
   const options = readOptions(argv.slice(1));
@@ -60,15 +60,15 @@ function* fetchOne(
   const outcome = yield* transfer(process, options, url, makeWriter(process, target));
   const isSilent = options.has('silent') || options.has('no-progress-meter');
   const isOnScreen = target === undefined && process.streams[1]?.terminal !== undefined;
-  const hasBegun = !UNREAD.includes(outcome.failure?.code ?? 0);
+  const hasBegun = !BAD_URL_CODES.includes(outcome.failure?.code ?? 0);
   if (!isSilent && !isOnScreen && hasBegun) yield* process.warn(formatMeter(outcome));
-  yield* complain(process, options, outcome);
+  yield* printFailure(process, options, outcome);
   const format = options.value('write-out');
   if (format !== undefined) yield* process.print(formatWriteOut(format, outcome));
   return outcome.failure?.code ?? 0;
 }
 
-function* complain(process: Process, options: CurlOptions, { failure }: Outcome): Task<void> {
+function* printFailure(process: Process, options: CurlOptions, { failure }: Outcome): Task<void> {
   const isQuiet = options.has('silent') && !options.has('show-error');
   if (failure && !isQuiet) yield* process.warn(`curl: (${failure.code}) ${failure.text}\n`);
 }

@@ -71,7 +71,7 @@ export class CurlOptions {
 /** Parses the command line, or returns curl's error message without the `curl:` prefix. */
 export function readOptions(args: readonly string[]): CurlOptions | string {
   const parsed = parseOptions(args, table);
-  if ('error' in parsed) return complaint(parsed.error);
+  if ('error' in parsed) return formatOptionError(parsed.error);
   const options = new CurlOptions(parsed);
   for (const [name, shown] of [
     ['max-time', '-m'],
@@ -86,7 +86,7 @@ export function readOptions(args: readonly string[]): CurlOptions | string {
 }
 
 /** Translates a getopt error into curl's wording. */
-function complaint(error: string): string {
+function formatOptionError(error: string): string {
   const name = /'([^']*)'/.exec(error)?.[1] ?? '';
   const shown = name.startsWith('-') ? name : `-${name}`;
   return error.includes('requires an argument')

@@ -1,9 +1,9 @@
 import type { Headers, RequestHead } from '../../cluster/net/http/http.ts';
 import { statusTexts } from '../../cluster/net/http/status.ts';
 import type { Process, Task } from '../../cluster/kernel/index.ts';
-import { resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
+import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { readAll } from '../coreutils/input.ts';
-import type { Place } from './connect.ts';
+import type { ParsedUrl } from './connect.ts';
 import type { CurlOptions } from './options.ts';
 
 export interface CurlRequest {
@@ -14,7 +14,7 @@ export interface CurlRequest {
 export function* makeRequest(
   process: Process,
   options: CurlOptions,
-  { host, path, port }: Place,
+  { host, path, port }: ParsedUrl,
 ): Task<CurlRequest> {
   const body = yield* readBody(process, options);
   const isInPath = options.has('get') && body !== undefined;
@@ -64,7 +64,7 @@ function* readBody(process: Process, options: CurlOptions): Task<string | undefi
 
 function* readNamed(process: Process, name: string): Task<string> {
   if (name === '-') return yield* readAll(process.streams[0]!, process);
-  const text = surroundingsOf(process).files.read(resolvePath(process.cwd, name));
+  const text = processEnvironmentOf(process).files.read(resolvePath(process.cwd, name));
   if (text !== undefined) return text;
   yield* process.warn(
     `Warning: Couldn't read data from file "${name}", this makes an empty POST.\n`,

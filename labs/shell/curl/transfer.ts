@@ -2,7 +2,7 @@ import { lookUpHost } from '../../cluster/net/dns/index.ts';
 import type { ResponseHead } from '../../cluster/net/http/http.ts';
 import { isStreamEnd } from '../../cluster/net/http/http.ts';
 import { after, never, select, type Process, type Task } from '../../cluster/kernel/index.ts';
-import { connect, readUrl, type Connected, type Place } from './connect.ts';
+import { connect, readUrl, type Connected, type ParsedUrl } from './connect.ts';
 import { connectFailure, isCurlFailure, timeoutFailure, type CurlFailure } from './failure.ts';
 import type { CurlOptions } from './options.ts';
 import { formatHead, makeRequest, statusLine, type CurlRequest } from './request.ts';
@@ -99,16 +99,16 @@ class Transfer {
       return;
     }
     const address = found[0]!;
-    yield* this.#tell(`*   Trying ${address}:${place.port}...\n`);
+    yield* this.#logVerbose(`*   Trying ${address}:${place.port}...\n`);
     const connected = yield* connect(this.#process, this.#options, place, address);
     if (isCurlFailure(connected)) {
       this.#failure = connected;
       return;
     }
     this.#connected = connected;
-    yield* this.#tell(describePeer(connected, place));
+    yield* this.#logVerbose(describePeer(connected, place));
     const request = yield* makeRequest(this.#process, this.#options, place);
-    yield* this.#tell(describeRequest(request, place));
+    yield* this.#logVerbose(describeRequest(request, place));
     this.#failure = yield* this.#exchange(connected, request, place);
     connected.link.close();
   }
@@ -116,13 +116,13 @@ class Transfer {
   *#exchange(
     { link }: Connected,
     { body, head }: CurlRequest,
-    place: Place,
+    place: ParsedUrl,
   ): Task<CurlFailure | undefined> {
     const frame = { request: head, isEnd: true, ...(body !== undefined && { data: body }) };
     const stream = link.open(`http/${head.method} ${place.path}`, frame);
     for (;;) {
       const piece = yield* stream.receive();
-      if (isStreamEnd(piece)) return this.#brokenOff(place);
+      if (isStreamEnd(piece)) return this.#earlyCloseFailure(place);
       if (piece.response) {
         const failed = yield* this.#takeHead(piece.response, place);
         if (failed) return failed;
@@ -135,11 +135,11 @@ class Transfer {
     }
   }
 
-  *#takeHead(response: ResponseHead, { isTls }: Place): Task<CurlFailure | undefined> {
+  *#takeHead(response: ResponseHead, { isTls }: ParsedUrl): Task<CurlFailure | undefined> {
     const { headers, status } = response;
     this.#response = response;
     const text = formatHead(statusLine(status, headers, isTls), headers, isTls);
-    yield* this.#tell(describeResponse(text));
+    yield* this.#logVerbose(describeResponse(text));
     if (status >= 400 && this.#options.has('fail')) {
       return { code: 22, text: `The requested URL returned error: ${status}` };
     }
@@ -149,7 +149,7 @@ class Transfer {
   }
 
   /** The error for a connection that closed early. Source: curl 7.88 lib/transfer.c, lib/http2.c */
-  #brokenOff({ isTls }: Place): CurlFailure {
+  #earlyCloseFailure({ isTls }: ParsedUrl): CurlFailure {
     if (this.#response)
       return { code: 18, text: 'transfer closed with outstanding read data remaining' };
     const eof = 'error:0A000126:SSL routines::unexpected eof while reading, errno 0';
@@ -158,7 +158,7 @@ class Transfer {
       : { code: 52, text: 'Empty reply from server' };
   }
 
-  *#tell(text: string): Task<void> {
+  *#logVerbose(text: string): Task<void> {
     if (this.#options.has('verbose')) yield* this.#process.warn(text);
   }
 }

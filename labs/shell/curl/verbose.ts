@@ -1,9 +1,9 @@
 import { calendarTime, EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import type { Connected, Place } from './connect.ts';
+import type { Connected, ParsedUrl } from './connect.ts';
 import { formatHead, type CurlRequest } from './request.ts';
 
 /** The connection details for `-v`. Unlike real curl, it omits the TLS handshake messages. */
-export function describePeer({ address, peer }: Connected, { host, port }: Place): string {
+export function describePeer({ address, peer }: Connected, { host, port }: ParsedUrl): string {
   const connected = `* Connected to ${host} (${address}) port ${port} (#0)\n`;
   if (!peer) return connected;
   const { issuer, notAfter, notBefore, subject } = peer;
@@ -23,7 +23,7 @@ export function describePeer({ address, peer }: Connected, { host, port }: Place
   return connected + lines.map((line) => `* ${line}\n`).join('');
 }
 
-export function describeRequest({ head }: CurlRequest, { isTls }: Place): string {
+export function describeRequest({ head }: CurlRequest, { isTls }: ParsedUrl): string {
   const { headers, method, path } = head;
   const { host, ...rest } = headers;
   const text = formatHead(`${method} ${path} HTTP/${isTls ? '2' : '1.1'}`, rest, isTls);

@@ -7,11 +7,11 @@ import { Display } from './display.ts';
 import type { History } from './history.ts';
 import { bindings, type Outcome } from './bindings.ts';
 import { KeyReader, type Key } from './keys.ts';
-import { commonPrefix, formatColumns, type Completer, type Proposal } from './proposal.ts';
+import { commonPrefix, formatColumns, type Completer, type CompletionResult } from './proposal.ts';
 import { Search } from './search.ts';
 
 /** With at least this many completions, the editor asks before listing them. */
-const ASKS_FROM = 100;
+const COMPLETION_QUERY_ITEMS = 100;
 
 /** The result of reading a line: its text, ^C ('interrupt') or ^D ('end'). */
 export type EditResult =
@@ -40,7 +40,7 @@ export class LineEditor {
   #drafts = new Map<number, string>();
   #search: Search | undefined;
   #wasTab = false;
-  #asked: Proposal | undefined;
+  #asked: CompletionResult | undefined;
   /** Output that hasn't been flushed yet. */
   #output = '';
 
@@ -217,11 +217,11 @@ export class LineEditor {
     this.#wasTab = true;
   }
 
-  #list(proposal: Proposal): void {
+  #list(proposal: CompletionResult): void {
     this.#output += this.#drawn() + this.#display.moveToEnd() + '\r\n';
     this.#display.restart();
     const { length } = proposal.candidates;
-    if (length < ASKS_FROM) {
+    if (length < COMPLETION_QUERY_ITEMS) {
       this.#print(proposal);
       return;
     }
@@ -238,7 +238,7 @@ export class LineEditor {
     if (/[yY ]/.test(name)) this.#print(proposal);
   }
 
-  #print(proposal: Proposal): void {
+  #print(proposal: CompletionResult): void {
     const labels = proposal.candidates.map(({ label }) => label);
     this.#output += formatColumns(labels, this.#options.terminal.size.columns);
   }

@@ -12,4 +12,9 @@
  */
 export { LineEditor, type EditResult } from './editor.ts';
 export { History } from './history.ts';
-export { formatColumns, type Candidate, type Completer, type Proposal } from './proposal.ts';
+export {
+  formatColumns,
+  type Candidate,
+  type Completer,
+  type CompletionResult,
+} from './proposal.ts';

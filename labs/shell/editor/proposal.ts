@@ -12,14 +12,14 @@ export interface Candidate {
 }
 
 /** All completions for the word before the cursor. */
-export interface Proposal {
+export interface CompletionResult {
   /** The length of the text they replace, in UTF-16 code units. */
   readonly length: number;
   readonly candidates: readonly Candidate[];
 }
 
 /** Completes the last word of `before`, the text before the cursor. */
-export type Completer = (before: string) => Task<Proposal>;
+export type Completer = (before: string) => Task<CompletionResult>;
 
 export function commonPrefix(texts: readonly string[]): string {
   let [prefix = ''] = texts;

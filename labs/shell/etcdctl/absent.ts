@@ -77,7 +77,7 @@ include password)",
 ];
 
 /** Commands that aren't modelled. They have help text, but print an error when run. */
-export const absentCommands: readonly Command[] = [
+export const unmodelledCommands: readonly Command[] = [
   checkCommand(
     'datascale',
     'Check the memory usage of holding data for different workloads on a given server endpoint.',

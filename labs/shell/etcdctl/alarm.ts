@@ -4,8 +4,8 @@ import { RpcError } from '../../cluster/net/grpc/grpc.ts';
 import { callFailure, show, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { decimal } from './print-fields.ts';
-import { headOf, jsonId, sparse } from './print-json.ts';
-import type { Shown } from './printer.ts';
+import { jsonHeader, jsonId, omitEmpty } from './print-json.ts';
+import type { FormattedResponse } from './printer.ts';
 
 /** @see etcdctl/ctlv3/command/alarm_command.go */
 function* alarmList(context: Context): Task<number | Failure> {
@@ -41,11 +41,11 @@ function* alarmDisarm(context: Context): Task<number | Failure> {
   }
   const shown = showAlarms({ header: raised.header, alarms: disarmed });
   // The real client drops the header when it merges the responses.
-  const json = sparse({ ...shown.json, header: undefined });
+  const json = omitEmpty({ ...shown.json, header: undefined });
   return yield* show(context, printer, printer.other({ ...shown, json }));
 }
 
-function showAlarms({ header, alarms }: AlarmResponse): Shown {
+function showAlarms({ header, alarms }: AlarmResponse): FormattedResponse {
   const lines = alarms.map(({ memberID, alarm }) => {
     return `memberID:${decimal(memberID)} alarm:${alarm} \n`;
   });
@@ -58,8 +58,8 @@ function showAlarms({ header, alarms }: AlarmResponse): Shown {
         ['AlarmType', `${alarm}\n`],
       ]),
     },
-    json: sparse({
-      header: headOf(header),
+    json: omitEmpty({
+      header: jsonHeader(header),
       alarms: alarms.map(({ memberID }) => ({ memberID: jsonId(memberID), alarm: 1 })),
     }),
   };

@@ -7,7 +7,7 @@ import {
 import { RpcError } from '../../cluster/net/grpc/grpc.ts';
 import { callFailure, invokeAndShow, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
-import { headOf, sparse } from './print-json.ts';
+import { jsonHeader, omitEmpty } from './print-json.ts';
 
 /** @see etcdctl/ctlv3/command/auth_command.go */
 function* enable(context: Context): Task<number | Failure> {
@@ -55,7 +55,7 @@ function* status(context: Context): Task<number | Failure> {
     call,
     ({ header, enabled, authRevision }) => ({
       simple: `Authentication Status: ${enabled}\nAuthRevision: ${authRevision}\n`,
-      json: sparse({ header: headOf(header), enabled, authRevision }),
+      json: omitEmpty({ header: jsonHeader(header), enabled, authRevision }),
     }),
   );
 }

@@ -3,7 +3,7 @@ import { formatCallError, LoginError, type CallOptions } from '../../cluster/cli
 import { RpcError } from '../../cluster/net/grpc/grpc.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import type { Flag } from './flags.ts';
-import type { Printed, Printer, Shown } from './printer.ts';
+import type { Printed, Printer, FormattedResponse } from './printer.ts';
 
 /** An etcdctl subcommand, modelled on a cobra command. */
 export interface Command {
@@ -46,7 +46,7 @@ export interface Call extends CallOptions {
 export function* invokeAndShow<T>(
   context: Context,
   { method, request, isRepeatable, deadlineUs }: Call,
-  shownOf: (answer: T) => Shown,
+  shownOf: (answer: T) => FormattedResponse,
 ): Task<number | Failure> {
   const printer = context.prepare();
   if (printer instanceof Failure) return printer;

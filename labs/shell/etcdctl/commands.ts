@@ -6,7 +6,7 @@ import { electCommand } from './elect.ts';
 import { endpointFlags, hashFlags, hashKV, health, status } from './endpoint.ts';
 import { flag } from './flags.ts';
 import { compaction, del, get, put } from './kv.ts';
-import { absentCommands } from './absent.ts';
+import { unmodelledCommands } from './absent.ts';
 import { kvCommands } from './kv-requests.ts';
 import { leaseCommands } from './lease.ts';
 import { lockCommand } from './lock.ts';
@@ -61,7 +61,7 @@ const txnFlag = flag('interactive', 'bool', 'false', 'Input transaction in inter
 
 /** @see etcd etcdctl/ctlv3/command (v3.5) */
 export const commands: readonly Command[] = [
-  ...absentCommands,
+  ...unmodelledCommands,
   ...alarmCommands,
   ...authCommands,
   {

@@ -16,8 +16,8 @@ import { EXIT, Failure, type Context } from './context.ts';
 import { flag, parseDuration } from './flags.ts';
 import { formatLeaseId, parseLeaseId, parseIntError } from './lease-id.ts';
 import { decimal, quote } from './print-fields.ts';
-import { headOf, jsonId } from './print-json.ts';
-import type { Shown } from './printer.ts';
+import { jsonHeader, jsonId } from './print-json.ts';
+import type { FormattedResponse } from './printer.ts';
 
 /** All the commands in this file follow etcdctl/ctlv3/command/lease_command.go. */
 function* grant(context: Context): Task<number | Failure> {
@@ -50,7 +50,7 @@ function* grant(context: Context): Task<number | Failure> {
     printer.other({
       simple: `lease ${formatLeaseId(ID)} granted with TTL(${TTL}s)\n`,
       fields: { header, rest: idAndTtl(answer) },
-      json: { ...headOf(header), ID: jsonId(ID), TTL, Error: '' },
+      json: { ...jsonHeader(header), ID: jsonId(ID), TTL, Error: '' },
     }),
   );
 }
@@ -82,7 +82,7 @@ function* revoke(context: Context): Task<number | Failure> {
     printer.other({
       simple: `lease ${formatLeaseId(ID)} revoked\n`,
       fields: { header, rest: [] },
-      json: { header: headOf(header) },
+      json: { header: jsonHeader(header) },
     }),
   );
 }
@@ -106,7 +106,7 @@ function* timeToLive(context: Context): Task<number | Failure> {
   return yield* show(context, printer, printer.other(showTimeToLive(answer, request.keys)));
 }
 
-function showTimeToLive(answer: LeaseTimeToLiveResponse, hasKeys: boolean): Shown {
+function showTimeToLive(answer: LeaseTimeToLiveResponse, hasKeys: boolean): FormattedResponse {
   const { header, ID, TTL, grantedTTL, keys } = answer;
   const attached = hasKeys ? `, attached keys([${keys.join(' ')}])` : '';
   const isGone = grantedTTL === 0 && TTL === -1;
@@ -122,7 +122,7 @@ function showTimeToLive(answer: LeaseTimeToLiveResponse, hasKeys: boolean): Show
       ],
     },
     json: {
-      ...headOf(header),
+      ...jsonHeader(header),
       id: jsonId(ID),
       ttl: TTL,
       'granted-ttl': grantedTTL,
@@ -145,7 +145,7 @@ function* list(context: Context): Task<number | Failure> {
     printer.other({
       simple: `found ${ids.length} leases\n${ids.map((id) => `${formatLeaseId(id)}\n`).join('')}`,
       fields: { header, rest: ids.map((id): [string, string] => ['ID', decimal(id)]) },
-      json: { ...headOf(header), leases: ids.map((id) => ({ id: jsonId(id) })) },
+      json: { ...jsonHeader(header), leases: ids.map((id) => ({ id: jsonId(id) })) },
     }),
   );
 }
@@ -180,12 +180,12 @@ export function keepAliveTimeoutUs(context: Context): number {
   return (parseDuration(context.text('dial-timeout')) ?? 0) + 1_000_000;
 }
 
-function showKeepAlive(answer: LeaseKeepAliveResponse): Shown {
+function showKeepAlive(answer: LeaseKeepAliveResponse): FormattedResponse {
   const { header, ID, TTL } = answer;
   return {
     simple: `lease ${formatLeaseId(ID)} keepalived with TTL(${TTL})\n`,
     fields: { header, rest: idAndTtl(answer) },
-    json: { ...headOf(header), ID: jsonId(ID), TTL },
+    json: { ...jsonHeader(header), ID: jsonId(ID), TTL },
   };
 }
 

@@ -11,7 +11,7 @@ import { callFailure, show } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { flag, type Flag } from './flags.ts';
 import { quote } from './print-fields.ts';
-import { headOf, jsonId, sparse } from './print-json.ts';
+import { jsonHeader, jsonId, omitEmpty } from './print-json.ts';
 
 /** @see etcdctl/ctlv3/command/member_command.go */
 export function* memberList(context: Context): Task<number | Failure> {
@@ -53,11 +53,11 @@ export function* memberAdd(context: Context): Task<number | Failure> {
   if (response instanceof RpcError) return callFailure(context, response, options.deadlineUs);
   const { header, member, members } = response;
   const json = {
-    header: headOf(header),
+    header: jsonHeader(header),
     member: jsonMember(member),
     members: members.map(jsonMember),
   };
-  const simple = `${told(member.ID, 'added to', response)}\n${settings(name, peerURLs, response)}`;
+  const simple = `${formatChange(member.ID, 'added to', response)}\n${settings(name, peerURLs, response)}`;
   return yield* show(context, printer, printer.other({ simple, json }));
 }
 
@@ -102,11 +102,15 @@ function* change(
   const response = yield* call(options);
   if (response instanceof RpcError) return callFailure(context, response, options.deadlineUs);
   const { header, members } = response;
-  const json = sparse({ header: headOf(header), members: members.map(jsonMember) });
-  return yield* show(context, printer, printer.other({ simple: told(id, what, response), json }));
+  const json = omitEmpty({ header: jsonHeader(header), members: members.map(jsonMember) });
+  return yield* show(
+    context,
+    printer,
+    printer.other({ simple: formatChange(id, what, response), json }),
+  );
 }
 
-function told(id: string, what: string, { header }: MemberListResponse): string {
+function formatChange(id: string, what: string, { header }: MemberListResponse): string {
   return `Member ${id.padStart(16)} ${what} cluster ${header.cluster_id.padStart(16)}\n`;
 }
 
@@ -127,7 +131,7 @@ function settings(
 }
 
 function jsonMember({ ID, name, peerURLs, clientURLs, isLearner }: Member) {
-  return sparse({ ID: jsonId(ID), name, peerURLs, clientURLs, isLearner });
+  return omitEmpty({ ID: jsonId(ID), name, peerURLs, clientURLs, isLearner });
 }
 
 /** Parses the sole argument as a hex member ID, with the same errors as Go's `strconv`. */

@@ -6,7 +6,7 @@ import type {
   EndpointStatus,
   Printed,
   Printer,
-  Shown,
+  FormattedResponse,
 } from './printer.ts';
 
 /** Prints one field per line: `"Revision" : 3`. See etcdctl/ctlv3/command/printer_fields.go. */
@@ -89,7 +89,7 @@ export class FieldsPrinter implements Printer {
     return { out: blocks.join('') };
   }
 
-  other({ fields }: Shown): Printed | undefined {
+  other({ fields }: FormattedResponse): Printed | undefined {
     if (fields === undefined) return undefined;
     const lines = fields.rest.map(([name, value]) => `"${name}" : ${value}\n`);
     return { out: head(fields.header) + lines.join('') };

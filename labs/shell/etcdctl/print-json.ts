@@ -8,7 +8,7 @@ import type {
   EndpointStatus,
   Printed,
   Printer,
-  Shown,
+  FormattedResponse,
 } from './printer.ts';
 
 /** Text written to the JSON verbatim. Used for IDs, which are too large for a JavaScript number. */
@@ -35,31 +35,31 @@ export class JsonPrinter implements Printer {
   }
 
   get(response: pb.RangeResponse): Printed {
-    return print(range(response, headOf(response.header)));
+    return print(range(response, jsonHeader(response.header)));
   }
 
   put(response: pb.PutResponse): Printed {
-    return print(put(response, headOf(response.header)));
+    return print(put(response, jsonHeader(response.header)));
   }
 
   del(response: pb.DeleteRangeResponse): Printed {
-    return print(deleted(response, headOf(response.header)));
+    return print(deleted(response, jsonHeader(response.header)));
   }
 
   txn(response: pb.TxnResponse): Printed {
-    return print(txn(response, headOf(response.header)));
+    return print(txn(response, jsonHeader(response.header)));
   }
 
   watch({ header, events, canceled, compact_revision }: pb.WatchResponse): Printed {
     const list = events.map(({ type, kv, prev_kv }) =>
-      sparse({
+      omitEmpty({
         type: type === 'DELETE' ? 1 : 0,
         kv: pair(kv),
         prev_kv: prev_kv && pair(prev_kv),
       }),
     );
     return print({
-      Header: headOf(header),
+      Header: jsonHeader(header),
       Events: list,
       CompactRevision: compact_revision ?? 0,
       Canceled: canceled ?? false,
@@ -70,7 +70,7 @@ export class JsonPrinter implements Printer {
   memberList({ header, members }: pb.MemberListResponse): Printed {
     const id = (text: string): unknown => (this.#isHex ? text : new Raw(decimal(text)));
     return print({
-      header: sparse({
+      header: omitEmpty({
         cluster_id: id(header.cluster_id),
         member_id: id(header.member_id),
         raft_term: header.raft_term,
@@ -78,7 +78,7 @@ export class JsonPrinter implements Printer {
       members: members.map((member) => {
         const { ID, name, peerURLs, clientURLs, isLearner } = member;
         if (this.#isHex) return { ID, name, peerURLs, clientURLS: clientURLs };
-        return sparse({ ID: id(ID), name, peerURLs, clientURLs, isLearner });
+        return omitEmpty({ ID: id(ID), name, peerURLs, clientURLs, isLearner });
       }),
     });
   }
@@ -98,9 +98,9 @@ export class JsonPrinter implements Printer {
     return print(
       list.map(({ endpoint, status }) => ({
         Endpoint: endpoint,
-        Status: sparse({
+        Status: omitEmpty({
           ...status,
-          header: headOf(status.header),
+          header: jsonHeader(status.header),
           leader: status.leader === '' ? 0 : new Raw(decimal(status.leader)),
         }),
       })),
@@ -111,12 +111,12 @@ export class JsonPrinter implements Printer {
     return print(
       list.map(({ endpoint, hash }) => ({
         Endpoint: endpoint,
-        HashKV: sparse({ ...hash, header: headOf(hash.header) }),
+        HashKV: omitEmpty({ ...hash, header: jsonHeader(hash.header) }),
       })),
     );
   }
 
-  other({ json }: Shown): Printed {
+  other({ json }: FormattedResponse): Printed {
     return print(json);
   }
 }
@@ -124,9 +124,9 @@ export class JsonPrinter implements Printer {
 type Json = Readonly<Record<string, unknown>>;
 
 /** Converts a response header to its JSON form. */
-export function headOf(header: pb.ResponseHeader): Json {
+export function jsonHeader(header: pb.ResponseHeader): Json {
   const id = (text: string): unknown => (text === '0' ? 0 : new Raw(decimal(text)));
-  return sparse({
+  return omitEmpty({
     cluster_id: id(header.cluster_id),
     member_id: id(header.member_id),
     revision: header.revision,
@@ -136,7 +136,7 @@ export function headOf(header: pb.ResponseHeader): Json {
 
 function pair(kv: pb.KeyValue): Json {
   charge(10);
-  return sparse({
+  return omitEmpty({
     key: base64(kv.key),
     create_revision: kv.create_revision,
     mod_revision: kv.mod_revision,
@@ -147,20 +147,20 @@ function pair(kv: pb.KeyValue): Json {
 }
 
 function range({ kvs, more, count }: pb.RangeResponse, header: Json): Json {
-  return sparse({ header, kvs: kvs.map(pair), more, count });
+  return omitEmpty({ header, kvs: kvs.map(pair), more, count });
 }
 
 function put({ prev_kv }: pb.PutResponse, header: Json): Json {
-  return sparse({ header, prev_kv: prev_kv && pair(prev_kv) });
+  return omitEmpty({ header, prev_kv: prev_kv && pair(prev_kv) });
 }
 
 function deleted(response: pb.DeleteRangeResponse, header: Json): Json {
-  return sparse({ header, deleted: response.deleted, prev_kvs: response.prev_kvs.map(pair) });
+  return omitEmpty({ header, deleted: response.deleted, prev_kvs: response.prev_kvs.map(pair) });
 }
 
 function txn({ succeeded, responses }: pb.TxnResponse, header: Json): Json {
   const list = responses.map((response) => {
-    const inner = (of: { readonly header: pb.ResponseHeader }): Json => headOf(of.header);
+    const inner = (of: { readonly header: pb.ResponseHeader }): Json => jsonHeader(of.header);
     if ('range' in response) {
       return { Response: { response_range: range(response.range, inner(response.range)) } };
     }
@@ -173,7 +173,7 @@ function txn({ succeeded, responses }: pb.TxnResponse, header: Json): Json {
     }
     return { Response: { response_txn: txn(response.txn, inner(response.txn)) } };
   });
-  return sparse({ header, succeeded, responses: list });
+  return omitEmpty({ header, succeeded, responses: list });
 }
 
 /** Converts a hex ID to an unquoted decimal without losing precision. */
@@ -182,7 +182,7 @@ export function jsonId(id: string): Raw {
 }
 
 /** Drops zero and empty values, like Go's `omitempty`. */
-export function sparse(fields: Json): Json {
+export function omitEmpty(fields: Json): Json {
   const kept = Object.entries(fields).filter(([, value]) => {
     if (value === 0 || value === '' || value === false || value === undefined) return false;
     return !(Array.isArray(value) && value.length === 0);

@@ -7,7 +7,7 @@ import type {
   EndpointStatus,
   Printed,
   Printer,
-  Shown,
+  FormattedResponse,
 } from './printer.ts';
 import { hashRows, memberRows, statusRows, type Rows } from './rows.ts';
 
@@ -51,13 +51,13 @@ export class SimplePrinter implements Printer {
   }
 
   health(list: readonly EndpointHealth[]): Printed {
-    const well = list.filter(({ error }) => error === '');
-    const ill = list.filter(({ error }) => error !== '');
+    const healthyEndpoints = list.filter(({ error }) => error === '');
+    const unhealthyEndpoints = list.filter(({ error }) => error !== '');
     const took = 'is healthy: successfully committed proposal: took =';
     const failed = 'is unhealthy: failed to commit proposal:';
     return {
-      out: well.map((one) => `${one.endpoint} ${took} ${one.took}\n`).join(''),
-      err: ill.map((one) => `${one.endpoint} ${failed} ${one.error}\n`).join(''),
+      out: healthyEndpoints.map((one) => `${one.endpoint} ${took} ${one.took}\n`).join(''),
+      err: unhealthyEndpoints.map((one) => `${one.endpoint} ${failed} ${one.error}\n`).join(''),
     };
   }
 
@@ -69,7 +69,7 @@ export class SimplePrinter implements Printer {
     return { out: joinRows(hashRows(list)) };
   }
 
-  other({ simple }: Shown): Printed {
+  other({ simple }: FormattedResponse): Printed {
     return { out: simple };
   }
 

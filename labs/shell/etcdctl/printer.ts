@@ -28,7 +28,7 @@ export interface Printed {
 }
 
 /** A response that has no dedicated Printer method, prepared for each output format. */
-export interface Shown {
+export interface FormattedResponse {
   readonly simple: string;
   /** Undefined if the `fields` format doesn't support this response. */
   readonly fields?: Fields;
@@ -61,7 +61,7 @@ export interface Printer {
   health(list: readonly EndpointHealth[]): Printed | undefined;
   status(list: readonly EndpointStatus[]): Printed | undefined;
   hashKV(list: readonly EndpointHash[]): Printed | undefined;
-  other(shown: Shown): Printed | undefined;
+  other(shown: FormattedResponse): Printed | undefined;
 }
 
 /** Returns undefined for an unknown format, and for protobuf, which isn't modelled. */

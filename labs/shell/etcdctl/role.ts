@@ -12,8 +12,8 @@ import { invokeAndShow, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { flag } from './flags.ts';
 import { quote } from './print-fields.ts';
-import { headOf, sparse } from './print-json.ts';
-import type { Shown } from './printer.ts';
+import { jsonHeader, omitEmpty } from './print-json.ts';
+import type { FormattedResponse } from './printer.ts';
 
 const TYPES: readonly PermissionType[] = ['READ', 'WRITE', 'READWRITE'];
 
@@ -46,7 +46,7 @@ function* get(context: Context): Task<number | Failure> {
 }
 
 /** Formats a role with its read and write permissions. */
-export function showRole(role: string, { header, perm }: AuthRoleGetResponse): Shown {
+export function showRole(role: string, { header, perm }: AuthRoleGetResponse): FormattedResponse {
   const listed = (kind: PermissionType): string =>
     perm
       .filter(({ permType }) => permType === kind || permType === 'READWRITE')
@@ -62,10 +62,10 @@ export function showRole(role: string, { header, perm }: AuthRoleGetResponse): S
         ['RangeEnd', quote(range_end)],
       ]),
     },
-    json: sparse({
-      header: headOf(header),
+    json: omitEmpty({
+      header: jsonHeader(header),
       perm: perm.map(({ permType, key, range_end }) =>
-        sparse({
+        omitEmpty({
           permType: TYPES.indexOf(permType),
           key: base64(key),
           range_end: base64(range_end),
@@ -87,7 +87,7 @@ function* list(context: Context): Task<number | Failure> {
   return yield* invokeAndShow<AuthRoleListResponse>(context, call, ({ header, roles }) => ({
     simple: roles.map((role) => `${role}\n`).join(''),
     fields: { header, rest: [['Roles', roles.map(quote).join(' ')]] },
-    json: sparse({ header: headOf(header), roles }),
+    json: omitEmpty({ header: jsonHeader(header), roles }),
   }));
 }
 
@@ -147,7 +147,7 @@ function change(
   return invokeAndShow<AuthResponse>(context, call, ({ header }) => ({
     simple,
     fields: { header, rest: [] },
-    json: { header: headOf(header) },
+    json: { header: jsonHeader(header) },
   }));
 }
 

@@ -1,5 +1,5 @@
 import { wait, type Task } from '../../cluster/kernel/index.ts';
-import { fileErrorTexts, resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
+import { fileErrorTexts, resolvePath, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { formatBytes } from '../../cluster/encoding/bytes.ts';
 import { formatCallError, type SnapshotResponse } from '../../cluster/client/etcd/index.ts';
 import { RpcError } from '../../cluster/net/grpc/grpc.ts';
@@ -40,7 +40,7 @@ function* save(context: Context): Task<number | Failure> {
 /** Downloads to a `.part` file, then renames it. Returns an error message on failure. */
 function* download(context: Context, path: string, endpoint: string): Task<string | undefined> {
   const { process } = context;
-  const { files } = surroundingsOf(process);
+  const { files } = processEnvironmentOf(process);
   const part = `${path}.part`;
   const target = resolvePath(process.cwd, part);
   const opened = files.write(target, '', 0o600);

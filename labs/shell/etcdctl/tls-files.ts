@@ -1,5 +1,5 @@
 import { readCredentials, type Credentials } from '../../cluster/net/tls/files.ts';
-import { resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
+import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import type { Context } from './context.ts';
 import { EXIT, Failure } from './failure.ts';
 
@@ -20,7 +20,7 @@ export function readTls(context: Context): Credentials | undefined | Failure {
   const isAsked = !context.flag('insecure-transport');
   if (!certFile && !keyFile && !caFile) return isAsked ? { authorities: [] } : undefined;
   const read = (path: string): string | undefined =>
-    surroundingsOf(process).files.read(resolvePath(process.cwd, path));
+    processEnvironmentOf(process).files.read(resolvePath(process.cwd, path));
   const tls = readCredentials(read, { certFile, keyFile, caFile });
   if (typeof tls === 'string') return new Failure(tls, EXIT.badArgs);
   return { ...tls, isInsecure: context.flag('insecure-skip-tls-verify') };

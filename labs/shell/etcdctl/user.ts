@@ -10,7 +10,7 @@ import { callFailure, invokeAndShow, show, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { flag } from './flags.ts';
 import { askNewPassword } from './password.ts';
-import { headOf, sparse } from './print-json.ts';
+import { jsonHeader, omitEmpty } from './print-json.ts';
 import { showRole } from './role.ts';
 
 /** All the commands in this file follow etcdctl/ctlv3/command/user_command.go. */
@@ -64,7 +64,7 @@ function* get(context: Context): Task<number | Failure> {
   const call = { method: 'Auth/UserGet', request: { name }, isRepeatable: true };
   return yield* invokeAndShow<AuthUserGetResponse>(context, call, ({ header, roles }) => ({
     simple: `User: ${name}\nRoles:${roles.map((role) => ` ${role}`).join('')}\n`,
-    json: sparse({ header: headOf(header), roles }),
+    json: omitEmpty({ header: jsonHeader(header), roles }),
   }));
 }
 
@@ -90,7 +90,7 @@ function* list(context: Context): Task<number | Failure> {
   const call = { method: 'Auth/UserList', request: {}, isRepeatable: true };
   return yield* invokeAndShow<AuthUserListResponse>(context, call, ({ header, users }) => ({
     simple: users.map((user) => `${user}\n`).join(''),
-    json: sparse({ header: headOf(header), users }),
+    json: omitEmpty({ header: jsonHeader(header), users }),
   }));
 }
 
@@ -132,7 +132,7 @@ function change(
   return invokeAndShow<AuthResponse>(context, call, ({ header }) => ({
     simple,
     fields: { header, rest: [] },
-    json: { header: headOf(header) },
+    json: { header: jsonHeader(header) },
   }));
 }
 

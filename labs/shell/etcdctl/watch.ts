@@ -24,7 +24,7 @@ export const watchFlags: readonly Flag[] = [
 ];
 
 /** A watch request and the command to run for each event. */
-interface Order {
+interface WatchSpec {
   readonly request: WatchCreateRequest;
   readonly words: readonly string[];
 }
@@ -42,7 +42,7 @@ export function* watch(context: Context): Task<number | Failure> {
   }
   if (context.flag('interactive')) return yield* watchInteractively(context);
   const { argv } = context.process;
-  const order = buildOrder(context, argv.slice(argv.indexOf('watch') + 1));
+  const order = buildWatchSpec(context, argv.slice(argv.indexOf('watch') + 1));
   if (order instanceof Failure) return order;
   const printer = context.prepare();
   if (printer instanceof Failure) return printer;
@@ -72,7 +72,7 @@ function* watchInteractively(context: Context): Task<Failure> {
     } else if (verb === 'watch') {
       const parsed = parseFlags(words, [...globalFlags, ...watchFlags]);
       if (typeof parsed === 'string') return new Failure(parsed, EXIT.badArgs);
-      const order = buildOrder(new Context(process, context.env, parsed, []), words);
+      const order = buildWatchSpec(new Context(process, context.env, parsed, []), words);
       if (order instanceof Failure) return order;
       const stream = new Watch(client, order.request, true);
       streams.push(stream);
@@ -143,7 +143,7 @@ function fromEnvironment({ env }: Context): readonly string[] {
 }
 
 /** @param raw - The unparsed arguments after `watch`, including any `--` separator. */
-function buildOrder(context: Context, raw: readonly string[]): Order | Failure {
+function buildWatchSpec(context: Context, raw: readonly string[]): WatchSpec | Failure {
   const fail = (why = ''): Failure =>
     new Failure(`bad number of arguments${why === '' ? '' : ` (${why})`}`, EXIT.badArgs);
   const fixed = fromEnvironment(context);

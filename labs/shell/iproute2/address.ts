@@ -41,7 +41,7 @@ export function* changeAddress(
   const [whole = '', ...rest] = words;
   const [address = '', length = '32'] = whole.split('/');
   const device = rest[rest.indexOf('dev') + 1];
-  const why = complaint(process, address, length, device);
+  const why = findArgumentError(process, address, length, device);
   if (why !== undefined) {
     yield* process.warn(`${why}\n`);
     return 1;
@@ -65,7 +65,7 @@ function held({ netns }: Process, address: string): boolean {
   return netns.movableAddresses.has(address);
 }
 
-function complaint(
+function findArgumentError(
   { netns }: Process,
   address: string,
   length: string,

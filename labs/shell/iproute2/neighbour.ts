@@ -14,7 +14,7 @@ export function neighboursOf(netns: NetworkNamespace): Neighbour[] {
   const known = new Map<string, NetworkNamespace>();
   for (const { remote } of netns.connections) {
     if (remote.netns === netns) continue;
-    const next = nextOnWay(netns, remote.netns);
+    const next = nextHop(netns, remote.netns);
     known.set(next === remote.netns ? remote.address : next.addresses[0]!, next);
   }
   const connected = new Set(known.keys());
@@ -27,7 +27,7 @@ export function neighboursOf(netns: NetworkNamespace): Neighbour[] {
 }
 
 /** The next hop. A pod on another node is reached through that node. */
-function nextOnWay({ host }: NetworkNamespace, to: NetworkNamespace): NetworkNamespace {
+function nextHop({ host }: NetworkNamespace, to: NetworkNamespace): NetworkNamespace {
   return to.host === host ? to : to.host.netns;
 }
 

@@ -7,29 +7,30 @@ import {
 } from '../../cluster/kernel/index.ts';
 
 /** How long ARP resolution is tried before a host is reported unreachable. */
-const ASKS_US = 3 * SECOND;
+const ARP_TIMEOUT_US = 3 * SECOND;
 
 /** The response to an echo request. `from` is the host that reports the address as unreachable. */
 export type EchoReply =
   | { readonly kind: 'reply'; readonly timeToLive: number }
   | { readonly kind: 'unreachable'; readonly from: string };
 
-/** Sends one ICMP echo request. If it or the reply is lost, `hear` is never called. */
+/** Sends one ICMP echo request. If it or the reply is lost, `onReply` is never called. */
 export function sendEcho(
   { kernel, netns }: Process,
   address: string,
-  hear: (reply: EchoReply) => void,
+  onReply: (reply: EchoReply) => void,
 ): void {
   const { network } = kernel;
   const target = network.find(address, netns);
   if (target === undefined) {
-    const from = whoMisses(netns, address);
-    if (from !== undefined) kernel.after(ASKS_US, () => hear({ kind: 'unreachable', from }));
+    const from = unreachableReporter(netns, address);
+    if (from !== undefined)
+      kernel.after(ARP_TIMEOUT_US, () => onReply({ kind: 'unreachable', from }));
     return;
   }
   const timeToLive = 64 - countRouters(netns, target);
   const there = network.transmit(netns, target, () => {
-    const back = network.transmit(target, netns, () => hear({ kind: 'reply', timeToLive }));
+    const back = network.transmit(target, netns, () => onReply({ kind: 'reply', timeToLive }));
     network.noteSent(target, netns, 'icmp/echo reply', back);
   });
   network.noteSent(netns, target, 'icmp/echo request', there);
@@ -42,7 +43,7 @@ function countRouters(from: NetworkNamespace, to: NetworkNamespace): number {
 }
 
 /** The address that reports "Host Unreachable", or undefined if the target is outside the lab. */
-function whoMisses({ host }: NetworkNamespace, address: string): string | undefined {
+function unreachableReporter({ host }: NetworkNamespace, address: string): string | undefined {
   const router = host.kernel.network.routerTo(address);
   if (router) return router.podRange!.gateway;
   const own = host.addresses[0]!;

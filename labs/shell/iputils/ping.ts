@@ -73,7 +73,7 @@ interface Plan {
   readonly isQuiet: boolean;
 }
 
-interface Heard {
+interface ReceivedReply {
   readonly reply: EchoReply;
   readonly sequence: number;
   readonly tookUs: number;
@@ -84,8 +84,8 @@ class PingRun {
   readonly #name: string;
   readonly #address: string;
   readonly #plan: Plan;
-  readonly #news = new Condition();
-  readonly #heard: Heard[] = [];
+  readonly #replyArrived = new Condition();
+  readonly #replies: ReceivedReply[] = [];
   readonly #tally: Tally = { sent: 0, errors: 0, timesUs: [] };
   #isStopped = false;
 
@@ -101,7 +101,7 @@ class PingRun {
     const { count, deadlineUs = Infinity, intervalUs, lingerUs } = this.#plan;
     process.onSignal('SIGINT', () => {
       this.#isStopped = true;
-      this.#news.notify();
+      this.#replyArrived.notify();
     });
     yield* process.print(`PING ${this.#name} (${this.#address}) 56(84) bytes of data.\n`);
     const startUs = process.nowUs;
@@ -114,8 +114,8 @@ class PingRun {
       const isLast = this.#tally.sent === count;
       if (!isLast) yield* this.#listen(Math.min(lastUs + intervalUs, endUs), false);
     }
-    const patienceUs = lingerUs ?? (this.#tally.timesUs.length > 0 ? SECOND : LINGER_US);
-    yield* this.#listen(Math.min(process.nowUs + patienceUs, endUs), true);
+    const waitUs = lingerUs ?? (this.#tally.timesUs.length > 0 ? SECOND : LINGER_US);
+    yield* this.#listen(Math.min(process.nowUs + waitUs, endUs), true);
     yield* process.print(formatSummary(this.#name, this.#tally, lastUs - startUs));
     return this.#tally.timesUs.length === 0 ? 1 : 0;
   }
@@ -125,8 +125,8 @@ class PingRun {
     const sequence = ++this.#tally.sent;
     const sentUs = process.nowUs;
     sendEcho(process, this.#address, (reply) => {
-      this.#heard.push({ reply, sequence, tookUs: process.nowUs - sentUs });
-      this.#news.notify();
+      this.#replies.push({ reply, sequence, tookUs: process.nowUs - sentUs });
+      this.#replyArrived.notify();
     });
   }
 
@@ -135,15 +135,16 @@ class PingRun {
    */
   *#listen(untilUs: number, isEnd: boolean): Task<void> {
     for (;;) {
-      for (let one = this.#heard.shift(); one; one = this.#heard.shift()) yield* this.#take(one);
+      for (let one = this.#replies.shift(); one; one = this.#replies.shift())
+        yield* this.#take(one);
       const { errors, sent, timesUs } = this.#tally;
       const restUs = untilUs - this.#process.nowUs;
       if (this.#isStopped || restUs <= 0 || (isEnd && errors + timesUs.length >= sent)) return;
-      yield* select({ news: this.#news.changed, late: after(restUs) });
+      yield* select({ news: this.#replyArrived.changed, late: after(restUs) });
     }
   }
 
-  *#take({ reply, sequence, tookUs }: Heard): Task<void> {
+  *#take({ reply, sequence, tookUs }: ReceivedReply): Task<void> {
     const process = this.#process;
     if (reply.kind === 'reply') this.#tally.timesUs.push(tookUs);
     else this.#tally.errors++;

@@ -1,6 +1,6 @@
 import { formats } from './formats.ts';
 import { functions } from './functions.ts';
-import { SyntaxFault, type Filter } from './syntax.ts';
+import { CompileError, type Filter } from './syntax.ts';
 
 /** jq 1.6 functions that aren't implemented. */
 const absent = new Set([
@@ -14,7 +14,7 @@ const absent = new Set([
  * Finds undefined variables, functions and formats before the filter runs, as jq does.
  * @param variables The variables in scope.
  */
-export function check(filter: Filter, variables: ReadonlySet<string>): SyntaxFault | undefined {
+export function check(filter: Filter, variables: ReadonlySet<string>): CompileError | undefined {
   const own = checkName(filter, variables);
   if (own) return own;
   const inner =
@@ -28,18 +28,18 @@ export function check(filter: Filter, variables: ReadonlySet<string>): SyntaxFau
   return undefined;
 }
 
-function checkName(filter: Filter, variables: ReadonlySet<string>): SyntaxFault | undefined {
+function checkName(filter: Filter, variables: ReadonlySet<string>): CompileError | undefined {
   if (filter.kind === 'variable' && !variables.has(filter.name)) {
-    return new SyntaxFault(`$${filter.name} is not defined`, filter.at);
+    return new CompileError(`$${filter.name} is not defined`, filter.at);
   }
   if (filter.kind === 'format' && !(filter.name in formats)) {
-    return new SyntaxFault(`${filter.name} is not a valid format`, 0);
+    return new CompileError(`${filter.name} is not a valid format`, 0);
   }
   if (filter.kind !== 'call') return undefined;
   const name = `${filter.name}/${filter.args.length}`;
   if (name in functions || name === 'del/1') return undefined;
   const why = absent.has(filter.name) ? 'is not part of this lab' : 'is not defined';
-  return new SyntaxFault(`${name} ${why}`, filter.at);
+  return new CompileError(`${name} ${why}`, filter.at);
 }
 
 function partsOf(filter: Filter): readonly Filter[] {

@@ -27,7 +27,7 @@ import { check } from './check.ts';
 import type { Scope } from './evaluate.ts';
 import { readOptions, type JqOptions } from './options.ts';
 import { JsonReader } from './reader.ts';
-import { parseFilter, SyntaxFault, type Filter } from './syntax.ts';
+import { parseFilter, CompileError, type Filter } from './syntax.ts';
 import { mayUseRegex } from './text-functions.ts';
 import { describe, format, isTrue, type Json } from './value.ts';
 import { holdInput } from '../hold-input.ts';
@@ -68,7 +68,8 @@ export const jq: Program = function* (process, argv, env) {
 /** Parses and checks a filter. Returns jq's compile error message if it's invalid. */
 function compile(source: string, scope: Scope): Filter | string {
   const filter = parseFilter(source);
-  const fault = filter instanceof SyntaxFault ? filter : check(filter, new Set(Object.keys(scope)));
+  const fault =
+    filter instanceof CompileError ? filter : check(filter, new Set(Object.keys(scope)));
   if (!fault) return filter as Filter;
   const where = `${source}${' '.repeat(fault.at)}`;
   return `jq: error: ${fault.message} at <top-level>, line 1:\n${where}\njq: 1 compile error\n`;
@@ -168,8 +169,8 @@ class Run {
     );
     if (error === undefined) return;
     this.#status = FAILED;
-    const said = typeof error === 'string' ? error : `${describe(error)} (not a string)`;
-    yield* this.#process.warn(`jq: error (at ${place}): ${said}\n`);
+    const message = typeof error === 'string' ? error : `${describe(error)} (not a string)`;
+    yield* this.#process.warn(`jq: error (at ${place}): ${message}\n`);
   }
 
   *#print(value: Json): Task<undefined> {

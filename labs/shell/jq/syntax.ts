@@ -42,7 +42,7 @@ export type Filter =
     };
 
 /** A compile error, with its offset in the filter's source. */
-export class SyntaxFault {
+export class CompileError {
   readonly message: string;
   readonly at: number;
 
@@ -66,12 +66,12 @@ const levels: readonly (readonly string[])[] = [
 ];
 
 /** Returns a SyntaxFault with jq's error message if the filter is invalid. */
-export function parseFilter(source: string): Filter | SyntaxFault {
+export function parseFilter(source: string): Filter | CompileError {
   charge(source.length);
   const tokens = tokenize(source);
   if (!Array.isArray(tokens)) {
     const message = 'syntax error, unexpected INVALID_CHARACTER (Unix shell quoting issues?)';
-    return new SyntaxFault(message, tokens.at);
+    return new CompileError(message, tokens.at);
   }
   const parser = new Parser(tokens);
   if (tokens.length === 1) return { kind: 'identity' };
@@ -83,7 +83,7 @@ export function parseFilter(source: string): Filter | SyntaxFault {
  * Recursive-descent parser. It records the first error in `fault` and skips the remaining tokens.
  */
 class Parser {
-  fault: SyntaxFault | undefined;
+  fault: CompileError | undefined;
   readonly #tokens: readonly Token[];
   #at = 0;
   #depth = 0;
@@ -92,7 +92,7 @@ class Parser {
     this.#tokens = tokens;
   }
 
-  unexpectedRest(): SyntaxFault | undefined {
+  unexpectedRest(): CompileError | undefined {
     if (this.#next.kind !== 'end') this.#fail();
     return this.fault;
   }
@@ -302,8 +302,8 @@ class Parser {
     const parsed = pieces.map((piece) => {
       if (typeof piece === 'string') return piece;
       const inner = parseFilter(piece.source);
-      if (!(inner instanceof SyntaxFault)) return inner;
-      this.fault ??= new SyntaxFault(inner.message, at);
+      if (!(inner instanceof CompileError)) return inner;
+      this.fault ??= new CompileError(inner.message, at);
       return '';
     });
     return { kind: 'string', pieces: parsed, format };
@@ -338,7 +338,7 @@ class Parser {
     const wanted = expecting === undefined ? '' : `, expecting ${expecting}`;
     const what = `unexpected ${names[kind] ?? `'${text}'`}${wanted}`;
     const message = `syntax error, ${what} (Unix shell quoting issues?)`;
-    this.fault ??= new SyntaxFault(message, at);
+    this.fault ??= new CompileError(message, at);
     this.#at = this.#tokens.length - 1;
     return { kind: 'identity' };
   }

@@ -5,8 +5,8 @@ import type { Argument, JqFunction } from './outcome.ts';
 import { describe, type Json } from './value.ts';
 
 /** Calls `work` if the input is a string, and otherwise fails with the given message. */
-function onText(input: Json, complaint: string, work: (text: string) => Outcome): Outcome {
-  return typeof input === 'string' ? work(input) : failed(`${describe(input)} ${complaint}`);
+function onText(input: Json, errorMessage: string, work: (text: string) => Outcome): Outcome {
+  return typeof input === 'string' ? work(input) : failed(`${describe(input)} ${errorMessage}`);
 }
 
 const UNMATCHED = 'cannot be matched, as it is not a string';

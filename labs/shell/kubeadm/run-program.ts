@@ -1,5 +1,5 @@
 import { makePipe, NullStream, wait, type Process, type Task } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/index.ts';
+import { processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { readAll } from '../coreutils/input.ts';
 
 export interface ProgramResult {
@@ -12,7 +12,7 @@ export interface ProgramResult {
 /** Runs another program of the host to completion, as Go's `exec.Command` does. */
 export function* runProgram(process: Process, ...argv: string[]): Task<ProgramResult> {
   const { cwd, env, group } = process;
-  const program = surroundingsOf(process).findProgram(argv[0]!, cwd, env['PATH'])?.program;
+  const program = processEnvironmentOf(process).findProgram(argv[0]!, cwd, env['PATH'])?.program;
   if (program === undefined) return { output: '', error: 'executable file not found in $PATH' };
   const { reader, writer } = makePipe();
   reader.retain();

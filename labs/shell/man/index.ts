@@ -9,7 +9,7 @@
  * Source: the layout and messages of man-db 2.11
  */
 import type { Process, Program } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
 import type { Completion } from '../completion.ts';
 import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 import { pages, type Page } from './page-table.ts';
@@ -43,7 +43,7 @@ export const man: Program = function* (process, argv) {
 
 function format(process: Process, name: string): string | undefined {
   const page = pages[name];
-  if (!page || !isThere(process, name)) return undefined;
+  if (!page || !isInstalled(process, name)) return undefined;
   const title = `${name.toUpperCase()}(${page.section})`;
   const middle = 'Quorate Lab Manual';
   const gap = ' '.repeat(Math.floor((WIDTH - middle.length) / 2) - title.length);
@@ -73,14 +73,14 @@ function search(process: Process, word: string): string | undefined {
   const pattern = compileRegex(word, 'basic', 'i');
   if ('error' in pattern) return undefined;
   const lines = Object.entries(pages)
-    .filter(([name, page]) => pattern.test(`${name} ${page.what}`) && isThere(process, name))
+    .filter(([name, page]) => pattern.test(`${name} ${page.what}`) && isInstalled(process, name))
     .map(([name, page]) => summary(name, page));
   return lines.length === 0 ? undefined : lines.join('');
 }
 
 /** A page exists only if its program is installed: an etcd-only host has none for `kubectl`. */
-function isThere(process: Process, name: string): boolean {
-  return surroundingsOf(process).findProgram(name, '/') !== undefined;
+function isInstalled(process: Process, name: string): boolean {
+  return processEnvironmentOf(process).findProgram(name, '/') !== undefined;
 }
 
 /** Formats a line of `man -k` output. */

@@ -1,5 +1,5 @@
 /** A zero-based position in the text. */
-export interface Spot {
+export interface Position {
   readonly line: number;
   readonly column: number;
 }
@@ -106,7 +106,7 @@ export class TextBuffer {
   }
 
   /** Searches forward from the cursor, ignoring case and wrapping around at the end. */
-  find(wanted: string): (Spot & { readonly isWrapped: boolean }) | undefined {
+  find(wanted: string): (Position & { readonly isWrapped: boolean }) | undefined {
     const lower = wanted.toLowerCase();
     for (let step = 0; step <= this.lines.length; step++) {
       const line = (this.line + step) % this.lines.length;

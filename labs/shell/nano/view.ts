@@ -5,7 +5,7 @@ import type { TextBuffer } from './buffer.ts';
 const TAB = 8;
 
 /** The parts of a buffer needed to render it. */
-export type Shown = Pick<TextBuffer, 'column' | 'current' | 'line' | 'lines'>;
+export type ViewSource = Pick<TextBuffer, 'column' | 'current' | 'line' | 'lines'>;
 
 /** The visible lines and the cursor's screen position. */
 export interface View {
@@ -21,7 +21,7 @@ export interface View {
 export class Viewport {
   #top = 0;
 
-  show(buffer: Shown, rows: number, columns: number): View {
+  show(buffer: ViewSource, rows: number, columns: number): View {
     if (buffer.line < this.#top || buffer.line >= this.#top + rows) {
       this.#top = Math.max(0, buffer.line - Math.floor(rows / 2));
     }

@@ -87,7 +87,7 @@ function* connect(
   const wait = lastOption(parsed, 'wait');
   const timeoutUs = wait === undefined ? undefined : Number(wait) * 1_000_000;
   const connection = yield* process.kernel.network.dial(process, address, port, timeoutUs);
-  const isTold = hasOption(parsed, 'verbose');
+  const isVerbose = hasOption(parsed, 'verbose');
   const where = host === address ? host : `${host} (${address})`;
   if (typeof connection === 'string') {
     const failures = {
@@ -96,12 +96,12 @@ function* connect(
       ETIMEDOUT: wait ? 'timed out: Operation now in progress' : 'failed: Connection timed out',
     };
     const what = `nc: connect to ${where} port ${port} (tcp) ${failures[connection]}\n`;
-    if (isTold) yield* process.warn(what);
+    if (isVerbose) yield* process.warn(what);
     return false;
   }
   const service = hasOption(parsed, 'numeric') ? '*' : (services[port] ?? '*');
-  const said = `Connection to ${where} ${port} port [tcp/${service}] succeeded!\n`;
-  if (isTold) yield* process.warn(said);
+  const successMessage = `Connection to ${where} ${port} port [tcp/${service}] succeeded!\n`;
+  if (isVerbose) yield* process.warn(successMessage);
   if (!hasOption(parsed, 'scan')) yield* talk(process, connection, hasOption(parsed, 'close'));
   connection.close();
   return true;

@@ -5,7 +5,7 @@ import type { Environment, Process, Task } from '../../cluster/kernel/index.ts';
 import { machineOf, resolvePath } from '../../cluster/machine/index.ts';
 import { lookUpHost } from '../../cluster/net/dns/index.ts';
 import { dialHttp, isStreamEnd, type Headers, HttpStream } from '../../cluster/net/http/http.ts';
-import { readUrl, type Place } from '../curl/connect.ts';
+import { readUrl, type ParsedUrl } from '../curl/connect.ts';
 
 export interface FetchRequest {
   readonly url: string;
@@ -61,7 +61,10 @@ export class Fetcher {
   }
 
   /** Acts as `kubectl proxy` would, which answers with a 500 if it can't reach the API server. */
-  *#openApi({ body, headers, method }: FetchRequest, { path }: Place): Task<HttpStream | Progress> {
+  *#openApi(
+    { body, headers, method }: FetchRequest,
+    { path }: ParsedUrl,
+  ): Task<HttpStream | Progress> {
     if (this.#api === undefined) {
       const config = restConfigOf(machineOf(this.#process), this.#kubeconfig(), 'node');
       if (typeof config === 'string') return { error: `the kubeconfig can't be used: ${config}` };
@@ -80,7 +83,7 @@ export class Fetcher {
     return paths.find((path) => files.isFile(path)) ?? paths[0] ?? usual;
   }
 
-  *#open(request: FetchRequest, { host, path, port }: Place): Task<HttpStream | Progress> {
+  *#open(request: FetchRequest, { host, path, port }: ParsedUrl): Task<HttpStream | Progress> {
     const found = yield* lookUpHost(this.#process, host);
     if (typeof found === 'string') return { error: `getaddrinfo ENOTFOUND ${host}` };
     const link = yield* dialHttp(this.#process, found[0]!, port);

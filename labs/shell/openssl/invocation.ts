@@ -1,7 +1,7 @@
 import { decodeCertificates, decodeKey, type Certificate } from '../../cluster/api/index.ts';
 import type { PrivateKey } from '../../cluster/api/index.ts';
 import type { Process, Task } from '../../cluster/kernel/index.ts';
-import { resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
+import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { readAll } from '../coreutils/input.ts';
 import { errorText, openFile } from '../open.ts';
 
@@ -106,7 +106,7 @@ export class Invocation {
   *write(text: string, { option = 'out', isSecret = false } = {}): Task<Outcome> {
     const { process } = this;
     const name = this.value(option) ?? '-';
-    const { files } = surroundingsOf(process);
+    const { files } = processEnvironmentOf(process);
     const path = resolvePath(process.cwd, name);
     const isNew = !files.isFile(path);
     const stream = name === '-' ? process.streams[1]! : openFile(process, name, 'write');

@@ -1,5 +1,5 @@
 import type { Program } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/index.ts';
+import { processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { hasOption, parseOptions } from '../getopt.ts';
 
 const options = {
@@ -17,7 +17,7 @@ export const hostname: Program = function* (process, argv) {
     yield* process.warn(`hostname: ${parsed.error}\n`);
     return 4;
   }
-  const around = surroundingsOf(process);
+  const environment = processEnvironmentOf(process);
   if (parsed.operands.length > 0) {
     yield* process.warn('hostname: hosts cannot be renamed in this lab\n');
     return 1;
@@ -27,9 +27,13 @@ export const hostname: Program = function* (process, argv) {
     const all = [...addresses, ...movableAddresses.keys()];
     yield* process.print(`${all.join(' ')} \n`);
   } else if (hasOption(parsed, 'ip-address')) {
-    yield* process.print(`${around.resolveName(around.name) ?? process.netns.addresses[0]}\n`);
+    yield* process.print(
+      `${environment.resolveName(environment.name) ?? process.netns.addresses[0]}\n`,
+    );
   } else {
-    yield* process.print(`${(around.files.read('/etc/hostname') ?? around.name).trim()}\n`);
+    yield* process.print(
+      `${(environment.files.read('/etc/hostname') ?? environment.name).trim()}\n`,
+    );
   }
   return 0;
 };

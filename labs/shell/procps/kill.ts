@@ -5,7 +5,7 @@ import {
   type Program,
   type Signal,
 } from '../../cluster/kernel/index.ts';
-import { surroundingsOf } from '../../cluster/machine/index.ts';
+import { processEnvironmentOf } from '../../cluster/machine/index.ts';
 
 /** Linux's names for signals 1 to 31. */
 const NAMES =
@@ -82,7 +82,7 @@ function takeSignal(words: string[]): string {
  * caller's group, and -1 is every process except PID 1 and the caller.
  */
 export function targetsOf(process: Process, pid: number): Process[] {
-  const { processes } = surroundingsOf(process);
+  const { processes } = processEnvironmentOf(process);
   const all = [...processes];
   const whose = (isMeant: (other: Process, number: number) => boolean): Process[] =>
     all.filter(([number, other]) => isMeant(other, number)).map(([, other]) => other);

@@ -1,5 +1,5 @@
 import { parseSignal, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
-import { pidOf, processName, surroundingsOf } from '../../cluster/machine/index.ts';
+import { pidOf, processName, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, parseOptions, type ParsedOptions } from '../getopt.ts';
 import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 
@@ -70,7 +70,7 @@ export const pkill: Program = function* (process, argv) {
 export const pidof: Program = function* (process, argv) {
   const names = argv.slice(1).filter((word) => !word.startsWith('-'));
   const isOne = argv.includes('-s');
-  const found = [...surroundingsOf(process).processes.values()]
+  const found = [...processEnvironmentOf(process).processes.values()]
     .filter((other) => names.includes(processName(other)) || names.includes(other.argv[0] ?? ''))
     .map((other) => pidOf(other, process))
     .toReversed();
@@ -92,7 +92,7 @@ function* find(process: Process, parsed: ParsedOptions): Task<Process[] | string
   if ('error' in matcher) return `regex error: ${pattern}`;
   const isFull = hasOption(parsed, 'full');
   const isInverse = hasOption(parsed, 'inverse');
-  const found = [...surroundingsOf(process).processes.values()].filter((other) => {
+  const found = [...processEnvironmentOf(process).processes.values()].filter((other) => {
     if (other === process) return false;
     return matcher.test(isFull ? other.argv.join(' ') : processName(other)) !== isInverse;
   });

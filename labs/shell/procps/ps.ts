@@ -1,5 +1,10 @@
 import type { Process, Program } from '../../cluster/kernel/index.ts';
-import { pidOf, processName, surroundingsOf, terminalOf } from '../../cluster/machine/index.ts';
+import {
+  pidOf,
+  processName,
+  processEnvironmentOf,
+  terminalOf,
+} from '../../cluster/machine/index.ts';
 import { columnAliases, columns, type Column } from './ps-column.ts';
 import { parseSort, type ProcessOrder } from './ps-sort.ts';
 
@@ -40,7 +45,7 @@ export const ps: Program = function* (process, argv) {
     yield* process.warn(`error: ${request}\n${USAGE}`);
     return 1;
   }
-  const shown = [...surroundingsOf(process).processes.values()].filter((other) =>
+  const shown = [...processEnvironmentOf(process).processes.values()].filter((other) =>
     request.selects(other, process),
   );
   const { order } = request;

@@ -1,5 +1,5 @@
 import type { Environment, Process } from '../../cluster/kernel/index.ts';
-import { resolvePath, surroundingsOf } from '../../cluster/machine/index.ts';
+import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.ts';
 
 /** Why a command couldn't start, and the exit code that wrappers such as `env` return for it. */
 export interface SpawnFailure {
@@ -13,12 +13,12 @@ export function spawnChild(
   words: readonly string[],
   env: Environment,
 ): Process | SpawnFailure {
-  const around = surroundingsOf(process);
+  const environment = processEnvironmentOf(process);
   const name = words[0] ?? '';
-  const program = around.findProgram(name, process.cwd, env['PATH'])?.program;
+  const program = environment.findProgram(name, process.cwd, env['PATH'])?.program;
   if (program === undefined) {
     const path = resolvePath(process.cwd, name);
-    const isThere = name.includes('/') && around.files.stat(path) !== undefined;
+    const isThere = name.includes('/') && environment.files.stat(path) !== undefined;
     return isThere
       ? { why: 'Permission denied', code: 126 }
       : { why: 'No such file or directory', code: 127 };

@@ -1,5 +1,5 @@
 import { parseSignal, signalNumbers, wait, type Program } from '../../cluster/kernel/index.ts';
-import { pidOf, processName, surroundingsOf } from '../../cluster/machine/index.ts';
+import { pidOf, processName, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, parseOptions, type ParsedOptions } from '../getopt.ts';
 import { compileRegex, loadRegexEngine, type Regex } from '../regex/index.ts';
 
@@ -55,7 +55,7 @@ export const killall: Program = function* (process, argv) {
       yield* process.warn(`killall: Bad regular expression: ${name}\n`);
       return 1;
     }
-    const found = [...surroundingsOf(process).processes.values()].filter(
+    const found = [...processEnvironmentOf(process).processes.values()].filter(
       (other) => other !== process && pattern.test(processName(other)),
     );
     for (const other of found) {

@@ -10,7 +10,7 @@ import { machineOf, resolvePath, type LineService } from '../../cluster/machine/
 import { eachLine, readAll } from '../coreutils/input.ts';
 
 /** How long to wait for a response after stdin ends: the default of `-t`. */
-const PATIENCE_US = SECOND / 2;
+const RESPONSE_TIMEOUT_US = SECOND / 2;
 
 const STDIO = /^(-|stdio|stdin|stdout)$/i;
 const SOCKET = /^(?:unix(?:-connect)?:|(?=\.{0,2}\/))([^,]*)/i;
@@ -30,7 +30,7 @@ export const socat: Program = function* (process, argv) {
   const service = machineOf(process).sockets.connect<LineService>(full);
   if (service === 'ETIMEDOUT') {
     yield* readAll(process.streams[0]!, process);
-    yield* sleep(PATIENCE_US);
+    yield* sleep(RESPONSE_TIMEOUT_US);
     return 0;
   }
   if (typeof service === 'string') {

@@ -1,7 +1,7 @@
 import { Condition, wait, type Process, type Task } from '../../cluster/kernel/index.ts';
 import type { Destination } from './destination.ts';
 import { EscapeFilter } from './escape.ts';
-import { Outlet, type Wire } from './wire.ts';
+import { ReceiveBuffer, type SshChannel } from './wire.ts';
 
 /** How a session ended: the remote program exited, the user typed `~.`, or the connection ended. */
 type Ending = 'exited' | 'escaped' | 'closed' | 'lost';
@@ -9,14 +9,14 @@ type Ending = 'exited' | 'escaped' | 'closed' | 'lost';
 /** The client side of a session, after authentication. */
 export class ClientSession {
   readonly #process: Process;
-  readonly #wire: Wire;
+  readonly #wire: SshChannel;
   readonly #destination: Destination;
   readonly #hasTerminal: boolean;
   readonly #changed = new Condition();
   #ending: Ending | undefined;
   #exitCode = 255;
 
-  constructor(process: Process, wire: Wire, destination: Destination, hasTerminal: boolean) {
+  constructor(process: Process, wire: SshChannel, destination: Destination, hasTerminal: boolean) {
     this.#process = process;
     this.#wire = wire;
     this.#destination = destination;
@@ -26,8 +26,8 @@ export class ClientSession {
   /** Returns ssh's exit code. */
   *run(): Task<number> {
     const process = this.#process;
-    const output = new Outlet(this.#wire);
-    const errors = new Outlet(this.#wire);
+    const output = new ReceiveBuffer(this.#wire);
+    const errors = new ReceiveBuffer(this.#wire);
     const restore = this.#makeRaw();
     const writers = [
       process.go(output.run((text) => process.print(text))),
@@ -60,7 +60,7 @@ export class ClientSession {
     return restore;
   }
 
-  *#receive(output: Outlet, errors: Outlet): Task<void> {
+  *#receive(output: ReceiveBuffer, errors: ReceiveBuffer): Task<void> {
     let hasExited = false;
     for (;;) {
       const packet = yield* this.#wire.receive();

@@ -60,7 +60,7 @@ function* copyMatches(tool: Tool, from: Location, to: Location, isFolder: boolea
   if (listing.code === SSH_FAILED) return yield* connectionClosed(tool, listing);
   if (listing.code !== 0) {
     const what = from.host ? from.path : `stat local "${from.path}"`;
-    return yield* tool.complain(`${what}: No such file or directory`);
+    return yield* tool.printError(`${what}: No such file or directory`);
   }
   let status = 0;
   for (const path of splitLines(listing.output)) {
@@ -97,7 +97,7 @@ function* copy(tool: Tool, from: Location, to: Location): Task<number> {
 
 function* copyFolder(tool: Tool, from: Location, to: Location, names: string[]): Task<number> {
   if (!tool.has('r')) {
-    return yield* tool.complain(
+    return yield* tool.printError(
       from.host
         ? `download ${from.path}/: not a regular file`
         : `local "${from.path}" is not a regular file`,
@@ -122,7 +122,7 @@ function shellPath({ path }: Location): string {
 /** Reports a failure, taking the reason from the end of the shell command's error output. */
 function fail(tool: Tool, result: Result, what: string): Task<number> {
   if (result.code === SSH_FAILED) return connectionClosed(tool, result);
-  return tool.complain(`${what}: ${result.errors.trim().split(': ').at(-1)}`);
+  return tool.printError(`${what}: ${result.errors.trim().split(': ').at(-1)}`);
 }
 
 function* connectionClosed(tool: Tool, { errors }: Result): Task<number> {

@@ -16,7 +16,7 @@ import {
   Tty,
 } from '../../cluster/machine/index.ts';
 import { logger } from './sshd.ts';
-import { Outlet, SSH_PORT, SSH_VERSION, Wire, type SessionRequest } from './wire.ts';
+import { ReceiveBuffer, SSH_PORT, SSH_VERSION, SshChannel, type SessionRequest } from './wire.ts';
 
 /** The process that sshd forks for one connection. */
 export function* serveSession(
@@ -24,7 +24,7 @@ export function* serveSession(
   connection: Connection,
   title: string[],
 ): Task<number> {
-  const wire = new Wire(connection);
+  const wire = new SshChannel(connection);
   const first = yield* wire.receive();
   if (typeof first === 'string') return 255;
   wire.send({ type: 'version', text: SSH_VERSION });
@@ -93,7 +93,7 @@ function connectionEnvironment({ localAddress, remote }: Connection): Environmen
 
 function* runOnTerminal(
   process: Process,
-  wire: Wire,
+  wire: SshChannel,
   request: SessionRequest,
   title: string[],
 ): Task<number> {
@@ -122,7 +122,7 @@ function statusOf({ code, signal }: Exit): number {
 }
 
 /** Passes client input to the terminal. The login ends when the connection does. */
-function* feedTerminal(process: Process, wire: Wire, tty: Tty): Task<void> {
+function* feedTerminal(process: Process, wire: SshChannel, tty: Tty): Task<void> {
   for (;;) {
     const packet = yield* wire.receive();
     if (typeof packet === 'string') {
@@ -136,7 +136,7 @@ function* feedTerminal(process: Process, wire: Wire, tty: Tty): Task<void> {
   }
 }
 
-function* showTerminal(wire: Wire, tty: Tty): Task<void> {
+function* showTerminal(wire: SshChannel, tty: Tty): Task<void> {
   for (;;) {
     yield* wait(tty.outputChanged);
     if (!(yield* wire.sendData('data', tty.takeOutput()))) return;
@@ -156,7 +156,7 @@ function freeTerminalName(process: Process): string {
 
 function* runOnPipes(
   process: Process,
-  wire: Wire,
+  wire: SshChannel,
   request: SessionRequest,
   title: string[],
 ): Task<number> {
@@ -178,8 +178,8 @@ function* runOnPipes(
   return statusOf(exit);
 }
 
-function* feedPipe(process: Process, wire: Wire, writer: Stream): Task<void> {
-  const outlet = new Outlet(wire);
+function* feedPipe(process: Process, wire: SshChannel, writer: Stream): Task<void> {
+  const outlet = new ReceiveBuffer(wire);
   process.go(fillPipe(outlet, writer));
   for (;;) {
     const packet = yield* wire.receive();
@@ -192,12 +192,12 @@ function* feedPipe(process: Process, wire: Wire, writer: Stream): Task<void> {
   }
 }
 
-function* fillPipe(outlet: Outlet, writer: Stream): Task<void> {
+function* fillPipe(outlet: ReceiveBuffer, writer: Stream): Task<void> {
   yield* outlet.run((text) => writer.write(text));
   writer.release();
 }
 
-function* drainPipe(wire: Wire, type: 'data' | 'stderr', reader: Stream): Task<void> {
+function* drainPipe(wire: SshChannel, type: 'data' | 'stderr', reader: Stream): Task<void> {
   for (let text = yield* reader.read(); text !== ''; text = yield* reader.read()) {
     if (!(yield* wire.sendData(type, text))) return;
   }

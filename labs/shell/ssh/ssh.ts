@@ -23,7 +23,7 @@ import {
 import { machineOf } from '../../cluster/machine/index.ts';
 import { ClientSession } from './client-session.ts';
 import { parseDestination, USAGE, type Destination } from './destination.ts';
-import { SSH_VERSION, Wire } from './wire.ts';
+import { SSH_VERSION, SshChannel } from './wire.ts';
 
 /** A connected client. `client` is its address and port, as in the remote `SSH_CLIENT`. */
 export interface SshView {
@@ -52,7 +52,7 @@ export const ssh: Program = function* (process, argv, env) {
   if (connection === undefined) return FAILED;
   const client = `${connection.localAddress} ${connection.localPort}`;
   process.view = (): SshView => ({ kind: 'ssh', client });
-  const wire = new Wire(connection);
+  const wire = new SshChannel(connection);
   if (!(yield* exchangeVersions(process, wire, destination))) return FAILED;
   const pty = yield* askForTerminal(process, destination, env['TERM'] ?? 'dumb');
   const { command, host, user } = destination;
@@ -95,7 +95,11 @@ function* connect(process: Process, destination: Destination): Task<Connection |
 }
 
 /** On failure, prints the error and returns false. */
-function* exchangeVersions(process: Process, wire: Wire, destination: Destination): Task<boolean> {
+function* exchangeVersions(
+  process: Process,
+  wire: SshChannel,
+  destination: Destination,
+): Task<boolean> {
   const { connectTimeoutSeconds: seconds, port } = destination;
   const { connection } = wire;
   wire.send({ type: 'version', text: SSH_VERSION });

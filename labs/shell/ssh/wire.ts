@@ -38,7 +38,7 @@ export type Packet =
   | { readonly type: 'exit-status'; readonly code: number };
 
 /** One end of an ssh connection, with window-based flow control. */
-export class Wire {
+export class SshChannel {
   readonly connection: Connection;
   #room = WINDOW;
   #unreported = 0;
@@ -97,11 +97,11 @@ export class Wire {
  * Buffers received text, so that a slow consumer never blocks the receive loop. The flow control
  * window bounds its size.
  */
-export class Outlet {
-  readonly #wire: Wire;
+export class ReceiveBuffer {
+  readonly #wire: SshChannel;
   readonly #texts = new Channel<string>(WINDOW);
 
-  constructor(wire: Wire) {
+  constructor(wire: SshChannel) {
     this.#wire = wire;
   }
 

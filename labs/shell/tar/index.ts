@@ -45,7 +45,7 @@ const tar = makeTool(
     }
     if (tool.has('create')) return yield* create(tool, folder);
     if (tool.has('extract', 'list')) return yield* extract(tool, folder);
-    yield* tool.refuse(
+    yield* tool.usageError(
       "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options",
     );
     return FAILURE;
@@ -55,26 +55,26 @@ const tar = makeTool(
 export const tarPrograms: ReadonlyMap<string, Program> = new Map([['/usr/bin/tar', tar]]);
 
 function* fail(tool: Tool, ...whys: readonly string[]): Task<number> {
-  for (const why of whys) yield* tool.complain(why);
+  for (const why of whys) yield* tool.printError(why);
   return FAILURE;
 }
 
 function* create(tool: Tool, folder: string): Task<number> {
   const { files, operands, process } = tool;
   if (operands.length === 0) {
-    yield* tool.refuse('Cowardly refusing to create an empty archive');
+    yield* tool.usageError('Cowardly refusing to create an empty archive');
     return FAILURE;
   }
   const members: Member[] = [];
   let isWhole = true;
   for (const operand of operands) {
     const name = operand.replace(/^\/+/, '');
-    if (name !== operand) yield* tool.complain("Removing leading `/' from member names");
+    if (name !== operand) yield* tool.printError("Removing leading `/' from member names");
     const path = resolvePath(folder, operand);
     if (files.stat(path)) collect(tool, path, name || './', members);
     else {
       isWhole = false;
-      yield* tool.complain(`${operand}: Cannot stat: No such file or directory`);
+      yield* tool.printError(`${operand}: Cannot stat: No such file or directory`);
     }
   }
   const out = tool.value('file') ?? '-';
@@ -128,7 +128,7 @@ function* extract(tool: Tool, folder: string): Task<number> {
     const error = name.endsWith('/') ? undefined : files.write(path, text, mode);
     if (!error) continue;
     isWhole = false;
-    yield* tool.complain(`${name}: Cannot open: ${fileErrorTexts[error]}`);
+    yield* tool.printError(`${name}: Cannot open: ${fileErrorTexts[error]}`);
   }
   return isWhole ? 0 : yield* fail(tool, FAILED);
 }

@@ -43,7 +43,7 @@ export function runExCommand(source: string, text: VimText, lastSearch: string):
       return { write: {}, quit: true };
     case 'd':
     case 'delete':
-      text.begin();
+      text.beginChange();
       text.cutLines(...range);
       return {};
     case 'y':
@@ -128,7 +128,7 @@ function substitute(
     });
   });
   if (count === 0) return { message: `E486: Pattern not found: ${pattern}` };
-  text.begin();
+  text.beginChange();
   const at = changed.findLastIndex((line, index) => line !== text.lines[index]);
   text.lines = changed.flatMap((line) => line.split('\n'));
   text.moveTo(at, 0);

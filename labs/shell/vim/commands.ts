@@ -1,10 +1,10 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import { findCharacter, moveBy, type Motion } from './motions.ts';
 import { search } from './search.ts';
-import { indentOf, type Spot, type VimText } from './text.ts';
+import { indentOf, type Position, type VimText } from './text.ts';
 
 /** The editor services that normal-mode commands use. */
-export interface Desk {
+export interface EditorContext {
   readonly text: VimText;
   readonly page: number;
   next(): Task<string | undefined>;
@@ -18,7 +18,7 @@ export interface Desk {
 }
 
 /** The most recent search. */
-export interface Searched {
+export interface LastSearch {
   pattern: string;
   isBack: boolean;
 }
@@ -32,33 +32,37 @@ const OPERATORS = 'dcy<>';
 const SHIFT = 8;
 
 /** Runs the normal-mode command that starts with `key`. Returns true if `.` should repeat it. */
-export function* runCommand(desk: Desk, key: string, searched: Searched): Task<boolean> {
-  const { count, first } = yield* readCount(desk, key);
-  const { text } = desk;
+export function* runCommand(
+  editor: EditorContext,
+  key: string,
+  searched: LastSearch,
+): Task<boolean> {
+  const { count, first } = yield* readCount(editor, key);
+  const { text } = editor;
   const short = shortcuts[first];
-  if (short) return yield* operate(desk, searched, short[0], count, short[1]);
-  if (OPERATORS.includes(first)) return yield* operate(desk, searched, first, count);
-  if (yield* maybeInsert(desk, first)) return true;
-  const motion = yield* readMotion(desk, first, count, searched);
+  if (short) return yield* operate(editor, searched, short[0], count, short[1]);
+  if (OPERATORS.includes(first)) return yield* operate(editor, searched, first, count);
+  if (yield* maybeInsert(editor, first)) return true;
+  const motion = yield* readMotion(editor, first, count, searched);
   if (motion !== undefined) {
     text.moveTo(motion.line, motion.column);
     return false;
   }
-  return yield* change(desk, first, count ?? 1);
+  return yield* change(editor, first, count ?? 1);
 }
 
-function* readCount(desk: Desk, key: string) {
+function* readCount(editor: EditorContext, key: string) {
   let digits = '';
   let first = key;
   while (/^[1-9]$/.test(first) || (digits !== '' && first === '0')) {
     digits += first;
-    first = (yield* desk.next()) ?? '\u001b';
+    first = (yield* editor.next()) ?? '\u001b';
   }
   return { count: digits === '' ? undefined : Number(digits), first };
 }
 
 /** Enters insert mode for `i`, `a`, `o` and similar keys. Returns false for any other key. */
-function* maybeInsert({ insert, text }: Desk, key: string): Task<boolean> {
+function* maybeInsert({ insert, text }: EditorContext, key: string): Task<boolean> {
   const { column, current, line } = text;
   const columns: Readonly<Record<string, number>> = {
     ...{ i: column, a: column + 1, I: indentOf(current), A: current.length },
@@ -66,7 +70,7 @@ function* maybeInsert({ insert, text }: Desk, key: string): Task<boolean> {
   };
   const at = columns[key];
   if (at === undefined) return false;
-  text.begin();
+  text.beginChange();
   if (key.toLowerCase() === 'o') {
     const below = key === 'o' ? line + 1 : line;
     text.lines.splice(below, 0, '');
@@ -77,36 +81,36 @@ function* maybeInsert({ insert, text }: Desk, key: string): Task<boolean> {
 }
 
 function* readMotion(
-  desk: Desk,
+  editor: EditorContext,
   key: string,
   count: number | undefined,
-  searched: Searched,
+  searched: LastSearch,
 ): Task<Motion | undefined> {
-  const { text } = desk;
+  const { text } = editor;
   if (key === 'g') {
-    const second = yield* desk.next();
-    return second === 'g' ? moveBy('G', text, count ?? 1, desk.page) : undefined;
+    const second = yield* editor.next();
+    return second === 'g' ? moveBy('G', text, count ?? 1, editor.page) : undefined;
   }
   if ('fFtT'.includes(key)) {
-    const char = (yield* desk.next()) ?? '';
+    const char = (yield* editor.next()) ?? '';
     return findCharacter(key, char, text, count ?? 1) ?? stay(text);
   }
   if (key === '/' || key === '?') {
-    const given = yield* desk.ask(key);
+    const given = yield* editor.ask(key);
     if (given === undefined) return stay(text);
     searched.isBack = key === '?';
     if (given !== '') searched.pattern = given;
-    return seek(desk, searched, searched.isBack);
+    return seek(editor, searched, searched.isBack);
   }
-  if (key === 'n' || key === 'N') return seek(desk, searched, searched.isBack !== (key === 'N'));
-  return moveBy(key, text, count, desk.page);
+  if (key === 'n' || key === 'N') return seek(editor, searched, searched.isBack !== (key === 'N'));
+  return moveBy(key, text, count, editor.page);
 }
 
 function stay({ column, line }: VimText): Motion {
   return { line, column };
 }
 
-function seek({ say, text }: Desk, { pattern }: Searched, isBack: boolean): Motion {
+function seek({ say, text }: EditorContext, { pattern }: LastSearch, isBack: boolean): Motion {
   const found = pattern === '' ? undefined : search(pattern, text, isBack);
   if (found) return found;
   say(
@@ -117,15 +121,15 @@ function seek({ say, text }: Desk, { pattern }: Searched, isBack: boolean): Moti
 
 /** Applies the operator `d`, `c`, `y`, `<` or `>` to a motion: `dd`, `d3w`, `y$`, `>G`. */
 function* operate(
-  desk: Desk,
-  searched: Searched,
+  editor: EditorContext,
+  searched: LastSearch,
   operator: string,
   outer: number | undefined,
   given?: string,
 ): Task<boolean> {
-  const { text } = desk;
-  const key = given ?? (yield* desk.next()) ?? '\u001b';
-  const { count: inner, first } = yield* readCount(desk, key);
+  const { text } = editor;
+  const key = given ?? (yield* editor.next()) ?? '\u001b';
+  const { count: inner, first } = yield* readCount(editor, key);
   const count =
     outer === undefined && inner === undefined ? undefined : (outer ?? 1) * (inner ?? 1);
   const isTwice = first === operator;
@@ -135,7 +139,7 @@ function* operate(
   const asked = isWord ? (first === 'w' ? 'e' : 'E') : first;
   const motion = isTwice
     ? ({ line: text.line + (count ?? 1) - 1, column: 0, kind: 'lines' } as const)
-    : yield* readMotion(desk, asked, count, searched);
+    : yield* readMotion(editor, asked, count, searched);
   if (
     motion === undefined ||
     (motion.line === text.line && motion.column === text.column && !motion.kind)
@@ -143,13 +147,13 @@ function* operate(
     return false;
   }
   const lastLine = text.lines.length - 1;
-  const here: Spot = { line: text.line, column: text.column };
+  const here: Position = { line: text.line, column: text.column };
   const isBack =
     motion.line < here.line || (motion.line === here.line && motion.column < here.column);
   const [from, to] = isBack ? [motion, here] : [here, motion];
-  if (operator !== 'y') text.begin();
+  if (operator !== 'y') text.beginChange();
   if (motion.kind === 'lines' || operator === '<' || operator === '>') {
-    yield* operateOnLines(desk, operator, from.line, Math.min(to.line, lastLine));
+    yield* operateOnLines(editor, operator, from.line, Math.min(to.line, lastLine));
     return operator !== 'y';
   }
   const end = { line: to.line, column: to.column + (motion.kind === 'inclusive' ? 1 : 0) };
@@ -165,12 +169,17 @@ function* operate(
     return false;
   }
   text.cut(from, last);
-  if (operator === 'c') yield* desk.insert();
+  if (operator === 'c') yield* editor.insert();
   return true;
 }
 
-function* operateOnLines(desk: Desk, operator: string, first: number, last: number): Task<void> {
-  const { text } = desk;
+function* operateOnLines(
+  editor: EditorContext,
+  operator: string,
+  first: number,
+  last: number,
+): Task<void> {
+  const { text } = editor;
   const count = last - first + 1;
   if (operator === 'y') text.copyLines(first, last);
   else if (operator === 'd') text.cutLines(first, last);
@@ -178,7 +187,7 @@ function* operateOnLines(desk: Desk, operator: string, first: number, last: numb
     text.copyLines(first, last);
     text.lines.splice(first, count, '');
     text.moveTo(first, 0);
-    yield* desk.insert();
+    yield* editor.insert();
   } else {
     for (let line = first; line <= last; line++) {
       const before = text.lines[line]!;
@@ -190,40 +199,40 @@ function* operateOnLines(desk: Desk, operator: string, first: number, last: numb
     text.moveTo(first, indentOf(text.lines[first]!));
   }
   if (count > 2 && 'dy'.includes(operator)) {
-    desk.say(operator === 'y' ? `${count} lines yanked` : `${count} fewer lines`);
+    editor.say(operator === 'y' ? `${count} lines yanked` : `${count} fewer lines`);
   }
 }
 
 /** Handles the remaining normal-mode keys, such as `p`, `u`, `r` and `J`. */
-function* change(desk: Desk, key: string, count: number): Task<boolean> {
-  const { text } = desk;
+function* change(editor: EditorContext, key: string, count: number): Task<boolean> {
+  const { text } = editor;
   const { column, current, line } = text;
   switch (key) {
     case 'p':
     case 'P':
-      text.begin();
+      text.beginChange();
       text.paste(key === 'P', count);
       return true;
     case 'u':
     case '\u0012':
-      if (!text.travel(key === 'u'))
-        desk.say(`Already at ${key === 'u' ? 'oldest' : 'newest'} change`);
+      if (!text.undoOrRedo(key === 'u'))
+        editor.say(`Already at ${key === 'u' ? 'oldest' : 'newest'} change`);
       return false;
     case '.':
-      desk.repeat();
+      editor.repeat();
       return false;
     case 'r': {
-      const char = yield* desk.next();
+      const char = yield* editor.next();
       if (char === undefined || char.length > 1 || char < ' ' || column + count > current.length)
         return false;
-      text.begin();
+      text.beginChange();
       text.lines[line] =
         current.slice(0, column) + char.repeat(count) + current.slice(column + count);
       return true;
     }
     case '~': {
       const char = current[column] ?? '';
-      text.begin();
+      text.beginChange();
       const other = char === char.toUpperCase() ? char.toLowerCase() : char.toUpperCase();
       text.lines[line] = current.slice(0, column) + other + current.slice(column + 1);
       text.moveTo(line, column + 1);
@@ -231,7 +240,7 @@ function* change(desk: Desk, key: string, count: number): Task<boolean> {
     }
     case 'J': {
       if (line === text.lines.length - 1) return false;
-      text.begin();
+      text.beginChange();
       const next = text.lines[line + 1]!.trimStart();
       text.lines.splice(line, 2, `${current}${next === '' ? '' : ' '}${next}`);
       text.moveTo(line, current.length);
@@ -242,7 +251,7 @@ function* change(desk: Desk, key: string, count: number): Task<boolean> {
     case 'q':
     case 'm':
     case '"':
-      desk.say(`${key} is not part of this lab's vi`);
+      editor.say(`${key} is not part of this lab's vi`);
       return false;
     default:
       return false;

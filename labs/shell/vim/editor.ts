@@ -3,13 +3,13 @@ import {
   fileErrorTexts,
   parentPath,
   resolvePath,
-  surroundingsOf,
+  processEnvironmentOf,
 } from '../../cluster/machine/index.ts';
 import { byteLength } from '../coreutils/input.ts';
 import type { FullScreen } from '../full-screen.ts';
 import { Viewport } from '../nano/view.ts';
 import { runExCommand } from './command-line.ts';
-import { runCommand, type Desk, type Searched } from './commands.ts';
+import { runCommand, type EditorContext, type LastSearch } from './commands.ts';
 import { ESCAPE, PASTE_END, PASTE_START, RESIZED, type VimKeys } from './keys.ts';
 import { VimText } from './text.ts';
 
@@ -23,7 +23,7 @@ export class VimEditor {
   readonly #screen: FullScreen;
   readonly #viewport = new Viewport();
   readonly #text = new VimText();
-  readonly #searched: Searched = { pattern: '', isBack: false };
+  readonly #searched: LastSearch = { pattern: '', isBack: false };
   #name: string;
   #message = '';
   #mode = '';
@@ -43,7 +43,7 @@ export class VimEditor {
   *run(line: number): Task<number> {
     this.#load();
     this.#text.moveTo(line, 0);
-    const desk = this.#desk;
+    const context = this.#context;
     while (!this.#isDone) {
       this.#keepInLine();
       yield* this.#draw();
@@ -56,7 +56,7 @@ export class VimEditor {
         if (key === ':') yield* this.#command();
         else if (key === 'Z') yield* this.#leave();
         else if (key === PASTE_START) yield* this.#paste();
-        else if (yield* runCommand(desk, key, this.#searched)) {
+        else if (yield* runCommand(context, key, this.#searched)) {
           this.#lastChange = this.#keys.pressed;
         }
       } catch (error) {
@@ -68,7 +68,7 @@ export class VimEditor {
     return this.#status;
   }
 
-  get #desk(): Desk {
+  get #context(): EditorContext {
     const rows = (): number => this.#screen.size.rows;
     return {
       text: this.#text,
@@ -121,7 +121,7 @@ export class VimEditor {
       if (key === undefined || [PASTE_END, ESCAPE, '\u0003'].includes(key)) break;
       if (/^[\t\r\P{Cc}]$/u.test(key)) pasted += key === '\r' ? '\n' : key;
     }
-    text.begin();
+    text.beginChange();
     if (text.column > 0) text.moveTo(text.line, text.column + 1);
     text.insert(pasted);
     text.moveTo(text.line, text.column - 1);
@@ -192,7 +192,7 @@ export class VimEditor {
 
   #load(): void {
     if (this.#name === '') return;
-    const { files } = surroundingsOf(this.#process);
+    const { files } = processEnvironmentOf(this.#process);
     const path = resolvePath(this.#process.cwd, this.#name);
     const text = files.read(path);
     if (text !== undefined) {
@@ -214,7 +214,7 @@ export class VimEditor {
       this.#message = 'E32: No file name';
       return false;
     }
-    const { files } = surroundingsOf(this.#process);
+    const { files } = processEnvironmentOf(this.#process);
     const path = resolvePath(this.#process.cwd, name);
     const isNew = files.stat(path) === undefined;
     const { text } = this.#text;
@@ -243,11 +243,11 @@ export class VimEditor {
       margin === 0 ? line : `${String(top + at + 1).padStart(margin - 1)} ${line}`,
     );
     while (lines.length < height) lines.push('~');
-    const said = bar ?? (this.#mode || this.#message);
+    const statusText = bar ?? (this.#mode || this.#message);
     const place = `${text.line + 1},${text.column + 1}`;
     const room = columns - 18;
-    const isShort = bar === undefined && said.length < room;
-    lines.push(isShort ? `${said.padEnd(room)}${place}` : said.slice(0, columns - 1));
+    const isShort = bar === undefined && statusText.length < room;
+    lines.push(isShort ? `${statusText.padEnd(room)}${place}` : statusText.slice(0, columns - 1));
     const cursor =
       bar === undefined
         ? { row: view.row, column: view.column + margin }

@@ -54,8 +54,8 @@ export class VimKeys {
     return key;
   }
 
-  *#read(hear: (chunk: string) => void): Task<void> {
-    hear(yield* this.#process.read());
+  *#read(onChunk: (chunk: string) => void): Task<void> {
+    onChunk(yield* this.#process.read());
   }
 
   #split(text: string): void {

@@ -1,8 +1,8 @@
 import { charge } from '../../cluster/kernel/index.ts';
-import { indentOf, type Spot, type VimText } from './text.ts';
+import { indentOf, type Position, type VimText } from './text.ts';
 
 /** The destination of a cursor motion. */
-export interface Motion extends Spot {
+export interface Motion extends Position {
   /** Whether an operator covers whole lines or includes the last character. Exclusive if unset. */
   readonly kind?: 'lines' | 'inclusive';
 }
@@ -85,7 +85,7 @@ function overWords(key: string, { column, line, lines }: VimText, count: number)
   const word = key === key.toUpperCase() ? /\S+/g : /\w+|[^\w\s]+/g;
   const isEnd = key.toLowerCase() === 'e';
   charge(lines.reduce((sum, text) => sum + 1 + text.length / 4, 0));
-  const starts: Spot[] = lines.flatMap((text, at) =>
+  const starts: Position[] = lines.flatMap((text, at) =>
     text === '' && !isEnd
       ? [{ line: at, column: 0 }]
       : [...text.matchAll(word)].map((found) => ({
@@ -93,15 +93,15 @@ function overWords(key: string, { column, line, lines }: VimText, count: number)
           column: found.index + (isEnd ? found[0].length - 1 : 0),
         })),
   );
-  const isBehind = (spot: Spot): boolean =>
+  const isAfter = (spot: Position): boolean =>
     spot.line > line || (spot.line === line && spot.column > column);
-  const isBefore = (spot: Spot): boolean =>
+  const isBefore = (spot: Position): boolean =>
     spot.line < line || (spot.line === line && spot.column < column);
   if (key.toLowerCase() === 'b') {
     return starts.filter(isBefore).at(-count) ?? { line: 0, column: 0 };
   }
   const last = { line: lines.length - 1, column: lines.at(-1)!.length };
-  const found = starts.filter(isBehind)[count - 1] ?? last;
+  const found = starts.filter(isAfter)[count - 1] ?? last;
   return isEnd ? { ...found, kind: 'inclusive' } : found;
 }
 

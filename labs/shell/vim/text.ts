@@ -7,7 +7,7 @@ import {
   STRING_MAX,
 } from '../../cluster/kernel/index.ts';
 
-export interface Spot {
+export interface Position {
   readonly line: number;
   readonly column: number;
 }
@@ -19,12 +19,12 @@ export interface Register {
   readonly isWhole: boolean;
 }
 
-interface Moment extends Spot {
+interface Snapshot extends Position {
   readonly lines: readonly string[];
 }
 
 /** How many changes can be undone. */
-const PAST_MAX = 1_000;
+const UNDO_MAX = 1_000;
 
 /**
  * The buffer and its undo history. There's always at least one line, and the cursor is always
@@ -36,8 +36,8 @@ export class VimText {
   column = 0;
   isModified = false;
   register: Register = { text: '', isWhole: false };
-  readonly #past: Moment[] = [];
-  #future: Moment[] = [];
+  readonly #undoStack: Snapshot[] = [];
+  #redoStack: Snapshot[] = [];
 
   load(text: string): void {
     limitLength(text.length);
@@ -60,22 +60,24 @@ export class VimText {
   }
 
   /** Saves an undo snapshot. Call it before each change. */
-  begin(): void {
-    this.#past.push(this.#moment());
+  beginChange(): void {
+    this.#undoStack.push(this.#snapshot());
     charge(this.lines.length * COST.copy);
     // Each undo step copies the buffer, so a huge one gets fewer steps.
     const fitting = Math.ceil((2 * STRING_MAX) / (lengthOf(this.lines) + 8 * this.lines.length));
-    while (this.#past.length > Math.min(PAST_MAX, fitting)) this.#past.shift();
-    this.#future = [];
+    while (this.#undoStack.length > Math.min(UNDO_MAX, fitting)) this.#undoStack.shift();
+    this.#redoStack = [];
     this.isModified = true;
   }
 
   /** Undoes (`isBack`) or redoes one change. Returns false if there is none. */
-  travel(isBack: boolean): boolean {
-    const [from, to] = isBack ? [this.#past, this.#future] : [this.#future, this.#past];
+  undoOrRedo(isBack: boolean): boolean {
+    const [from, to] = isBack
+      ? [this.#undoStack, this.#redoStack]
+      : [this.#redoStack, this.#undoStack];
     const moment = from.pop();
     if (moment === undefined) return false;
-    to.push(this.#moment());
+    to.push(this.#snapshot());
     this.lines = [...moment.lines];
     this.moveTo(moment.line, moment.column);
     return true;
@@ -92,7 +94,7 @@ export class VimText {
   }
 
   /** Cuts the text from `from` up to, but not including, `to`. */
-  cut(from: Spot, to: Spot): void {
+  cut(from: Position, to: Position): void {
     this.copy(from, to);
     const rest =
       this.lines[from.line]!.slice(0, from.column) + this.lines[to.line]!.slice(to.column);
@@ -100,7 +102,7 @@ export class VimText {
     this.moveTo(from.line, from.column);
   }
 
-  copy(from: Spot, to: Spot): void {
+  copy(from: Position, to: Position): void {
     const lines = this.lines.slice(from.line, to.line + 1);
     lines[lines.length - 1] = lines.at(-1)!.slice(0, to.column);
     lines[0] = lines[0]!.slice(from.column);
@@ -140,7 +142,7 @@ export class VimText {
     this.lines = this.lines.slice(0, at).concat(lines, this.lines.slice(at + count));
   }
 
-  #moment(): Moment {
+  #snapshot(): Snapshot {
     const { column, line, lines } = this;
     return { lines: [...lines], line, column };
   }

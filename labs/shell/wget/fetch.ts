@@ -5,7 +5,7 @@ import { dialHttp, HttpLink, requestHttp, type HttpResponse } from '../../cluste
 import { statusTexts } from '../../cluster/net/http/status.ts';
 import { dialTls } from '../../cluster/net/tls/tls.ts';
 import type { Tool } from '../coreutils/tool.ts';
-import type { Place } from '../curl/connect.ts';
+import type { ParsedUrl } from '../curl/connect.ts';
 
 export interface FetchFailure {
   readonly exitCode: number;
@@ -27,7 +27,7 @@ export function* log(tool: Tool, text: string): Task<void> {
 }
 
 /** Sends one request. A failure has been logged when it is returned. */
-export function* fetch(tool: Tool, place: Place): Task<HttpResponse | FetchFailure> {
+export function* fetch(tool: Tool, place: ParsedUrl): Task<HttpResponse | FetchFailure> {
   const { host, port } = place;
   const isAddress = /^[\d.]+$/.test(host);
   if (!isAddress) yield* log(tool, `Resolving ${host} (${host})... `);
@@ -63,7 +63,7 @@ function timeoutOf(tool: Tool): { readonly timeoutUs?: number } {
   return seconds > 0 ? { timeoutUs: Math.round(seconds * SECOND) } : {};
 }
 
-function* connect(tool: Tool, place: Place, address: string): Task<HttpLink | FetchFailure> {
+function* connect(tool: Tool, place: ParsedUrl, address: string): Task<HttpLink | FetchFailure> {
   const { host, isTls, port } = place;
   if (!isTls) {
     const link = yield* dialHttp(tool.process, address, port, timeoutOf(tool));
@@ -95,7 +95,7 @@ function* failToConnect(tool: Tool, error: string): Task<FetchFailure> {
   return { exitCode: NETWORK_ERROR, isTransient: error === 'ETIMEDOUT' };
 }
 
-function* exchange(tool: Tool, place: Place, link: HttpLink): Task<HttpResponse | string> {
+function* exchange(tool: Tool, place: ParsedUrl, link: HttpLink): Task<HttpResponse | string> {
   const { host, isTls, path, port } = place;
   const headers: Record<string, string> = {
     host: port === (isTls ? 443 : 80) ? host : `${host}:${port}`,

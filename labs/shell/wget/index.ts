@@ -15,7 +15,7 @@ import { statusTexts } from '../../cluster/net/http/status.ts';
 import { byteLength } from '../coreutils/input.ts';
 import { formatSize } from '../coreutils/ls-format.ts';
 import { makeTool, type Tool } from '../coreutils/tool.ts';
-import { readUrl, type Place } from '../curl/connect.ts';
+import { readUrl, type ParsedUrl } from '../curl/connect.ts';
 import { openFile } from '../open.ts';
 import { fetch, log, type FetchFailure } from './fetch.ts';
 
@@ -46,7 +46,7 @@ export const wget = makeTool(
   function* (tool) {
     if (tool.operands.length === 0) {
       const help = "Try `wget --help' for more options.";
-      return yield* tool.complain(`missing URL\nUsage: wget ${USAGE}\n\n${help}`);
+      return yield* tool.printError(`missing URL\nUsage: wget ${USAGE}\n\n${help}`);
     }
     let status = 0;
     for (const url of tool.operands) status = (yield* download(tool, url)) || status;
@@ -86,7 +86,7 @@ function* download(tool: Tool, given: string): Task<number> {
 function* fetchWithRetries(
   tool: Tool,
   url: string,
-  place: Place,
+  place: ParsedUrl,
 ): Task<HttpResponse | FetchFailure> {
   const tries = Number(tool.value('tries') ?? 20) || Infinity;
   for (let count = 1; ; count++) {
@@ -100,7 +100,7 @@ function* fetchWithRetries(
   }
 }
 
-function* save(tool: Tool, { path }: Place, { body, headers }: HttpResponse): Task<number> {
+function* save(tool: Tool, { path }: ParsedUrl, { body, headers }: HttpResponse): Task<number> {
   const size = byteLength(body);
   const type = (headers['content-type'] ?? headers['Content-Type'])?.split(';')[0];
   const rounded = size < 1_024 ? '' : ` (${formatSize(size)})`;

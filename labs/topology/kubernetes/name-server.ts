@@ -1,20 +1,20 @@
-import { outerNameServer } from '../../cluster/dns/index.ts';
+import { upstreamDnsServer } from '../../cluster/dns/index.ts';
 import { Host, type Kernel } from '../../cluster/kernel/index.ts';
 import type { MachineFiles } from '../profiles/machine-files.ts';
 import type { TopologySpec } from '../spec.ts';
 
 /** The upstream DNS server's IP address. */
-const OUTER_ADDRESS = '10.0.0.2';
+const UPSTREAM_DNS_ADDRESS = '10.0.0.2';
 
 /** Adds the upstream DNS server, which is on the same network but outside the cluster. */
-export function addOuterServer(kernel: Kernel, { hasNames }: TopologySpec): void {
+export function addUpstreamDns(kernel: Kernel, { hasNames }: TopologySpec): void {
   if (!hasNames) return;
-  const host = new Host(kernel, 'name-server', [OUTER_ADDRESS]);
+  const host = new Host(kernel, 'name-server', [UPSTREAM_DNS_ADDRESS]);
   host.powerOn();
-  host.spawn({ program: outerNameServer, argv: ['named'], streams: [] });
+  host.spawn({ program: upstreamDnsServer, argv: ['named'], streams: [] });
 }
 
 /** Points a host's resolver at the upstream DNS server. */
 export function resolverFiles({ hasNames }: TopologySpec): MachineFiles {
-  return hasNames ? { '/etc/resolv.conf': `nameserver ${OUTER_ADDRESS}\n` } : {};
+  return hasNames ? { '/etc/resolv.conf': `nameserver ${UPSTREAM_DNS_ADDRESS}\n` } : {};
 }

@@ -3,7 +3,7 @@ import { haproxyPrograms } from '../../cluster/balancer/index.ts';
 import { controllerManagerImages } from '../../cluster/controllers/index.ts';
 import { corednsImages } from '../../cluster/dns/index.ts';
 import { etcdPrograms } from '../../cluster/etcd/index.ts';
-import { deliveredImages, registry } from '../../cluster/images/index.ts';
+import { preloadedImages, registry } from '../../cluster/images/index.ts';
 import { installedVersion, type Machine } from '../../cluster/machine/index.ts';
 import { proxyImages } from '../../cluster/proxy/index.ts';
 import { schedulerImages } from '../../cluster/scheduler/index.ts';
@@ -20,7 +20,7 @@ import { ETCD_IMAGE } from '../../shell/kubeadm/generate/images.ts';
 import {
   APPLICATION_PATH,
   applicationManifest,
-  addOuterServer,
+  addUpstreamDns,
   balancerFiles,
   controlPlaneFiles,
   DNS_PATH,
@@ -39,7 +39,7 @@ import { binariesOf } from '../kubernetes/packages.ts';
 import { isStacked, machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 import { etcdctlFiles, etcdMachineFiles } from './etcd-machine.ts';
 import type { MachineFiles } from './machine-files.ts';
-import type { LastLine, Profile } from './profiles.ts';
+import type { InstallCommand, Profile } from './profiles.ts';
 
 const componentImages = new Map([
   ...apiserverImages,
@@ -53,7 +53,7 @@ function imagesOf(machine: Machine): ImageTable {
   const tag = `:${installedVersion(machine, 'kubelet')}`;
   return new Map<string, ImageContent>([
     ...[...componentImages].filter(([name]) => name.endsWith(tag)),
-    ...deliveredImages,
+    ...preloadedImages,
     ...corednsImages,
     [ETCD_IMAGE, etcdPrograms.get('/usr/bin/etcd')!],
   ]);
@@ -109,16 +109,16 @@ export const profile: Profile = {
     ...bindAdministrators(topology),
     ...markControlPlane(topology),
     ...addProxy(topology),
-    ...addNames(topology),
+    ...addCoreDns(topology),
     ...startApplication(topology),
     ...uploadConfiguration(topology),
   ],
   settleUs: SETTLE_US,
-  surround: addOuterServer,
+  surround: addUpstreamDns,
 };
 
 /** Mirrors `EnsureAdminClusterRoleBinding` in kubeadm's `kubeconfig` phase. */
-function bindAdministrators(topology: TopologySpec): LastLine[] {
+function bindAdministrators(topology: TopologySpec): InstallCommand[] {
   const group = 'kubeadm:cluster-admins';
   const what = `clusterrolebinding ${group} --clusterrole=cluster-admin --group=${group}`;
   return machinesOf(topology, 'control-plane')
@@ -130,7 +130,7 @@ function bindAdministrators(topology: TopologySpec): LastLine[] {
 }
 
 /** Mirrors kubeadm's `mark-control-plane` phase. A kubelet can't set the role label itself. */
-function markControlPlane(topology: TopologySpec): LastLine[] {
+function markControlPlane(topology: TopologySpec): InstallCommand[] {
   const labels =
     'node-role.kubernetes.io/control-plane= ' +
     'node.kubernetes.io/exclude-from-external-load-balancers=';
@@ -141,27 +141,27 @@ function markControlPlane(topology: TopologySpec): LastLine[] {
 }
 
 /** Mirrors kubeadm's `addon/kube-proxy` phase. */
-function addProxy(topology: TopologySpec): LastLine[] {
+function addProxy(topology: TopologySpec): InstallCommand[] {
   const [first] = machinesOf(topology, 'control-plane');
   return first ? [{ machine: first.name, line: `kubectl apply -f ${PROXY_PATH}` }] : [];
 }
 
 /** Mirrors kubeadm's `addon/coredns` phase. */
-function addNames(topology: TopologySpec): LastLine[] {
+function addCoreDns(topology: TopologySpec): InstallCommand[] {
   const [first] = machinesOf(topology, 'control-plane');
   if (!first || !topology.hasNames) return [];
   return [{ machine: first.name, line: `kubectl apply -f ${DNS_PATH}` }];
 }
 
 /** Mirrors kubeadm's `upload-config` and `bootstrap-token` phases, but creates no token. */
-function uploadConfiguration(topology: TopologySpec): LastLine[] {
+function uploadConfiguration(topology: TopologySpec): InstallCommand[] {
   const [first] = machinesOf(topology, 'control-plane');
   if (!first || !topology.hasKubeadm) return [];
   return [{ machine: first.name, line: `kubectl apply -f ${KUBEADM_PATH}` }];
 }
 
 /** Deploys the sample application: one web server per worker. */
-function startApplication(topology: TopologySpec): LastLine[] {
+function startApplication(topology: TopologySpec): InstallCommand[] {
   if (topology.isForManifests || machinesOf(topology, 'worker').length === 0) return [];
   return [{ machine: 'workstation', line: `kubectl apply -f ${APPLICATION_PATH}` }];
 }

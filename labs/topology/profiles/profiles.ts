@@ -39,12 +39,12 @@ export interface Profile {
    */
   readonly language?: Language;
   /** The installer's final commands, which run once the cluster is up and has its tools. */
-  readonly lastLines?: (topology: TopologySpec) => readonly LastLine[];
+  readonly lastLines?: (topology: TopologySpec) => readonly InstallCommand[];
   /** The virtual time to wait after `lastLines`, so that the API's statuses catch up. */
   readonly settleUs?: number;
 }
 
-export interface LastLine {
+export interface InstallCommand {
   readonly machine: string;
   readonly line: string;
 }

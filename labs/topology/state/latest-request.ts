@@ -10,7 +10,7 @@ import type {
 } from '../../cluster/kernel/index.ts';
 import { apiRequestOf, unsentRequest } from '../trace/api-request.ts';
 import { answerCall, isStream, openCall, type Call } from '../trace/call.ts';
-import { isParcel } from '../wire/http-calls.ts';
+import { isStreamMessage } from '../wire/http-calls.ts';
 import { programOf } from './hosts.ts';
 import type { ApiRequestState } from './state-shape.ts';
 
@@ -62,7 +62,7 @@ export class LatestRequest implements Tap {
 
   sent(from: Connection, to: Connection, { body }: Message): void {
     if (from.process !== this.#client && to.process !== this.#client) return;
-    if (!isParcel(body) || !body.frame) return;
+    if (!isStreamMessage(body) || !body.frame) return;
     const { frame, stream } = body;
     if (!frame.request) {
       const call = this.#open.get(to)?.get(stream);

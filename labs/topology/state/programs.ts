@@ -3,7 +3,7 @@ import type { Connection, Kernel, Message, Process, Tap } from '../../cluster/ke
 import type { Frame } from '../../cluster/net/http/http.ts';
 import { awaitingSave } from '../../shell/node/awaiting-save.ts';
 import { answerCall, formatCall, isWrite, openCall, succeeded, type Call } from '../trace/call.ts';
-import { isParcel } from '../wire/http-calls.ts';
+import { isStreamMessage } from '../wire/http-calls.ts';
 import { readerProgramOf } from '../wire/reader-program.ts';
 import { programOf } from './hosts.ts';
 import type { ProgramState } from './state-shape.ts';
@@ -53,7 +53,7 @@ export class ProgramLog implements Tap {
   datagram(): void {}
 
   sent(from: Connection, to: Connection, { body }: Message): void {
-    if (!isParcel(body)) return;
+    if (!isStreamMessage(body)) return;
     const { frame, isReset, stream } = body;
     if (frame?.request) this.#handleRequest(from, to, stream, frame);
     else if (this.#open.size === 0) return;

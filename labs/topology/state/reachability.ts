@@ -7,11 +7,11 @@ export function reachability(client: Host, server: Host, port: number): 'ok' | '
   const directions = [
     {
       actual: network.path(client.netns, server.netns, { ports: { destination: port } }),
-      healthy: network.laidLink(client, server),
+      healthy: network.baselineLink(client, server),
     },
     {
       actual: network.path(server.netns, client.netns, { ports: { source: port } }),
-      healthy: network.laidLink(server, client),
+      healthy: network.baselineLink(server, client),
     },
   ];
   if (directions.some(({ actual }) => actual.isCut || actual.loss >= 1)) return 'blocked';

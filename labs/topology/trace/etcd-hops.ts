@@ -1,4 +1,4 @@
-import { raftWordsOf } from '../wire/name-message.ts';
+import { summarizeRaft } from '../wire/name-message.ts';
 import { formatCall, serverOf, succeeded, type Call } from './call.ts';
 import { connectionHops, isOverdue } from './connection-hops.ts';
 import { blockedHop, formatHosts, makeHop, pointOf, programOf } from './hop.ts';
@@ -72,6 +72,6 @@ function replicationHops(call: Call, raft: Recorder['raft']): TraceHop[] {
 function raftHop(sends: Recorder['raft'], text: string): TraceHop[] {
   const [first] = sends;
   if (!first) return [];
-  const lines = new Set(sends.map(({ message }) => `${message.type} ${raftWordsOf(message)}`));
+  const lines = new Set(sends.map(({ message }) => `${message.type} ${summarizeRaft(message)}`));
   return [makeHop([pointOf(first.from), pointOf(first.to)], text, [...lines])];
 }

@@ -18,7 +18,7 @@ import type {
   SentDatagram,
   Tap,
 } from '../../cluster/kernel/index.ts';
-import { isParcel } from '../wire/http-calls.ts';
+import { isStreamMessage } from '../wire/http-calls.ts';
 import {
   answerCall,
   isWrite,
@@ -130,7 +130,8 @@ export class Recorder implements Tap {
   }
 
   sent(from: Connection, to: Connection, { body, kind }: Message, arrivesAtUs?: number): void {
-    if (!this.command.hasStarted || this.isSuperseded || !isParcel(body) || !body.frame) return;
+    if (!this.command.hasStarted || this.isSuperseded || !isStreamMessage(body) || !body.frame)
+      return;
     const { frame, stream } = body;
     if (kind.startsWith('raft/')) {
       if (arrivesAtUs !== undefined) this.#handleRaft(from.process, to.process, frame);

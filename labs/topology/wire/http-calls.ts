@@ -1,8 +1,8 @@
 import type { Connection, Message } from '../../cluster/kernel/index.ts';
 import type { Message as RaftMessage } from '../../cluster/etcd/raft/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
-import { apiEventOf, etcdEventsOf, etcdKeyOf, raftWordsOf } from './name-message.ts';
-import { detourOf, endOf } from './wire-end.ts';
+import { apiEventOf, etcdEventsOf, etcdKeyOf, summarizeRaft } from './name-message.ts';
+import { describeDnat, endOf } from './wire-end.ts';
 import type { WireLog } from './wire-log.ts';
 
 /** A request whose response isn't complete yet. */
@@ -14,13 +14,13 @@ interface Call {
 }
 
 /** The body of a message on an HTTP connection: a frame or a stream reset. */
-interface Parcel {
+interface StreamMessage {
   readonly stream: number;
   readonly frame?: Frame;
   readonly isReset?: true;
 }
 
-export function isParcel(body: unknown): body is Parcel {
+export function isStreamMessage(body: unknown): body is StreamMessage {
   return typeof body === 'object' && body !== null && 'stream' in body;
 }
 
@@ -39,14 +39,14 @@ export class HttpCalls {
 
   /** `arrivesAtUs` is undefined if the message was dropped. */
   sent(from: Connection, to: Connection, { body, kind }: Message, arrivesAtUs?: number): void {
-    const { frame, isReset, stream } = body as Parcel;
+    const { frame, isReset, stream } = body as StreamMessage;
     if (kind.startsWith('raft/')) {
       if (this.hasRaft && frame?.data !== undefined) this.#noteRaft(from, to, frame.data);
       return;
     }
-    if (frame?.request !== undefined) this.#ask(from, to, stream, frame, arrivesAtUs);
-    else if (isReset) this.#giveUp(from, to, stream);
-    else if (frame !== undefined) this.#goOn(from, to, stream, frame, arrivesAtUs);
+    if (frame?.request !== undefined) this.#handleRequest(from, to, stream, frame, arrivesAtUs);
+    else if (isReset) this.#handleReset(from, to, stream);
+    else if (frame !== undefined) this.#handleFrame(from, to, stream, frame, arrivesAtUs);
   }
 
   /** Marks all the open calls on a closed connection as failed. */
@@ -59,7 +59,7 @@ export class HttpCalls {
     }
   }
 
-  #ask(
+  #handleRequest(
     from: Connection,
     to: Connection,
     stream: number,
@@ -69,7 +69,7 @@ export class HttpCalls {
     const { headers, method, path } = request!;
     if (path.startsWith('/raft/') && !this.hasRaft) return;
     const isGrpc = headers['content-type'] === 'application/grpc';
-    const detour = detourOf(from, to);
+    const detour = describeDnat(from, to);
     const lost = arrivesAtUs === undefined ? 'request dropped and retransmitted' : undefined;
     const note = [detour, lost].filter(Boolean).join('; ');
     const row = this.#log.add(
@@ -89,7 +89,7 @@ export class HttpCalls {
   }
 
   /** Handles a response frame, or a later frame from the client on an open stream. */
-  #goOn(
+  #handleFrame(
     from: Connection,
     to: Connection,
     stream: number,
@@ -122,8 +122,8 @@ export class HttpCalls {
   /** Each watch event gets its own row, because a different request caused it. */
   #noteEvents(from: Connection, to: Connection, data: unknown): void {
     const api = apiEventOf(data);
-    const told = api === undefined ? etcdEventsOf(data) : [api];
-    for (const event of told) {
+    const watchEvents = api === undefined ? etcdEventsOf(data) : [api];
+    for (const event of watchEvents) {
       if (event.startsWith('BOOKMARK')) continue;
       this.#log.add(
         {
@@ -143,7 +143,7 @@ export class HttpCalls {
     const message = data as RaftMessage;
     const ends = { from: endOf(from.process), to: endOf(to.process), protocol: 'Raft' as const };
     if (!message.type.startsWith('MsgHeartbeat')) {
-      this.#log.add({ ...ends, verb: message.type, path: raftWordsOf(message) }, message);
+      this.#log.add({ ...ends, verb: message.type, path: summarizeRaft(message) }, message);
       return;
     }
     if (message.type === 'MsgHeartbeatResp') return;
@@ -156,7 +156,7 @@ export class HttpCalls {
     }
   }
 
-  #giveUp(from: Connection, to: Connection, stream: number): void {
+  #handleReset(from: Connection, to: Connection, stream: number): void {
     for (const client of [from, to]) {
       const call = this.#open.get(client)?.get(stream);
       if (call === undefined) continue;

@@ -49,7 +49,7 @@ export function apiEventOf(line: unknown): string | undefined {
 }
 
 /** Summarizes a Raft message by the keys that it writes, or else by its index or term. */
-export function raftWordsOf(message: RaftMessage): string {
+export function summarizeRaft(message: RaftMessage): string {
   if ('entries' in message && message.entries.length > 0) {
     return message.entries.map(({ data }) => writtenBy(data)).join(', ');
   }

@@ -9,7 +9,7 @@ import type {
   SentDatagram,
   Tap,
 } from '../../cluster/kernel/index.ts';
-import type { Wire } from './wire.ts';
+import type { TrafficDecoder } from './wire.ts';
 
 /** Only this many of the latest network events are kept. */
 const KEPT_MAX = 1_000;
@@ -17,7 +17,7 @@ const KEPT_MAX = 1_000;
 interface Kept {
   readonly atUs: number;
   readonly cause: Cause;
-  readonly tell: (wire: Wire) => void;
+  readonly tell: (wire: TrafficDecoder) => void;
 }
 
 /**
@@ -28,7 +28,7 @@ interface Kept {
 export class WireTape implements Tap {
   readonly #kernel: Kernel;
   readonly #kept: Kept[] = [];
-  #wire: Wire | undefined;
+  #wire: TrafficDecoder | undefined;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
@@ -36,7 +36,7 @@ export class WireTape implements Tap {
   }
 
   /** Replays the buffer to `wire`, then forwards live events. Pass undefined to stop. */
-  playTo(wire: Wire | undefined): void {
+  playTo(wire: TrafficDecoder | undefined): void {
     this.#wire = wire;
     if (wire === undefined) return;
     for (const { atUs, cause, tell } of this.#kept) {
@@ -69,7 +69,7 @@ export class WireTape implements Tap {
     this.#maybeKeep((wire) => wire.datagram(sent));
   }
 
-  #maybeKeep(tell: (wire: Wire) => void): void {
+  #maybeKeep(tell: (wire: TrafficDecoder) => void): void {
     const cause = causeNow();
     if (cause === undefined) return;
     this.#kept.push({ atUs: this.#kernel.nowUs, cause, tell });

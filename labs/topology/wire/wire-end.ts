@@ -29,7 +29,7 @@ export function ownerOf(from: Process, to: Destination): WireEnd {
 }
 
 /** Describes a connection's DNAT, or returns undefined if its destination wasn't rewritten. */
-export function detourOf(client: Connection, server: Connection): string | undefined {
+export function describeDnat(client: Connection, server: Connection): string | undefined {
   const { address, port } = client.remote;
   const { localAddress, localPort } = server;
   if (address.startsWith('127.') || (address === localAddress && port === localPort)) {

@@ -57,8 +57,8 @@ export class WireLog {
     };
     this.#entries.set(id, entry);
     this.#changed.add(id);
-    const kin = inputs.length > 0 ? this.#caused : this.#others;
-    if (kin.push(id) > ROWS_KEPT) this.#forget(kin.shift()!);
+    const ids = inputs.length > 0 ? this.#caused : this.#others;
+    if (ids.push(id) > ROWS_KEPT) this.#forget(ids.shift()!);
     if (asked !== undefined) this.say(id, 'asked', asked);
     return id;
   }
@@ -77,8 +77,8 @@ export class WireLog {
 
   /** Appends a chunk to a row's request or response body, up to `PIECES_KEPT` chunks. */
   say(id: number, side: 'asked' | 'answered', what: unknown): void {
-    const said = this.#entries.get(id)?.[side];
-    if (said !== undefined && said.length < PIECES_KEPT) said.push(what);
+    const chunks = this.#entries.get(id)?.[side];
+    if (chunks !== undefined && chunks.length < PIECES_KEPT) chunks.push(what);
   }
 
   /** Returns the rows that were added or changed since the last call. */
@@ -89,7 +89,7 @@ export class WireLog {
   }
 
   /** Makes the next `take` return every row. */
-  retell(): void {
+  markAllChanged(): void {
     this.#changed = new Set(this.#entries.keys());
   }
 
@@ -108,8 +108,8 @@ export class WireLog {
 /** The number of chunks kept for each direction of a stream. */
 const PIECES_KEPT = 20;
 
-function textOf(said: readonly unknown[]): string {
-  const text = said.map((one) => (typeof one === 'string' ? one : JSON.stringify(one, null, 2)));
+function textOf(chunks: readonly unknown[]): string {
+  const text = chunks.map((one) => (typeof one === 'string' ? one : JSON.stringify(one, null, 2)));
   const whole = text.join('\n');
   return whole.length <= TEXT_MAX ? whole : `${whole.slice(0, TEXT_MAX)}\n… and more`;
 }

@@ -23,8 +23,8 @@ import type {
 } from '../../cluster/kernel/index.ts';
 import { DNS_QUERY, DNS_RESPONSE } from '../../cluster/net/dns/index.ts';
 import type { DnsQuery, DnsResponse } from '../../cluster/net/dns/index.ts';
-import { HttpCalls, isParcel } from './http-calls.ts';
-import { detourOf, endOf, ownerOf } from './wire-end.ts';
+import { HttpCalls, isStreamMessage } from './http-calls.ts';
+import { describeDnat, endOf, ownerOf } from './wire-end.ts';
 import { WireLog } from './wire-log.ts';
 
 const dialErrors: Readonly<Record<DialError, string>> = {
@@ -36,13 +36,13 @@ const dialErrors: Readonly<Record<DialError, string>> = {
 /** The message kinds that get no row of their own, by prefix. */
 const silent = new Set(['tls', 'http']);
 
-export class Wire implements Omit<Tap, 'dialling'> {
+export class TrafficDecoder implements Omit<Tap, 'dialling'> {
   readonly log: WireLog;
   readonly #calls: HttpCalls;
   /** Unanswered DNS queries, by message ID. */
   readonly #questions = new Map<string, { readonly row: number; readonly sentUs: number }>();
   /** The row ID of each connection that carries a protocol other than HTTP. */
-  readonly #talks = new Map<Connection, number>();
+  readonly #otherStreams = new Map<Connection, number>();
 
   constructor(kernel: Kernel) {
     this.log = new WireLog(kernel);
@@ -63,20 +63,20 @@ export class Wire implements Omit<Tap, 'dialling'> {
       return;
     }
     const server = result.peer;
-    const note = server && detourOf(result, server);
+    const note = server && describeDnat(result, server);
     if (note) this.log.add({ ...about, to: endOf(server.process), path, note, status: 'open' });
   }
 
   sent(from: Connection, to: Connection, message: Message, arrivesAtUs: number | undefined): void {
-    if (isParcel(message.body)) this.#calls.sent(from, to, message, arrivesAtUs);
-    else this.#noteTalk(from, to, message);
+    if (isStreamMessage(message.body)) this.#calls.sent(from, to, message, arrivesAtUs);
+    else this.#noteOtherProtocol(from, to, message);
   }
 
   ended(connection: Connection, why: ConnectionEnd): void {
     this.#calls.ended(connection, why);
-    const talk = this.#talks.get(connection);
+    const talk = this.#otherStreams.get(connection);
     if (talk !== undefined) this.log.change(talk, { status: 'closed' });
-    this.#talks.delete(connection);
+    this.#otherStreams.delete(connection);
   }
 
   datagram({ arrivesAtUs, message, process, reached, to, wanted }: SentDatagram): void {
@@ -86,9 +86,11 @@ export class Wire implements Omit<Tap, 'dialling'> {
     }
     if (message.kind !== DNS_QUERY) return;
     const { id, question } = message.body as DnsQuery;
-    const isLed = wanted.address !== reached.address;
-    const led = `DNAT from ${wanted.address}:${wanted.port} to ${reached.address}`;
-    const notes = [isLed && led, arrivesAtUs === undefined && 'packet dropped'].filter(Boolean);
+    const isDnat = wanted.address !== reached.address;
+    const dnatNote = `DNAT from ${wanted.address}:${wanted.port} to ${reached.address}`;
+    const notes = [isDnat && dnatNote, arrivesAtUs === undefined && 'packet dropped'].filter(
+      Boolean,
+    );
     const server = to?.datagramSockets.get(reached.port);
     const row = this.log.add(
       {
@@ -122,10 +124,10 @@ export class Wire implements Omit<Tap, 'dialling'> {
     });
   }
 
-  #noteTalk(from: Connection, to: Connection, { kind }: Message): void {
+  #noteOtherProtocol(from: Connection, to: Connection, { kind }: Message): void {
     const protocol = kind.replace(/\/.*$/, '');
     if (silent.has(protocol)) return;
-    const known = this.#talks.get(from) ?? this.#talks.get(to);
+    const known = this.#otherStreams.get(from) ?? this.#otherStreams.get(to);
     if (known !== undefined) {
       const { pieces = 0 } = this.log.find(known) ?? {};
       this.log.change(known, { pieces: pieces + 1 });
@@ -137,7 +139,7 @@ export class Wire implements Omit<Tap, 'dialling'> {
       ...{ ...ends, protocol: 'TCP', verb: protocol },
       ...{ path: `${address}:${port}`, pieces: 1 },
     });
-    this.#talks.set(from, row);
+    this.#otherStreams.set(from, row);
   }
 }
 

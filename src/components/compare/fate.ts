@@ -1,5 +1,5 @@
 import { AFTER_S, BEFORE_S } from '../../../labs/host/protocol/comparison.ts';
-import type { Fate, Layout, Request } from '../../../labs/host/protocol/comparison.ts';
+import type { TrialResult, Layout, Request } from '../../../labs/host/protocol/comparison.ts';
 
 export const TITLES: Readonly<Record<Layout, string>> = {
   stacked: 'Stacked etcd',
@@ -15,7 +15,7 @@ const ROW = 24;
 const heights = { worked: 8, waited: 16, failed: 24 };
 
 /** Charts a client's reads and writes on one timeline, with the total downtime of each. */
-export function drawFate(fate: Fate): HTMLElement {
+export function drawOutcome(fate: TrialResult): HTMLElement {
   const figure = document.createElement('figure');
   const title = document.createElement('figcaption');
   title.textContent = TITLES[fate.layout];

@@ -3,15 +3,15 @@ import comparisonWorker from '../../../labs/host/worker/comparison-worker.ts?wor
 import {
   layouts,
   type ComparisonReply,
-  type Fate,
+  type TrialResult,
   type Loss,
   type Trial,
 } from '../../../labs/host/protocol/comparison.ts';
-import { drawFate } from './fate.ts';
+import { drawOutcome } from './fate.ts';
 
 class SideBySide extends HTMLElement {
   #worker: Worker | undefined;
-  #fates: Fate[] = [];
+  #fates: TrialResult[] = [];
 
   connectedCallback(): void {
     const form = this.querySelector('form')!;
@@ -67,13 +67,13 @@ class SideBySide extends HTMLElement {
     worker.postMessage(trial);
   }
 
-  #show(fate: Fate): void {
+  #show(fate: TrialResult): void {
     this.#fates.push(fate);
     const isDone = this.#fates.length === layouts.length;
     this.#say(isDone ? 'Comparison finished.' : 'Running the external etcd cluster…');
     if (isDone) this.#worker?.terminate();
     this.querySelector<HTMLElement>('.result')!.hidden = false;
-    this.querySelector('.fates')!.replaceChildren(...this.#fates.map(drawFate));
+    this.querySelector('.fates')!.replaceChildren(...this.#fates.map(drawOutcome));
   }
 
   #say(words: string): void {

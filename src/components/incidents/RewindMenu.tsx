@@ -1,6 +1,6 @@
 import '../lab/timeline/timeline.css';
 import { formatOffset } from '../../../labs/host/protocol/debrief.ts';
-import { travellerOf } from '../../lab/back-in-time/traveller.ts';
+import { rewinderOf } from '../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import type { Relay } from '../../lab/relay.ts';
 import CodeText from '../lab/CodeText.tsx';
@@ -15,7 +15,7 @@ interface Props {
 
 /** The reader's commands, newest first. Choosing one restores the cluster to just before it. */
 export default function RewindMenu({ session, relay, pagedUs }: Props) {
-  const traveller = travellerOf(session, relay);
+  const traveller = rewinderOf(session, relay);
   const actions = traveller.actions.value.toReversed();
   return (
     <>

@@ -4,7 +4,7 @@ import { ADDRESS_MAX, readMark, writeLink } from '../../lab/lab-link.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { formatOverflow } from '../../lab/record-notes.ts';
 
-const said = {
+const messages = {
   nothing: 'You haven’t done anything in this lab yet, so just share this page’s URL.',
   copied: 'Copied. Anyone who opens the link can review your actions before they run.',
   saved: 'This lab is too large for a link, so it was saved as a file. Load it with “Open a file”.',
@@ -20,7 +20,7 @@ export default function ShareLink({ session }: { session: LabSession }) {
     link.value = undefined;
     const record = session.keeper?.record;
     if (record === undefined) {
-      note.value = said.nothing;
+      note.value = messages.nothing;
       return;
     }
     const text = await writeLink(pageAddress(), session.words.id, record);
@@ -29,20 +29,20 @@ export default function ShareLink({ session }: { session: LabSession }) {
     };
     if (text.length > ADDRESS_MAX) {
       save(`${session.words.id.replace('/', '-')}.lab.txt`, text);
-      say(said.saved);
+      say(messages.saved);
       return;
     }
     try {
       await navigator.clipboard.writeText(text);
-      say(said.copied);
+      say(messages.copied);
     } catch {
-      say(said.refused);
+      say(messages.refused);
       link.value = text;
     }
   };
   const open = async (file: File | undefined): Promise<void> => {
     const lab = file && readMark(await file.text());
-    if (lab === undefined) note.value = said.noLab;
+    if (lab === undefined) note.value = messages.noLab;
     else location.hash = `lab=${lab}`;
   };
   return (

@@ -17,7 +17,7 @@ import { addressedProblem } from '../../lab/problem-address.ts';
 import { reportUnsavedLab } from '../../lab/report-unsaved-lab.ts';
 import { addressedStep, followAddress } from '../../lab/step-address.ts';
 import { keepInView } from './sheet/visual-viewport.ts';
-import { typeOn } from './terminal/type-on.ts';
+import { redirectTyping } from './terminal/type-on.ts';
 import Workspace, { type WorkspaceProps } from './Workspace.tsx';
 
 /** `root` must contain a `.q-stage` element. Its `data-next-*` attributes name the next page. */
@@ -57,7 +57,7 @@ export function mountLab(
   const stage = root.querySelector<HTMLElement>('.q-stage')!;
   render(createView({ session, relay, next }), stage);
   keepInView(stage);
-  typeOn(root);
+  redirectTyping(root);
   syncSteps(session);
   reportActivityOf(session);
   followBarProgress(session);

@@ -17,11 +17,11 @@ export function putOnPaper(html: string, slug: string, slugs: readonly string[])
     .replace(/<(\/?)q-(choice|quiz|run)\b/g, '<$1div')
     .replace(/ role="status"/g, '')
     .replace(/ (id|for|aria-labelledby|aria-describedby)="([^"]+)"/g, ` $1="${slug}-$2"`)
-    .replace(/ href="([^"]*)"/g, (_, href: string) => ` href="${leadTo(href, slug, slugs)}"`);
+    .replace(/ href="([^"]*)"/g, (_, href: string) => ` href="${rewriteLink(href, slug, slugs)}"`);
 }
 
 /** Rewrites a link as an anchor in the print document, if its target is included. */
-function leadTo(href: string, slug: string, slugs: readonly string[]): string {
+function rewriteLink(href: string, slug: string, slugs: readonly string[]): string {
   if (href.startsWith('#')) return `#${slug}-${href.slice(1)}`;
   const page = slugs.find((one) => new RegExp(`^(?:/[^:]*)?/${one}/(?:#|$)`).test(href));
   if (page === undefined) return href;

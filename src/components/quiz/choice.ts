@@ -30,11 +30,11 @@ export class Choice extends HTMLElement {
     });
     // Clear the previous verdict when another option is selected.
     form?.addEventListener('change', () => this.say('', ''));
-    void this.comeBack();
+    void this.restoreAnswers();
   }
 
   /** Restores the answers from an earlier visit. */
-  private async comeBack(): Promise<void> {
+  private async restoreAnswers(): Promise<void> {
     const options = [...this.querySelectorAll<HTMLInputElement>('input[type=radio]')];
     const answers = readAnswers(options[0]?.name ?? '');
     // The enclosing quiz must be listening first, so that it can count the restored answers.

@@ -1,8 +1,8 @@
 import type {
   ComponentName,
   ComponentState,
-  SeenLink,
-  SeenMachine,
+  LinkSnapshot,
+  MachineSnapshot,
 } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import type { Appearance } from '../shapes/boxes.ts';
@@ -10,7 +10,7 @@ import { listing, type Wording } from '../shapes/text.ts';
 import { componentAppearance } from './components.ts';
 import { plural } from './format.ts';
 
-const LINK_FAULTS: Readonly<Record<SeenLink['state'], readonly [string, string]>> = {
+const LINK_FAULTS: Readonly<Record<LinkSnapshot['state'], readonly [string, string]>> = {
   cut: ['cut off from', 'partitioned'],
   slow: ['slow link to', 'slow link'],
   lossy: ['packet loss to', 'packet loss'],
@@ -27,7 +27,7 @@ interface Options {
 /** What is true of the host, followed by what its Node object says. The two can disagree. */
 export function hostAppearance(
   index: ClusterIndex,
-  host: SeenMachine,
+  host: MachineSnapshot,
   { drawn, note }: Options,
 ): Appearance {
   const { isOn, name } = host;
@@ -76,7 +76,7 @@ export function hostAppearance(
 /** A host that the reader hasn't finished setting up isn't broken. */
 function setupAppearance(
   index: ClusterIndex,
-  { isEmpty, name }: SeenMachine,
+  { isEmpty, name }: MachineSnapshot,
 ): Pick<Appearance, 'details' | 'icon' | 'tone'> | undefined {
   const node = index.node(name);
   const pending = (...wording: Wording) =>
@@ -91,7 +91,7 @@ function setupAppearance(
 }
 
 /** What a host runs that its card has no place for, since the layout follows the hosts' names. */
-function extraRole(index: ClusterIndex, { name, role }: SeenMachine): Wording | undefined {
+function extraRole(index: ClusterIndex, { name, role }: MachineSnapshot): Wording | undefined {
   const runs = (component: ComponentName): boolean =>
     index.components(component).some(({ host, status }) => host === name && status !== 'absent');
   if (role !== 'control-plane' && runs('kube-apiserver')) return ['control plane', 'CP'];
@@ -102,7 +102,7 @@ function extraRole(index: ClusterIndex, { name, role }: SeenMachine): Wording | 
 }
 
 /** Faults in a host's network and disk. */
-export function hostFaults(index: ClusterIndex, host: SeenMachine): Wording[] {
+export function hostFaults(index: ClusterIndex, host: MachineSnapshot): Wording[] {
   const { closedPorts = [], disk, name } = host;
   const links = Object.entries(LINK_FAULTS).flatMap(([state, [phrase, short]]): Wording[] => {
     const peers = peersOf(index, name, state);
@@ -127,7 +127,7 @@ function peersOf({ scene }: ClusterIndex, host: string, state: string): string[]
 
 function hiddenFaults(
   index: ClusterIndex,
-  { name: host, role }: SeenMachine,
+  { name: host, role }: MachineSnapshot,
   drawn: readonly ComponentName[],
 ): Wording[] {
   const isHidden = ({ name }: ComponentState): boolean =>

@@ -1,4 +1,4 @@
-import type { SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance, hostFaults } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
@@ -24,7 +24,7 @@ export function drawBalancer(index: ClusterIndex, area: Rect): Box[] {
   return hosts.length === 1 ? [drawSingle(index, hosts[0]!, area)] : drawPair(index, hosts, area);
 }
 
-function drawSingle(index: ClusterIndex, host: SeenMachine, area: Rect): Box {
+function drawSingle(index: ClusterIndex, host: MachineSnapshot, area: Rect): Box {
   const look = componentAppearance(index, index.component(host.name, 'haproxy'));
   const [fault] = hostFaults(index, host);
   const override: Partial<Appearance> = host.isOn
@@ -46,7 +46,7 @@ function drawSingle(index: ClusterIndex, host: SeenMachine, area: Rect): Box {
 }
 
 /** Clients connect to the virtual IP, so their lines end at the frame around both hosts. */
-function drawPair(index: ClusterIndex, hosts: readonly SeenMachine[], area: Rect): Box[] {
+function drawPair(index: ClusterIndex, hosts: readonly MachineSnapshot[], area: Rect): Box[] {
   const isInline = area.width >= INLINE_WIDTH;
   // The kernel keeps the address even while keepalived is frozen.
   const holders = hosts.filter(({ heldAddresses = [] }) => heldAddresses.length > 0);
@@ -82,7 +82,12 @@ function drawPair(index: ClusterIndex, hosts: readonly SeenMachine[], area: Rect
   ];
 }
 
-function drawHost(index: ClusterIndex, host: SeenMachine, card: Rect, isInline: boolean): Box[] {
+function drawHost(
+  index: ClusterIndex,
+  host: MachineSnapshot,
+  card: Rect,
+  isInline: boolean,
+): Box[] {
   const look = hostAppearance(index, host, { drawn: [] });
   const x = card.x + 96;
   const areas = isInline

@@ -1,5 +1,5 @@
 /* The lines between hosts. Many-to-many connections share a bus to save space. */
-import type { ConnectionState, SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { ConnectionState, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawNote } from '../shapes/boxes.ts';
 import { bottom, centerX, centerY, rect, right } from '../shapes/geometry.ts';
@@ -142,7 +142,7 @@ function drawTunnels(index: ClusterIndex, layout: ArchitectureLayout): Partial<S
 }
 
 /** A bus only reaches the hosts that use it. */
-function hostsIn<T extends { readonly host: SeenMachine }>(
+function hostsIn<T extends { readonly host: MachineSnapshot }>(
   hosts: readonly T[],
   calls: readonly ConnectionState[],
   end: 'from' | 'to',

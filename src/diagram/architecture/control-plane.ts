@@ -1,4 +1,4 @@
-import type { ComponentName, SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { plural } from '../appearance/format.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
@@ -94,7 +94,7 @@ function inOneColumn(card: Rect, isStacked: boolean, { box }: Spacing): ControlP
 
 export function drawControlPlane(
   index: ClusterIndex,
-  host: SeenMachine,
+  host: MachineSnapshot,
   card: Rect,
   layout: ControlPlaneLayout,
 ): Shapes {

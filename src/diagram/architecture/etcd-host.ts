@@ -1,4 +1,4 @@
-import type { SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
@@ -29,7 +29,7 @@ export function layOutEtcdHost(card: Rect, { box }: Spacing): EtcdHostLayout {
 
 export function drawEtcdHost(
   index: ClusterIndex,
-  host: SeenMachine,
+  host: MachineSnapshot,
   card: Rect,
   { member }: EtcdHostLayout,
 ): Box[] {

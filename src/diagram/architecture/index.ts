@@ -1,5 +1,5 @@
 /* The Architecture view: every component on its host, and who calls whom. */
-import type { ClusterState, Scene, SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { ClusterState, Scene, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { hostFaults } from '../appearance/hosts.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 import { drawBox } from '../shapes/boxes.ts';
@@ -53,7 +53,7 @@ function drawKubectl(index: ClusterIndex, area: Rect): Box[] {
 }
 
 /** What the state of the cluster means for the reader's own commands. */
-function kubectlProblem(index: ClusterIndex, host: SeenMachine): Wording | undefined {
+function kubectlProblem(index: ClusterIndex, host: MachineSnapshot): Wording | undefined {
   if (!host.isOn) return ['powered off', 'off'];
   const [call] = index.connections({ name: 'kubectl' });
   if (call?.status === 'failing' || call?.status === 'blocked') return ['no API'];

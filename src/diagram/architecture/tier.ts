@@ -1,10 +1,10 @@
-import type { SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { bottom, columnCount, columnWidth, grid, GUTTER, right } from '../shapes/geometry.ts';
 import type { Cell, Point, Rect } from '../shapes/geometry.ts';
 import { path } from '../shapes/lines.ts';
 
 export interface Placed<Layout> {
-  readonly host: SeenMachine;
+  readonly host: MachineSnapshot;
   readonly card: Cell;
   readonly layout: Layout;
 }
@@ -18,7 +18,7 @@ export class Tier<Layout extends { readonly height: number }> {
 
   /** Only the position and width of `area` count. `gap` separates the rows. */
   constructor(
-    hosts: readonly SeenMachine[],
+    hosts: readonly MachineSnapshot[],
     area: Rect,
     { gap, minWidth }: { readonly gap: number; readonly minWidth: number },
     layOut: (card: Rect) => Layout,

@@ -1,4 +1,4 @@
-import type { ComponentName, SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
@@ -51,7 +51,7 @@ export function layOutCompactWorker(card: Rect, spacing: Spacing, podRows: numbe
 
 export function drawWorker(
   index: ClusterIndex,
-  host: SeenMachine,
+  host: MachineSnapshot,
   card: Rect,
   { kubelet, podRows, pods, proxy, runtime }: WorkerLayout,
 ): Shapes {

@@ -1,6 +1,6 @@
 /* The Network view: how a Service becomes rules on each node, and where requests really go. */
 import type { ClusterState, PodState, Scene } from '../../../labs/host/protocol/protocol.ts';
-import type { SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 import { captionHeight, needsCompactCards } from '../host-card.ts';
 import { bottom, centerX, columnCount, columnWidth, fillHeight, grid } from '../shapes/geometry.ts';
@@ -82,10 +82,10 @@ export function drawNetwork(
 
 /** The one worker of a large cluster that is drawn in full. */
 function chooseWorker(
-  workers: readonly SeenMachine[],
+  workers: readonly MachineSnapshot[],
   { requests }: Traffic,
   focus: readonly string[],
-): SeenMachine {
+): MachineSnapshot {
   const wanted = [...focus, ...requests.map(({ host }) => host).toReversed()];
   return wanted.flatMap((one) => workers.filter(({ name }) => name === one))[0] ?? workers[0]!;
 }

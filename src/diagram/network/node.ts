@@ -1,6 +1,6 @@
 import type {
   RequestState,
-  SeenMachine,
+  MachineSnapshot,
   ServiceState,
 } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
@@ -73,7 +73,7 @@ export function nodeHeight(width: number, { gap, lane, pod, proxy, rules }: Node
 /** A worker: kube-proxy writes the rules, and a client's packets pass through them to a pod. */
 export function drawNode(
   index: ClusterIndex,
-  host: SeenMachine,
+  host: MachineSnapshot,
   card: Rect,
   spacing: NodeSpacing,
   { requests, services }: Traffic,

@@ -1,4 +1,4 @@
-import type { SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
@@ -98,7 +98,7 @@ export function drawControlPlane(
 /** In a large cluster, all workers but one share a card of a worker's size. */
 export function drawOtherWorkers(
   index: ClusterIndex,
-  machines: readonly SeenMachine[],
+  machines: readonly MachineSnapshot[],
   card: Rect,
   spacing: NodeSpacing,
   traffic: Traffic,

@@ -2,7 +2,7 @@ import type {
   NodeState,
   PodState,
   ResourceUse,
-  SeenMachine,
+  MachineSnapshot,
 } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { formatCountdown, formatCpu, formatMemory } from '../appearance/format.ts';
@@ -54,7 +54,7 @@ function podWidth(cardWidth: number): number {
 /** Pods on top of the node that runs them: its volumes, its kubelet, its capacity and its name. */
 export function drawNode(
   index: ClusterIndex,
-  host: SeenMachine,
+  host: MachineSnapshot,
   card: Rect,
   { isCompact, storageRow }: NodeOptions,
   focus: readonly string[],

@@ -10,7 +10,7 @@ import type {
 } from '../../../labs/host/protocol/protocol.ts';
 import { mergeSceneReplies } from '../../../labs/host/protocol/scene.ts';
 
-export class Journey {
+export class BackgroundReplay {
   /**
    * Resolves with a host whose first connection is the restored lab. Rejects if the lab crashes.
    */
@@ -19,7 +19,7 @@ export class Journey {
   #arrive: (host: LabHost) => void = () => undefined;
   #fail: (error: Error) => void = () => undefined;
   /** Replies buffered during the replay. Scenes are merged into one. */
-  #said: LabReply[] = [];
+  #buffered: LabReply[] = [];
   #pass: ((reply: LabReply) => void) | undefined;
 
   /** `onShare` receives the replay's progress, from 0 to 1. */
@@ -33,12 +33,12 @@ export class Journey {
       if (reply.type === 'crash') this.#fail(new Error(reply.message));
       if (reply.type === 'replaying') onShare(Math.min(1, reply.nowUs / reply.endUs));
       if (reply.type === 'scene') {
-        const earlier = this.#said.find((one) => one.type === 'scene');
-        this.#said = [
-          ...this.#said.filter((one) => one !== earlier),
+        const earlier = this.#buffered.find((one) => one.type === 'scene');
+        this.#buffered = [
+          ...this.#buffered.filter((one) => one !== earlier),
           mergeSceneReplies(earlier, reply),
         ];
-      } else this.#said.push(reply);
+      } else this.#buffered.push(reply);
       if (reply.type === 'boot' && reply.state === 'ready') this.#arrive(this.#handOver(host));
     });
     this.#connection.send(request);
@@ -56,7 +56,7 @@ export class Journey {
       isHere = false;
       // Deliver asynchronously, because the caller doesn't have the connection yet.
       queueMicrotask(() => {
-        for (const reply of this.#said.splice(0)) receive(reply);
+        for (const reply of this.#buffered.splice(0)) receive(reply);
         this.#pass = receive;
       });
       return {

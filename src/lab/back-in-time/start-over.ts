@@ -1,5 +1,5 @@
 import type { LabSession } from '../lab-session.ts';
-import { waysOf } from './ways.ts';
+import { branchesOf } from './ways.ts';
 
 /**
  * Resets a lab and keeps the old run under “Previous runs”. It's synchronous so that the next key
@@ -7,6 +7,6 @@ import { waysOf } from './ways.ts';
  */
 export function startOver(session: LabSession): void {
   const { keeper } = session;
-  if (keeper !== undefined) waysOf(keeper).leave(keeper.record);
+  if (keeper !== undefined) branchesOf(keeper).leave(keeper.record);
   session.startOver();
 }

@@ -9,50 +9,50 @@ import { computed, signal } from '@preact/signals';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../lab-session.ts';
 import type { LabRecord } from '../record-format.ts';
-import { RecordKeeper } from '../record-keeper.ts';
+import { RecordStore } from '../record-keeper.ts';
 import type { Relay } from '../relay.ts';
 import { buildOf } from '../worker-host.ts';
 import { actionsOf, type Action } from './actions.ts';
-import { Journey } from './journey.ts';
-import { WAYS_KEPT, waysOf, type Left, type Ways } from './ways.ts';
+import { BackgroundReplay } from './journey.ts';
+import { BRANCHES_KEPT, branchesOf, type LeaveOutcome, type Branches } from './ways.ts';
 
 const failed = 'The rewind failed, so your lab continues from where it was.';
 const unrun = 'Commands that were waiting for a prompt didn’t run.';
 
-const said: Readonly<Record<Left, string>> = {
+const outcomeMessages: Readonly<Record<LeaveOutcome, string>> = {
   kept: 'To go back, use “Previous runs” in the clock menu.',
   within: '',
-  many: `To go back, use “Previous runs” in the clock menu. Only the last ${WAYS_KEPT} are kept.`,
+  many: `To go back, use “Previous runs” in the clock menu. Only the last ${BRANCHES_KEPT} are kept.`,
   full: 'Browser storage is full, so some previous runs won’t survive a reload.',
 };
 
-const travellers = new WeakMap<LabSession, Traveller>();
+const rewinders = new WeakMap<LabSession, Rewinder>();
 
 /** Returns the session's shared instance, so that only one rewind runs at a time. */
-export function travellerOf(session: LabSession, relay: Relay): Traveller {
-  const traveller = travellers.get(session) ?? new Traveller(session, session.keeper!, relay);
-  travellers.set(session, traveller);
-  return traveller;
+export function rewinderOf(session: LabSession, relay: Relay): Rewinder {
+  const rewinder = rewinders.get(session) ?? new Rewinder(session, session.keeper!, relay);
+  rewinders.set(session, rewinder);
+  return rewinder;
 }
 
-export class Traveller {
+export class Rewinder {
   /** What the reader has done, oldest first. */
   readonly actions = computed(() => actionsOf(this.#keeper.inputs.value));
-  readonly ways: Ways;
+  readonly ways: Branches;
   /** The destination of the rewind in progress, and its progress from 0 to 1. */
   readonly underWay = signal<{ readonly to: string; readonly share: number } | undefined>(
     undefined,
   );
   readonly #session: LabSession;
-  readonly #keeper: RecordKeeper;
+  readonly #keeper: RecordStore;
   readonly #relay: Relay;
-  #journey: Journey | undefined;
+  #journey: BackgroundReplay | undefined;
 
-  constructor(session: LabSession, keeper: RecordKeeper, relay: Relay) {
+  constructor(session: LabSession, keeper: RecordStore, relay: Relay) {
     this.#session = session;
     this.#keeper = keeper;
     this.#relay = relay;
-    this.ways = waysOf(keeper);
+    this.ways = branchesOf(keeper);
     // Restarting the lab cancels any rewind in progress.
     session.run.subscribe(() => this.cancel());
   }
@@ -90,7 +90,7 @@ export class Traveller {
     this.#session.input.hold(this);
     this.underWay.value = { to, share: 0 };
     const { start } = this.#relay;
-    const journey = new Journey(start, this.#requestFor(record), (share) => {
+    const journey = new BackgroundReplay(start, this.#requestFor(record), (share) => {
       if (this.#journey === journey) this.underWay.value = { to, share };
     });
     this.#journey = journey;
@@ -104,10 +104,10 @@ export class Traveller {
     }
   }
 
-  #requestFor(record: LabRecord): ReturnType<RecordKeeper['open']> {
+  #requestFor(record: LabRecord): ReturnType<RecordStore['open']> {
     const { firstStep, words, clock } = this.#session;
     const build = buildOf(words.profile);
-    const asking = new RecordKeeper(
+    const asking = new RecordStore(
       words.id,
       build,
       firstStep === undefined ? {} : { step: firstStep },
@@ -124,7 +124,7 @@ export class Traveller {
     const dropped = session.hasWaitingCommand ? unrun : '';
     const isPrevious = this.ways.all.value.includes(record);
     const restoreWays = this.ways.backUp();
-    const word = said[this.ways.leave(this.#keeper.record, record)];
+    const word = outcomeMessages[this.ways.leave(this.#keeper.record, record)];
     this.#keeper.exchange(record);
     // If a previous run can't be stored as the current one, it must stay stored where it was.
     if (isPrevious && !this.#keeper.isSaving) restoreWays();

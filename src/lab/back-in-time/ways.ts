@@ -9,7 +9,7 @@
 import { signal, type Signal } from '@preact/signals';
 import type { LabRecord } from '../record-format.ts';
 import { readRecord } from '../record-format.ts';
-import type { RecordKeeper } from '../record-keeper.ts';
+import type { RecordStore } from '../record-keeper.ts';
 import { readStored, readText, writeText } from '../stored.ts';
 import { isWithin, type Run } from './actions.ts';
 
@@ -17,7 +17,7 @@ import { isWithin, type Run } from './actions.ts';
 const WAYS_FORMAT = 1;
 
 /** The maximum number of previous runs per lab. */
-export const WAYS_KEPT = 5;
+export const BRANCHES_KEPT = 5;
 
 const keyOf = (lab: string): string => `quorate:ways:${lab}`;
 
@@ -56,10 +56,10 @@ function isNewer(lab: string): boolean {
  * The outcome of leaving a run: it was saved (`kept`), the new run contains it (`within`), the
  * oldest run was dropped (`many`), or storage is full (`full`).
  */
-export type Left = 'kept' | 'within' | 'many' | 'full';
+export type LeaveOutcome = 'kept' | 'within' | 'many' | 'full';
 
 /** The previous runs of one lab. */
-export class Ways {
+export class Branches {
   /** Newest first. */
   readonly all: Signal<readonly LabRecord[]>;
   /** Called when some runs couldn't be stored and exist only in memory. */
@@ -75,7 +75,7 @@ export class Ways {
    * Saves `left` as a previous run, unless another run contains it. Removes the runs that are
    * contained in `taken`, which the reader is switching to.
    */
-  leave(left: LabRecord | undefined, taken: Run = { inputs: [] }): Left {
+  leave(left: LabRecord | undefined, taken: Run = { inputs: [] }): LeaveOutcome {
     const held = this.all.value;
     // Another tab may have stored runs too.
     const others = readWays(this.#lab).filter((way) => !held.some((one) => isWithin(way, one)));
@@ -83,13 +83,13 @@ export class Ways {
     const before = [...held, ...others].filter(isElsewhere);
     const isWay = left !== undefined && isElsewhere(left);
     const after = isWay ? addWay(before, left) : before;
-    this.all.value = after.slice(0, WAYS_KEPT);
+    this.all.value = after.slice(0, BRANCHES_KEPT);
     const stored = writeWays(this.#lab, this.all.value);
     if (stored < this.all.value.length) {
       this.onUnsaved?.();
       return 'full';
     }
-    if (after.length > WAYS_KEPT) return 'many';
+    if (after.length > BRANCHES_KEPT) return 'many';
     return isWay ? 'kept' : 'within';
   }
 
@@ -106,11 +106,11 @@ function addWay(ways: readonly LabRecord[], left: LabRecord): readonly LabRecord
   return [left, ...ways.filter((way) => !isWithin(way, left))];
 }
 
-const waysOfKeepers = new WeakMap<RecordKeeper, Ways>();
+const waysOfKeepers = new WeakMap<RecordStore, Branches>();
 
-/** Returns one shared instance per `RecordKeeper`. */
-export function waysOf(keeper: RecordKeeper): Ways {
-  const ways = waysOfKeepers.get(keeper) ?? new Ways(keeper.name);
+/** Returns one shared instance per `RecordStore`. */
+export function branchesOf(keeper: RecordStore): Branches {
+  const ways = waysOfKeepers.get(keeper) ?? new Branches(keeper.name);
   waysOfKeepers.set(keeper, ways);
   return ways;
 }

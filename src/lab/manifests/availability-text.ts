@@ -1,4 +1,4 @@
-import type { AvailabilityState, SeenMachine } from '../../../labs/host/protocol/protocol.ts';
+import type { AvailabilityState, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { formatCountdown, plural } from '../../diagram/appearance/format.ts';
 
 export const STATUS_LABELS = {
@@ -27,7 +27,7 @@ export function summarize(all: readonly AvailabilityState[]): string {
 }
 
 /** Its last outage, or else the single failure that would cause one. */
-export function explain(workload: AvailabilityState, machines: readonly SeenMachine[]): string {
+export function explain(workload: AvailabilityState, machines: readonly MachineSnapshot[]): string {
   const { kind, outage, replicas, status } = workload;
   const zoneOf = (node: string) => machines.find(({ name }) => name === node)?.zone;
   if (status === 'down' && kind === 'Pod') {

@@ -6,10 +6,10 @@ import {
   type Recording,
 } from '../../../labs/host/protocol/protocol.ts';
 import { mergeSceneReplies } from '../../../labs/host/protocol/scene.ts';
-import { within } from './within.ts';
+import { withTimeout } from './within.ts';
 
 /** The timeout for a boot or a replay, which may cover hours of simulated time. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** The escape sequences that clear a terminal's screen and scrollback. */
 const CLEAR = '\x1b[2J\x1b[3J\x1b[H';
@@ -19,7 +19,7 @@ const CLEAR = '\x1b[2J\x1b[3J\x1b[H';
  * inputs. Its replies are held back until the handover, since the reader has already seen them. If
  * the host fails, the async methods reject with its error message.
  */
-export class Arrival {
+export class StandbyLab {
   readonly connection: LabConnection;
   readonly #failed: Promise<never>;
   #fail: (error: Error) => void = () => undefined;
@@ -37,7 +37,7 @@ export class Arrival {
       this.#fail = reject;
     });
     this.#failed.catch(() => undefined);
-    this.connection = host((reply) => this.#hear(reply));
+    this.connection = host((reply) => this.#handleReply(reply));
   }
 
   async open(lesson: string, seed: string): Promise<void> {
@@ -72,7 +72,7 @@ export class Arrival {
     }));
   }
 
-  #hear(reply: LabReply): void {
+  #handleReply(reply: LabReply): void {
     if (this.#pass) {
       this.#pass(reply);
       return;
@@ -104,6 +104,6 @@ export class Arrival {
       };
     });
     const tooLong = 'The replay didn’t finish within a minute.';
-    return within(PATIENCE_MS, tooLong, Promise.race([next, this.#failed]));
+    return withTimeout(TIMEOUT_MS, tooLong, Promise.race([next, this.#failed]));
   }
 }

@@ -15,7 +15,7 @@ import { bootContainer, BootError } from './boot.ts';
 import type { ContainerState } from './container-state.ts';
 import readme from './files/readme.md?raw';
 import watchNodes from './files/watch-nodes.mjs?raw';
-import { Keeper } from './keeper.ts';
+import { RecordingMirror } from './keeper.ts';
 import { moveLab, reviveLab } from './move.ts';
 import { processHost } from './process-host.ts';
 import { Shell } from './shell.ts';
@@ -35,7 +35,7 @@ export class ContainerRun {
   /** The web worker host, which runs the lab when it isn't in a container. */
   readonly #home: LabHost;
   #container: WebContainer | undefined;
-  #keeper: Keeper | undefined;
+  #keeper: RecordingMirror | undefined;
   #notes = '';
 
   constructor(session: LabSession, relay: Relay, state: Signal<ContainerState>) {
@@ -97,7 +97,7 @@ export class ContainerRun {
   }
 
   #settle(container: WebContainer, recording: Recording): void {
-    const keeper = new Keeper(this.#relay, recording, () =>
+    const keeper = new RecordingMirror(this.#relay, recording, () =>
       this.#lose('It hasn’t responded for eight seconds.'),
     );
     this.#keeper = keeper;
@@ -122,7 +122,7 @@ export class ContainerRun {
       return;
     }
     reviveLab(this.#relay, this.#home, recording, recent).catch((error: unknown) =>
-      this.#relay.hear({ type: 'crash', message: describe(error) }),
+      this.#relay.handleReply({ type: 'crash', message: describe(error) }),
     );
   }
 

@@ -16,7 +16,7 @@ const ACTING = /[\r\n\t\u0003\u0004]/;
  *
  * It counts timer ticks instead of reading the clock, so a laptop's sleep doesn't cause a timeout.
  */
-export class Keeper {
+export class RecordingMirror {
   readonly #relay: Relay;
   readonly #onSilent: () => void;
   readonly #timer: ReturnType<typeof setInterval>;

@@ -6,7 +6,7 @@
  */
 import type { LabHost, LabRequest, Recording } from '../../../labs/host/protocol/protocol.ts';
 import type { Relay } from '../relay.ts';
-import { Arrival } from './arrival.ts';
+import { StandbyLab } from './arrival.ts';
 
 /**
  * Moves the relay's lab to another host. Rejects if that host fails or the lab is closed, in which
@@ -15,7 +15,7 @@ import { Arrival } from './arrival.ts';
 export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
   const { run } = relay;
   relay.slowDown();
-  const arrival = new Arrival(host);
+  const arrival = new StandbyLab(host);
   try {
     const first = await relay.record(0);
     await arrival.open(relay.lesson, first.seed);
@@ -27,7 +27,7 @@ export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
     if (rest.isIncomplete) throw new Error('This lab’s history is too long to replay.');
     await arrival.replay(rest);
     relay.exchange(arrival.connection, host);
-    arrival.handOver((reply) => relay.hear(reply));
+    arrival.handOver((reply) => relay.handleReply(reply));
     return { ...rest, since: 0, record: [...first.record, ...rest.record] };
   } catch (error) {
     arrival.connection.close();
@@ -49,7 +49,7 @@ export async function reviveLab(
 ): Promise<void> {
   relay.hold();
   // Forward scenes, so that the reader sees the replay and the watchdog doesn't time out.
-  const arrival = new Arrival(host, (picture) => relay.hear(picture));
+  const arrival = new StandbyLab(host, (picture) => relay.handleReply(picture));
   try {
     await arrival.open(relay.lesson, recording.seed);
     const passed = [...new Set([...recording.passed, ...relay.passed])];
@@ -59,10 +59,10 @@ export async function reviveLab(
     throw error;
   }
   relay.exchange(arrival.connection, host);
-  for (const screen of arrival.screens) relay.hear(screen);
-  arrival.handOver((reply) => relay.hear(reply));
+  for (const screen of arrival.screens) relay.handleReply(screen);
+  arrival.handOver((reply) => relay.handleReply(reply));
   for (const request of recording.isIncomplete ? [] : recent) arrival.connection.send(request);
-  await letSolve(relay);
+  await waitForSolution(relay);
   relay.release();
 }
 
@@ -74,8 +74,8 @@ const LOOKS_MAX = 100;
  * Waits for a running solution to finish. Otherwise the reader's queued input would be mixed into
  * the solution's commands.
  */
-async function letSolve(relay: Relay): Promise<void> {
-  relay.wind();
+async function waitForSolution(relay: Relay): Promise<void> {
+  relay.resumeClock();
   for (let looks = 0; looks < LOOKS_MAX; looks++) {
     const { solving } = await relay.record(Number.MAX_SAFE_INTEGER);
     if (solving.lines.length === 0) return;

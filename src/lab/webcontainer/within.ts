@@ -1,5 +1,5 @@
 /** Adds a timeout to a promise. `why` is the error message if it expires. */
-export function within<T>(limitMs: number, why: string, what: Promise<T>): Promise<T> {
+export function withTimeout<T>(limitMs: number, why: string, what: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error(why)), limitMs);
     what.then(resolve, reject).finally(() => clearTimeout(timer));

@@ -8,7 +8,7 @@ import {
   type Chapter,
   type Visit,
 } from './first-answer.ts';
-import { withChromium, withSite, type Place } from './lab-in-chromium.ts';
+import { withChromium, withSite, type BrowserSite } from './lab-in-chromium.ts';
 import { median } from './median.ts';
 
 const [checkout, runs = '9'] = process.argv.slice(2);
@@ -24,7 +24,7 @@ await withChromium((place) =>
   }),
 );
 
-async function compare(chapter: Chapter, here: Place, there: Place): Promise<void> {
+async function compare(chapter: Chapter, here: BrowserSite, there: BrowserSite): Promise<void> {
   const ours: Visit[] = [];
   const theirs: Visit[] = [];
   for (let run = 0; run <= Number(runs); run++) {

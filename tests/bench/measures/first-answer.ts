@@ -1,6 +1,6 @@
 // What a reader waits for: from navigation until the first command's output is on the screen.
 import { gzipSync } from 'node:zlib';
-import { newWindow, PROMPT, withChromium, type Place } from './lab-in-chromium.ts';
+import { newWindow, PROMPT, withChromium, type BrowserSite } from './lab-in-chromium.ts';
 import { median } from './median.ts';
 import { slownessOf } from './reference.ts';
 
@@ -23,7 +23,7 @@ export interface Visit {
 }
 
 /** Opens a chapter with an empty cache, and enters a command as soon as a prompt shows. */
-export async function visit(place: Place, chapter: Chapter): Promise<Visit> {
+export async function visit(place: BrowserSite, chapter: Chapter): Promise<Visit> {
   const page = await newWindow(place);
   const scripts = new Set<string>();
   page.on('request', (request) => {

@@ -13,13 +13,13 @@ export const PROMPT = 'root@workstation:~#';
 /** Chromium loads an internal page with each new window. Waiting keeps that out of the results. */
 const WINDOW_SETTLES_MS = 1_000;
 
-export interface Place {
+export interface BrowserSite {
   readonly browser: Browser;
   readonly origin: string;
 }
 
 /** Serves the built site on a free port and runs Chromium while `measure` runs. */
-export async function withChromium<T>(measure: (place: Place) => Promise<T>): Promise<T> {
+export async function withChromium<T>(measure: (place: BrowserSite) => Promise<T>): Promise<T> {
   const executablePath = ensureChromium();
   if (executablePath === undefined) throw new Error(howToInstall);
   const browser = await chromium.launch({ executablePath, args: chromiumArgs });
@@ -51,14 +51,14 @@ export async function withSite<T>(
 }
 
 /** A desktop window with an empty cache. */
-export async function newWindow({ browser }: Place): Promise<Page> {
+export async function newWindow({ browser }: BrowserSite): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
   await page.waitForTimeout(WINDOW_SETTLES_MS);
   return page;
 }
 
 /** Opens a chapter and waits for its lab's prompt. */
-export async function openLab(place: Place, lesson: string): Promise<Page> {
+export async function openLab(place: BrowserSite, lesson: string): Promise<Page> {
   const page = await newWindow(place);
   await page.addInitScript(watchLab, PROMPT);
   await page.goto(`${place.origin}/${lesson}/`);

@@ -1,10 +1,10 @@
 import { findViolations } from '../accessibility.ts';
 import { expect, test as base } from '../fixtures.ts';
 import { LabPage } from '../lab-page.ts';
-import { Double, type Manner } from './double.ts';
+import { Double, type DoubleBehavior } from './double.ts';
 
 /** Points every page at a test double of the WebContainer service, which `manner` configures. */
-export const test = base.extend<{ manner: Manner; double: Double }>({
+export const test = base.extend<{ manner: DoubleBehavior; double: Double }>({
   manner: ['serves', { option: true }],
   double: async ({ manner, page }, use) => {
     const double = await Double.start(manner);
@@ -71,7 +71,7 @@ export class ContainerPage extends LabPage {
     for (let step = 1; step <= steps; step++) {
       await this.solve();
       await this.expectDone(step, 100_000);
-      if (step < steps) await this.goOn();
+      if (step < steps) await this.continueToNextStep();
     }
   }
 }

@@ -15,7 +15,7 @@ import { freePort } from '../../../scripts/testing/free-port.mjs';
 import { TerminalProcess } from './terminal-process.ts';
 
 /** Whether the service works, returns 404 to this site, or drops every connection. */
-export type Manner = 'serves' | 'refuses' | 'drops';
+export type DoubleBehavior = 'serves' | 'refuses' | 'drops';
 
 /** The headers that let a cross-origin isolated page embed a response. */
 const isolation = {
@@ -47,13 +47,13 @@ export class Double {
   readonly #server: Server;
   readonly #processes = new Map<number, { command: string; terminal: TerminalProcess }>();
   readonly #folders = new Set<string>();
-  readonly #manner: Manner;
+  readonly #behavior: DoubleBehavior;
   /** The port for the lab's API. Each double needs its own, since they all run on one host. */
   readonly #port: number;
   #nextId = 1;
 
-  private constructor(manner: Manner, port: number) {
-    this.#manner = manner;
+  private constructor(manner: DoubleBehavior, port: number) {
+    this.#behavior = manner;
     this.#port = port;
     this.#server = createServer((request, response) => {
       if (manner === 'drops') request.socket.destroy();
@@ -61,7 +61,7 @@ export class Double {
     });
   }
 
-  static async start(manner: Manner = 'serves'): Promise<Double> {
+  static async start(manner: DoubleBehavior = 'serves'): Promise<Double> {
     const double = new Double(manner, await freePort());
     await new Promise<void>((resolve) => double.#server.listen(0, '127.0.0.1', resolve));
     return double;
@@ -101,18 +101,18 @@ export class Double {
     } else {
       const body = await readBody(request);
       if (url.pathname === '/build') await this.bootDelay;
-      this.#carryOut(url, body, response);
+      this.#handle(url, body, response);
     }
   }
 
   #serveHeadless(response: ServerResponse): void {
-    const status = this.#manner === 'refuses' ? 404 : 200;
+    const status = this.#behavior === 'refuses' ? 404 : 200;
     response.writeHead(status, { ...isolation, 'content-type': 'text/html' });
     const script = '<script type="module" src="/remote.js"></script>';
-    response.end(`<!doctype html>${this.#manner === 'serves' ? script : ''}`);
+    response.end(`<!doctype html>${this.#behavior === 'serves' ? script : ''}`);
   }
 
-  #carryOut({ pathname, searchParams }: URL, body: string, response: ServerResponse): void {
+  #handle({ pathname, searchParams }: URL, body: string, response: ServerResponse): void {
     const id = Number(searchParams.get('id'));
     const folder = searchParams.get('folder') ?? '';
     switch (pathname) {

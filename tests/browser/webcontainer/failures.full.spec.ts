@@ -5,14 +5,18 @@ import { LabPage } from '../lab-page.ts';
 import { ContainerPage, test } from './container-page.ts';
 
 /** Expects the lab to be back in the page with its state intact. */
-async function expectUnharmed(lab: ContainerPage, why: RegExp): Promise<void> {
+async function expectLabIntact(lab: ContainerPage, why: RegExp): Promise<void> {
   await lab.expectInPage(why);
   await lab.runHere('echo $marker afterwards');
   await expect(lab.screen).toContainText('kept afterwards');
 }
 
 /** Expects the lab to stay usable while it waits, then advances the clock past the timeout. */
-async function expectPatience(lab: ContainerPage, state: RegExp, limitMs = 10_000): Promise<void> {
+async function expectWaitThenTimeout(
+  lab: ContainerPage,
+  state: RegExp,
+  limitMs = 10_000,
+): Promise<void> {
   await expect(lab.state).toContainText(state);
   await lab.runHere('echo meanwhile');
   await expect(lab.state).toContainText(state);
@@ -39,8 +43,8 @@ test.describe('with an unreachable service', () => {
     await lab.press();
     await lab.expectAccessible();
     await lab.agree();
-    await expectPatience(lab, /^The WebContainer is booting\./);
-    await expectUnharmed(lab, /hasn’t started yet: StackBlitz is unreachable/);
+    await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
+    await expectLabIntact(lab, /hasn’t started yet: StackBlitz is unreachable/);
     expect(double.running).toEqual([]);
     await lab.expectAccessible();
     await lab.state.getByRole('button', { name: 'Stop waiting' }).click();
@@ -55,8 +59,8 @@ test.describe('with a service that refuses the site', () => {
   test('the lab stays in the page', async ({ double, page }) => {
     const lab = new ContainerPage(page);
     await openAndAsk(lab);
-    await expectPatience(lab, /^The WebContainer is booting\./);
-    await expectUnharmed(lab, /hasn’t started yet, although StackBlitz is reachable/);
+    await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
+    await expectLabIntact(lab, /hasn’t started yet, although StackBlitz is reachable/);
     expect(double.running).toEqual([]);
   });
 });
@@ -82,9 +86,9 @@ test('a slow boot under the policy of nginx.conf: the reader keeps waiting', asy
   double.bootDelay = promise;
   const lab = new ContainerPage(page);
   await askUnderPolicy(lab, (policy) => policy.replace('https://stackblitz.com', double.origin));
-  await expectPatience(lab, /^The WebContainer is booting\./);
+  await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
   // The policy blocks the probe, so the page can't say that the vendor is unreachable.
-  await expectUnharmed(lab, /hasn’t started yet\. You can keep using the lab/);
+  await expectLabIntact(lab, /hasn’t started yet\. You can keep using the lab/);
   finishBoot();
   await lab.expectInside();
 });
@@ -92,7 +96,7 @@ test('a slow boot under the policy of nginx.conf: the reader keeps waiting', asy
 test('a policy that blocks the frame is reported immediately', async ({ double, page }) => {
   const lab = new ContainerPage(page);
   await askUnderPolicy(lab, (policy) => policy.replace(/frame-src[^;]*;/, ''));
-  await expectUnharmed(lab, /Content Security Policy blocks the WebContainer/);
+  await expectLabIntact(lab, /Content Security Policy blocks the WebContainer/);
   await lab.state.getByRole('button', { name: 'Close' }).click();
   await lab.ask();
   await lab.expectInPage(/Content Security Policy blocks/);
@@ -103,7 +107,7 @@ test('a program that exits before its handshake is reported', async ({ double, p
   double.instead = { command: 'node', args: ['-e', 'console.error("no memory"); process.exit(7)'] };
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
-  await expectUnharmed(lab, /The lab didn’t start in the WebContainer/);
+  await expectLabIntact(lab, /The lab didn’t start in the WebContainer/);
   await lab.state.getByText('Error details').click();
   await expect(lab.state).toContainText('exited with code 7');
   await expect(lab.state).toContainText('no memory');
@@ -119,8 +123,8 @@ test('a program that never sends its handshake times out', async ({ double, page
   double.instead = { command: 'node', args: ['-e', 'setInterval(() => {}, 1000)'] };
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
-  await expectPatience(lab, /^Starting the lab in the WebContainer/, 45_000);
-  await expectUnharmed(lab, /The lab didn’t start in the WebContainer/);
+  await expectWaitThenTimeout(lab, /^Starting the lab in the WebContainer/, 45_000);
+  await expectLabIntact(lab, /The lab didn’t start in the WebContainer/);
   await expect.poll(() => double.running).toEqual([]);
 });
 
@@ -177,11 +181,11 @@ for (const lesson of ['quorum', 'stacked']) {
     double,
     page,
   }) => {
-    const strangers: string[] = [];
+    const foreignRequests: string[] = [];
     await page.route('**/*', (route) => {
       const { origin } = new URL(route.request().url());
       if (origin === baseURL) return route.continue();
-      strangers.push(origin);
+      foreignRequests.push(origin);
       return route.abort();
     });
     const lab = new LabPage(page);
@@ -190,8 +194,8 @@ for (const lesson of ['quorum', 'stacked']) {
     await lab.expectDone(1);
     const container = new ContainerPage(page);
     await container.press();
-    expect(strangers).toEqual([]);
+    expect(foreignRequests).toEqual([]);
     await container.agree();
-    await expect.poll(() => strangers).toEqual([double.origin]);
+    await expect.poll(() => foreignRequests).toEqual([double.origin]);
   });
 }

@@ -5,10 +5,10 @@ export function checkAgreement(): Checker {
   return {
     conclude(cluster, { changes }) {
       const newest = Math.max(...cluster.members.map((one) => cluster.viewOf(one)?.revision ?? 0));
-      const told = changes.at(-1)?.revision ?? 1;
+      const received = changes.at(-1)?.revision ?? 1;
       for (const machine of cluster.members) {
         const revision = cluster.viewOf(machine)?.revision ?? 0;
-        if (revision === newest && revision >= told) continue;
+        if (revision === newest && revision >= received) continue;
         const what = `${machine.name} is at revision ${revision}, others at ${newest}`;
         return { rule: 'members agree in the end', what };
       }

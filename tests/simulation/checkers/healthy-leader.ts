@@ -4,10 +4,10 @@ import { DISK_SYNC_US, type SimulatedCluster } from '../cluster.ts';
 import type { Checker, Finding } from './checker.ts';
 
 /** How long a leader and its majority must have been healthy before the invariant applies. */
-const WELL_US = 3 * SECOND;
+const HEALTHY_US = 3 * SECOND;
 
 /** A period in which a healthy leader has a healthy majority following it. */
-interface Reign {
+interface Leadership {
   readonly leader: Machine;
   readonly process: Process;
   readonly term: number;
@@ -24,12 +24,12 @@ interface Reign {
  */
 export function checkHealthyLeader(): Checker {
   const newestTerm = new Map<Machine, number>();
-  let reign: Reign | undefined;
+  let leadership: Leadership | undefined;
   return {
     look(cluster) {
-      const before = reign;
+      const before = leadership;
       const newest = Math.max(0, ...newestTerm.values());
-      reign = observe(cluster, before, newest);
+      leadership = observe(cluster, before, newest);
       for (const machine of cluster.members) {
         const term = cluster.viewOf(machine)?.term ?? 0;
         if (term > (newestTerm.get(machine) ?? 0)) newestTerm.set(machine, term);
@@ -40,11 +40,12 @@ export function checkHealthyLeader(): Checker {
   };
 }
 
-function check(cluster: SimulatedCluster, reign: Reign): Finding | undefined {
-  const { leader, process, term, followers, sinceUs, isDoomed } = reign;
-  if (isDoomed || cluster.nowUs - sinceUs < WELL_US) return undefined;
-  if (!isWell(cluster, leader, process)) return undefined;
-  if (!followers.every((follower) => isHeard(cluster, leader, follower))) return undefined;
+function check(cluster: SimulatedCluster, leadership: Leadership): Finding | undefined {
+  const { leader, process, term, followers, sinceUs, isDoomed } = leadership;
+  if (isDoomed || cluster.nowUs - sinceUs < HEALTHY_US) return undefined;
+  if (!isHealthy(cluster, leader, process)) return undefined;
+  if (!followers.every((follower) => isReachableFollower(cluster, leader, follower)))
+    return undefined;
   const view = cluster.viewOf(leader);
   if (view === undefined || (view.role === 'leader' && view.term === term)) return undefined;
   const who = followers.map(({ machine }) => machine.name).join(' and ');
@@ -58,15 +59,15 @@ function check(cluster: SimulatedCluster, reign: Reign): Finding | undefined {
 /** Returns the current reign, which continues `before` if the leader and term are unchanged. */
 function observe(
   cluster: SimulatedCluster,
-  before: Reign | undefined,
+  before: Leadership | undefined,
   newestTerm: number,
-): Reign | undefined {
+): Leadership | undefined {
   // The invariant doesn't apply during a membership change, when the majority is changing.
   if (cluster.isReconfiguring) return undefined;
   const leader = cluster.leader();
   const process = leader && cluster.processOf(leader);
   const view = leader && cluster.viewOf(leader);
-  if (!leader || !process || !view || !isWell(cluster, leader, process)) return undefined;
+  if (!leader || !process || !view || !isHealthy(cluster, leader, process)) return undefined;
   const { term, memberId } = view;
   const followers = cluster.members.flatMap((machine) => {
     const running = cluster.processOf(machine);
@@ -74,7 +75,7 @@ function observe(
     if (machine === leader || !running || its?.leaderId !== memberId || its.term !== term)
       return [];
     const follower = { machine, process: running };
-    return isHeard(cluster, leader, follower) ? [follower] : [];
+    return isReachableFollower(cluster, leader, follower) ? [follower] : [];
   });
   const isSame = before?.process === process && before.term === term;
   // The reign only continues while its original followers still form a majority.
@@ -86,25 +87,25 @@ function observe(
   return { leader, process, term, followers, sinceUs, isDoomed: newestTerm > term };
 }
 
-function isIn(followers: Reign['followers'], process: Process): boolean {
+function isIn(followers: Leadership['followers'], process: Process): boolean {
   return followers.some((follower) => follower.process === process);
 }
 
-function isWell(cluster: SimulatedCluster, machine: Machine, process: Process): boolean {
+function isHealthy(cluster: SimulatedCluster, machine: Machine, process: Process): boolean {
   const isUndisturbed = process.state === 'running' && !cluster.leaving.has(process);
   return isUndisturbed && machine.disk.syncUs <= DISK_SYNC_US;
 }
 
-function isHeard(
+function isReachableFollower(
   cluster: SimulatedCluster,
   leader: Machine,
-  { machine, process }: Reign['followers'][number],
+  { machine, process }: Leadership['followers'][number],
 ): boolean {
   const { network } = cluster.kernel;
   const links = [network.link(leader, machine), network.link(machine, leader)];
-  return isWell(cluster, machine, process) && links.every(isSound);
+  return isHealthy(cluster, machine, process) && links.every(isHealthyLink);
 }
 
-function isSound({ isCut, loss, latencyUs }: Link): boolean {
+function isHealthyLink({ isCut, loss, latencyUs }: Link): boolean {
   return !isCut && loss === 0 && latencyUs <= LAN.latencyUs;
 }

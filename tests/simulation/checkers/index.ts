@@ -9,7 +9,7 @@ import { checkLinearizability } from './linearizability.ts';
 import { checkLinearizableReads } from './linearizable-reads.ts';
 import { checkLogAgreement } from './log-agreement.ts';
 import { checkOneLeader } from './one-leader.ts';
-import { checkPanics, isMistakenIdentity } from './panics.ts';
+import { checkPanics, isStaleMemberIdPanic } from './panics.ts';
 import { checkPast } from './past.ts';
 import { checkWatches } from './watches.ts';
 
@@ -22,7 +22,7 @@ export function makeCheckers(cluster: SimulatedCluster): Checker[] {
     checkLogAgreement(),
     checkCommitIndex(),
     checkHealthyLeader(),
-    checkPanics((event) => isMistakenIdentity(cluster, event)),
+    checkPanics((event) => isStaleMemberIdPanic(cluster, event)),
     checkWatches(),
     checkAcknowledgedWrites(),
     checkLinearizableReads(),

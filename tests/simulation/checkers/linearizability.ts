@@ -80,7 +80,7 @@ function search(calls: readonly Call[]): 'linearizable' | 'unknown' | number {
   const go = (from: number, value: string | undefined): boolean | undefined => {
     furthest = Math.max(furthest, from);
     if (from >= calls.length) return true;
-    if (!isNews(seen, isDone, from, value)) return false;
+    if (!markVisited(seen, isDone, from, value)) return false;
     if (++states > STATES_MAX) return undefined;
     let firstEndUs = Infinity;
     for (let at = from; at < calls.length; at++) {
@@ -108,7 +108,7 @@ function search(calls: readonly Call[]): 'linearizable' | 'unknown' | number {
 }
 
 /** Records a search state (calls done, register value). Returns false if it was seen before. */
-function isNews(
+function markVisited(
   seen: Set<string>,
   isDone: readonly boolean[],
   from: number,

@@ -18,7 +18,7 @@ export function checkPanics(isExcused: (event: TraceEvent) => boolean = () => fa
  * its old ID if that peer is stale. A leader that is also stale then refers to entries that the
  * member no longer has. The fix is to wipe the member again.
  */
-export function isMistakenIdentity({ replacing }: SimulatedCluster, event: TraceEvent): boolean {
+export function isStaleMemberIdPanic({ replacing }: SimulatedCluster, event: TraceEvent): boolean {
   const isReplaced = replacing !== undefined && event.from.startsWith(`${replacing.name}/`);
   return isReplaced && event.what.includes('is out of range [lastIndex(0)]');
 }

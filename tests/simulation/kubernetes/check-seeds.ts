@@ -29,15 +29,15 @@ export function testSeeds(first: 1 | 2): void {
   test('the runs covered enough failovers, writes and errors', () => {
     const sum = (of: (outcome: Outcome) => number): number =>
       outcomes.reduce((all, outcome) => all + of(outcome), 0);
-    const came = (how: string) =>
+    const countOutcome = (how: string) =>
       sum(({ operations }) => operations.filter(({ outcome }) => outcome === how).length);
     expect(sum(({ tally }) => tally.reigns)).toBeGreaterThan(2 * outcomes.length);
     if (outcomes.length >= MANY) {
       expect(sum(({ tally }) => tally.unknownNodes)).toBeGreaterThan(0);
       expect(sum(({ tally }) => tally.returns)).toBeGreaterThan(0);
     }
-    expect(came('done')).toBeGreaterThan(100 * outcomes.length);
-    expect(came('refused')).toBeGreaterThan(outcomes.length);
-    expect(came('unknown')).toBeGreaterThan(outcomes.length);
+    expect(countOutcome('done')).toBeGreaterThan(100 * outcomes.length);
+    expect(countOutcome('refused')).toBeGreaterThan(outcomes.length);
+    expect(countOutcome('unknown')).toBeGreaterThan(outcomes.length);
   });
 }

@@ -31,7 +31,7 @@ function read(line: string): Operation {
   };
 }
 
-function judge(checker: Checker, lines: readonly string[], final: string) {
+function runChecker(checker: Checker, lines: readonly string[], final: string) {
   const [revision, list = ''] = final.split(' ');
   const version: Version = { revision: Number(revision), writes: list.split(',').filter(Boolean) };
   const history = { operations: lines.map(read), final: new Map([['x', version]]) };
@@ -48,36 +48,38 @@ test('accepts a valid history', () => {
     'c update x=1,3 @no on 2 31-32',
   ];
   for (const check of [checkAcknowledgedWrites, checkLostUpdates, checkResourceVersions]) {
-    expect(judge(check(), lines, '5 1,2')).toBeUndefined();
-    expect(judge(check(), [...lines, 'c update x=1,2,4 @? on 5 50-55'], '9 1,2,4')).toBeUndefined();
+    expect(runChecker(check(), lines, '5 1,2')).toBeUndefined();
+    expect(
+      runChecker(check(), [...lines, 'c update x=1,2,4 @? on 5 50-55'], '9 1,2,4'),
+    ).toBeUndefined();
   }
 });
 
 test('flags a lost acknowledged write and an applied rejected write', () => {
   const check = checkAcknowledgedWrites();
-  expect(judge(check, writes, '2 1')).toBe('acknowledged writes survive');
-  expect(judge(check, writes, '7 1,2,2')).toBe('acknowledged writes survive');
+  expect(runChecker(check, writes, '2 1')).toBe('acknowledged writes survive');
+  expect(runChecker(check, writes, '7 1,2,2')).toBe('acknowledged writes survive');
   const refused = [...writes, 'c update x=1,3 @no on 2 31-32'];
-  expect(judge(check, refused, '6 1,2,3')).toBe('refused writes do not happen');
+  expect(runChecker(check, refused, '6 1,2,3')).toBe('refused writes do not happen');
 });
 
 test('flags two updates from the same version, and an update from a stale one', () => {
   const rule = 'no update is lost';
   const both = [...writes, 'b update x=1,3 @6 on 2 20-30'];
-  expect(judge(checkLostUpdates(), both, '6 1,3')).toBe(rule);
-  expect(judge(checkLostUpdates(), writes, '6 1,3,2')).toBe(rule);
+  expect(runChecker(checkLostUpdates(), both, '6 1,3')).toBe(rule);
+  expect(runChecker(checkLostUpdates(), writes, '6 1,3,2')).toBe(rule);
 });
 
 test('flags a resourceVersion that goes backwards, except in a cached read', () => {
   const rule = 'resourceVersions never go back';
   const check = checkResourceVersions();
-  expect(judge(check, [...writes, 'b get x=1 @2 31-32'], '5 1,2')).toBe(rule);
-  expect(judge(check, [...writes, 'b peek x=1 @2 31-32'], '5 1,2')).toBeUndefined();
+  expect(runChecker(check, [...writes, 'b get x=1 @2 31-32'], '5 1,2')).toBe(rule);
+  expect(runChecker(check, [...writes, 'b peek x=1 @2 31-32'], '5 1,2')).toBeUndefined();
 });
 
 test('flags a read whose contents are wrong for its resourceVersion', () => {
   const rule = 'reads show what was written';
   const check = checkResourceVersions();
-  expect(judge(check, [...writes, 'b get x=1,3 @5 31-32'], '5 1,2')).toBe(rule);
-  expect(judge(check, [...writes, 'b get x=1,2 @2 5-12'], '5 1,2')).toBe(rule);
+  expect(runChecker(check, [...writes, 'b get x=1,3 @5 31-32'], '5 1,2')).toBe(rule);
+  expect(runChecker(check, [...writes, 'b get x=1,2 @2 5-12'], '5 1,2')).toBe(rule);
 });

@@ -30,8 +30,8 @@ export interface ClientOptions {
 export const BALANCER = 'lb';
 
 /** The request timeout, and the longest pause between requests. */
-const PATIENCE_US = 5 * SECOND;
-const THINKING_US = 1_600 * MILLISECOND;
+const TIMEOUT_US = 5 * SECOND;
+const THINK_TIME_MAX_US = 1_600 * MILLISECOND;
 
 /** A ConfigMap client with its own connection. */
 export class ConfigMaps {
@@ -40,13 +40,13 @@ export class ConfigMaps {
   readonly #calls: ResourceClient<ConfigMap>;
 
   /** @throws If the machine has no kubeconfig. */
-  constructor(process: Process, via: string, patienceUs = PATIENCE_US) {
+  constructor(process: Process, via: string, timeoutUs = TIMEOUT_US) {
     const server = `https://${via}:6443`;
     const config = restConfigOf(machineOf(process), '/root/.kube/config', 'client', { server });
     if (typeof config === 'string') throw new Error(config);
     this.via = via;
     this.#client = new RestClient(process, config);
-    this.#calls = new ResourceClient(this.#client, configMapKind, 'default', patienceUs);
+    this.#calls = new ResourceClient(this.#client, configMapKind, 'default', timeoutUs);
   }
 
   close(): void {
@@ -97,7 +97,7 @@ export function clientProgram(options: ClientOptions): Program {
     const known = new Map<string, Version>();
     let maps = connect(process, options);
     for (let number = 1; process.nowUs < options.untilUs; number++) {
-      yield* sleep(random.int(0, THINKING_US));
+      yield* sleep(random.int(0, THINK_TIME_MAX_US));
       const operation = draw(process, options, maps.via, known, number);
       options.record.push(operation);
       const isFine = yield* maps.perform(operation);
@@ -128,8 +128,8 @@ function draw(
   const { random, nowUs: startUs } = process;
   const name = random.pick(names);
   const base = known.get(name);
-  const lot = random.int(0, 10);
-  const kind = lot < 6 && base ? 'update' : lot < 2 ? 'create' : lot < 9 ? 'get' : 'peek';
+  const roll = random.int(0, 10);
+  const kind = roll < 6 && base ? 'update' : roll < 2 ? 'create' : roll < 9 ? 'get' : 'peek';
   const isWrite = kind === 'update' || kind === 'create';
   return {
     ...{ client, via, kind, name, startUs, endUs: startUs },

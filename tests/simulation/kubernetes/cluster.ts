@@ -14,7 +14,7 @@ import type { MachineRole } from '../../../labs/topology/spec.ts';
 import { manifestPath, staticPodNames } from '../../../labs/topology/static-pods.ts';
 import { DISK_SYNC_US } from '../cluster.ts';
 import { makeProfile, makeTopology } from './topology.ts';
-import { makeWitness, type AcceptedWrite } from './witness.ts';
+import { makeWriteObserver, type AcceptedWrite } from './witness.ts';
 
 export interface ClusterOptions {
   readonly seed: string;
@@ -38,11 +38,11 @@ export class StackedCluster {
   readonly nodes: readonly Machine[];
   readonly balancer: Machine;
   readonly clients: readonly Machine[];
-  readonly #witnesses: ((write: AcceptedWrite) => void)[] = [];
+  readonly #writeListeners: ((write: AcceptedWrite) => void)[] = [];
 
   constructor({ seed, workers, clients, bugs, images }: ClusterOptions) {
-    const witness = makeWitness((write) => {
-      for (const tell of this.#witnesses) tell(write);
+    const witness = makeWriteObserver((write) => {
+      for (const onAccepted of this.#writeListeners) onAccepted(write);
     });
     const profile = makeProfile(witness, bugs, images);
     this.lab = new Cluster(makeTopology(workers, clients), seed, profile);
@@ -66,8 +66,8 @@ export class StackedCluster {
     return [this.balancer, ...this.nodes];
   }
 
-  onWrite(tell: (write: AcceptedWrite) => void): void {
-    this.#witnesses.push(tell);
+  onWrite(onAccepted: (write: AcceptedWrite) => void): void {
+    this.#writeListeners.push(onAccepted);
   }
 
   spawn(machine: Machine, name: string, program: Program): Process {
@@ -99,7 +99,7 @@ export class StackedCluster {
   /** Ends all faults as an administrator would. The cluster has to recover the rest by itself. */
   heal(): void {
     const { network } = this.kernel;
-    for (const { from, to } of network.changedLinks()) network.mendLink(from, to);
+    for (const { from, to } of network.changedLinks()) network.restoreLink(from, to);
     for (const machine of this.machines) {
       machine.disk.syncUs = DISK_SYNC_US;
       machine.boot();

@@ -1,12 +1,12 @@
 import { LAN, MILLISECOND, type Link, type Process } from '../../../labs/cluster/kernel/index.ts';
 import type { Machine } from '../../../labs/cluster/machine/index.ts';
 import { applyFault } from '../../../labs/topology/apply-fault.ts';
-import { manifestPath, shelvedPath } from '../../../labs/topology/static-pods.ts';
+import { manifestPath, disabledManifestPath } from '../../../labs/topology/static-pods.ts';
 import { DISK_SYNC_US } from '../cluster.ts';
 import type { StackedCluster } from './cluster.ts';
 
 /** A fault in a machine or in one of its programs. */
-type Blow =
+type MachineFault =
   /** SIGKILL. The process's supervisor restarts it, with backoff. */
   | { readonly kind: 'kill'; readonly program: string }
   /** SIGSTOP, and SIGCONT when the fault ends. */
@@ -19,7 +19,7 @@ type Blow =
   | { readonly kind: 'disk'; readonly syncMs: number };
 
 export type Fault =
-  | (Blow & { readonly machines: readonly string[] })
+  | (MachineFault & { readonly machines: readonly string[] })
   /** Changes the one-way links from every machine in `from` to every machine in `to`. */
   | {
       readonly kind: 'link';
@@ -34,13 +34,13 @@ export function beginFault(cluster: StackedCluster, fault: Fault): () => void {
     setLinks(cluster, fault, fault.change);
     return () => setLinks(cluster, fault, LAN);
   }
-  const ends = fault.machines.map((name) => strike(cluster, cluster.lab.machine(name), fault));
+  const ends = fault.machines.map((name) => inject(cluster, cluster.lab.machine(name), fault));
   return () => {
     for (const end of ends) end();
   };
 }
 
-function strike(cluster: StackedCluster, machine: Machine, fault: Blow): () => void {
+function inject(cluster: StackedCluster, machine: Machine, fault: MachineFault): () => void {
   switch (fault.kind) {
     case 'kill':
       for (const process of cluster.processesOf(machine, fault.program)) process.signal('SIGKILL');
@@ -48,7 +48,7 @@ function strike(cluster: StackedCluster, machine: Machine, fault: Blow): () => v
     case 'freeze':
       return freeze(cluster.processesOf(machine, fault.program));
     case 'shelve':
-      return shelve(cluster, machine, fault.program);
+      return moveManifestAway(cluster, machine, fault.program);
     case 'restart':
       if (machine.isOn) machine.systemd.request('restart', `${fault.program}.service`);
       break;
@@ -71,11 +71,11 @@ function freeze(processes: readonly Process[]): () => void {
   };
 }
 
-function shelve({ lab }: StackedCluster, machine: Machine, pod: string): () => void {
+function moveManifestAway({ lab }: StackedCluster, machine: Machine, pod: string): () => void {
   const { files, name } = machine;
   if (files.isFile(manifestPath(pod))) applyFault(lab, { kind: 'stop', machine: name, unit: pod });
   return () => {
-    if (files.isFile(shelvedPath(pod)))
+    if (files.isFile(disabledManifestPath(pod)))
       applyFault(lab, { kind: 'start', machine: name, unit: pod });
   };
 }

@@ -61,18 +61,18 @@ export class Nemesis {
 
   #draw(): Fault[] {
     const random = this.#random;
-    const lot = random.int(0, 20);
-    if (lot < 4) return [this.#strike('kill')];
-    if (lot < 8) return [this.#strike('freeze')];
-    if (lot < 10) return [{ kind: 'shelve', program: random.pick(pods), machines: this.#some() }];
-    if (lot < 11) return [{ kind: 'restart', program: 'kubelet', machines: this.#some() }];
-    if (lot < 13) return [{ kind: 'power', machines: [...this.#some(), ...this.#others()] }];
-    if (lot < 14) {
+    const roll = random.int(0, 20);
+    if (roll < 4) return [this.#killOrFreeze('kill')];
+    if (roll < 8) return [this.#killOrFreeze('freeze')];
+    if (roll < 10) return [{ kind: 'shelve', program: random.pick(pods), machines: this.#some() }];
+    if (roll < 11) return [{ kind: 'restart', program: 'kubelet', machines: this.#some() }];
+    if (roll < 13) return [{ kind: 'power', machines: [...this.#some(), ...this.#others()] }];
+    if (roll < 14) {
       const machines = random.chance(0.4) ? this.#all() : this.#some();
       return [{ kind: 'disk', machines, syncMs: random.pick([20, 100, 500, 1_500]) }];
     }
-    if (lot < 18) return this.#partition();
-    return this.#spoil();
+    if (roll < 18) return this.#partition();
+    return this.#degradeLinks();
   }
 
   /** Stops one node's heartbeats from reaching the control plane. */
@@ -80,9 +80,9 @@ export class Nemesis {
     const random = this.#random;
     const { nodes, balancer } = this.#cluster;
     const { name } = random.pick(nodes);
-    const lot = random.int(0, 3);
-    if (lot === 0) return [{ kind: 'power', machines: [name] }];
-    if (lot === 1) return [{ kind: 'freeze', program: 'kubelet', machines: [name] }];
+    const roll = random.int(0, 3);
+    if (roll === 0) return [{ kind: 'power', machines: [name] }];
+    if (roll === 1) return [{ kind: 'freeze', program: 'kubelet', machines: [name] }];
     const there = [...this.#all(), balancer.name];
     const change = { isCut: true };
     return [
@@ -91,13 +91,13 @@ export class Nemesis {
     ];
   }
 
-  #strike(kind: 'kill' | 'freeze'): Fault {
+  #killOrFreeze(kind: 'kill' | 'freeze'): Fault {
     const random = this.#random;
-    const lot = random.int(0, 8);
-    if (lot === 0) {
+    const roll = random.int(0, 8);
+    if (roll === 0) {
       return { kind, program: 'haproxy', machines: [this.#cluster.balancer.name] };
     }
-    const program = lot < 3 ? 'kube-controller-manager' : random.pick([...pods, 'kubelet']);
+    const program = roll < 3 ? 'kube-controller-manager' : random.pick([...pods, 'kubelet']);
     return { kind, program, machines: this.#some() };
   }
 
@@ -108,11 +108,11 @@ export class Nemesis {
   /** Picks control-plane nodes: usually one, often the leader's, sometimes two or all three. */
   #some(): string[] {
     const random = this.#random;
-    const lot = random.int(0, 12);
-    if (lot === 0) return this.#all();
-    const one = lot < 7 ? this.#cluster.leader?.name : undefined;
+    const roll = random.int(0, 12);
+    if (roll === 0) return this.#all();
+    const one = roll < 7 ? this.#cluster.leader?.name : undefined;
     const first = one ?? random.pick(this.#all());
-    if (lot % 6 !== 5) return [first];
+    if (roll % 6 !== 5) return [first];
     return [first, random.pick(this.#all().filter((name) => name !== first))];
   }
 
@@ -139,7 +139,7 @@ export class Nemesis {
   }
 
   /** Adds latency or packet loss to the links of some or all control-plane nodes. */
-  #spoil(): Fault[] {
+  #degradeLinks(): Fault[] {
     const random = this.#random;
     const ms = random.pick([5, 50, 200, 1_000]);
     const change = random.chance(0.5)

@@ -52,7 +52,7 @@ export interface RecoveryOptions {
   readonly found: Recovery;
 }
 
-const PATIENCE_US = 3 * SECOND;
+const TIMEOUT_US = 3 * SECOND;
 const PAUSE_US = SECOND / 2;
 /** A leader renews every two seconds. */
 const FRESH_LEASE_US = 10 * SECOND;
@@ -81,7 +81,7 @@ export function recoveryProgram(options: RecoveryOptions): Program {
 
 function* write(process: Process, record: Operation[]): Task<void> {
   for (let attempt = 1; ; attempt++) {
-    const maps = new ConfigMaps(process, BALANCER, PATIENCE_US);
+    const maps = new ConfigMaps(process, BALANCER, TIMEOUT_US);
     const operation: Operation = {
       ...{ client: 'recovery', via: BALANCER, kind: 'create', name: `end-${attempt}` },
       ...{ startUs: process.nowUs, endUs: process.nowUs, write: `recovery.${attempt}` },
@@ -97,18 +97,18 @@ function* write(process: Process, record: Operation[]): Task<void> {
 
 /** Checks the cluster once, and describes the first thing that hasn't recovered. */
 function* look(process: Process, options: RecoveryOptions): Task<string | undefined> {
-  const eyes = new Eyes(process, BALANCER);
+  const lister = new Lister(process, BALANCER);
   const missing =
-    (yield* lookAtNodes(eyes, options.nodes)) ??
-    (yield* lookAtPods(eyes, options.servers)) ??
-    (yield* lookAtLease(eyes, process.nowUs)) ??
-    (yield* lookAtMaps(process, eyes, options));
-  eyes.close();
+    (yield* checkNodes(lister, options.nodes)) ??
+    (yield* checkPods(lister, options.servers)) ??
+    (yield* checkLease(lister, process.nowUs)) ??
+    (yield* checkConfigMaps(process, lister, options));
+  lister.close();
   return missing;
 }
 
 /** Lists objects through the load balancer or from one API server. */
-class Eyes {
+class Lister {
   readonly #client: RestClient;
   readonly #via: string;
 
@@ -130,15 +130,15 @@ class Eyes {
     namespace?: string,
     query: Readonly<Record<string, string>> = {},
   ): Task<readonly T[] | string> {
-    const calls = new ResourceClient(this.#client, kind, namespace, PATIENCE_US);
+    const calls = new ResourceClient(this.#client, kind, namespace, TIMEOUT_US);
     const list = yield* calls.list(query);
     if (isFailure(list)) return `${kind.plural} of ${this.#via}: ${failureText(list)}`;
     return 'items' in list ? list.items : 'no list';
   }
 }
 
-function* lookAtNodes(eyes: Eyes, names: readonly string[]): Task<string | undefined> {
-  const nodes = yield* eyes.list<Node>(nodeKind);
+function* checkNodes(lister: Lister, names: readonly string[]): Task<string | undefined> {
+  const nodes = yield* lister.list<Node>(nodeKind);
   if (typeof nodes === 'string') return nodes;
   for (const name of names) {
     const node = nodes.find(({ metadata }) => metadata.name === name);
@@ -152,8 +152,8 @@ function* lookAtNodes(eyes: Eyes, names: readonly string[]): Task<string | undef
   return areTheirOwn ? undefined : 'a range of addresses for each node alone';
 }
 
-function* lookAtPods(eyes: Eyes, machines: readonly string[]): Task<string | undefined> {
-  const pods = yield* eyes.list<Pod>(podKind, 'kube-system');
+function* checkPods(lister: Lister, machines: readonly string[]): Task<string | undefined> {
+  const pods = yield* lister.list<Pod>(podKind, 'kube-system');
   if (typeof pods === 'string') return pods;
   for (const name of machines.flatMap((machine) =>
     staticPodNames.map((pod) => `${pod}-${machine}`),
@@ -165,8 +165,8 @@ function* lookAtPods(eyes: Eyes, machines: readonly string[]): Task<string | und
   return undefined;
 }
 
-function* lookAtLease(eyes: Eyes, nowUs: number): Task<string | undefined> {
-  const leases = yield* eyes.list<Lease>(leaseKind, 'kube-system');
+function* checkLease(lister: Lister, nowUs: number): Task<string | undefined> {
+  const leases = yield* lister.list<Lease>(leaseKind, 'kube-system');
   if (typeof leases === 'string') return leases;
   const lease = leases.find(({ metadata }) => metadata.name === 'kube-controller-manager');
   const isFresh = (lease?.spec?.renewTime ?? '') >= formatRfc3339(nowUs - FRESH_LEASE_US, 6);
@@ -174,17 +174,17 @@ function* lookAtLease(eyes: Eyes, nowUs: number): Task<string | undefined> {
 }
 
 /** Reads the ConfigMaps from etcd, and checks that every API server's watch cache agrees. */
-function* lookAtMaps(
+function* checkConfigMaps(
   process: Process,
-  eyes: Eyes,
+  lister: Lister,
   { servers, names, found }: RecoveryOptions,
 ): Task<string | undefined> {
-  const maps = yield* eyes.list<ConfigMap>(configMapKind, 'default');
+  const maps = yield* lister.list<ConfigMap>(configMapKind, 'default');
   if (typeof maps === 'string') return maps;
   found.final.clear();
   for (const map of maps) found.final.set(map.metadata.name ?? '', versionOf(map));
   for (const server of servers) {
-    const own = new Eyes(process, server);
+    const own = new Lister(process, server);
     const cached = yield* own.list<ConfigMap>(configMapKind, 'default', { resourceVersion: '0' });
     own.close();
     if (typeof cached === 'string') return cached;

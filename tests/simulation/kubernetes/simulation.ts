@@ -44,12 +44,12 @@ import { Tally } from './tally.ts';
 import { tenantProgram } from './tenant.ts';
 
 /** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
-export type Enemy = AnyEnemy;
+export type FaultInjector = AnyEnemy;
 
 export interface SimulationOptions {
   readonly seed: string;
   readonly bugs?: ReadonlySet<ElectionBug>;
-  readonly enemy?: (cluster: StackedCluster) => Enemy;
+  readonly enemy?: (cluster: StackedCluster) => FaultInjector;
   /** How long the faults and clients run, in virtual time. */
   readonly durationUs?: number;
 }
@@ -70,7 +70,7 @@ export interface Outcome {
 /** When the clients and faults start. The cluster is up by then. */
 const START_US = 30 * SECOND;
 const DURATION_US = 3 * MINUTE;
-const LOOK_US = 50 * MILLISECOND;
+const CHECK_INTERVAL_US = 50 * MILLISECOND;
 /**
  * Deadlines after the faults end: for the first successful write through the load balancer, and for
  * full recovery. The kubelet's restart backoff grows from 10 s to 5 min, and a restart can be up to
@@ -82,8 +82,8 @@ const LOOK_US = 50 * MILLISECOND;
  * up to 293 s and 416 s.
  */
 const SERVES_WITHIN_US = 6 * MINUTE;
-const WHOLE_WITHIN_US = 12 * MINUTE;
-/** The limit on kernel steps per `LOOK_US`. An idle cluster takes about 30. */
+const RECOVERED_WITHIN_US = 12 * MINUTE;
+/** The limit on kernel steps per `CHECK_INTERVAL_US`. An idle cluster takes about 30. */
 const STEPS_MAX = 200_000;
 const NAMES = ['a', 'b', 'c'];
 const CLIENTS = 3;
@@ -128,8 +128,8 @@ class Simulation {
     this.#runTo(START_US);
     const untilUs = START_US + (this.#options.durationUs ?? DURATION_US);
     const clients = this.#startClients(untilUs);
-    this.#suffer(untilUs);
-    if (this.#violation === undefined) this.#judge(clients);
+    this.#injectFaults(untilUs);
+    if (this.#violation === undefined) this.#verifyRecovery(clients);
     const { kernel } = this.#cluster;
     return {
       seed: this.#options.seed,
@@ -155,21 +155,21 @@ class Simulation {
     });
   }
 
-  #suffer(untilUs: number): void {
-    const enemy = this.#options.enemy?.(this.#cluster) ?? new Nemesis(this.#cluster);
+  #injectFaults(untilUs: number): void {
+    const injector = this.#options.enemy?.(this.#cluster) ?? new Nemesis(this.#cluster);
     while (this.#violation === undefined && this.#cluster.nowUs < untilUs) {
-      this.#runTo(Math.min(enemy.nextAtUs, untilUs));
+      this.#runTo(Math.min(injector.nextAtUs, untilUs));
       if (this.#violation !== undefined || this.#cluster.nowUs >= untilUs) return;
-      enemy.act();
-      this.#look();
+      injector.act();
+      this.#runPeriodicChecks();
     }
   }
 
   /** Ends all faults, waits for the cluster to recover, and runs the final checks. */
-  #judge(clients: readonly Process[]): void {
+  #verifyRecovery(clients: readonly Process[]): void {
     const cluster = this.#cluster;
     cluster.heal();
-    this.#look();
+    this.#runPeriodicChecks();
     this.#healedAtUs = cluster.nowUs;
     const isQuiet = (): boolean => clients.every(({ state }) => state === 'exited');
     const options = {
@@ -180,7 +180,7 @@ class Simulation {
     };
     cluster.spawn(cluster.clients[0]!, 'recovery', recoveryProgram(options));
     while (this.#violation === undefined && this.#recovery.wholeAtUs === undefined) {
-      this.#runTo(cluster.nowUs + LOOK_US);
+      this.#runTo(cluster.nowUs + CHECK_INTERVAL_US);
       this.#note(this.#checkRecovery());
     }
     if (this.#violation !== undefined) return;
@@ -195,7 +195,7 @@ class Simulation {
     if (servesAtUs === undefined && passedUs > SERVES_WITHIN_US) {
       return { rule: 'the cluster serves again', what };
     }
-    if (wholeAtUs === undefined && passedUs > WHOLE_WITHIN_US) {
+    if (wholeAtUs === undefined && passedUs > RECOVERED_WITHIN_US) {
       return { rule: 'all is whole again', what };
     }
     return undefined;
@@ -204,15 +204,15 @@ class Simulation {
   #runTo(atUs: number): void {
     const { kernel } = this.#cluster;
     while (this.#violation === undefined && kernel.nowUs < atUs) {
-      if (!kernel.run(Math.min(atUs, kernel.nowUs + LOOK_US), STEPS_MAX)) {
-        const what = `${STEPS_MAX} steps within ${LOOK_US / MILLISECOND} ms`;
+      if (!kernel.run(Math.min(atUs, kernel.nowUs + CHECK_INTERVAL_US), STEPS_MAX)) {
+        const what = `${STEPS_MAX} steps within ${CHECK_INTERVAL_US / MILLISECOND} ms`;
         this.#note({ rule: 'time goes on', what });
       }
-      this.#look();
+      this.#runPeriodicChecks();
     }
   }
 
-  #look(): void {
+  #runPeriodicChecks(): void {
     for (const { look } of this.#checkers) if (look) this.#note(look(this.#cluster));
   }
 

@@ -32,18 +32,18 @@ export function makeTopology(workers: number, clients: number): TopologySpec {
 }
 
 /**
- * The lab's profile, with the `onlooker` filter in each API server, the planted bugs, and `more`
+ * The lab's profile, with the `writeObserver` filter in each API server, the planted bugs, and `more`
  * images for the clients' pods. No role is bound to the admin group here, so clients use the
  * super-admin kubeconfig, which bypasses RBAC.
  */
 export function makeProfile(
-  onlooker: Filter,
+  writeObserver: Filter,
   bugs: ReadonlySet<ElectionBug>,
   more: ImageTable = new Map(),
 ): Profile {
   const images = new Map<string, ImageContent>([
     ...more,
-    ...runAs(apiserverImages, makeKubeApiserver([onlooker])),
+    ...runAs(apiserverImages, makeKubeApiserver([writeObserver])),
     ...runAs(controllerManagerImages, makeKubeControllerManager(bugs)),
     ...schedulerImages,
     [ETCD_IMAGE, etcdPrograms.get('/usr/bin/etcd')!],

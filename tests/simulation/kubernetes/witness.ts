@@ -19,7 +19,7 @@ export interface AcceptedWrite {
 const writes = new Set(['create', 'update', 'patch', 'delete']);
 
 /** An API server filter that runs after authentication and reports each accepted write. */
-export function makeWitness(tell: (write: AcceptedWrite) => void): Filter {
+export function makeWriteObserver(onAccepted: (write: AcceptedWrite) => void): Filter {
   return {
     name: 'witness',
     *run(request, next) {
@@ -29,7 +29,7 @@ export function makeWitness(tell: (write: AcceptedWrite) => void): Filter {
       const answer = yield* next(request);
       if (!writes.has(info.verb) || answer === 'abort' || !('status' in answer)) return answer;
       if (answer.status >= 300 || typeof answer.body === 'string') return answer;
-      tell({
+      onAccepted({
         process,
         user: user.name,
         userAgent: head.headers['user-agent'] ?? '',

@@ -5,7 +5,7 @@ import {
   podKind,
   serviceKind,
 } from '../../../labs/cluster/api/index.ts';
-import { startTogether } from '../../../labs/cluster/client/pod-control/index.ts';
+import { runConcurrently } from '../../../labs/cluster/client/pod-control/index.ts';
 import { isFailure } from '../../../labs/cluster/client/rest/resource.ts';
 import {
   MILLISECOND,
@@ -17,7 +17,7 @@ import {
 import { makeBudget, makeDaemonSet, makeDeployment, makeService, Server } from './workloads.ts';
 
 const APPS = ['a', 'b', 'c'];
-const THINKING_US = 2_500 * MILLISECOND;
+const THINK_TIME_MAX_US = 2_500 * MILLISECOND;
 
 /**
  * Makes a random change every second or two: creates, scales, updates and deletes workloads,
@@ -26,7 +26,7 @@ const THINKING_US = 2_500 * MILLISECOND;
 export function developerProgram(servers: readonly string[], untilUs: number): Program {
   return function* (process) {
     for (let number = 1; process.nowUs < untilUs; number++) {
-      yield* sleep(process.random.int(0, THINKING_US));
+      yield* sleep(process.random.int(0, THINK_TIME_MAX_US));
       yield* changeWorkload(process, servers, number);
     }
     return 0;
@@ -38,25 +38,25 @@ function* changeWorkload(process: Process, servers: readonly string[], number: n
   const server = new Server(process, random.pick(servers), 'developer');
   const app = random.pick(APPS);
   const deployments = server.of(deploymentKind);
-  const lot = random.int(0, 20);
-  if (lot < 6) {
+  const roll = random.int(0, 20);
+  if (roll < 6) {
     yield* deployments.create(makeDeployment(app, random.int(1, 4)));
     if (random.chance(0.6)) yield* server.of(podDisruptionBudgetKind).create(makeBudget(app, 1));
-  } else if (lot < 9) {
+  } else if (roll < 9) {
     yield* deployments.patch(app, { spec: { replicas: random.int(0, 5) } });
-  } else if (lot < 11) {
+  } else if (roll < 11) {
     const env = [{ name: 'VERSION', value: String(number) }];
     const spec = { containers: [{ name: 'web', env }] };
     yield* deployments.patch(app, { spec: { template: { spec } } }, 'strategic');
-  } else if (lot < 13) {
+  } else if (roll < 13) {
     const propagationPolicy = random.pick(['Background', 'Foreground']);
     yield* deployments.delete(app, { propagationPolicy });
     yield* server.of(podDisruptionBudgetKind).delete(app);
-  } else if (lot < 14) yield* server.of(daemonSetKind).create(makeDaemonSet('agent'));
-  else if (lot < 15) yield* server.of(daemonSetKind).delete('agent');
-  else if (lot < 17) yield* makeTwoServices(process, servers, app, number);
-  else if (lot < 18) yield* server.of(serviceKind).delete(`s${random.int(1, number)}-0`);
-  else yield* endPod(server, random.chance(0.7));
+  } else if (roll < 14) yield* server.of(daemonSetKind).create(makeDaemonSet('agent'));
+  else if (roll < 15) yield* server.of(daemonSetKind).delete('agent');
+  else if (roll < 17) yield* makeTwoServices(process, servers, app, number);
+  else if (roll < 18) yield* server.of(serviceKind).delete(`s${random.int(1, number)}-0`);
+  else yield* removePod(server, random.chance(0.7));
   server.client.close();
 }
 
@@ -77,15 +77,15 @@ function* makeTwoServices(
     yield* server.of(serviceKind).create(makeService(`s${number}-${at}`, app, asked));
     server.client.close();
   });
-  yield* startTogether(process, makers);
+  yield* runConcurrently(process, makers);
 }
 
-function* endPod(server: Server, isPolite: boolean): Task<void> {
+function* removePod(server: Server, usesEviction: boolean): Task<void> {
   const pods = server.of(podKind);
   const list = yield* pods.list();
   if (isFailure(list) || !('items' in list) || list.items.length === 0) return;
   const { name = '' } = server.client.process.random.pick(list.items).metadata;
-  if (!isPolite) {
+  if (!usesEviction) {
     yield* pods.delete(name);
     return;
   }

@@ -15,7 +15,7 @@ const programs = [
  * Kills and freezes the controllers and their dependencies, and disrupts links, for a few seconds
  * at a time. `../kubernetes/nemesis.ts` covers longer outages.
  */
-export function makeEnemy(cluster: StackedCluster): Enemy {
+export function makeNemesis(cluster: StackedCluster): Enemy {
   const random = cluster.kernel.random.fork('enemy of the loops');
   let nextUs = cluster.nowUs;
   let ends: { readonly atUs: number; readonly end: () => void }[] = [];
@@ -41,10 +41,10 @@ export function makeEnemy(cluster: StackedCluster): Enemy {
 function draw({ controlPlanes, machines, nodes }: StackedCluster, random: Random): Fault {
   const program = random.pick(programs);
   const { name } = random.pick(program === 'kubelet' ? nodes : controlPlanes);
-  const lot = random.int(0, 10);
-  if (lot < 4) return { kind: 'kill', program, machines: [name] };
-  if (lot < 7) return { kind: 'freeze', program, machines: [name] };
+  const roll = random.int(0, 10);
+  if (roll < 4) return { kind: 'kill', program, machines: [name] };
+  if (roll < 7) return { kind: 'freeze', program, machines: [name] };
   const others = machines.map((machine) => machine.name).filter((other) => other !== name);
-  const change = lot < 9 ? { isCut: true } : { loss: 0.2 };
+  const change = roll < 9 ? { isCut: true } : { loss: 0.2 };
   return { kind: 'link', from: [name], to: others, change };
 }

@@ -3,7 +3,7 @@ import {
   isBudgetOf,
   podDisruptionBudgetKind,
 } from '../../../labs/cluster/api/index.ts';
-import { startTogether } from '../../../labs/cluster/client/pod-control/index.ts';
+import { runConcurrently } from '../../../labs/cluster/client/pod-control/index.ts';
 import { RestError } from '../../../labs/cluster/client/rest/rest.ts';
 import {
   MILLISECOND,
@@ -15,7 +15,7 @@ import {
 } from '../../../labs/cluster/kernel/index.ts';
 import type { Finding } from '../kubernetes/checkers/checker.ts';
 import { makeBudget, makeDeployment, Server } from './workloads.ts';
-import { findFault, readWorld, type World } from './world.ts';
+import { findFault, readSnapshot, type ClusterSnapshot } from './world.ts';
 
 export interface Report {
   /** The problem found by the latest check. */
@@ -24,7 +24,7 @@ export interface Report {
 }
 
 const PAUSE_US = SECOND;
-const COPIES = 4;
+const REPLICAS = 4;
 /** Too short for a replacement pod to become ready and allow another eviction. */
 const AT_ONCE_US = 500 * MILLISECOND;
 
@@ -34,26 +34,26 @@ const AT_ONCE_US = 500 * MILLISECOND;
  */
 export function inspectorProgram(servers: readonly string[], report: Report): Program {
   return function* (process) {
-    yield* guardSomething(process);
-    const world = yield* awaitOrder(process, report);
-    report.fault = yield* askForAll(process, servers, world);
+    yield* createBudgetedDeployment(process);
+    const world = yield* awaitConvergence(process, report);
+    report.fault = yield* evictAll(process, servers, world);
     report.isDone = true;
     return 0;
   };
 }
 
 /** Creates a Deployment with a PodDisruptionBudget, so that every run has at least one. */
-function* guardSomething(process: Process): Task<void> {
+function* createBudgetedDeployment(process: Process): Task<void> {
   const server = new Server(process, 'lb', 'inspector');
-  yield* server.of(deploymentKind).create(makeDeployment('last', COPIES));
+  yield* server.of(deploymentKind).create(makeDeployment('last', REPLICAS));
   yield* server.of(podDisruptionBudgetKind).create(makeBudget('last', 2));
   server.client.close();
 }
 
-function* awaitOrder(process: Process, report: Report): Task<World> {
+function* awaitConvergence(process: Process, report: Report): Task<ClusterSnapshot> {
   for (;;) {
     const server = new Server(process, 'lb', 'inspector');
-    const world = yield* readWorld(server);
+    const world = yield* readSnapshot(server);
     server.client.close();
     if (typeof world === 'string') report.fault = { rule: 'the cluster serves again', what: world };
     else {
@@ -64,10 +64,10 @@ function* awaitOrder(process: Process, report: Report): Task<World> {
   }
 }
 
-function* askForAll(
+function* evictAll(
   process: Process,
   servers: readonly string[],
-  { budgets, pods }: World,
+  { budgets, pods }: ClusterSnapshot,
 ): Task<Finding | undefined> {
   for (const budget of budgets) {
     const guarded = pods.filter((pod) => isBudgetOf(budget, pod));
@@ -81,7 +81,7 @@ function* askForAll(
       const isGranted = !(answer instanceof RestError) && answer.status < 300;
       return isGranted ? process.nowUs - askedUs : undefined;
     });
-    const granted = (yield* startTogether(process, asking)).filter((us) => us !== undefined);
+    const granted = (yield* runConcurrently(process, asking)).filter((us) => us !== undefined);
     const atOnce = granted.filter((us) => us <= AT_ONCE_US).length;
     const { disruptionsAllowed = 0 } = budget.status ?? {};
     // A slow API server may allow another eviction, because the first pod was replaced by then.

@@ -16,7 +16,7 @@
  *
  * Not covered: Jobs, volumes, crashing pods and `--cascade=orphan`.
  */
-import { deliveredImages } from '../../../labs/cluster/images/index.ts';
+import { preloadedImages } from '../../../labs/cluster/images/index.ts';
 import type { ImageContent } from '../../../labs/cluster/kubelet/index.ts';
 import { proxyImages } from '../../../labs/cluster/proxy/index.ts';
 import { MILLISECOND, SECOND, type TraceEvent } from '../../../labs/cluster/kernel/index.ts';
@@ -25,7 +25,7 @@ import { StackedCluster } from '../kubernetes/cluster.ts';
 import type { Violation } from '../violation.ts';
 import { makeCheckers } from './checkers.ts';
 import { developerProgram } from './developer.ts';
-import { makeEnemy } from './enemy.ts';
+import { makeNemesis } from './enemy.ts';
 import { inspectorProgram, type Report } from './inspector.ts';
 
 export interface Outcome {
@@ -41,7 +41,7 @@ export interface Outcome {
 
 const START_US = 25 * SECOND;
 const DURATION_US = 45 * SECOND;
-const LOOK_US = 100 * MILLISECOND;
+const CHECK_INTERVAL_US = 100 * MILLISECOND;
 const STEPS_MAX = 400_000;
 /** This long because a crash-looping static pod backs off for minutes. */
 const SETTLED_WITHIN_US = 300 * SECOND;
@@ -62,7 +62,7 @@ class Simulation {
 
   constructor(seed: string) {
     this.#seed = seed;
-    const images = new Map<string, ImageContent>([...deliveredImages, ...proxyImages]);
+    const images = new Map<string, ImageContent>([...preloadedImages, ...proxyImages]);
     const options = { seed, workers: 2, clients: 2, bugs: new Set<never>(), images };
     this.#cluster = new StackedCluster(options);
     this.#servers = this.#cluster.controlPlanes.map(({ name }) => name);
@@ -95,10 +95,10 @@ class Simulation {
     for (const machine of this.#cluster.clients) {
       this.#cluster.spawn(machine, 'developer', developerProgram(this.#servers, untilUs));
     }
-    const enemy = makeEnemy(this.#cluster);
+    const injector = makeNemesis(this.#cluster);
     while (this.#violation === undefined && this.#cluster.nowUs < untilUs) {
-      enemy.act();
-      this.#runTo(Math.min(enemy.nextAtUs, untilUs));
+      injector.act();
+      this.#runTo(Math.min(injector.nextAtUs, untilUs));
     }
   }
 
@@ -107,7 +107,7 @@ class Simulation {
     const inspector = inspectorProgram(this.#servers, report);
     this.#cluster.spawn(this.#cluster.clients[0]!, 'inspector', inspector);
     while (this.#violation === undefined && !report.isDone) {
-      this.#runTo(this.#cluster.nowUs + LOOK_US);
+      this.#runTo(this.#cluster.nowUs + CHECK_INTERVAL_US);
       if (this.#cluster.nowUs > untilUs) this.#note(report.fault ?? SILENT);
     }
     this.#note(report.fault);
@@ -116,8 +116,11 @@ class Simulation {
   #runTo(atUs: number): void {
     const { kernel } = this.#cluster;
     while (this.#violation === undefined && kernel.nowUs < atUs) {
-      if (kernel.run(Math.min(atUs, kernel.nowUs + LOOK_US), STEPS_MAX)) continue;
-      this.#note({ rule: 'time goes on', what: `${STEPS_MAX} steps within ${LOOK_US} µs` });
+      if (kernel.run(Math.min(atUs, kernel.nowUs + CHECK_INTERVAL_US), STEPS_MAX)) continue;
+      this.#note({
+        rule: 'time goes on',
+        what: `${STEPS_MAX} steps within ${CHECK_INTERVAL_US} µs`,
+      });
     }
   }
 

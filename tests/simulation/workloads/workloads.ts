@@ -16,7 +16,7 @@ import { RestClient } from '../../../labs/cluster/client/rest/rest.ts';
 import { SECOND, type Process } from '../../../labs/cluster/kernel/index.ts';
 import { machineOf } from '../../../labs/cluster/machine/index.ts';
 
-const PATIENCE_US = 4 * SECOND;
+const TIMEOUT_US = 4 * SECOND;
 
 /** A connection to one API server or to the load balancer. */
 export class Server {
@@ -30,7 +30,7 @@ export class Server {
   }
 
   of<T extends KubeObject>(kind: Kind<T>): ResourceClient<T> {
-    return new ResourceClient(this.client, kind, 'default', PATIENCE_US);
+    return new ResourceClient(this.client, kind, 'default', TIMEOUT_US);
   }
 }
 

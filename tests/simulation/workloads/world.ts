@@ -28,7 +28,7 @@ import type { Finding } from '../kubernetes/checkers/checker.ts';
 import type { Server } from './workloads.ts';
 
 /** The objects that the workloads involve, as listed by one API server. */
-export interface World {
+export interface ClusterSnapshot {
   readonly nodes: readonly Node[];
   readonly pods: readonly Pod[];
   readonly deployments: readonly Deployment[];
@@ -51,28 +51,28 @@ const kinds = {
 };
 
 /** Returns an error message if a list request fails. */
-export function* readWorld(server: Server): Task<World | string> {
+export function* readSnapshot(server: Server): Task<ClusterSnapshot | string> {
   const world: Record<string, readonly KubeObject[]> = {};
   for (const [name, kind] of Object.entries(kinds)) {
     const list = yield* server.of(kind as never).list();
     if (isFailure(list)) return `${name}: ${failureText(list)}`;
     if ('items' in list) world[name] = list.items;
   }
-  return world as unknown as World;
+  return world as unknown as ClusterSnapshot;
 }
 
 /** Returns the first way in which the cluster hasn't converged, or undefined if it has. */
-export function findFault(world: World): Finding | undefined {
+export function findFault(world: ClusterSnapshot): Finding | undefined {
   return (
-    findDouble(world) ??
+    findDuplicateAddress(world) ??
     findOrphan(world) ??
-    findUnmetWish(world) ??
-    findLostWay(world) ??
+    findUnreconciled(world) ??
+    findWrongEndpoints(world) ??
     findMiscount(world)
   );
 }
 
-function findDouble({ pods, services }: World): Finding | undefined {
+function findDuplicateAddress({ pods, services }: ClusterSnapshot): Finding | undefined {
   const known = new Map<string, string>();
   const own = pods.filter(({ spec }) => !spec.hostNetwork);
   const addresses = [
@@ -93,7 +93,12 @@ function findDouble({ pods, services }: World): Finding | undefined {
   return undefined;
 }
 
-function findOrphan({ daemonSets, deployments, pods, replicaSets }: World): Finding | undefined {
+function findOrphan({
+  daemonSets,
+  deployments,
+  pods,
+  replicaSets,
+}: ClusterSnapshot): Finding | undefined {
   const owners = new Set([...daemonSets, ...deployments, ...replicaSets].map(uidOf));
   for (const { kind, metadata } of [...replicaSets, ...pods]) {
     const lost = metadata.ownerReferences?.find(({ kind: of, uid }) => {
@@ -106,7 +111,7 @@ function findOrphan({ daemonSets, deployments, pods, replicaSets }: World): Find
   return undefined;
 }
 
-function findUnmetWish(world: World): Finding | undefined {
+function findUnreconciled(world: ClusterSnapshot): Finding | undefined {
   const rule = 'desired state is reached';
   const silent = world.nodes.find(({ status }) => {
     return !status?.conditions?.some(({ status: is, type }) => type === 'Ready' && is === 'True');
@@ -143,7 +148,7 @@ function findUnmetWish(world: World): Finding | undefined {
 const versionOf = (containers: Pod['spec']['containers']): string =>
   containers.flatMap(({ env = [] }) => env.map(({ value }) => value)).join();
 
-function findLostWay({ pods, services, slices }: World): Finding | undefined {
+function findWrongEndpoints({ pods, services, slices }: ClusterSnapshot): Finding | undefined {
   for (const { metadata, spec } of services) {
     if (!spec.selector) continue;
     const selector = asSelector({ matchLabels: spec.selector });
@@ -165,7 +170,7 @@ function findLostWay({ pods, services, slices }: World): Finding | undefined {
 }
 
 /** Finds a PodDisruptionBudget with the wrong `disruptionsAllowed`. */
-function findMiscount({ budgets, deployments, pods }: World): Finding | undefined {
+function findMiscount({ budgets, deployments, pods }: ClusterSnapshot): Finding | undefined {
   for (const budget of budgets) {
     const covered = pods.filter((pod) => isBudgetOf(budget, pod));
     const wanted = deployments.find(({ metadata }) => metadata.name === budget.metadata.name);

@@ -12,7 +12,7 @@ import {
   checkNotNegative,
   checkPort,
   checkPortName,
-  checkWord,
+  checkEnum,
 } from './field-checks.ts';
 import type { Container, EphemeralContainer, PodSpec, Probe, VolumeMount } from './pod-spec.ts';
 
@@ -60,13 +60,13 @@ function checkRestartPolicy(container: Container, at: string): FieldError[] {
   const errors =
     restartPolicy === undefined
       ? [required(`${at}.restartPolicy`, 'must specify restartPolicy when restart rules are used')]
-      : checkWord(restartPolicy, ['Always', 'Never', 'OnFailure'], `${at}.restartPolicy`);
+      : checkEnum(restartPolicy, ['Always', 'Never', 'OnFailure'], `${at}.restartPolicy`);
   for (const [index, { action, exitCodes }] of rules.entries()) {
     const path = `${at}.restartPolicyRules[${index}]`;
     errors.push(
-      ...checkWord(action, ['Restart', 'RestartAllContainers'], `${path}.action`),
+      ...checkEnum(action, ['Restart', 'RestartAllContainers'], `${path}.action`),
       ...(exitCodes
-        ? checkWord(exitCodes.operator, ['In', 'NotIn'], `${path}.exitCodes.operator`)
+        ? checkEnum(exitCodes.operator, ['In', 'NotIn'], `${path}.exitCodes.operator`)
         : [required(`${path}.exitCodes`, 'must be specified')]),
     );
   }
@@ -76,7 +76,7 @@ function checkRestartPolicy(container: Container, at: string): FieldError[] {
 const NOT_EPHEMERAL = 'cannot be set for an Ephemeral Container';
 
 /** Fields that are forbidden on ephemeral containers. */
-const lasting = [
+const ephemeralForbiddenFields = [
   ...(['ports', 'resources', 'resizePolicy', 'restartPolicy', 'restartPolicyRules'] as const),
   ...(['livenessProbe', 'readinessProbe', 'startupProbe', 'lifecycle'] as const),
 ];
@@ -97,7 +97,7 @@ export function checkEphemeralContainers(
     if (target && !others.has(target)) {
       errors.push(notFoundValue(`${at}.targetContainerName`, target));
     }
-    for (const field of lasting.filter((one) => isSet(container, one))) {
+    for (const field of ephemeralForbiddenFields.filter((one) => isSet(container, one))) {
       errors.push(forbiddenField(`${at}.${field}`, NOT_EPHEMERAL));
     }
     for (const [place, { subPath }] of volumeMounts.entries()) {
@@ -125,11 +125,11 @@ function checkContainer(
   return [
     ...checkLabel(name, `${at}.name`),
     ...(image ? [] : [required(`${at}.image`)]),
-    ...checkWord(terminationMessagePolicy, policies, `${at}.terminationMessagePolicy`),
+    ...checkEnum(terminationMessagePolicy, policies, `${at}.terminationMessagePolicy`),
     ...checkPorts(container, at),
     ...checkEnv(container, `${at}.env`),
     ...checkMounts(container.volumeMounts ?? [], `${at}.volumeMounts`, volumes),
-    ...checkWord(imagePullPolicy, pulls, `${at}.imagePullPolicy`),
+    ...checkEnum(imagePullPolicy, pulls, `${at}.imagePullPolicy`),
     ...checkResources(container, `${at}.resources`),
     ...(image && image !== image.trim()
       ? [invalidValue(`${at}.image`, image, 'must not have leading or trailing whitespace')]
@@ -151,7 +151,7 @@ function checkPorts({ ports = [] }: Container, at: string): FieldError[] {
     if (!containerPort) errors.push(required(`${path}.containerPort`));
     else errors.push(...checkPort(containerPort, `${path}.containerPort`));
     if (hostPort) errors.push(...checkPort(hostPort, `${path}.hostPort`));
-    errors.push(...checkWord(protocol, ['SCTP', 'TCP', 'UDP'], `${path}.protocol`));
+    errors.push(...checkEnum(protocol, ['SCTP', 'TCP', 'UDP'], `${path}.protocol`));
   }
   return errors;
 }
@@ -283,6 +283,6 @@ function checkHandler({ exec, grpc, httpGet, tcpSocket }: Probe, at: string): Fi
   return [
     ...(httpGet.path ? [] : [required(`${at}.path`)]),
     ...checkPort(httpGet.port, `${at}.port`),
-    ...checkWord(httpGet.scheme, ['HTTP', 'HTTPS'], `${at}.scheme`),
+    ...checkEnum(httpGet.scheme, ['HTTP', 'HTTPS'], `${at}.scheme`),
   ];
 }

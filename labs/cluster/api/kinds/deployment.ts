@@ -4,12 +4,12 @@ import { formatSelector, type MetaSelector } from '../meta-selector.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, workloadDescriptions as about } from './column-table.ts';
-import { checkNotNegative, checkPartOfAll, checkShare } from './field-checks.ts';
+import { checkNotNegative, checkAtMost100Percent, checkIntOrPercent } from './field-checks.ts';
 import { setTemplateDefaults } from './pod-defaults.ts';
 import {
   checkWorkload,
   templateColumns,
-  keepAllButNotes,
+  prepareStatusWithAnnotations,
   type PodTemplate,
 } from './pod-template.ts';
 import type { WorkloadCondition } from './replica-set.ts';
@@ -97,7 +97,7 @@ export const deploymentKind: Kind<Deployment> = defineKind<Deployment>({
     spec.template.spec ??= { containers: [] };
     setTemplateDefaults(spec.template);
   },
-  prepareForStatus: keepAllButNotes,
+  prepareForStatus: prepareStatusWithAnnotations,
   validate: ({ spec }, old) => [
     ...checkNotNegative(spec.replicas, 'spec.replicas'),
     ...checkWorkload(spec, old?.spec),
@@ -123,8 +123,8 @@ function checkStrategy({
   }
   const { maxSurge = 0, maxUnavailable = 0 } = rolling ?? {};
   const errors = [
-    ...checkPartOfAll(maxUnavailable, `${path}.maxUnavailable`),
-    ...checkShare(maxSurge, `${path}.maxSurge`),
+    ...checkAtMost100Percent(maxUnavailable, `${path}.maxUnavailable`),
+    ...checkIntOrPercent(maxSurge, `${path}.maxSurge`),
   ];
   if (errors.length === 0 && isNone(maxUnavailable) && isNone(maxSurge)) {
     const why = 'may not be 0 when `maxSurge` is 0';

@@ -16,7 +16,7 @@ export function checkLabel(name: string | undefined, at: string): FieldError[] {
 }
 
 /** Validates a required enum value. */
-export function checkWord(
+export function checkEnum(
   word: string | undefined,
   known: readonly string[],
   at: string,
@@ -31,7 +31,7 @@ export function checkNotNegative(value: number | undefined, at: string): FieldEr
 }
 
 /** Validates a non-negative integer or percentage. Source: `ValidatePositiveIntOrPercent` */
-export function checkShare(share: number | string, at: string): FieldError[] {
+export function checkIntOrPercent(share: number | string, at: string): FieldError[] {
   if (typeof share === 'number') return checkNotNegative(share, at);
   if (/^\d+%$/.test(share)) return [];
   const why = "a valid percent string must be a numeric string followed by an ending '%'";
@@ -40,10 +40,13 @@ export function checkShare(share: number | string, at: string): FieldError[] {
   ];
 }
 
-/** Like `checkShare`, but also rejects more than 100%. Source: `IsNotMoreThan100Percent` */
-export function checkPartOfAll(share: number | string | undefined, at: string): FieldError[] {
+/** Like `checkIntOrPercent`, but also rejects more than 100%. Source: `IsNotMoreThan100Percent` */
+export function checkAtMost100Percent(
+  share: number | string | undefined,
+  at: string,
+): FieldError[] {
   if (share === undefined) return [];
-  const errors = checkShare(share, at);
+  const errors = checkIntOrPercent(share, at);
   const isTooMuch = typeof share === 'string' && Number.parseInt(share, 10) > 100;
   if (errors.length > 0 || !isTooMuch) return errors;
   return [invalidValue(at, share, 'must not be greater than 100%')];

@@ -118,7 +118,7 @@ function checkUpdate(spec: JobSpec, old: Job): FieldError[] {
     if (isSame(spec[field], old.spec[field])) return [];
     return [invalidValue(`spec.${field}`, spec[field] ?? null, IMMUTABLE)];
   };
-  const isTemplateKept = isTemplateFree(old)
+  const isTemplateKept = isTemplateMutable(old)
     ? isSame(fixedPart(spec.template), fixedPart(old.spec.template))
     : isSame(spec.template, old.spec.template);
   return [
@@ -145,7 +145,7 @@ function checkResized({ completions, parallelism }: JobSpec, old: JobSpec): Fiel
  *
  * Source: strategy.go `shouldAllowMutablePodTemplate`
  */
-function isTemplateFree(job: Job): boolean {
+function isTemplateMutable(job: Job): boolean {
   const { spec, status } = job;
   const isWaiting = status?.startTime === undefined || hasJobCondition(job, 'Suspended');
   return spec.suspend === true && isWaiting && (status?.active ?? 0) === 0;

@@ -4,7 +4,7 @@ import { isDnsSubdomain, isLabelValue, isQualifiedName } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { fieldOf } from '../selector.ts';
 import { ageColumn, nameColumn, nodeDescriptions as about } from './column-table.ts';
-import { checkWord, taintEffects } from './field-checks.ts';
+import { checkEnum, taintEffects } from './field-checks.ts';
 
 export interface Taint {
   key: string;
@@ -91,7 +91,7 @@ export const nodeKind: Kind<Node> = defineKind<Node>({
   prepareForCreate: () => undefined,
   validate: ({ spec = {} }, old) => [
     ...checkTaints(spec.taints ?? []),
-    ...(old?.spec ? checkKept(spec, old.spec) : []),
+    ...(old?.spec ? checkImmutableFields(spec, old.spec) : []),
   ],
 });
 
@@ -104,7 +104,7 @@ function checkTaints(taints: readonly Taint[]): FieldError[] {
     const errors = [
       ...isQualifiedName(key).map((why) => invalidValue(`${at}.key`, key, why)),
       ...isLabelValue(value).map((why) => invalidValue(`${at}.value`, value, why)),
-      ...checkWord(effect, taintEffects, `${at}.effect`),
+      ...checkEnum(effect, taintEffects, `${at}.effect`),
     ];
     const pair = `${key}:${effect}`;
     if (pairs.has(pair)) {
@@ -117,7 +117,10 @@ function checkTaints(taints: readonly Taint[]): FieldError[] {
 }
 
 /** `podCIDRs` and `providerID` are immutable once set. */
-function checkKept(spec: NonNullable<Node['spec']>, old: NonNullable<Node['spec']>): FieldError[] {
+function checkImmutableFields(
+  spec: NonNullable<Node['spec']>,
+  old: NonNullable<Node['spec']>,
+): FieldError[] {
   const why = (field: string): string =>
     `node updates may not change ${field} except from "" to valid`;
   const errors: FieldError[] = [];

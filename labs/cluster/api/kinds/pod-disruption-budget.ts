@@ -5,7 +5,7 @@ import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { matchesLabels } from '../selector.ts';
 import { ageColumn, budgetDescriptions as about, nameColumn } from './column-table.ts';
-import { checkPartOfAll } from './field-checks.ts';
+import { checkAtMost100Percent } from './field-checks.ts';
 
 /** Limits how many of an application's pods voluntary disruptions can take down at once. */
 export interface PodDisruptionBudget extends KubeObject {
@@ -88,8 +88,8 @@ function checkSpec(spec: NonNullable<PodDisruptionBudget['spec']>): FieldError[]
     errors.push(invalidValue('spec', shown, why));
   }
   errors.push(
-    ...checkPartOfAll(minAvailable, 'spec.minAvailable'),
-    ...checkPartOfAll(maxUnavailable, 'spec.maxUnavailable'),
+    ...checkAtMost100Percent(minAvailable, 'spec.minAvailable'),
+    ...checkAtMost100Percent(maxUnavailable, 'spec.maxUnavailable'),
     ...checkSelector(selector, 'spec.selector'),
   );
   if (policy !== undefined && !policies.includes(policy)) {

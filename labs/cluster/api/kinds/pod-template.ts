@@ -105,7 +105,7 @@ export function templateColumns<T extends KubeObject>(
  * A `prepareForStatus` hook that also lets annotations change, for kinds whose controller records
  * state in them.
  */
-export function keepAllButNotes<T extends KubeObject>(draft: T, old: T): void {
+export function prepareStatusWithAnnotations<T extends KubeObject>(draft: T, old: T): void {
   const { annotations, resourceVersion } = draft.metadata;
   const metadata: ObjectMeta = { ...old.metadata };
   if (resourceVersion !== undefined) metadata.resourceVersion = resourceVersion;

@@ -2,7 +2,7 @@ import { forbiddenField, invalidValue, required, type FieldError } from '../fiel
 import { isDnsSubdomain, isLabelValue, isQualifiedName } from '../name-rule.ts';
 import { isSame } from '../object.ts';
 import { checkContainers, checkEphemeralContainers } from './container-validation.ts';
-import { checkLabel, checkWord, taintEffects } from './field-checks.ts';
+import { checkLabel, checkEnum, taintEffects } from './field-checks.ts';
 import type { Pod } from './pod.ts';
 import type { Container, PodSpec, Toleration } from './pod-spec.ts';
 import { checkVolumes } from './volume-validation.ts';
@@ -32,8 +32,8 @@ export function checkPodSpec(spec: PodSpec): FieldError[] {
     ...checkContainers(initContainers, 'spec.initContainers', names, containers),
     ...checkEphemeralContainers(spec, names),
     ...checkHostNetwork(spec),
-    ...checkWords(spec),
-    ...checkPlace(spec),
+    ...checkEnums(spec),
+    ...checkPlacement(spec),
     ...checkDeadline(spec),
     ...checkTolerations(spec.tolerations ?? []),
   ];
@@ -51,23 +51,23 @@ function checkHostNetwork({ containers, hostNetwork }: PodSpec): FieldError[] {
 }
 
 /** Validates the enum fields. */
-function checkWords({ dnsPolicy, preemptionPolicy, restartPolicy }: PodSpec): FieldError[] {
+function checkEnums({ dnsPolicy, preemptionPolicy, restartPolicy }: PodSpec): FieldError[] {
   const preemptions = ['PreemptLowerPriority', 'Never'];
   return [
-    ...checkWord(restartPolicy, ['Always', 'OnFailure', 'Never'], 'spec.restartPolicy'),
-    ...checkWord(
+    ...checkEnum(restartPolicy, ['Always', 'OnFailure', 'Never'], 'spec.restartPolicy'),
+    ...checkEnum(
       dnsPolicy,
       ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'],
       'spec.dnsPolicy',
     ),
     ...(preemptionPolicy === undefined
       ? []
-      : checkWord(preemptionPolicy, preemptions, 'spec.preemptionPolicy')),
+      : checkEnum(preemptionPolicy, preemptions, 'spec.preemptionPolicy')),
   ];
 }
 
 /** Validates the node selector, gates, references to other objects, hostname and subdomain. */
-function checkPlace(spec: PodSpec): FieldError[] {
+function checkPlacement(spec: PodSpec): FieldError[] {
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(spec.nodeSelector ?? {})) {
     const faults = isQualifiedName(key).map((why) => [key, why] as const);
@@ -116,12 +116,12 @@ function checkTolerations(tolerations: readonly Toleration[]): FieldError[] {
       const why = "effect must be 'NoExecute' when `tolerationSeconds` is set";
       errors.push(invalidValue(`${at}.effect`, effect ?? '', why));
     }
-    if (operator) errors.push(...checkWord(operator, ['Equal', 'Exists'], `${at}.operator`));
+    if (operator) errors.push(...checkEnum(operator, ['Equal', 'Exists'], `${at}.operator`));
     if (operator === 'Exists' && value) {
       const why = "value must be empty when `operator` is 'Exists'";
       errors.push(invalidValue(`${at}.operator`, value, why));
     }
-    if (effect) errors.push(...checkWord(effect, taintEffects, `${at}.effect`));
+    if (effect) errors.push(...checkEnum(effect, taintEffects, `${at}.effect`));
     return errors;
   });
 }

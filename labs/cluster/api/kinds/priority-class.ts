@@ -3,7 +3,7 @@ import { defineKind, type Kind } from '../kind.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, priorityDescriptions as about } from './column-table.ts';
-import { checkWord } from './field-checks.ts';
+import { checkEnum } from './field-checks.ts';
 
 /** Maps a name to a pod priority value. */
 export interface PriorityClass extends KubeObject {
@@ -44,7 +44,7 @@ export const priorityClassKind: Kind<PriorityClass> = defineKind<PriorityClass>(
     draft.value ??= 0;
     draft.preemptionPolicy ??= preemptionPolicies[0]!;
   },
-  validate: (object, old) => (old ? checkKept(object, old) : checkNew(object)),
+  validate: (object, old) => (old ? checkImmutableFields(object, old) : checkNew(object)),
 });
 
 /** The built-in classes of every cluster. Source: pkg/apis/scheduling/v1/helpers.go */
@@ -73,7 +73,7 @@ const VALUE_MAX = 1_000_000_000;
 function checkNew({ metadata, preemptionPolicy, ...object }: PriorityClass): FieldError[] {
   const { name = '' } = metadata;
   const { globalDefault = false, value = 0 } = object;
-  const errors = checkWord(preemptionPolicy, preemptionPolicies, 'preemptionPolicy');
+  const errors = checkEnum(preemptionPolicy, preemptionPolicies, 'preemptionPolicy');
   if (!name.startsWith('system-')) {
     if (value <= VALUE_MAX) return errors;
     const why = `maximum allowed value of a user defined priority is ${VALUE_MAX}`;
@@ -92,7 +92,7 @@ function findSystemFault(name: string, value: number, isDefault: boolean): strin
   return isDefault ? `globalDefault of ${name} PriorityClass must be false` : undefined;
 }
 
-function checkKept(object: PriorityClass, old: PriorityClass): FieldError[] {
+function checkImmutableFields(object: PriorityClass, old: PriorityClass): FieldError[] {
   return (['value', 'preemptionPolicy'] as const)
     .filter((field) => object[field] !== old[field])
     .map((field) => invalidValue(field, object[field], 'field is immutable'));

@@ -59,7 +59,7 @@ export const secretKind: Kind<Secret> = defineKind<Secret>({
   validate: (secret, old) => [
     ...checkData(secret),
     ...checkType(secret),
-    ...(old ? checkKept(secret, old) : []),
+    ...(old ? checkImmutableFields(secret, old) : []),
   ],
 });
 
@@ -86,7 +86,7 @@ function checkType({ data = {}, metadata, type = '' }: Secret): FieldError[] {
   return missing.map((key) => required(`data[${key}]`));
 }
 
-function checkKept(secret: Secret, old: Secret): FieldError[] {
+function checkImmutableFields(secret: Secret, old: Secret): FieldError[] {
   const errors: FieldError[] = [];
   if (secret.type !== old.type) {
     errors.push(invalidValue('type', secret.type, 'field is immutable'));

@@ -3,7 +3,7 @@ import { defineKind, proxySubresource, statusSubresource, type Kind } from '../k
 import { isDnsLabel } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, serviceDescriptions as about } from './column-table.ts';
-import { checkPort, checkWord } from './field-checks.ts';
+import { checkPort, checkEnum } from './field-checks.ts';
 import { allocateAddresses } from './service-addresses.ts';
 
 /** A stable IP address and DNS name for the pods that match a selector. */
@@ -113,7 +113,7 @@ export const serviceKind: Kind<Service> = defineKind<Service>({
     if (old.status) draft.status = old.status;
   },
   validate: ({ spec }, old) => {
-    const errors: FieldError[] = [...checkWord(spec.type, types, 'spec.type')];
+    const errors: FieldError[] = [...checkEnum(spec.type, types, 'spec.type')];
     const ports = spec.ports ?? [];
     const needsPorts = spec.type !== 'ExternalName' && spec.clusterIP !== 'None';
     if (needsPorts && ports.length === 0) errors.push(required('spec.ports'));

@@ -1,7 +1,7 @@
 import { isFields, type Json, type JsonFields } from '../json.ts';
 import { isSame } from '../object.ts';
 import { isEmpty, joinBelow, type FieldSet } from './field-set.ts';
-import { grainOf, itemsByName } from './field-items.ts';
+import { granularityOf, itemsByName } from './field-items.ts';
 
 /** `changed` includes both added and modified fields. */
 export interface Difference {
@@ -9,12 +9,12 @@ export interface Difference {
   readonly removed: FieldSet;
 }
 
-interface Below {
+interface SubtreeDiff {
   readonly changed: FieldSet | undefined;
   readonly removed: FieldSet | undefined;
 }
 
-const NOTHING: Below = { changed: undefined, removed: undefined };
+const NOTHING: SubtreeDiff = { changed: undefined, removed: undefined };
 
 /** Fields that never have a manager. Source: apimachinery managedfields/internal/stripmeta.go */
 const unmanaged: Readonly<Record<string, ReadonlySet<string>>> = {
@@ -38,14 +38,14 @@ export function compareObjects(
   before: JsonFields | undefined,
   after: JsonFields,
 ): Difference {
-  const { typeOf } = grainOf(kind, '', '') as { typeOf: (name: string) => string };
+  const { typeOf } = granularityOf(kind, '', '') as { typeOf: (name: string) => string };
   const differences = compareFields(before ?? {}, after, kind, typeOf, unmanaged['']!, '');
   return { changed: differences.changed ?? {}, removed: differences.removed ?? {} };
 }
 
 /** Returns the set of all fields present in an object. */
 export function fieldsOf(kind: string, object: JsonFields): FieldSet {
-  const { typeOf } = grainOf(kind, '', '') as { typeOf: (name: string) => string };
+  const { typeOf } = granularityOf(kind, '', '') as { typeOf: (name: string) => string };
   return collect(object, kind, typeOf, unmanaged['']!) ?? {};
 }
 
@@ -56,10 +56,10 @@ function compareFields(
   typeOf: (name: string) => string,
   skipped: ReadonlySet<string>,
   path: string,
-): Below {
+): SubtreeDiff {
   const changed: [string, FieldSet | undefined][] = [];
   const removed: [string, FieldSet | undefined][] = [];
-  const look = (name: string): void => {
+  const compareField = (name: string): void => {
     if (skipped.has(name)) return;
     const [old, next] = [valueAt(before, name), valueAt(after, name)];
     if (old === next) return;
@@ -67,8 +67,8 @@ function compareFields(
     if (below.changed) changed.push([`f:${name}`, below.changed]);
     if (below.removed) removed.push([`f:${name}`, below.removed]);
   };
-  for (const name of Object.keys(before)) look(name);
-  for (const name of Object.keys(after)) if (!Object.hasOwn(before, name)) look(name);
+  for (const name of Object.keys(before)) compareField(name);
+  for (const name of Object.keys(after)) if (!Object.hasOwn(before, name)) compareField(name);
   return { changed: joinSorted(changed), removed: joinSorted(removed) };
 }
 
@@ -89,8 +89,8 @@ function compare(
   struct: string,
   field: string,
   path: string,
-): Below {
-  const grain = grainOf(type, struct, field);
+): SubtreeDiff {
+  const grain = granularityOf(type, struct, field);
   const isOptional = struct === '' || !alwaysThere.test(type);
   const [isNew, isGone] = [old === undefined && isOptional, next === undefined && isOptional];
   if (grain.is === 'fields' && isFields(old ?? {}) && isFields(next ?? {})) {
@@ -110,7 +110,7 @@ function compare(
 
 const NONE: ReadonlySet<string> = new Set();
 
-function withSelf({ changed, removed }: Below, isNew: boolean, isGone: boolean): Below {
+function withSelf({ changed, removed }: SubtreeDiff, isNew: boolean, isGone: boolean): SubtreeDiff {
   return {
     changed: isNew ? addSelf(changed) : changed,
     removed: isGone ? addSelf(removed) : removed,
@@ -125,7 +125,7 @@ function compareItems(
   old: readonly Json[],
   next: readonly Json[],
   { keys, type }: { readonly type: string; readonly keys: readonly string[] },
-): Below {
+): SubtreeDiff {
   const [before, after] = [itemsByName(old, keys), itemsByName(next, keys)];
   const changed: [string, FieldSet | undefined][] = [];
   const removed: [string, FieldSet | undefined][] = [];
@@ -161,7 +161,7 @@ function collectValue(
   field: string,
   skipped?: ReadonlySet<string>,
 ): FieldSet | undefined {
-  const grain = grainOf(type, struct, field);
+  const grain = granularityOf(type, struct, field);
   if (grain.is === 'fields' && isFields(value)) {
     const isBare = Object.keys(value).length === 0;
     // Go always has structs such as `spec`, so an empty one has no owner.

@@ -6,27 +6,27 @@ import { mergeRuleOf, shapeOf, UNSTRUCTURED, type MergeRule, type Shape } from '
  *
  * Source: the OpenAPI extensions `x-kubernetes-map-type` and `x-kubernetes-list-type`
  */
-export type Grain =
+export type Granularity =
   | { readonly is: 'fields'; readonly typeOf: (name: string) => string; readonly isMap: boolean }
   | { readonly is: 'items'; readonly type: string; readonly keys: readonly string[] }
   | { readonly is: 'one' };
 
-const ONE: Grain = { is: 'one' };
+const ONE: Granularity = { is: 'one' };
 
 /** A cache keyed by type, then by merge rule. It's read for every field of every write. */
-const grains = new Map<string, Map<MergeRule, Grain>>();
+const grains = new Map<string, Map<MergeRule, Granularity>>();
 
 /** `struct` and `field` identify the field that holds the value, which selects its merge rule. */
-export function grainOf(type: string, struct: string, field: string): Grain {
+export function granularityOf(type: string, struct: string, field: string): Granularity {
   const rule = mergeRuleOf(struct, field);
   let byRule = grains.get(type);
   if (!byRule) grains.set(type, (byRule = new Map()));
   let grain = byRule.get(rule);
-  if (!grain) byRule.set(rule, (grain = makeGrain(type, rule)));
+  if (!grain) byRule.set(rule, (grain = makeGranularity(type, rule)));
   return grain;
 }
 
-function makeGrain(type: string, { applyKeys, isAtomic = false }: MergeRule): Grain {
+function makeGranularity(type: string, { applyKeys, isAtomic = false }: MergeRule): Granularity {
   const shape = shapeOf(type);
   if (isAtomic) return ONE;
   if (type === UNSTRUCTURED) {

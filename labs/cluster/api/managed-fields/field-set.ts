@@ -6,7 +6,7 @@ export interface FieldSet {
   readonly [name: string]: FieldSet;
 }
 
-type Growing = Record<string, FieldSet>;
+type MutableFieldSet = Record<string, FieldSet>;
 
 const MEMBER: FieldSet = {};
 
@@ -25,7 +25,7 @@ export function joinBelow(
   below: readonly (readonly [name: string, set: FieldSet | undefined])[],
   isIn: boolean,
 ): FieldSet | undefined {
-  const joined: Growing = {};
+  const joined: MutableFieldSet = {};
   let isEmpty = true;
   for (const [name, set] of below) {
     if (set === undefined) continue;
@@ -51,7 +51,7 @@ function combine(
 }
 
 /** Like `combine`, but for the root, where `{}` is the empty set rather than a leaf. */
-function whole(
+function combineRoots(
   first: FieldSet,
   second: FieldSet,
   keeps: (isInFirst: boolean, isInSecond: boolean) => boolean,
@@ -63,16 +63,16 @@ function whole(
 
 export function union(first: FieldSet, second: FieldSet): FieldSet {
   if (isEmpty(first)) return second;
-  return whole(first, second, (one, other) => one || other);
+  return combineRoots(first, second, (one, other) => one || other);
 }
 
 export function without(first: FieldSet, second: FieldSet): FieldSet {
-  if (!meets(first, second)) return first;
-  return whole(first, second, (one, other) => one && !other);
+  if (!intersects(first, second)) return first;
+  return combineRoots(first, second, (one, other) => one && !other);
 }
 
 export function common(first: FieldSet, second: FieldSet): FieldSet {
-  return whole(first, second, (one, other) => one && other);
+  return combineRoots(first, second, (one, other) => one && other);
 }
 
 /** Whether `set` is a superset of `other`. */
@@ -91,11 +91,11 @@ export function covers(set: FieldSet | undefined, other: FieldSet): boolean {
 }
 
 /** Whether the two sets intersect. */
-export function meets(set: FieldSet, other: FieldSet): boolean {
+export function intersects(set: FieldSet, other: FieldSet): boolean {
   for (const name in other) {
     const [one, two] = [set[name], other[name]!];
     if (one === undefined || name === '.') continue;
-    if ((isMember(one) && isMember(two)) || meets(one, two)) return true;
+    if ((isMember(one) && isMember(two)) || intersects(one, two)) return true;
   }
   return false;
 }

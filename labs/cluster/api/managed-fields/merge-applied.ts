@@ -1,5 +1,5 @@
 import { isFields, type Json, type JsonFields } from '../json.ts';
-import { grainOf, itemsByName, nameOfItem } from './field-items.ts';
+import { granularityOf, itemsByName, nameOfItem } from './field-items.ts';
 import { isMember, type FieldSet } from './field-set.ts';
 
 /**
@@ -15,7 +15,7 @@ export function mergeApplied(
   struct = '',
   field = '',
 ): Json {
-  const grain = grainOf(type, struct, field);
+  const grain = granularityOf(type, struct, field);
   if (grain.is === 'fields' && isFields(old) && isFields(applied)) {
     const merged: JsonFields = { ...old };
     for (const [name, value] of Object.entries(applied)) {
@@ -25,14 +25,14 @@ export function mergeApplied(
     return merged;
   }
   if (grain.is !== 'items' || !Array.isArray(old) || !Array.isArray(applied)) return applied;
-  const come = itemsByName(applied, grain.keys);
+  const appliedItems = itemsByName(applied, grain.keys);
   const names = new Set(old.map((item) => nameOfItem(item, grain.keys)));
   return [
     ...old.map((item) => {
-      const next = come.get(nameOfItem(item, grain.keys));
+      const next = appliedItems.get(nameOfItem(item, grain.keys));
       return next === undefined ? item : mergeApplied(item, next, grain.type);
     }),
-    ...[...come].filter(([name]) => !names.has(name)).map(([, item]) => item),
+    ...[...appliedItems].filter(([name]) => !names.has(name)).map(([, item]) => item),
   ];
 }
 
@@ -50,7 +50,7 @@ export function pruneFields(
   struct = '',
   field = '',
 ): Json {
-  const grain = grainOf(type, struct, field);
+  const grain = granularityOf(type, struct, field);
   const isGone = (name: string): boolean => isMember(gone[name]) && wanted[name] === undefined;
   if (grain.is === 'fields' && isFields(value)) {
     const pruned: JsonFields = {};

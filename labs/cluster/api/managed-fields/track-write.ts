@@ -2,7 +2,7 @@ import type { JsonFields } from '../json.ts';
 import { typeNameOf } from '../kinds/index.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../object.ts';
 import { compareObjects } from './compare.ts';
-import { covers, isEmpty, meets, union, without, type FieldSet } from './field-set.ts';
+import { covers, isEmpty, intersects, union, without, type FieldSet } from './field-set.ts';
 
 /** The field manager, subresource and time of a write. */
 export interface Writer {
@@ -56,7 +56,7 @@ function renewOwn(
   const own = entries.find((entry) => isEntryOf(entry, 'Update', by));
   if (isEmpty(changed)) return [...entries];
   if (own === undefined || !covers(own.fieldsV1, changed)) return undefined;
-  const isShared = entries.some((entry) => entry !== own && meets(entry.fieldsV1, changed));
+  const isShared = entries.some((entry) => entry !== own && intersects(entry.fieldsV1, changed));
   if (isShared) return undefined;
   return entries.map((entry) => (entry === own ? { ...own, time: by.time } : entry));
 }

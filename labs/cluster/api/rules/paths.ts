@@ -3,7 +3,7 @@
 import { required, type FieldError } from '../field-error.ts';
 import type { Cell, Column, KindRules } from '../kind.ts';
 import { ageColumn, nameColumn } from '../kinds/column-table.ts';
-import { checkWord } from '../kinds/field-checks.ts';
+import { checkEnum } from '../kinds/field-checks.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
 import { copyOf, type KubeObject } from '../object.ts';
 
@@ -61,7 +61,7 @@ export function defineRules(rules: PathRules, overrides: Partial<KindRules> = {}
         )
         .map((path) => required(path)),
       ...Object.entries(words).flatMap(([pattern, known]) =>
-        expand(object, pattern).flatMap((path) => checkWord(read(object, path), known, path)),
+        expand(object, pattern).flatMap((path) => checkEnum(read(object, path), known, path)),
       ),
       ...(validate?.(object, old) ?? []),
     ],

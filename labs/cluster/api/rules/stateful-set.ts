@@ -2,7 +2,7 @@
 import { forbiddenField, invalidValue, type FieldError } from '../field-error.ts';
 import type { KindRules } from '../kind.ts';
 import { ageColumn, nameColumn, workloadDescriptions as about } from '../kinds/column-table.ts';
-import { checkLabel, checkNotNegative, checkWord } from '../kinds/field-checks.ts';
+import { checkLabel, checkNotNegative, checkEnum } from '../kinds/field-checks.ts';
 import { setTemplateDefaults } from '../kinds/pod-defaults.ts';
 import { checkWorkload, templateColumns, type PodTemplate } from '../kinds/pod-template.ts';
 import type { StatefulSet } from '../kinds/stateful-set.ts';
@@ -97,7 +97,7 @@ function checkPolicies(spec: Spec): FieldError[] {
   for (const when of ['whenDeleted', 'whenScaled'] as const) {
     const value = spec.persistentVolumeClaimRetentionPolicy?.[when];
     const field = `spec.persistentVolumeClaimRetentionPolicy.${when}`;
-    errors.push(...checkWord(value, ['Retain', 'Delete'], field));
+    errors.push(...checkEnum(value, ['Retain', 'Delete'], field));
   }
   return errors;
 }

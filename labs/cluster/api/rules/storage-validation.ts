@@ -9,7 +9,7 @@ import { isDnsSubdomain, isQualifiedName } from '../name-rule.ts';
 import { isSame } from '../object.ts';
 import { parseQuantity } from '../quantity.ts';
 import { sourcesOf } from '../volume-binding.ts';
-import { checkWord } from '../kinds/field-checks.ts';
+import { checkEnum } from '../kinds/field-checks.ts';
 import type { ClaimSpec, PersistentVolumeClaim } from '../kinds/persistent-volume-claim.ts';
 import type { PersistentVolume } from '../kinds/persistent-volume.ts';
 import type { StorageClass } from '../kinds/storage-class.ts';
@@ -40,7 +40,7 @@ export function checkPersistentVolume(
     errors.push({ field: 'spec.capacity', reason, text: `${text}: supported values: "storage"` });
   }
   const policies = ['Delete', 'Recycle', 'Retain'];
-  errors.push(...checkWord(policy, policies, 'spec.persistentVolumeReclaimPolicy'));
+  errors.push(...checkEnum(policy, policies, 'spec.persistentVolumeReclaimPolicy'));
   errors.push(...checkSource(spec), ...checkNodeAffinity(spec));
   return old ? [...errors, ...checkVolumeUpdate(spec, old.spec)] : errors;
 }
@@ -134,7 +134,7 @@ function checkClaimUpdate(spec: ClaimSpec, old: PersistentVolumeClaim): FieldErr
 
 function checkShared(spec: ClaimSpec | PersistentVolume['spec'], at: string): FieldError[] {
   const { accessModes: modes = [], storageClassName: name, volumeMode } = spec;
-  const errors = modes.flatMap((mode) => checkWord(mode, accessModes, `${at}.accessModes`));
+  const errors = modes.flatMap((mode) => checkEnum(mode, accessModes, `${at}.accessModes`));
   if (modes.includes('ReadWriteOncePod') && new Set(modes).size > 1) {
     const why = 'may not use ReadWriteOncePod with other access modes';
     errors.push(forbiddenField(`${at}.accessModes`, why));
@@ -143,7 +143,7 @@ function checkShared(spec: ClaimSpec | PersistentVolume['spec'], at: string): Fi
     errors.push(invalidValue(`${at}.storageClassName`, name, why));
   }
   if (volumeMode === undefined) return errors;
-  return [...errors, ...checkWord(volumeMode, ['Block', 'Filesystem'], `${at}.volumeMode`)];
+  return [...errors, ...checkEnum(volumeMode, ['Block', 'Filesystem'], `${at}.volumeMode`)];
 }
 
 function checkSize(size: string, at: string): FieldError[] {
@@ -159,8 +159,8 @@ export function checkStorageClass(object: StorageClass, old?: StorageClass): Fie
       )
     : [required('provisioner')];
   errors.push(
-    ...checkWord(reclaimPolicy, ['Delete', 'Retain'], 'reclaimPolicy'),
-    ...checkWord(mode, ['Immediate', 'WaitForFirstConsumer'], 'volumeBindingMode'),
+    ...checkEnum(reclaimPolicy, ['Delete', 'Retain'], 'reclaimPolicy'),
+    ...checkEnum(mode, ['Immediate', 'WaitForFirstConsumer'], 'volumeBindingMode'),
   );
   if (!old) return errors;
   for (const field of [

@@ -34,7 +34,7 @@ import { serviceAccount } from './service-account.ts';
 import { claimResize, storagePlugins } from './storage.ts';
 import { storageLimit } from './storage-limit.ts';
 
-export type { Admission, Surroundings } from './plugin.ts';
+export type { Admission, AdmissionContext } from './plugin.ts';
 
 /** Plugins that the admission flags can turn on and off, in upstream's order. */
 const mutating = [

@@ -29,12 +29,12 @@ export const namespaceLifecycle: Plugin = {
     if (!home) return notFound({ group: '', resource: 'namespaces' }, namespace);
     if (isStatus(home)) return home;
     if (operation !== 'create' || home.metadata.deletionTimestamp === undefined) return undefined;
-    return endingNamespace({ group: kind.group, resource: kind.plural }, name, namespace);
+    return namespaceTerminating({ group: kind.group, resource: kind.plural }, name, namespace);
   },
 };
 
 /** The 403 for creating an object in a terminating namespace. */
-export function endingNamespace(of: GroupResource, name: string, namespace: string): Status {
+export function namespaceTerminating(of: GroupResource, name: string, namespace: string): Status {
   const what = `unable to create new content in namespace ${namespace}`;
   const refusal = forbidden(of, name, `${what} because it is being terminated`);
   const cause = {

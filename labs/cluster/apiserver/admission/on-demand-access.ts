@@ -7,13 +7,13 @@ import {
 } from '../../api/index.ts';
 import type { CacheOf } from '../authorization/index.ts';
 import { storageKey, type Storage } from '../storage/storage.ts';
-import type { Surroundings } from './plugin.ts';
+import type { AdmissionContext } from './plugin.ts';
 
 /** How admission plugins reach kinds whose watch cache may not have started. */
 export function onDemandAccess(
   storage: Storage,
   cacheOf: CacheOf,
-): Pick<Surroundings, 'listUsed' | 'writeStatus'> {
+): Pick<AdmissionContext, 'listUsed' | 'writeStatus'> {
   return {
     *listUsed<T extends KubeObject>(kind: Kind<T>, namespace: string, deadlineUs: number) {
       const mark = storageKey(usedKindKind, '', qualifiedResourceOf(kind));

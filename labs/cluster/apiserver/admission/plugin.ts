@@ -4,7 +4,7 @@ import type { Authorizer } from '../authorization/index.ts';
 import type { User } from '../pipeline/request.ts';
 
 /** Gives plugins access to the authorizer and to other objects. */
-export interface Surroundings {
+export interface AdmissionContext {
   readonly authorizer: Authorizer;
   /**
    * Gets an object from the watch cache, falling back to etcd.
@@ -53,7 +53,7 @@ export interface Admission {
   readonly old: KubeObject | undefined;
   /** The request's deadline, in virtual time. */
   readonly deadlineUs: number;
-  readonly surroundings: Surroundings;
+  readonly surroundings: AdmissionContext;
   /** Plugins append the warnings that the client should see. */
   readonly warnings: string[];
   /** For generating names, such as that of the token volume. */

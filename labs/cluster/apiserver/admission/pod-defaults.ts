@@ -1,7 +1,7 @@
 import type { Pod, Toleration } from '../../api/index.ts';
 import type { Plugin } from './plugin.ts';
 
-const FORGIVEN_SECONDS = 300;
+const DEFAULT_TOLERATION_SECONDS = 300;
 
 /** Source: plugin/pkg/admission/defaulttolerationseconds */
 export const defaultTolerationSeconds: Plugin = {
@@ -15,8 +15,13 @@ export const defaultTolerationSeconds: Plugin = {
       const key = `node.kubernetes.io/${state}`;
       if (tolerations.some((toleration) => covers(toleration, key))) continue;
       const effect = 'NoExecute';
-      const forgiven = { effect, key, operator: 'Exists', tolerationSeconds: FORGIVEN_SECONDS };
-      tolerations.push(forgiven as Toleration);
+      const defaultToleration = {
+        effect,
+        key,
+        operator: 'Exists',
+        tolerationSeconds: DEFAULT_TOLERATION_SECONDS,
+      };
+      tolerations.push(defaultToleration as Toleration);
     }
     spec.tolerations = tolerations;
     return undefined;

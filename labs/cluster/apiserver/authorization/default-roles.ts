@@ -56,8 +56,8 @@ function* ensureAll(
       const uid = new GeneratedMetadata(process, registry.kind, object).uid();
       const metadata = { ...object.metadata, uid, creationTimestamp };
       missing.set(key, { ...object, metadata });
-    } else if (mend(known, object) !== known) {
-      const change = (current: KubeObject): KubeObject => mend(current, object);
+    } else if (reconcileDefault(known, object) !== known) {
+      const change = (current: KubeObject): KubeObject => reconcileDefault(current, object);
       const done = yield* registry.update(namespace, name, '', change, makeContext());
       if (isStatus(done)) return false;
     }
@@ -68,20 +68,20 @@ function* ensureAll(
 }
 
 /** Adds any missing default rules or subjects. Returns the same object if nothing changes. */
-function mend(object: KubeObject, wanted: KubeObject): KubeObject {
+function reconcileDefault(object: KubeObject, wanted: KubeObject): KubeObject {
   if (object.metadata.annotations?.[AUTO_UPDATE] === 'false') return object;
   return 'roleRef' in wanted
-    ? mendBinding(object as RoleBinding, wanted as RoleBinding)
-    : mendRole(object as Role, wanted as Role);
+    ? reconcileBinding(object as RoleBinding, wanted as RoleBinding)
+    : reconcileRole(object as Role, wanted as Role);
 }
 
-function mendRole(role: Role, wanted: Role): Role {
+function reconcileRole(role: Role, wanted: Role): Role {
   if (!wanted.rules || isSame(role.rules, wanted.rules)) return role;
   const missing = findMissing(role.rules ?? [], wanted.rules);
   return missing.length === 0 ? role : { ...role, rules: [...(role.rules ?? []), ...missing] };
 }
 
-function mendBinding(binding: RoleBinding, { subjects = [] }: RoleBinding): RoleBinding {
+function reconcileBinding(binding: RoleBinding, { subjects = [] }: RoleBinding): RoleBinding {
   const present = binding.subjects ?? [];
   const missing = subjects.filter((one) => !present.some((other) => isSame(one, other)));
   return missing.length === 0 ? binding : { ...binding, subjects: [...present, ...missing] };

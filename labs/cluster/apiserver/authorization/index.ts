@@ -35,7 +35,7 @@ interface Authorizing {
 
 export class Authorizer implements Authorizing {
   readonly rbac: RbacAuthorizer;
-  readonly #row: readonly Authorizing[];
+  readonly #chain: readonly Authorizing[];
 
   /** @param modes From `--authorization-mode`: `Node`, `RBAC`, `AlwaysAllow` or `AlwaysDeny`. */
   constructor(modes: readonly string[], cacheOf: CacheOf) {
@@ -48,13 +48,13 @@ export class Authorizer implements Authorizing {
         authorize: () => ({ isAllowed: false, reason: 'Everything is forbidden.' }),
       }),
     };
-    this.#row = modes.flatMap((mode) => known[mode]?.() ?? []);
+    this.#chain = modes.flatMap((mode) => known[mode]?.() ?? []);
   }
 
   authorize(attributes: Attributes): Decision {
     if (attributes.user.groups.includes(MASTERS)) return { ...ALLOWED, allowedBy: MASTERS };
     const reasons: string[] = [];
-    for (const authorizer of this.#row) {
+    for (const authorizer of this.#chain) {
       const decision = authorizer.authorize(attributes);
       if (decision.isAllowed) return decision;
       if (decision.reason !== '') reasons.push(decision.reason);

@@ -11,7 +11,7 @@ import type { Task } from '../../kernel/index.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { readPatch } from '../handlers/patch.ts';
 import { contextOf, handleResource, shown } from '../handlers/resource-handler.ts';
-import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
+import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
 import { answerWith } from '../pipeline/pipeline.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -69,7 +69,7 @@ function* write(
     apiVersion: groupVersionOf(conversion.stored),
   });
   const type = (head.headers['content-type'] ?? 'application/json').split(';')[0]!.trim();
-  const complain = complainTo(request, type === APPLY ? 'Strict' : options.validation);
+  const complain = fieldFaultHandler(request, type === APPLY ? 'Strict' : options.validation);
   if (info.verb === 'patch' && type !== APPLY) {
     const patch = readPatch(type, request.body, kind, complain);
     if (typeof patch !== 'function') return answerWith(patch);

@@ -12,7 +12,7 @@ import {
 } from '../../api/index.ts';
 import { parseOneYaml } from '../../encoding/yaml/yaml.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
-import { checkPlace, checkSize } from './decode.ts';
+import { checkNameAndNamespace, checkSize } from './decode.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import type { WriteOptions } from './write-options.ts';
@@ -99,14 +99,14 @@ function readApplied(
   const applied = kind.schema
     ? { ...json, apiVersion, kind: called, metadata: object.metadata }
     : object;
-  return checkPlace(applied, kind, info) ?? applied;
+  return checkNameAndNamespace(applied, kind, info) ?? applied;
 }
 
 /** Rewrites `unknown field "spec.foo"` as `.spec.foo: field not declared in schema`. */
 function describeFaults(faults: readonly string[]): string | undefined {
-  const said = faults.map((fault) => {
+  const messages = faults.map((fault) => {
     return `.${JSON.parse(/".*"$/.exec(fault)![0]) as string}: field not declared in schema`;
   });
-  if (said.length < 2) return said[0];
-  return `errors:\n${said.map((one) => `  ${one}`).join('\n')}`;
+  if (messages.length < 2) return messages[0];
+  return `errors:\n${messages.map((one) => `  ${one}`).join('\n')}`;
 }

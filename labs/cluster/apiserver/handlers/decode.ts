@@ -4,7 +4,7 @@ import {
   decodeObject,
   failure,
   groupVersionOf,
-  type Complain,
+  type FieldFaultHandler,
   type Kind,
   type KubeObject,
   type Status,
@@ -28,7 +28,7 @@ const BODY_MAX = 3_145_728;
 export function decodeBody(
   request: ApiRequest,
   kind: Kind,
-  complain: Complain,
+  onFieldFaults: FieldFaultHandler,
 ): KubeObject | Status {
   const { body, head, info } = request;
   const type = (head.headers['content-type'] ?? 'application/json').split(';')[0]!.trim();
@@ -46,9 +46,9 @@ export function decodeBody(
   const misfit = checkKind(typed.value, kind);
   if (misfit) return misfit;
   const { duplicates = [], value = {} } = 'value' in json ? json : {};
-  const object = decodeObject(value, kind, complain, duplicates);
+  const object = decodeObject(value, kind, onFieldFaults, duplicates);
   if (typeof object === 'string') return cannotBeHandled(kind, kind, object);
-  return checkPlace(object, kind, info) ?? object;
+  return checkNameAndNamespace(object, kind, info) ?? object;
 }
 
 export function checkSize(body: string): Status | undefined {
@@ -64,10 +64,10 @@ function readYaml(text: string): ParsedJson | { readonly error: string } {
 }
 
 /** Go decodes `apiVersion` and `kind` into an anonymous struct, which its errors spell out. */
-function anonymous(said: string): string {
+function anonymous(errorText: string): string {
   const tags = ['APIVersion string "json:\\"apiVersion', 'Kind string "json:\\"kind'];
   const struct = `struct { ${tags.map((tag) => `${tag},omitempty\\""`).join('; ')} }`;
-  return said.replace('v1.TypeMeta', struct).replace('TypeMeta.', '.');
+  return errorText.replace('v1.TypeMeta', struct).replace('TypeMeta.', '.');
 }
 
 function checkKind(sent: TypeMeta, kind: Kind): Status | undefined {
@@ -100,7 +100,7 @@ function unrecognized(kind: Kind, why: string, body: string): string {
 /**
  * Fills in the name and namespace from the URL. Returns a 400 if the object's own values differ.
  */
-export function checkPlace(
+export function checkNameAndNamespace(
   object: KubeObject,
   kind: Kind,
   { namespace, name }: ApiRequest['info'],

@@ -17,7 +17,7 @@ import {
   MergeError,
   mergeStrategically,
   readOperations,
-  type Complain,
+  type FieldFaultHandler,
   type Json,
   type JsonFields,
   type Kind,
@@ -35,7 +35,7 @@ export type Patch = (current: KubeObject) => KubeObject | Status;
  *
  * Source: apiserver endpoints/handlers/patch.go; RFC 6902, RFC 7386
  *
- * @param complain Receives unknown and duplicate fields.
+ * @param onFieldFaults Receives unknown and duplicate fields.
  * @returns The patch, or a 400, 413 or 415 Status. The patch itself returns a 422 if it doesn't
  * apply or its result can't be decoded.
  */
@@ -43,7 +43,7 @@ export function readPatch(
   type: string,
   body: string,
   kind: Kind,
-  complain: Complain,
+  onFieldFaults: FieldFaultHandler,
 ): Patch | Status {
   const tooLarge = checkSize(body);
   if (tooLarge) return tooLarge;
@@ -64,22 +64,25 @@ export function readPatch(
   if (type === 'application/json-patch+json') {
     const operations = readOperations(patch);
     if (isStatus(operations)) return operations;
-    const faults = [...duplicates, ...findUnknown(operations)].map((said) => `json patch ${said}`);
+    const faults = [...duplicates, ...findUnknown(operations)].map(
+      (fault) => `json patch ${fault}`,
+    );
     return (current) => {
       const patched = applyOperations(copyOf(current) as unknown as Json, operations);
       if (patched instanceof Error) return failure(422, '', patched.message);
-      return patched === undefined ? DOES_NOT_APPLY : decode(patched, kind, complain, faults);
+      return patched === undefined ? DOES_NOT_APPLY : decode(patched, kind, onFieldFaults, faults);
     };
   }
   const isStrategic = type.startsWith('application/strategic');
   if (!isFields(patch)) return badRequest(isStrategic ? NO_MAP : 'Invalid JSON Patch');
   return (current) => {
     const before = current as unknown as JsonFields;
-    if (!isStrategic) return decode(applyMergePatch(before, patch), kind, complain, duplicates);
+    if (!isStrategic)
+      return decode(applyMergePatch(before, patch), kind, onFieldFaults, duplicates);
     const merged = mergeStrategically(kind.kind, before, patch);
     // Upstream also omits the reason here, but returns status 500.
     if (merged instanceof MergeError) return failure(422, '', merged.message);
-    return decode(merged, kind, complain, duplicates, patch);
+    return decode(merged, kind, onFieldFaults, duplicates, patch);
   };
 }
 
@@ -87,7 +90,7 @@ export function readPatch(
 function decode(
   json: Json,
   kind: Kind,
-  complain: Complain,
+  onFieldFaults: FieldFaultHandler,
   faults: readonly string[],
   strategic?: Json,
 ): KubeObject | Status {
@@ -98,7 +101,7 @@ function decode(
   const why =
     typeof decoded === 'string'
       ? decoded
-      : complain([...faults, ...decoded.unknown.map(describeUnknown)]);
+      : onFieldFaults([...faults, ...decoded.unknown.map(describeUnknown)]);
   if (why === undefined && typeof decoded !== 'string') return complete(decoded.value, kind);
   const shown = strategic === undefined ? JSON.stringify(json) : describeGo(strategic);
   return invalid({ group: '', kind: '' }, '', [invalidValue('patch', shown, why!)]);

@@ -27,7 +27,7 @@ import { noteDeletion, noteStorage } from '../registry/stage-notes.ts';
 import { subresourceHandlers, type Handle } from '../subresource/index.ts';
 import { readView, viewList, viewObject } from './table.ts';
 import { startWatch } from '../watch/start.ts';
-import { complainTo, readWriteOptions, type WriteOptions } from './write-options.ts';
+import { fieldFaultHandler, readWriteOptions, type WriteOptions } from './write-options.ts';
 
 const handlers: Readonly<Record<string, Handle>> = {
   get: handleGet,
@@ -137,7 +137,7 @@ function* handleCreate(registry: Registry, request: ApiRequest): Task<Answer> {
   const { kind } = registry;
   const options = readWriteOptions(request);
   if (isStatus(options)) return answerWith(options);
-  const draft = decodeBody(request, kind, complainTo(request, options.validation));
+  const draft = decodeBody(request, kind, fieldFaultHandler(request, options.validation));
   if (isStatus(draft)) return answerWith(draft);
   const result = yield* registry.create(draft, contextOf(request, options));
   return shown(request, kind, result, 201);
@@ -147,7 +147,7 @@ function* handleUpdate(registry: Registry, request: ApiRequest): Task<Answer> {
   const { namespace, name, subresource } = request.info;
   const options = readWriteOptions(request);
   if (isStatus(options)) return answerWith(options);
-  const draft = decodeBody(request, registry.kind, complainTo(request, options.validation));
+  const draft = decodeBody(request, registry.kind, fieldFaultHandler(request, options.validation));
   if (isStatus(draft)) return answerWith(draft);
   const change = (): KubeObject => draft;
   const context = contextOf(request, options);
@@ -172,7 +172,7 @@ function* handlePatch(registry: Registry, request: ApiRequest): Task<Answer> {
     if ('refusal' in applied) return applied.refusal;
     return shown(request, kind, applied.result, applied.isNew ? 201 : 200);
   }
-  const patch = readPatch(type, body, kind, complainTo(request, options.validation));
+  const patch = readPatch(type, body, kind, fieldFaultHandler(request, options.validation));
   if (typeof patch !== 'function') return answerWith(patch);
   const { namespace, name, subresource } = info;
   const context = contextOf(request, options);

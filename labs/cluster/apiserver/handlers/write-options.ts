@@ -5,7 +5,7 @@ import {
   required,
   tooLong,
   unsupported,
-  type Complain,
+  type FieldFaultHandler,
   type FieldError,
   type Status,
 } from '../../api/index.ts';
@@ -74,7 +74,10 @@ export function readWriteOptions({ head, info, query }: ApiRequest): WriteOption
  * Returns a callback that rejects, warns about or ignores unknown and duplicate fields, according
  * to `validation`.
  */
-export function complainTo(request: ApiRequest, validation: FieldValidation): Complain {
+export function fieldFaultHandler(
+  request: ApiRequest,
+  validation: FieldValidation,
+): FieldFaultHandler {
   return (faults) => {
     if (validation === 'Strict' && faults.length > 0) {
       request.stages?.note(

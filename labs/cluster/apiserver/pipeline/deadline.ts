@@ -8,11 +8,11 @@ import type { RequestInfo } from './request.ts';
 const WRITE_TIMEOUT_US = 34 * SECOND;
 
 /** Streaming subresources, which are exempt from the request timeout. */
-const lasting = ['attach', 'exec', 'log', 'portforward', 'proxy'];
+const longRunningSubresources = ['attach', 'exec', 'log', 'portforward', 'proxy'];
 
 /** Source: controlplane/apiserver/config.go `BasicLongRunningRequestCheck` */
 export function isLongRunning({ subresource, verb }: RequestInfo): boolean {
-  return verb === 'watch' || lasting.includes(subresource);
+  return verb === 'watch' || longRunningSubresources.includes(subresource);
 }
 
 /**

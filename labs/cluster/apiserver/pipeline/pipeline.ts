@@ -16,11 +16,11 @@ export interface Filter {
 }
 
 /** Chains the stages in front of a handler, outermost first. */
-export function compose(stations: readonly (Gate | Filter)[], handler: Handler): Handler {
-  return stations.reduceRight<Handler>((next, station) => {
-    if ('run' in station) return (request) => station.run(request, next);
+export function compose(stages: readonly (Gate | Filter)[], handler: Handler): Handler {
+  return stages.reduceRight<Handler>((next, stage) => {
+    if ('run' in stage) return (request) => stage.run(request, next);
     return (request) => {
-      const refusal = station.judge(request);
+      const refusal = stage.judge(request);
       return refusal === undefined ? next(request) : answered(refusal);
     };
   }, handler);

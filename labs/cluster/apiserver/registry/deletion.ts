@@ -145,7 +145,7 @@ export function withPropagation(
   return { ...object, metadata: { ...object.metadata, finalizers } };
 }
 
-export function isHeld(kind: Kind, object: KubeObject): boolean {
+export function hasFinalizers(kind: Kind, object: KubeObject): boolean {
   return kind.finalizersOf(object).length > 0;
 }
 

@@ -17,11 +17,11 @@ import {
   type Status,
 } from '../../api/index.ts';
 import { formatRfc3339, type Process, type Random, type Task } from '../../kernel/index.ts';
-import { admit, type Admission, type Phase, type Surroundings } from '../admission/index.ts';
+import { admit, type Admission, type Phase, type AdmissionContext } from '../admission/index.ts';
 import {
   checkPreconditions,
   graceOf,
-  isHeld,
+  hasFinalizers,
   markDeleted,
   preconditionFailed,
   withPropagation,
@@ -68,21 +68,21 @@ export class Registry {
   readonly storage: Storage;
   readonly #process: Process;
   readonly #plugins: ReadonlySet<string>;
-  readonly #surroundings: Surroundings;
+  readonly #admissionContext: AdmissionContext;
 
   constructor(
     process: Process,
     storage: Storage,
     cache: WatchCache,
     plugins: ReadonlySet<string>,
-    surroundings: Surroundings,
+    surroundings: AdmissionContext,
   ) {
     this.kind = cache.kind;
     this.cache = cache;
     this.storage = storage;
     this.#process = process;
     this.#plugins = plugins;
-    this.#surroundings = surroundings;
+    this.#admissionContext = surroundings;
   }
 
   get resource(): GroupResource {
@@ -258,7 +258,7 @@ export class Registry {
     const graceSeconds = graceOf(this.kind, object, options);
     const withFinalizers = withPropagation(object, options);
     const marked =
-      graceSeconds > 0 || isHeld(this.kind, withFinalizers)
+      graceSeconds > 0 || hasFinalizers(this.kind, withFinalizers)
         ? markDeleted(this.kind, withFinalizers, graceSeconds, this.#process.wallUs)
         : undefined;
     if (context.isDryRun) return marked ?? object;
@@ -308,7 +308,7 @@ export class Registry {
       if (context.isDryRun) return next;
       const isOver =
         next.metadata.deletionTimestamp !== undefined &&
-        !isHeld(this.kind, next) &&
+        !hasFinalizers(this.kind, next) &&
         (next.metadata.deletionGracePeriodSeconds ?? 0) === 0;
       if (isOver) {
         const gone = yield* this.storage.delete(key, current.revision, context.deadlineUs);
@@ -381,7 +381,7 @@ export class Registry {
     const { namespace = '', name = '' } = object.metadata;
     const about = { kind: this.kind, operation, subresource, user, namespace, name, object, old };
     const random = (): Random => this.#randomFor(`admission/${namespace}/${name}`);
-    const surroundings = this.#surroundings;
+    const surroundings = this.#admissionContext;
     const call = { deadlineUs, isDryRun, random, surroundings, warnings };
     return admit(phase, { ...about, ...call }, this.#plugins, stages);
   }

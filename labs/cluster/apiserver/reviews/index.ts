@@ -21,17 +21,17 @@ import {
   type Status,
 } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import type { Surroundings } from '../admission/index.ts';
+import type { AdmissionContext } from '../admission/index.ts';
 import type { TokenAuthenticator } from '../authentication/tokens.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { answerWith } from '../pipeline/pipeline.ts';
 import type { Answer, ApiRequest, RequestInfo } from '../pipeline/request.ts';
-import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
+import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
 import { reviewAccess, reviewLocalAccess, reviewOwnAccess, reviewRules } from './access.ts';
 import { reviewSelf, reviewToken } from './identity.ts';
 import { requestToken } from './token-request.ts';
 
-export interface ReviewContext extends Surroundings {
+export interface ReviewContext extends AdmissionContext {
   readonly tokens: TokenAuthenticator;
 }
 
@@ -67,7 +67,7 @@ export function* handleReview(
   if (request.info.verb !== 'create') return answerWith(methodNotAllowed());
   const options = readWriteOptions(request);
   if (isStatus(options)) return answerWith(options);
-  const draft = decodeBody(request, kind, complainTo(request, options.validation));
+  const draft = decodeBody(request, kind, fieldFaultHandler(request, options.validation));
   if (isStatus(draft)) return answerWith(draft);
   return answerWith(yield* reviews[kind.kind]!(draft, request, context), 201);
 }

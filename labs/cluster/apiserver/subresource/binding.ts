@@ -18,7 +18,7 @@ import { answerWith } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
 import { noteStorage, noteValidation } from '../registry/stage-notes.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
-import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
+import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
 
 /**
  * Assigns a pod to a node. Binding a pod that already has a node fails with a 409.
@@ -30,7 +30,7 @@ export function* handleBinding(registry: Registry, request: ApiRequest): Task<An
   const { name, namespace } = info;
   const options = readWriteOptions(request);
   if (isStatus(options)) return answerWith(options);
-  const sent = decodeBody(request, bindingKind, complainTo(request, options.validation));
+  const sent = decodeBody(request, bindingKind, fieldFaultHandler(request, options.validation));
   if (isStatus(sent)) return answerWith(sent);
   const { target = {} } = sent as Binding;
   const errors: FieldError[] = [];

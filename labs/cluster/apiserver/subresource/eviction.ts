@@ -18,7 +18,7 @@ import {
 } from '../../api/index.ts';
 import { isReady, isTerminal } from '../../client/pod-control/index.ts';
 import { formatRfc3339, MILLISECOND, sleep, type Process, type Task } from '../../kernel/index.ts';
-import { endingNamespace } from '../admission/namespace-lifecycle.ts';
+import { namespaceTerminating } from '../admission/namespace-lifecycle.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { checkPreconditions, type DeleteOptions } from '../registry/deletion.ts';
 import { contextAt } from '../housekeeping/housekeeping.ts';
@@ -26,13 +26,13 @@ import { answerWith } from '../pipeline/pipeline.ts';
 import { noteDeletion } from '../registry/stage-notes.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
-import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
+import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
 
 /** Source: `EvictionsRetry` */
 const TRIES_MAX = 20;
 const PAUSE_US = 500 * MILLISECOND;
 
-interface Evicting {
+interface EvictionContext {
   readonly process: Process;
   readonly pods: Registry;
   readonly budgets: Registry;
@@ -56,26 +56,30 @@ export function* handleEviction(
   const { deadlineUs, info, user } = request;
   const given = readWriteOptions(request);
   if (isStatus(given)) return answerWith(given);
-  const sent = decodeBody(request, evictionKind, complainTo(request, given.validation));
+  const sent = decodeBody(request, evictionKind, fieldFaultHandler(request, given.validation));
   if (isStatus(sent)) return answerWith(sent);
   const { name, namespace } = info;
   const registryOf = (kind: unknown): Registry => registries.get(kind as Kind)!;
   const home = registryOf(namespaceKind);
   const { deletionTimestamp } = home.cache.get(home.key('', namespace))?.object.metadata ?? {};
   if (deletionTimestamp !== undefined) {
-    return answerWith(endingNamespace(pods.resource, name, namespace));
+    return answerWith(namespaceTerminating(pods.resource, name, namespace));
   }
   const { deleteOptions: options = {} } = sent as Eviction;
   const isDryRun = given.isDryRun || (options.dryRun?.length ?? 0) > 0;
   const { process } = request.stream.link.connection;
   const budgets = registryOf(podDisruptionBudgetKind);
   const context = { user, deadlineUs, isDryRun, stages: request.stages };
-  const evicting: Evicting = { process, pods, budgets, context, options };
+  const evicting: EvictionContext = { process, pods, budgets, context, options };
   const refusal = yield* evict(evicting, namespace, name);
   return refusal ? answerWith(refusal) : answerWith(succeeded(), 201);
 }
 
-function* evict(evicting: Evicting, namespace: string, name: string): Task<Status | undefined> {
+function* evict(
+  evicting: EvictionContext,
+  namespace: string,
+  name: string,
+): Task<Status | undefined> {
   const { context, options, pods } = evicting;
   const isPinned = options.preconditions?.resourceVersion !== undefined;
   for (let tries = 1; ; tries++) {
@@ -83,22 +87,22 @@ function* evict(evicting: Evicting, namespace: string, name: string): Task<Statu
     if (stored === undefined) return notFound(pods.resource, name);
     if (isStatus(stored)) return stored;
     const pod = stored.object as Pod;
-    if (!isNoLoss(pod)) return yield* evictByBudget(evicting, pod);
+    if (!canIgnoreBudget(pod)) return yield* evictByBudget(evicting, pod);
     // A pending pod could become ready before the delete, so require that it hasn't changed.
     const mayTurnReady = !isTerminal(pod) && pod.metadata.deletionTimestamp === undefined;
-    const refusal = yield* endPod(evicting, pod, mayTurnReady);
+    const refusal = yield* markAndDeletePod(evicting, pod, mayTurnReady);
     if (refusal?.reason !== 'Conflict' || isPinned || tries === TRIES_MAX) return refusal;
     yield* sleep(PAUSE_US);
   }
 }
 
 /** Terminated, terminating and pending pods can be evicted without checking the budget. */
-function isNoLoss(pod: Pod): boolean {
+function canIgnoreBudget(pod: Pod): boolean {
   const isGoing = pod.metadata.deletionTimestamp !== undefined;
   return isTerminal(pod) || isGoing || pod.status?.phase === 'Pending';
 }
 
-function* evictByBudget(evicting: Evicting, pod: Pod): Task<Status | undefined> {
+function* evictByBudget(evicting: EvictionContext, pod: Pod): Task<Status | undefined> {
   const { budgets, context } = evicting;
   const folder = budgets.key(pod.metadata.namespace ?? '', '');
   const listed = yield* budgets.storage.list(folder, {}, context.deadlineUs);
@@ -108,18 +112,18 @@ function* evictByBudget(evicting: Evicting, pod: Pod): Task<Status | undefined> 
     .filter((budget) => isBudgetOf(budget, pod));
   const [budget, another] = found;
   if (another) return TWO_BUDGETS;
-  if (!budget) return yield* endPod(evicting, pod, false);
-  if (!isReady(pod) && mayGoUnready(budget)) {
-    const refusal = yield* endPod(evicting, pod, true);
+  if (!budget) return yield* markAndDeletePod(evicting, pod, false);
+  if (!isReady(pod) && canEvictUnready(budget)) {
+    const refusal = yield* markAndDeletePod(evicting, pod, true);
     const isPinned = evicting.options.preconditions?.resourceVersion !== undefined;
     return refusal?.reason === 'Conflict' && !isPinned ? notProcessed(budget) : refusal;
   }
-  const refusal = yield* takeFrom(evicting, budget, pod.metadata.name ?? '');
-  return refusal ?? (yield* endPod(evicting, pod, false));
+  const refusal = yield* decrementBudget(evicting, budget, pod.metadata.name ?? '');
+  return refusal ?? (yield* markAndDeletePod(evicting, pod, false));
 }
 
 /** Whether the budget lets an unready pod be evicted without using up a disruption. */
-function mayGoUnready({ spec, status }: PodDisruptionBudget): boolean {
+function canEvictUnready({ spec, status }: PodDisruptionBudget): boolean {
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
   const { currentHealthy = 0, desiredHealthy = 0 } = status ?? {};
   return desiredHealthy > 0 && currentHealthy >= desiredHealthy;
@@ -128,8 +132,8 @@ function mayGoUnready({ spec, status }: PodDisruptionBudget): boolean {
 /**
  * Decrements `disruptionsAllowed`, or returns a 429 if none are left. Source: `checkAndDecrement`
  */
-function* takeFrom(
-  { budgets, context, process }: Evicting,
+function* decrementBudget(
+  { budgets, context, process }: EvictionContext,
   { metadata }: PodDisruptionBudget,
   pod: string,
 ): Task<Status | undefined> {
@@ -158,7 +162,11 @@ function* takeFrom(
  *
  * Source: `addConditionAndDeletePod`
  */
-function* endPod(evicting: Evicting, pod: Pod, isExact: boolean): Task<Status | undefined> {
+function* markAndDeletePod(
+  evicting: EvictionContext,
+  pod: Pod,
+  isExact: boolean,
+): Task<Status | undefined> {
   const { context, pods, process } = evicting;
   const { name = '', namespace = '', resourceVersion } = pod.metadata;
   const given = evicting.options.preconditions ?? {};
@@ -205,13 +213,16 @@ const TWO_BUDGETS = failure(
 
 const REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
 /** The Retry-After value, in seconds. */
-const LATER = 10;
+const RETRY_AFTER_SECONDS = 10;
 
 /** The disruption controller hasn't observed the budget's latest generation yet. */
 function notProcessed({ metadata }: PodDisruptionBudget): Status {
   const message = `The disruption budget ${metadata.name} is still being processed by the server.`;
   const causes = [{ reason: 'DisruptionBudget', message }];
-  return failure(429, 'TooManyRequests', REFUSED, { causes, retryAfterSeconds: LATER });
+  return failure(429, 'TooManyRequests', REFUSED, {
+    causes,
+    retryAfterSeconds: RETRY_AFTER_SECONDS,
+  });
 }
 
 function exhausted({ metadata, status }: PodDisruptionBudget): Status {

@@ -18,7 +18,7 @@ import type { Registry } from '../registry/registry.ts';
 import { noteStorage, noteValidation } from '../registry/stage-notes.ts';
 import type { Answer, ApiRequest } from '../pipeline/request.ts';
 import { readView, viewObject } from '../handlers/table.ts';
-import { complainTo, readWriteOptions } from '../handlers/write-options.ts';
+import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
 
 type Scalable = Parameters<typeof scaleOf>[0];
 
@@ -46,7 +46,7 @@ export function* handleScale(registry: Registry, request: ApiRequest): Task<Answ
   }
   const options = readWriteOptions(request);
   if (isStatus(options)) return answerWith(options);
-  const patch = readChange(request, complainTo(request, options.validation));
+  const patch = readChange(request, fieldFaultHandler(request, options.validation));
   if (isStatus(patch)) return answerWith(patch);
   const change = (current: KubeObject): KubeObject | Status => {
     const scale = patch(read(current));
@@ -71,13 +71,13 @@ export function* handleScale(registry: Registry, request: ApiRequest): Task<Answ
 
 function readChange(
   request: ApiRequest,
-  complain: Parameters<typeof decodeBody>[2],
+  onFieldFaults: Parameters<typeof decodeBody>[2],
 ): Patch | Status {
   const { body, head, info } = request;
   if (info.verb === 'patch') {
     const type = (head.headers['content-type'] ?? '').split(';')[0]!.trim();
-    return readPatch(type, body, scaleKind, complain);
+    return readPatch(type, body, scaleKind, onFieldFaults);
   }
-  const sent = decodeBody(request, scaleKind, complain);
+  const sent = decodeBody(request, scaleKind, onFieldFaults);
   return isStatus(sent) ? sent : () => sent;
 }

@@ -19,7 +19,7 @@
  */
 import type { Certificate } from '../../api/index.ts';
 import { loadModule, type Task } from '../../kernel/index.ts';
-import type { Surroundings } from '../admission/index.ts';
+import type { AdmissionContext } from '../admission/index.ts';
 import type { CacheOf } from '../authorization/index.ts';
 import type { Answer, ApiRequest, RequestInfo } from '../pipeline/request.ts';
 import type * as handlers from './handlers.ts';
@@ -34,7 +34,7 @@ export interface KubeletAccess {
   readonly addressTypes: readonly string[];
 }
 
-export interface TunnelContext extends KubeletAccess, Pick<Surroundings, 'find'> {
+export interface TunnelContext extends KubeletAccess, Pick<AdmissionContext, 'find'> {
   readonly cacheOf: CacheOf;
 }
 

@@ -25,7 +25,8 @@ import { findNamed } from './pod-location.ts';
 const DIAL_TIMEOUT_US = 30 * SECOND;
 
 /** Hop-by-hop headers and API server credentials, which must not be forwarded. */
-const kept = /^(authorization|connection|host|impersonate-.*|keep-alive|te|transfer-encoding)$/;
+const unforwardedHeaders =
+  /^(authorization|connection|host|impersonate-.*|keep-alive|te|transfer-encoding)$/;
 
 /**
  * Proxies an HTTP request to a node, pod or Service. Unlike upstream, it doesn't rewrite links in
@@ -44,7 +45,7 @@ export function* serveProxy(request: ApiRequest, context: TunnelContext): Task<A
   if (isStatus(server)) return answerWith(server);
   const path = head.path.replace(/^.*?\/proxy(?=[/?]|$)/, '').replace(/^(?!\/)/, '/');
   const headers = Object.fromEntries(
-    Object.entries(head.headers).filter(([key]) => !kept.test(key)),
+    Object.entries(head.headers).filter(([key]) => !unforwardedHeaders.test(key)),
   );
   const opened = server.startsWith('https:')
     ? yield* askKubelet(kubeletClient(request, context, server), head.method, path, headers, body)

@@ -109,7 +109,7 @@ export class Commands {
     return typeof found === 'string' ? found : this.#change(found, state);
   }
 
-  #change({ backend, server }: Place, state: AdminState): string {
+  #change({ backend, server }: ServerRef, state: AdminState): string {
     backend.setState(server, state, this.#overview.process.nowUs, this.#loggerOf(backend));
     return '';
   }
@@ -131,7 +131,7 @@ export class Commands {
   }
 
   /** Looks up `backend/server`. Returns HAProxy's error message if there is no such server. */
-  #find(name = ''): Place | string {
+  #find(name = ''): ServerRef | string {
     const [backendName, serverName] = name.split('/');
     if (!backendName || !serverName) return "Require 'backend/server'.\n";
     const backend = this.#overview.backends.find(({ proxy }) => proxy.name === backendName);
@@ -141,7 +141,7 @@ export class Commands {
   }
 }
 
-interface Place {
+interface ServerRef {
   readonly backend: Backend;
   readonly server: Server;
 }

@@ -31,7 +31,7 @@ function frontendRow(overview: Overview, frontend: Frontend): Row {
   const { nowUs } = overview.process;
   const rate = tally.rate.read(nowUs);
   return {
-    ...placeColumns(overview, proxy, 'FRONTEND', 'frontend'),
+    ...identityColumns(overview, proxy, 'FRONTEND', 'frontend'),
     ...countColumns(tally, nowUs),
     slim: overview.maxConnections,
     status: 'OPEN',
@@ -52,7 +52,7 @@ function serverRow(overview: Overview, backend: Backend, server: Server): Row {
   const { config, tally, uptime } = server;
   const { nowUs } = overview.process;
   return {
-    ...placeColumns(overview, backend.proxy, config.name, 'server'),
+    ...identityColumns(overview, backend.proxy, config.name, 'server'),
     ...countColumns(tally, nowUs),
     ...triesColumns(tally, nowUs),
     status: statusOf(server),
@@ -128,7 +128,7 @@ function backendRow(overview: Overview, backend: Backend): Row {
   const { active, backup } = backend.count();
   const weight = backend.usable.reduce((sum, { config }) => sum + config.weight, 0);
   return {
-    ...placeColumns(overview, proxy, 'BACKEND', 'backend'),
+    ...identityColumns(overview, proxy, 'BACKEND', 'backend'),
     ...countColumns(tally, nowUs),
     ...triesColumns(tally, nowUs),
     slim: fullConnections(overview, proxy),
@@ -155,7 +155,7 @@ function fullConnections({ maxConnections, proxies }: Overview, proxy: Proxy): n
   return Math.floor((before.length * maxConnections + 9) / 10) || 1;
 }
 
-function placeColumns(
+function identityColumns(
   overview: Overview,
   proxy: Proxy,
   svname: string,

@@ -6,7 +6,7 @@ export class ReconcileError extends Error {
 }
 
 /** Unwraps the result of an API call, or throws a `ReconcileError` if the call failed. */
-export function demand<T>(result: Result<T>): T {
+export function unwrap<T>(result: Result<T>): T {
   if (isFailure(result)) throw new ReconcileError(failureText(result));
   return result as T;
 }

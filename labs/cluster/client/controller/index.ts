@@ -7,7 +7,7 @@ export {
   type WatchContext,
 } from './context.ts';
 export { defineController, type Controller } from './controller.ts';
-export { demand, ReconcileError } from './errors.ts';
+export { unwrap, ReconcileError } from './errors.ts';
 export {
   candidatesOf,
   claim,

@@ -9,7 +9,7 @@ import {
 } from '../../api/index.ts';
 import type { ControllerContext, ReconcileContext } from './context.ts';
 import { type Lister, objectKey } from '../informer/lister.ts';
-import { demand } from './errors.ts';
+import { unwrap } from './errors.ts';
 import { isFailure, ResourceClient } from '../rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
 
@@ -83,28 +83,28 @@ export function* claim<T extends KubeObject>(
   finalizer?: string,
 ): Task<T[]> {
   const selector = asSelector(selectorOf(owner));
-  const isOwnerGoing = owner.metadata.deletionTimestamp !== undefined;
+  const isOwnerTerminating = owner.metadata.deletionTimestamp !== undefined;
   const objects = new ResourceClient(client, kind, owner.metadata.namespace);
   const claimed: T[] = [];
-  let hasLooked = false;
+  let isOwnerChecked = false;
   for (const object of candidates) {
     const { metadata } = object;
     const isMatch = matchesLabels(selector, metadata.labels);
     if (isControlledBy(object, owner)) {
       if (isMatch) claimed.push(object);
-      else if (!isOwnerGoing) yield* release(objects, object, owner, finalizer);
+      else if (!isOwnerTerminating) yield* release(objects, object, owner, finalizer);
       continue;
     }
     const isFree = controllerOf(object) === undefined && metadata.deletionTimestamp === undefined;
-    if (!isFree || !isMatch || isOwnerGoing) continue;
-    if (!hasLooked) {
+    if (!isFree || !isMatch || isOwnerTerminating) continue;
+    if (!isOwnerChecked) {
       // The cache may be stale, so check that the owner wasn't deleted or recreated before
       // adopting.
       const owners = new ResourceClient(client, ownerKind, owner.metadata.namespace);
-      const fresh = demand(yield* owners.get(owner.metadata.name ?? ''));
+      const fresh = unwrap(yield* owners.get(owner.metadata.name ?? ''));
       const isSameOwner = fresh.metadata.uid === owner.metadata.uid;
       if (!isSameOwner || fresh.metadata.deletionTimestamp !== undefined) return claimed;
-      hasLooked = true;
+      isOwnerChecked = true;
     }
     const ownerReferences = [controllerRef(owner, ownerKind)];
     const finalizers = finalizer !== undefined && { finalizers: [finalizer] };
@@ -122,8 +122,8 @@ function* release<T extends KubeObject>(
   finalizer: string | undefined,
 ): Task<void> {
   const ownerReferences = [{ $patch: 'delete', uid: owner.metadata.uid }];
-  const lifted = finalizer === undefined ? {} : withoutFinalizer(finalizer);
-  const patch = { metadata: { uid: metadata.uid, ownerReferences, ...lifted } };
+  const finalizerPatch = finalizer === undefined ? {} : withoutFinalizer(finalizer);
+  const patch = { metadata: { uid: metadata.uid, ownerReferences, ...finalizerPatch } };
   yield* objects.patch(metadata.name ?? '', patch, 'strategic');
 }
 

@@ -7,7 +7,7 @@ import type { LeaseKeepAliveResponse } from './messages.ts';
 /** Source: clientv3/lease.go `retryConnWait` */
 const INTERVAL_US = 500_000;
 /** The minimum time that one attempt takes in a real client. */
-const AGAIN_US = 1_000;
+const RETRY_DELAY_US = 1_000;
 
 const METHOD = 'etcdserverpb.Lease/LeaseKeepAlive';
 const HEADERS = { hasleader: 'true' };
@@ -94,6 +94,6 @@ export function* keepAliveOnce(
     }
     if (isHaltError(next)) return next;
     // The real client retries immediately, but a loop with no pause would freeze virtual time.
-    yield* sleep(AGAIN_US);
+    yield* sleep(RETRY_DELAY_US);
   }
 }

@@ -2,7 +2,7 @@ import type { Event } from '../../api/index.ts';
 import { SECOND } from '../../kernel/index.ts';
 
 /** The capacity of each LRU cache. Source: `maxLruCacheEntries` */
-const REMEMBERED_MAX = 4_096;
+const CACHE_ENTRIES_MAX = 4_096;
 /** Distinct messages per reason before they're aggregated. Source: `defaultAggregateMaxEvents` */
 const SIMILAR_MAX = 10;
 const SIMILAR_US = 600 * SECOND;
@@ -23,9 +23,9 @@ const IDLE_MAX_US = BURST_MAX * REFILL_US;
  * Source: client-go tools/record/events_cache.go
  */
 export class EventCorrelator {
-  readonly #known = new Recent<Event>();
-  readonly #similar = new Recent<{ readonly messages: Set<string>; lastUs: number }>();
-  readonly #budgets = new Recent<{ left: number; atUs: number }>();
+  readonly #known = new LruCache<Event>();
+  readonly #similar = new LruCache<{ readonly messages: Set<string>; lastUs: number }>();
+  readonly #budgets = new LruCache<{ left: number; atUs: number }>();
 
   /** The number of entries in all three caches. */
   get size(): number {
@@ -48,7 +48,7 @@ export class EventCorrelator {
           nowUs,
         )
       : this.#count(event, JSON.stringify([similar, fieldPath, event.message]), nowUs);
-    return this.#mayTell(JSON.stringify(subject), nowUs) ? observed : undefined;
+    return this.#takeToken(JSON.stringify(subject), nowUs) ? observed : undefined;
   }
 
   #isOneOfMany(key: string, message: string, nowUs: number): boolean {
@@ -74,7 +74,7 @@ export class EventCorrelator {
     return observed;
   }
 
-  #mayTell(key: string, nowUs: number): boolean {
+  #takeToken(key: string, nowUs: number): boolean {
     const { atUs, left } = this.#budgets.get(key) ?? { atUs: nowUs, left: BURST_MAX };
     const now = Math.min(BURST_MAX, left + (nowUs - atUs) / REFILL_US);
     const isAllowed = now >= 1;
@@ -84,7 +84,7 @@ export class EventCorrelator {
 }
 
 /** An LRU cache that also evicts idle entries. */
-class Recent<T> {
+class LruCache<T> {
   readonly #entries = new Map<string, { readonly value: T; readonly atUs: number }>();
 
   get size(): number {
@@ -99,7 +99,7 @@ class Recent<T> {
     this.#entries.delete(key);
     this.#entries.set(key, { value, atUs: nowUs });
     for (const [oldest, { atUs }] of this.#entries) {
-      if (this.#entries.size <= REMEMBERED_MAX && nowUs - atUs <= IDLE_MAX_US) break;
+      if (this.#entries.size <= CACHE_ENTRIES_MAX && nowUs - atUs <= IDLE_MAX_US) break;
       this.#entries.delete(oldest);
     }
   }

@@ -50,7 +50,7 @@ export class EventRecorder {
     message: string,
   ): void {
     const now = formatRfc3339(this.#process.wallUs);
-    const name = `${involvedObject.name ?? ''}.${this.#nextMoment()}`;
+    const name = `${involvedObject.name ?? ''}.${this.#nextNameSuffix()}`;
     this.#queue.offer({
       apiVersion: 'v1',
       kind: 'Event',
@@ -73,7 +73,7 @@ export class EventRecorder {
    * A strictly increasing timestamp in nanoseconds, as 16 hex digits, so that an object's events
    * sort chronologically by name.
    */
-  #nextMoment(): string {
+  #nextNameSuffix(): string {
     const { wallUs } = this.#process;
     const nowNs = (BigInt(EPOCH_SECONDS) * BigInt(SECOND) + BigInt(wallUs)) * 1_000n;
     this.#lastNs = nowNs > this.#lastNs ? nowNs : this.#lastNs + 1n;
@@ -82,9 +82,9 @@ export class EventRecorder {
 
   *#send(): Task<void> {
     for (;;) {
-      const noticed = yield* this.#queue.take();
-      if (noticed === undefined) return;
-      const event = this.#correlator.correlate(noticed, this.#process.nowUs);
+      const queued = yield* this.#queue.take();
+      if (queued === undefined) return;
+      const event = this.#correlator.correlate(queued, this.#process.nowUs);
       if (event === undefined) continue;
       for (let tries = 1; tries <= TRIES_MAX; tries++) {
         if (yield* this.#write(event)) break;

@@ -127,13 +127,13 @@ export class Informer<T extends KubeObject> implements ReflectorStore<T> {
     if (type === 'DELETED') {
       if (old === undefined) return;
       this.#objects.delete(key);
-      this.lister.reorder(old);
+      this.lister.invalidateKeys(old);
       for (const index of this.#indexes.values()) index.delete(old);
       for (const handler of this.#handlers) handler.onDelete?.(object);
       return;
     }
     this.#objects.set(key, object);
-    if (old === undefined) this.lister.reorder(object);
+    if (old === undefined) this.lister.invalidateKeys(object);
     for (const index of this.#indexes.values()) index.set(object, old);
     const isSameVersion = old?.metadata.resourceVersion === object.metadata.resourceVersion;
     for (const handler of this.#handlers) {

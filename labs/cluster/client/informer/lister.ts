@@ -30,7 +30,7 @@ export class Lister<T extends KubeObject> {
   }
 
   /** Invalidates the sorted keys. The informer calls this when it adds or deletes an object. */
-  reorder({ metadata }: T): void {
+  invalidateKeys({ metadata }: T): void {
     this.#keys.delete('');
     this.#keys.delete(metadata.namespace ?? '');
   }

@@ -36,8 +36,8 @@ export class Candidate {
     this.#candidacy = candidacy;
     this.#client = new RestClient(process, { ...config, userAgent });
     this.#log = log;
-    const patienceUs = Math.max(SECOND, times.renewDeadlineUs / 2);
-    const leases = new ResourceClient(this.#client, leaseKind, lock.namespace, patienceUs);
+    const timeoutUs = Math.max(SECOND, times.renewDeadlineUs / 2);
+    const leases = new ResourceClient(this.#client, leaseKind, lock.namespace, timeoutUs);
     const identity = makeIdentity(process);
     const options = { leases, ...lock, identity, times, log };
     this.#elector = new LeaderElector(process, { ...options, ...(bugs && { bugs }) });
@@ -54,7 +54,7 @@ export class Candidate {
     const { host, kernel, nowUs } = this.#client.process;
     const what = `${this.#candidacy.program} leader`;
     kernel.trace.add({ atUs: nowUs, kind: 'role', from: host.name, what });
-    this.#tellLeader();
+    this.#recordLeaderEvent();
   }
 
   /** Keeps renewing the Lease, and returns when leadership is lost. */
@@ -67,7 +67,7 @@ export class Candidate {
   }
 
   /** Source: client-go tools/leaderelection/resourcelock/leaselock.go `RecordEvent` */
-  #tellLeader(): void {
+  #recordLeaderEvent(): void {
     const { program, lock } = this.#candidacy;
     const [kind, apiVersion] = ['Lease', 'coordination.k8s.io/v1'];
     const object = `${lock.namespace}/${lock.name}`;

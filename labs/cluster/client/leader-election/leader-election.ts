@@ -155,13 +155,13 @@ export class LeaderElector {
         this.#observe(renewed);
         return true;
       }
-      this.#complain('Failed to update lease optimistically, falling back to slow path', renewed);
+      this.#logError('Failed to update lease optimistically, falling back to slow path', renewed);
     }
     const current = yield* leases.get(name);
     if (isStatus(current) && current.code === 404)
       return this.#mayTake() && (yield* this.#create());
     if (isFailure(current)) {
-      this.#complain('Error retrieving lease lock', current);
+      this.#logError('Error retrieving lease lock', current);
       return false;
     }
     this.#observe(current);
@@ -169,7 +169,7 @@ export class LeaderElector {
     if (!this.#mayTake()) return false;
     const taken = yield* this.#write(current);
     if (isFailure(taken)) {
-      this.#complain('Failed to update lock', taken);
+      this.#logError('Failed to update lock', taken);
       return false;
     }
     this.#observe(taken);
@@ -189,7 +189,7 @@ export class LeaderElector {
     const lease: Lease = { apiVersion, kind: 'Lease', metadata, spec: this.#nextSpec() };
     const created = yield* leases.create(lease);
     if (isFailure(created)) {
-      this.#complain('error initially creating lease lock', created);
+      this.#logError('error initially creating lease lock', created);
       return false;
     }
     this.#observe(created);
@@ -236,7 +236,7 @@ export class LeaderElector {
     this.#observedAtUs = this.#process.nowUs;
   }
 
-  #complain(what: string, failed: Parameters<typeof failureText>[0]): void {
+  #logError(what: string, failed: Parameters<typeof failureText>[0]): void {
     const { log, namespace, name } = this.#options;
     log?.error('leaderelection.go:452', what, failureText(failed), {
       lock: `${namespace}/${name}`,

@@ -7,7 +7,7 @@ import {
   type PodTemplate,
 } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import { controllerRef, demand, type ReconcileContext } from '../controller/index.ts';
+import { controllerRef, unwrap, type ReconcileContext } from '../controller/index.ts';
 import { ResourceClient } from '../rest/resource.ts';
 import { templateHash } from './template-hash.ts';
 
@@ -26,7 +26,7 @@ export interface History {
  *
  * Source: daemon/update.go `constructHistory`; stateful_set_control.go `getStatefulSetRevisions`
  */
-export function* keepHistory(
+export function* syncHistory(
   { client, kind, object: owner }: ReconcileContext,
   template: PodTemplate,
   owned: readonly ControllerRevision[],
@@ -40,7 +40,7 @@ export function* keepHistory(
   const revision = Math.max(0, ...old.map((one) => one.revision)) + 1;
   const known = owned.find((one) => isSame(one.data, data));
   if (known) {
-    if (known.revision < revision) demand(yield* revisions.update({ ...known, revision }));
+    if (known.revision < revision) unwrap(yield* revisions.update({ ...known, revision }));
     return { hash: known.metadata.labels?.[hashLabel] ?? '', old };
   }
   const hash = templateHash(template);
@@ -57,7 +57,7 @@ export function* keepHistory(
     revision,
   });
   // The previous reconcile may have created it, and the cache hasn't caught up.
-  if (!isStatus(made) || made.reason !== 'AlreadyExists') demand(made);
+  if (!isStatus(made) || made.reason !== 'AlreadyExists') unwrap(made);
   return { hash, old };
 }
 
@@ -68,5 +68,5 @@ export function* deleteOldestRevisions(
 ): Task<void> {
   const oldest = unused.toSorted((a, b) => a.revision - b.revision).slice(0, Math.max(0, count));
   const revisions = new ResourceClient(client, controllerRevisionKind, object.metadata.namespace);
-  for (const { metadata } of oldest) demand(yield* revisions.delete(metadata.name!));
+  for (const { metadata } of oldest) unwrap(yield* revisions.delete(metadata.name!));
 }

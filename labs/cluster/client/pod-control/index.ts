@@ -6,10 +6,10 @@
  * Source: pkg/controller/controller_utils.go
  */
 export { controllerOf } from '../controller/ownership.ts';
-export { deleteOldestRevisions, keepHistory, REVISION_LABEL } from './history.ts';
+export { deleteOldestRevisions, syncHistory, REVISION_LABEL } from './history.ts';
 export { createPod, deletePod, deletePods } from './pods.ts';
 export { isActive, isAvailable, isReady, isTerminal, nodeKey, readySince } from './pod-state.ts';
 export { createSlowly, type Creation } from './slow-start.ts';
 export { HASH_LABEL, isSameTemplate, templateHash } from './template-hash.ts';
-export { startTogether } from './together.ts';
+export { runConcurrently } from './together.ts';
 export { victimsOf } from './victims.ts';

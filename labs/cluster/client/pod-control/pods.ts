@@ -2,7 +2,7 @@ import { isStatus, podKind, type Pod, type PodTemplate } from '../../api/index.t
 import { controllerRef, recordEvent, type ReconcileContext } from '../controller/index.ts';
 import { failureText, isFailure, ResourceClient } from '../rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
-import { startTogether } from './together.ts';
+import { runConcurrently } from './together.ts';
 
 /** Creates a pod from a template and records an Event. Returns the error message on failure. */
 export function* createPod(
@@ -59,7 +59,7 @@ export function* deletePods(
   const { expectations, key, process } = context;
   const uids = pods.map(({ metadata }) => metadata.uid ?? '');
   expectations.expectDeletions(key, uids);
-  const errors = yield* startTogether(
+  const errors = yield* runConcurrently(
     process,
     pods.map((pod) => remove(context, pod)),
   );

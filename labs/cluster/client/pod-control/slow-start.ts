@@ -1,6 +1,6 @@
 import type { ReconcileContext } from '../controller/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import { startTogether } from './together.ts';
+import { runConcurrently } from './together.ts';
 
 /** The number of pods created, and the first error. */
 export interface Creation {
@@ -22,7 +22,7 @@ export function* createSlowly(
   expectations.expectCreations(key, tasks.length);
   let made = 0;
   for (let [at, size] = [0, 1]; at < tasks.length; at += size, size *= 2) {
-    const faults = yield* startTogether(process, tasks.slice(at, at + size));
+    const faults = yield* runConcurrently(process, tasks.slice(at, at + size));
     const failed = faults.filter((fault) => fault !== undefined);
     made += faults.length - failed.length;
     if (failed.length === 0) continue;

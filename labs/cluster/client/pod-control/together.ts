@@ -1,7 +1,7 @@
 import { wait, type Process, type Task } from '../../kernel/index.ts';
 
 /** Runs tasks concurrently and returns their results in task order. */
-export function* startTogether<T>(process: Process, tasks: readonly Task<T>[]): Task<T[]> {
+export function* runConcurrently<T>(process: Process, tasks: readonly Task<T>[]): Task<T[]> {
   const results: T[] = [];
   const threads = tasks.map((task, at) => process.go(keep(task, results, at)));
   for (const thread of threads) yield* wait(thread.done);

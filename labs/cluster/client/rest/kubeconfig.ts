@@ -134,10 +134,10 @@ export function restConfigOf(
   const { tokenFile } = user;
   const readToken = (): string | undefined =>
     tokenFile && machine.files.read(resolvePath(parentPath(path), tokenFile));
-  const filed = readToken();
-  if (user.tokenFile && filed === undefined)
+  const fileToken = readToken();
+  if (user.tokenFile && fileToken === undefined)
     return `open ${user.tokenFile}: no such file or directory`;
-  const token = overrides.token ?? (filed?.trim() || user.token);
+  const token = overrides.token ?? (fileToken?.trim() || user.token);
   return {
     server: server.replace(/\/$/, ''),
     userAgent,
@@ -145,7 +145,7 @@ export function restConfigOf(
     isInsecure: overrides.isInsecure ?? cluster['insecure-skip-tls-verify'] ?? false,
     ...(own && { certificate: own }),
     ...(token !== undefined && { token }),
-    ...(filed && overrides.token === undefined && { readToken }),
+    ...(fileToken && overrides.token === undefined && { readToken }),
     ...(serverName !== undefined && { serverName }),
   };
 }

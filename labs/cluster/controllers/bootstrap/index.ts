@@ -20,7 +20,7 @@ import {
 } from '../../api/index.ts';
 import { deleteWhenExpired } from '../../client/controller/expiry.ts';
 import {
-  demand,
+  unwrap,
   startReconciler,
   watch,
   type ControllerContext,
@@ -71,5 +71,5 @@ function* sign(info: ConfigMap, { client, informers, process }: ControllerContex
   const maps = new ResourceClient(client, configMapKind, info.metadata.namespace);
   const result = yield* maps.update({ ...info, data });
   // After a conflict, the newer version triggers another reconcile.
-  if (!isStatus(result) || result.code !== 409) demand(result);
+  if (!isStatus(result) || result.code !== 409) unwrap(result);
 }

@@ -6,7 +6,7 @@ import {
   type AccessReview,
   type CertificateSigningRequest,
 } from '../../api/index.ts';
-import { demand, ReconcileError, type ControllerContext } from '../../client/controller/index.ts';
+import { unwrap, ReconcileError, type ControllerContext } from '../../client/controller/index.ts';
 import { decodeResponse, resourcePath } from '../../client/rest/resource.ts';
 import { RestError, type RestClient } from '../../client/rest/rest.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
@@ -58,5 +58,5 @@ function* isAllowed(
 
 function* send<T>(client: RestClient, method: 'POST' | 'PUT', path: string, body: object): Task<T> {
   const response = yield* client.request(method, path, { body });
-  return demand<T>(response instanceof RestError ? response : decodeResponse<T>(response));
+  return unwrap<T>(response instanceof RestError ? response : decodeResponse<T>(response));
 }

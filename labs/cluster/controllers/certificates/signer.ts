@@ -8,7 +8,7 @@ import {
   type CertificateRequest,
   type CertificateSigningRequest,
 } from '../../api/index.ts';
-import { demand, ReconcileError, type ControllerContext } from '../../client/controller/index.ts';
+import { unwrap, ReconcileError, type ControllerContext } from '../../client/controller/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, SECOND, type Task } from '../../kernel/index.ts';
 import { readerOf } from '../../machine/index.ts';
@@ -31,14 +31,14 @@ export function* sign(csr: CertificateSigningRequest, context: ControllerContext
   const message = rule(request, spec.usages ?? []);
   if (message === undefined) {
     const certificate = encodeBase64(encodeCertificate(issue(csr, request, context)));
-    demand(yield* requests.updateStatus({ ...csr, status: { ...status, certificate } }));
+    unwrap(yield* requests.updateStatus({ ...csr, status: { ...status, certificate } }));
     return;
   }
   const now = formatRfc3339(context.process.wallUs);
   const failed = { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message };
   const times = { lastUpdateTime: now, lastTransitionTime: now };
   const conditions = [...(status.conditions ?? []), { ...failed, ...times }];
-  demand(yield* requests.updateStatus({ ...csr, status: { conditions } }));
+  unwrap(yield* requests.updateStatus({ ...csr, status: { conditions } }));
 }
 
 /** The CA is read each time, because the real signer reloads its files. */

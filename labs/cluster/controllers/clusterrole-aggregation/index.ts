@@ -15,7 +15,7 @@ import {
   type ClusterRole,
   type PolicyRule,
 } from '../../api/index.ts';
-import { defineController, demand, watch } from '../../client/controller/index.ts';
+import { defineController, unwrap, watch } from '../../client/controller/index.ts';
 import { ResourceClient, type Result } from '../../client/rest/resource.ts';
 
 export const clusterRoleAggregationController = defineController({
@@ -32,7 +32,7 @@ export const clusterRoleAggregationController = defineController({
       if (isSame(role.rules ?? [], rules)) continue;
       results.push(yield* writer.patch(role.metadata.name!, { rules }));
     }
-    for (const result of results) demand(result);
+    for (const result of results) unwrap(result);
   },
   logError: (message, { log }) =>
     log.error('clusterroleaggregation_controller.go:187', 'Unhandled Error', message),

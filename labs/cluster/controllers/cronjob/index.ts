@@ -25,7 +25,7 @@ import {
 } from '../../api/index.ts';
 import {
   defineController,
-  demand,
+  unwrap,
   ownedBy,
   recordEvent,
   type ReconcileContext,
@@ -57,11 +57,11 @@ function* reconcile(cached: CronJob, base: ReconcileContext): Task<ReconcileResu
   const { namespace } = cronJob.metadata;
   const work: CronWork = { context, cronJob, status: { ...cronJob.status } };
   yield* removeOld(work, jobs);
-  yield* settle(work, jobs);
+  yield* updateActiveJobs(work, jobs);
   const requeueAfterUs = yield* startDue(work);
   if (!isSame(work.status, cronJob.status ?? {})) {
     const cronJobs = new ResourceClient(context.client, cronJobKind, namespace);
-    demand(yield* cronJobs.updateStatus({ ...cronJob, status: work.status }));
+    unwrap(yield* cronJobs.updateStatus({ ...cronJob, status: work.status }));
   }
   return { requeueAfterUs };
 }
@@ -72,7 +72,7 @@ function* refresh(context: ReconcileContext, seen: CronJob, jobs: readonly Job[]
   if (!isMissing) return seen;
   const { name = '', namespace } = seen.metadata;
   const cronJobs = new ResourceClient(context.client, cronJobKind, namespace);
-  return demand(yield* cronJobs.get(name));
+  return unwrap(yield* cronJobs.get(name));
 }
 
 /** Starts the Job that is due, if any, and returns the delay until the next scheduled time. */
@@ -112,7 +112,9 @@ function* removeOld(work: CronWork, jobs: readonly Job[]): Task<void> {
     ['Failed', failedJobsHistoryLimit],
   ] as const) {
     const ended = jobs
-      .filter((job) => endOf(job) === type && job.metadata.deletionTimestamp === undefined)
+      .filter(
+        (job) => finishedConditionOf(job) === type && job.metadata.deletionTimestamp === undefined,
+      )
       .toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
     for (const job of ended.slice(0, Math.max(0, ended.length - limit))) {
       yield* deleteJob(work, job.metadata);
@@ -122,20 +124,23 @@ function* removeOld(work: CronWork, jobs: readonly Job[]): Task<void> {
 
 const orderOf = ({ metadata, status }: Job): string => `${status?.startTime} ${metadata.name}`;
 
-function endOf({ status }: Job): string | undefined {
+function finishedConditionOf({ status }: Job): string | undefined {
   const isEnd = /^(Complete|Failed)$/;
   return status?.conditions?.find(({ status: is, type }) => is === 'True' && isEnd.test(type))
     ?.type;
 }
 
 /** Removes finished and missing Jobs from `status.active`. Source: `syncCronJob` */
-function* settle({ cronJob, context, status }: CronWork, jobs: readonly Job[]): Task<void> {
+function* updateActiveJobs(
+  { cronJob, context, status }: CronWork,
+  jobs: readonly Job[],
+): Task<void> {
   const forget = (uid = ''): void => {
     status.active = (status.active ?? []).filter((one) => one.uid !== uid);
   };
   for (const job of jobs) {
     const { name, uid } = job.metadata;
-    const end = endOf(job);
+    const end = finishedConditionOf(job);
     const isKnown = isListed(status, job);
     if (end === undefined && !isKnown) {
       const message = `Saw a job that the controller did not create or forgot: ${name}`;
@@ -156,7 +161,7 @@ function* settle({ cronJob, context, status }: CronWork, jobs: readonly Job[]): 
   for (const { name = '', uid } of status.active ?? []) {
     if (jobs.some(({ metadata }) => metadata.uid === uid)) continue;
     const found = yield* client.get(name);
-    if (!isStatus(found) || found.code !== 404) demand(found);
+    if (!isStatus(found) || found.code !== 404) unwrap(found);
     else {
       recordEvent(context, 'Normal', 'MissingJob', `Active job went missing: ${name}`);
       forget(uid);

@@ -9,7 +9,7 @@ import {
 } from '../../api/index.ts';
 import {
   controllerRef,
-  demand,
+  unwrap,
   isControlledBy,
   ReconcileError,
   recordEvent,
@@ -92,7 +92,7 @@ function* createJob({ cronJob, context }: CronWork, at: number): Task<Job | unde
     spec,
   });
   if (isStatus(made) && made.reason === 'AlreadyExists') {
-    const there = demand(yield* jobs.get(name));
+    const there = unwrap(yield* jobs.get(name));
     return isControlledBy(there, cronJob) ? there : undefined;
   }
   if (isFailure(made)) {

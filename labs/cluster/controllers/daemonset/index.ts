@@ -26,7 +26,7 @@ import {
   candidatesOf,
   claim,
   defineController,
-  demand,
+  unwrap,
   ownedBy,
   ReconcileError,
   recordEvent,
@@ -42,9 +42,9 @@ import {
   deletePod,
   isAvailable,
   isReady,
-  keepHistory,
+  syncHistory,
   REVISION_LABEL,
-  startTogether,
+  runConcurrently,
 } from '../../client/pod-control/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { EPOCH_SECONDS, SECOND, type Task } from '../../kernel/index.ts';
@@ -82,7 +82,7 @@ function* reconcile(set: DaemonSet, context: ReconcileContext<FailureBackoff>): 
   const { expectations, informers, key } = context;
   if (set.metadata.deletionTimestamp !== undefined) return;
   const owned = ownedBy(context, controllerRevisionKind, set).sort(inKeyOrder);
-  const { hash: current, old } = yield* keepHistory(
+  const { hash: current, old } = yield* syncHistory(
     context,
     set.spec.template,
     owned,
@@ -169,7 +169,7 @@ function* writeStatus(
   if (isSame(status, set.status)) return;
   const { namespace } = set.metadata;
   const sets = new ResourceClient(context.client, daemonSetKind, namespace);
-  demand(yield* sets.updateStatus({ ...set, status }));
+  unwrap(yield* sets.updateStatus({ ...set, status }));
 }
 
 /** Creates and deletes pods, and returns the first error. */
@@ -182,12 +182,12 @@ function* change(
   const { expectations, key, process } = context;
   const uidOf = ({ metadata }: Pod): string => metadata.uid ?? '';
   expectations.expect(key, missing.length, victims.map(uidOf));
-  const made = yield* startTogether(
+  const made = yield* runConcurrently(
     process,
     missing.map((name) => createPod(context, boundTo(name, template))),
   );
   for (const fault of made) if (fault !== undefined) expectations.sawCreation(key);
-  const ended = yield* startTogether(
+  const ended = yield* runConcurrently(
     process,
     victims.map((pod) => deletePod(context, pod)),
   );

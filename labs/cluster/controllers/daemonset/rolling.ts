@@ -17,23 +17,23 @@ export function outdatedPods(
   nowSeconds: number,
 ): readonly Pod[] {
   if (set.spec.updateStrategy?.type === 'OnDelete') return [];
-  const isThere = (pod: Pod): boolean =>
+  const isPodAvailable = (pod: Pod): boolean =>
     isAvailable(pod, set.spec.minReadySeconds ?? 0, nowSeconds);
-  const useless: Pod[] = [];
+  const unavailableOld: Pod[] = [];
   const candidates: Pod[] = [];
   let missing = 0;
   for (const pods of onNode.values()) {
     const [pod] = pods.filter(isActive);
     if (!pod) missing++;
-    else if (revisionOf(pod) === current) missing += isThere(pod) ? 0 : 1;
-    else (isThere(pod) ? candidates : useless).push(pod);
+    else if (revisionOf(pod) === current) missing += isPodAvailable(pod) ? 0 : 1;
+    else (isPodAvailable(pod) ? candidates : unavailableOld).push(pod);
   }
-  const room = Math.max(0, mayBeMissing(set, onNode.size) - missing - useless.length);
-  return [...useless, ...candidates.slice(0, room)];
+  const room = Math.max(0, maxUnavailableOf(set, onNode.size) - missing - unavailableOld.length);
+  return [...unavailableOld, ...candidates.slice(0, room)];
 }
 
 /** At least 1, or the rollout could never progress. Source: update.go `updatedDesiredNodeCounts` */
-function mayBeMissing({ spec }: DaemonSet, nodes: number): number {
+function maxUnavailableOf({ spec }: DaemonSet, nodes: number): number {
   const { maxUnavailable = 1 } = spec.updateStrategy?.rollingUpdate ?? {};
   if (typeof maxUnavailable === 'number') return Math.max(1, maxUnavailable);
   return Math.max(1, Math.ceil((Number.parseInt(maxUnavailable, 10) * nodes) / 100));

@@ -1,5 +1,5 @@
 import {
-  isNodeWanted,
+  matchesRequiredNodeAffinity,
   tolerates,
   type DaemonSet,
   type Node,
@@ -10,7 +10,7 @@ import {
 import { REVISION_LABEL } from '../../client/pod-control/index.ts';
 
 /** Added to every DaemonSet pod. Source: daemonset_util.go `AddOrUpdateDaemonPodTolerations` */
-const forgiven: readonly Toleration[] = [
+const defaultTolerations: readonly Toleration[] = [
   ...['not-ready', 'unreachable'].map((state) => [state, 'NoExecute'] as const),
   ...['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable'].map(
     (state) => [state, 'NoSchedule'] as const,
@@ -23,7 +23,7 @@ export function podTemplateOf({ spec }: DaemonSet, revision: string): PodTemplat
   const network: Toleration = {
     ...{ key: 'node.kubernetes.io/network-unavailable', operator: 'Exists', effect: 'NoSchedule' },
   };
-  const added = [...forgiven, ...(pod.hostNetwork ? [network] : [])];
+  const added = [...defaultTolerations, ...(pod.hostNetwork ? [network] : [])];
   // Each replaces the template's own version, so a `tolerationSeconds` there has no effect.
   const isReplaced = ({ key, operator, effect }: Toleration): boolean =>
     added.some((one) => one.key === key && one.operator === operator && one.effect === effect);
@@ -41,7 +41,8 @@ export function podTemplateOf({ spec }: DaemonSet, revision: string): PodTemplat
 export function placementOn({ spec }: PodTemplate, node: Node): 'run' | 'keep' | 'remove' {
   const { labels = {}, name = '' } = node.metadata;
   if (spec.nodeName && spec.nodeName !== name) return 'remove';
-  if (!isNodeWanted({ metadata: {}, spec } as Pod, { name, labels })) return 'remove';
+  if (!matchesRequiredNodeAffinity({ metadata: {}, spec } as Pod, { name, labels }))
+    return 'remove';
   const effects = (node.spec?.taints ?? [])
     .filter((taint) => !spec.tolerations?.some((one) => tolerates(one, taint)))
     .map(({ effect }) => effect);

@@ -7,24 +7,28 @@ import { parseTimestamp, type Deployment, type ReplicaSet } from '../../api/inde
  */
 
 /** Resolves `maxSurge` and `maxUnavailable` to numbers of pods. */
-export function marginsOf({ spec }: Deployment): { surge: number; unavailable: number } {
+export function rolloutLimitsOf({ spec }: Deployment): { surge: number; unavailable: number } {
   const replicas = spec.replicas ?? 0;
   if (spec.strategy?.type !== 'RollingUpdate' || replicas === 0)
     return { surge: 0, unavailable: 0 };
   const { maxSurge = 0, maxUnavailable = 0 } = spec.strategy.rollingUpdate ?? {};
-  const surge = shareOf(maxSurge, replicas, Math.ceil);
-  const unavailable = shareOf(maxUnavailable, replicas, Math.floor);
+  const surge = resolveIntOrPercent(maxSurge, replicas, Math.ceil);
+  const unavailable = resolveIntOrPercent(maxUnavailable, replicas, Math.floor);
   // If both round to zero, the rollout could never progress.
   const least = surge === 0 && unavailable === 0 ? 1 : unavailable;
   return { surge, unavailable: Math.min(least, replicas) };
 }
 
-/** Resolves a count or a percentage: `shareOf('25%', 3, Math.ceil)` is 1. */
-function shareOf(share: number | string, all: number, round: (part: number) => number): number {
+/** Resolves a count or a percentage: `resolveIntOrPercent('25%', 3, Math.ceil)` is 1. */
+function resolveIntOrPercent(
+  share: number | string,
+  all: number,
+  round: (part: number) => number,
+): number {
   return typeof share === 'number' ? share : round((Number.parseInt(share, 10) * all) / 100);
 }
 
-export function wantedOf(sets: readonly ReplicaSet[]): number {
+export function totalReplicasOf(sets: readonly ReplicaSet[]): number {
   return sets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
 }
 
@@ -44,7 +48,7 @@ export function nextSizeOf(
 ): number {
   const replicas = deployment.spec.replicas ?? 0;
   if (deployment.spec.strategy?.type === 'Recreate') return replicas;
-  const room = replicas + marginsOf(deployment).surge - wantedOf(sets);
+  const room = replicas + rolloutLimitsOf(deployment).surge - totalReplicasOf(sets);
   return room <= 0 ? size : size + Math.min(room, replicas - size);
 }
 

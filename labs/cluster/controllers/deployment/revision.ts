@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from '../../api/index.ts';
-import { marginsOf } from './numbers.ts';
+import { rolloutLimitsOf } from './numbers.ts';
 
 /*
  * The annotations that record a ReplicaSet's revision, and the Deployment's replica count at the
@@ -26,18 +26,18 @@ export function revisionOf({ metadata }: ReplicaSet | Deployment): number {
 }
 
 /** The Deployment's `replicas` when this ReplicaSet was last updated, if that was recorded. */
-export function notedSize({ metadata }: ReplicaSet): number | undefined {
+export function desiredReplicasAnnotation({ metadata }: ReplicaSet): number | undefined {
   const noted = metadata.annotations?.[DESIRED];
   return noted === undefined ? undefined : Number(noted);
 }
 
-export function notedMax({ metadata }: ReplicaSet): number | undefined {
+export function maxReplicasAnnotation({ metadata }: ReplicaSet): number | undefined {
   return Number(metadata.annotations?.[MAX] ?? 0) || undefined;
 }
 
 export function withSizes(annotations: Annotations = {}, deployment: Deployment): Annotations {
   const replicas = deployment.spec.replicas ?? 0;
-  const max = replicas + marginsOf(deployment).surge;
+  const max = replicas + rolloutLimitsOf(deployment).surge;
   return { ...annotations, [DESIRED]: String(replicas), [MAX]: String(max) };
 }
 
@@ -51,12 +51,12 @@ export function withRevision(
   revision: number,
 ): Annotations {
   const inherited = Object.entries(deployment.metadata.annotations ?? {});
-  const notes = {
+  const merged = {
     ...annotations,
     ...Object.fromEntries(inherited.filter(([key]) => !own.has(key))),
   };
   const before = annotations[REVISION];
-  if (before !== undefined && Number(before) >= revision) return notes;
+  if (before !== undefined && Number(before) >= revision) return merged;
   const history = [annotations[HISTORY], before].filter(Boolean).join(',');
-  return { ...notes, [REVISION]: String(revision), ...(history !== '' && { [HISTORY]: history }) };
+  return { ...merged, [REVISION]: String(revision), ...(history !== '' && { [HISTORY]: history }) };
 }

@@ -10,7 +10,7 @@ import {
 } from '../../api/index.ts';
 import {
   controllerRef,
-  demand,
+  unwrap,
   ownedBy,
   recordEvent,
   type ReconcileContext,
@@ -25,15 +25,21 @@ import { ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 import { byAge, isInUse, nextSizeOf } from './numbers.ts';
-import { notedSize, REVISION, revisionOf, withRevision, withSizes } from './revision.ts';
-import { scaleDownOld, shareOut } from './scaling.ts';
+import {
+  desiredReplicasAnnotation,
+  REVISION,
+  revisionOf,
+  withRevision,
+  withSizes,
+} from './revision.ts';
+import { scaleDownOld, scaleProportionally } from './scaling.ts';
 import {
   AVAILABLE,
   conditionOf,
   countStatus,
   hasProgressed,
   isComplete,
-  patienceOf,
+  secondsUntilDeadline,
   TIMED_OUT,
   withCondition,
 } from './status.ts';
@@ -80,20 +86,20 @@ export class Rollout {
     if (metadata.deletionTimestamp !== undefined) return yield* this.#writeCounts();
     yield* this.#notePause();
     const isRescaled = this.#all.some((set) => {
-      const noted = notedSize(set);
+      const noted = desiredReplicasAnnotation(set);
       return isInUse(set) && noted !== undefined && noted !== spec.replicas;
     });
     if (spec.paused || isRescaled) {
-      if (this.#newest) yield* this.#numberNewest(this.#newest);
-      for (const [set, size] of shareOut(this.#deployment, this.#newest, this.#old)) {
+      if (this.#newest) yield* this.#updateRevision(this.#newest);
+      for (const [set, size] of scaleProportionally(this.#deployment, this.#newest, this.#old)) {
         yield* this.#resize(set, size);
       }
-      if (spec.paused) yield* this.#forgetOldest();
+      if (spec.paused) yield* this.#trimHistory();
       return yield* this.#writeCounts();
     }
     const isRecreate = spec.strategy?.type === 'Recreate';
     yield* isRecreate ? this.#replaceAllAtOnce() : this.#replaceInSteps();
-    if (isComplete(this.#deployment, this.#deployment.status ?? {})) yield* this.#forgetOldest();
+    if (isComplete(this.#deployment, this.#deployment.status ?? {})) yield* this.#trimHistory();
     return yield* this.#writeProgress();
   }
 
@@ -133,11 +139,11 @@ export class Rollout {
   *#resize(set: ReplicaSet, replicas: number): Task<boolean> {
     const before = set.spec.replicas ?? 0;
     const annotations = withSizes(set.metadata.annotations, this.#deployment);
-    const isNews = !isSame(annotations, set.metadata.annotations ?? {});
-    if (before === replicas && !isNews) return false;
+    const needsUpdate = !isSame(annotations, set.metadata.annotations ?? {});
+    if (before === replicas && !needsUpdate) return false;
     const metadata = { ...set.metadata, annotations: { ...annotations } };
     const desired = { ...set, metadata, spec: { ...set.spec, replicas } };
-    const updated = demand(yield* this.#sets.update(desired));
+    const updated = unwrap(yield* this.#sets.update(desired));
     this.#replace(set, updated);
     if (before === replicas) return false;
     const direction = replicas > before ? 'up' : 'down';
@@ -152,7 +158,7 @@ export class Rollout {
   }
 
   *#findOrCreateNewest(): Task<ReplicaSet> {
-    if (this.#newest) return yield* this.#numberNewest(this.#newest);
+    if (this.#newest) return yield* this.#updateRevision(this.#newest);
     const created = yield* this.#createNewest();
     this.#newest = created;
     const { name } = created.metadata;
@@ -167,17 +173,17 @@ export class Rollout {
   /**
    * A ReplicaSet reused by a rollback gets the next revision. Source: sync.go `getNewReplicaSet`
    */
-  *#numberNewest(newest: ReplicaSet): Task<ReplicaSet> {
+  *#updateRevision(newest: ReplicaSet): Task<ReplicaSet> {
     const revision = Math.max(0, ...this.#old.map(revisionOf)) + 1;
     const { annotations: before = {} } = newest.metadata;
     const annotations = { ...withRevision(before, this.#deployment, revision) };
     const { minReadySeconds = 0 } = this.#deployment.spec;
-    const isPatient = (newest.spec.minReadySeconds ?? 0) === minReadySeconds;
+    const hasSameMinReady = (newest.spec.minReadySeconds ?? 0) === minReadySeconds;
     let current = newest;
-    if (!isSame(annotations, before) || !isPatient) {
+    if (!isSame(annotations, before) || !hasSameMinReady) {
       const metadata = { ...newest.metadata, annotations };
       const spec = { ...newest.spec, minReadySeconds };
-      current = demand(yield* this.#sets.update({ ...newest, metadata, spec }));
+      current = unwrap(yield* this.#sets.update({ ...newest, metadata, spec }));
       this.#replace(newest, current);
     }
     const message = `Found new replica set ${JSON.stringify(current.metadata.name)}`;
@@ -190,15 +196,15 @@ export class Rollout {
     const { metadata, spec, status = {} } = this.#deployment;
     const revision = String(revisionOf(newest));
     const isCreated = reason === 'NewReplicaSetCreated';
-    const isCounted = spec.progressDeadlineSeconds !== undefined;
-    const isNews = isCounted && (isCreated || !conditionOf(status, 'Progressing'));
-    if (metadata.annotations?.[REVISION] === revision && !isNews) return;
-    const said = { type: 'Progressing', status: 'True' as const, reason, message };
-    const conditions = isNews
-      ? withCondition(status.conditions ?? [], said, this.#now)
+    const hasDeadline = spec.progressDeadlineSeconds !== undefined;
+    const needsUpdate = hasDeadline && (isCreated || !conditionOf(status, 'Progressing'));
+    if (metadata.annotations?.[REVISION] === revision && !needsUpdate) return;
+    const newCondition = { type: 'Progressing', status: 'True' as const, reason, message };
+    const conditions = needsUpdate
+      ? withCondition(status.conditions ?? [], newCondition, this.#now)
       : status.conditions;
     const annotations = { ...metadata.annotations, [REVISION]: revision };
-    this.#deployment = demand(
+    this.#deployment = unwrap(
       yield* this.#deployments.updateStatus({
         ...this.#deployment,
         metadata: { ...metadata, annotations },
@@ -213,7 +219,10 @@ export class Rollout {
     const name = `${metadata.name}-${hash}`;
     const labels = { ...spec.template.metadata?.labels, [HASH_LABEL]: hash };
     const revision = Math.max(0, ...this.#old.map(revisionOf)) + 1;
-    const notes = withSizes(withRevision({}, this.#deployment, revision), this.#deployment);
+    const setAnnotations = withSizes(
+      withRevision({}, this.#deployment, revision),
+      this.#deployment,
+    );
     const replicas = nextSizeOf(this.#deployment, this.#old, 0);
     const { minReadySeconds, selector = {}, template } = spec;
     const set: ReplicaSet = {
@@ -223,7 +232,7 @@ export class Rollout {
         name,
         ...(metadata.namespace !== undefined && { namespace: metadata.namespace }),
         labels,
-        annotations: { ...notes },
+        annotations: { ...setAnnotations },
         ownerReferences: [controllerRef(this.#deployment, deploymentKind)],
       },
       spec: {
@@ -237,7 +246,7 @@ export class Rollout {
     if (isStatus(created) && created.reason === 'AlreadyExists') {
       yield* this.#countCollision(name, set);
     }
-    const done = demand(created);
+    const done = unwrap(created);
     if (replicas > 0) {
       const what = `replica set ${name} from 0 to ${replicas}`;
       this.#recordScaling(`Scaled up ${what}`);
@@ -247,17 +256,17 @@ export class Rollout {
 
   /** Increments `collisionCount` if the name is taken, so that the retry gets a different hash. */
   *#countCollision(name: string, wanted: ReplicaSet): Task<void> {
-    const there = demand(yield* this.#sets.get(name));
+    const there = unwrap(yield* this.#sets.get(name));
     // Not a collision: this is our own ReplicaSet, and the cache was stale.
     if (isSameTemplate(there.spec.template, wanted.spec.template)) return;
     const { status = {} } = this.#deployment;
     const collisionCount = (status.collisionCount ?? 0) + 1;
     const next = { ...this.#deployment, status: { ...status, collisionCount } };
-    demand(yield* this.#deployments.updateStatus(next));
+    unwrap(yield* this.#deployments.updateStatus(next));
   }
 
   /** Deletes the oldest empty ReplicaSets above `revisionHistoryLimit`. */
-  *#forgetOldest(): Task<void> {
+  *#trimHistory(): Task<void> {
     const { revisionHistoryLimit = 10 } = this.#deployment.spec;
     const kept = this.#old.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     const oldest = kept.toSorted((a, b) => revisionOf(a) - revisionOf(b));
@@ -265,7 +274,7 @@ export class Rollout {
       const { metadata, status } = set;
       const isSeen = (metadata.generation ?? 0) <= (status?.observedGeneration ?? 0);
       if (isInUse(set) || (status?.replicas ?? 0) > 0 || !isSeen) continue;
-      demand(yield* this.#sets.delete(metadata.name ?? ''));
+      unwrap(yield* this.#sets.delete(metadata.name ?? ''));
     }
   }
 
@@ -280,8 +289,8 @@ export class Rollout {
       ? ['DeploymentResumed', 'resumed']
       : ['DeploymentPaused', 'paused'];
     const message = `Deployment is ${word}`;
-    const said = { type: 'Progressing', status: 'Unknown' as const, reason, message };
-    const conditions = withCondition(status.conditions ?? [], said, this.#now);
+    const newCondition = { type: 'Progressing', status: 'Unknown' as const, reason, message };
+    const conditions = withCondition(status.conditions ?? [], newCondition, this.#now);
     yield* this.#write({ ...status, conditions });
   }
 
@@ -299,40 +308,47 @@ export class Rollout {
     const known = conditionOf(before, 'Progressing');
     const isAllNew = (status.replicas ?? 0) === (status.updatedReplicas ?? 0);
     const isSettled = isAllNew && known?.reason === AVAILABLE;
-    const isCounted = deployment.spec.progressDeadlineSeconds !== undefined;
-    if (isCounted && !isSettled) {
+    const hasDeadline = deployment.spec.progressDeadlineSeconds !== undefined;
+    if (hasDeadline && !isSettled) {
       const name = this.#newest
         ? `ReplicaSet ${JSON.stringify(this.#newest.metadata.name)}`
         : `Deployment ${JSON.stringify(deployment.metadata.name)}`;
-      const say = (is: 'True' | 'False', reason: string, what: string): void => {
-        const said = { type: 'Progressing', status: is, reason, message: `${name} ${what}` };
-        status.conditions = withCondition(status.conditions ?? [], said, this.#now);
+      const setProgressing = (is: 'True' | 'False', reason: string, what: string): void => {
+        const newCondition = {
+          type: 'Progressing',
+          status: is,
+          reason,
+          message: `${name} ${what}`,
+        };
+        status.conditions = withCondition(status.conditions ?? [], newCondition, this.#now);
       };
-      if (isComplete(deployment, status)) say('True', AVAILABLE, 'has successfully progressed.');
+      if (isComplete(deployment, status))
+        setProgressing('True', AVAILABLE, 'has successfully progressed.');
       else if (hasProgressed(before, status)) {
-        say('True', 'ReplicaSetUpdated', 'is progressing.');
+        setProgressing('True', 'ReplicaSetUpdated', 'is progressing.');
         // The progress deadline is measured from `lastUpdateTime`, so any progress resets it.
         status.conditions = status.conditions!.map((condition) => {
           return condition.type === 'Progressing'
             ? { ...condition, lastUpdateTime: this.#now }
             : condition;
         });
-      } else if ((patienceOf(deployment, status, nowSeconds) ?? 1) <= 0) {
-        say('False', TIMED_OUT, 'has timed out progressing.');
+      } else if ((secondsUntilDeadline(deployment, status, nowSeconds) ?? 1) <= 0) {
+        setProgressing('False', TIMED_OUT, 'has timed out progressing.');
       }
     }
-    this.#takeOverFailure(status);
+    this.#copyReplicaFailure(status);
     if (!isSame(status, before)) {
       yield* this.#write(status);
       return undefined;
     }
-    const patience = patienceOf(deployment, status, nowSeconds);
-    if (patience === undefined || patience <= 0 || isComplete(deployment, status)) return undefined;
-    return (patience + 1) * SECOND;
+    const secondsLeft = secondsUntilDeadline(deployment, status, nowSeconds);
+    if (secondsLeft === undefined || secondsLeft <= 0 || isComplete(deployment, status))
+      return undefined;
+    return (secondsLeft + 1) * SECOND;
   }
 
   /** Copies a ReplicaSet's ReplicaFailure condition to the Deployment, where users will see it. */
-  #takeOverFailure(status: DeploymentStatus): void {
+  #copyReplicaFailure(status: DeploymentStatus): void {
     const type = 'ReplicaFailure';
     const sets = [...(this.#newest ? [this.#newest] : []), ...this.#old];
     const failures = sets.flatMap((set) =>
@@ -350,7 +366,7 @@ export class Rollout {
   *#write(status: DeploymentStatus): Task<void> {
     if (isSame(status, this.#deployment.status)) return;
     const next = { ...this.#deployment, status };
-    this.#deployment = demand(yield* this.#deployments.updateStatus(next));
+    this.#deployment = unwrap(yield* this.#deployments.updateStatus(next));
   }
 
   #recordScaling(message: string): void {

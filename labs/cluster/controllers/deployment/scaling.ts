@@ -1,6 +1,6 @@
 import type { Deployment, ReplicaSet } from '../../api/index.ts';
-import { availableOf, isInUse, marginsOf, wantedOf } from './numbers.ts';
-import { notedMax } from './revision.ts';
+import { availableOf, isInUse, rolloutLimitsOf, totalReplicasOf } from './numbers.ts';
+import { maxReplicasAnnotation } from './revision.ts';
 
 /** A ReplicaSet and its target replica count. */
 export type Size = readonly [set: ReplicaSet, replicas: number];
@@ -11,7 +11,7 @@ export type Size = readonly [set: ReplicaSet, replicas: number];
  *
  * Source: pkg/controller/deployment/sync.go `scale`; util `GetReplicaSetProportion`
  */
-export function shareOut(
+export function scaleProportionally(
   deployment: Deployment,
   newest: ReplicaSet | undefined,
   old: readonly ReplicaSet[],
@@ -21,10 +21,10 @@ export function shareOut(
   const only = inUse.length === 1 ? inUse[0] : undefined;
   const single = inUse.length === 0 ? (newest ?? old.at(-1)) : only;
   if (single) return [[single, replicas]];
-  if (newest && isWhole(newest, replicas)) return old.filter(isInUse).map((set) => [set, 0]);
+  if (newest && isSaturated(newest, replicas)) return old.filter(isInUse).map((set) => [set, 0]);
   if (strategy?.type !== 'RollingUpdate') return [];
-  const { surge } = marginsOf(deployment);
-  const change = (replicas > 0 ? replicas + surge : 0) - wantedOf(inUse);
+  const { surge } = rolloutLimitsOf(deployment);
+  const change = (replicas > 0 ? replicas + surge : 0) - totalReplicasOf(inUse);
   const ordered = inUse.toSorted((a, b) => {
     const size = (b.spec.replicas ?? 0) - (a.spec.replicas ?? 0);
     if (size !== 0) return size;
@@ -35,7 +35,7 @@ export function shareOut(
   let left = change;
   const sizes = ordered.map((set) => {
     const size = set.spec.replicas ?? 0;
-    const before = notedMax(set) ?? deployment.status?.replicas ?? 0;
+    const before = maxReplicasAnnotation(set) ?? deployment.status?.replicas ?? 0;
     const desired =
       replicas === 0 ? -size : Math.round((size * (replicas + surge)) / before) - size;
     const part = change > 0 ? Math.min(desired, left) : Math.max(desired, left);
@@ -45,7 +45,7 @@ export function shareOut(
   return sizes.map(([set, size], at) => [set, at === 0 ? Math.max(0, size + left) : size]);
 }
 
-function isWhole({ spec, status }: ReplicaSet, replicas: number): boolean {
+function isSaturated({ spec, status }: ReplicaSet, replicas: number): boolean {
   return spec.replicas === replicas && (status?.availableReplicas ?? 0) === replicas;
 }
 
@@ -61,12 +61,12 @@ export function scaleDownOld(
   old: readonly ReplicaSet[],
 ): Size[] {
   const all = [...old, newest];
-  const least = (deployment.spec.replicas ?? 0) - marginsOf(deployment).unavailable;
-  let room = wantedOf(all) - least - (wantedOf([newest]) - availableOf([newest]));
+  const least = (deployment.spec.replicas ?? 0) - rolloutLimitsOf(deployment).unavailable;
+  let room = totalReplicasOf(all) - least - (totalReplicasOf([newest]) - availableOf([newest]));
   if (room <= 0) return [];
   // Unavailable pods go first, because removing them costs nothing.
   const cleaned = old.filter(isInUse).map((set): Size => {
-    const size = wantedOf([set]);
+    const size = totalReplicasOf([set]);
     const removed = Math.min(room, Math.max(0, size - availableOf([set])));
     room -= removed;
     return [set, size - removed];

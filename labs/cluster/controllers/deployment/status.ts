@@ -5,7 +5,7 @@ import {
   type ReplicaSet,
   type WorkloadCondition,
 } from '../../api/index.ts';
-import { availableOf, marginsOf, wantedOf } from './numbers.ts';
+import { availableOf, rolloutLimitsOf, totalReplicasOf } from './numbers.ts';
 
 /*
  * Source: pkg/controller/deployment/sync.go `calculateStatus`, progress.go, util/deployment_util.go
@@ -14,7 +14,7 @@ import { availableOf, marginsOf, wantedOf } from './numbers.ts';
 export const AVAILABLE = 'NewReplicaSetAvailable';
 export const TIMED_OUT = 'ProgressDeadlineExceeded';
 
-type Said = Pick<WorkloadCondition, 'type' | 'status' | 'reason' | 'message'>;
+type ConditionUpdate = Pick<WorkloadCondition, 'type' | 'status' | 'reason' | 'message'>;
 
 /** Computes the replica counts and the Available condition. */
 export function countStatus(
@@ -33,11 +33,11 @@ export function countStatus(
     updatedReplicas: newest?.status?.replicas ?? 0,
     readyReplicas: sum('readyReplicas'),
     availableReplicas,
-    unavailableReplicas: Math.max(0, wantedOf(sets) - availableReplicas),
+    unavailableReplicas: Math.max(0, totalReplicasOf(sets) - availableReplicas),
   };
-  const least = (spec.replicas ?? 0) - marginsOf(deployment).unavailable;
+  const least = (spec.replicas ?? 0) - rolloutLimitsOf(deployment).unavailable;
   const isEnough = availableReplicas >= least;
-  const said: Said = {
+  const update: ConditionUpdate = {
     type: 'Available',
     status: isEnough ? 'True' : 'False',
     reason: isEnough ? 'MinimumReplicasAvailable' : 'MinimumReplicasUnavailable',
@@ -47,7 +47,7 @@ export function countStatus(
   return {
     ...Object.fromEntries(Object.entries(counts).filter(([, count]) => count !== 0)),
     terminatingReplicas: sum('terminatingReplicas'),
-    conditions: withCondition(conditions, said, now),
+    conditions: withCondition(conditions, update, now),
     ...(collisionCount !== undefined && { collisionCount }),
   };
 }
@@ -55,15 +55,15 @@ export function countStatus(
 /** Sets a condition. If its status and reason are unchanged, the existing one is kept as is. */
 export function withCondition(
   conditions: readonly WorkloadCondition[],
-  said: Said,
+  update: ConditionUpdate,
   now: string,
 ): WorkloadCondition[] {
-  const before = conditions.find(({ type }) => type === said.type);
-  if (before?.status === said.status && before.reason === said.reason) return [...conditions];
-  const others = conditions.filter(({ type }) => type !== said.type);
-  const isFlip = before?.status !== said.status;
+  const before = conditions.find(({ type }) => type === update.type);
+  if (before?.status === update.status && before.reason === update.reason) return [...conditions];
+  const others = conditions.filter(({ type }) => type !== update.type);
+  const isFlip = before?.status !== update.status;
   const lastTransitionTime = isFlip ? now : (before?.lastTransitionTime ?? now);
-  return [...others, { ...said, lastUpdateTime: now, lastTransitionTime }];
+  return [...others, { ...update, lastUpdateTime: now, lastTransitionTime }];
 }
 
 export function conditionOf(
@@ -97,7 +97,11 @@ export function hasProgressed(before: DeploymentStatus, status: DeploymentStatus
 }
 
 /** Seconds left until the progress deadline, or undefined if no deadline applies. */
-export function patienceOf({ spec }: Deployment, status: DeploymentStatus, nowSeconds: number) {
+export function secondsUntilDeadline(
+  { spec }: Deployment,
+  status: DeploymentStatus,
+  nowSeconds: number,
+) {
   const condition = conditionOf(status, 'Progressing');
   if (spec.progressDeadlineSeconds === undefined || !condition) return undefined;
   if (condition.reason === AVAILABLE) return undefined;

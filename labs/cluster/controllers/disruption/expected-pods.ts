@@ -64,8 +64,8 @@ export class ExpectedPods {
     const hasUnmanaged = pods.some((pod) => controllerOf(pod) === undefined);
     const needed =
       maxUnavailable === undefined
-        ? shareOf(minAvailable!, count)
-        : Math.max(0, count - shareOf(maxUnavailable, count));
+        ? resolveIntOrPercent(minAvailable!, count)
+        : Math.max(0, count - resolveIntOrPercent(maxUnavailable, count));
     return { count, needed, hasUnmanaged };
   }
 
@@ -75,14 +75,14 @@ export class ExpectedPods {
     if (owner === undefined) return undefined;
     const { name = '', namespace } = pod.metadata;
     const kind = onDemandOwnerKind(pod);
-    if (!kind && owner.kind !== replicaSetKind.kind) return describeMisfit(owner);
+    if (!kind && owner.kind !== replicaSetKind.kind) return describeUnscalable(owner);
     const sets = kind ? this.#informers.of(kind) : this.#replicaSets;
     const set = sets.lister.get(owner.name, namespace) as ReplicaSet | undefined;
     if (set?.metadata.uid !== owner.uid) return `found no controllers for pod "${name}"`;
     const above = controllerOf(set);
     const deployment = above && this.#deployments.lister.get(above.name, namespace);
-    const wanting = deployment && deployment.metadata.uid === above.uid ? deployment : set;
-    return { uid: wanting.metadata.uid ?? '', replicas: wanting.spec.replicas ?? 0 };
+    const scaled = deployment && deployment.metadata.uid === above.uid ? deployment : set;
+    return { uid: scaled.metadata.uid ?? '', replicas: scaled.spec.replicas ?? 0 };
   }
 }
 
@@ -92,13 +92,13 @@ export function onDemandOwnerKind(pod: Pod): Kind | undefined {
   return kinds.find(({ kind }) => kind === controllerOf(pod)?.kind);
 }
 
-/** Resolves a count or a percentage, rounding up: `shareOf('50%', 3)` is 2. */
-function shareOf(share: number | string, all: number): number {
+/** Resolves a count or a percentage, rounding up: `resolveIntOrPercent('50%', 3)` is 2. */
+function resolveIntOrPercent(share: number | string, all: number): number {
   return typeof share === 'number' ? share : Math.ceil((Number.parseInt(share, 10) * all) / 100);
 }
 
 /** The error for an owner whose kind is unknown or has no scale subresource. */
-function describeMisfit({ apiVersion, kind }: OwnerReference): string {
+function describeUnscalable({ apiVersion, kind }: OwnerReference): string {
   const known = kindOf({ apiVersion, kind, metadata: {} });
   if (!known) return `no matches for kind "${kind}" in version "${apiVersion}"`;
   const resource = formatResource({ group: known.group, resource: known.plural });

@@ -24,7 +24,7 @@ import {
 } from '../../api/index.ts';
 import {
   defineController,
-  demand,
+  unwrap,
   recordEvent,
   watch,
   type ControllerContext,
@@ -39,7 +39,7 @@ import { ExpectedPods, onDemandOwnerKind, type Expected } from './expected-pods.
 import { startStaleConditionCleanup } from './stale-conditions.ts';
 
 /** An evicted pod that isn't deleted within this time counts again. Source: `DeletionTimeout` */
-const GOING_SECONDS = 120;
+const DELETION_TIMEOUT_SECONDS = 120;
 
 export const disruptionController = defineController({
   name: 'disruption-controller',
@@ -83,28 +83,28 @@ function* reconcile(budget: PodDisruptionBudget, context: ReconcileContext): Tas
   if (expected.hasUnmanaged) {
     recordEvent(context, 'Warning', 'UnmanagedPods', describeUnmanaged(budget));
   }
-  const going = goingOf(context, budget, pods);
-  yield* write(context, budget, budgetStatus(budget, pods, expected, going));
+  const disrupted = disruptedPodsOf(context, budget, pods);
+  yield* write(context, budget, budgetStatus(budget, pods, expected, disrupted));
 }
 
 /** The `disruptedPods` entries to keep: evictions that haven't taken effect or timed out yet. */
-function goingOf(
+function disruptedPodsOf(
   context: ReconcileContext,
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
 ): Record<string, string> {
-  const going: Record<string, string> = {};
+  const disrupted: Record<string, string> = {};
   for (const pod of pods) {
     const { deletionTimestamp, name = '' } = pod.metadata;
     const since = budget.status?.disruptedPods?.[name];
     if (since === undefined || deletionTimestamp !== undefined) continue;
     const now = wallSeconds(context.process);
-    const left = (parseTimestamp(since) ?? 0) + GOING_SECONDS - now;
+    const left = (parseTimestamp(since) ?? 0) + DELETION_TIMEOUT_SECONDS - now;
     if (left < 0) continue;
-    going[name] = since;
+    disrupted[name] = since;
     context.requeueAfter((left + 1) * SECOND);
   }
-  return going;
+  return disrupted;
 }
 
 function* write(
@@ -118,7 +118,7 @@ function* write(
   const next = { ...status, conditions: budgetConditions(status, now, fault) };
   if (isSame(next, budget.status)) return;
   const budgets = new ResourceClient(client, podDisruptionBudgetKind, budget.metadata.namespace);
-  demand(yield* budgets.updateStatus({ ...budget, status: next }));
+  unwrap(yield* budgets.updateStatus({ ...budget, status: next }));
 }
 
 function statusOf({ status }: PodDisruptionBudget): BudgetStatus {
@@ -131,17 +131,17 @@ export function budgetStatus(
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
   { count, needed }: Expected,
-  going: Readonly<Record<string, string>>,
+  disrupted: Readonly<Record<string, string>>,
 ): BudgetStatus {
   const healthy = pods.filter((pod) => {
     const { deletionTimestamp, name = '' } = pod.metadata;
-    return deletionTimestamp === undefined && going[name] === undefined && isReady(pod);
+    return deletionTimestamp === undefined && disrupted[name] === undefined && isReady(pod);
   }).length;
   const { generation } = budget.metadata;
   const { conditions } = budget.status ?? {};
   return {
     ...(generation !== undefined && { observedGeneration: generation }),
-    ...(Object.keys(going).length > 0 && { disruptedPods: { ...going } }),
+    ...(Object.keys(disrupted).length > 0 && { disruptedPods: { ...disrupted } }),
     // Allow none while no pods are expected: the first may appear before the next reconcile.
     disruptionsAllowed: count > 0 ? Math.max(0, healthy - needed) : 0,
     currentHealthy: healthy,

@@ -1,6 +1,6 @@
 import { parseTimestamp, podKind, type Pod, type PodCondition } from '../../api/index.ts';
 import {
-  demand,
+  unwrap,
   startReconciler,
   type ControllerContext,
   type ReconcileContext,
@@ -51,5 +51,5 @@ function* reconcile(pod: Pod, context: ReconcileContext): Task<void> {
   };
   const others = pod.status?.conditions?.filter(({ type }) => type !== condition.type) ?? [];
   const status = { ...pod.status, conditions: [...others, condition] };
-  demand(yield* new ResourceClient(client, podKind, namespace).updateStatus({ ...pod, status }));
+  unwrap(yield* new ResourceClient(client, podKind, namespace).updateStatus({ ...pod, status }));
 }

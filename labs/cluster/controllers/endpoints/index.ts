@@ -26,7 +26,7 @@ import {
 import {
   changed,
   defineController,
-  demand,
+  unwrap,
   on,
   watch,
   type KeyContext,
@@ -64,7 +64,7 @@ function* deleteEndpoints({ client, informers, key }: KeyContext): Task<void> {
   const { name, namespace } = informers.of(endpointsKind).lister.get(key)?.metadata ?? {};
   if (name === undefined) return;
   const deleted = yield* new ResourceClient(client, endpointsKind, namespace).delete(name);
-  if (deleted instanceof RestError) demand(deleted);
+  if (deleted instanceof RestError) unwrap(deleted);
 }
 
 function* reconcile(service: Service, context: ReconcileContext): Task<void> {
@@ -84,7 +84,7 @@ function* reconcile(service: Service, context: ReconcileContext): Task<void> {
   const code = isStatus(written) ? written.code : undefined;
   // A 409 means that the cache was stale, so retry. A 403 means that the namespace is terminating.
   if (code === 409) context.requeueAfter(5 * MILLISECOND);
-  else if (code !== 403) demand(written);
+  else if (code !== 403) unwrap(written);
 }
 
 function labelsOf({ metadata, spec }: Service): Readonly<Record<string, string>> {

@@ -24,7 +24,7 @@ import {
   changed,
   controllerRef,
   defineController,
-  demand,
+  unwrap,
   watch,
   type ReconcileContext,
 } from '../../client/controller/index.ts';
@@ -76,11 +76,11 @@ function* reconcile(service: Service, context: ReconcileContext): Task<void> {
     if (!slice) return yield* create(context, service, content);
     const actual = [slice.endpoints ?? [], slice.ports ?? [], slice.metadata.labels];
     if (isSame(actual, [content.endpoints, content.ports, labels])) continue;
-    demand(yield* slices.update({ ...slice, metadata: { ...slice.metadata, labels }, ...content }));
+    unwrap(yield* slices.update({ ...slice, metadata: { ...slice.metadata, labels }, ...content }));
   }
   for (const { metadata } of spare) {
     const deleted = yield* slices.delete(metadata.name!);
-    if (!isStatus(deleted) || deleted.code !== 404) demand(deleted);
+    if (!isStatus(deleted) || deleted.code !== 404) unwrap(deleted);
   }
 }
 
@@ -104,7 +104,7 @@ function* create(
     ...content,
   });
   if (isFailure(created)) expectations.sawCreation(key);
-  demand(created);
+  unwrap(created);
 }
 
 function labelsOf({ metadata, spec }: Service): Record<string, string> {

@@ -51,7 +51,7 @@ export function ownersOf({ object }: Item): readonly OwnerReference[] {
 }
 
 /** Whether the object is being deleted and, if `finalizer` is given, has that finalizer. */
-export function isGoing({ object }: Item, finalizer?: 'foregroundDeletion' | 'orphan'): boolean {
+export function isDeleting({ object }: Item, finalizer?: 'foregroundDeletion' | 'orphan'): boolean {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
   return deletionTimestamp !== undefined && (!finalizer || finalizers.includes(finalizer));
 }

@@ -32,7 +32,7 @@ import { allSynced } from '../../client/informer/shared-informers.ts';
 import { onKindUsed } from '../../client/on-demand-kinds/index.ts';
 import { failureText, isFailure, ResourceClient, type Result } from '../../client/rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
-import { isGoing, OwnerGraph, ownersOf, type Item } from './graph.ts';
+import { isDeleting, OwnerGraph, ownersOf, type Item } from './graph.ts';
 
 /** RBAC objects are skipped because there are many, and they have no owners in a lab. */
 const isWatched = ({ group, kind, verbs }: Kind): boolean =>
@@ -53,10 +53,10 @@ export const garbageCollectorController: Controller = {
       const onAdd = (object: KubeObject): void => {
         const item = { kind, object };
         graph.set(item);
-        if (ownersOf(item).length > 0 || isGoing(item)) queue.add(object.metadata.uid!);
+        if (ownersOf(item).length > 0 || isDeleting(item)) queue.add(object.metadata.uid!);
       };
       const onUpdate = (old: KubeObject, object: KubeObject): void => {
-        if (isSame(tiesOf(old), tiesOf(object))) graph.set({ kind, object });
+        if (isSame(ownershipFieldsOf(old), ownershipFieldsOf(object))) graph.set({ kind, object });
         else onAdd(object);
       };
       const onDelete = ({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void => {
@@ -82,7 +82,7 @@ export const garbageCollectorController: Controller = {
 };
 
 /** The fields that affect garbage collection. Other changes don't enqueue the object. */
-function tiesOf({ metadata }: KubeObject): readonly unknown[] {
+function ownershipFieldsOf({ metadata }: KubeObject): readonly unknown[] {
   return [metadata.ownerReferences, metadata.deletionTimestamp, metadata.finalizers];
 }
 
@@ -100,26 +100,26 @@ function* collect(
   const { name = '', namespace, uid = '' } = object.metadata;
   const objects = new ResourceClient(client, kind, namespace);
   const dependents = graph.dependentsOf(uid);
-  if (isGoing(item, 'orphan')) {
+  if (isDeleting(item, 'orphan')) {
     for (const dependent of dependents) {
       const fault = yield* release(client, dependent, [uid]);
       if (fault !== undefined) return fault;
     }
-    return yield* takeFinalizer(objects, object, 'orphan');
+    return yield* removeFinalizer(objects, object, 'orphan');
   }
-  if (isGoing(item, 'foregroundDeletion')) {
+  if (isDeleting(item, 'foregroundDeletion')) {
     const blocking = dependents.filter((dependent) => blocks(dependent, uid));
-    if (blocking.length === 0) return yield* takeFinalizer(objects, object, 'foregroundDeletion');
+    if (blocking.length === 0) return yield* removeFinalizer(objects, object, 'foregroundDeletion');
     for (const dependent of blocking) queue.add(dependent.object.metadata.uid!);
     return undefined;
   }
-  if (isGoing(item) || ownersOf(item).length === 0) return undefined;
+  if (isDeleting(item) || ownersOf(item).length === 0) return undefined;
   const { solid, others } = yield* classify(client, graph, item);
   if (typeof solid === 'string') return solid;
   if (solid > 0) return others.length === 0 ? undefined : yield* release(client, item, others);
   const isWaitedFor = ownersOf(item).some(({ uid: owner }) => {
     const there = graph.get(owner);
-    return there !== undefined && isGoing(there, 'foregroundDeletion');
+    return there !== undefined && isDeleting(there, 'foregroundDeletion');
   });
   const isForeground = isWaitedFor && dependents.length > 0;
   const propagationPolicy = isForeground ? 'Foreground' : 'Background';
@@ -148,7 +148,7 @@ function* classify(
     const known = graph.get(owner.uid);
     const isThere = known ? true : yield* exists(client, graph, item, owner);
     if (typeof isThere === 'string') return { solid: isThere, others };
-    if (isThere && !(known && isGoing(known, 'foregroundDeletion'))) solid++;
+    if (isThere && !(known && isDeleting(known, 'foregroundDeletion'))) solid++;
     else others.push(owner.uid);
   }
   return { solid, others };
@@ -189,7 +189,7 @@ function* release(
   return faultOf(yield* objects.patch(name, patch, 'strategic'));
 }
 
-function* takeFinalizer(
+function* removeFinalizer(
   objects: ResourceClient<KubeObject>,
   { metadata: { finalizers = [], name = '', resourceVersion } }: KubeObject,
   finalizer: string,

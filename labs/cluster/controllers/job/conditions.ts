@@ -34,7 +34,7 @@ export function withCondition(list: JobCondition[], wanted: JobCondition): JobCo
  *
  * Source: job_controller.go `syncJob`
  */
-export function whyOver(
+export function finishingCondition(
   job: Job,
   pods: readonly Pod[],
   failed: number,
@@ -84,7 +84,7 @@ function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
 }
 
 /** Turns SuccessCriteriaMet or FailureTarget into the terminal Complete or Failed condition. */
-export function lastCondition(first: JobCondition, wallUs: number): JobCondition {
+export function terminalCondition(first: JobCondition, wallUs: number): JobCondition {
   const type = first.type === 'SuccessCriteriaMet' ? 'Complete' : 'Failed';
   return conditionOf(type, first.reason ?? '', first.message ?? '', wallUs);
 }

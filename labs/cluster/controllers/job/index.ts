@@ -35,7 +35,7 @@ import {
 } from '../../client/controller/index.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
 import { isTracked, RETRY, type JobState } from './job-work.ts';
-import { LiftedFinalizers } from './lifted-finalizers.ts';
+import { FinalizerExpectations } from './lifted-finalizers.ts';
 import { startOrphanCleanup } from './orphan-pods.ts';
 import { syncJob } from './sync-job.ts';
 
@@ -54,7 +54,7 @@ export const jobController = defineController<Job, JobState>({
   workers: 5,
   retry: RETRY,
   secondary: startOrphanCleanup,
-  createState: () => ({ lifted: new LiftedFinalizers(), failures: new Map() }),
+  createState: () => ({ lifted: new FinalizerExpectations(), failures: new Map() }),
   reconcile,
   reconcileKey: forget,
 });

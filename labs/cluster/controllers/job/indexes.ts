@@ -72,10 +72,10 @@ export function needlessPods(job: Job, pods: readonly Pod[], nowSeconds: number)
 }
 
 /** Adds the completion index to a template as an annotation, label, variable and hostname. */
-export function numberTemplate({ metadata }: Job, template: PodTemplate, index: number) {
+export function indexedTemplate({ metadata }: Job, template: PodTemplate, index: number) {
   const { annotations, labels } = template.metadata ?? {};
   const mark = { [COMPLETION_INDEX]: String(index) };
-  const tell = (container: Container): Container => {
+  const addIndexVariable = (container: Container): Container => {
     const { env = [] } = container;
     if (env.some(({ name }) => name === VARIABLE)) return container;
     const fieldRef = { fieldPath: `metadata.labels['${COMPLETION_INDEX}']` };
@@ -91,8 +91,8 @@ export function numberTemplate({ metadata }: Job, template: PodTemplate, index: 
     spec: {
       ...template.spec,
       hostname: `${metadata.name}-${index}`,
-      containers: containers.map(tell),
-      ...(initContainers && { initContainers: initContainers.map(tell) }),
+      containers: containers.map(addIndexVariable),
+      ...(initContainers && { initContainers: initContainers.map(addIndexVariable) }),
     },
   };
 }

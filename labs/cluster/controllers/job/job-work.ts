@@ -4,14 +4,14 @@ import { failureText, isFailure, ResourceClient } from '../../client/rest/resour
 import type { RestClient } from '../../client/rest/rest.ts';
 import { MINUTE, SECOND, type Task } from '../../kernel/index.ts';
 import type { Failures } from './back-off.ts';
-import type { LiftedFinalizers } from './lifted-finalizers.ts';
+import type { FinalizerExpectations } from './lifted-finalizers.ts';
 
 /** Source: `DefaultJobApiBackOff`, `MaxJobApiBackOff` */
 export const RETRY = { minUs: SECOND, maxUs: MINUTE };
 
 /** What the controller remembers between reconciles, by job key. */
 export interface JobState {
-  readonly lifted: LiftedFinalizers;
+  readonly lifted: FinalizerExpectations;
   readonly failures: Map<string, Failures>;
 }
 

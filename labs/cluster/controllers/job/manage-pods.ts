@@ -4,12 +4,12 @@ import {
   createSlowly,
   deletePod,
   deletePods,
-  startTogether,
+  runConcurrently,
   victimsOf,
 } from '../../client/pod-control/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
-import { indexOf, isIndexed, needlessPods, numberTemplate, pendingIndexes } from './indexes.ts';
+import { indexOf, isIndexed, needlessPods, indexedTemplate, pendingIndexes } from './indexes.ts';
 import { isTracked, untrack, type JobWork } from './job-work.ts';
 import type { Tally } from './tally.ts';
 
@@ -70,7 +70,7 @@ function* makePods(work: JobWork, job: Job, tally: Tally, count: number): Task<M
   const tasks = isIndexed(job)
     ? pendingIndexes(job, taken, count).map((index) => {
         const name = `${job.metadata.name}-${index}-`;
-        return createPod(context, numberTemplate(job, template, index), name);
+        return createPod(context, indexedTemplate(job, template, index), name);
       })
     : Array.from({ length: count }, () => createPod(context, template));
   const created = yield* createSlowly(context, tasks);
@@ -90,7 +90,7 @@ function* endPods({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
 /** Deletes a finishing Job's active pods. They keep their finalizers until they're counted. */
 export function* endAll({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
   const tasks = pods.map((pod) => deletePod(context, pod));
-  const faults = yield* startTogether(context.process, tasks);
+  const faults = yield* runConcurrently(context.process, tasks);
   const ended = pods.filter((_, at) => faults[at] === undefined);
   return { made: 0, ended, fault: faults.find((fault) => fault !== undefined) };
 }

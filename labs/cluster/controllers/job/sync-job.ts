@@ -3,13 +3,13 @@ import { ReconcileError, recordEvent } from '../../client/controller/index.ts';
 import { isReady } from '../../client/pod-control/index.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
 import { countFailures, pauseUs } from './back-off.ts';
-import { conditionOf, deadlineUs, whyOver, withCondition } from './conditions.ts';
+import { conditionOf, deadlineUs, finishingCondition, withCondition } from './conditions.ts';
 import type { JobWork } from './job-work.ts';
 import { endAll, managePods, type Managed } from './manage-pods.ts';
 import { tally, type Tally } from './tally.ts';
 import { trackPods } from './track.ts';
 
-interface Look {
+interface SyncInput {
   readonly job: Job;
   readonly pods: readonly Pod[];
   /** False until the cache shows the pods that were just created or deleted. */
@@ -23,12 +23,12 @@ const nothing: Managed = { made: 0, ended: [], fault: undefined };
  *
  * Source: job_controller.go `syncJob`
  */
-export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Task<void> {
+export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: SyncInput): Task<void> {
   const { wallUs } = work.context.process;
   const draft = started(job, wallUs);
   const seen = tally(work, draft, pods);
   const failures = countFailures(work.failures.get(work.key), seen.newSucceeded, seen.newFailed);
-  let over = whyOver(draft, pods, seen.failed, wallUs);
+  let over = finishingCondition(draft, pods, seen.failed, wallUs);
   const leftUs = deadlineUs(draft, wallUs);
   if (over === undefined && leftUs !== undefined) work.wake(leftUs);
   let done = nothing;
@@ -40,7 +40,7 @@ export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Ta
   } else {
     isManaged = isCountTrusted && job.metadata.deletionTimestamp === undefined;
     if (isManaged) done = yield* managePods(work, draft, seen, pauseUs(failures, wallUs));
-    over = whyComplete(draft, seen, done, wallUs);
+    over = successCondition(draft, seen, done, wallUs);
   }
   const status = { ...draft.status, ...countsAfter(seen, done) };
   if (isManaged && !over) Object.assign(status, suspension(work, draft, wallUs));
@@ -49,7 +49,7 @@ export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: Look): Ta
     else work.failures.delete(work.key);
   };
   const stored = yield* trackPods(work, { job, pods, status, over, onNoted });
-  if (isJobFinished(stored)) tellEnd(work, stored);
+  if (isJobFinished(stored)) recordJobFinished(work, stored);
   if (done.fault !== undefined) throw new ReconcileError(done.fault);
 }
 
@@ -69,7 +69,7 @@ function countsAfter({ active, ready, terminating }: Tally, { ended, made }: Man
 }
 
 /** Returns SuccessCriteriaMet once enough pods have succeeded and none is active. */
-function whyComplete(
+function successCondition(
   { spec }: Job,
   seen: Tally,
   done: Managed,
@@ -99,7 +99,7 @@ function suspension({ context }: JobWork, { spec, status }: Job, wallUs: number)
 }
 
 /** Source: job_controller.go `recordJobFinished` */
-function tellEnd({ context }: JobWork, { spec, status }: Job): void {
+function recordJobFinished({ context }: JobWork, { spec, status }: Job): void {
   const failed = status?.conditions?.find(({ type }) => type === 'Failed');
   if (failed) {
     recordEvent(context, 'Warning', failed.reason ?? '', failed.message ?? '');

@@ -6,12 +6,12 @@ import {
   type JobStatus,
   type Pod,
 } from '../../api/index.ts';
-import { demand, ReconcileError } from '../../client/controller/index.ts';
-import { startTogether } from '../../client/pod-control/index.ts';
+import { unwrap, ReconcileError } from '../../client/controller/index.ts';
+import { runConcurrently } from '../../client/pod-control/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import type { RestClient } from '../../client/rest/rest.ts';
 import type { Task } from '../../kernel/index.ts';
-import { lastCondition, withCondition } from './conditions.ts';
+import { terminalCondition, withCondition } from './conditions.ts';
 import { formatIndexes, indexOf, isIndexed, parseIndexes } from './indexes.ts';
 import { isTracked, untrack, type JobWork } from './job-work.ts';
 import { hasFailed } from './tally.ts';
@@ -50,21 +50,23 @@ export function* trackPods(work: JobWork, findings: Findings): Task<Job> {
   const { client, process } = context;
   const tracked = pods.filter((pod) => isTracked(pod) && !lifted.has(key, uidOf(pod)));
   const held = new Set(tracked.map(uidOf));
-  const leaving = tracked.filter((pod) => mayLeave(findings, pod)).slice(0, UNCOUNTED_MAX);
-  const noted = noteEnds(findings, countLifted(findings.status, held), leaving);
+  const leaving = tracked
+    .filter((pod) => canRemoveFinalizer(findings, pod))
+    .slice(0, UNCOUNTED_MAX);
+  const noted = recordFinished(findings, countUntracked(findings.status, held), leaving);
   const conditions = over && withCondition(noted.conditions ?? [], over);
   let job = yield* write(client, findings.job, { ...noted, ...(conditions && { conditions }) });
   onNoted();
   lifted.expect(key, leaving.map(uidOf));
   const tasks = leaving.map((pod) => untrack(client, pod));
-  const faults = yield* startTogether(process, tasks);
+  const faults = yield* runConcurrently(process, tasks);
   for (const [at, fault] of faults.entries()) {
     if (fault === undefined) held.delete(uidOf(leaving[at]!));
-    else lifted.saw(key, uidOf(leaving[at]!));
+    else lifted.markObserved(key, uidOf(leaving[at]!));
   }
-  const counted = countLifted(job.status!, held);
+  const counted = countUntracked(job.status!, held);
   const isOver = over && isSettled(counted) && leaving.length < UNCOUNTED_MAX;
-  const end = isOver ? withEnd(counted, lastCondition(over, process.wallUs)) : counted;
+  const end = isOver ? withEnd(counted, terminalCondition(over, process.wallUs)) : counted;
   job = yield* write(client, job, end);
   const fault = faults.find((one) => one !== undefined);
   if (fault !== undefined) throw new ReconcileError(fault);
@@ -76,7 +78,7 @@ function* write(client: RestClient, job: Job, next: JobStatus): Task<Job> {
   const status = withoutZeros(next);
   if (isSame(status, job.status)) return job;
   const jobs = new ResourceClient(client, jobKind, job.metadata.namespace);
-  return demand(yield* jobs.updateStatus({ ...job, status }));
+  return unwrap(yield* jobs.updateStatus({ ...job, status }));
 }
 
 /** Mimics Go's `omitempty`, which drops zero counts unless the field is a pointer. */
@@ -108,13 +110,13 @@ function withEnd(status: JobStatus, last: JobCondition): JobStatus {
 const uidOf = ({ metadata }: Pod): string => metadata.uid ?? '';
 
 /** Source: job_controller.go `canRemoveFinalizer` */
-function mayLeave({ job, over }: Findings, pod: Pod): boolean {
+function canRemoveFinalizer({ job, over }: Findings, pod: Pod): boolean {
   const isJobEnding = over !== undefined || job.metadata.deletionTimestamp !== undefined;
   return isJobEnding || pod.status?.phase === 'Succeeded' || hasFailed(pod, job);
 }
 
 /** Moves pods whose finalizer is gone from `uncountedTerminatedPods` to the counters. */
-function countLifted(status: JobStatus, held: ReadonlySet<string>): JobStatus {
+function countUntracked(status: JobStatus, held: ReadonlySet<string>): JobStatus {
   const { failed = [], succeeded = [] } = status.uncountedTerminatedPods ?? {};
   const left = {
     failed: failed.filter((uid) => held.has(uid)),
@@ -133,26 +135,30 @@ function countLifted(status: JobStatus, held: ReadonlySet<string>): JobStatus {
 }
 
 /** Records finished pods by UID. An Indexed Job records its successes by index instead. */
-function noteEnds({ job, over }: Findings, status: JobStatus, leaving: readonly Pod[]): JobStatus {
+function recordFinished(
+  { job, over }: Findings,
+  status: JobStatus,
+  leaving: readonly Pod[],
+): JobStatus {
   const { failed = [], succeeded = [] } = status.uncountedTerminatedPods ?? {};
-  const isLost = over !== undefined && over.type !== 'SuccessCriteriaMet';
+  const isJobFailing = over !== undefined && over.type !== 'SuccessCriteriaMet';
   const isValid = (pod: Pod): boolean => !isIndexed(job) || indexOf(pod, job) !== undefined;
-  const hasWon = (pod: Pod): boolean =>
+  const hasSucceeded = (pod: Pod): boolean =>
     pod.status?.phase === 'Succeeded' && !failed.includes(uidOf(pod));
-  const won = leaving.filter(hasWon);
-  const lost = leaving.filter((pod) => {
-    return !hasWon(pod) && isValid(pod) && (isLost || hasFailed(pod, job));
+  const succeededPods = leaving.filter(hasSucceeded);
+  const failedPods = leaving.filter((pod) => {
+    return !hasSucceeded(pod) && isValid(pod) && (isJobFailing || hasFailed(pod, job));
   });
   const add = (known: readonly string[], pods: readonly Pod[]): string[] => {
     return [...new Set([...known, ...pods.map(uidOf)])];
   };
-  const allFailed = add(failed, lost);
+  const allFailed = add(failed, failedPods);
   if (!isIndexed(job)) {
-    const uncountedTerminatedPods = { failed: allFailed, succeeded: add(succeeded, won) };
+    const uncountedTerminatedPods = { failed: allFailed, succeeded: add(succeeded, succeededPods) };
     return { ...status, uncountedTerminatedPods };
   }
   const before = parseIndexes(status.completedIndexes ?? '', job.spec.completions ?? 0);
-  const indexes = new Set([...before, ...won.flatMap((pod) => indexOf(pod, job) ?? [])]);
+  const indexes = new Set([...before, ...succeededPods.flatMap((pod) => indexOf(pod, job) ?? [])]);
   return {
     ...status,
     succeeded: indexes.size,

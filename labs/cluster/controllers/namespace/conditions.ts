@@ -3,7 +3,7 @@ import { formatRfc3339 } from '../../kernel/index.ts';
 import type { Content } from './content.ts';
 
 /** Each condition's reason and message when its status is False. */
-const calm: Readonly<Record<string, Pick<NamespaceCondition, 'reason' | 'message'>>> = {
+const okConditions: Readonly<Record<string, Pick<NamespaceCondition, 'reason' | 'message'>>> = {
   NamespaceDeletionDiscoveryFailure: {
     reason: 'ResourcesDiscovered',
     message: 'All resources successfully discovered',
@@ -32,18 +32,18 @@ export function conditionsOf(
   before: readonly NamespaceCondition[] = [],
   wallUs: number,
 ): NamespaceCondition[] {
-  const troubles = troublesOf(content);
-  return Object.entries(calm).map(([type, words]) => {
-    const trouble = troubles[type];
-    const status = trouble ? 'True' : 'False';
+  const problems = problemsOf(content);
+  return Object.entries(okConditions).map(([type, okText]) => {
+    const problem = problems[type];
+    const status = problem ? 'True' : 'False';
     const old = before.find((one) => one.type === type);
     const lastTransitionTime =
       old?.status === status ? old.lastTransitionTime! : formatRfc3339(wallUs);
-    return { type, status, lastTransitionTime, ...(trouble ?? words) };
+    return { type, status, lastTransitionTime, ...(problem ?? okText) };
   });
 }
 
-function troublesOf({ errors, finalizers, objects }: Content): typeof calm {
+function problemsOf({ errors, finalizers, objects }: Content): typeof okConditions {
   const list = (counts: ReadonlyMap<string, number>, word: string): string =>
     [...counts]
       .map(([name, count]) => `${name} ${word} ${count} resource instances`)

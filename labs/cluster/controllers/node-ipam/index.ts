@@ -14,7 +14,7 @@
 import { nodeKind, type Node } from '../../api/index.ts';
 import {
   defineController,
-  demand,
+  unwrap,
   ReconcileError,
   type ControllerContext,
 } from '../../client/controller/index.ts';
@@ -98,7 +98,7 @@ class RangeAllocator {
       log.error('range_allocator.go:441', what, failureText(patched), { ...logger, node: name });
       this.#recordStatus(name, 'CIDRAssignmentFailed');
     }
-    demand(patched);
+    unwrap(patched);
     const podCIDRs = { raw: JSON.stringify([range]) };
     log.info('range_allocator.go:433', 'Set node PodCIDR', { ...logger, node: name, podCIDRs });
   }

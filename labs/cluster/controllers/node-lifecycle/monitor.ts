@@ -39,10 +39,10 @@ export class NodeMonitor {
 
   *look(): Task<void> {
     const nodes = this.#listers.nodes.list();
-    yield* this.#meet(nodes);
+    yield* this.#syncKnownNodes(nodes);
     const conditions = new Map<string, (NodeCondition | undefined)[]>();
     const threads = nodes.map((node) =>
-      this.#context.process.go(this.#lookAt(node, (seen) => addTo(conditions, seen))),
+      this.#context.process.go(this.#checkNode(node, (seen) => addTo(conditions, seen))),
     );
     for (const thread of threads) yield* wait(thread.done);
     if ((yield* this.#zones.handleDisruption(nodes, conditions)) !== 'exit') return;
@@ -51,7 +51,7 @@ export class NodeMonitor {
   }
 
   /** Registers new nodes and forgets deleted ones. */
-  *#meet(nodes: readonly Node[]): Task<void> {
+  *#syncKnownNodes(nodes: readonly Node[]): Task<void> {
     const gone = new Map(this.#known);
     for (const node of nodes) {
       const { name = '' } = node.metadata;
@@ -73,7 +73,7 @@ export class NodeMonitor {
   }
 
   /** Updates one node's conditions, taints and pods, and passes the updated node to `onSeen`. */
-  *#lookAt(node: Node, onSeen: (node: Node) => void): Task<void> {
+  *#checkNode(node: Node, onSeen: (node: Node) => void): Task<void> {
     const name = node.metadata.name ?? '';
     const observed = readyCondition(node)?.status ?? 'Unknown';
     const updated = yield* this.#updateHealth(node);
@@ -82,9 +82,9 @@ export class NodeMonitor {
     const current = readyCondition(updated)?.status;
     if (current === undefined) return;
     yield* this.#zones.handle(updated, observed);
-    const hasFallen = current !== 'True' && observed === 'True';
-    if (hasFallen) this.#recordEvent(updated, 'NodeNotReady', 'status is now: NodeNotReady');
-    if (hasFallen || (this.#unmarked.has(name) && observed !== 'True')) {
+    const becameNotReady = current !== 'True' && observed === 'True';
+    if (becameNotReady) this.#recordEvent(updated, 'NodeNotReady', 'status is now: NodeNotReady');
+    if (becameNotReady || (this.#unmarked.has(name) && observed !== 'True')) {
       const pods = this.#listers.pods(name);
       if (!(yield* markPodsNotReady(this.#context, pods))) {
         this.#unmarked.add(name);
@@ -113,9 +113,9 @@ export class NodeMonitor {
       const health = observe(before, current, lease, process);
       this.#health.set(name, health);
       if (process.nowUs <= health.seenUs + settings.nodeMonitorGraceUs) return current;
-      const silent = withUnknownConditions(current, process.wallUs);
-      if (readyCondition(current)?.status === 'Unknown') return silent;
-      const updated = yield* nodes.updateStatus(silent);
+      const unknownNode = withUnknownConditions(current, process.wallUs);
+      if (readyCondition(current)?.status === 'Unknown') return unknownNode;
+      const updated = yield* nodes.updateStatus(unknownNode);
       if (!isFailure(updated)) {
         const ready = readyCondition(updated);
         this.#health.set(name, { ...health, ready });

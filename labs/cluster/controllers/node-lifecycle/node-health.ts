@@ -41,10 +41,10 @@ export function observe(
   if (before === undefined) {
     return { ...known, seenUs: ready ? nowUs : nowUs - (wallUs - createdUs(node)) };
   }
-  const hasSpoken =
+  const hasHeartbeat =
     (before.ready === undefined) !== (ready === undefined) ||
     before.ready?.lastHeartbeatTime !== ready?.lastHeartbeatTime;
-  return { ...known, seenUs: hasSpoken ? nowUs : before.seenUs };
+  return { ...known, seenUs: hasHeartbeat ? nowUs : before.seenUs };
 }
 
 function createdUs({ metadata }: Node): number {
@@ -56,9 +56,9 @@ function createdUs({ metadata }: Node): number {
 const reported = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
 export function withUnknownConditions(node: Node, wallUs: number): Node {
-  const silent = copyOf(node);
-  silent.status ??= {};
-  const conditions = (silent.status.conditions ??= []);
+  const updated = copyOf(node);
+  updated.status ??= {};
+  const conditions = (updated.status.conditions ??= []);
   const lastTransitionTime = formatRfc3339(wallUs);
   for (const type of reported) {
     const condition = conditions.find((one) => one.type === type);
@@ -78,5 +78,5 @@ export function withUnknownConditions(node: Node, wallUs: number): Node {
       condition.lastTransitionTime = lastTransitionTime;
     }
   }
-  return silent;
+  return updated;
 }

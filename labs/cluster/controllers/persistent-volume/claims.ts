@@ -25,7 +25,7 @@ import {
   withAnnotations,
 } from '../../api/volume-binding.ts';
 import {
-  demand,
+  unwrap,
   recordEvent,
   watch,
   type ControllerContext,
@@ -77,7 +77,7 @@ function* syncUnbound(claim: Claim, context: ReconcileContext): Task<void> {
   const storageClassName = findDefaultClass(classes.list())?.metadata.name;
   if (storageClassName && wantsDefaultClass(claim)) {
     const spec = { ...claim.spec, storageClassName };
-    demand(yield* claimsOf(claim, context).update({ ...claim, spec }));
+    unwrap(yield* claimsOf(claim, context).update({ ...claim, spec }));
   } else if (isDelayed && !annotationOf(claim, SELECTED_NODE)) reportDelay(claim, context);
   else if (className !== '') yield* requestVolume(claim, context);
   else {
@@ -115,7 +115,7 @@ function* requestVolume(claim: Claim, context: ReconcileContext): Task<void> {
       'volume.beta.kubernetes.io/storage-provisioner': provisioner,
       [STORAGE_PROVISIONER]: provisioner,
     });
-    demand(yield* claimsOf(claim, context).update(annotated));
+    unwrap(yield* claimsOf(claim, context).update(annotated));
   }
   const message =
     `Waiting for a volume to be created either by the external provisioner '${provisioner}' or ` +
@@ -146,7 +146,7 @@ function* syncBound(claim: Claim, context: ReconcileContext): Task<void> {
     return yield* bind(volume, claim, context);
   }
   if (claim.status?.phase === 'Lost') return;
-  demand(yield* claimsOf(claim, context).updateStatus({ ...claim, status: { phase: 'Lost' } }));
+  unwrap(yield* claimsOf(claim, context).updateStatus({ ...claim, status: { phase: 'Lost' } }));
   const [reason, message] = volume
     ? ['ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly']
     : ['ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!'];
@@ -158,7 +158,7 @@ function* bind(found: PersistentVolume, unbound: Claim, context: ReconcileContex
   let [volume, claim] = [found, unbound];
   if (volume.spec.claimRef?.uid !== claim.metadata.uid) {
     const volumes = new ResourceClient(context.client, persistentVolumeKind);
-    volume = demand(yield* volumes.update(reserve(volume, claim)));
+    volume = unwrap(yield* volumes.update(reserve(volume, claim)));
   }
   yield* setPhase(volume, 'Bound', context);
   const claims = claimsOf(claim, context);
@@ -168,11 +168,11 @@ function* bind(found: PersistentVolume, unbound: Claim, context: ReconcileContex
       ...(!claim.spec.volumeName && { [BOUND_BY_CONTROLLER]: 'yes' }),
     });
     const spec = { ...claim.spec, volumeName: volume.metadata.name! };
-    claim = demand(yield* claims.update({ ...annotated, spec }));
+    claim = unwrap(yield* claims.update({ ...annotated, spec }));
   }
   const { accessModes = [], capacity = {} } = volume.spec;
   const status = { phase: 'Bound' as const, accessModes, capacity };
-  if (!isSame(status, claim.status)) demand(yield* claims.updateStatus({ ...claim, status }));
+  if (!isSame(status, claim.status)) unwrap(yield* claims.updateStatus({ ...claim, status }));
 }
 
 function claimsOf({ metadata }: Claim, { client }: ControllerContext): ResourceClient<Claim> {

@@ -8,7 +8,7 @@ import {
   type PersistentVolumeClaim,
 } from '../../api/index.ts';
 import { CLAIM_PROTECTION, VOLUME_PROTECTION } from '../../api/volume-binding.ts';
-import { demand, on, watch, type ReconcileContext } from '../../client/controller/index.ts';
+import { unwrap, on, watch, type ReconcileContext } from '../../client/controller/index.ts';
 import type { Reconciler } from '../../client/controller/reconciler.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
@@ -44,5 +44,5 @@ function* protect(context: ReconcileContext, finalizer: string, isInUse: boolean
   if (deletionTimestamp ? isInUse || !isProtected : isProtected) return;
   const finalizers = isProtected ? old.filter((one) => one !== finalizer) : [...old, finalizer];
   const updated: KubeObject = { ...object, metadata: { ...object.metadata, finalizers } };
-  demand(yield* new ResourceClient(client, kind, namespace).update(updated));
+  unwrap(yield* new ResourceClient(client, kind, namespace).update(updated));
 }

@@ -14,7 +14,7 @@ import {
   PROVISIONED_BY,
 } from '../../api/volume-binding.ts';
 import {
-  demand,
+  unwrap,
   recordEvent,
   watch,
   type ControllerContext,
@@ -57,7 +57,7 @@ export function* setPhase(
   if (volume.status?.phase === phase) return;
   const status = { phase, ...(message && { message }) };
   const volumes = new ResourceClient(client, persistentVolumeKind);
-  demand(yield* volumes.updateStatus({ ...volume, status }));
+  unwrap(yield* volumes.updateStatus({ ...volume, status }));
 }
 
 /** Releasing a volume can delete its data, so a claim that the cache lacks is looked up. */
@@ -71,7 +71,7 @@ function* findClaim(
   if (volume.status?.phase === 'Released' || volume.status?.phase === 'Failed') return undefined;
   const found = yield* new ResourceClient(client, persistentVolumeClaimKind, namespace).get(name);
   if (isStatus(found) && found.code === 404) return undefined;
-  const claim = demand(found);
+  const claim = unwrap(found);
   return claim.metadata.uid === uid ? claim : undefined;
 }
 
@@ -86,7 +86,7 @@ function* release(volume: PersistentVolume, context: ReconcileContext): Task<voi
   const path = volume.spec.hostPath?.path;
   if (policyOf(volume) === 'Delete' && path?.startsWith('/tmp/')) {
     // Upstream deletes that path in the controller manager's own container, not on any node.
-    demand(yield* new ResourceClient(context.client, persistentVolumeKind).delete(name));
+    unwrap(yield* new ResourceClient(context.client, persistentVolumeKind).delete(name));
     return;
   }
   const [reason, message] =
@@ -110,7 +110,7 @@ function* unbind(volume: PersistentVolume, { client }: ControllerContext): Task<
     delete draft.spec.claimRef;
     delete draft.metadata.annotations![BOUND_BY_CONTROLLER];
   } else delete draft.spec.claimRef!.uid;
-  demand(yield* new ResourceClient(client, persistentVolumeKind).update(draft));
+  unwrap(yield* new ResourceClient(client, persistentVolumeKind).update(draft));
 }
 
 function policyOf({ spec }: PersistentVolume): string | undefined {

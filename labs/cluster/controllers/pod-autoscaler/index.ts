@@ -21,7 +21,7 @@ import {
 } from '../../api/index.ts';
 import {
   defineController,
-  demand,
+  unwrap,
   on,
   recordEvent,
   type ReconcileContext,
@@ -79,7 +79,7 @@ function* reconcile(autoscaler: HorizontalPodAutoscaler, context: ReconcileConte
     const [bound, desired] =
       current > maxReplicas ? ['above Spec.Max', maxReplicas] : ['below Spec.Min', minReplicas];
     const resized = { ...scale, spec: { replicas: desired } };
-    demand(yield* call<Scale>(context, 'PUT', path, resized));
+    unwrap(yield* call<Scale>(context, 'PUT', path, resized));
     const why = `Current number of replicas ${bound}Replicas`;
     recordEvent(context, 'Normal', 'SuccessfulRescale', `New size: ${desired}; reason: ${why}`);
     yield* write(context, autoscaler, { current, desired }, [succeeded(desired)]);
@@ -120,8 +120,8 @@ function* measure(
   const whole = `invalid metrics (${all} invalid out of ${all}), ${first}`;
   recordEvent(context, 'Warning', 'FailedComputeMetricsReplicas', whole);
   const message = `the HPA was unable to compute the replica count: ${why}`;
-  const blind = { type: 'ScalingActive', status: 'False', message } as const;
-  const verdicts = [found, { ...blind, reason: 'FailedGetResourceMetric' }];
+  const noMetrics = { type: 'ScalingActive', status: 'False', message } as const;
+  const verdicts = [found, { ...noMetrics, reason: 'FailedGetResourceMetric' }];
   yield* write(context, autoscaler, { current }, verdicts);
 }
 
@@ -151,7 +151,7 @@ function* write(
   if (isSame(status, old)) return;
   const { client } = context;
   const objects = new ResourceClient(client, horizontalPodAutoscalerKind, metadata.namespace);
-  demand(yield* objects.updateStatus({ ...autoscaler, status }));
+  unwrap(yield* objects.updateStatus({ ...autoscaler, status }));
 }
 
 function* call<T>(

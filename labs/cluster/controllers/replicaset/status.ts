@@ -9,7 +9,7 @@ import {
   type ReplicaSetStatus,
   type WorkloadCondition,
 } from '../../api/index.ts';
-import { demand, isControlledBy, type ReconcileContext } from '../../client/controller/index.ts';
+import { unwrap, isControlledBy, type ReconcileContext } from '../../client/controller/index.ts';
 import { isAvailable, isReady, isTerminal } from '../../client/pod-control/index.ts';
 import { isFailure, ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
@@ -29,8 +29,8 @@ export function* updateStatus(
 ): Task<void> {
   const { metadata } = set;
   const isEnding = (pod: Pod): boolean => {
-    const isGoing = pod.metadata.deletionTimestamp !== undefined;
-    return isGoing && isControlledBy(pod, set) && !isTerminal(pod);
+    const isDeleting = pod.metadata.deletionTimestamp !== undefined;
+    return isDeleting && isControlledBy(pod, set) && !isTerminal(pod);
   };
   const conditions = conditionsOf(set, pods.length, fault, formatRfc3339(process.wallUs));
   const status: ReplicaSetStatus = withoutZeros({
@@ -44,8 +44,8 @@ export function* updateStatus(
   const sets = new ResourceClient(client, kind as Kind<ReplicaSet>, metadata.namespace);
   const updated = yield* sets.updateStatus({ ...set, status });
   if (!isFailure(updated)) return;
-  const fresh = demand(yield* sets.get(metadata.name ?? ''));
-  demand(yield* sets.updateStatus({ ...fresh, status }));
+  const fresh = unwrap(yield* sets.get(metadata.name ?? ''));
+  unwrap(yield* sets.updateStatus({ ...fresh, status }));
 }
 
 /** Counts in a single pass, because a set may have 1,000 pods and each one triggers a reconcile. */

@@ -19,7 +19,7 @@ import {
 } from '../../api/quota/index.ts';
 import {
   changed,
-  demand,
+  unwrap,
   startReconciler,
   type ControllerContext,
   type ReconcileContext,
@@ -73,7 +73,7 @@ function* reconcile(quota: ResourceQuota, context: Context): Task<ReconcileResul
   };
   if (!isSame(status, quota.status ?? {})) {
     const quotas = new ResourceClient(client, resourceQuotaKind, namespace);
-    demand(yield* quotas.updateStatus({ ...quota, status }));
+    unwrap(yield* quotas.updateStatus({ ...quota, status }));
   }
   return { requeueAfterUs: RESYNC_US };
 }

@@ -8,7 +8,7 @@
  * Source: pkg/controller/certificates/rootcacertpublisher/publisher.go
  */
 import { configMapKind, isSame, isStatus, namespaceKind, type ConfigMap } from '../../api/index.ts';
-import { defineController, demand, on, watch } from '../../client/controller/index.ts';
+import { defineController, unwrap, on, watch } from '../../client/controller/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 
 const NAME = 'kube-root-ca.crt';
@@ -35,7 +35,7 @@ export const rootCaPublisherController = defineController({
     const written = yield* known ? writer.update(map) : writer.create(map);
     // It was just created, and isn't in the cache yet.
     if (isStatus(written) && written.reason === 'AlreadyExists') return;
-    demand(written);
+    unwrap(written);
   },
 });
 

@@ -18,7 +18,7 @@ import {
 } from '../../api/index.ts';
 import {
   defineController,
-  demand,
+  unwrap,
   on,
   watch,
   type ControllerContext,
@@ -59,7 +59,7 @@ function* reconcile(secret: Secret, context: ControllerContext): Task<void> {
   const account = yield* accountOf(context, secret);
   if (!account) {
     const deleted = yield* secrets.delete(name, { preconditions: { uid } });
-    if (!isStatus(deleted) || deleted.code !== 404) demand(deleted);
+    if (!isStatus(deleted) || deleted.code !== 404) unwrap(deleted);
     return;
   }
   const { rootCa, serviceAccountKeyId } = context.settings;
@@ -75,7 +75,7 @@ function* reconcile(secret: Secret, context: ControllerContext): Task<void> {
     ...secret.metadata,
     annotations: { ...annotations, [UID_ANNOTATION]: account.metadata.uid ?? '' },
   };
-  demand(yield* secrets.update({ ...secret, metadata, data }));
+  unwrap(yield* secrets.update({ ...secret, metadata, data }));
 }
 
 function* accountOf(
@@ -89,7 +89,7 @@ function* accountOf(
   // An account that was applied together with its Secret may not be cached yet.
   const found = yield* new ResourceClient(client, serviceAccountKind, metadata.namespace).get(name);
   if (isStatus(found) && found.code === 404) return undefined;
-  const account = demand(found);
+  const account = unwrap(found);
   return isMatch(account) ? account : undefined;
 }
 

@@ -7,7 +7,7 @@
  * Source: pkg/controller/serviceaccount/serviceaccounts_controller.go
  */
 import { isStatus, namespaceKind, serviceAccountKind } from '../../api/index.ts';
-import { defineController, demand, on, watch } from '../../client/controller/index.ts';
+import { defineController, unwrap, on, watch } from '../../client/controller/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 
 const NAME = 'default';
@@ -23,7 +23,7 @@ export const serviceAccountController = defineController({
     const accounts = new ResourceClient(client, serviceAccountKind, namespace);
     const metadata = { name: NAME, namespace };
     const created = yield* accounts.create({ apiVersion: 'v1', kind: 'ServiceAccount', metadata });
-    if (!isStatus(created) || created.code !== 409) demand(created);
+    if (!isStatus(created) || created.code !== 409) unwrap(created);
   },
   logError: (message, { log }) =>
     log.error('serviceaccounts_controller.go:195', 'Unhandled Error', message),

@@ -26,7 +26,7 @@ import {
 import {
   candidatesOf,
   claim,
-  demand,
+  unwrap,
   on,
   ReconcileError,
   startReconciler,
@@ -39,7 +39,7 @@ import {
   createSlowly,
   deleteOldestRevisions,
   deletePods,
-  keepHistory,
+  syncHistory,
   REVISION_LABEL,
 } from '../../client/pod-control/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
@@ -75,7 +75,7 @@ function* reconcile(set: StatefulSet, context: ReconcileContext): Task<void> {
   if (set.metadata.deletionTimestamp !== undefined) return;
   const orphansToo = candidatesOf(context, controllerRevisionKind);
   const owned = yield* claim(context, controllerRevisionKind, orphansToo);
-  const { hash, old } = yield* keepHistory(context, set.spec.template, owned, HASH_LABEL);
+  const { hash, old } = yield* syncHistory(context, set.spec.template, owned, HASH_LABEL);
   // It may have been deleted and recreated while its history was being written.
   if (informers.of(statefulSetKind).lister.get(key)?.metadata.uid !== set.metadata.uid) return;
   const update = { name: `${set.metadata.name}-${hash}`, template: set.spec.template };
@@ -97,7 +97,7 @@ function* reconcile(set: StatefulSet, context: ReconcileContext): Task<void> {
   }
   if (!isSame(status, set.status)) {
     const sets = new ResourceClient(context.client, statefulSetKind, set.metadata.namespace);
-    demand(yield* sets.updateStatus({ ...set, status }));
+    unwrap(yield* sets.updateStatus({ ...set, status }));
   }
   if (error !== undefined) throw new ReconcileError(error);
 

@@ -7,7 +7,7 @@
  * Source: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go
  */
 import { isJobFinished, isStatus, jobKind, parseTimestamp, type Job } from '../../api/index.ts';
-import { defineController, demand, type ControllerContext } from '../../client/controller/index.ts';
+import { defineController, unwrap, type ControllerContext } from '../../client/controller/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { EPOCH_SECONDS, SECOND, type Task } from '../../kernel/index.ts';
 
@@ -42,10 +42,10 @@ function* deleteExpired({ client, process }: ControllerContext, { metadata }: Jo
   const jobs = new ResourceClient(client, jobKind, namespace);
   const found = yield* jobs.get(name);
   if (isStatus(found) && found.code === 404) return;
-  const fresh = demand(found);
+  const fresh = unwrap(found);
   const atUs = expiresAtUs(fresh);
   if (atUs === undefined || atUs > process.wallUs) return;
   const preconditions = { uid: fresh.metadata.uid };
   const deleted = yield* jobs.delete(name, { propagationPolicy: 'Foreground', preconditions });
-  if (!isStatus(deleted) || deleted.code !== 404) demand(deleted);
+  if (!isStatus(deleted) || deleted.code !== 404) unwrap(deleted);
 }

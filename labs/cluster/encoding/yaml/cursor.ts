@@ -1,5 +1,5 @@
 /** A go-yaml error. As in go-yaml, the message omits the line number if `line` is 0. */
-export class YamlFault extends Error {
+export class YamlError extends Error {
   constructor(problem: string, line = 0) {
     super(`yaml: ${line > 0 ? `line ${line}: ` : ''}${problem}`);
   }
@@ -76,7 +76,7 @@ export class Cursor {
     while (this.look() !== '' && !this.isBreak()) this.take();
   }
 
-  fault(problem: string): YamlFault {
-    return new YamlFault(problem, this.line > 0 ? this.line + 1 : 0);
+  fault(problem: string): YamlError {
+    return new YamlError(problem, this.line > 0 ? this.line + 1 : 0);
   }
 }

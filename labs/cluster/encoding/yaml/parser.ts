@@ -1,4 +1,4 @@
-import { YamlFault } from './cursor.ts';
+import { YamlError } from './cursor.ts';
 import { Scanner, type Token, type TokenKind } from './scanner.ts';
 
 /** A syntax tree node, before scalars and aliases are resolved. */
@@ -49,7 +49,7 @@ class Parser {
     while (this.#isNext('directive')) {
       const { line, text } = this.#scanner.take();
       if (text.startsWith('%YAML') && !/^%YAML\s+1\.1\s*$/.test(text)) {
-        throw new YamlFault('found incompatible YAML document', line);
+        throw new YamlError('found incompatible YAML document', line);
       }
       isNeeded = true;
     }
@@ -65,7 +65,7 @@ class Parser {
 
   /** As in go-yaml, parser errors report a line number one lower than scanner errors. */
   #fail(problem: string): never {
-    throw new YamlFault(problem, this.#scanner.peek().line);
+    throw new YamlError(problem, this.#scanner.peek().line);
   }
 
   /** `entries` also allows a list whose dashes are at the same indentation as its parent key. */
@@ -101,7 +101,7 @@ class Parser {
   #resolveAlias({ text }: Token): YamlNode {
     const target = this.#anchors.get(text);
     if (target) return { ...empty(), kind: 'alias', text, target };
-    throw new YamlFault(`unknown anchor '${text}' referenced`);
+    throw new YamlError(`unknown anchor '${text}' referenced`);
   }
 
   /** Parses a node, or returns an empty one if the next token is one of `ends`. */

@@ -1,5 +1,5 @@
 import { decodeBase64 } from '../../api/base64.ts';
-import { YamlFault } from './cursor.ts';
+import { YamlError } from './cursor.ts';
 
 type Scalar = string | number | boolean | null;
 
@@ -46,14 +46,14 @@ export function resolveTagged(text: string, tag: string): Scalar {
   const wanted = tag.startsWith(TAG) ? tag.slice(TAG.length) : '';
   if (wanted === 'binary') {
     const bytes = decodeBase64(text);
-    if (bytes === undefined) throw new YamlFault('!!binary value contains invalid base64 data');
+    if (bytes === undefined) throw new YamlError('!!binary value contains invalid base64 data');
     return bytes;
   }
   if (!['bool', 'int', 'float', 'null'].includes(wanted)) return text;
   const value = resolveScalar(text);
   const kind = kindOf(value);
   if (kind === wanted || (kind === 'int' && wanted === 'float')) return value;
-  throw new YamlFault(`cannot decode !!${kind} \`${text}\` as a !!${wanted}`);
+  throw new YamlError(`cannot decode !!${kind} \`${text}\` as a !!${wanted}`);
 }
 
 function kindOf(value: Scalar): string {

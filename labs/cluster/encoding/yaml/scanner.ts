@@ -1,4 +1,4 @@
-import { Cursor, YamlFault } from './cursor.ts';
+import { Cursor, YamlError } from './cursor.ts';
 import { scanBlock } from './scan-block.ts';
 import { scanPlain, scanQuoted } from './scan-text.ts';
 
@@ -311,7 +311,7 @@ export class Scanner {
     while (TAG.test(cursor.look())) tag += cursor.take();
     if (isWhole && cursor.take() !== '>') throw cursor.fault("did not find the expected '>'");
     if (!cursor.isGap()) throw cursor.fault('did not find expected whitespace or line break');
-    if (/^![\w-]+!/.test(tag)) throw new YamlFault('found undefined tag handle', cursor.line);
+    if (/^![\w-]+!/.test(tag)) throw new YamlError('found undefined tag handle', cursor.line);
     return tag.replace(/^!!/, 'tag:yaml.org,2002:');
   }
 }

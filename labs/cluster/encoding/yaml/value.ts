@@ -1,6 +1,6 @@
 import { charge, COST, DEPTH_MAX, LimitError, MIB, STRING_MAX } from '../../kernel/index.ts';
 import type { Json, JsonFields } from '../../api/json.ts';
-import { YamlFault } from './cursor.ts';
+import { YamlError } from './cursor.ts';
 import { describeValue } from './describe-value.ts';
 import type { YamlNode } from './parser.ts';
 import { resolveScalar, resolveTagged } from './scalar.ts';
@@ -43,12 +43,12 @@ class Reader {
   }
 
   #refuse(limit: number, unit: string): never {
-    if (this.#open.size > 0) throw new YamlFault('document contains excessive aliasing');
-    throw new YamlFault(new LimitError('document too large', limit, unit).message);
+    if (this.#open.size > 0) throw new YamlError('document contains excessive aliasing');
+    throw new YamlError(new LimitError('document too large', limit, unit).message);
   }
 
   #readAlias<T>({ target, text }: YamlNode, read: () => T): T {
-    if (this.#open.has(target!)) throw new YamlFault(`anchor '${text}' value contains itself`);
+    if (this.#open.has(target!)) throw new YamlError(`anchor '${text}' value contains itself`);
     this.#open.add(target!);
     const value = read();
     this.#open.delete(target!);
@@ -72,7 +72,7 @@ class Reader {
       this.#count(map);
       const meant = map.target ?? map;
       if (meant.kind !== 'map') {
-        throw new YamlFault('map merge requires map or sequence of maps as the value');
+        throw new YamlError('map merge requires map or sequence of maps as the value');
       }
       if (map.kind === 'alias') this.#readAlias(map, () => this.#fill(fields, meant));
       else this.#fill(fields, meant);
@@ -83,19 +83,19 @@ class Reader {
 function checkNumber(value: Json): Json {
   if (typeof value !== 'number' || Number.isFinite(value)) return value;
   const shown = Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
-  throw new UnspeakableFault(`json: unsupported value: ${shown}`);
+  throw new JsonConversionError(`json: unsupported value: ${shown}`);
 }
 
 /** Valid YAML that JSON can't represent. */
-export class UnspeakableFault extends Error {}
+export class JsonConversionError extends Error {}
 
 function nameOf(key: Json): string {
   if (typeof key === 'string') return key;
   if (typeof key === 'object' && key !== null) {
-    throw new YamlFault(`invalid map key: ${describeValue(key)}`);
+    throw new YamlError(`invalid map key: ${describeValue(key)}`);
   }
   if (key !== null) return String(key);
-  throw new UnspeakableFault('unsupported map key of type: %!s(<nil>), key: <nil>');
+  throw new JsonConversionError('unsupported map key of type: %!s(<nil>), key: <nil>');
 }
 
 function setField(fields: JsonFields, name: string, value: Json): void {

@@ -14,11 +14,11 @@
  * Source: sigs.k8s.io/yaml, go.yaml.in/yaml/v2, apimachinery pkg/util/yaml/decoder.go
  */
 import { charge } from '../../kernel/index.ts';
-import { END, passJson, skipSpace } from '../../api/json-fault.ts';
+import { END, scanJson, skipSpace } from '../../api/json-fault.ts';
 import type { Json } from '../../api/json.ts';
-import { YamlFault } from './cursor.ts';
+import { YamlError } from './cursor.ts';
 import { parseDocument } from './parser.ts';
-import { UnspeakableFault, valueOf } from './value.ts';
+import { JsonConversionError, valueOf } from './value.ts';
 
 /** go-yaml rejects input that contains any of these characters. */
 // eslint-disable-next-line no-control-regex -- control characters are what is looked for
@@ -45,7 +45,7 @@ export function parseDocuments(file: string): Documents {
   if (text[at] !== '{') return parseYaml(text, []);
   const values: Json[] = [];
   while (at < text.length) {
-    const end = passJson(text, at);
+    const end = scanJson(text, at);
     if (typeof end !== 'number') {
       const why = end.text === END ? 'unexpected EOF' : `json: offset ${end.offset}: ${end.text}`;
       const rest = values.length > 1 ? undefined : parseYaml(text.slice(at), values);
@@ -83,7 +83,7 @@ export function parseOneYaml(text: string): { readonly value: Json } | string {
     const root = parseDocument(text.replace(/^\ufeff/, ''));
     return { value: root ? valueOf(root) : null };
   } catch (error) {
-    if (error instanceof YamlFault || error instanceof UnspeakableFault) return error.message;
+    if (error instanceof YamlError || error instanceof JsonConversionError) return error.message;
     throw error;
   }
 }

@@ -9,7 +9,7 @@ import { costOf, sizesOf, type Quota } from './quota.ts';
 import type { Authenticate, InternalRequest } from './requests.ts';
 
 /** The state that committed requests are applied to. */
-export interface Applied {
+export interface AppliedState {
   readonly store: Store;
   readonly alarms: AlarmStore;
   readonly auth: AuthStore;
@@ -28,7 +28,7 @@ export interface Applied {
  * `quotaApplierV3`; apply_auth.go
  */
 export function applyRequest(
-  applied: Applied,
+  applied: AppliedState,
   request: InternalRequest,
   who: AuthInfo | undefined,
   index: number,
@@ -37,11 +37,15 @@ export function applyRequest(
   if (denied) return etcdError(denied);
   if (applied.alarms.has('NOSPACE') && costOf(request) > 0) return etcdError('noSpace');
   const hadRoom = applied.quota.hasRoom(request);
-  const result = carryOut(applied, request, index);
+  const result = dispatchRequest(applied, request, index);
   return hadRoom || result instanceof RpcError ? result : etcdError('noSpace');
 }
 
-function carryOut(applied: Applied, request: InternalRequest, index: number): Body | RpcError {
+function dispatchRequest(
+  applied: AppliedState,
+  request: InternalRequest,
+  index: number,
+): Body | RpcError {
   const { store, membership, alarms, auth, log } = applied;
   if ('put' in request) return orError(applyPut(store, request.put));
   if ('delete_range' in request) return applyDeleteRange(store, request.delete_range);

@@ -9,13 +9,13 @@
  */
 import { withCausesOf } from '../../kernel/index.ts';
 import { RpcError } from '../../net/grpc/grpc.ts';
-import { applyRequest, type Applied } from './applier.ts';
+import { applyRequest, type AppliedState } from './applier.ts';
 import { applyConfChange, type ConfChangeContext } from '../membership/conf-change.ts';
 import type { Body, Store } from '../mvcc/index.ts';
 import type { Entry } from '../raft/index.ts';
 import type { ConfProposal, Proposal } from './requests.ts';
 
-export interface ApplyContext extends Applied, ConfChangeContext {
+export interface ApplyContext extends AppliedState, ConfChangeContext {
   /** The last index that was applied to the database before the restart. */
   readonly consistentIndex: number;
   /** Reports the result of a proposal, whichever member proposed it. */

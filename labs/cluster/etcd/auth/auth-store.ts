@@ -85,7 +85,7 @@ export class AuthStore {
   }
 
   /** Returns an error if auth is enabled and the caller is anonymous. */
-  checkKnown(who: AuthInfo | undefined): AuthError | undefined {
+  checkAuthenticated(who: AuthInfo | undefined): AuthError | undefined {
     return this.#isEnabled && who === undefined ? 'userEmpty' : undefined;
   }
 

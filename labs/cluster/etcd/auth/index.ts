@@ -23,5 +23,5 @@ export {
   type AuthState,
 } from './auth-store.ts';
 export { checkRequest } from './check.ts';
-export { hashPassword, isPassword } from './password.ts';
+export { hashPassword, verifyPassword } from './password.ts';
 export { makeTokenPrefix, tokenIndex } from './tokens.ts';

@@ -17,7 +17,7 @@ export function* hashPassword(process: Process, password: string): Task<string> 
 }
 
 /** Verifies a password against its hash. Takes as long as hashing. */
-export function* isPassword(hashed: string, password: string): Task<boolean> {
+export function* verifyPassword(hashed: string, password: string): Task<boolean> {
   yield* sleep(BCRYPT_US);
   const [salt = '', hash] = hashed.split('.');
   return hash === sha1IdOfText(salt + password);

@@ -3,7 +3,7 @@ import { formatBytes } from '../../encoding/bytes.ts';
 import { machineOf } from '../../machine/machine.ts';
 import type { EtcdConfig } from '../flags.ts';
 import type { EtcdLog } from '../log.ts';
-import { askForCluster, type RemoteCluster } from './members-http.ts';
+import { fetchRemoteCluster, type RemoteCluster } from './members-http.ts';
 import { clusterIdOf, configuredMembers, initialMembers, type MemberSeed } from './membership.ts';
 import { compareIds, type Entry } from '../raft/index.ts';
 import { formatMember } from './reconfig-check.ts';
@@ -29,7 +29,7 @@ export function bootstrap(
 ): Task<Recovered | string> {
   return config.initialClusterState === 'existing'
     ? joinCluster(process, storage, config, log)
-    : foundCluster(process, storage, config, log);
+    : bootstrapNewCluster(process, storage, config, log);
 }
 
 /**
@@ -41,7 +41,7 @@ export function bootstrap(
  *
  * @see etcd raft/bootstrap.go; etcdserver/cluster_util.go `isMemberBootstrapped`
  */
-function* foundCluster(
+function* bootstrapNewCluster(
   process: Process,
   storage: Storage,
   config: EtcdConfig,
@@ -50,7 +50,7 @@ function* foundCluster(
   const seeds = initialMembers(config, resolverOf(process));
   if (typeof seeds === 'string') return seeds;
   const local = seeds.find(({ name }) => name === config.name)!;
-  const existing = yield* askForCluster(
+  const existing = yield* fetchRemoteCluster(
     { process, config },
     urlsOfOthers(seeds, local),
     BOOTSTRAP_TIMEOUT_US,
@@ -91,7 +91,7 @@ function* joinCluster(
     return `couldn't find local name "${config.name}" in the initial cluster configuration`;
   }
   const urls = urlsOfOthers(seeds, local);
-  const existing = yield* askForCluster({ process, config }, urls, REMOTE_TIMEOUT_US, log);
+  const existing = yield* fetchRemoteCluster({ process, config }, urls, REMOTE_TIMEOUT_US, log);
   if (existing === undefined) {
     const why = 'could not retrieve cluster information from the given URLs';
     return `cannot fetch cluster info from peer urls: ${why}`;

@@ -80,7 +80,7 @@ export function applyConfChange(
     const message = 'Validation on configuration change failed';
     log.error('etcdserver/server.go:2418', message, fields, STACK);
     raft.applyConfiguration(membership.configuration);
-  } else carryOut(context, change);
+  } else executeChange(context, change);
   if (isNew) {
     const zombies = 'checking and cleaning up zombie members if needed after confState changed';
     log.info('etcdserver/server.go:2287', zombies);
@@ -112,7 +112,7 @@ function isTaken(membership: Membership, urls: readonly string[], except: string
   );
 }
 
-function carryOut(context: ConfChangeContext, change: ConfChange): void {
+function executeChange(context: ConfChangeContext, change: ConfChange): void {
   const { membership, raft, transport } = context;
   const id = nodeOf(change);
   const isLocal = id === membership.localId;

@@ -27,7 +27,7 @@ export function* forceNewCluster(
       'number-of-discarded-entries': dropped,
     });
   }
-  const forced = changesToAlone(memberId, idsIn(recovered, kept)).map((change, at): Entry => {
+  const forced = standaloneChanges(memberId, idsIn(recovered, kept)).map((change, at): Entry => {
     const index = hardState.commit + 1 + at;
     return { term: hardState.term, index, kind: 'EntryConfChange', data: format({ change }) };
   });
@@ -60,7 +60,7 @@ function idsIn({ snapshot }: Recovered, entries: readonly Entry[]): readonly str
  * Removes all other members. If this one isn't a member, it is added first so that there is always
  * a voter. See etcd's `createConfigChangeEnts`.
  */
-function changesToAlone(self: string, ids: readonly string[]): ConfChange[] {
+function standaloneChanges(self: string, ids: readonly string[]): ConfChange[] {
   const changes: ConfChange[] = [];
   if (!ids.includes(self)) {
     const peerURLs = ['http://localhost:2380'];

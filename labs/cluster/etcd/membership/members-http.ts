@@ -34,7 +34,7 @@ export function* serveMembers(membership: Membership, stream: HttpStream): Task<
  * @returns Undefined if no peer responded.
  * @see etcd server/etcdserver/cluster_util.go `getClusterFromRemotePeers`
  */
-export function* askForCluster(
+export function* fetchRemoteCluster(
   dialer: PeerDialer,
   urls: readonly string[],
   timeoutUs: number,

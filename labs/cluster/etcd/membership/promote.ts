@@ -13,7 +13,7 @@ const PREFIX = '/members/promote/';
 /** The delay before retrying when the leader doesn't respond. */
 const RETRY_US = 50_000;
 /** The leader's errors that a follower treats as final, with their HTTP status codes. */
-const verdicts: readonly (readonly [EtcdErrorName, number])[] = [
+const finalErrors: readonly (readonly [EtcdErrorName, number])[] = [
   ['memberNotFound', 404],
   ['memberNotLearner', 412],
   ['learnerNotReady', 412],
@@ -57,7 +57,7 @@ export function* servePromoteRequest(server: EtcdServer, stream: HttpStream): Ta
     respond(stream, 200, { ...headers, ...type }, `${body}\n`);
     return;
   }
-  const verdict = verdicts.find(([name]) => etcdError(name).message === result.message);
+  const verdict = finalErrors.find(([name]) => etcdError(name).message === result.message);
   const fields = { 'member-id': id, error: result.message };
   server.log.warn('etcdhttp/peer.go:159', 'failed to promote a member', fields);
   respond(stream, verdict?.[1] ?? 500, headers, `${result.message}\n`);
@@ -87,6 +87,6 @@ function* askLeader(
   link.close();
   const text = String(reply?.data ?? '').trimEnd();
   if (reply?.response?.status === 200) return { members: parseMembers(text) };
-  const verdict = verdicts.find(([name]) => etcdError(name).message === text);
+  const verdict = finalErrors.find(([name]) => etcdError(name).message === text);
   return verdict && etcdError(verdict[0]);
 }

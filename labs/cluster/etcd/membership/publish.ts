@@ -32,5 +32,5 @@ export function* publish(server: EtcdServer): Task<void> {
   log.info('membership/cluster.go:508', zombies);
   const published = { ...fields, 'cluster-id': clusterId, ...timeout };
   log.info('etcdserver/server.go:2174', message, published);
-  server.published.give();
+  server.published.resolve();
 }

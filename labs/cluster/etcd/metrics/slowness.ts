@@ -20,7 +20,7 @@ const WARN_APPLY_US = 100_000;
  *
  * @see etcd server/wal/wal.go, server/etcdserver/util.go, raft.go, pkg/contention
  */
-export class Slowness {
+export class LatencyMonitor {
   readonly walSyncs = new Histogram(diskBoundsUs);
   readonly #log: EtcdLog;
   readonly #counters: Counters;
@@ -134,7 +134,7 @@ export class Slowness {
   }
 
   /** Resets heartbeat timing after a leader change. */
-  forget(): void {
+  resetHeartbeats(): void {
     this.#beats.clear();
   }
 }

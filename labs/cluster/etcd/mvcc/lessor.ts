@@ -9,7 +9,7 @@ export interface Lease {
   readonly keys: ReadonlySet<string>;
 }
 
-interface Held extends Lease {
+interface LeaseState extends Lease {
   readonly keys: Set<string>;
   /** Undefined on followers, because only the leader tracks expiry. */
   expiresAtUs: number | undefined;
@@ -46,7 +46,7 @@ export interface LessorOptions {
 export class Lessor {
   readonly #ttlMin: number;
   readonly #nowUs: () => number;
-  readonly #leases = new Map<string, Held>();
+  readonly #leases = new Map<string, LeaseState>();
   readonly #changed = new Condition();
   #nextEndUs = Infinity;
   #isPrimary = false;
@@ -85,14 +85,14 @@ export class Lessor {
 
   /** The time until a lease expires. Infinity unless this is the primary lessor. */
   remainingUs(lease: Lease): number {
-    const { expiresAtUs } = lease as Held;
+    const { expiresAtUs } = lease as LeaseState;
     return expiresAtUs === undefined ? Infinity : expiresAtUs - this.#nowUs();
   }
 
   grant(id: string, ttlSeconds: number): Lease | LeaseError {
     if (ttlSeconds > TTL_MAX) return 'leaseTtlTooLarge';
     if (this.#leases.has(id)) return 'leaseExist';
-    const lease: Held = {
+    const lease: LeaseState = {
       id,
       ttlSeconds: Math.max(ttlSeconds, this.#ttlMin),
       keys: new Set(),
@@ -166,7 +166,7 @@ export class Lessor {
     return expired;
   }
 
-  #refresh(lease: Held, extendUs: number): void {
+  #refresh(lease: LeaseState, extendUs: number): void {
     lease.expiresAtUs = this.#nowUs() + lease.ttlSeconds * SECOND + extendUs;
     lease.revokeAskedAtUs = undefined;
     if (lease.expiresAtUs >= this.#nextEndUs) return;
@@ -175,12 +175,12 @@ export class Lessor {
   }
 }
 
-function dueAtUs({ expiresAtUs, revokeAskedAtUs }: Held): number {
+function dueAtUs({ expiresAtUs, revokeAskedAtUs }: LeaseState): number {
   if (expiresAtUs === undefined) return Infinity;
   return revokeAskedAtUs === undefined ? expiresAtUs : revokeAskedAtUs + RETRY_US;
 }
 
-function byEnd(a: Held, b: Held): number {
+function byEnd(a: LeaseState, b: LeaseState): number {
   const [left, right] = [a.expiresAtUs ?? Infinity, b.expiresAtUs ?? Infinity];
   if (left !== right) return left - right;
   return a.id < b.id ? -1 : 1;

@@ -163,7 +163,7 @@ export class Store {
       this.#bytes -= sizeOf(version);
     });
     const kept = this.#history.findIndex((event) => event.kv.mod_revision >= revision);
-    this.#history = kept < 0 ? [] : this.#history.slice(kept).map(withoutPast(revision));
+    this.#history = kept < 0 ? [] : this.#history.slice(kept).map(stripPrevKvAt(revision));
     return undefined;
   }
 
@@ -250,7 +250,7 @@ export class Store {
 }
 
 /** Strips `prev_kv` from events at the compacted revision, since that version no longer exists. */
-function withoutPast(revision: number): (event: WatchEvent) => WatchEvent {
+function stripPrevKvAt(revision: number): (event: WatchEvent) => WatchEvent {
   return (event) => (event.kv.mod_revision > revision ? event : { type: event.type, kv: event.kv });
 }
 

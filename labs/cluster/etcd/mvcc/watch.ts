@@ -57,15 +57,16 @@ export class Watchers {
 
   /** Delivers one transaction's events to the matching watchers. */
   notify(events: readonly WatchEvent[], revision: number): void {
-    const told = new Map<Watcher, WatchEvent[]>();
+    const eventsByWatcher = new Map<Watcher, WatchEvent[]>();
     for (const event of events) {
-      for (const watcher of this.#byKey.get(event.kv.key) ?? []) note(told, watcher, event);
+      for (const watcher of this.#byKey.get(event.kv.key) ?? [])
+        note(eventsByWatcher, watcher, event);
       for (const watcher of this.#byRange) {
-        if (isInRange(event.kv.key, watcher.request)) note(told, watcher, event);
+        if (isInRange(event.kv.key, watcher.request)) note(eventsByWatcher, watcher, event);
       }
     }
-    for (const [watcher, mine] of told) {
-      if (revision >= watcher.fromRevision) watcher.request.deliver(mine, revision);
+    for (const [watcher, watcherEvents] of eventsByWatcher) {
+      if (revision >= watcher.fromRevision) watcher.request.deliver(watcherEvents, revision);
     }
   }
 }
@@ -86,10 +87,14 @@ export function selectEvent(
   return { type: event.type, kv: event.kv };
 }
 
-function note(told: Map<Watcher, WatchEvent[]>, watcher: Watcher, event: WatchEvent): void {
+function note(
+  eventsByWatcher: Map<Watcher, WatchEvent[]>,
+  watcher: Watcher,
+  event: WatchEvent,
+): void {
   const selected = selectEvent(event, watcher.request);
   if (selected === undefined) return;
-  const mine = told.get(watcher);
-  if (mine) mine.push(selected);
-  else told.set(watcher, [selected]);
+  const watcherEvents = eventsByWatcher.get(watcher);
+  if (watcherEvents) watcherEvents.push(selected);
+  else eventsByWatcher.set(watcher, [selected]);
 }

@@ -138,7 +138,7 @@ export class PeerTransport {
       respond(stream, 404, { 'Content-Type': 'text/plain; charset=utf-8' }, '404 page not found\n');
       return;
     }
-    if (!this.#isOurs(stream)) this.#refuseStranger(stream);
+    if (!this.#isOurs(stream)) this.#rejectClusterMismatch(stream);
     else if (from === undefined) this.#servePost(stream);
     else yield* this.#serveStream(stream, from);
   }
@@ -223,7 +223,7 @@ export class PeerTransport {
   }
 
   /** @see rafthttp/http.go `checkClusterCompatibilityFromHeader` */
-  #refuseStranger(stream: HttpStream): void {
+  #rejectClusterMismatch(stream: HttpStream): void {
     const { clusterId, localId, log } = this.#context;
     const { headers } = stream.request!;
     log.warn('rafthttp/http.go:500', 'request cluster ID mismatch', {

@@ -232,8 +232,8 @@ export class Peer {
     if (this.#isStopped) return;
     this.#isReading = false;
     const last = yield* stream.receive();
-    const isGoodbye = isStreamEnd(last) && last.end === 'reset';
-    const lost = isGoodbye ? 'EOF' : 'unexpected EOF';
+    const isGracefulClose = isStreamEnd(last) && last.end === 'reset';
+    const lost = isGracefulClose ? 'EOF' : 'unexpected EOF';
     const error = this.#isTimedOut ? this.#timeoutText(stream) : lost;
     for (const type of STREAM_TYPES) this.#loseReader(type, error);
     if (this.#isTimedOut) this.#loseWriter(223, ...STREAM_TYPES);

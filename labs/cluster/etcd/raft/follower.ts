@@ -14,15 +14,15 @@ import { maybeRestore } from './snapshot.ts';
 export function stepFollower(core: Core, message: Message): void {
   switch (message.type) {
     case 'MsgApp':
-      hearLeader(core, message);
+      recordLeaderContact(core, message);
       handleAppend(core, message);
       break;
     case 'MsgHeartbeat':
-      hearLeader(core, message);
+      recordLeaderContact(core, message);
       handleHeartbeat(core, message);
       break;
     case 'MsgSnap':
-      hearLeader(core, message);
+      recordLeaderContact(core, message);
       handleSnapshot(core, message);
       break;
     case 'MsgTimeoutNow':
@@ -61,8 +61,8 @@ export function handleAppend(core: Core, message: MessageOf<'MsgApp'>): void {
     const lastNew = message.index + message.entries.length;
     maybeAppend(core, message.entries);
     // Don't commit past this message's entries: later ones in our log may be from an old leader.
-    const isHasty = core.bugs.has('apply-before-commit');
-    raftLog.commitTo(isHasty ? lastNew : Math.min(message.commit, lastNew));
+    const commitsEarly = core.bugs.has('apply-before-commit');
+    raftLog.commitTo(commitsEarly ? lastNew : Math.min(message.commit, lastNew));
     acceptAppend(core, message, lastNew);
   } else {
     rejectAppend(core, message);
@@ -89,7 +89,7 @@ export function handleSnapshot(core: Core, message: MessageOf<'MsgSnap'>): void 
   acceptAppend(core, message, isRestored ? core.raftLog.lastIndex : core.raftLog.committed);
 }
 
-function hearLeader(core: Core, message: Message): void {
+function recordLeaderContact(core: Core, message: Message): void {
   core.electionElapsed = 0;
   core.lead = message.from;
 }

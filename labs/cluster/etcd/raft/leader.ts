@@ -34,16 +34,16 @@ export function stepLeader(core: Core, message: Message): void {
     core.logger?.('debug', `${core.id} no progress available for ${message.from}`);
     return;
   }
-  stepFollowersAnswer(core, message, progress);
+  handleFollowerResponse(core, message, progress);
 }
 
 /** Counts the leader's own persisted entries towards quorum. Called from `advance`. */
 export function acknowledgeOwnDisk(core: Core): void {
   const own = core.progress.get(core.id);
-  if (own?.maybeUpdate(core.raftLog.stable) && maybeCommit(core)) spreadCommit(core);
+  if (own?.maybeUpdate(core.raftLog.stable) && maybeCommit(core)) broadcastCommit(core);
 }
 
-function stepFollowersAnswer(core: Core, message: Message, progress: Progress): void {
+function handleFollowerResponse(core: Core, message: Message, progress: Progress): void {
   switch (message.type) {
     case 'MsgAppResp':
       progress.recentActive = true;
@@ -122,7 +122,7 @@ function handleAcknowledgement(
     progress.becomeProbe();
     progress.becomeReplicate();
   }
-  if (maybeCommit(core)) spreadCommit(core);
+  if (maybeCommit(core)) broadcastCommit(core);
   else if (wasPaused) maybeSendAppend(core, from, true);
   // Send more if the in-flight window has room. Each iteration fills a slot, so the loop ends.
   while (maybeSendAppend(core, from, false));
@@ -158,7 +158,7 @@ function handleSnapshotStatus(
   progress.probeSent = true;
 }
 
-function spreadCommit(core: Core): void {
+function broadcastCommit(core: Core): void {
   releasePendingReads(core);
   bcastAppend(core);
 }

@@ -28,7 +28,8 @@ export function switchToConfiguration(core: Core, configuration: Configuration):
     'info',
     `${core.id} switched to configuration ${formatConfiguration(configuration)}`,
   );
-  if (core.role === 'leader' && configuration.voters.includes(core.id)) spreadConfiguration(core);
+  if (core.role === 'leader' && configuration.voters.includes(core.id))
+    replicateAfterConfChange(core);
 }
 
 /** A new member starts out as active, or the next quorum check would count it as down. */
@@ -38,7 +39,7 @@ function newcomer(core: Core, id: Id): Progress {
   return progress;
 }
 
-function spreadConfiguration(core: Core): void {
+function replicateAfterConfChange(core: Core): void {
   if (maybeCommit(core)) {
     releasePendingReads(core);
     bcastAppend(core);

@@ -31,7 +31,7 @@ export function handleVote(core: Core, request: VoteRequest): void {
   const { id: from } = core;
   const to = request.from;
   const type = request.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp';
-  if (!canVote(core, request) || !isLogEnough(core, request)) {
+  if (!canVote(core, request) || !isLogUpToDate(core, request)) {
     core.logger?.('info', formatVerdict(core, 'rejected', request));
     core.send({ type, from, to, term: core.term, reject: true });
     return;
@@ -59,7 +59,7 @@ function canVote(core: Core, request: VoteRequest): boolean {
   return core.vote === request.from || (core.vote === NONE && core.lead === NONE);
 }
 
-function isLogEnough(core: Core, request: VoteRequest): boolean {
+function isLogUpToDate(core: Core, request: VoteRequest): boolean {
   if (core.bugs.has('no-pre-vote-check') && request.type === 'MsgPreVote') return true;
   return core.raftLog.isUpToDate(request.logTerm, request.index);
 }

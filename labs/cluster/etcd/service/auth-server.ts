@@ -3,13 +3,13 @@ import { etcdError, type AuthenticateRequest, type AuthRequests } from '../../cl
 import { RpcError, type ServerCall } from '../../net/grpc/grpc.ts';
 import {
   hashPassword,
-  isPassword,
+  verifyPassword,
   makeTokenPrefix,
   tokenIndex,
   type AuthInfo,
   type AuthRequest,
 } from '../auth/index.ts';
-import { agree } from './kv-server.ts';
+import { proposeAndRespond } from './kv-server.ts';
 import type { EtcdServer } from '../server.ts';
 
 /** How long to wait for this member to apply the entry that created a token. */
@@ -50,7 +50,7 @@ export function* authenticate(
     const user = auth.user(name);
     const { revision } = auth;
     if (user?.noPassword) return new RpcError('Unknown', NO_PASSWORD);
-    if (user === undefined || !(yield* isPassword(user.password, password))) {
+    if (user === undefined || !(yield* verifyPassword(user.password, password))) {
       const error = etcdError('authFailed');
       if (user) log.info('auth/store.go:355', 'invalid password', { 'user-name': name });
       const message = 'invalid authentication was requested';
@@ -58,7 +58,7 @@ export function* authenticate(
       return error;
     }
     const simpleToken = makeTokenPrefix(process.random);
-    const answer = yield* agree(server, { authenticate: { name, simpleToken } });
+    const answer = yield* proposeAndRespond(server, { authenticate: { name, simpleToken } });
     if (answer instanceof RpcError || auth.revision === revision) return answer;
   }
 }
@@ -86,7 +86,7 @@ const proposed =
     propose(server, { [name]: request } as unknown as AuthRequest, who);
 
 function* propose(server: EtcdServer, request: AuthRequest, who?: AuthInfo): Task<unknown> {
-  return yield* agree(server, yield* hashed(server, request), who);
+  return yield* proposeAndRespond(server, yield* hashed(server, request), who);
 }
 
 /** @see etcd v3rpc/auth.go */

@@ -23,7 +23,7 @@ export function* memberList(
   request: MemberListRequest,
   who?: AuthInfo,
 ): Task<unknown> {
-  const denied = server.auth.checkKnown(who);
+  const denied = server.auth.checkAuthenticated(who);
   if (denied) return etcdError(denied);
   if (request.linearizable) {
     const error = yield* server.linearizable();

@@ -88,7 +88,7 @@ export function* serveVersion({ membership }: EtcdServer, stream: HttpStream): T
 /** The legacy /health endpoint, which returns `true` or `false` and a reason. */
 function* health(server: EtcdServer, stream: HttpStream, query: readonly string[]): Task<void> {
   const { log } = server;
-  const reason = yield* findTrouble(server, query);
+  const reason = yield* findHealthError(server, query);
   const body = JSON.stringify({
     health: reason === undefined ? 'true' : 'false',
     reason: reason ?? '',
@@ -104,7 +104,7 @@ function* health(server: EtcdServer, stream: HttpStream, query: readonly string[
   log.warn('etcdhttp/health.go:120', '/health error', fields);
 }
 
-function* findTrouble(server: EtcdServer, query: readonly string[]): Task<string | undefined> {
+function* findHealthError(server: EtcdServer, query: readonly string[]): Task<string | undefined> {
   const { alarms, hasLeader, log } = server;
   const isSerializable = query.includes('serializable=true');
   const excluded = valuesOf(query, 'exclude');

@@ -38,7 +38,7 @@ function* readRange(server: EtcdServer, request: RangeRequest, who?: AuthInfo): 
 /** @see etcd v3rpc/key.go */
 export function* put(server: EtcdServer, request: PutRequest, who?: AuthInfo): Task<unknown> {
   const full = yield* checkQuota(server, { put: request });
-  return full ?? checkPut(request) ?? (yield* agree(server, { put: request }, who));
+  return full ?? checkPut(request) ?? (yield* proposeAndRespond(server, { put: request }, who));
 }
 
 export function* deleteRange(
@@ -47,7 +47,7 @@ export function* deleteRange(
   who?: AuthInfo,
 ): Task<unknown> {
   if (request.key === '') return etcdError('emptyKey');
-  return yield* agree(server, { delete_range: request }, who);
+  return yield* proposeAndRespond(server, { delete_range: request }, who);
 }
 
 export function* txn(server: EtcdServer, request: TxnRequest, who?: AuthInfo): Task<unknown> {
@@ -58,7 +58,8 @@ export function* txn(server: EtcdServer, request: TxnRequest, who?: AuthInfo): T
     checkPuts(request.failure);
   if (error) return error;
   const operations = [...request.success, ...request.failure];
-  if (!operations.every((op) => 'range' in op)) return yield* agree(server, { txn: request }, who);
+  if (!operations.every((op) => 'range' in op))
+    return yield* proposeAndRespond(server, { txn: request }, who);
   if (!operations.every((op) => 'range' in op && op.range.serializable)) {
     const unready = yield* server.linearizable();
     if (unready) return unready;
@@ -73,11 +74,11 @@ export function* compact(
   who?: AuthInfo,
 ): Task<unknown> {
   const denied = server.auth.checkAdmin(who);
-  return denied ? etcdError(denied) : yield* agree(server, { compaction }, who);
+  return denied ? etcdError(denied) : yield* proposeAndRespond(server, { compaction }, who);
 }
 
 /** Proposes a request through Raft and turns its result into a response. */
-export function* agree(
+export function* proposeAndRespond(
   server: EtcdServer,
   request: InternalRequest,
   who?: AuthInfo,

@@ -9,7 +9,7 @@ import {
 import { RpcError, type ServerCall } from '../../net/grpc/grpc.ts';
 import { respond, type HttpStream } from '../../net/http/http.ts';
 import type { AuthInfo } from '../auth/index.ts';
-import { agree } from './kv-server.ts';
+import { proposeAndRespond } from './kv-server.ts';
 import { ensureLeadership } from '../apply/lease-expiry.ts';
 import type { Lease } from '../mvcc/index.ts';
 import { dialPeer } from '../peer/peer-dial.ts';
@@ -26,7 +26,7 @@ const NOT_PRIMARY = new RpcError('Unknown', 'not a primary lessor');
 /** The peer endpoints through which followers forward lease requests to the leader. */
 const PATHS = { renew: '/leases', timeToLive: '/leases/internal' } as const;
 
-interface Question {
+interface LeaseQuery {
   readonly what: keyof typeof PATHS;
   readonly ID: string;
 }
@@ -45,7 +45,7 @@ export function* leaseGrant(
 ): Task<unknown> {
   if (server.auth.isEnabled && who === undefined) return etcdError('userEmpty');
   const ID = request.ID === '0' ? chooseId(server) : request.ID;
-  return yield* agree(server, { lease_grant: { ...request, ID } }, who);
+  return yield* proposeAndRespond(server, { lease_grant: { ...request, ID } }, who);
 }
 
 export function* leaseRevoke(
@@ -54,7 +54,7 @@ export function* leaseRevoke(
   who?: AuthInfo,
 ): Task<unknown> {
   if (server.auth.isEnabled && who === undefined) return etcdError('userEmpty');
-  return yield* agree(server, { lease_revoke: request }, who);
+  return yield* proposeAndRespond(server, { lease_revoke: request }, who);
 }
 
 export function* leaseLeases(server: EtcdServer, _request: object, who?: AuthInfo): Task<unknown> {
@@ -136,7 +136,7 @@ export function* serveLeaseRequest(server: EtcdServer, stream: HttpStream): Task
 }
 
 /** Handles the request locally on the leader, and otherwise forwards it until it times out. */
-function* askLeader(server: EtcdServer, question: Question): Task<Answered | RpcError> {
+function* askLeader(server: EtcdServer, question: LeaseQuery): Task<LeaseInfo | RpcError> {
   const { process } = server;
   if (server.isLeader) {
     if (question.what === 'renew' && !(yield* ensureLeadership(server))) return NOT_PRIMARY;
@@ -154,7 +154,7 @@ function* askLeader(server: EtcdServer, question: Question): Task<Answered | Rpc
   return etcdError('timeout');
 }
 
-interface Answered {
+interface LeaseInfo {
   readonly TTL: number;
   readonly grantedTTL: number;
   readonly keys: readonly string[];
@@ -163,9 +163,9 @@ interface Answered {
 /** Returns undefined if the presumed leader is unreachable or no longer the leader. */
 function* forward(
   server: EtcdServer,
-  { what, ID }: Question,
+  { what, ID }: LeaseQuery,
   endUs: number,
-): Task<Answered | RpcError | undefined> {
+): Task<LeaseInfo | RpcError | undefined> {
   const { process, membership, node } = server;
   const url = membership.get(node.lead)?.peerURLs[0];
   if (url === undefined) return undefined;
@@ -181,10 +181,10 @@ function* forward(
   link.close();
   if (reply?.response?.status === 404) return etcdError('leaseNotFound');
   if (reply?.response?.status !== 200) return undefined;
-  return JSON.parse(String(reply.data)) as Answered;
+  return JSON.parse(String(reply.data)) as LeaseInfo;
 }
 
-function* answerAsLeader(server: EtcdServer, question: Question): Task<Answered | RpcError> {
+function* answerAsLeader(server: EtcdServer, question: LeaseQuery): Task<LeaseInfo | RpcError> {
   const { leases } = server.store;
   const { ID, what } = question;
   const { committed } = server.node;

@@ -12,7 +12,7 @@ import { formatAlarm } from '../apply/alarm.ts';
 import type { AuthError, AuthInfo } from '../auth/index.ts';
 import { databaseOf } from '../storage/database.ts';
 import { checksumOf, formatDatabase } from '../storage/database-file.ts';
-import { agree } from './kv-server.ts';
+import { proposeAndRespond } from './kv-server.ts';
 import { logServing } from '../log.ts';
 import { sizesOf } from '../apply/quota.ts';
 import { moveLeader as transferTo } from '../leadership-transfer.ts';
@@ -22,7 +22,7 @@ import { ETCD_VERSION, type EtcdServer } from '../server.ts';
 /** The database copy speed in bytes per microsecond, which equals MB/s. */
 const COPY_SPEED = 200;
 /** The chunk size in bytes. See v3rpc/maintenance.go `snapshotSendBufferSize`. */
-const PIECE = 32_768;
+const CHUNK_BYTES = 32_768;
 
 /** An auth error that etcd returns unconverted, such as `auth: permission denied`. */
 function authError(name: AuthError): RpcError {
@@ -51,8 +51,8 @@ export function* status(server: EtcdServer, _request: object, who?: AuthInfo): T
 
 export function* alarm(server: EtcdServer, request: AlarmRequest, who?: AuthInfo): Task<unknown> {
   const { auth } = server;
-  const denied = request.action === 'GET' ? auth.checkKnown(who) : auth.checkAdmin(who);
-  return denied ? etcdError(denied) : yield* agree(server, { alarm: request }, who);
+  const denied = request.action === 'GET' ? auth.checkAuthenticated(who) : auth.checkAdmin(who);
+  return denied ? etcdError(denied) : yield* proposeAndRespond(server, { alarm: request }, who);
 }
 
 /**
@@ -95,8 +95,8 @@ export function* snapshot(server: EtcdServer, call: ServerCall, who?: AuthInfo):
   const database = formatDatabase(databaseOf(server));
   const fields = { 'total-bytes': database.length, size: formatBytes(database.length) };
   log.info('v3rpc/maintenance.go:135', 'sending database snapshot to client', fields);
-  for (let at = 0; at < database.length; at += PIECE) {
-    const blob = database.slice(at, at + PIECE);
+  for (let at = 0; at < database.length; at += CHUNK_BYTES) {
+    const blob = database.slice(at, at + CHUNK_BYTES);
     call.send({ remaining_bytes: database.length - at - blob.length, blob });
     yield* sleep(Math.ceil(blob.length / COPY_SPEED));
   }

@@ -3,7 +3,7 @@ import { listenTcp } from '../../net/http/listen.ts';
 import type { Listener, Process } from '../../kernel/index.ts';
 import { parseUrl, type EtcdConfig } from '../flags.ts';
 import { MAIN_STACK, type EtcdLog } from '../log.ts';
-import { formatTls, greet, hasTls, isSecure, readTls, type TlsFlags } from '../tls.ts';
+import { formatTls, makeTlsHandshake, hasTls, isSecure, readTls, type TlsFlags } from '../tls.ts';
 
 /** A listening port and its TLS handshake, which is undefined for plain HTTP. */
 export interface Port {
@@ -36,9 +36,9 @@ export function openPorts(process: Process, config: EtcdConfig, log: EtcdLog): P
     const fields = { 'tls-info': formatTls(peerTls), 'cipher-suites': [] };
     log.info('embed/etcd.go:528', 'starting with peer TLS', fields);
   }
-  warnOfIdle('peer', peerTls, listenPeerUrls, log);
-  const greetPeer = greet(process, peerTls, 'peer', log);
-  const peers = checkPeerTls(process, config) ?? openAll(process, listenPeerUrls, greetPeer);
+  warnUnusedTls('peer', peerTls, listenPeerUrls, log);
+  const peerHandshake = makeTlsHandshake(process, peerTls, 'peer', log);
+  const peers = checkPeerTls(process, config) ?? openAll(process, listenPeerUrls, peerHandshake);
   if (typeof peers === 'string') {
     log.error('embed/etcd.go:570', 'creating peer listener failed', { error: peers }, STACK);
     return peers;
@@ -51,16 +51,16 @@ export function openPorts(process: Process, config: EtcdConfig, log: EtcdLog): P
     const what = 'TLS key/cert (--cert-file, --key-file) must be provided for client url';
     return `${what} ${bare} with HTTPS scheme`;
   }
-  warnOfIdle('client', clientTls, listenClientUrls, log);
-  const greetClient = greet(process, clientTls, 'client', log);
-  const clients = openAll(process, listenClientUrls, greetClient);
+  warnUnusedTls('client', clientTls, listenClientUrls, log);
+  const clientHandshake = makeTlsHandshake(process, clientTls, 'client', log);
+  const clients = openAll(process, listenClientUrls, clientHandshake);
   if (typeof clients === 'string') return clients;
-  const metrics = openAll(process, listenMetricsUrls, greetClient);
+  const metrics = openAll(process, listenMetricsUrls, clientHandshake);
   return typeof metrics === 'string' ? metrics : { peers, clients, metrics };
 }
 
 /** Warns about plain HTTP URLs, for which the TLS flags are ignored. */
-function warnOfIdle(
+function warnUnusedTls(
   who: 'peer' | 'client',
   tls: TlsFlags,
   urls: readonly string[],

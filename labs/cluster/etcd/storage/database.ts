@@ -1,5 +1,5 @@
 import type { AlarmMember, Member } from '../../client/etcd/index.ts';
-import type { Applied } from '../apply/applier.ts';
+import type { AppliedState } from '../apply/applier.ts';
 import type { AuthState } from '../auth/index.ts';
 import type { StoreImage } from '../mvcc/index.ts';
 import type { EtcdServer } from '../server.ts';
@@ -36,7 +36,7 @@ export function databaseOf(server: EtcdServer): Database {
 }
 
 /** Replaces a member's applied state with the contents of a database. */
-export function restoreDatabase(applied: Applied, database: Database): void {
+export function restoreDatabase(applied: AppliedState, database: Database): void {
   const { store, membership, auth, alarms } = applied;
   store.restore(database);
   membership.restore(database);

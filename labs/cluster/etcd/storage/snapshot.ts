@@ -119,7 +119,7 @@ export function applySnapshot(server: EtcdServer, snapshot: Snapshot): void {
   const applied = { 'snapshot-index': index };
   log.info('etcdserver/raft.go:288', 'applied incoming Raft snapshot', applied);
   if (server.bugs.has('snapshot-without-state')) server.appliedIndex = index;
-  else takeOver(server, snapshot);
+  else installLeaderSnapshot(server, snapshot);
   log.info('etcdserver/server.go:1314', 'applied snapshot', fields(index, index));
   server.applied.notify();
 }
@@ -135,27 +135,28 @@ const parts: readonly (readonly [string, number, number])[] = [
 ];
 
 /** Installs the leader's snapshot. Unlike real etcd, this keeps existing peer streams open. */
-function takeOver(server: EtcdServer, snapshot: Snapshot): void {
+function installLeaderSnapshot(server: EtcdServer, snapshot: Snapshot): void {
   const { log, store, transport } = server;
-  const say = (line: number, message: string, fields?: LogFields): void =>
+  const logInfo = (line: number, message: string, fields?: LogFields): void =>
     log.info(`etcdserver/server.go:${line}`, message, fields);
   restoreState(server, snapshot);
-  say(1350, 'applySnapshot: opened snapshot backend');
+  logInfo(1350, 'applySnapshot: opened snapshot backend');
   for (const [part, from, to] of parts) {
     const isStore = part === 'mvcc store';
-    say(from, `restoring ${part}`);
+    logInfo(from, `restoring ${part}`);
     if (isStore)
       log.info('mvcc/kvstore.go:425', 'kvstore restored', { 'current-rev': store.revision });
     if (to === 1436) logMembers(server);
-    say(to, `restored ${part}`, isStore ? { 'consistent-index': snapshot.index } : {});
-    if (to === 1362) say(1364, 'checking and cleaning up zombie members during snapshot restore');
+    logInfo(to, `restored ${part}`, isStore ? { 'consistent-index': snapshot.index } : {});
+    if (to === 1362)
+      logInfo(1364, 'checking and cleaning up zombie members during snapshot restore');
   }
-  say(1437, 'removing old peers from network');
+  logInfo(1437, 'removing old peers from network');
   transport.keepOnly(othersOf(server).map(({ ID }) => ID));
-  say(1442, 'removed old peers from network');
-  say(1443, 'adding peers from new cluster configuration');
+  logInfo(1442, 'removed old peers from network');
+  logInfo(1443, 'adding peers from new cluster configuration');
   addPeers(server);
-  say(1452, 'added peers from new cluster configuration');
+  logInfo(1452, 'added peers from new cluster configuration');
 }
 
 function snapshotOf(server: EtcdServer): Snapshot {

@@ -19,12 +19,12 @@ interface Metadata {
 }
 
 /** The last log entry that a snapshot covers. */
-type Place = Pick<Snapshot, 'index' | 'term'>;
+type LogPosition = Pick<Snapshot, 'index' | 'term'>;
 
 /** One line in the WAL. */
 type WalRecord =
   | { readonly metadata: Metadata }
-  | { readonly snapshot: Place }
+  | { readonly snapshot: LogPosition }
   | { readonly state: HardState }
   | { readonly entry: Entry };
 
@@ -43,7 +43,7 @@ export interface Recovered extends Metadata {
 }
 
 export const EMPTY_STATE: HardState = { term: 0, vote: '', commit: 0 };
-const NO_PLACE: Place = { index: 0, term: 0 };
+const NO_POSITION: LogPosition = { index: 0, term: 0 };
 
 /**
  * Raft's durable state: the WAL, stored as JSON lines, and the snapshot that precedes it.
@@ -67,7 +67,7 @@ export class Storage {
   readonly #snapFolder: string;
   #metadata: Metadata = { memberId: '', clusterId: '' };
   #hardState = EMPTY_STATE;
-  #place = NO_PLACE;
+  #snapshotPosition = NO_POSITION;
   /** The entries in the current WAL file. */
   #entries: Entry[] = [];
   #bytesSinceSnapshot = 0;
@@ -89,7 +89,7 @@ export class Storage {
 
   /** The index of the latest snapshot, or 0 if there is none. */
   get snapshotIndex(): number {
-    return this.#place.index;
+    return this.#snapshotPosition.index;
   }
 
   get bytesSinceSnapshot(): number {
@@ -145,13 +145,13 @@ export class Storage {
   saveSnapshot(snapshot: Snapshot): string | undefined {
     const error = this.#writeSnapshot(snapshot);
     if (error) return error;
-    this.#place = { index: snapshot.index, term: snapshot.term };
+    this.#snapshotPosition = { index: snapshot.index, term: snapshot.term };
     this.#entries = this.#entries.filter(({ index }) => index > snapshot.index);
     this.#bytesSinceSnapshot = 0;
     this.#walName = walName(++this.#sequence, snapshot.index);
     const records: WalRecord[] = [
       { metadata: this.#metadata },
-      { snapshot: this.#place },
+      { snapshot: this.#snapshotPosition },
       ...this.#entries.map((entry) => ({ entry })),
       { state: this.#hardState },
     ];
@@ -201,7 +201,7 @@ export class Storage {
     return `${this.#walFolder}/${this.#walName}`;
   }
 
-  #snapPath({ index, term }: Place): string {
+  #snapPath({ index, term }: LogPosition): string {
     return `${this.#snapFolder}/${hex(term)}-${hex(index)}.snap`;
   }
 
@@ -212,7 +212,7 @@ export class Storage {
 
   /** Records an entry, discarding any existing entries from its index onwards. */
   #note(entry: Entry): void {
-    const place = Math.max(0, entry.index - this.#place.index - 1);
+    const place = Math.max(0, entry.index - this.#snapshotPosition.index - 1);
     this.#entries.length = Math.min(this.#entries.length, place);
     this.#entries.push(entry);
     this.#bytesSinceSnapshot += entry.data.length;
@@ -220,21 +220,21 @@ export class Storage {
 
   #read(path: string): void {
     this.#hardState = EMPTY_STATE;
-    this.#place = NO_PLACE;
+    this.#snapshotPosition = NO_POSITION;
     this.#entries = [];
     for (const line of (this.#files.read(path) ?? '').split('\n')) {
       const record = decode(line);
       if (record === undefined) continue;
       if ('metadata' in record) this.#metadata = record.metadata;
-      else if ('snapshot' in record) this.#place = record.snapshot;
+      else if ('snapshot' in record) this.#snapshotPosition = record.snapshot;
       else if ('state' in record) this.#hardState = record.state;
       else this.#note(record.entry);
     }
   }
 
   #readSnapshot(): Snapshot | undefined | 'lost' {
-    if (this.#place.index === 0) return undefined;
-    const text = this.#files.read(this.#snapPath(this.#place));
+    if (this.#snapshotPosition.index === 0) return undefined;
+    const text = this.#files.read(this.#snapPath(this.#snapshotPosition));
     if (text === undefined) return 'lost';
     const [head = '', data = ''] = text.split('\n');
     return { ...(JSON.parse(head) as Snapshot), data };

@@ -10,7 +10,7 @@ import {
   type Process,
   type Task,
 } from '../../kernel/index.ts';
-import { fileErrorTexts, surroundingsOf } from '../../machine/index.ts';
+import { fileErrorTexts, processEnvironmentOf } from '../../machine/index.ts';
 
 const CONFIGURATION = '/etc/cni/net.d/10-lab-cni.conflist';
 const RETRY_US = 2 * SECOND;
@@ -40,7 +40,7 @@ export function* runAgent(process: Process): Task<number> {
     attempts++;
     const range = node.spec?.podCIDR;
     if (!range) continue;
-    const error = surroundingsOf(process).files.write(CONFIGURATION, configuration(range));
+    const error = processEnvironmentOf(process).files.write(CONFIGURATION, configuration(range));
     if (error) return yield* fail(`write ${CONFIGURATION}: ${fileErrorTexts[error]}`);
     yield* log(`wrote ${CONFIGURATION}: pods on ${name} get addresses from ${range}`);
     yield never;

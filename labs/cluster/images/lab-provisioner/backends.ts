@@ -10,7 +10,7 @@ import { annotationOf, SELECTED_NODE } from '../../api/volume-binding.ts';
 import { failureText, isFailure, ResourceClient } from '../../client/rest/resource.ts';
 import type { RestClient } from '../../client/rest/rest.ts';
 import type { Process, Task } from '../../kernel/index.ts';
-import { baseName, fileErrorTexts, parentPath, surroundingsOf } from '../../machine/index.ts';
+import { baseName, fileErrorTexts, parentPath, processEnvironmentOf } from '../../machine/index.ts';
 
 /** One kind of storage. A string result is an error. */
 interface Backend {
@@ -88,7 +88,7 @@ const nfs: Backend = {
     const { NFS_SERVER: server, NFS_PATH: root } = process.env;
     if (!server || !root) return 'NFS_SERVER and NFS_PATH must be set';
     const path = `${NFS_MOUNT}/${directory}`;
-    const error = surroundingsOf(process).files.makeDirectory(path, true);
+    const error = processEnvironmentOf(process).files.makeDirectory(path, true);
     if (error) return `mkdir ${path}: ${fileErrorTexts[error]}`;
     return { nfs: { server, path: `${root}/${directory}` } };
   },
@@ -97,7 +97,7 @@ const nfs: Backend = {
     const { NFS_PATH: root } = process.env;
     const path = spec.nfs?.path ?? '';
     if (parentPath(path) !== root) return `${path} is not in ${root}`;
-    const error = surroundingsOf(process).files.removeAll(`${NFS_MOUNT}/${baseName(path)}`);
+    const error = processEnvironmentOf(process).files.removeAll(`${NFS_MOUNT}/${baseName(path)}`);
     return !error || error === 'ENOENT' || `remove ${path}: ${fileErrorTexts[error]}`;
   },
 };

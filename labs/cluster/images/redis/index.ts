@@ -10,7 +10,7 @@
  * Sources: the image docker.io/library/redis; Redis 8 src/server.c, src/redis-cli.c
  */
 import type { Program } from '../../kernel/index.ts';
-import { surroundingsOf, type Image } from '../../machine/index.ts';
+import { processEnvironmentOf, type Image } from '../../machine/index.ts';
 import { commonNames, machinePrograms } from '../machine-programs.ts';
 import { redisCli } from './cli.ts';
 import { makeServer } from './server.ts';
@@ -20,7 +20,7 @@ const BIN = '/usr/local/bin';
 /** Options and configuration files go to the server. Any other first word is a program. */
 const entrypoint: Program = function* (process, [, ...args], env) {
   const words = /^-|\.conf$|^$/.test(args[0] ?? '') ? ['redis-server', ...args] : args;
-  const found = surroundingsOf(process).findProgram(words[0]!, process.cwd, env['PATH']);
+  const found = processEnvironmentOf(process).findProgram(words[0]!, process.cwd, env['PATH']);
   if (found) return yield* found.program(process, words, env);
   yield* process.warn(`${BIN}/docker-entrypoint.sh: exec: ${words[0]}: not found\n`);
   return 127;

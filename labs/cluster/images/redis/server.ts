@@ -8,7 +8,7 @@ import {
   type Program,
   type Task,
 } from '../../kernel/index.ts';
-import { parentPath, resolvePath, surroundingsOf } from '../../machine/index.ts';
+import { parentPath, resolvePath, processEnvironmentOf } from '../../machine/index.ts';
 import { httpDate } from '../../net/http/date.ts';
 import { isWrite, OK, runCommand, type Database, type Reply } from './commands.ts';
 import { parseSettings, type Settings } from './settings.ts';
@@ -25,7 +25,7 @@ interface Server {
 
 export function makeServer(version: string): Program {
   return function* (process, [, ...args]) {
-    const { files } = surroundingsOf(process);
+    const { files } = processEnvironmentOf(process);
     const path = args[0]?.startsWith('--') ? undefined : args.shift();
     const file = path === undefined ? '' : files.read(resolvePath(process.cwd, path));
     if (file === undefined) {
@@ -60,7 +60,7 @@ function pathOf({ process, settings }: Server, name: string): string {
 /** Returns false if the file is damaged. */
 function* load(server: Server): Task<boolean> {
   const { keys, process, settings } = server;
-  const { files } = surroundingsOf(process);
+  const { files } = processEnvironmentOf(process);
   files.makeDirectory(pathOf(server, '.'), true);
   const text = files.read(pathOf(server, settings.isAppendOnly ? APPEND_ONLY : SNAPSHOT));
   if (text === undefined) return true;
@@ -75,7 +75,7 @@ function* load(server: Server): Task<boolean> {
 }
 
 function store(server: Server, name: string): boolean {
-  const { files } = surroundingsOf(server.process);
+  const { files } = processEnvironmentOf(server.process);
   const [path, text] = [pathOf(server, name), `${JSON.stringify([...server.keys])}\n`];
   files.makeDirectory(parentPath(path), true);
   files.write(path, text);

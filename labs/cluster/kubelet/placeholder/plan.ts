@@ -1,5 +1,5 @@
 import type { Container, Pod, Probe } from '../../api/index.ts';
-import { isSidecar, lastingContainers, portOf } from '../probes/index.ts';
+import { isSidecar, longRunningContainers, portOf } from '../probes/index.ts';
 
 export interface Plan {
   readonly image: string;
@@ -14,7 +14,7 @@ export function planPlaceholder(pod: Pod, container: Container): Plan {
   const { args = [], command = [], image = '' } = container;
   const ports = portsOf(container);
   // A probe may check another container of the pod, which needs that port for itself.
-  for (const other of lastingContainers(pod)) {
+  for (const other of longRunningContainers(pod)) {
     for (const port of tcpPortsOf(other)) {
       if (!tcpPortsOf(container).includes(port)) ports.delete(port);
     }

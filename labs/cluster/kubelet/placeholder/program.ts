@@ -1,5 +1,5 @@
 import { Listener, never, SECOND, sleep, wait, type Program } from '../../kernel/index.ts';
-import { surroundingsOf } from '../../machine/index.ts';
+import { processEnvironmentOf } from '../../machine/index.ts';
 import { isGrpc, ServerCall } from '../../net/grpc/server.ts';
 import { respond, serveHttp, type HttpHandler } from '../../net/http/http.ts';
 import { selfSigned } from '../../net/tls/self-signed.ts';
@@ -19,7 +19,7 @@ export function makeProgram({ completes, hasCommand, image, ports }: Plan): Prog
       yield* log('Exiting with code 0 without doing any work.');
       return 0;
     }
-    const { name } = surroundingsOf(process);
+    const { name } = processEnvironmentOf(process);
     const headers = { 'Content-Type': 'text/plain; charset=utf-8', 'X-Lab-Placeholder': image };
     const answer: HttpHandler = function* (stream) {
       if (isGrpc(stream)) new ServerCall(stream).finish({ status: 'SERVING' });

@@ -12,6 +12,6 @@
  *
  * Source: Kubernetes v1.36 pkg/kubelet/prober, pkg/probe
  */
-export { isSidecar, lastingContainers, podKey, Prober, referenceTo } from './prober.ts';
+export { isSidecar, longRunningContainers, podKey, Prober, referenceTo } from './prober.ts';
 export type { ProbeKind } from './probe-rules.ts';
 export { portOf, runProbe } from './probe.ts';

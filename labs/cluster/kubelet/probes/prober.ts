@@ -63,7 +63,7 @@ export class Prober {
   }
 
   start(): void {
-    for (const container of lastingContainers(this.#pod)) {
+    for (const container of longRunningContainers(this.#pod)) {
       for (const kind of kinds) {
         const probe = container[`${kind}Probe`];
         if (!probe) continue;
@@ -88,7 +88,7 @@ export class Prober {
    * Source: prober_manager.go `UpdatePodStatus`, worker.go `manualTriggerCh`
    */
   triggerReadiness(): void {
-    for (const spec of lastingContainers(this.#pod)) {
+    for (const spec of longRunningContainers(this.#pod)) {
       const container = spec.readinessProbe && this.#current(spec.name);
       if (!container || !this.hasStarted(spec, container)) continue;
       if (this.#finding('readiness', spec, container) !== true) this.#triggered.add(spec.name);
@@ -149,10 +149,10 @@ export class Prober {
     for (;;) {
       const container = this.#current(spec.name);
       if (container && this.#isDue(kind, spec, probe, container)) {
-        const isSuccess = yield* this.#ask(kind, spec, probe, container);
+        const isSuccess = yield* this.#probeOnce(kind, spec, probe, container);
         if (isSuccess !== undefined) {
           streak = extendStreak(streak, container.id, isSuccess);
-          if (reachesThreshold(probe, streak)) this.#settle(kind, spec, container, isSuccess);
+          if (reachesThreshold(probe, streak)) this.#setResult(kind, spec, container, isSuccess);
         }
       }
       // A probe that took longer than its period is followed by the next one at once.
@@ -174,7 +174,7 @@ export class Prober {
   }
 
   /** Runs the probe once. Returns undefined if it errored, so that the result is ignored. */
-  *#ask(
+  *#probeOnce(
     kind: ProbeKind,
     spec: ContainerSpec,
     probe: Probe,
@@ -183,10 +183,10 @@ export class Prober {
     const outcome = yield* runProbe(this.#context, spec, probe, container);
     if ('error' in outcome) {
       const how = 'errored and resulted in unknown state';
-      this.#complain(kind, spec, container, outcome.error, how);
+      this.#reportFailure(kind, spec, container, outcome.error, how);
       return undefined;
     }
-    if (!outcome.isSuccess) this.#complain(kind, spec, container, outcome.output);
+    if (!outcome.isSuccess) this.#reportFailure(kind, spec, container, outcome.output);
     return outcome.isSuccess;
   }
 
@@ -196,14 +196,14 @@ export class Prober {
     return isProbeDue(kind, probe, nowUs - container.startedAtUs, this.hasStarted(spec, container));
   }
 
-  #settle(kind: ProbeKind, spec: ContainerSpec, container: Container, isSuccess: boolean): void {
+  #setResult(kind: ProbeKind, spec: ContainerSpec, container: Container, isSuccess: boolean): void {
     if (this.#finding(kind, spec, container) === isSuccess) return;
     this.#findings.set(`${kind}/${spec.name}`, { containerId: container.id, isSuccess });
     this.triggerReadiness();
     this.#onChange(kind, spec, isSuccess);
   }
 
-  #complain(
+  #reportFailure(
     kind: ProbeKind,
     spec: ContainerSpec,
     container: Container,
@@ -226,7 +226,7 @@ export class Prober {
 }
 
 /** A pod's long-running containers: its sidecars and regular containers. */
-export function lastingContainers({ spec }: Pod): readonly ContainerSpec[] {
+export function longRunningContainers({ spec }: Pod): readonly ContainerSpec[] {
   return [...(spec.initContainers ?? []).filter(isSidecar), ...spec.containers];
 }
 

@@ -6,7 +6,7 @@ import { hash32 } from '../../kernel/index.ts';
  *
  * Source: distribution/reference `ParseNormalizedNamed`, `TagNameOnly`
  */
-export function wholeName(image: string): string {
+export function normalizeImageName(image: string): string {
   const [first = '', ...rest] = image.split('/');
   const hasHost = rest.length > 0 && (/[.:]/.test(first) || first === 'localhost');
   const path = hasHost ? image : `docker.io/${rest.length > 0 ? image : `library/${image}`}`;

@@ -1,6 +1,6 @@
 import type { Task } from '../../kernel/index.ts';
 import type { ImageContent, ImageTable } from './container-command.ts';
-import { digestNameOf, repositoryOf, wholeName } from './image-name.ts';
+import { digestNameOf, repositoryOf, normalizeImageName } from './image-name.ts';
 
 interface Catalogue {
   /** At least one tagged name for each image. */
@@ -21,25 +21,25 @@ export interface Registry extends Catalogue {
  * A node's preinstalled and pulled images. In the lab they use no disk space and are never removed.
  */
 export class ImageStore {
-  readonly #delivered: ImageTable;
+  readonly #preinstalled: ImageTable;
   readonly #registry: Registry | undefined;
   readonly #pulled = new Map<string, ImageContent>();
   #extra: Catalogue | undefined;
 
   constructor(delivered: ImageTable, registry: Registry | undefined) {
-    this.#delivered = delivered;
+    this.#preinstalled = delivered;
     this.#registry = registry;
   }
 
   /** The fully qualified names of all local images. */
   get names(): readonly string[] {
-    return [...new Set([...this.#delivered.keys(), ...this.#pulled.keys()])].sort();
+    return [...new Set([...this.#preinstalled.keys(), ...this.#pulled.keys()])].sort();
   }
 
   /** Looks up a local image by short name, full name or digest. */
   get(image: string): ImageContent | undefined {
-    const whole = wholeName(image);
-    const found = this.#pulled.get(whole) ?? this.#delivered.get(whole);
+    const whole = normalizeImageName(image);
+    const found = this.#pulled.get(whole) ?? this.#preinstalled.get(whole);
     if (found !== undefined || !whole.includes('@')) return found;
     const name = this.names.find((one) => one !== whole && digestNameOf(one) === whole);
     return name === undefined ? undefined : this.get(name);
@@ -47,7 +47,7 @@ export class ImageStore {
 
   /** What pulling an image would give, without pulling it. */
   *find(image: string): Task<ImageContent | undefined> {
-    const whole = wholeName(image);
+    const whole = normalizeImageName(image);
     const nameAmong = (names: Iterable<string>): string =>
       (whole.includes('@') && [...names].find((name) => digestNameOf(name) === whole)) || whole;
     const found = this.#registry?.find(nameAmong(this.#registry.names)) ?? this.get(image);
@@ -58,7 +58,7 @@ export class ImageStore {
 
   /** Returns sizes in bytes (`fetched` is 0 if already local), or containerd's error message. */
   *pull(image: string): Task<{ readonly size: number; readonly fetched: number } | string> {
-    const whole = wholeName(image);
+    const whole = normalizeImageName(image);
     const here = this.get(image);
     const found = yield* this.find(image);
     if (found !== undefined) {

@@ -27,7 +27,7 @@
 export type { ImageContent, ImageTable } from './container-command.ts';
 export { makeContainerd, type ContainerdView } from './containerd.ts';
 export { podIpOf, type Container, type ContainerSpec, type Sandbox } from './container.ts';
-export { checkImageName, digestNameOf, wholeName } from './image-name.ts';
+export { checkImageName, digestNameOf, normalizeImageName } from './image-name.ts';
 export type { Registry } from './image-store.ts';
 export type { PortMapping } from './pod-network.ts';
 export { SOCKET_PATH, type ContainerRuntime } from './container-runtime.ts';

@@ -98,7 +98,7 @@ export class PodNetwork {
     machine.kernel.network.setPodRange(machine, { ...range, gateway });
     const netns = machine.addNamespace(reserved.address);
     if (mappings.length > 0) {
-      const rule = this.#lead(mappings, netns);
+      const rule = this.#portMapRule(mappings, netns);
       this.#rules.set(id, rule);
       machine.netns.filter.translations.add(rule);
     }
@@ -117,7 +117,7 @@ export class PodNetwork {
   }
 
   /** The `portmap` plugin's DNAT rule. Without `hostIp`, it matches every IP of the node. */
-  #lead(mappings: readonly PortMapping[], pod: NetworkNamespace): Translation {
+  #portMapRule(mappings: readonly PortMapping[], pod: NetworkNamespace): Translation {
     const { netns, podRange } = this.#machine;
     const isOurs = ({ address }: Destination, from: NetworkNamespace): boolean =>
       netns.holds(address) ||

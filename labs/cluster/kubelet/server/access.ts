@@ -66,7 +66,7 @@ export class Access {
   }
 
   /** Returns the error response, or undefined if the request is allowed. */
-  *judge(stream: HttpStream): Task<Refusal | undefined> {
+  *authorize(stream: HttpStream): Task<Refusal | undefined> {
     const user = yield* this.#identify(stream);
     if (user === undefined) return { status: 401, text: 'Unauthorized' };
     const { authorizationMode, nodeName: name } = this.#context.settings;
@@ -76,7 +76,7 @@ export class Access {
     const names = subresources.find(([pattern]) => pattern.test(path.split('?')[0]!))?.[1];
     for (const subresource of names ?? ['proxy']) {
       const asked = { verb, version: 'v1', resource: 'nodes', subresource, name };
-      const isAllowed = yield* this.#mayDo(user, asked);
+      const isAllowed = yield* this.#checkAccess(user, asked);
       if (isAllowed === true) return undefined;
       if (isAllowed === false) continue;
       const what = `user=${user.name}, verb=${verb}, resource=nodes, subresource=${subresource}`;
@@ -120,7 +120,10 @@ export class Access {
     return found;
   }
 
-  *#mayDo(user: User, resourceAttributes: object): Task<boolean | { readonly error: string }> {
+  *#checkAccess(
+    user: User,
+    resourceAttributes: object,
+  ): Task<boolean | { readonly error: string }> {
     const spec = { user: user.name, groups: user.groups, resourceAttributes };
     const key = JSON.stringify(spec);
     const known = this.#recall<boolean>(key);

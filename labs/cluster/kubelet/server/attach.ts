@@ -8,7 +8,7 @@ import type { NodeRequest } from './index.ts';
 const PIECES_MAX = 10_000;
 
 /** A chunk of container output. */
-interface Said {
+interface OutputChunk {
   readonly channel: 'stdout' | 'stderr';
   readonly text: string;
 }
@@ -28,15 +28,15 @@ export function* serveAttach(request: NodeRequest): Task<void> {
   if (!io || !first) return;
   stream.send('http/101', { response: { status: 101, headers: {} } });
   const channels = new ChannelStream(stream);
-  const said = new Channel<Said>(PIECES_MAX);
-  const unfollow = io.follow((text, channel) => said.offer({ channel, text }));
+  const chunks = new Channel<OutputChunk>(PIECES_MAX);
+  const unfollow = io.follow((text, channel) => chunks.offer({ channel, text }));
   const { process } = context;
   const hasInput = query.get('input')?.[0] === '1';
   const input = process.go(takeInput(channels, container, hasInput));
-  const output = process.go(tell(channels, said));
+  const output = process.go(sendOutput(channels, chunks));
   try {
     yield* wait(first.exited);
-    said.close();
+    chunks.close();
     yield* wait(output.done);
     const text = JSON.stringify({ metadata: {}, status: 'Success' });
     channels.send({ channel: 'error', text, isEnd: true });
@@ -50,8 +50,8 @@ export function* serveAttach(request: NodeRequest): Task<void> {
   }
 }
 
-function* tell(channels: ChannelStream, said: Channel<Said>): Task<void> {
-  for (let next = yield* said.take(); next; next = yield* said.take()) {
+function* sendOutput(channels: ChannelStream, chunks: Channel<OutputChunk>): Task<void> {
+  for (let next = yield* chunks.take(); next; next = yield* chunks.take()) {
     if (!(yield* channels.write(next.channel, next.text))) return;
   }
 }

@@ -1,5 +1,5 @@
 import { failure, type Status } from '../../api/index.ts';
-import { ChannelStream, Outlet } from '../../net/http/channels.ts';
+import { ChannelStream, OutputBuffer } from '../../net/http/channels.ts';
 import {
   exitStatus,
   makePipe,
@@ -77,7 +77,7 @@ export function findRunning({ context, find, query, stream, words }: NodeRequest
 }
 
 /** Source: apimachinery util/remotecommand; cri-streaming remotecommand/exec.go */
-function endOf(process: Process): Status | object {
+function exitStatusObject(process: Process): Status | object {
   const code = exitStatus(process.exit!);
   if (code === 0) return { metadata: {}, status: 'Success' };
   const message = `command terminated with non-zero exit code: exit status ${code}`;
@@ -87,8 +87,8 @@ function endOf(process: Process): Status | object {
 
 /** Wraps containerd's error in a Status, without its gRPC prefix. */
 function notStarted(why: string): Status {
-  const said = why.replace(/^rpc error: code = \w+ desc = /, '');
-  const message = `Internal error occurred: error executing command in container: ${said}`;
+  const detail = why.replace(/^rpc error: code = \w+ desc = /, '');
+  const message = `Internal error occurred: error executing command in container: ${detail}`;
   return failure(500, 'InternalError', `Internal error occurred: ${message}`);
 }
 
@@ -106,7 +106,7 @@ function* runOnTerminal(session: Session): Task<object> {
   try {
     yield* wait(child.exited);
     yield* channels.write('stdout', tty.takeOutput());
-    return endOf(child);
+    return exitStatusObject(child);
   } finally {
     for (const thread of threads) thread.cancel();
     tty.hangUp();
@@ -150,7 +150,7 @@ function* runOnPipes(session: Session): Task<object> {
   try {
     yield* wait(child.exited);
     for (const output of outputs) yield* wait(output.done);
-    return endOf(child);
+    return exitStatusObject(child);
   } finally {
     for (const thread of [input, ...outputs]) thread.cancel();
     for (const end of held) end.release();
@@ -159,7 +159,7 @@ function* runOnPipes(session: Session): Task<object> {
 }
 
 function* feedPipe({ channels, process }: Session, writer: Stream): Task<void> {
-  const outlet = new Outlet(channels);
+  const outlet = new OutputBuffer(channels);
   writer.retain();
   process.go(
     (function* () {

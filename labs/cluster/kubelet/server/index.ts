@@ -70,7 +70,7 @@ export function serveNode(
     return named.findLast(({ isEnding }) => !isEnding) ?? named.at(-1);
   };
   serveHttps(process, listener, certificate, function* (stream) {
-    const refusal = yield* access.judge(stream);
+    const refusal = yield* access.authorize(stream);
     if (refusal) return answerText(stream, refusal.status, refusal.text);
     const [path, query] = parseTarget(stream.request?.path ?? '/');
     const [, first = '', ...words] = path.split('/');

@@ -28,7 +28,8 @@ export function* servePortForward(request: NodeRequest): Task<void> {
   if (!sandbox) return answerText(stream, 500, `pod not found ("${name}")`);
   stream.send('http/101', { response: { status: 101, headers: {} } });
   const inside = store.machine.spawn({
-    program: (process) => carry(process, stream, sandbox, () => whyGone(sandbox, store.sandboxes)),
+    program: (process) =>
+      demultiplex(process, stream, sandbox, () => whyGone(sandbox, store.sandboxes)),
     argv: ['containerd'],
     streams: [],
     parent: context.process,
@@ -48,7 +49,7 @@ function whyGone({ id, pause }: Sandbox, all: ReadonlyMap<string, Sandbox>): str
 }
 
 /** Demultiplexes the stream, and opens a connection for each new connection number. */
-function* carry(
+function* demultiplex(
   process: Process,
   stream: HttpStream,
   sandbox: Sandbox,

@@ -20,7 +20,7 @@ interface Held {
 
 const TIMEOUT_US = 10 * SECOND;
 /** Source: pkg/apis/core/v1/defaults.go `SetDefaults_ServiceAccountTokenProjection` */
-const USUAL_SECONDS = 3_600;
+const DEFAULT_EXPIRATION_SECONDS = 3_600;
 /** Tokens are refreshed at least once a day. */
 const AGE_MAX_SECONDS = 86_400;
 /** Refreshes happen up to this much early, so that they don't all coincide. */
@@ -68,7 +68,7 @@ export class Tokens {
 
   *#request(pod: Pod, source: TokenSource): Task<Held | string> {
     const { name, namespace, uid = '' } = pod.metadata;
-    const { audience, expirationSeconds = USUAL_SECONDS } = source;
+    const { audience, expirationSeconds = DEFAULT_EXPIRATION_SECONDS } = source;
     const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${accountOf(pod)}/token`;
     const spec = {
       ...(audience !== undefined && { audiences: [audience] }),
@@ -97,7 +97,10 @@ function accountOf({ spec }: Pod): string {
 }
 
 /** The cache key. It appears in log messages, so it matches upstream's Go formatting. */
-function keyOf(pod: Pod, { audience, expirationSeconds = USUAL_SECONDS }: TokenSource): string {
+function keyOf(
+  pod: Pod,
+  { audience, expirationSeconds = DEFAULT_EXPIRATION_SECONDS }: TokenSource,
+): string {
   const { name, namespace, uid } = pod.metadata;
   const audiences = audience === undefined ? '(nil)' : `{"${audience}"}`;
   const bound = `Kind:"Pod", APIVersion:"v1", Name:"${name}", UID:"${uid}"`;

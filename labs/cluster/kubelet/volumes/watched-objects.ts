@@ -27,7 +27,7 @@ const kinds: Readonly<Record<'configmap' | 'secret', Kind<DataObject>>> = {
 const SYNC_MAX_US = SECOND;
 /** A watch is stopped after going unused for five pod sync periods. */
 const IDLE_MAX_US = 5 * MINUTE;
-const IDLE_LOOK_US = MINUTE;
+const IDLE_CHECK_US = MINUTE;
 
 interface Watched {
   readonly informer: Informer<DataObject>;
@@ -89,7 +89,7 @@ export class WatchedObjects {
 
   *#endIdle(): Task<never> {
     for (;;) {
-      yield* sleep(IDLE_LOOK_US);
+      yield* sleep(IDLE_CHECK_US);
       for (const [key, { askedAtUs, informer }] of this.#watched) {
         if (this.#process.nowUs - askedAtUs <= IDLE_MAX_US) continue;
         informer.stop();

@@ -17,7 +17,7 @@ import { HttpLink, type LinkOptions } from '../http/link.ts';
 import type { HttpStream } from '../http/stream.ts';
 import type { Headers } from '../http/http.ts';
 import type { Credentials } from '../tls/files.ts';
-import { shakeHands, type TlsError } from '../tls/tls.ts';
+import { clientHandshake, type TlsError } from '../tls/tls.ts';
 
 /** The connection that a call went out on, for `Peer{Addr: …}` in log lines. */
 export interface Picked {
@@ -174,7 +174,7 @@ export class Channel {
     const { tls } = this.#options;
     if (tls) {
       const limits = { serverName: host, handshakeTimeoutUs: CONNECT_TIMEOUT_US };
-      const secured = yield* shakeHands(connection, { ...tls, ...limits });
+      const secured = yield* clientHandshake(connection, { ...tls, ...limits });
       if ('error' in secured) {
         connection.close();
         return describeTlsError(secured);
@@ -185,7 +185,7 @@ export class Channel {
     if (keepalive) connection.userTimeoutUs = keepalive.timeoutUs;
     const link = new HttpLink(connection, this.#options);
     const leftUs = startedUs + CONNECT_TIMEOUT_US - this.#process.nowUs;
-    if (!this.#isClosed && (!isSuspect || (yield* link.greet(leftUs)))) return link;
+    if (!this.#isClosed && (!isSuspect || (yield* link.exchangePreface(leftUs)))) return link;
     link.close();
     return NO_PREFACE;
   }

@@ -32,7 +32,7 @@ export class ChannelStream {
   readonly #stream: HttpStream;
   readonly #changed = new Condition();
   #room = WINDOW;
-  #untold = 0;
+  #unacknowledged = 0;
   #isOver = false;
 
   constructor(stream: HttpStream) {
@@ -75,11 +75,11 @@ export class ChannelStream {
 
   /** Acknowledges received text, which reopens the sender's window. */
   consumed({ length }: string): void {
-    this.#untold += length;
-    if (this.#untold < WINDOW / 2) return;
-    const data: Credit = { credit: this.#untold };
+    this.#unacknowledged += length;
+    if (this.#unacknowledged < WINDOW / 2) return;
+    const data: Credit = { credit: this.#unacknowledged };
     this.#stream.send('http/WINDOW_UPDATE', { data });
-    this.#untold = 0;
+    this.#unacknowledged = 0;
   }
 
   close(): void {
@@ -88,7 +88,7 @@ export class ChannelStream {
 }
 
 /** Buffers received text for a writer thread, so a slow consumer never blocks the receive loop. */
-export class Outlet {
+export class OutputBuffer {
   readonly #from: ChannelStream;
   readonly #texts = new Channel<string>(WINDOW);
 

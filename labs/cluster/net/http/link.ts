@@ -26,7 +26,7 @@ export interface LinkOptions {
 }
 
 /** A message on the wire: a stream's frame or reset, or a connection-level control frame. */
-type Parcel =
+type WireMessage =
   | { readonly stream: number; readonly frame: Frame }
   | { readonly stream: number; readonly isReset: true }
   | { readonly ping: 'ping' | 'ack' }
@@ -35,7 +35,10 @@ type Parcel =
   | { readonly speaks: 'HTTP/1.1' | 'TLS' };
 
 /** Sent by a TLS-only server before it closes a plaintext client's connection. */
-export const SPEAKS_TLS: Message = { kind: 'tls/alert', body: { speaks: 'TLS' } satisfies Parcel };
+export const SPEAKS_TLS: Message = {
+  kind: 'tls/alert',
+  body: { speaks: 'TLS' } satisfies WireMessage,
+};
 
 /** The maximum number of concurrent streams per connection. */
 const STREAMS_MAX = 100_000;
@@ -53,12 +56,12 @@ export class HttpLink {
   readonly #onEnd: ((link: HttpLink) => void) | undefined;
   readonly #streams = new Map<number, HttpStream>();
   readonly #unusable = new Condition();
-  readonly #heard = new Condition();
+  readonly #received = new Condition();
   readonly #opened = new Condition();
   #end: StreamEnd | undefined;
   #nextStream = 1;
   #isDraining = false;
-  #lastHeardUs: number;
+  #lastReceivedUs: number;
 
   constructor(connection: Connection, options: LinkOptions = {}) {
     this.connection = connection;
@@ -66,7 +69,7 @@ export class HttpLink {
     this.#onOpen = options.onOpen;
     this.#onEnd = options.onEnd;
     const { process } = connection;
-    this.#lastHeardUs = process.nowUs;
+    this.#lastReceivedUs = process.nowUs;
     if (options.keepalive) {
       const { timeUs, timeoutUs } = options.keepalive;
       process.go(this.#keepAlive(timeUs, timeoutUs));
@@ -109,9 +112,9 @@ export class HttpLink {
    * Sends the connection preface and returns whether the peer replied in time. This detects a
    * frozen server, whose kernel still accepts connections. Source: RFC 9113 §3.4
    */
-  *greet(timeoutUs: number): Task<boolean> {
+  *exchangePreface(timeoutUs: number): Task<boolean> {
     this.#send('http/SETTINGS', { ping: 'ping' });
-    const first = yield* select({ heard: this.#heard.changed, late: after(timeoutUs) });
+    const first = yield* select({ heard: this.#received.changed, late: after(timeoutUs) });
     return first.which === 'heard' && this.#end === undefined;
   }
 
@@ -161,19 +164,19 @@ export class HttpLink {
     if (this.#isDraining) this.#maybeCloseDrained();
   }
 
-  #send(kind: string, body: Parcel): boolean {
+  #send(kind: string, body: WireMessage): boolean {
     return this.#end === undefined && this.connection.send({ kind, body });
   }
 
   #receive(body: unknown): void {
-    this.#lastHeardUs = this.connection.process.nowUs;
-    this.#heard.notify();
+    this.#lastReceivedUs = this.connection.process.nowUs;
+    this.#received.notify();
     // The peer uses some other protocol, so hang up.
-    if (!isParcel(body)) this.#finish({ end: 'closed' });
+    if (!isWireMessage(body)) this.#finish({ end: 'closed' });
     else if (this.#end === undefined) this.#take(body);
   }
 
-  #take(parcel: Parcel): void {
+  #take(parcel: WireMessage): void {
     if ('frame' in parcel) {
       const { stream, frame } = parcel;
       const known = this.#streams.get(stream);
@@ -205,17 +208,17 @@ export class HttpLink {
   *#keepAlive(timeUs: number, timeoutUs: number): Task<void> {
     const { process } = this.connection;
     while (this.#end === undefined) {
-      const quietUs = process.nowUs - this.#lastHeardUs;
+      const quietUs = process.nowUs - this.#lastReceivedUs;
       if (quietUs < timeUs) {
         yield* sleep(timeUs - quietUs);
         continue;
       }
       // Don't ping while there are no streams. Wait for the next request instead.
       if (this.#streams.size === 0) yield* wait(this.#opened.changed);
-      const heardUs = this.#lastHeardUs;
+      const receivedUs = this.#lastReceivedUs;
       this.#send('http/PING', { ping: 'ping' });
       yield* sleep(timeoutUs);
-      if (this.#lastHeardUs === heardUs) this.#finish({ end: 'keepalive' });
+      if (this.#lastReceivedUs === receivedUs) this.#finish({ end: 'keepalive' });
     }
   }
 
@@ -225,11 +228,11 @@ export class HttpLink {
     this.connection.close();
     for (const stream of [...this.#streams.values()]) stream.abort(why);
     this.#onEnd?.(this);
-    for (const waited of [this.#unusable, this.#heard, this.#opened]) waited.notify();
+    for (const waited of [this.#unusable, this.#received, this.#opened]) waited.notify();
   }
 }
 
-function isParcel(body: unknown): body is Parcel {
+function isWireMessage(body: unknown): body is WireMessage {
   if (typeof body !== 'object' || body === null) return false;
   return 'stream' in body || 'ping' in body || 'isGoAway' in body || 'speaks' in body;
 }

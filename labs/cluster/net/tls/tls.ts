@@ -103,7 +103,7 @@ export function* dialTls(
   }
   let result: TlsConnection | TlsError | undefined;
   try {
-    result = yield* shakeHands(connection, { ...options, handshakeTimeoutUs });
+    result = yield* clientHandshake(connection, { ...options, handshakeTimeoutUs });
     return result;
   } finally {
     if (result === undefined || 'error' in result) connection.close();
@@ -111,7 +111,7 @@ export function* dialTls(
 }
 
 /** Performs the client side of the handshake. The caller must close the connection on failure. */
-export function* shakeHands(
+export function* clientHandshake(
   connection: Connection,
   {
     serverName,

@@ -1,5 +1,5 @@
-import { isNodeWanted, matchesTerm } from '../../api/index.ts';
-import { normalize, refuseForGood, type Plugin } from '../plugin.ts';
+import { matchesRequiredNodeAffinity, matchesTerm } from '../../api/index.ts';
+import { normalize, refuseUnresolvable, type Plugin } from '../plugin.ts';
 
 /** Applies `nodeSelector` and node affinity. Source: plugins/nodeaffinity */
 export const nodeAffinity: Plugin = {
@@ -18,9 +18,9 @@ export const nodeAffinity: Plugin = {
     return {
       isCandidate: (node) => !isPinned || named.some((term) => matchesTerm(term, node)),
       filter: (node) =>
-        isNodeWanted(pod, node)
+        matchesRequiredNodeAffinity(pod, node)
           ? undefined
-          : refuseForGood("node(s) didn't match Pod's node affinity/selector"),
+          : refuseUnresolvable("node(s) didn't match Pod's node affinity/selector"),
       ...(preferred.length > 0 && {
         score: (nodes) =>
           normalize(

@@ -1,5 +1,5 @@
 import type { NodeInfo } from '../node-info.ts';
-import { refuse, refuseForGood, SCORE_MAX, type Plugin } from '../plugin.ts';
+import { refuse, refuseUnresolvable, SCORE_MAX, type Plugin } from '../plugin.ts';
 import { requestsOf, weightOf, type Resources } from '../resources.ts';
 
 const compared = ['cpu', 'memory'] as const;
@@ -26,7 +26,7 @@ export const nodeResourcesFit: Plugin = {
         const reasons = short.map(([name]) => `Insufficient ${name}`);
         const isHopeless = short.some(([name, amount]) => amount > node.allocatable(name));
         const all = isFull ? ['Too many pods', ...reasons] : reasons;
-        return isHopeless ? refuseForGood(...all) : refuse(...all);
+        return isHopeless ? refuseUnresolvable(...all) : refuse(...all);
       },
       score: (nodes) =>
         nodes.map((node) => {

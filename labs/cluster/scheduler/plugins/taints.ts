@@ -1,6 +1,6 @@
 import { tolerates, type Pod, type Taint, type Toleration } from '../../api/index.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { normalize, refuseForGood, SCORE_MAX, type Plugin } from '../plugin.ts';
+import { normalize, refuseUnresolvable, SCORE_MAX, type Plugin } from '../plugin.ts';
 
 const isTolerated = (taint: Taint, tolerations: readonly Toleration[]): boolean =>
   tolerations.some((toleration) => tolerates(toleration, taint));
@@ -24,7 +24,7 @@ export const nodeUnschedulable: Plugin = {
       if (!node.spec?.unschedulable || isTolerated(CORDON, pod.spec.tolerations ?? [])) {
         return undefined;
       }
-      return refuseForGood('node(s) were unschedulable');
+      return refuseUnresolvable('node(s) were unschedulable');
     },
   }),
 };
@@ -38,7 +38,9 @@ export const taintToleration: Plugin = {
     const { tolerations = [] } = pod.spec;
     return {
       filter: (node) =>
-        toleratesNode(pod, node) ? undefined : refuseForGood('node(s) had untolerated taint(s)'),
+        toleratesNode(pod, node)
+          ? undefined
+          : refuseUnresolvable('node(s) had untolerated taint(s)'),
       score: (nodes) => {
         const counts = nodes.map(({ node }) => {
           const soft = node.spec?.taints?.filter(({ effect }) => effect === 'PreferNoSchedule');

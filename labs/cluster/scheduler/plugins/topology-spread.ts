@@ -1,13 +1,13 @@
 import {
   asSelector,
-  isNodeWanted,
+  matchesRequiredNodeAffinity,
   matchesLabels,
   type LabelSelector,
   type Pod,
   type SpreadConstraint,
 } from '../../api/index.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { refuse, refuseForGood, SCORE_MAX, type Cycle, type Plugin } from '../plugin.ts';
+import { refuse, refuseUnresolvable, SCORE_MAX, type Cycle, type Plugin } from '../plugin.ts';
 import { toleratesNode } from './taints.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
@@ -90,7 +90,7 @@ function filterOf(pod: Pod, nodes: readonly NodeInfo[], rule: Rule) {
   const own = selector && matchesLabels(selector, pod.metadata.labels) ? 1 : 0;
   return ({ labels }: NodeInfo) => {
     const value = labels[topologyKey];
-    if (value === undefined) return refuseForGood(`${TEXT} (missing required label)`);
+    if (value === undefined) return refuseUnresolvable(`${TEXT} (missing required label)`);
     return (counts.get(value) ?? 0) + own - least > maxSkew ? refuse(TEXT) : undefined;
   };
 }
@@ -129,7 +129,7 @@ function countByValue(
   for (const node of nodes) {
     const value = node.labels[topologyKey];
     if (value === undefined) continue;
-    if (nodeAffinityPolicy !== 'Ignore' && !isNodeWanted(pod, node)) continue;
+    if (nodeAffinityPolicy !== 'Ignore' && !matchesRequiredNodeAffinity(pod, node)) continue;
     if (nodeTaintsPolicy === 'Honor' && !toleratesNode(pod, node)) continue;
     const count = node.count(kind, ({ metadata }) => {
       const isLike = metadata.namespace === namespace && metadata.deletionTimestamp === undefined;

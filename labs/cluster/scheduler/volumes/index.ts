@@ -40,7 +40,7 @@ import type { RestClient } from '../../client/rest/rest.ts';
 import { MINUTE, SECOND, sleep, type Process, type Task } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { refuse, refuseForGood, type Cycle, type Refusal, type Volumes } from '../plugin.ts';
+import { refuse, refuseUnresolvable, type Cycle, type Refusal, type Volumes } from '../plugin.ts';
 
 const BIND_TIMEOUT_US = 10 * MINUTE;
 const BIND_CHECK_US = SECOND;
@@ -129,7 +129,7 @@ class VolumeBinder implements Volumes {
       else if (!isReachableFrom(volume, node)) reasons.add(WRONG_NODE);
     }
     if (!this.#choose(pod, node)) reasons.add(NO_VOLUME);
-    return reasons.size > 0 ? refuseForGood(...reasons) : undefined;
+    return reasons.size > 0 ? refuseUnresolvable(...reasons) : undefined;
   }
 
   reserve(pod: Pod, node: NodeInfo, isGone: () => boolean): Task<string | undefined> {

@@ -13,19 +13,19 @@ export type Builtin = (
 ) => Task<number>;
 
 /** Prints `name: -z: invalid option` and the usage line, and returns exit status 2. */
-export function* refuseOption(
+export function* rejectOption(
   shell: Shell,
   name: string,
   option: string,
   usage: string,
 ): Task<number> {
-  yield* shell.complain(`${name}: ${option}: invalid option`);
+  yield* shell.printError(`${name}: ${option}: invalid option`);
   yield* shell.process.warn(`${name}: usage: ${usage}\n`);
   return 2;
 }
 
 /** Placeholder for the bash builtins that aren't implemented. */
 export const notModelled: Builtin = function* (shell, [name]) {
-  yield* shell.complain(`${name}: not modelled in this lab`);
+  yield* shell.printError(`${name}: not modelled in this lab`);
   return 2;
 };

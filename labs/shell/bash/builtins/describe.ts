@@ -1,6 +1,6 @@
 import type { Task } from '../../../cluster/kernel/index.ts';
 import type { Shell } from '../shell.ts';
-import { refuseOption, type Builtin } from './builtin.ts';
+import { rejectOption, type Builtin } from './builtin.ts';
 
 export const keywords: readonly string[] = (
   'if then else elif fi case esac for select while until do done ' +
@@ -33,7 +33,7 @@ export function* describe(
     const found = kindOf(shell, name);
     if (found === undefined) {
       if (option === '-V' || option === '') {
-        yield* shell.complain(`${option === '' ? 'type' : 'command'}: ${name}: not found`);
+        yield* shell.printError(`${option === '' ? 'type' : 'command'}: ${name}: not found`);
       }
       status = 1;
     } else yield* shell.process.print(`${describeOne(shell, name, found, option)}\n`);
@@ -68,7 +68,7 @@ export const type: Builtin = function* (shell, argv) {
   }
   if (option === '-a') return yield* describe(shell, argv.slice(2), '');
   if (option !== undefined && /^-./.test(option)) {
-    return yield* refuseOption(shell, 'type', option.slice(0, 2), 'type [-afptP] name [name ...]');
+    return yield* rejectOption(shell, 'type', option.slice(0, 2), 'type [-afptP] name [name ...]');
   }
   return yield* describe(shell, argv.slice(1), '');
 };

@@ -1,7 +1,7 @@
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { fileErrorTexts } from '../../../cluster/machine/files.ts';
 import { findCommand, runExternal } from '../command.ts';
-import { redirectForGood } from '../redirect.ts';
+import { redirectPermanently } from '../redirect.ts';
 import { runText } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
 import { jobState } from '../jobs.ts';
@@ -13,15 +13,15 @@ function loopLeaver(kind: 'break' | 'continue'): Builtin {
   return function* (shell, argv) {
     const [, word = '1'] = argv;
     if (shell.loopDepth === 0) {
-      yield* shell.complain(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
+      yield* shell.printError(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
       return 0;
     }
     if (!/^\d+$/.test(word)) {
-      yield* shell.complain(`${kind}: ${word}: numeric argument required`);
+      yield* shell.printError(`${kind}: ${word}: numeric argument required`);
       unwind('abort', 1);
     }
     if (Number(word) === 0) {
-      yield* shell.complain(`${kind}: ${word}: loop count out of range`);
+      yield* shell.printError(`${kind}: ${word}: loop count out of range`);
       return 1;
     }
     return unwind(kind, Math.min(Number(word), shell.loopDepth));
@@ -35,13 +35,13 @@ export const continueBuiltin = loopLeaver('continue');
 function* statusWord(shell: Shell, name: string, word: string | undefined): Task<number> {
   if (word === undefined) return shell.status;
   if (/^-?\d+$/.test(word)) return Number(word) & 255;
-  yield* shell.complain(`${name}: ${word}: numeric argument required`);
+  yield* shell.printError(`${name}: ${word}: numeric argument required`);
   return 2;
 }
 
 export const returnBuiltin: Builtin = function* (shell, argv) {
   if (shell.callDepth === 0 && shell.sourceDepth === 0) {
-    yield* shell.complain("return: can only `return' from a function or sourced script");
+    yield* shell.printError("return: can only `return' from a function or sourced script");
     return 2;
   }
   return unwind('return', yield* statusWord(shell, 'return', argv[1]));
@@ -49,7 +49,7 @@ export const returnBuiltin: Builtin = function* (shell, argv) {
 
 export const exit: Builtin = function* (shell, argv) {
   if (argv.length > 2 && /^-?\d+$/.test(argv[1]!)) {
-    yield* shell.complain('exit: too many arguments');
+    yield* shell.printError('exit: too many arguments');
     unwind('abort', 1);
   }
   if (shell.terminal) {
@@ -75,7 +75,7 @@ export const evalBuiltin: Builtin = function* (shell, argv) {
 export const source: Builtin = function* (shell, argv) {
   const [name, file, ...words] = argv;
   if (file === undefined) {
-    yield* shell.complain(`${name}: filename argument required`);
+    yield* shell.printError(`${name}: filename argument required`);
     yield* shell.process.warn(`${name}: usage: ${name} filename [arguments]\n`);
     return 2;
   }
@@ -86,7 +86,7 @@ export const source: Builtin = function* (shell, argv) {
   if (error !== undefined) {
     const isFolder = error === 'EISDIR';
     const text = isFolder ? 'is a directory' : fileErrorTexts[error];
-    yield* shell.complain(isFolder ? `${name}: ${file}: ${text}` : `${file}: ${text}`);
+    yield* shell.printError(isFolder ? `${name}: ${file}: ${text}` : `${file}: ${text}`);
     return 1;
   }
   return yield* sourceFile(shell, path, words);
@@ -115,13 +115,13 @@ export function* sourceFile(
 }
 
 export const exec: Builtin = function* (shell, argv, redirects) {
-  if (!(yield* redirectForGood(shell, redirects))) return 1;
+  if (!(yield* redirectPermanently(shell, redirects))) return 1;
   const words = argv.slice(1);
   const [name] = words;
   if (name === undefined) return 0;
   const found =
     name.includes('/') || shell.findExecutable(name) ? yield* findCommand(shell, name) : 127;
-  if (found === 127 && !name.includes('/')) yield* shell.complain(`exec: ${name}: not found`);
+  if (found === 127 && !name.includes('/')) yield* shell.printError(`exec: ${name}: not found`);
   if (typeof found === 'number') return shell.isInteractive ? found : unwind('exit', found);
   const { process } = shell;
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGQUIT', 'SIGTSTP'] as const) {
@@ -147,6 +147,6 @@ export const builtinBuiltin: Builtin = function* (shell, argv) {
   if (name === undefined) return 0;
   const builtin = shell.builtins.get(name);
   if (builtin) return yield* builtin(shell, words, []);
-  yield* shell.complain(`builtin: ${name}: not a shell builtin`);
+  yield* shell.printError(`builtin: ${name}: not a shell builtin`);
   return 1;
 };

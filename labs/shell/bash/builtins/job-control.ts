@@ -6,17 +6,17 @@ import {
   type Process,
   type Task,
 } from '../../../cluster/kernel/index.ts';
-import { pidOf, surroundingsOf } from '../../../cluster/machine/surroundings.ts';
+import { pidOf, processEnvironmentOf } from '../../../cluster/machine/surroundings.ts';
 import { jobState, type Job } from '../jobs.ts';
 import { forgetEnded, waitForeground } from '../spawn.ts';
 import type { Shell } from '../shell.ts';
-import { refuseOption, type Builtin } from './builtin.ts';
+import { rejectOption, type Builtin } from './builtin.ts';
 
 export const jobs: Builtin = function* (shell, argv) {
   const option = argv.slice(1).find((word) => word.startsWith('-')) ?? '';
   if (/[^-lp]/.test(option)) {
     const usage = 'jobs [-lnprs] [jobspec ...] or jobs -x command [args]';
-    return yield* refuseOption(shell, 'jobs', option.slice(0, 2), usage);
+    return yield* rejectOption(shell, 'jobs', option.slice(0, 2), usage);
   }
   for (const job of shell.jobs.all()) {
     const state = jobState(job);
@@ -33,7 +33,7 @@ export const jobs: Builtin = function* (shell, argv) {
 
 function* findJob(shell: Shell, name: string, spec: string): Task<Job | undefined> {
   const job = shell.jobs.find(spec);
-  if (job === undefined) yield* shell.complain(`${name}: ${spec || 'current'}: no such job`);
+  if (job === undefined) yield* shell.printError(`${name}: ${spec || 'current'}: no such job`);
   return job;
 }
 
@@ -43,7 +43,7 @@ function signalJob(job: Job, signal: Parameters<Process['signal']>[0]): void {
 
 export const fg: Builtin = function* (shell, argv) {
   if (shell.terminal === undefined) {
-    yield* shell.complain('fg: no job control');
+    yield* shell.printError('fg: no job control');
     return 1;
   }
   const job = yield* findJob(shell, 'fg', argv[1] ?? '');
@@ -60,7 +60,7 @@ export const fg: Builtin = function* (shell, argv) {
 
 export const bg: Builtin = function* (shell, argv) {
   if (shell.terminal === undefined) {
-    yield* shell.complain('bg: no job control');
+    yield* shell.printError('bg: no job control');
     return 1;
   }
   const job = yield* findJob(shell, 'bg', argv[1] ?? '');
@@ -86,7 +86,7 @@ export const waitBuiltin: Builtin = function* (shell, argv) {
     else {
       const isPid = /^\d+$/.test(word);
       const text = isPid ? `pid ${word} is not a child of this shell` : `${word}: no such job`;
-      yield* shell.complain(`wait: ${text}`);
+      yield* shell.printError(`wait: ${text}`);
       status = 127;
     }
   }
@@ -121,7 +121,7 @@ export const kill: Builtin = function* (shell, argv) {
   if (words[0] === '--') words.shift();
   const signal = parseSignal(name);
   if (signal === undefined && name !== '0') {
-    yield* shell.complain(`kill: ${name}: invalid signal specification`);
+    yield* shell.printError(`kill: ${name}: invalid signal specification`);
     return 1;
   }
   if (words.length === 0) {
@@ -141,10 +141,10 @@ export const kill: Builtin = function* (shell, argv) {
  * Resolves an argument of `kill` to processes. On failure, prints an error and returns undefined.
  */
 function* killTargets(shell: Shell, word: string): Task<readonly Process[] | undefined> {
-  const { processes } = surroundingsOf(shell.process);
+  const { processes } = processEnvironmentOf(shell.process);
   if (word.startsWith('%')) return (yield* findJob(shell, 'kill', word))?.processes;
   if (!/^-?\d+$/.test(word)) {
-    yield* shell.complain(`kill: ${word}: arguments must be process or job IDs`);
+    yield* shell.printError(`kill: ${word}: arguments must be process or job IDs`);
     return undefined;
   }
   const pid = Number(word);
@@ -153,6 +153,6 @@ function* killTargets(shell: Shell, word: string): Task<readonly Process[] | und
       ? [processes.get(pid)].filter((process) => process !== undefined)
       : [...processes.values()].filter(({ group }) => group === (processes.get(-pid)?.pid ?? -pid));
   if (targets.length > 0) return targets;
-  yield* shell.complain(`kill: (${word}) - No such process`);
+  yield* shell.printError(`kill: (${word}) - No such process`);
   return undefined;
 }

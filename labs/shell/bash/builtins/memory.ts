@@ -1,5 +1,5 @@
 import { quoteWord } from '../quote.ts';
-import { refuseOption, type Builtin } from './builtin.ts';
+import { rejectOption, type Builtin } from './builtin.ts';
 
 export const alias: Builtin = function* (shell, argv) {
   const words = argv.slice(1).filter((word) => word !== '-p');
@@ -15,7 +15,7 @@ export const alias: Builtin = function* (shell, argv) {
     if (at > 0) shell.aliases.set(word.slice(0, at), word.slice(at + 1));
     else if (shell.aliases.has(word)) yield* shell.process.print(show(word));
     else {
-      yield* shell.complain(`alias: ${word}: not found`);
+      yield* shell.printError(`alias: ${word}: not found`);
       status = 1;
     }
   }
@@ -31,7 +31,7 @@ export const unalias: Builtin = function* (shell, argv) {
   if (argv[1] === '-a') shell.aliases.clear();
   for (const name of argv.slice(1)) {
     if (name === '-a' || shell.aliases.delete(name)) continue;
-    yield* shell.complain(`unalias: ${name}: not found`);
+    yield* shell.printError(`unalias: ${name}: not found`);
     status = 1;
   }
   return status;
@@ -48,9 +48,9 @@ export const history: Builtin = function* (shell, argv) {
     if (word.startsWith('-')) {
       const usage =
         'history [-c] [-d offset] [n] or history -anrw [filename] or history -ps arg [arg...]';
-      return yield* refuseOption(shell, 'history', word.slice(0, 2), usage);
+      return yield* rejectOption(shell, 'history', word.slice(0, 2), usage);
     }
-    yield* shell.complain(`history: ${word}: numeric argument required`);
+    yield* shell.printError(`history: ${word}: numeric argument required`);
     return 1;
   }
   const from = word === undefined ? 0 : Math.max(0, lines.length - Number(word));
@@ -65,7 +65,7 @@ export const history: Builtin = function* (shell, argv) {
 export const help: Builtin = function* (shell, argv) {
   const [, name] = argv;
   if (name !== undefined && !shell.builtins.has(name)) {
-    yield* shell.complain(
+    yield* shell.printError(
       `help: no help topics match \`${name}'.  ` +
         `Try \`help help' or \`man -k ${name}' or \`info ${name}'.`,
     );

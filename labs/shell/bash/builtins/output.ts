@@ -18,7 +18,7 @@ export const echo: Builtin = function* (shell, argv) {
 
 function complainOfWrite(shell: Shell, name: string): Task<void> {
   const why = errorText(shell.process.writeError ?? 'EBADF');
-  return shell.complain(`${name}: write error: ${why}`);
+  return shell.printError(`${name}: write error: ${why}`);
 }
 
 export const printf: Builtin = function* (shell, argv) {
@@ -41,7 +41,7 @@ export const printf: Builtin = function* (shell, argv) {
       format: `\`${word}': invalid format character`,
       missing: `\`${word}': missing format character`,
     }[kind];
-    yield* shell.complain(`printf: ${message}`);
+    yield* shell.printError(`printf: ${message}`);
   }
   if (target !== undefined && isName(target)) yield* assign(shell, target, text);
   else if (!(yield* shell.process.writeTo(1, text))) {
@@ -53,7 +53,7 @@ export const printf: Builtin = function* (shell, argv) {
 
 export const letBuiltin: Builtin = function* (shell, argv) {
   if (argv.length === 1) {
-    yield* shell.complain('let: expression expected');
+    yield* shell.printError('let: expression expected');
     return 1;
   }
   let value = 0n;

@@ -12,7 +12,7 @@ import { assign } from '../assign.ts';
 import { Fields } from '../fields.ts';
 import type { Shell } from '../shell.ts';
 import { isName } from '../variables.ts';
-import { refuseOption, type Builtin } from './builtin.ts';
+import { rejectOption, type Builtin } from './builtin.ts';
 import { holdInput } from '../../hold-input.ts';
 
 const usage =
@@ -33,12 +33,12 @@ export const read: Builtin = function* (shell, argv) {
         values[letter] = option.slice(at + 1) || (words.shift() ?? '');
         break;
       } else if (!/[es]/.test(letter))
-        return yield* refuseOption(shell, 'read', `-${letter}`, usage);
+        return yield* rejectOption(shell, 'read', `-${letter}`, usage);
     }
   }
   for (const name of words) {
     if (isName(name)) continue;
-    yield* shell.complain(`read: \`${name}': not a valid identifier`);
+    yield* shell.printError(`read: \`${name}': not a valid identifier`);
     return 1;
   }
   const input = rewindable(shell.process, 0);
@@ -69,7 +69,7 @@ export const mapfile: Builtin = function* (shell, argv) {
   while (words[0]?.startsWith('-')) {
     const option = words.shift()!;
     if (option !== '-t') {
-      return yield* refuseOption(shell, argv[0]!, option, `${argv[0]} [-t] [array]`);
+      return yield* rejectOption(shell, argv[0]!, option, `${argv[0]} [-t] [array]`);
     }
     isTrimmed = true;
   }

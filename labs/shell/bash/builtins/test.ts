@@ -106,13 +106,13 @@ class Expression {
 export const test: Builtin = function* (shell, argv) {
   const [name = 'test', ...words] = argv;
   if (name === '[' && words.pop() !== ']') {
-    yield* shell.complain("[: missing `]'");
+    yield* shell.printError("[: missing `]'");
     return 2;
   }
   const expression = new Expression(shell, words);
   const isTrue = expression.evaluate();
   if (expression.error !== undefined) {
-    yield* shell.complain(`${name}: ${expression.error}`);
+    yield* shell.printError(`${name}: ${expression.error}`);
     return 2;
   }
   return isTrue ? 0 : 1;

@@ -4,7 +4,7 @@ import { assign } from '../assign.ts';
 import { doubleQuote, quoteWord } from '../quote.ts';
 import type { Shell, ShellOption } from '../shell.ts';
 import { isName, type Variable } from '../variables.ts';
-import { refuseOption, type Builtin } from './builtin.ts';
+import { rejectOption, type Builtin } from './builtin.ts';
 
 /**
  * Declares `NAME`, `NAME=value` or `NAME+=value`.
@@ -13,7 +13,7 @@ import { refuseOption, type Builtin } from './builtin.ts';
 function* declare(shell: Shell, command: string, word: string): Task<string | undefined> {
   const [, name = '', operator, value = ''] = /^([^=+]*)(\+?=)?([^]*)$/.exec(word) ?? [];
   if (!isName(name)) {
-    yield* shell.complain(`${command}: \`${word}': not a valid identifier`);
+    yield* shell.printError(`${command}: \`${word}': not a valid identifier`);
     return undefined;
   }
   if (command === 'local') shell.variables.makeLocal(name);
@@ -39,7 +39,7 @@ function* printDeclared(shell: Shell, names: readonly string[]): Task<number> {
   for (const name of names) {
     const variable = shell.variables.find(name);
     if (variable === undefined) {
-      yield* shell.complain(`declare: ${name}: not found`);
+      yield* shell.printError(`declare: ${name}: not found`);
       status = 1;
       continue;
     }
@@ -62,7 +62,7 @@ function* printDeclared(shell: Shell, names: readonly string[]): Task<number> {
 function declarer(command: string, usage: string): Builtin {
   return function* (shell, argv) {
     if (command === 'local' && shell.callDepth === 0) {
-      yield* shell.complain('local: can only be used in a function');
+      yield* shell.printError('local: can only be used in a function');
       return 1;
     }
     const words = argv.slice(1);
@@ -72,7 +72,7 @@ function declarer(command: string, usage: string): Builtin {
       const option = words.shift()!;
       if (option === '--') break;
       const wrong = /[^-naApirxg]/.exec(option);
-      if (wrong) return yield* refuseOption(shell, command, `-${wrong[0]}`, usage);
+      if (wrong) return yield* rejectOption(shell, command, `-${wrong[0]}`, usage);
       isUndone ||= option.includes('n');
       letters += option.replace(/[^aAprx]/g, '');
     }
@@ -114,7 +114,7 @@ export const unset: Builtin = function* (shell, argv) {
     const option = words.shift()!;
     if (option === '--') break;
     if (!/^-[fvn]$/.test(option)) {
-      return yield* refuseOption(shell, 'unset', option, 'unset [-f] [-v] [-n] [name ...]');
+      return yield* rejectOption(shell, 'unset', option, 'unset [-f] [-v] [-n] [name ...]');
     }
     kind = option;
   }
@@ -128,7 +128,7 @@ export const unset: Builtin = function* (shell, argv) {
     const isVariable = kind !== '-f' && shell.variables.find(name) !== undefined;
     if (!isVariable && kind !== '-v') shell.functions.delete(name);
     else if (!shell.variables.unset(name)) {
-      yield* shell.complain(`unset: ${name}: cannot unset: readonly variable`);
+      yield* shell.printError(`unset: ${name}: cannot unset: readonly variable`);
       status = 1;
     }
   }
@@ -162,10 +162,10 @@ export const set: Builtin = function* (shell, argv) {
       }
       if (name === undefined) {
         const usage = 'set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]';
-        return yield* refuseOption(shell, 'set', word[0]! + letter, usage);
+        return yield* rejectOption(shell, 'set', word[0]! + letter, usage);
       }
       if (!optionNames.includes(name as ShellOption)) {
-        yield* shell.complain(`set: ${name}: invalid option name`);
+        yield* shell.printError(`set: ${name}: invalid option name`);
         return 2;
       }
       if (isOn) shell.options.add(name as ShellOption);
@@ -199,7 +199,7 @@ function formatOptions(shell: Shell, isTable: boolean): string {
 export const shift: Builtin = function* (shell, argv) {
   const [, word = '1'] = argv;
   if (!/^\d+$/.test(word)) {
-    yield* shell.complain(`shift: ${word}: numeric argument required`);
+    yield* shell.printError(`shift: ${word}: numeric argument required`);
     return 1;
   }
   const count = Number(word);

@@ -82,8 +82,8 @@ export function connectionFailure(error: RestError, server: string): Failure {
 
 /** @param context - a prefix for the server's message, such as `error when creating "x.yaml"` */
 export function statusFailure(status: Status, context?: string): Failure {
-  const said = status.message ?? '';
-  const text = context === undefined ? said : `${context}: ${said}`;
+  const serverMessage = status.message ?? '';
+  const text = context === undefined ? serverMessage : `${context}: ${serverMessage}`;
   const { reason = '' } = status;
   if (reason === 'Invalid') return new Failure(text, describeInvalid(status), status);
   if (reason === 'Unauthorized') {

@@ -149,7 +149,7 @@ export class Client {
    *
    * Source: client-go tools/remotecommand/fallback.go, transport/spdy
    */
-  *converse(path: string): Task<HttpStream | Failure> {
+  *openUpgradedStream(path: string): Task<HttpStream | Failure> {
     let refusal = new Failure('');
     for (const method of ['GET', 'POST'] as const) {
       const startUs = this.#rest.process.nowUs;
@@ -180,8 +180,8 @@ export class Client {
       return connectionFailure(result, this.server);
     }
     yield* this.#log(method, path, { ...call, query }, result, startUs);
-    for (const [, said = ''] of (result.headers['warning'] ?? '').matchAll(WARNING)) {
-      const warning = `Warning: ${said.replace(/\\(.)/g, '$1')}\n`;
+    for (const [, serverText = ''] of (result.headers['warning'] ?? '').matchAll(WARNING)) {
+      const warning = `Warning: ${serverText.replace(/\\(.)/g, '$1')}\n`;
       if (!this.#warned.has(warning)) yield* process.warn(warning);
       this.#warned.add(warning);
     }
@@ -248,7 +248,7 @@ const genericReasons: Readonly<Record<number, readonly [string, string]>> = {
 function genericStatus({ body, status }: HttpResponse): Status {
   const known = genericReasons[status];
   if (known) return failure(status, known[0], known[1]);
-  const said = JSON.stringify(body.trim());
-  const why = `an error on the server (${said}) has prevented the request from succeeding`;
+  const serverText = JSON.stringify(body.trim());
+  const why = `an error on the server (${serverText}) has prevented the request from succeeding`;
   return failure(status, status === 403 ? 'Forbidden' : 'InternalError', why);
 }

@@ -89,7 +89,7 @@ export class Discovery {
     for (const path of ['/api', '/apis']) {
       const options = { query: { timeout: '32s' }, accept: ACCEPT, timeoutUs: 32 * SECOND };
       const list = yield* this.#client.call<GroupList>('GET', path, options);
-      if (list instanceof Failure) return yield* this.#complain(list);
+      if (list instanceof Failure) return yield* this.#logFailure(list);
       lists.push(list);
     }
     const items = lists.flatMap((list) => list.items);
@@ -135,7 +135,7 @@ export class Discovery {
     }
   }
 
-  *#complain(failed: Failure): Task<Failure> {
+  *#logFailure(failed: Failure): Task<Failure> {
     const text = JSON.stringify(`couldn't get current server API group list: ${failed.text}`);
     const line = `"Unhandled Error" err=${text}`;
     yield* this.#process.warn(formatKlogLine(this.#process, 'E', 'memcache.go:265', line));

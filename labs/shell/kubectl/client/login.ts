@@ -5,7 +5,7 @@ import { LineReader } from '../../line-reader.ts';
 import { Failure } from '../cli/failure.ts';
 
 /** True if the server uses HTTPS and the kubeconfig has no credentials for it. */
-export function lacksUser({ certificate, server, token }: RestConfig): boolean {
+export function lacksCredentials({ certificate, server, token }: RestConfig): boolean {
   return server.startsWith('https:') && certificate === undefined && token === undefined;
 }
 
@@ -15,7 +15,7 @@ export function lacksUser({ certificate, server, token }: RestConfig): boolean {
  *
  * Source: client-go tools/clientcmd/auth_loaders.go `PromptingAuthLoader`
  */
-export function* askWho(process: Process): Task<Failure | undefined> {
+export function* promptForCredentials(process: Process): Task<Failure | undefined> {
   yield* process.print('Please enter Username: ');
   const name = yield* new LineReader(process).next();
   if (name === undefined) return new Failure('EOF');

@@ -14,7 +14,7 @@ import type { Command } from '../cli/command.ts';
 import { Discovery } from './discovery.ts';
 import { Failure } from '../cli/failure.ts';
 import { parseBool, parseDuration } from '../cli/flags.ts';
-import { askWho, lacksUser } from './login.ts';
+import { promptForCredentials, lacksCredentials } from './login.ts';
 import { withTlsFlags } from './tls-flags.ts';
 import { userAgentOf } from '../cli/release.ts';
 
@@ -26,7 +26,7 @@ export interface ConfigSource {
 }
 
 /** Source: client-go tools/clientcmd `ClusterDefaults` */
-const USUAL_SERVER = 'http://localhost:8080';
+const DEFAULT_SERVER = 'http://localhost:8080';
 
 const BAD_TIMEOUT =
   'invalid timeout value. Timeout must be a single integer in seconds, or an integer followed ' +
@@ -152,7 +152,9 @@ export class Session {
     if (timeoutUs === undefined) return new Failure(BAD_TIMEOUT);
     const limit = timeoutUs > 0 ? { text: seconds, us: timeoutUs } : undefined;
     if (this.verbosity >= 6) yield* this.#logStart(config.certificate !== undefined);
-    const refusal = lacksUser(config) ? yield* askWho(this.process) : undefined;
+    const refusal = lacksCredentials(config)
+      ? yield* promptForCredentials(this.process)
+      : undefined;
     if (refusal) return refusal;
     this.#client = new Client(new RestClient(this.process, config), this.verbosity, limit);
     return this.#client;
@@ -170,11 +172,11 @@ export class Session {
     const { isExplicit, path, shown } = this.configSource;
     const machine = machineOf(this.process);
     if (!isExplicit && !machine.files.isFile(path)) return this.#withoutConfig();
-    const overrides = { ...this.overrides, usualServer: USUAL_SERVER };
+    const overrides = { ...this.overrides, usualServer: DEFAULT_SERVER };
     const config = restConfigOf(machine, path, userAgentOf(this.process), overrides);
     if (typeof config === 'string') {
-      const isLost = config.startsWith('context was not found');
-      const told = isLost ? `Error in configuration: ${config}` : undefined;
+      const isContextMissing = config.startsWith('context was not found');
+      const told = isContextMissing ? `Error in configuration: ${config}` : undefined;
       return new Failure(config.replaceAll(path, shown), told);
     }
     return this.#impersonating(config);
@@ -182,7 +184,7 @@ export class Session {
 
   /** Without a kubeconfig, kubectl falls back to localhost:8080. */
   #withoutConfig(): RestConfig {
-    const server = this.text('server') || USUAL_SERVER;
+    const server = this.text('server') || DEFAULT_SERVER;
     const isInsecure = this.isOn('insecure-skip-tls-verify');
     return this.#impersonating({
       server,

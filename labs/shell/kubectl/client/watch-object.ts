@@ -9,7 +9,7 @@ import { targetPath, type Target } from '../objects/target.ts';
  * Called with the object's current state and after each change, or with undefined if the object
  * doesn't exist. Returns true to stop watching.
  */
-export type Look = (object: KubeObject | undefined) => boolean | Failure;
+export type WatchCallback = (object: KubeObject | undefined) => boolean | Failure;
 
 /**
  * Watches one object until the callback returns true. Fails on timeout, or if the list or watch
@@ -20,7 +20,7 @@ export function* watchObject(
   client: Client,
   target: Target,
   limitUs: number,
-  look: Look,
+  look: WatchCallback,
 ): Task<Failure | undefined> {
   let failed: Failure | undefined;
   const done = (result: Failure | undefined): void => {
@@ -42,7 +42,7 @@ interface List {
 function* follow(
   client: Client,
   target: Target,
-  look: Look,
+  look: WatchCallback,
   done: (failed: Failure | undefined) => void,
 ): Task<void> {
   const path = targetPath({ ...target, name: undefined });

@@ -25,7 +25,7 @@ const verbsOfPaths = ['get', 'put', 'post', 'head', 'options', 'delete', 'patch'
 /**
  * Creates a review object, such as a SelfSubjectAccessReview, and returns the server's response.
  */
-function* ask<T>(client: Client, kind: string, spec?: object): Task<T | Failure> {
+function* createReview<T>(client: Client, kind: string, spec?: object): Task<T | Failure> {
   const group = kind === 'SelfSubjectReview' ? 'authentication.k8s.io' : 'authorization.k8s.io';
   const apiVersion = `${group}/v1`;
   const body = { apiVersion, kind, metadata: {}, ...(spec && { spec }) };
@@ -39,7 +39,7 @@ function* ask<T>(client: Client, kind: string, spec?: object): Task<T | Failure>
  */
 export function* canI(session: Session): Task<number | Failure> {
   const { args } = session;
-  if (session.isOn('list')) return yield* listRights(session);
+  if (session.isOn('list')) return yield* listPermissions(session);
   if (args.length !== 2) {
     const why = 'you must specify two arguments: verb resource or verb resource/resourceName.';
     return new Failure(`${why}\nSee 'kubectl auth can-i -h' for help and examples.`);
@@ -57,12 +57,12 @@ export function* canI(session: Session): Task<number | Failure> {
   interface Answer {
     readonly status: { allowed: boolean; reason?: string; evaluationError?: string };
   }
-  const answer = yield* ask<Answer>(client, 'SelfSubjectAccessReview', asked);
+  const answer = yield* createReview<Answer>(client, 'SelfSubjectAccessReview', asked);
   if (answer instanceof Failure) return answer;
   const { allowed, evaluationError, reason } = answer.status;
   const why = [reason, evaluationError].filter(Boolean).map((text) => ` - ${text}`);
-  const said = allowed ? 'yes' : `no${why.join('')}`;
-  if (!session.isOn('quiet')) yield* session.process.print(`${said}\n`);
+  const verdict = allowed ? 'yes' : `no${why.join('')}`;
+  if (!session.isOn('quiet')) yield* session.process.print(`${verdict}\n`);
   return allowed ? 0 : 1;
 }
 
@@ -112,12 +112,12 @@ function* readResource(session: Session, verb: string, what: string): Task<objec
   return { resourceAttributes };
 }
 
-function* listRights(session: Session): Task<number | Failure> {
+function* listPermissions(session: Session): Task<number | Failure> {
   if (session.args.length > 0) {
     return new Failure('list option must be specified with no arguments');
   }
-  const misfits = ['quiet', 'all-namespaces', 'subresource'];
-  if (misfits.some((flag) => session.isGiven(flag))) {
+  const incompatibleFlags = ['quiet', 'all-namespaces', 'subresource'];
+  if (incompatibleFlags.some((flag) => session.isGiven(flag))) {
     const why = 'with neither quiet, all-namespaces nor subresource options';
     return new Failure(`list option can't be specified ${why}`);
   }
@@ -132,7 +132,7 @@ function* listRights(session: Session): Task<number | Failure> {
     };
   }
   const { namespace, process } = session;
-  const answer = yield* ask<Answer>(client, 'SelfSubjectRulesReview', { namespace });
+  const answer = yield* createReview<Answer>(client, 'SelfSubjectRulesReview', { namespace });
   if (answer instanceof Failure) return answer;
   const { evaluationError = '', incomplete, nonResourceRules, resourceRules } = answer.status;
   if (incomplete) {
@@ -156,7 +156,7 @@ export function* whoAmI(session: Session): Task<number | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;
   type Answer = KubeObject & { status: { userInfo: UserInfo } };
-  const answer = yield* ask<Answer>(client, 'SelfSubjectReview');
+  const answer = yield* createReview<Answer>(client, 'SelfSubjectReview');
   if (answer instanceof Failure) {
     const what = 'the selfsubjectreviews API is not enabled in the cluster';
     if (answer.status?.code !== 403) return answer;

@@ -111,13 +111,13 @@ function readMetrics(session: Session, min: number, max: number): readonly Metri
   return metrics;
 }
 
-type Aim = NonNullable<MetricSpec['resource']>['target'];
+type MetricTargetSpec = NonNullable<MetricSpec['resource']>['target'];
 
 /**
  * Parses a percentage of the request (`80%`) or a quantity. A bare number means `m` for CPU and
  * `Mi` for memory.
  */
-function readTarget(name: string, text: string): Aim | Failure {
+function readTarget(name: string, text: string): MetricTargetSpec | Failure {
   if (text.endsWith('%')) {
     const percent = text.slice(0, -1);
     return /^\+?\d+$/.test(percent)

@@ -27,7 +27,7 @@ export const deleteFlags: readonly Flag[] = [
   make.text('output', '', 'o'),
 ];
 
-const AT_ONCE =
+const FORCE_WARNING =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been ' +
   'terminated. The resource may continue to run on the cluster indefinitely.\n';
 
@@ -37,7 +37,7 @@ export function* deleteCommand(session: Session): Task<number | Failure> {
   if (grace instanceof Failure) return grace;
   const dryRun = yield* readDryRun(session);
   if (dryRun instanceof Failure) return dryRun;
-  if (grace === 0) yield* session.process.warn(AT_ONCE);
+  if (grace === 0) yield* session.process.warn(FORCE_WARNING);
   const client = yield* session.client();
   if (client instanceof Failure) return client;
   const read = yield* findTargets(session, client);
@@ -144,9 +144,9 @@ export function* deleteOne(
   let uid: string | undefined;
   if (dryRun !== 'client') {
     const path = targetPath(target);
-    const said = yield* client.call<KubeObject | Status>('DELETE', path, { body });
-    if (said instanceof Failure) return said;
-    uid = isStatus(said) ? said.details?.uid : said.metadata.uid;
+    const response = yield* client.call<KubeObject | Status>('DELETE', path, { body });
+    if (response instanceof Failure) return response;
+    uid = isStatus(response) ? response.details?.uid : response.metadata.uid;
   }
   yield* session.process.print(formatDeleted(session, target, grace, dryRun));
   return uid;
@@ -157,7 +157,7 @@ function formatDeleted(session: Session, target: Target, grace: number, dryRun: 
   const kind = kindPrefix(resource);
   if (session.text('output') === 'name') return `${kind}/${name}\n`;
   const what = grace === 0 ? 'force deleted' : 'deleted';
-  const rehearsed = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRun];
+  const dryRunSuffix = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRun];
   const from = resource.isNamespaced ? ` from ${namespace} namespace` : '';
-  return `${kind} "${name}" ${what}${rehearsed}${from}\n`;
+  return `${kind} "${name}" ${what}${dryRunSuffix}${from}\n`;
 }

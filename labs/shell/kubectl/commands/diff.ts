@@ -7,7 +7,7 @@ import { patchFor } from './apply/object.ts';
 import { applyOnServer } from './apply/server-side.ts';
 import { usageFailure } from '../objects/change.ts';
 import type { Client } from '../client/client.ts';
-import { withoutNote } from './create/create.ts';
+import { withoutLastApplied } from './create/create.ts';
 import { resourcePath } from '../client/discovery.ts';
 import { Failure, joinFailures } from '../cli/failure.ts';
 import { fileFlags, make, managerFlag, type Flag } from '../cli/flags.ts';
@@ -32,7 +32,7 @@ export const diffFlags: readonly Flag[] = [
  * The exit code for errors, since 1 means that differences were found. Source: kubectl
  * pkg/cmd/util/helpers.go `CheckDiffErr`
  */
-const TROUBLE = 2;
+const ERROR_EXIT_CODE = 2;
 
 /**
  * `kubectl diff`: shows what `kubectl apply` would change, using a server-side dry run. Pruning
@@ -54,7 +54,7 @@ export function* diff(session: Session): Task<number | Failure> {
     files.remove(folder);
   }
   return result instanceof Failure
-    ? new Failure(result.text, result.told, result.status, TROUBLE)
+    ? new Failure(result.text, result.told, result.status, ERROR_EXIT_CODE)
     : result;
 }
 
@@ -83,7 +83,7 @@ function* writeBoth(session: Session, live: string, merged: string): Task<Failur
     const found = yield* client.get<KubeObject>(targetPath(target));
     const before = found instanceof Failure && found.isNotFound ? undefined : found;
     const after =
-      before instanceof Failure ? before : yield* rehearse(session, client, target, before);
+      before instanceof Failure ? before : yield* dryRunApply(session, client, target, before);
     if (before instanceof Failure || after instanceof Failure) {
       failures.push(after as Failure);
       continue;
@@ -103,7 +103,7 @@ function nameOf({ name, namespace, resource }: Target): string {
 }
 
 /** Applies the object as a server-side dry run and returns the result. */
-function* rehearse(
+function* dryRunApply(
   session: Session,
   client: Client,
   target: Target,
@@ -119,7 +119,7 @@ function* rehearse(
     return yield* client.call('POST', resourcePath(resource, namespace), { query, body: object! });
   }
   const { type, contentType } = patchTypeOf(resource);
-  const body = patchFor(type, withoutNote(object!), before);
+  const body = patchFor(type, withoutLastApplied(object!), before);
   if (Object.keys(body).length === 0) return before;
   return yield* client.call('PATCH', targetPath(target), { query, body, contentType });
 }

@@ -35,7 +35,7 @@ export function* events(session: Session): Task<number | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;
   const namespace = session.isOn('all-namespaces') ? '' : `/namespaces/${session.namespace}`;
-  const asked: Asked = {
+  const asked: EventQuery = {
     path: `/api/v1${namespace}/events`,
     query: fieldSelector === '' ? {} : { fieldSelector },
     isWanted: ({ type = '' }) => types.length === 0 || types.includes(type.toLowerCase()),
@@ -45,7 +45,7 @@ export function* events(session: Session): Task<number | Failure> {
     : yield* list(session, client, asked);
 }
 
-interface Asked {
+interface EventQuery {
   readonly path: string;
   readonly query: Readonly<Record<string, string>>;
   isWanted(event: Event): boolean;
@@ -68,7 +68,7 @@ function* readSubject(session: Session): Task<string | Failure> {
   return `involvedObject.kind=${resource.kind},${of},involvedObject.name=${name}`;
 }
 
-function* list(session: Session, client: Client, asked: Asked): Task<number | Failure> {
+function* list(session: Session, client: Client, asked: EventQuery): Task<number | Failure> {
   const { isWanted, path } = asked;
   const query: Record<string, string> = { ...asked.query, limit: CHUNK };
   const items: Event[] = [];
@@ -95,7 +95,7 @@ function* list(session: Session, client: Client, asked: Asked): Task<number | Fa
 }
 
 /** `--watch`: prints existing events in the server's order, then new ones as they occur. */
-function* follow(session: Session, client: Client, asked: Asked): Task<number | Failure> {
+function* follow(session: Session, client: Client, asked: EventQuery): Task<number | Failure> {
   const next = yield* client.watch(asked.path, { ...asked.query, limit: CHUNK });
   if (next instanceof Failure) return next;
   const style = { ...tableStyle, remembered: [] };
@@ -103,11 +103,11 @@ function* follow(session: Session, client: Client, asked: Asked): Task<number | 
   for (let event = yield* next(); event !== undefined; event = yield* next()) {
     const { object, type } = event;
     if (isStatus(object)) return 0;
-    const noticed = withKind(object as Event);
-    if (type === 'DELETED' || type === 'BOOKMARK' || !asked.isWanted(noticed)) continue;
+    const received = withKind(object as Event);
+    if (type === 'DELETED' || type === 'BOOKMARK' || !asked.isWanted(received)) continue;
     const text = isTableOutput(session)
-      ? alignTabs(before + formatRows(session, [noticed]), style)
-      : formatOutput(session, noticed);
+      ? alignTabs(before + formatRows(session, [received]), style)
+      : formatOutput(session, received);
     if (text instanceof Failure) return text;
     yield* session.process.print(text ?? '');
     before = '';

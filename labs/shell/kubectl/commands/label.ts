@@ -13,7 +13,7 @@ import {
   type Flag,
 } from '../cli/flags.ts';
 import { findObjects } from '../objects/find-objects.ts';
-import { checkPairs, readPairs, type Marks, type Pairs } from '../objects/label-pairs.ts';
+import { checkPairs, readPairs, type MetadataField, type Pairs } from '../objects/label-pairs.ts';
 import { maybeRecord, recordFlag } from '../objects/record.ts';
 import type { Session } from '../client/session.ts';
 import { targetPath, type Target } from '../objects/target.ts';
@@ -42,7 +42,7 @@ export function annotate(session: Session): Task<number | Failure> {
 }
 
 /** Source: kubectl pkg/cmd/label/label.go, pkg/cmd/annotate/annotate.go */
-function* mark(session: Session, marks: Marks): Task<number | Failure> {
+function* mark(session: Session, marks: MetadataField): Task<number | Failure> {
   const parts = readPairs(session.args, marks);
   if (parts instanceof Failure) return parts;
   const { pairs, resources } = parts;
@@ -72,7 +72,7 @@ function* markOne(
   target: Target,
   object: KubeObject,
   pairs: Pairs,
-  marks: Marks,
+  marks: MetadataField,
 ): Task<number | Failure> {
   const { process } = session;
   const present = object.metadata[marks] ?? {};
@@ -113,7 +113,7 @@ function* markOne(
   return yield* printChange(session, changed, operation(marks, added, removed), dryRun);
 }
 
-function operation(marks: Marks, added: number, removed: number): string {
+function operation(marks: MetadataField, added: number, removed: number): string {
   if (marks === 'annotations') return 'annotated';
   if (added > 0) return removed > 0 ? 'modified' : 'labeled';
   return removed > 0 ? 'unlabeled' : 'not labeled';
@@ -121,7 +121,7 @@ function operation(marks: Marks, added: number, removed: number): string {
 
 function withMarks(
   object: KubeObject,
-  marks: Marks,
+  marks: MetadataField,
   patch: Readonly<Record<string, string | null>>,
 ): KubeObject {
   const copy = copyOf(object);

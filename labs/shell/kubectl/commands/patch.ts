@@ -6,7 +6,7 @@ import { printChange, readDryRun, writeQuery, type DryRun } from '../objects/cha
 import { Failure, joinFailures } from '../cli/failure.ts';
 import { findObjects, type Found } from '../objects/find-objects.ts';
 import { dryRunFlag, fileFlags, make, managerFlag, printFlags, type Flag } from '../cli/flags.ts';
-import { patchHere, patchTypes, type PatchType } from '../objects/local-patch.ts';
+import { patchLocally, patchTypes, type PatchType } from '../objects/local-patch.ts';
 import { readManifests } from '../objects/manifest.ts';
 import { maybeRecord, recordFlag } from '../objects/record.ts';
 import type { Session } from '../client/session.ts';
@@ -39,7 +39,7 @@ export function* patch(session: Session): Task<number | Failure> {
   for (const one of found) {
     const isLocal = session.isOn('local') || dryRun === 'client';
     const patched = isLocal
-      ? patchHere(one.object, typeOf(session), body)
+      ? patchLocally(one.object, typeOf(session), body)
       : yield* patchThere(session, one, body, dryRun);
     if (patched instanceof Failure) {
       failures.push(patched);

@@ -29,7 +29,7 @@ export const replaceFlags: readonly Flag[] = [
 /**
  * How long `--force` waits for the deletion by default. Source: kubectl pkg/cmd/replace/replace.go
  */
-const GONE_WITHIN_US = 5 * MINUTE;
+const DELETE_TIMEOUT_US = 5 * MINUTE;
 
 export function* replace(session: Session): Task<number | Failure> {
   const dryRun = yield* readDryRun(session);
@@ -46,7 +46,7 @@ export function* replace(session: Session): Task<number | Failure> {
     return new Failure('no objects passed to replace');
   }
   if (session.isOn('force')) {
-    const failed = yield* clearAway(session, client, targets);
+    const failed = yield* deleteExisting(session, client, targets);
     if (failed) return failed;
   }
   const failures: Failure[] = [];
@@ -90,9 +90,9 @@ function checkFlags(session: Session, dryRun: DryRun): Failure | undefined {
 function* replaceRaw(session: Session, client: Client): Task<number | Failure> {
   const sources = yield* readSources(session);
   if (sources instanceof Failure) return sources;
-  const said = yield* client.raw('PUT', session.text('raw'), { body: sources[0]!.text });
-  if (said instanceof Failure) return said;
-  yield* session.process.print(said);
+  const responseBody = yield* client.raw('PUT', session.text('raw'), { body: sources[0]!.text });
+  if (responseBody instanceof Failure) return responseBody;
+  yield* session.process.print(responseBody);
   return 0;
 }
 
@@ -123,7 +123,7 @@ function* putObject(
 }
 
 /** `--force`: deletes the existing objects and waits until they are gone. */
-function* clearAway(
+function* deleteExisting(
   session: Session,
   client: Client,
   targets: readonly Target[],
@@ -132,7 +132,7 @@ function* clearAway(
   for (const target of targets) {
     const uid = yield* deleteOne(session, client, target, grace === 0 ? 1 : grace, 'none');
     if (uid instanceof Failure && !uid.isNotFound) return uid;
-    const limitUs = parseDuration(session.text('timeout')) || GONE_WITHIN_US;
+    const limitUs = parseDuration(session.text('timeout')) || DELETE_TIMEOUT_US;
     const failed = yield* waitDeleted(session, client, target, undefined, limitUs);
     if (failed) return failed;
   }

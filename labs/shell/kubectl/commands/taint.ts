@@ -37,11 +37,11 @@ export const taintFlags: readonly Flag[] = [
 ];
 
 /** A taint from the command line. The effect is optional when removing a taint. */
-type Mark = Pick<Taint, 'key' | 'value'> & { readonly effect?: Taint['effect'] };
+type TaintSpec = Pick<Taint, 'key' | 'value'> & { readonly effect?: Taint['effect'] };
 
 interface Options {
   readonly added: readonly Taint[];
-  readonly removed: readonly Mark[];
+  readonly removed: readonly TaintSpec[];
 }
 
 /** Source: kubectl pkg/cmd/taint/taint.go, utils.go */
@@ -111,9 +111,9 @@ function checkChoice(
 
 function readOptions(specs: readonly string[]): Options | string {
   const added: Taint[] = [];
-  const removed: Mark[] = [];
+  const removed: TaintSpec[] = [];
   for (const spec of specs) {
-    const mark = readMark(spec.replace(/-$/, ''));
+    const mark = parseTaint(spec.replace(/-$/, ''));
     if (typeof mark === 'string') return mark;
     const { effect, key } = mark;
     if (spec.endsWith('-')) removed.push({ key, ...(effect && { effect }) });
@@ -127,7 +127,7 @@ function readOptions(specs: readonly string[]): Options | string {
 }
 
 /** Parses `key=value:Effect`, `key:Effect` or `key`. */
-function readMark(spec: string): Mark | string {
+function parseTaint(spec: string): TaintSpec | string {
   const refuse = (why: readonly string[] = []): string => {
     return `invalid taint spec: ${spec}${why.length > 0 ? `, ${why.join('; ')}` : ''}`;
   };
@@ -185,6 +185,6 @@ function* taintNode(
   return yield* printChange(session, answer, operation, dryRun);
 }
 
-function isMatch(taint: Taint, { effect, key }: Mark): boolean {
+function isMatch(taint: Taint, { effect, key }: TaintSpec): boolean {
   return taint.key === key && (effect === undefined || taint.effect === effect);
 }

@@ -45,8 +45,8 @@ export function* printChange(
 ): Task<number | Failure> {
   const text = formatOutput(session, object);
   if (text instanceof Failure) return text;
-  const rehearsed = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRun];
-  yield* session.process.print(text ?? `${objectName(object)} ${operation}${rehearsed}\n`);
+  const dryRunSuffix = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRun];
+  yield* session.process.print(text ?? `${objectName(object)} ${operation}${dryRunSuffix}\n`);
   return 0;
 }
 

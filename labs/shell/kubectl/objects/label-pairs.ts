@@ -1,6 +1,6 @@
 import { Failure } from '../cli/failure.ts';
 
-export type Marks = 'labels' | 'annotations';
+export type MetadataField = 'labels' | 'annotations';
 
 export interface Pairs {
   readonly set: ReadonlyMap<string, string>;
@@ -14,7 +14,7 @@ export interface Pairs {
  */
 export function readPairs(
   args: readonly string[],
-  marks: Marks,
+  marks: MetadataField,
 ): { readonly resources: readonly string[]; readonly pairs: Pairs } | Failure {
   const one = marks === 'labels' ? 'label' : 'annotation';
   const resources: string[] = [];
@@ -67,7 +67,7 @@ function checkLabelValue(spec: string, value: string): Failure | undefined {
 export function checkPairs(
   present: Readonly<Record<string, string>>,
   { set }: Pairs,
-  marks: Marks,
+  marks: MetadataField,
 ): Failure | undefined {
   const taken = [...set].filter(([key, value]) => key in present && present[key] !== value);
   if (taken.length === 0) return undefined;
@@ -76,8 +76,8 @@ export function checkPairs(
     const what = '--overwrite is false but found the following declared annotation(s)';
     return new Failure(`${what}: ${found}`);
   }
-  const said = taken.map(
+  const conflicts = taken.map(
     ([key]) => `'${key}' already has a value (${present[key]}), and --overwrite is false`,
   );
-  return new Failure(said.join('\n'));
+  return new Failure(conflicts.join('\n'));
 }

@@ -30,7 +30,7 @@ export function withOverrides(session: Session, object: KubeObject): KubeObject 
   const type = patchTypes.find((one) => one === word);
   if (type === undefined) return new Failure(`invalid override type: ${word}`);
   if (type === 'merge' && findJsonFault(text)) return new Failure('Invalid JSON Patch');
-  const patched = patchHere(object, type, text);
+  const patched = patchLocally(object, type, text);
   if (patched instanceof Failure) return patched;
   // The patch may have removed required fields, so restore them.
   const { apiVersion, kind } = object;
@@ -38,7 +38,11 @@ export function withOverrides(session: Session, object: KubeObject): KubeObject 
 }
 
 /** Applies a patch on the client. Source: kubectl pkg/cmd/patch/patch.go `getPatchedJSON` */
-export function patchHere(object: KubeObject, type: PatchType, text: string): KubeObject | Failure {
+export function patchLocally(
+  object: KubeObject,
+  type: PatchType,
+  text: string,
+): KubeObject | Failure {
   const fault = findJsonFault(text);
   if (fault) return new Failure(fault.text);
   const body = JSON.parse(text) as Json;

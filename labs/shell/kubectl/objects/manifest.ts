@@ -121,9 +121,9 @@ function* checkReachable(
   if (client instanceof Failure) return client;
   const answer = yield* client.raw('GET', '/openapi/v3', { query: { timeout: '32s' } });
   if (!(answer instanceof Failure) || answer.status) return undefined;
-  const said = `failed to download openapi: ${answer.text.replace('/openapi/v3', '/openapi/v2')}`;
+  const detail = `failed to download openapi: ${answer.text.replace('/openapi/v3', '/openapi/v2')}`;
   return new Failure(
-    `error validating "${first.name}": error validating data: ${said}; ${TURN_OFF}`,
+    `error validating "${first.name}": error validating data: ${detail}; ${TURN_OFF}`,
   );
 }
 
@@ -179,8 +179,8 @@ function parseObjects(
   for (const value of values.flatMap(itemsOf)) {
     const why = checkKind(value);
     if (why !== undefined && isValidated) {
-      const said = `error validating data: ${why}; ${TURN_OFF}`;
-      return { objects, fault: new Failure(`error validating "${name}": ${said}`) };
+      const detail = `error validating data: ${why}; ${TURN_OFF}`;
+      return { objects, fault: new Failure(`error validating "${name}": ${detail}`) };
     }
     if (why === undefined) objects.push(value as unknown as KubeObject);
     else {

@@ -74,7 +74,7 @@ function literal(text: string, indent: string): string {
 }
 
 /** Strings that YAML 1.1 would parse as another type unless quoted. */
-const otherwise = [
+const nonStringPatterns = [
   /^(|~|null|Null|NULL|<<)$/,
   /^(y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF|true|True|TRUE|false|False|FALSE)$/,
   /^[-+]?(0b[01_]+|0o?[0-7_]+|0x[\da-fA-F_]+|\d[\d_]*)$/,
@@ -85,7 +85,8 @@ const otherwise = [
 ];
 
 function quote(text: string): string {
-  const isAmbiguous = resolveScalar(text) !== text || otherwise.some((one) => one.test(text));
+  const isAmbiguous =
+    resolveScalar(text) !== text || nonStringPatterns.some((one) => one.test(text));
   if (isAmbiguous || text.search(UNPRINTABLE) >= 0) return doubleQuote(text);
   const isPlain = !/^[ #,[\]{}&*!|>'"%@`]|^[-?:]( |$)|^(---|\.\.\.)|: |:$| #| $/.test(text);
   return isPlain ? text : `'${text.replaceAll("'", "''")}'`;

@@ -3,7 +3,7 @@ import type {
   Fault,
   PodState,
   Scene,
-  SeenMachine,
+  MachineSnapshot,
 } from '../../../../labs/host/protocol/protocol.ts';
 import type { ViewName } from '../../../../labs/lessons/words.ts';
 
@@ -71,7 +71,7 @@ export function etcdLeaderOf({ cluster }: Scene): string | undefined {
   return cluster?.components.find(({ name, role }) => name === 'etcd' && role === 'leader')?.host;
 }
 
-function hostsUp({ machines }: Scene, wanted: SeenMachine['role']): string[] {
+function hostsUp({ machines }: Scene, wanted: MachineSnapshot['role']): string[] {
   return machines.filter(({ role, isOn }) => role === wanted && isOn).map(({ name }) => name);
 }
 

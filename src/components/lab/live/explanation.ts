@@ -1,5 +1,9 @@
 /* Explains the front page's cluster. Every claim is read from the scene, whatever was broken. */
-import type { ClusterState, Scene, SeenMachine } from '../../../../labs/host/protocol/protocol.ts';
+import type {
+  ClusterState,
+  Scene,
+  MachineSnapshot,
+} from '../../../../labs/host/protocol/protocol.ts';
 import { DEPLOYMENT, etcdLeaderOf, podsOf, replicasOf, type History } from './experiments.ts';
 
 export interface Explanation {
@@ -109,7 +113,7 @@ function explainRecovery(
   };
 }
 
-function explainLostQuorum(scene: ClusterScene, lost: SeenMachine | undefined): Explanation {
+function explainLostQuorum(scene: ClusterScene, lost: MachineSnapshot | undefined): Explanation {
   const { available, members } = scene.cluster.etcd;
   const running = replicasOf(scene).filter(({ isRunning }) => isRunning).length;
   const pods =
@@ -175,7 +179,7 @@ function explainDeletion(
   };
 }
 
-function explainWorker(scene: ClusterScene, lost: SeenMachine): Explanation {
+function explainWorker(scene: ClusterScene, lost: MachineSnapshot): Explanation {
   const { name } = lost;
   const replicas = replicasOf(scene);
   const stranded = replicas.filter(({ node }) => node === name);
@@ -240,7 +244,7 @@ function explainEviction(scene: ClusterScene, name: string): Explanation {
   };
 }
 
-function explainControlPlane(scene: ClusterScene, lost: SeenMachine): Explanation {
+function explainControlPlane(scene: ClusterScene, lost: MachineSnapshot): Explanation {
   const { components, etcd } = scene.cluster;
   const leader = etcdLeaderOf(scene);
   const members = `${etcd.available} of ${etcd.members}`;
@@ -269,7 +273,7 @@ function explainControlPlane(scene: ClusterScene, lost: SeenMachine): Explanatio
 /** Faults from the inspector. */
 function explainOtherFault(
   scene: ClusterScene,
-  lost: readonly SeenMachine[],
+  lost: readonly MachineSnapshot[],
 ): Explanation | undefined {
   // While a node is down, the problems of other components are only its side effects.
   const broken = scene.cluster.components.find(({ host, status, problem }) =>
@@ -304,7 +308,7 @@ function isNodeReady({ cluster }: ClusterScene, host: string): boolean {
   return cluster.nodes.some(({ name, isReady }) => name === host && isReady);
 }
 
-function lostUs({ lostPowerUs = 0 }: SeenMachine): number {
+function lostUs({ lostPowerUs = 0 }: MachineSnapshot): number {
   return lostPowerUs;
 }
 

@@ -3,7 +3,7 @@ import { useRef } from 'preact/hooks';
 import type {
   AvailabilityState,
   Fault,
-  SeenMachine,
+  MachineSnapshot,
 } from '../../../../labs/host/protocol/protocol.ts';
 import { qualifiedName } from '../../../diagram/appearance/format.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
@@ -50,8 +50,8 @@ function Table({ session }: { session: LabSession }) {
 
 interface HeadProps {
   session: LabSession;
-  machines: readonly SeenMachine[];
-  nodes: readonly SeenMachine[];
+  machines: readonly MachineSnapshot[];
+  nodes: readonly MachineSnapshot[];
 }
 
 function Head({ session, machines, nodes }: HeadProps) {
@@ -110,7 +110,13 @@ function NodeName({ name }: { name: string }) {
   );
 }
 
-function Row({ workload, nodes }: { workload: AvailabilityState; nodes: readonly SeenMachine[] }) {
+function Row({
+  workload,
+  nodes,
+}: {
+  workload: AvailabilityState;
+  nodes: readonly MachineSnapshot[];
+}) {
   const { desired, kind, outage, replicas, serving, status } = workload;
   const name = qualifiedName(workload);
   return (

@@ -1,7 +1,7 @@
 import type {
   ComponentState,
   Scene,
-  SeenMachine,
+  MachineSnapshot,
 } from '../../../../labs/host/protocol/protocol.ts';
 import { componentsOf, linksBetween } from '../../../lab/scene-queries.ts';
 import { nameKey, paired, RANK, without, type Change } from './change.ts';
@@ -95,7 +95,7 @@ function statusChange(old: ComponentState, now: ComponentState): Change {
   }
 }
 
-function* configurationChanges(old: SeenMachine, now: SeenMachine): Generator<Change> {
+function* configurationChanges(old: MachineSnapshot, now: MachineSnapshot): Generator<Change> {
   const { name: host, disk, closedPorts = [] } = now;
   for (const [was, { name, hasManifest, state }] of paired(old.pods, now.pods, nameKey)) {
     // Otherwise the component's status has changed too, and that says more.
@@ -124,7 +124,7 @@ function* configurationChanges(old: SeenMachine, now: SeenMachine): Generator<Ch
   }
 }
 
-export function describeDisk(disk: SeenMachine['disk']): string {
+export function describeDisk(disk: MachineSnapshot['disk']): string {
   if (!disk) return 'healthy again';
   return disk.isFull ? 'full' : `slow: each fsync takes ${disk.syncMs} ms`;
 }

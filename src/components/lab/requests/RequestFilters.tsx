@@ -1,12 +1,12 @@
 import type { Signal } from '@preact/signals';
 import { useSignal } from '@preact/signals';
 import type { WireRow } from '../../../../labs/host/protocol/protocol.ts';
-import type { WireFeed } from '../../../lab/wire-feed.ts';
+import type { RequestFeed } from '../../../lab/wire-feed.ts';
 import CodeText from '../CodeText.tsx';
 import { lineOf } from './row-text.ts';
 
 interface Props {
-  feed: WireFeed;
+  feed: RequestFeed;
   /** The search text. */
   text: Signal<string>;
   rows: readonly WireRow[];

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { LabSession } from '../../../lab/lab-session.ts';
-import { WireFeed } from '../../../lab/wire-feed.ts';
+import { RequestFeed } from '../../../lab/wire-feed.ts';
 import { matches } from './row-text.ts';
 import RequestFilters from './RequestFilters.tsx';
 import RequestRows from './RequestRows.tsx';
@@ -11,15 +11,15 @@ interface Props {
   session: LabSession;
 }
 
-const feeds = new WeakMap<LabSession, { run: number; feed: WireFeed }>();
+const feeds = new WeakMap<LabSession, { run: number; feed: RequestFeed }>();
 
 /** The feed outlives the list, so rows and filters survive a visit to another tab. */
-function feedOf(session: LabSession): WireFeed {
+function feedOf(session: LabSession): RequestFeed {
   const run = session.run.peek();
   const known = feeds.get(session);
   if (known?.run === run) return known.feed;
   known?.feed.close();
-  const feed = new WireFeed(session);
+  const feed = new RequestFeed(session);
   feeds.set(session, { run, feed });
   return feed;
 }
@@ -58,7 +58,7 @@ export default function RequestList({ session }: Props) {
   );
 }
 
-function EmptyList({ feed }: { feed: WireFeed }) {
+function EmptyList({ feed }: { feed: RequestFeed }) {
   if (feed.rows.value.length > 0) return <p>No requests match the filter.</p>;
   return <p>Requests between components appear here. Run a command to see the ones it causes.</p>;
 }

@@ -1,14 +1,14 @@
 import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import type { WireEnd, WireRow } from '../../../../labs/host/protocol/protocol.ts';
-import type { WireFeed } from '../../../lab/wire-feed.ts';
+import type { RequestFeed } from '../../../lab/wire-feed.ts';
 import CodeText from '../CodeText.tsx';
 import { formatMoment } from '../clock.ts';
 import { formatTook, nameOf, stateOf } from './row-text.ts';
 import { wordsOf } from './row-words.ts';
 
 interface Props {
-  feed: WireFeed;
+  feed: RequestFeed;
   rows: readonly WireRow[];
 }
 
@@ -74,7 +74,7 @@ function End({ end: { machine, who }, isNear = false }: { end: WireEnd; isNear?:
   );
 }
 
-function Details({ feed, row }: { feed: WireFeed; row: WireRow }) {
+function Details({ feed, row }: { feed: RequestFeed; row: WireRow }) {
   const { body, row: answered } = feed.body.value ?? {};
   const [cause] = row.inputs;
   return (

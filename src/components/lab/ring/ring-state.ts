@@ -1,5 +1,5 @@
 /* What the ring says about each host, each link and the quorum. */
-import type { Scene, SeenMachine } from '../../../../labs/host/protocol/protocol.ts';
+import type { Scene, MachineSnapshot } from '../../../../labs/host/protocol/protocol.ts';
 import type { Target } from '../../../diagram/target.ts';
 import { findComponent, linksBetween, quorumOf, raftStateOf } from '../../../lab/scene-queries.ts';
 import { WORKSTATION } from './layout.ts';
@@ -32,7 +32,7 @@ export interface QuorumView {
 /** Marks that tell the tones apart without colour. */
 export const MARKS: Readonly<Partial<Record<Tone, string>>> = { leader: '★ ', fault: '✕ ' };
 
-export function viewHost(scene: Scene, { name, isOn, disk }: SeenMachine): HostView {
+export function viewHost(scene: Scene, { name, isOn, disk }: MachineSnapshot): HostView {
   if (!isOn) return { name, tone: 'fault', status: 'powered off' };
   const member = findComponent(scene, { host: name, name: 'etcd' });
   const raft = raftStateOf(scene, name);

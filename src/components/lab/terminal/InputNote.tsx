@@ -1,9 +1,9 @@
-import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
+import type { Rewinder } from '../../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 
 interface Props {
   session: LabSession;
-  traveller: Traveller;
+  traveller: Rewinder;
 }
 
 /** Explains why the terminal isn't echoing what the reader types. */

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { travellerOf } from '../../../lab/back-in-time/traveller.ts';
+import { rewinderOf } from '../../../lab/back-in-time/traveller.ts';
 import { Drafts } from '../../../lab/files/drafts.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Relay } from '../../../lab/relay.ts';
@@ -47,7 +47,7 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
     if (hadFocus) focusTerminal();
   }, [session.run.value]);
   useDiagramReturn(session);
-  const traveller = travellerOf(session, relay);
+  const traveller = rewinderOf(session, relay);
   const isFilesShown = session.isFilesShown.value;
   const isCovered = isFilesShown && !session.isFilesEnlarged.value;
   return (

@@ -1,7 +1,7 @@
-import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
+import type { Rewinder } from '../../../lab/back-in-time/traveller.ts';
 
 /** Rewinds to just before the latest command, fault or file save. */
-export default function UndoButton({ traveller }: { traveller: Traveller }) {
+export default function UndoButton({ traveller }: { traveller: Rewinder }) {
   const latest = traveller.actions.value.at(-1);
   const isBusy = traveller.underWay.value !== undefined;
   return (

@@ -9,7 +9,7 @@ const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta']);
  * At a prompt, Esc only starts an escape sequence, so it's held back until the next key. Otherwise
  * the shell would still be waiting for the rest of the sequence when the reader returns.
  */
-export function letKeysOut(terminal: Terminal): void {
+export function preventFocusTrap(terminal: Terminal): void {
   let isAfterEscape = false;
   let isHeld = false;
   terminal.attachCustomKeyEventHandler((event) => {

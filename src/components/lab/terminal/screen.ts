@@ -7,7 +7,7 @@ import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { TerminalFeed } from '../../../lab/terminal-feed.ts';
 import { keepFitting, type TerminalSize } from './columns.ts';
-import { letKeysOut } from './let-keys-out.ts';
+import { preventFocusTrap } from './let-keys-out.ts';
 import { LineWrapper } from './line-wrapper.ts';
 import { bracketFullScreenPastes } from './paste.ts';
 import { watchRoomNeeds, type RoomListener } from './room-needs.ts';
@@ -58,7 +58,7 @@ export async function openScreen(element: HTMLElement, options: ScreenOptions): 
   // xterm.js keeps its hidden text field where the cursor last moved. After a shrink, that can be
   // below the window, and the browser would scroll the page to it on the next key.
   terminal.onResize(() => Object.assign(terminal.textarea!.style, { top: '0', left: '0' }));
-  letKeysOut(terminal);
+  preventFocusTrap(terminal);
   bracketFullScreenPastes(terminal, paper);
   readScreenKeyboard(terminal, paper);
   scrollByTouch(paper, terminal);

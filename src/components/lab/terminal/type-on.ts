@@ -8,7 +8,7 @@ const BETWEEN_COMMANDS =
  * letter moves the focus to the terminal. Otherwise the line would be lost, and its spaces and
  * Enter would click the button again.
  */
-export function typeOn(lab: HTMLElement): void {
+export function redirectTyping(lab: HTMLElement): void {
   // A phone only shows its keyboard for a text field, so there are no stray keys to redirect.
   if (matchMedia('(pointer: coarse)').matches) return;
   let isBetween = false;

@@ -1,5 +1,5 @@
 import { useComputed } from '@preact/signals';
-import { travellerOf } from '../../../lab/back-in-time/traveller.ts';
+import { rewinderOf } from '../../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Relay } from '../../../lab/relay.ts';
 import Dropdown from '../Dropdown.tsx';
@@ -14,7 +14,7 @@ const SKIP_SECONDS = [10, 60, 300];
 /** The clock, which opens the speed, skip, calendar and rewind controls. */
 export default function ClockMenu({ session, relay }: { session: LabSession; relay: Relay }) {
   const speed = useComputed(() => session.clock.value.speed).value;
-  const { underWay } = travellerOf(session, relay);
+  const { underWay } = rewinderOf(session, relay);
   const isRewinding = useComputed(() => underWay.value !== undefined).value;
   const label = (
     <>

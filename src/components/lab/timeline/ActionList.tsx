@@ -1,11 +1,11 @@
 import { useSignal } from '@preact/signals';
-import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
+import type { Rewinder } from '../../../lab/back-in-time/traveller.ts';
 import { formatClock } from '../clock.ts';
 import CodeText from '../CodeText.tsx';
 import { nextIndex } from '../roving.ts';
 
 /** The reader's commands and faults, newest first. Choosing one rewinds to just before it. */
-export default function ActionList({ traveller }: { traveller: Traveller }) {
+export default function ActionList({ traveller }: { traveller: Rewinder }) {
   const actions = traveller.actions.value.toReversed();
   const focused = useSignal(0);
   const tabStop = Math.min(focused.value, actions.length - 1);

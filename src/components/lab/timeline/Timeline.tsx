@@ -1,7 +1,7 @@
 import './timeline.css';
 import { useSignal } from '@preact/signals';
-import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
-import { WAYS_KEPT } from '../../../lab/back-in-time/ways.ts';
+import type { Rewinder } from '../../../lab/back-in-time/traveller.ts';
+import { BRANCHES_KEPT } from '../../../lab/back-in-time/ways.ts';
 import ActionList from './ActionList.tsx';
 import { useFocusKept } from './keep-focus.ts';
 import MomentMenu from './MomentMenu.tsx';
@@ -9,7 +9,7 @@ import UnderWay from './UnderWay.tsx';
 import { waysOf } from './words.ts';
 
 /** The clock menu's rewind controls: what was done in this run, and the previous runs. */
-export default function Timeline({ traveller }: { traveller: Traveller }) {
+export default function Timeline({ traveller }: { traveller: Rewinder }) {
   const menuAnchor = useSignal<HTMLElement | undefined>(undefined);
   const isUnderWay = traveller.underWay.value !== undefined;
   const parts = useFocusKept(traveller);
@@ -27,7 +27,7 @@ export default function Timeline({ traveller }: { traveller: Traveller }) {
       )}
       {menuAnchor.value !== undefined && (
         <MomentMenu
-          title={`Return to a previous run (the last ${WAYS_KEPT} are kept)`}
+          title={`Return to a previous run (the last ${BRANCHES_KEPT} are kept)`}
           moments={waysOf(traveller)}
           anchor={menuAnchor.value}
           onClose={() => (menuAnchor.value = undefined)}

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { travellerOf } from '../../../lab/back-in-time/traveller.ts';
+import { rewinderOf } from '../../../lab/back-in-time/traveller.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import type { Relay } from '../../../lab/relay.ts';
 import type Timeline from './Timeline.tsx';
@@ -26,5 +26,5 @@ export default function TimelinePlace({ session, relay }: Props) {
     void load().catch(() => undefined);
   }, [isReady]);
   const { View } = timeline.value ?? {};
-  return <div class="q-timeline">{View && <View traveller={travellerOf(session, relay)} />}</div>;
+  return <div class="q-timeline">{View && <View traveller={rewinderOf(session, relay)} />}</div>;
 }

@@ -1,8 +1,8 @@
-import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
+import type { Rewinder } from '../../../lab/back-in-time/traveller.ts';
 import CodeText from '../CodeText.tsx';
 
 /** Shows the progress of a rewind, with a button to cancel it. */
-export default function UnderWay({ traveller }: { traveller: Traveller }) {
+export default function UnderWay({ traveller }: { traveller: Rewinder }) {
   const { value: underWay } = traveller.underWay;
   if (underWay === undefined) return null;
   return (

@@ -1,13 +1,13 @@
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
+import type { Rewinder } from '../../../lab/back-in-time/traveller.ts';
 
 /**
  * Moves the focus to Cancel when a rewind replaces the button that started it.
  *
  * @returns a ref for the element that contains the timeline's buttons
  */
-export function useFocusKept(traveller: Traveller): RefObject<HTMLDivElement> {
+export function useFocusKept(traveller: Rewinder): RefObject<HTMLDivElement> {
   const parts = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
   // Check the focus synchronously, because the next render removes the button.

@@ -1,11 +1,11 @@
 import { actionsOf } from '../../../lab/back-in-time/actions.ts';
-import type { Traveller } from '../../../lab/back-in-time/traveller.ts';
+import type { Rewinder } from '../../../lab/back-in-time/traveller.ts';
 import type { LabRecord } from '../../../lab/record-format.ts';
 import { formatClock } from '../clock.ts';
 import type { Moment } from './MomentMenu.tsx';
 
 /** Menu entries for the previous runs, each named after its last action. */
-export function waysOf(traveller: Traveller): Moment[] {
+export function waysOf(traveller: Rewinder): Moment[] {
   return traveller.ways.all.value.map((way) => {
     const name = lastNameOf(way);
     const count = actionsOf(way.inputs).length;

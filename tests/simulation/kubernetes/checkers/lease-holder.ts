@@ -13,12 +13,12 @@ const RETRY_US = 2 * SECOND;
 /** The request timeout. A renewal may be accepted this long before its response arrives. */
 const CALL_US = 5 * SECOND;
 /** How long a leader may keep leading after its last renewal, not counting time spent frozen. */
-const GOES_ON_US = RETRY_US + RENEW_DEADLINE_US + CALL_US;
+const LEADS_AFTER_RENEWAL_US = RETRY_US + RENEW_DEADLINE_US + CALL_US;
 /** How long two leaders may overlap, given that the other candidates wait 15 s. */
-const OVERLAP_US = GOES_ON_US - 15 * SECOND;
+const OVERLAP_US = LEADS_AFTER_RENEWAL_US - 15 * SECOND;
 
 /** A Lease holder, according to the writes that the API servers accepted. */
-interface Reign {
+interface Leadership {
   readonly process: Process;
   readonly sinceUs: number;
 }
@@ -38,23 +38,24 @@ interface Reign {
  * "does not guarantee that only one client is acting as a leader".
  */
 export function checkLeaseHolder(): Checker {
-  const reigns: Reign[] = [];
+  const leaderships: Leadership[] = [];
   const clocks = new Clocks();
   return {
     hear(write) {
       const { process, acceptedUs } = write;
       if (process === undefined || write.user !== MANAGER) return undefined;
       if (isOfLease(write)) {
-        if (reigns.at(-1)?.process !== process) reigns.push({ process, sinceUs: acceptedUs });
+        if (leaderships.at(-1)?.process !== process)
+          leaderships.push({ process, sinceUs: acceptedUs });
         clocks.restart(process);
         return undefined;
       }
       if (write.userAgent.endsWith('/leader-election')) return undefined;
-      return checkWrite(write, process, reigns, clocks);
+      return checkWrite(write, process, leaderships, clocks);
     },
     look(cluster) {
       clocks.look(cluster);
-      return checkBeliefs(cluster, reigns, clocks);
+      return checkBeliefs(cluster, leaderships, clocks);
     },
   };
 }
@@ -62,7 +63,7 @@ export function checkLeaseHolder(): Checker {
 /** Tracks each controller manager's run time since its last renewal, and when it was unfrozen. */
 class Clocks {
   readonly #ranUs = new Map<Process, number>();
-  readonly #sleepers = new Set<Process>();
+  readonly #frozen = new Set<Process>();
   readonly #wokeAtUs = new Map<Process, number>();
   #lookedAtUs = 0;
 
@@ -75,7 +76,7 @@ class Clocks {
   }
 
   /** Whether the process was unfrozen too recently to know that it lost the Lease. */
-  isDrowsy(process: Process, nowUs: number): boolean {
+  wasJustResumed(process: Process, nowUs: number): boolean {
     const wokeAtUs = this.#wokeAtUs.get(process);
     return wokeAtUs !== undefined && nowUs - wokeAtUs <= RENEW_DEADLINE_US;
   }
@@ -84,8 +85,8 @@ class Clocks {
     const passedUs = nowUs - this.#lookedAtUs;
     this.#lookedAtUs = nowUs;
     for (const { process } of managers) {
-      if (process.state === 'stopped') this.#sleepers.add(process);
-      else if (this.#sleepers.delete(process)) this.#wokeAtUs.set(process, nowUs);
+      if (process.state === 'stopped') this.#frozen.add(process);
+      else if (this.#frozen.delete(process)) this.#wokeAtUs.set(process, nowUs);
       else this.#ranUs.set(process, this.ranUs(process) + passedUs);
     }
   }
@@ -100,32 +101,34 @@ function isOfLease({ what, object }: AcceptedWrite): boolean {
 function checkWrite(
   { what, askedUs }: AcceptedWrite,
   process: Process,
-  reigns: readonly Reign[],
+  leaderships: readonly Leadership[],
   clocks: Clocks,
 ): Finding | undefined {
-  const reign = reigns.findLast(({ sinceUs }) => sinceUs <= askedUs);
-  if (reign?.process === process || clocks.isDrowsy(process, askedUs)) return undefined;
-  if (reign !== undefined && askedUs - reign.sinceUs <= OVERLAP_US) return undefined;
+  const leadership = leaderships.findLast(({ sinceUs }) => sinceUs <= askedUs);
+  if (leadership?.process === process || clocks.wasJustResumed(process, askedUs)) return undefined;
+  if (leadership !== undefined && askedUs - leadership.sinceUs <= OVERLAP_US) return undefined;
   const asked = `${nameOf(process)} asked to ${what} at ${seconds(askedUs)}`;
   const holder =
-    reign === undefined ? 'nobody' : `${nameOf(reign.process)} since ${seconds(reign.sinceUs)}`;
+    leadership === undefined
+      ? 'nobody'
+      : `${nameOf(leadership.process)} since ${seconds(leadership.sinceUs)}`;
   return { rule: 'one holder of a Lease acts', what: `${asked}, but the holder is ${holder}` };
 }
 
 function checkBeliefs(
   { managers, nowUs }: StackedCluster,
-  reigns: readonly Reign[],
+  leaderships: readonly Leadership[],
   clocks: Clocks,
 ): Finding | undefined {
-  const holder = reigns.at(-1);
+  const holder = leaderships.at(-1);
   for (const { process, view } of managers) {
     if (!view.isLeader || process.state !== 'running') continue;
     const ranUs = clocks.ranUs(process);
-    if (ranUs > GOES_ON_US) {
+    if (ranUs > LEADS_AFTER_RENEWAL_US) {
       const what = `${nameOf(process)} leads, ${seconds(ranUs)} of its own after its last renewal`;
       return { rule: 'a leader renews or ends', what };
     }
-    if (!holder || holder.process === process || clocks.isDrowsy(process, nowUs)) continue;
+    if (!holder || holder.process === process || clocks.wasJustResumed(process, nowUs)) continue;
     if (nowUs - holder.sinceUs <= OVERLAP_US) continue;
     const since = `${nameOf(holder.process)} holds the Lease since ${seconds(holder.sinceUs)}`;
     return { rule: 'one holder of a Lease acts', what: `${nameOf(process)} leads, but ${since}` };

@@ -19,10 +19,10 @@ import {
   type Amounts,
 } from '../../../api/quota/index.ts';
 import { Condition, wait, type Task } from '../../../kernel/index.ts';
-import type { Admission, Surroundings } from '../plugin.ts';
+import type { Admission, AdmissionContext } from '../plugin.ts';
 
 /** The namespaces in which each API server is charging a quota at the moment. */
-const busyNamespaces = new WeakMap<Surroundings, Map<string, Condition>>();
+const busyNamespaces = new WeakMap<AdmissionContext, Map<string, Condition>>();
 
 /** One request at a time per namespace, or a burst of pods would keep conflicting with itself. */
 export function* chargeQuotas(admission: Admission): Task<Status | undefined> {

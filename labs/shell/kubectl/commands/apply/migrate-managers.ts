@@ -7,8 +7,8 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import type { Client } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
 
-const BEFORE = 'kubectl-client-side-apply';
-const NOTE = 'f:kubectl.kubernetes.io/last-applied-configuration';
+const CLIENT_SIDE_MANAGER = 'kubectl-client-side-apply';
+const LAST_APPLIED_FIELD = 'f:kubectl.kubernetes.io/last-applied-configuration';
 
 /**
  * Transfers the fields owned by client-side apply to the server-side apply manager, so that
@@ -25,7 +25,7 @@ export function* migrateManagers(
   manager: string,
 ): Task<boolean | Failure> {
   const { managedFields = [], resourceVersion } = metadata;
-  const old = managedFields.filter(isBefore);
+  const old = managedFields.filter(isClientSideApply);
   const own = managedFields.find((entry) => isOwn(entry, manager));
   if (old.length === 0 || own === undefined) return false;
   const fieldsV1 = old.reduce((all, entry) => uniteFields(all, entry.fieldsV1), own.fieldsV1);
@@ -45,9 +45,19 @@ export function* migrateManagers(
  * True for a client-side apply entry that owns the last-applied annotation. Other writes under the
  * same manager name don't count.
  */
-function isBefore({ fieldsV1, manager, operation, subresource }: ManagedFieldsEntry): boolean {
+function isClientSideApply({
+  fieldsV1,
+  manager,
+  operation,
+  subresource,
+}: ManagedFieldsEntry): boolean {
   const notes = fieldsV1['f:metadata']?.['f:annotations'] ?? {};
-  return manager === BEFORE && operation === 'Update' && !subresource && NOTE in notes;
+  return (
+    manager === CLIENT_SIDE_MANAGER &&
+    operation === 'Update' &&
+    !subresource &&
+    LAST_APPLIED_FIELD in notes
+  );
 }
 
 function isOwn({ manager, operation, subresource }: ManagedFieldsEntry, name: string): boolean {

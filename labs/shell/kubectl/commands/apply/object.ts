@@ -48,7 +48,8 @@ export function* applyToObject(
   const wanted = annotateApplied(target.object!);
   const current = yield* client.get<KubeObject>(targetPath(target));
   if (!(current instanceof Failure)) {
-    if (lastApplied(current) === undefined) yield* session.process.warn(missingNote(target));
+    if (lastApplied(current) === undefined)
+      yield* session.process.warn(missingAnnotationWarning(target));
     return yield* change(session, client, target, wanted, current, dryRun);
   }
   if (!current.isNotFound) return inContext(current, `error when ${retrieving}: "${source}"`);
@@ -79,14 +80,14 @@ function* change(
     const call = { query: writeQuery(session, dryRun), body: patch, contentType };
     const changed = yield* client.call<KubeObject>('PATCH', targetPath(target), call);
     if (!(changed instanceof Failure)) return { object: changed, operation: 'configured' };
-    const isLate = changed.status?.reason === 'Conflict';
-    if (isLate && retry < RETRIES_MAX) {
+    const isConflict = changed.status?.reason === 'Conflict';
+    if (isConflict && retry < RETRIES_MAX) {
       if (retry >= QUICK_RETRIES) yield* sleep(SECOND);
       const fresh = yield* client.get<KubeObject>(targetPath(target));
       if (fresh instanceof Failure) return fresh;
       current = fresh;
-    } else if (session.isOn('force') && (isLate || changed.status?.reason === 'Invalid')) {
-      return yield* replaceWhole(session, client, target, wanted);
+    } else if (session.isOn('force') && (isConflict || changed.status?.reason === 'Invalid')) {
+      return yield* deleteAndRecreate(session, client, target, wanted);
     } else return explain(changed, patch, target);
   }
 }
@@ -99,7 +100,7 @@ export function patchFor(kind: string, wanted: KubeObject, current: KubeObject):
 }
 
 /** `--force`: deletes and recreates an object that can't be patched. */
-function* replaceWhole(
+function* deleteAndRecreate(
   session: Session,
   client: Client,
   target: Target,
@@ -151,7 +152,7 @@ function withoutNulls(value: Json): Json {
   );
 }
 
-function missingNote({ name, resource }: Target): string {
+function missingAnnotationWarning({ name, resource }: Target): string {
   return (
     `Warning: resource ${resource.name}/${name} is missing the ` +
     'kubectl.kubernetes.io/last-applied-configuration annotation which is required by kubectl ' +

@@ -74,9 +74,9 @@ function* createRaw(session: Session, client: Client): Task<number | Failure> {
   const sources = yield* readSources(session);
   if (sources instanceof Failure) return sources;
   const body = sources.map(({ text }) => text).join('');
-  const said = yield* client.raw('POST', session.text('raw'), { body });
-  if (said instanceof Failure) return said;
-  yield* session.process.print(said);
+  const responseBody = yield* client.raw('POST', session.text('raw'), { body });
+  if (responseBody instanceof Failure) return responseBody;
+  yield* session.process.print(responseBody);
   return 0;
 }
 
@@ -106,13 +106,13 @@ export function withLastApplied(session: Session, object: KubeObject): KubeObjec
 
 /** Adds the last-applied-configuration annotation, which a later `kubectl apply` diffs against. */
 export function annotateApplied(object: KubeObject): KubeObject {
-  const noted = withoutNote(object);
+  const noted = withoutLastApplied(object);
   noted.metadata.annotations![LAST_APPLIED] = `${sortedJson(noted)}\n`;
   return noted;
 }
 
 /** A copy of the object without the last-applied-configuration annotation. */
-export function withoutNote(object: KubeObject): KubeObject {
+export function withoutLastApplied(object: KubeObject): KubeObject {
   const plain = copyOf(object);
   plain.metadata.annotations = { ...plain.metadata.annotations };
   delete plain.metadata.annotations[LAST_APPLIED];

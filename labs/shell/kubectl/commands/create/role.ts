@@ -167,9 +167,9 @@ function* readResource(
   const isFound = !(found instanceof Failure);
   const [group, name] = isFound ? [found.group, found.name] : [typedGroup, typed];
   const special = verbs.flatMap((verb) => (specialVerbs[verb] ? [verb] : []));
-  const misfit = special.find((verb) => !specialVerbs[verb]!.includes(`${name}.${group}`));
-  if (misfit !== undefined) {
-    return new Failure(`can not perform '${misfit}' on '${name}' in group '${group}'`);
+  const invalidVerb = special.find((verb) => !specialVerbs[verb]!.includes(`${name}.${group}`));
+  if (invalidVerb !== undefined) {
+    return new Failure(`can not perform '${invalidVerb}' on '${name}' in group '${group}'`);
   }
   if (!isFound && special.length === 0) return new Failure(found.text, found.text);
   return [group, full(name)];

@@ -5,7 +5,7 @@ import { Failure } from '../../cli/failure.ts';
 import { attachTo } from '../pods/attach.ts';
 import type { Session } from '../../client/session.ts';
 import { readTargets } from '../../objects/target.ts';
-import { watchObject, type Look } from '../../client/watch-object.ts';
+import { watchObject, type WatchCallback } from '../../client/watch-object.ts';
 import type { Debugger } from './index.ts';
 
 /** `kubectl debug` waits for the container with no timeout. */
@@ -27,7 +27,7 @@ export function* attachDebugger(
   const targets = yield* readTargets(session, ['pods', name]);
   if (targets instanceof Failure) return targets;
   let pod = made;
-  const look: Look = (object) => {
+  const look: WatchCallback = (object) => {
     if (object === undefined) return new Failure('pods "" not found');
     pod = object as Pod;
     const { running, terminated, waiting } = statusOf(pod, container)?.state ?? {};

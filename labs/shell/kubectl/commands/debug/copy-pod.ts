@@ -4,7 +4,7 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import type { Debugger } from './index.ts';
 import { chooseName } from './into-pod.ts';
-import { withRights } from './profile.ts';
+import { withProfile } from './profile.ts';
 import { newContainer, type Options } from './options.ts';
 
 /**
@@ -69,9 +69,9 @@ function copyOf(session: Session, { metadata, spec }: Pod, { images }: Options):
 function change(session: Session, { metadata, spec }: Pod, name: string, options: Options): void {
   const isLegacy = session.text('profile') === 'legacy';
   const before = spec.containers.find((one) => one.name === name);
-  const changed = withRights(
+  const changed = withProfile(
     options.profile,
-    before ? renew(before, options) : newContainer(name, options),
+    before ? updateContainer(before, options) : newContainer(name, options),
   );
   const all = before
     ? spec.containers.map((one) => (one === before ? changed : one))
@@ -86,7 +86,7 @@ function change(session: Session, { metadata, spec }: Pod, name: string, options
 }
 
 /** A new command replaces both the old command and its arguments. */
-function renew(
+function updateContainer(
   { args, stdin: _stdin, tty: _tty, ...rest }: Container,
   options: Options,
 ): Container {

@@ -9,7 +9,7 @@ import type { Process, Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import type { Debugger } from './index.ts';
-import { withRights } from './profile.ts';
+import { withProfile } from './profile.ts';
 import { newContainer, type Options } from './options.ts';
 
 /**
@@ -21,7 +21,7 @@ import { newContainer, type Options } from './options.ts';
 export function* debugPod(session: Session, pod: Pod, options: Options): Task<Debugger | Failure> {
   const name = yield* chooseName(session, pod, options);
   const added: EphemeralContainer = {
-    ...withRights(options.profile, newContainer(name, options)),
+    ...withProfile(options.profile, newContainer(name, options)),
     ...(options.target !== '' && { targetContainerName: options.target }),
   };
   const { ephemeralContainers = [] } = pod.spec;

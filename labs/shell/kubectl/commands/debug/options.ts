@@ -25,7 +25,7 @@ export function readOptions(session: Session): Options | Failure {
   if (images instanceof Failure) return images;
   const profile = profiles.get(session.text('profile'));
   if (profile === undefined) return new Failure(`unknown profile: ${session.text('profile')}`);
-  const why = whyNot(session, images);
+  const why = validateOptions(session, images);
   if (why !== undefined) return new Failure(why);
   const policy = session.text('image-pull-policy') as NonNullable<Container['imagePullPolicy']>;
   const words = [...session.command];
@@ -48,14 +48,15 @@ export function newContainer(name: string, { container }: Options): Container {
 
 type Pairs = readonly (readonly [key: string, value: string])[];
 
-function whyNot(session: Session, images: Pairs): string | undefined {
+function validateOptions(session: Session, images: Pairs): string | undefined {
   const [image, policy] = [session.text('image'), session.text('image-pull-policy')];
   const hasName = image !== '' || session.text('container') !== '';
   if (session.isGiven('attach') && session.isOn('attach') && !hasName) {
     const how = 'you must specify --container or create a new container using --image';
     return `${how} in order to attach.`;
   }
-  const faults = session.text('copy-to') === '' ? whyNotHere(session) : whyNoCopy(session, images);
+  const faults =
+    session.text('copy-to') === '' ? validateInPlace(session) : validateCopy(session, images);
   if (faults !== undefined) return faults;
   if (image !== '' && !isReference(image))
     return `invalid image name "${image}": invalid reference format`;
@@ -74,7 +75,7 @@ function whyNot(session: Session, images: Pairs): string | undefined {
   return undefined;
 }
 
-function whyNotHere(session: Session): string | undefined {
+function validateInPlace(session: Session): string | undefined {
   const only = ['replace', 'same-node'].find((name) => session.isOn(name));
   const copying = only ?? (session.isGiven('set-image') ? 'set-image' : undefined);
   if (copying !== undefined) return `--${copying} may only be used with --copy-to.`;
@@ -82,7 +83,7 @@ function whyNotHere(session: Session): string | undefined {
   return 'you must specify --image when not using --copy-to.';
 }
 
-function whyNoCopy(session: Session, images: Pairs): string | undefined {
+function validateCopy(session: Session, images: Pairs): string | undefined {
   if (session.text('image') !== '') return undefined;
   const hasCommand = session.command.length > 0;
   if (images.length === 0 && !hasCommand) {

@@ -8,8 +8,8 @@ import type { Container } from '../../../../cluster/api/index.ts';
  */
 export interface Profile {
   /** The security contexts for debugging a pod and for debugging a node. */
-  readonly inPod?: Rights;
-  readonly onNode?: Rights;
+  readonly inPod?: ProfileSecurityContext;
+  readonly onNode?: ProfileSecurityContext;
   /** Discards the container's existing security context. */
   readonly isStrict?: true;
   /** A node debug pod uses the host's network, PID and IPC namespaces. */
@@ -20,7 +20,7 @@ export interface Profile {
 }
 
 /** A container's security context. */
-interface Rights {
+interface ProfileSecurityContext {
   readonly capabilities?: { readonly add?: readonly string[]; readonly drop?: readonly string[] };
   readonly [field: string]: unknown;
 }
@@ -56,9 +56,9 @@ export const profiles: ReadonlyMap<string, Profile> = new Map<string, Profile>([
 ]);
 
 /** Merges the profile's security context into the container's. A strict profile replaces it. */
-export function withRights({ inPod, isStrict }: Profile, container: Container): Container {
+export function withProfile({ inPod, isStrict }: Profile, container: Container): Container {
   const { securityContext, ...rest } = container;
-  const before = (isStrict ? undefined : securityContext) as Rights | undefined;
+  const before = (isStrict ? undefined : securityContext) as ProfileSecurityContext | undefined;
   if (before === undefined) return inPod ? { ...rest, securityContext: inPod } : rest;
   if (!inPod?.capabilities) return { ...rest, securityContext: { ...before, ...inPod } };
   const add = [...(before.capabilities?.add ?? []), ...(inPod.capabilities.add ?? [])];

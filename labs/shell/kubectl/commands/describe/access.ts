@@ -10,7 +10,7 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { formatRules } from '../../printers/policy-rules.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 const TOKEN_TYPE = 'kubernetes.io/service-account-token';
 
@@ -35,7 +35,7 @@ export function describeSecret({ data = {}, metadata, type }: Secret, wallUs: nu
 
 /** Source: describe.go `describeServiceAccount` */
 export function* describeServiceAccount(
-  view: View,
+  view: DescribeContext,
   { imagePullSecrets = [], metadata }: ServiceAccount,
 ): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = metadata;

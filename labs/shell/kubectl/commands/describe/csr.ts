@@ -9,10 +9,10 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeCertificateSigningRequest` */
-export function* describeCsr(view: View, csr: CertificateSigningRequest): Task<string> {
+export function* describeCsr(view: DescribeContext, csr: CertificateSigningRequest): Task<string> {
   const { metadata, spec = {} } = csr;
   const { name = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: csrKind.kind, name, namespace: '', uid });

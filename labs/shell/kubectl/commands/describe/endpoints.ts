@@ -9,12 +9,12 @@ import type {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 const UNSET = '<unset>';
 
 /** Source: kubectl pkg/describe/describe.go `describeEndpoints` */
-export function describeEndpoints(view: View, endpoints: Endpoints): Task<string> {
+export function describeEndpoints(view: DescribeContext, endpoints: Endpoints): Task<string> {
   const page = beginPage(view, endpoints);
   page.line(0, 'Subsets:');
   for (const { addresses, notReadyAddresses, ports } of endpoints.subsets ?? []) {
@@ -27,7 +27,7 @@ export function describeEndpoints(view: View, endpoints: Endpoints): Task<string
 }
 
 /** Source: kubectl pkg/describe/describe.go `describeEndpointSliceV1` */
-export function describeEndpointSlice(view: View, slice: EndpointSlice): Task<string> {
+export function describeEndpointSlice(view: DescribeContext, slice: EndpointSlice): Task<string> {
   const { addressType, endpoints, ports } = slice;
   const page = beginPage(view, slice);
   page.line(0, 'AddressType:', addressType);
@@ -62,7 +62,7 @@ function formatAddresses(addresses: readonly EndpointAddress[] = []): string {
   return addresses.map(({ ip }) => ip).join(',') || '<none>';
 }
 
-function beginPage({ wallUs }: View, { metadata }: KubeObject): Page {
+function beginPage({ wallUs }: DescribeContext, { metadata }: KubeObject): Page {
   const page = new Page(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'Namespace:', metadata.namespace);
@@ -71,7 +71,7 @@ function beginPage({ wallUs }: View, { metadata }: KubeObject): Page {
   return page;
 }
 
-function* endPage(view: View, { kind, metadata }: KubeObject, page: Page): Task<string> {
+function* endPage(view: DescribeContext, { kind, metadata }: KubeObject, page: Page): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   describeEvents(page, yield* fetchEvents(view, { kind, name, namespace, uid }));
   return page.finish();

@@ -2,7 +2,7 @@ import type { Event, KubeList } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** The `involvedObject` to fetch events for. */
 export interface Subject {
@@ -15,7 +15,7 @@ export interface Subject {
 /**
  * Returns undefined if events are turned off or can't be fetched, which omits the Events section.
  */
-export function* fetchEvents(view: View, subject: Subject): Task<Event[] | undefined> {
+export function* fetchEvents(view: DescribeContext, subject: Subject): Task<Event[] | undefined> {
   if (!view.hasEvents) return undefined;
   const { kind, name, namespace, uid } = subject;
   const inside = namespace === '' ? '' : `/namespaces/${namespace}`;

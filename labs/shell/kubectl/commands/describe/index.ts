@@ -60,7 +60,7 @@ import { describeLimitRange, describeQuota } from './quota.ts';
 import { describeService } from './service.ts';
 import { describeStatefulSet } from './stateful-set.ts';
 import { describeClaim, describePersistentVolume, describeStorageClass } from './storage.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 import { describeDaemonSet, describeDeployment, describeReplicaSet } from './workload.ts';
 
 const NO_TYPE =
@@ -89,7 +89,7 @@ export function* describe(session: Session): Task<number | Failure> {
   const hasEvents = session.isGiven('show-events') ? session.isOn('show-events') : isLone;
   const view = { client, wallUs: process.wallUs, hasEvents };
   if (failures[0]?.isNotFound && args.length === 2) {
-    return yield* describeAlike(session, view, targets[0]!, failures[0]);
+    return yield* describeByPrefix(session, view, targets[0]!, failures[0]);
   }
   for (const [at, object] of objects.entries()) {
     const text = yield* describeOne(view, object);
@@ -108,9 +108,9 @@ export function* describe(session: Session): Task<number | Failure> {
 /**
  * If no object has the exact name, treats it as a name prefix. Source: `DescribeMatchingResources`
  */
-function* describeAlike(
+function* describeByPrefix(
   session: Session,
-  view: View,
+  view: DescribeContext,
   target: Target,
   missing: Failure,
 ): Task<number | Failure> {
@@ -125,7 +125,7 @@ function* describeAlike(
   return alike.length > 0 ? 0 : missing;
 }
 
-function* describeOne(view: View, object: KubeObject): Task<string | Failure> {
+function* describeOne(view: DescribeContext, object: KubeObject): Task<string | Failure> {
   const { wallUs } = view;
   switch (`${object.apiVersion}/${object.kind}`) {
     case 'v1/Node':

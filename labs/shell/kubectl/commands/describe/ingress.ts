@@ -11,10 +11,10 @@ import type { Ingress, IngressBackend } from '../create/ingress.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
 import { formatEndpoints } from './service.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeIngressV1` */
-export function* describeIngress(view: View, object: KubeObject): Task<string> {
+export function* describeIngress(view: DescribeContext, object: KubeObject): Task<string> {
   const { kind, metadata, spec } = object as Ingress;
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind, name, namespace, uid });
@@ -49,7 +49,7 @@ export function* describeIngress(view: View, object: KubeObject): Task<string> {
 }
 
 function* formatBackend(
-  { client }: View,
+  { client }: DescribeContext,
   namespace: string,
   { resource, service }: IngressBackend,
 ): Task<string> {

@@ -9,13 +9,16 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
 import { describeTemplate } from './template.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** The list of completed indexes is cut at the first comma after this many characters. */
 const INDEXES_MAX = 50;
 
 /** Source: kubectl pkg/describe/describe.go `describeJob` */
-export function* describeJob(view: View, { metadata, spec, status = {} }: Job): Task<string> {
+export function* describeJob(
+  view: DescribeContext,
+  { metadata, spec, status = {} }: Job,
+): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'Job', name, namespace, uid });
   const page = new Page(view.wallUs);
@@ -63,7 +66,10 @@ function shorten(indexes = ''): string {
 }
 
 /** Source: kubectl pkg/describe/describe.go `describeCronJob` */
-export function* describeCronJob(view: View, { metadata, spec, status }: CronJob): Task<string> {
+export function* describeCronJob(
+  view: DescribeContext,
+  { metadata, spec, status }: CronJob,
+): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'CronJob', name, namespace, uid });
   const page = new Page(view.wallUs);

@@ -8,14 +8,14 @@ const shownResources = ['cpu', 'memory', 'ephemeral-storage'] as const;
 
 /** Source: kubectl pkg/describe/describe.go `describeNodeResource` */
 export function describeNodeResources(page: Page, node: Node, pods: readonly Pod[]): void {
-  const room = node.status?.allocatable ?? node.status?.capacity;
+  const capacityOfNode = node.status?.allocatable ?? node.status?.capacity;
   page.line(0, 'Non-terminated Pods:', `(${pods.length} in total)`);
   const columns = ['CPU Requests', 'CPU Limits', 'Memory Requests', 'Memory Limits', 'Age'];
   page.line(1, 'Namespace', 'Name', '', ...columns);
   page.line(1, '---------', '----', '', ...columns.map((column) => '-'.repeat(column.length)));
   for (const pod of pods) {
     const share = (name: string, side: Side): string =>
-      formatShare(sum([pod], name, side), name, room);
+      formatShare(sum([pod], name, side), name, capacityOfNode);
     page.line(
       1,
       pod.metadata.namespace,
@@ -33,7 +33,7 @@ export function describeNodeResources(page: Page, node: Node, pods: readonly Pod
   page.line(1, 'Resource', 'Requests', 'Limits');
   page.line(1, '--------', '--------', '------');
   for (const name of shownResources) {
-    const total = (side: Side): string => formatShare(sum(pods, name, side), name, room);
+    const total = (side: Side): string => formatShare(sum(pods, name, side), name, capacityOfNode);
     page.line(1, name, total('requests'), total('limits'));
   }
 }
@@ -50,8 +50,8 @@ function sum(pods: readonly Pod[], name: string, side: Side): bigint {
 }
 
 /** An amount and its percentage of the node's allocatable resources: `250m (12%)`, `100Mi (2%)`. */
-function formatShare(amount: bigint, name: string, room: Amounts): string {
-  const whole = parseQuantity(room?.[name] ?? '0') ?? 0n;
+function formatShare(amount: bigint, name: string, capacityOfNode: Amounts): string {
+  const whole = parseQuantity(capacityOfNode?.[name] ?? '0') ?? 0n;
   const percent = whole === 0n ? 0n : (amount * 100n) / whole;
   return `${name === 'cpu' ? formatCpu(amount) : formatBytes(amount / 1_000n)} (${percent}%)`;
 }

@@ -4,10 +4,10 @@ import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { describeNodeResources } from './node-resources.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `NodeDescriber`, `describeNode` */
-export function* describeNode(view: View, node: Node): Task<string | Failure> {
+export function* describeNode(view: DescribeContext, node: Node): Task<string | Failure> {
   const { client, wallUs } = view;
   const { name = '', uid = '' } = node.metadata;
   const fieldSelector = `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`;

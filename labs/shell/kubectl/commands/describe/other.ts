@@ -12,11 +12,11 @@ import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
 import { describeLimitRanges, describeQuotas } from './quota.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeNamespace` */
 export function* describeNamespace(
-  { client, wallUs }: View,
+  { client, wallUs }: DescribeContext,
   { metadata, status }: Namespace,
 ): Task<string | Failure> {
   const path = `/api/v1/namespaces/${metadata.name}`;
@@ -48,7 +48,7 @@ function describeConditions(page: Page, conditions: readonly NamespaceCondition[
 }
 
 /** Source: kubectl pkg/describe/describe.go `ConfigMapDescriber` */
-export function* describeConfigMap(view: View, object: ConfigMap): Task<string> {
+export function* describeConfigMap(view: DescribeContext, object: ConfigMap): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: 'ConfigMap', name, namespace, uid });
   const page = new Page(view.wallUs);
@@ -66,7 +66,7 @@ export function* describeConfigMap(view: View, object: ConfigMap): Task<string> 
 }
 
 /** The fallback for kinds without their own describer. Source: describe.go `genericDescriber` */
-export function* describeOther(view: View, object: KubeObject): Task<string> {
+export function* describeOther(view: DescribeContext, object: KubeObject): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: object.kind, name, namespace, uid });
   const page = new Page(view.wallUs);
@@ -79,12 +79,17 @@ export function* describeOther(view: View, object: KubeObject): Task<string> {
   return page.finish();
 }
 
-const told = ['.metadata.name', '.metadata.namespace', '.metadata.labels', '.metadata.annotations'];
+const alreadyPrinted = [
+  '.metadata.name',
+  '.metadata.namespace',
+  '.metadata.labels',
+  '.metadata.annotations',
+];
 
 function describeFields(page: Page, level: number, fields: object, path: string): void {
   for (const [field, value] of Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))) {
     const here = `${path}.${field}`;
-    if (told.includes(here) || here === '.metadata.managedFields') continue;
+    if (alreadyPrinted.includes(here) || here === '.metadata.managedFields') continue;
     const items: unknown[] = Array.isArray(value) ? value : [value];
     if (typeof value !== 'object' || value === null) {
       page.line(level, `${labelOf(field)}:`, value === null ? '<nil>' : String(value));

@@ -2,7 +2,7 @@ import { calendarTime, EPOCH_SECONDS, SECOND } from '../../../../cluster/kernel/
 import { ageOf, parseTimestamp } from '../../../../cluster/api/index.ts';
 import { alignTabs, textStyle } from '../../../tab-writer.ts';
 
-type Marks = Readonly<Record<string, string>> | undefined;
+type StringMap = Readonly<Record<string, string>> | undefined;
 
 /**
  * Builds `kubectl describe` output from indented, tab-separated lines, and aligns the columns on
@@ -41,14 +41,14 @@ export class Page {
     for (const [at, value] of values.entries()) this.line(0, at === 0 ? `${title}:` : '', value);
   }
 
-  labels(title: string, labels: Marks): void {
+  labels(title: string, labels: StringMap): void {
     this.list(
       title,
       sorted(labels).map(([key, value]) => `${key}=${value}`),
     );
   }
 
-  annotations(annotations: Marks, title = 'Annotations'): void {
+  annotations(annotations: StringMap, title = 'Annotations'): void {
     const lines = sorted(annotations)
       .filter(([key]) => key !== LAST_APPLIED)
       .flatMap(([key, value]) => formatAnnotation(key, value.replace(/\n$/, '')));
@@ -80,7 +80,7 @@ const months = [
   ...['Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'],
 ];
 
-function sorted(marks: Marks): [string, string][] {
+function sorted(marks: StringMap): [string, string][] {
   return Object.entries(marks ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 

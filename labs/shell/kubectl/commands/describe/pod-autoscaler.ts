@@ -2,7 +2,7 @@ import { formatTarget, type HorizontalPodAutoscaler } from '../../../../cluster/
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /**
  * Shows only resource metrics, and omits `behavior`.
@@ -10,7 +10,7 @@ import type { View } from './view.ts';
  * Source: kubectl pkg/describe/describe.go `describeHorizontalPodAutoscalerV2`
  */
 export function* describePodAutoscaler(
-  view: View,
+  view: DescribeContext,
   { kind, metadata, spec, status }: HorizontalPodAutoscaler,
 ): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;

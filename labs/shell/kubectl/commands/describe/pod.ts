@@ -3,13 +3,13 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeContainers } from './container.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 import { describeVolumes } from './volumes.ts';
 
 const MIRROR = 'kubernetes.io/config.mirror';
 
 /** Source: kubectl pkg/describe/describe.go `PodDescriber`, `describePod` */
-export function* describePod(view: View, pod: Pod): Task<string> {
+export function* describePod(view: DescribeContext, pod: Pod): Task<string> {
   const { annotations = {}, name = '', namespace = '', uid = '' } = pod.metadata;
   const subject = { kind: '', name, namespace, uid: annotations[MIRROR] ?? uid };
   const events = yield* fetchEvents(view, subject);

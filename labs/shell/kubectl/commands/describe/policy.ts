@@ -6,11 +6,11 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describePodDisruptionBudgetV1` */
 export function* describeBudget(
-  view: View,
+  view: DescribeContext,
   { metadata, spec = {}, status }: PodDisruptionBudget,
 ): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
@@ -33,7 +33,7 @@ export function* describeBudget(
 }
 
 /** Source: kubectl pkg/describe/describe.go `describePriorityClass` */
-export function* describePriorityClass(view: View, object: PriorityClass): Task<string> {
+export function* describePriorityClass(view: DescribeContext, object: PriorityClass): Task<string> {
   const { annotations = {}, name = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: 'PriorityClass', name, namespace: '', uid });
   const page = new Page(view.wallUs);

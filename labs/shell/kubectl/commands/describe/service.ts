@@ -8,12 +8,12 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 const SHOWN_MAX = 3;
 
 /** Source: kubectl pkg/describe/describe.go `describeService` */
-export function* describeService(view: View, service: Service): Task<string> {
+export function* describeService(view: DescribeContext, service: Service): Task<string> {
   const { client, wallUs } = view;
   const { metadata, spec, status } = service;
   const { name = '', namespace = '', uid = '' } = metadata;

@@ -10,11 +10,11 @@ import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
 import { describeTemplate } from './template.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 import { describePhases } from './workload.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeStatefulSet` */
-export function* describeStatefulSet(view: View, set: StatefulSet): Task<string> {
+export function* describeStatefulSet(view: DescribeContext, set: StatefulSet): Task<string> {
   const { metadata, spec, status } = set;
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* view.client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);

@@ -18,10 +18,13 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 import { describeStorage } from './volumes.ts';
 
-export function* describePersistentVolume(view: View, volume: PersistentVolume): Task<string> {
+export function* describePersistentVolume(
+  view: DescribeContext,
+  volume: PersistentVolume,
+): Task<string> {
   const { metadata, spec, status } = volume;
   const page = new Page(view.wallUs);
   page.line(0, 'Name:', metadata.name);
@@ -45,7 +48,10 @@ export function* describePersistentVolume(view: View, volume: PersistentVolume):
   return yield* finish(view, page, volume);
 }
 
-export function* describeClaim(view: View, claim: PersistentVolumeClaim): Task<string | Failure> {
+export function* describeClaim(
+  view: DescribeContext,
+  claim: PersistentVolumeClaim,
+): Task<string | Failure> {
   const { metadata, spec, status } = claim;
   const pods = yield* view.client.get<KubeList<Pod>>(
     `/api/v1/namespaces/${metadata.namespace}/pods`,
@@ -70,7 +76,7 @@ export function* describeClaim(view: View, claim: PersistentVolumeClaim): Task<s
   return yield* finish(view, page, claim);
 }
 
-export function* describeStorageClass(view: View, object: StorageClass): Task<string> {
+export function* describeStorageClass(view: DescribeContext, object: StorageClass): Task<string> {
   const { allowedTopologies = [], allowVolumeExpansion, metadata, mountOptions = [] } = object;
   const page = new Page(view.wallUs);
   page.line(0, 'Name:', metadata.name);
@@ -126,7 +132,7 @@ function formatPairs(pairs: Readonly<Record<string, string>> = {}): string {
   return texts.sort().join(',') || '<none>';
 }
 
-function* finish(view: View, page: Page, { kind, metadata }: KubeObject): Task<string> {
+function* finish(view: DescribeContext, page: Page, { kind, metadata }: KubeObject): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   describeEvents(page, yield* fetchEvents(view, { kind, name, namespace, uid }));
   return page.finish();

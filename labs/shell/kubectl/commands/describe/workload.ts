@@ -16,10 +16,10 @@ import { findSets, revisionOf } from '../rollout/versions.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
 import { describeTemplate } from './template.ts';
-import type { View } from './view.ts';
+import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeDeployment` */
-export function* describeDeployment(view: View, deployment: Deployment): Task<string> {
+export function* describeDeployment(view: DescribeContext, deployment: Deployment): Task<string> {
   const { client, wallUs } = view;
   const { metadata, spec, status = {} } = deployment;
   const { name = '', namespace = '', uid = '' } = metadata;
@@ -69,7 +69,7 @@ function formatSet({ metadata, spec, status }: ReplicaSet): string {
 }
 
 /** Source: kubectl pkg/describe/describe.go `describeReplicaSet` */
-export function* describeReplicaSet(view: View, set: ReplicaSet): Task<string> {
+export function* describeReplicaSet(view: DescribeContext, set: ReplicaSet): Task<string> {
   const { client, wallUs } = view;
   const { metadata, spec, status } = set;
   const { name = '', namespace = '', uid = '' } = metadata;
@@ -97,7 +97,7 @@ export function* describeReplicaSet(view: View, set: ReplicaSet): Task<string> {
 }
 
 /** Source: kubectl pkg/describe/describe.go `describeDaemonSet` */
-export function* describeDaemonSet(view: View, set: DaemonSet): Task<string> {
+export function* describeDaemonSet(view: DescribeContext, set: DaemonSet): Task<string> {
   const { metadata, spec, status } = set;
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* view.client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);

@@ -15,7 +15,7 @@ interface Verdict {
 }
 
 /** The pods to remove, and errors for those that block the drain unless a flag overrides them. */
-export interface Choice {
+export interface PodSelection {
   readonly pods: readonly Pod[];
   readonly warnings: readonly string[];
   readonly errors: readonly Failure[];
@@ -29,7 +29,7 @@ const STATIC = 'kubernetes.io/config.mirror';
  *
  * Source: kubectl pkg/drain/drain.go `GetPodsForDeletion`, filters.go
  */
-export function* choosePods(session: Session, client: Client, node: string): Task<Choice> {
+export function* choosePods(session: Session, client: Client, node: string): Task<PodSelection> {
   const labels = session.text('pod-selector');
   const query = {
     fieldSelector: `spec.nodeName=${node}`,
@@ -41,7 +41,7 @@ export function* choosePods(session: Session, client: Client, node: string): Tas
   const warnings = new Map<string, string[]>();
   const errors = new Map<string, string[]>();
   for (const pod of pods) {
-    const verdict = yield* judge(session, client, pod);
+    const verdict = yield* filterPod(session, client, pod);
     if (verdict.goes) going.push(pod);
     const name = `${pod.metadata.namespace}/${pod.metadata.name}`;
     if (verdict.warning !== undefined) addTo(warnings, verdict.warning, name);
@@ -62,9 +62,9 @@ function addTo(reasons: Map<string, string[]>, why: string, name: string): void 
 }
 
 /** Runs the drain filters in order. Only the warning of the last filter to run is reported. */
-function* judge(session: Session, client: Client, pod: Pod): Task<Verdict> {
-  if (isLongGone(session, pod)) return { goes: false };
-  const ofDaemonSet = yield* judgeDaemon(session, client, pod);
+function* filterPod(session: Session, client: Client, pod: Pod): Task<Verdict> {
+  if (isPastDeleteTimeout(session, pod)) return { goes: false };
+  const ofDaemonSet = yield* filterDaemonSetPod(session, client, pod);
   if (!ofDaemonSet.goes) return ofDaemonSet;
   if (pod.metadata.annotations?.[STATIC] !== undefined) return { goes: false };
   if (isTerminal(pod)) return { goes: true };
@@ -80,7 +80,7 @@ function* judge(session: Session, client: Client, pod: Pod): Task<Verdict> {
 }
 
 /** DaemonSets ignore cordons, so their pods would be recreated immediately. */
-function* judgeDaemon(session: Session, client: Client, pod: Pod): Task<Verdict> {
+function* filterDaemonSetPod(session: Session, client: Client, pod: Pod): Task<Verdict> {
   const owner = controllerOf(pod);
   const isDaemon = owner?.kind === 'DaemonSet' && owner.apiVersion === 'apps/v1';
   if (!isDaemon || isTerminal(pod)) return { goes: true };
@@ -96,7 +96,7 @@ function* judgeDaemon(session: Session, client: Client, pod: Pod): Task<Verdict>
 }
 
 /** True if the pod has been terminating for longer than `--skip-wait-for-delete-timeout`. */
-export function isLongGone(session: Session, { metadata }: Pod): boolean {
+export function isPastDeleteTimeout(session: Session, { metadata }: Pod): boolean {
   const seconds = Number(session.text('skip-wait-for-delete-timeout'));
   const sinceSeconds = parseTimestamp(metadata.deletionTimestamp);
   if (seconds <= 0 || sinceSeconds === undefined) return false;

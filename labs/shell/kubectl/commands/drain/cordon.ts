@@ -19,7 +19,7 @@ export function uncordon(session: Session): Task<number | Failure> {
 }
 
 function* changeNodes(session: Session, verb: 'cordon' | 'uncordon'): Task<number | Failure> {
-  const wrong = checkWords(session, verb);
+  const wrong = checkNodeArgs(session, verb);
   if (wrong) return wrong;
   const dryRun = yield* readDryRun(session);
   if (dryRun instanceof Failure) return dryRun;
@@ -32,7 +32,7 @@ function* changeNodes(session: Session, verb: 'cordon' | 'uncordon'): Task<numbe
 }
 
 /** Requires either node names or `--selector`, but not both. */
-export function checkWords(session: Session, command: string): Failure | undefined {
+export function checkNodeArgs(session: Session, command: string): Failure | undefined {
   const { args } = session;
   if (args.length === 0 && !session.isGiven('selector')) {
     return usageFailure(command, `USAGE: ${command} NODE [flags]`);

@@ -1,5 +1,5 @@
 import type { KubeObject, Pod, Status } from '../../../../cluster/api/index.ts';
-import { startTogether } from '../../../../cluster/client/pod-control/index.ts';
+import { runConcurrently } from '../../../../cluster/client/pod-control/index.ts';
 import { formatDuration } from '../../../../cluster/logging/zap.ts';
 import { SECOND, sleep, type Task } from '../../../../cluster/kernel/index.ts';
 import type { DryRun } from '../../objects/change.ts';
@@ -7,13 +7,13 @@ import type { Client } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
 import { parseDuration } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
-import { isLongGone } from './choose-pods.ts';
+import { isPastDeleteTimeout } from './choose-pods.ts';
 
 const RETRY_US = 5 * SECOND;
-const LOOK_US = SECOND;
+const POLL_INTERVAL_US = SECOND;
 
 /** The context for evicting or deleting a node's pods. */
-interface Ending {
+interface EvictionContext {
   readonly session: Session;
   readonly client: Client;
   readonly dryRun: DryRun;
@@ -31,7 +31,7 @@ interface Ending {
  * @returns a single failure if the whole operation was aborted, or else one per pod that couldn't
  * be evicted
  */
-export function* endPods(
+export function* deleteOrEvictPods(
   session: Session,
   client: Client,
   pods: readonly Pod[],
@@ -40,14 +40,14 @@ export function* endPods(
   if (pods.length === 0) return [];
   const limitUs = parseDuration(session.text('timeout')) || Infinity;
   if (!session.isOn('disable-eviction')) {
-    const canEvict = yield* knowsEviction(client);
+    const canEvict = yield* supportsEviction(client);
     if (canEvict instanceof Failure) return canEvict;
     if (canEvict) {
       const endUs = session.process.nowUs + limitUs;
       const failures: Failure[] = [];
       const ending = { session, client, dryRun, endUs, limitUs };
       const evictions = pods.map((pod) => keepFailure(evictPod(ending, pod), failures));
-      yield* startTogether(session.process, evictions);
+      yield* runConcurrently(session.process, evictions);
       return failures;
     }
   }
@@ -59,7 +59,7 @@ interface ApiResource {
   readonly kind: string;
 }
 
-function* knowsEviction(client: Client): Task<boolean | Failure> {
+function* supportsEviction(client: Client): Task<boolean | Failure> {
   const list = yield* client.get<{ readonly resources: readonly ApiResource[] }>('/api/v1');
   if (list instanceof Failure) return list;
   return list.resources.some(({ kind, name }) => name === 'pods/eviction' && kind === 'Eviction');
@@ -72,23 +72,23 @@ function* keepFailure(task: Task<Failure | undefined>, failures: Failure[]): Tas
 }
 
 /** Retries the eviction until it's accepted, then waits for the pod to be deleted. */
-function* evictPod(ending: Ending, pod: Pod): Task<Failure | undefined> {
+function* evictPod(ending: EvictionContext, pod: Pod): Task<Failure | undefined> {
   const { client, dryRun, endUs, limitUs, session } = ending;
   const { process } = session;
   const { name, namespace } = pod.metadata;
   const what = `error when evicting pods/${JSON.stringify(name)} -n ${JSON.stringify(namespace)}`;
   let current = pod;
   for (;;) {
-    if (dryRun === 'none') yield* tellStart(session, 'eviction', current);
-    const rehearsed = dryRun === 'server' ? ' (server dry run)' : '';
-    yield* process.print(`evicting pod ${namespace}/${name}${rehearsed}\n`);
+    if (dryRun === 'none') yield* logStart(session, 'eviction', current);
+    const dryRunSuffix = dryRun === 'server' ? ' (server dry run)' : '';
+    yield* process.print(`evicting pod ${namespace}/${name}${dryRunSuffix}\n`);
     if (process.nowUs >= endUs) {
       return new Failure(`${what}: global timeout reached: ${formatDuration(limitUs)}`);
     }
     const refused = yield* sendEviction(ending, current);
     if (refused === undefined) break;
     if (refused.isNotFound) return undefined;
-    const isEnding = isNamespaceEnding(refused.status);
+    const isEnding = isNamespaceTerminating(refused.status);
     if (isEnding && current.metadata.deletionTimestamp !== undefined) break;
     if (refused.status?.reason !== 'TooManyRequests' && !isEnding) {
       return new Failure(`${what}: ${refused.text}`);
@@ -109,7 +109,10 @@ function* evictPod(ending: Ending, pod: Pod): Task<Failure | undefined> {
   return new Failure(`error when waiting for ${pending} to terminate: ${failed.text}`);
 }
 
-function* sendEviction({ client, dryRun, session }: Ending, pod: Pod): Task<Failure | undefined> {
+function* sendEviction(
+  { client, dryRun, session }: EvictionContext,
+  pod: Pod,
+): Task<Failure | undefined> {
   const { name, namespace } = pod.metadata;
   const body = {
     apiVersion: 'policy/v1',
@@ -130,7 +133,7 @@ function deleteOptions(session: Session, dryRun: DryRun): object {
 }
 
 /** An eviction is a create request, so it's rejected in a terminating namespace. */
-function isNamespaceEnding(status: Status | undefined): boolean {
+function isNamespaceTerminating(status: Status | undefined): boolean {
   const causes = status?.reason === 'Forbidden' ? (status.details?.causes ?? []) : [];
   return causes.some(({ reason }) => reason === 'NamespaceTerminating');
 }
@@ -139,13 +142,13 @@ function isNamespaceEnding(status: Status | undefined): boolean {
  * Deletes pods directly, bypassing PodDisruptionBudgets. kubectl 1.36 waits for the pods even in a
  * server-side dry run; like 1.37, we don't.
  */
-function* deletePods(ending: Ending, pods: readonly Pod[]): Task<Failure | undefined> {
+function* deletePods(ending: EvictionContext, pods: readonly Pod[]): Task<Failure | undefined> {
   const { client, dryRun, limitUs, session } = ending;
   for (const pod of pods) {
     const body = { kind: 'DeleteOptions', apiVersion: 'v1', ...deleteOptions(session, dryRun) };
     const answer = yield* client.call('DELETE', podPath(pod), { body });
     if (answer instanceof Failure && !answer.isNotFound) return answer;
-    if (dryRun === 'none') yield* tellStart(session, 'deletion', pod);
+    if (dryRun === 'none') yield* logStart(session, 'deletion', pod);
   }
   if (dryRun === 'server') return undefined;
   const endUs = session.process.nowUs + limitUs;
@@ -154,7 +157,7 @@ function* deletePods(ending: Ending, pods: readonly Pod[]): Task<Failure | undef
 
 /** Polls every second until the pods are gone or the deadline passes. */
 function* waitGone(
-  { client, endUs, session }: Ending,
+  { client, endUs, session }: EvictionContext,
   pods: readonly Pod[],
   how: 'eviction' | 'deletion',
 ): Task<Failure | undefined> {
@@ -171,7 +174,7 @@ function* waitGone(
       } else if (found instanceof Failure) {
         yield* process.print(`pod/${name} ${how} failed\n`);
         return found;
-      } else if (isLongGone(session, found)) {
+      } else if (isPastDeleteTimeout(session, found)) {
         const seconds = session.text('skip-wait-for-delete-timeout');
         const since = `has DeletionTimestamp older than ${seconds} seconds`;
         yield* process.print(`pod "${name}" ${since}, skipping\n`);
@@ -179,12 +182,12 @@ function* waitGone(
     }
     if (staying.length === 0) return undefined;
     pending = staying;
-    yield* sleep(Math.min(LOOK_US, Math.max(0, endUs - process.nowUs)));
+    yield* sleep(Math.min(POLL_INTERVAL_US, Math.max(0, endUs - process.nowUs)));
     if (process.nowUs >= endUs) return new Failure('context deadline exceeded');
   }
 }
 
-function* tellStart({ process, verbosity }: Session, how: string, pod: Pod): Task<void> {
+function* logStart({ process, verbosity }: Session, how: string, pod: Pod): Task<void> {
   if (verbosity >= 2) yield* process.print(`pod/${pod.metadata.name} ${how} started\n`);
 }
 

@@ -16,8 +16,8 @@ import { Failure, severalFailures } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { choosePods } from './choose-pods.ts';
-import { checkWords, cordonFlags, findNodes, setSchedulable } from './cordon.ts';
-import { endPods } from './end-pods.ts';
+import { checkNodeArgs, cordonFlags, findNodes, setSchedulable } from './cordon.ts';
+import { deleteOrEvictPods } from './end-pods.ts';
 
 export const drainFlags: readonly Flag[] = [
   ...cordonFlags,
@@ -33,11 +33,11 @@ export const drainFlags: readonly Flag[] = [
 ];
 
 /** Why a drain failed: a single error, or an aggregate (which may have just one element). */
-type Trouble = Failure | readonly Failure[];
+type DrainError = Failure | readonly Failure[];
 
 export function* drain(session: Session): Task<number | Failure> {
   const { process } = session;
-  const wrong = checkWords(session, 'drain');
+  const wrong = checkNodeArgs(session, 'drain');
   if (wrong) return wrong;
   const dryRun = yield* readDryRun(session);
   if (dryRun instanceof Failure) return dryRun;
@@ -49,7 +49,7 @@ export function* drain(session: Session): Task<number | Failure> {
   const nodes = yield* findNodes(session, client);
   if (nodes instanceof Failure) return nodes;
   yield* setSchedulable(session, client, nodes, 'cordon', dryRun);
-  const pending = new Map<string, Trouble>();
+  const pending = new Map<string, DrainError>();
   for (const node of nodes) {
     const name = node.metadata.name ?? '';
     const trouble = yield* drainNode(session, client, node, dryRun);
@@ -62,7 +62,7 @@ export function* drain(session: Session): Task<number | Failure> {
   if (pending.size === 0) return 0;
   const names = [...pending.keys()].map((name) => ` ${name}\n`);
   yield* process.warn(`There are pending nodes to be drained:\n${names.join('')}`);
-  return sumUp([...pending.values()]);
+  return combineErrors([...pending.values()]);
 }
 
 /** @returns an empty list on success */
@@ -71,7 +71,7 @@ function* drainNode(
   client: Client,
   { metadata }: Node,
   dryRun: DryRun,
-): Task<Trouble> {
+): Task<DrainError> {
   const { process } = session;
   const name = metadata.name ?? '';
   const { errors, pods, warnings } = yield* choosePods(session, client, name);
@@ -83,7 +83,7 @@ function* drainNode(
     }
     return [];
   }
-  const trouble = yield* endPods(session, client, pods, dryRun);
+  const trouble = yield* deleteOrEvictPods(session, client, pods, dryRun);
   if (!(trouble instanceof Failure) && trouble.length === 0) return [];
   const left = yield* choosePods(session, client, name);
   if (left.pods.length > 0) {
@@ -99,7 +99,7 @@ function* drainNode(
 }
 
 /** Formats several errors as `[a, b]`. Source: apimachinery util/errors `aggregate.Error` */
-function textOf(trouble: Trouble): string {
+function textOf(trouble: DrainError): string {
   if (trouble instanceof Failure) return trouble.text;
   const texts = [...new Set(trouble.map(({ text }) => text))];
   return texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`;
@@ -109,7 +109,7 @@ function textOf(trouble: Trouble): string {
  * Combines the nodes' errors into the command's final error. Source: kubectl
  * pkg/cmd/util/helpers.go `checkErr`
  */
-function sumUp(troubles: readonly Trouble[]): Failure {
+function combineErrors(troubles: readonly DrainError[]): Failure {
   const [first] = troubles;
   if (troubles.length === 1 && first instanceof Failure) return first;
   const each = troubles.map((one) => (one instanceof Failure ? one : new Failure(textOf(one))));

@@ -10,7 +10,13 @@ import { machineOf } from '../../../../cluster/machine/index.ts';
 import { printChange, writeQuery } from '../../objects/change.ts';
 import type { Client } from '../../client/client.ts';
 import { withLastApplied } from '../create/create.ts';
-import { EditResults, headerOf, sameWords, stripComments, stripHeader } from './results.ts';
+import {
+  EditResults,
+  headerOf,
+  isSameIgnoringComments,
+  stripComments,
+  stripHeader,
+} from './results.ts';
 import { Failure, joinFailures } from '../../cli/failure.ts';
 import { findObjects, type Found } from '../../objects/find-objects.ts';
 import {
@@ -72,11 +78,11 @@ export function* edit(session: Session): Task<number | Failure> {
     const saved = yield* launchEditor(process, env, shown);
     if (saved instanceof Failure) return yield* keepFile(session, saved, results.path);
     const { path, text } = saved;
-    if (edited !== undefined && sameWords(edited, text)) {
+    if (edited !== undefined && isSameIgnoringComments(edited, text)) {
       return yield* keepFile(session, new Failure(CANCELLED), path);
     }
     if (results.path !== undefined) files.remove(results.path);
-    const unchanged = sameWords(original, text);
+    const unchanged = isSameIgnoringComments(original, text);
     if (unchanged || stripComments(text).trim() === '') {
       files.remove(path);
       const why = unchanged ? 'no changes made.' : 'saved file was empty.';

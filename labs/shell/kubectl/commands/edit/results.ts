@@ -34,7 +34,7 @@ export function stripComments(text: string): string {
 }
 
 /** True if two texts are equal apart from comments and surrounding whitespace. */
-export function sameWords(one: string, other: string): boolean {
+export function isSameIgnoringComments(one: string, other: string): boolean {
   return stripComments(one).trim() === stripComments(other).trim();
 }
 

@@ -8,7 +8,7 @@ interface TypeNotes {
 }
 
 let notes: Map<string, TypeNotes> | undefined;
-const words = new Map<string, readonly string[]>();
+const enumValues = new Map<string, readonly string[]>();
 
 function readTable(): Map<string, TypeNotes> {
   const read = new Map<string, TypeNotes>();
@@ -16,7 +16,7 @@ function readTable(): Map<string, TypeNotes> {
   for (const line of (descriptionTable + apiServiceDescriptions).split('\n')) {
     const listed = /^(\w+) = (.*)$/.exec(line);
     const started = /^ {2}(\w*)(!?) \| (.*)$/.exec(line);
-    if (listed) words.set(listed[1]!, listed[2]!.split(' '));
+    if (listed) enumValues.set(listed[1]!, listed[2]!.split(' '));
     else if (started) {
       field = started[1]!;
       if (started[2] === '!') type!.needed.add(field);
@@ -46,5 +46,5 @@ export function isNeeded(type: string, field: string): boolean {
 /** The type's enum values, if any. */
 export function wordsOf(type: string): readonly string[] {
   notes ??= readTable();
-  return words.get(type) ?? [];
+  return enumValues.get(type) ?? [];
 }

@@ -7,7 +7,7 @@ export { typesOfSchema } from './schema-types.ts';
 /** The output width in columns. Source: kubectl pkg/explain/v2/templates/plaintext.tmpl */
 const WIDTH = 78;
 /** The most enum values shown per field in a field list. */
-const WORDS_MAX = 4;
+const ENUM_VALUES_MAX = 4;
 
 /** The OpenAPI type name that is printed between angle brackets, such as `[]Container`. */
 function nameOfType(type: string): string {
@@ -55,8 +55,8 @@ function indent(text: string, by: number): string {
 
 /** Formats a field with its description. */
 function formatField(types: Types, struct: string, name: string, type: string): string {
-  const said = types.descriptionOf(struct, name) ?? '<no description>';
-  return `${formatLine(types, struct, name, type, 1)}${indent(wrap(said, WIDTH - 2), 4)}\n\n`;
+  const descriptionText = types.descriptionOf(struct, name) ?? '<no description>';
+  return `${formatLine(types, struct, name, type, 1)}${indent(wrap(descriptionText, WIDTH - 2), 4)}\n\n`;
 }
 
 function formatLine(
@@ -69,8 +69,8 @@ function formatLine(
   const margin = ' '.repeat(2 * level);
   const mark = types.isNeeded(struct, name) ? ' -required-' : '';
   const known = types.wordsOf(type).map((word) => (word === '' ? '""' : word));
-  const more = known.length > WORDS_MAX ? ', ....' : '';
-  const words = `\n${margin}enum: ${known.slice(0, WORDS_MAX).join(', ')}${more}`;
+  const more = known.length > ENUM_VALUES_MAX ? ', ....' : '';
+  const words = `\n${margin}enum: ${known.slice(0, ENUM_VALUES_MAX).join(', ')}${more}`;
   return `${margin}${name}\t<${types.nameOfType(type)}>${mark}${known.length > 0 ? words : ''}\n`;
 }
 
@@ -106,14 +106,14 @@ export function formatPage(
   path: readonly string[],
   depthMax: number | undefined,
 ): string | undefined {
-  let [type, said, head] = [kind, [types.descriptionOf(kind)], ''];
+  let [type, descriptionText, head] = [kind, [types.descriptionOf(kind)], ''];
   for (const name of path) {
     const struct = types.structWithin(type) ?? '';
     const field = types.fieldsOf(struct).find(([other]) => other === name);
     if (field === undefined) return undefined;
     type = field[1];
     const inner = types.structWithin(type);
-    said = [
+    descriptionText = [
       types.descriptionOf(struct, name),
       inner === undefined ? undefined : types.descriptionOf(inner),
     ];
@@ -121,7 +121,7 @@ export function formatPage(
     const listed = words.length > 0 ? `ENUM:${words.join('')}` : '';
     head = `FIELD: ${name} <${types.nameOfType(type)}>\n${listed}\n\n`;
   }
-  const texts = said.filter((text) => text !== undefined).map((text) => `${text}\n`);
+  const texts = descriptionText.filter((text) => text !== undefined).map((text) => `${text}\n`);
   const description = indent(wrap(texts.join('') || '<empty>', 76), 4);
   const struct = types.structWithin(type);
   const fields =

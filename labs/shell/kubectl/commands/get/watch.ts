@@ -25,7 +25,7 @@ export function* getWatched(
 ): Task<number | Failure> {
   const [target, ...more] = targets;
   if (!target || more.length > 0) return new Failure(ONE_TYPE);
-  const screen = new WatchScreen(session, target);
+  const screen = new WatchPrinter(session, target);
   const isOne = target.name !== undefined;
   const path = targetPath({ ...target, name: undefined });
   const only = isOne ? { fieldSelector: `metadata.name=${target.name}` } : selectorQuery(session);
@@ -49,12 +49,12 @@ export function* getWatched(
 /**
  * A watch on a single object starts with an ADDED event for its current state, which is skipped.
  */
-function* follow(screen: WatchScreen, next: NextEvent, skips: boolean): Task<number | Failure> {
+function* follow(screen: WatchPrinter, next: NextEvent, skips: boolean): Task<number | Failure> {
   let isSkipping = skips;
   for (let event = yield* next(); event !== undefined; event = yield* next()) {
     const { object, type } = event;
     if (isStatus(object)) return statusFailure(object);
-    if (type === 'BOOKMARK' || (isSkipping && type === 'ADDED')) screen.learn(object);
+    if (type === 'BOOKMARK' || (isSkipping && type === 'ADDED')) screen.rememberColumns(object);
     else {
       const failed = yield* screen.show(type, object);
       if (failed) return failed;
@@ -65,7 +65,7 @@ function* follow(screen: WatchScreen, next: NextEvent, skips: boolean): Task<num
 }
 
 /** Prints watch events, remembering the table's columns and their widths. */
-class WatchScreen {
+class WatchPrinter {
   readonly #session: Session;
   readonly #target: Target;
   readonly #remembered: number[] = [];
@@ -87,7 +87,7 @@ class WatchScreen {
   }
 
   /** Records a table's column definitions without printing it. */
-  learn(value: unknown): void {
+  rememberColumns(value: unknown): void {
     const { columnDefinitions } = value as Partial<Table>;
     if (columnDefinitions) this.#columns = columnDefinitions;
   }
@@ -100,7 +100,7 @@ class WatchScreen {
   }
 
   #rows(type: string, table: Table): string {
-    this.learn(table);
+    this.rememberColumns(table);
     const rows = table.rows ?? [];
     if (rows.length === 0) return '';
     const event = this.#session.isOn('output-watch-events') ? type : undefined;

@@ -6,7 +6,7 @@ import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { chooseContainer } from './choose-pod.ts';
 import { findPod } from './exec.ts';
-import { findTerminal, talk } from './talk.ts';
+import { findTerminal, streamSession } from './talk.ts';
 
 export const attachFlags: readonly Flag[] = [
   make.text('container', '', 'c'),
@@ -76,9 +76,9 @@ export function* attachTo(
   const client = yield* session.client();
   if (client instanceof Failure) return client;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/attach?${query.join('&')}`;
-  const stream = yield* client.converse(path);
+  const stream = yield* client.openUpgradedStream(path);
   if (stream instanceof Failure) return stream;
-  const result = yield* talk(process, new ChannelStream(stream), hasInput, terminal);
+  const result = yield* streamSession(process, new ChannelStream(stream), hasInput, terminal);
   if (result instanceof Failure || isQuiet || !hasInput || !terminal) return result;
   const again = `kubectl attach ${name} -c ${container} -n ${namespace} -i -t`;
   const how = isAdded

@@ -57,7 +57,7 @@ function selectorOf(object: KubeObject, what: string): string | Failure {
 }
 
 /** How long to wait for a matching pod to exist, in microseconds. */
-function patienceOf(session: Session): number {
+function podTimeoutUs(session: Session): number {
   return parseDuration(session.text('pod-running-timeout')) ?? 0;
 }
 
@@ -68,23 +68,24 @@ function patienceOf(session: Session): number {
  * Source: kubectl pkg/polymorphichelpers/helpers.go `GetFirstPod`; podutils `ByLogging`,
  * `ActivePods`
  *
- * @param isQuiet - prefer pods with fewer restarts rather than more
+ * @param prefersFewerRestarts - prefer pods with fewer restarts rather than more
  */
-export function* podsBehind(
+export function* findSelectedPods(
   session: Session,
   client: Client,
   object: KubeObject,
   what: string,
-  isQuiet = false,
+  prefersFewerRestarts = false,
 ): Task<readonly Pod[] | Failure> {
   const labelSelector = selectorOf(object, what);
   if (labelSelector instanceof Failure) return labelSelector;
   const path = `/api/v1/namespaces/${object.metadata.namespace}/pods`;
-  const endUs = session.process.nowUs + patienceOf(session);
+  const endUs = session.process.nowUs + podTimeoutUs(session);
   for (;;) {
     const list = yield* client.get<KubeList<Pod>>(path, { labelSelector });
     if (list instanceof Failure) return list;
-    if (list.items.length > 0) return list.items.toSorted((a, b) => compare(a, b, isQuiet));
+    if (list.items.length > 0)
+      return list.items.toSorted((a, b) => compare(a, b, prefersFewerRestarts));
     if (session.process.nowUs >= endUs) return new Failure('timed out waiting for the condition');
     yield* sleep(SECOND);
   }
@@ -92,7 +93,7 @@ export function* podsBehind(
 
 const phases = ['Running', 'Unknown', 'Pending'];
 
-function compare(a: Pod, b: Pod, isQuiet: boolean): number {
+function compare(a: Pod, b: Pod, prefersFewerRestarts: boolean): number {
   const rank = ({ metadata, spec, status }: Pod): number[] => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready');
     const isReady = ready?.status === 'True';
@@ -102,7 +103,7 @@ function compare(a: Pod, b: Pod, isQuiet: boolean): number {
       Math.max(0, phases.indexOf(status?.phase ?? '')),
       isReady ? 0 : 1,
       isReady ? (parseTimestamp(ready.lastTransitionTime ?? undefined) ?? Infinity) : 0,
-      isQuiet ? restarts : -restarts,
+      prefersFewerRestarts ? restarts : -restarts,
       parseTimestamp(metadata.creationTimestamp) ?? Infinity,
     ];
   };

@@ -5,8 +5,8 @@ import { usageFailure } from '../../objects/change.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
-import { chooseContainer, fetchNamed, podsBehind } from './choose-pod.ts';
-import { findTerminal, talk } from './talk.ts';
+import { chooseContainer, fetchNamed, findSelectedPods } from './choose-pod.ts';
+import { findTerminal, streamSession } from './talk.ts';
 
 export const execFlags: readonly Flag[] = [
   make.text('container', '', 'c'),
@@ -54,9 +54,9 @@ export function* exec(session: Session): Task<number | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/exec?${query.join('&')}`;
-  const stream = yield* client.converse(path);
+  const stream = yield* client.openUpgradedStream(path);
   if (stream instanceof Failure) return stream;
-  return yield* talk(process, new ChannelStream(stream), hasInput, terminal);
+  return yield* streamSession(process, new ChannelStream(stream), hasInput, terminal);
 }
 
 /**
@@ -68,6 +68,6 @@ export function* findPod(session: Session, word: string, what: string): Task<Pod
   if (client instanceof Failure) return client;
   const object = yield* fetchNamed(session, client, word);
   if (object instanceof Failure || object.kind === 'Pod') return object as Pod | Failure;
-  const pods = yield* podsBehind(session, client, object, what, true);
+  const pods = yield* findSelectedPods(session, client, object, what, true);
   return pods instanceof Failure ? pods : pods[0]!;
 }

@@ -5,7 +5,7 @@ import type { Client, Query } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, parseDuration, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
-import { chooseContainer, fetchNamed, podsBehind } from './choose-pod.ts';
+import { chooseContainer, fetchNamed, findSelectedPods } from './choose-pod.ts';
 
 export const logsFlags: readonly Flag[] = [
   make.choice('all-containers'),
@@ -44,7 +44,7 @@ interface Source {
  * Source: kubectl pkg/cmd/logs/logs.go, pkg/polymorphichelpers/logsforobject.go
  */
 export function* logs(session: Session): Task<number | Failure> {
-  const wrong = checkWords(session);
+  const wrong = checkArgs(session);
   if (wrong) return wrong;
   const client = yield* session.client();
   if (client instanceof Failure) return client;
@@ -67,7 +67,7 @@ export function* logs(session: Session): Task<number | Failure> {
   return new Failure(`${what}, ${why} the limit`);
 }
 
-function checkWords(session: Session): Failure | undefined {
+function checkArgs(session: Session): Failure | undefined {
   const { args } = session;
   const hasSelector = session.text('selector') !== '';
   if (args.length > 2 || (args.length === 0 && !hasSelector)) return usageFailure('logs', USAGE);
@@ -116,7 +116,7 @@ function* findPods(session: Session, client: Client): Task<readonly Pod[] | Fail
     return new Failure(`error from server (NotFound): ${object.text} ${where}`);
   }
   if (object.kind === 'Pod') return [object as Pod];
-  const pods = yield* podsBehind(session, client, object, 'get the logs from');
+  const pods = yield* findSelectedPods(session, client, object, 'get the logs from');
   if (pods instanceof Failure || session.isOn('all-pods')) return pods;
   if (pods.length > 1) {
     const first = pods[0]!.metadata.name;

@@ -12,7 +12,7 @@ import { usageFailure } from '../../objects/change.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
-import { fetchNamed, podsBehind } from './choose-pod.ts';
+import { fetchNamed, findSelectedPods } from './choose-pod.ts';
 
 export const portForwardFlags: readonly Flag[] = [
   make.list('address'),
@@ -45,7 +45,7 @@ export function* portForward(session: Session): Task<number | Failure> {
   const pods =
     object.kind === 'Pod'
       ? [object as Pod]
-      : yield* podsBehind(session, client, object, 'attach to', true);
+      : yield* findSelectedPods(session, client, object, 'attach to', true);
   if (pods instanceof Failure) return pods;
   const [pod] = pods;
   const pairs = readPorts(ports, object, pod!);
@@ -57,7 +57,7 @@ export function* portForward(session: Session): Task<number | Failure> {
   }
   const { name, namespace } = pod!.metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/portforward`;
-  const stream = yield* client.converse(path);
+  const stream = yield* client.openUpgradedStream(path);
   if (stream instanceof Failure) return new Failure(`error upgrading connection: ${stream.text}`);
   return yield* new Forwarder(process, stream).run(pairs);
 }
@@ -138,7 +138,7 @@ class Forwarder {
       if (message) connection?.send(message);
       if (isEnd || error !== undefined) connection?.close();
       if (error !== undefined) {
-        yield* this.#complain(connection, port, error);
+        yield* this.#logError(connection, port, error);
         break;
       }
     }
@@ -178,7 +178,7 @@ class Forwarder {
     }
   }
 
-  *#complain(connection: Connection | undefined, port: number, error: string): Task<void> {
+  *#logError(connection: Connection | undefined, port: number, error: string): Task<void> {
     const ports = `${connection?.localPort ?? port} -> ${port}`;
     const what = JSON.stringify(`an error occurred forwarding ${ports}: ${error}`);
     const text = `"Unhandled Error" err=${what}`;

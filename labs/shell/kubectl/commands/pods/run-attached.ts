@@ -6,8 +6,8 @@ import type { Session } from '../../client/session.ts';
 import { attachTo } from './attach.ts';
 
 /** The interval and the timeout for polling the pod. */
-const LOOK_US = SECOND / 5;
-const PATIENCE_US = MINUTE;
+const POLL_INTERVAL_US = SECOND / 5;
+const TIMEOUT_US = MINUTE;
 
 /**
  * Attaches to a newly created pod, waits for it to finish unless its restart policy is Always, and
@@ -64,14 +64,14 @@ function* waitFor(
   { process }: Session,
   client: Client,
   path: string,
-  isSo: (pod: Pod) => boolean,
+  isDone: (pod: Pod) => boolean,
 ): Task<Pod | Failure> {
-  const endUs = process.nowUs + PATIENCE_US;
+  const endUs = process.nowUs + TIMEOUT_US;
   for (;;) {
     const pod = yield* client.get<Pod>(path);
-    if (pod instanceof Failure || isSo(pod)) return pod;
+    if (pod instanceof Failure || isDone(pod)) return pod;
     if (process.nowUs >= endUs) return new Failure('timed out waiting for the condition');
-    yield* sleep(LOOK_US);
+    yield* sleep(POLL_INTERVAL_US);
   }
 }
 
@@ -80,6 +80,6 @@ function resultOf({ metadata, status }: Pod): number | Failure {
   const where = `${metadata.namespace}/${metadata.name}`;
   const end = status?.containerStatuses?.[0]?.state?.terminated;
   if (!end?.exitCode) return new Failure(`pod ${where} failed with unknown exit code`);
-  const told = `pod ${where} terminated (${end.reason})\n${end.message ?? ''}`;
-  return new Failure(told, told, undefined, end.exitCode);
+  const errorText = `pod ${where} terminated (${end.reason})\n${end.message ?? ''}`;
+  return new Failure(errorText, errorText, undefined, end.exitCode);
 }

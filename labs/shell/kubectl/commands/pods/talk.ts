@@ -1,5 +1,5 @@
 import { isStatus, type Status } from '../../../../cluster/api/index.ts';
-import { Outlet, type ChannelStream } from '../../../../cluster/net/http/channels.ts';
+import { OutputBuffer, type ChannelStream } from '../../../../cluster/net/http/channels.ts';
 import { wait, type Process, type Task, type Terminal } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
@@ -20,13 +20,13 @@ const LOST =
   'unexpected EOF';
 
 /** Forwards stdin to the remote command and prints its output until it exits. */
-export function* talk(
+export function* streamSession(
   process: Process,
   channels: ChannelStream,
   hasInput: boolean,
   terminal: Terminal | undefined,
 ): Task<number | Failure> {
-  const [output, errors] = [new Outlet(channels), new Outlet(channels)];
+  const [output, errors] = [new OutputBuffer(channels), new OutputBuffer(channels)];
   const restore = terminal ? makeRaw(process, channels, terminal) : () => undefined;
   const writers = [
     process.go(output.run((text) => process.print(text))),
@@ -53,8 +53,8 @@ function resultOf(end: Status): number | Failure {
   if (end.status === 'Success') return 0;
   const cause = end.details?.causes?.find(({ reason }) => reason === 'ExitCode');
   if (!cause || !isStatus(end)) return new Failure(end.message ?? '');
-  const told = `command terminated with exit code ${cause.message}`;
-  return new Failure(told, told, undefined, Number(cause.message));
+  const errorText = `command terminated with exit code ${cause.message}`;
+  return new Failure(errorText, errorText, undefined, Number(cause.message));
 }
 
 /**
@@ -68,14 +68,14 @@ function makeRaw(process: Process, channels: ChannelStream, terminal: Terminal):
   const restore = (): void => {
     terminal.mode = before;
   };
-  const tellSize = (): void => {
+  const sendSize = (): void => {
     const { columns, rows } = terminal.size;
     const text = JSON.stringify({ Width: columns, Height: rows });
     channels.send({ channel: 'resize', text });
   };
   process.hold({ release: restore });
-  process.onSignal('SIGWINCH', tellSize);
-  tellSize();
+  process.onSignal('SIGWINCH', sendSize);
+  sendSize();
   return restore;
 }
 

@@ -43,7 +43,8 @@ export function* findRollouts(
     if (found instanceof Failure) return found;
     for (const object of found) {
       const { name, namespace = '' } = object.metadata;
-      if (!isRollout(object)) return new Failure(describeMisfit(object, target.resource, verb));
+      if (!isRollout(object))
+        return new Failure(describeUnsupportedKind(object, target.resource, verb));
       named.push({ object, path: targetPath({ ...target, name, namespace }) });
     }
   }
@@ -65,20 +66,20 @@ const missing: Readonly<Record<string, string>> = {
 };
 
 /** Source: kubectl pkg/polymorphichelpers */
-function describeMisfit(
+function describeUnsupportedKind(
   { kind, metadata }: KubeObject,
   resource: { readonly name: string; readonly group: string },
   verb: string,
 ): string {
   const suffix = resource.group === '' ? '' : `.${resource.group}`;
   const what = missing[verb];
-  if (what === undefined) return describeUnable(resource.name + suffix, metadata, verb);
+  if (what === undefined) return describeUnsupportedAction(resource.name + suffix, metadata, verb);
   const of = kind + suffix;
   return `no ${what} has been implemented for ${verb === 'status' ? of : JSON.stringify(of)}`;
 }
 
 /** For example, `pods "web" restarting is not supported`. */
-export function describeUnable(
+export function describeUnsupportedAction(
   resource: string,
   { name }: KubeObject['metadata'],
   verb: string,

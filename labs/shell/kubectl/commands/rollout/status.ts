@@ -28,7 +28,7 @@ function* follow(
 ): Task<Failure | undefined> {
   const { process } = session;
   const wanted = Number(session.text('revision'));
-  const first = judge(object, wanted);
+  const first = checkProgress(object, wanted);
   if (first instanceof Failure) return first;
   yield* process.print(`${first.text}\n`);
   if (first.isDone || !session.isOn('watch')) return undefined;
@@ -48,7 +48,7 @@ function* follow(
           result = new Failure('object has been deleted');
           return;
         }
-        const said = judge(event.object as Rollout, wanted);
+        const said = checkProgress(event.object as Rollout, wanted);
         if (said instanceof Failure) {
           result = said;
           return;
@@ -69,13 +69,13 @@ function* follow(
   return new Failure('timed out waiting for the condition');
 }
 
-interface Said {
+interface RolloutProgress {
   readonly text: string;
   readonly isDone: boolean;
 }
 
 /** Source: kubectl pkg/polymorphichelpers/rollout_status.go */
-function judge(rollout: Rollout, wanted: number): Said | Failure {
+function checkProgress(rollout: Rollout, wanted: number): RolloutProgress | Failure {
   if (isDeployment(rollout)) return judgeDeployment(rollout, wanted);
   if (rollout.spec.updateStrategy?.type !== 'RollingUpdate') {
     return new Failure('rollout status is only available for RollingUpdate strategy type');
@@ -85,8 +85,8 @@ function judge(rollout: Rollout, wanted: number): Said | Failure {
     : judgeDaemonSet(rollout as DaemonSet);
 }
 
-function judgeStatefulSet({ metadata, spec, status }: StatefulSet): Said {
-  const waiting = (text: string): Said => ({ text: `${text}...`, isDone: false });
+function judgeStatefulSet({ metadata, spec, status }: StatefulSet): RolloutProgress {
+  const waiting = (text: string): RolloutProgress => ({ text: `${text}...`, isDone: false });
   const { observedGeneration = 0, readyReplicas = 0, updatedReplicas: updated = 0 } = status ?? {};
   const { currentReplicas = 0, currentRevision, updateRevision } = status ?? {};
   const { replicas = 1 } = spec;
@@ -112,7 +112,7 @@ function judgeStatefulSet({ metadata, spec, status }: StatefulSet): Said {
   return { text: `statefulset rolling update complete ${result}...`, isDone: true };
 }
 
-function judgeDaemonSet({ metadata, status }: DaemonSet): Said {
+function judgeDaemonSet({ metadata, status }: DaemonSet): RolloutProgress {
   const { desiredNumberScheduled: all = 0, numberAvailable: there = 0 } = status ?? {};
   const { observedGeneration = 0, updatedNumberScheduled: updated = 0 } = status ?? {};
   if ((metadata.generation ?? 0) > observedGeneration) {
@@ -131,7 +131,7 @@ function judgeDaemonSet({ metadata, status }: DaemonSet): Said {
 function judgeDeployment(
   { metadata, spec, status: now = {} }: Deployment,
   wanted: number,
-): Said | Failure {
+): RolloutProgress | Failure {
   const revision = revisionOf(metadata);
   if (wanted > 0 && revision !== wanted) {
     return new Failure(

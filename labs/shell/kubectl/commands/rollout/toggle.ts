@@ -2,7 +2,12 @@ import { formatRfc3339, type Task } from '../../../../cluster/kernel/index.ts';
 import { printChange } from '../../objects/change.ts';
 import { Failure, joinFailures } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
-import { describeUnable, findRollouts, isDeployment, type Rollout } from './find-rollouts.ts';
+import {
+  describeUnsupportedAction,
+  findRollouts,
+  isDeployment,
+  type Rollout,
+} from './find-rollouts.ts';
 
 const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
 
@@ -51,7 +56,7 @@ function* change(
     const patch = patchOf(object);
     if (patch === undefined || typeof patch === 'string') {
       const why = patch && `${resource} ${JSON.stringify(metadata.name)} ${patch}`;
-      failures.push(new Failure(why ?? describeUnable(resource, metadata, verb)));
+      failures.push(new Failure(why ?? describeUnsupportedAction(resource, metadata, verb)));
       continue;
     }
     const contentType = 'application/strategic-merge-patch+json';

@@ -29,7 +29,7 @@ export const waitFlags: readonly Flag[] = [
 ];
 
 /** The polling interval for `--for=create`. Source: `RunWaitContext` */
-const LOOK_EVERY_US = SECOND / 2;
+const POLL_INTERVAL_US = SECOND / 2;
 
 /** Source: kubectl pkg/cmd/wait/wait.go */
 export function* waitCommand(session: Session): Task<number | Failure> {
@@ -86,10 +86,10 @@ function* awaitCreation(
     if (chosen instanceof Failure) return chosen;
     const isMissing = chosen.failures.some(({ isNotFound }) => isNotFound);
     if (!isMissing && chosen.found.length + chosen.failures.length > 0) return chosen;
-    if (session.process.nowUs + LOOK_EVERY_US > endUs) {
+    if (session.process.nowUs + POLL_INTERVAL_US > endUs) {
       return new Failure('timed out waiting for the condition');
     }
-    yield* sleep(LOOK_EVERY_US);
+    yield* sleep(POLL_INTERVAL_US);
   }
 }
 

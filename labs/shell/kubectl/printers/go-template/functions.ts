@@ -33,12 +33,12 @@ export function isTrue(value: unknown): boolean {
 type TemplateFunction = (...given: readonly unknown[]) => unknown;
 
 const compare =
-  (isSo: (order: number) => boolean): TemplateFunction =>
+  (accepts: (order: number) => boolean): TemplateFunction =>
   (a, b) => {
     if (typeof a !== typeof b || (typeof a !== 'number' && typeof a !== 'string')) {
       throw new TemplateFault('incompatible types for comparison');
     }
-    return isSo(a === b ? 0 : a < (b as typeof a) ? -1 : 1);
+    return accepts(a === b ? 0 : a < (b as typeof a) ? -1 : 1);
   };
 
 /**

@@ -29,14 +29,14 @@ export function fillTemplate(source: string, value: unknown): string | { readonl
     return { error: `error parsing template ${source}, template: output:1: ${error.message}` };
   }
   try {
-    return new Filling(value).fill(parts, value);
+    return new TemplateRenderer(value).fill(parts, value);
   } catch (error) {
     if (!(error instanceof TemplateFault)) throw error;
     return { error: `error executing template "${source}": template: output:1: ${error.message}` };
   }
 }
 
-class Filling {
+class TemplateRenderer {
   /** Keyed by name, including the `$`. Variables declared in a block go out of scope at its end. */
   #variables: Map<string, unknown>;
 

@@ -1,11 +1,11 @@
-import type { NodeState, SeenMachine } from '../../../../../labs/host/protocol/protocol.ts';
+import type { NodeState, MachineSnapshot } from '../../../../../labs/host/protocol/protocol.ts';
 import { onHost, type Action } from './action.ts';
 
 /** etcd warns about an fsync that takes longer than a second. */
 const SLOW_SYNC_MS = 1_200;
 const REAL_HARDWARE = 'The command is for real hardware and isn’t available in the lab.';
 
-export function powerAction({ name, isOn }: SeenMachine): Action {
+export function powerAction({ name, isOn }: MachineSnapshot): Action {
   const state = isOn ? 'off' : 'on';
   return {
     label: `Power ${state}`,
@@ -17,7 +17,7 @@ export function powerAction({ name, isOn }: SeenMachine): Action {
   };
 }
 
-export function rebootAction({ name }: SeenMachine): Action {
+export function rebootAction({ name }: MachineSnapshot): Action {
   return {
     label: 'Reboot',
     command: onHost(name, 'reboot'),
@@ -26,7 +26,7 @@ export function rebootAction({ name }: SeenMachine): Action {
   };
 }
 
-export function diskActions({ name: machine, disk }: SeenMachine): Action[] {
+export function diskActions({ name: machine, disk }: MachineSnapshot): Action[] {
   const fill: Action = {
     label: 'Fill disk',
     command: onHost(machine, 'fallocate -l $(df --output=avail -B1 / | tail -1) ~/filler'),
@@ -66,7 +66,7 @@ export function nodeActions({ name, isCordoned }: NodeState): Action[] {
   ];
 }
 
-export function zoneActions(zone: string, machines: readonly SeenMachine[]): Action[] {
+export function zoneActions(zone: string, machines: readonly MachineSnapshot[]): Action[] {
   return (['off', 'on'] as const).flatMap((state): Action[] => {
     const isRestore = state === 'on';
     const hosts = machines.filter(({ isOn }) => isOn !== isRestore).map(({ name }) => name);

@@ -1,4 +1,4 @@
-import type { Scene, SeenLink } from '../../../../../labs/host/protocol/protocol.ts';
+import type { Scene, LinkSnapshot } from '../../../../../labs/host/protocol/protocol.ts';
 import { findHost, linksBetween } from '../../../../lab/scene-queries.ts';
 import { onHost, WORKSTATION, type Action } from './action.ts';
 
@@ -10,7 +10,7 @@ const KUBELET_PORT = 10250;
 export function linkActions(scene: Scene, a: string, b: string): Action[] {
   if (a === b) return [];
   const links = linksBetween(scene, a, b);
-  const has = (state: SeenLink['state']): boolean => links.some((link) => link.state === state);
+  const has = (state: LinkSnapshot['state']): boolean => links.some((link) => link.state === state);
   const directions = [
     [a, b],
     [b, a],

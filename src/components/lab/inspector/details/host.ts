@@ -1,4 +1,8 @@
-import type { NodeState, Scene, SeenMachine } from '../../../../../labs/host/protocol/protocol.ts';
+import type {
+  NodeState,
+  Scene,
+  MachineSnapshot,
+} from '../../../../../labs/host/protocol/protocol.ts';
 import { componentsOf, findHost, linksBetween } from '../../../../lab/scene-queries.ts';
 import { onHost } from '../actions/action.ts';
 import {
@@ -94,7 +98,7 @@ export function zoneDetails(scene: Scene, zone: string): Details | undefined {
   };
 }
 
-function hostStatus({ isEmpty, isOn }: SeenMachine, node: NodeState | undefined): Value {
+function hostStatus({ isEmpty, isOn }: MachineSnapshot, node: NodeState | undefined): Value {
   if (!isOn) return bad('powered off');
   if (isEmpty) return { text: 'empty' };
   if (!node) return { text: 'powered on' };
@@ -104,7 +108,7 @@ function hostStatus({ isEmpty, isOn }: SeenMachine, node: NodeState | undefined)
 
 function apiMismatch(
   scene: Scene,
-  { name: host, isEmpty, isOn }: SeenMachine,
+  { name: host, isEmpty, isOn }: MachineSnapshot,
   node: NodeState | undefined,
 ): Value | undefined {
   if (isEmpty) return node && bad('its Node object remains until you delete it');
@@ -115,7 +119,7 @@ function apiMismatch(
   return bad(`still Ready, although the kubelet is ${kubelet.status}`);
 }
 
-function faultFacts(scene: Scene, machine: SeenMachine): Fact[] {
+function faultFacts(scene: Scene, machine: MachineSnapshot): Fact[] {
   const { disk, closedPorts = [], hasLostPodNetwork } = machine;
   const links = scene.machines.map(({ name }) => {
     const faults = linksBetween(scene, machine.name, name);

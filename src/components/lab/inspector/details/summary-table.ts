@@ -1,8 +1,8 @@
-import type { ConnectionEnd, SeenMachine } from '../../../../../labs/host/protocol/protocol.ts';
+import type { ConnectionEnd, MachineSnapshot } from '../../../../../labs/host/protocol/protocol.ts';
 
 type Name = ConnectionEnd['name'];
 
-export const HOST_SUMMARIES: Readonly<Record<SeenMachine['role'], string>> = {
+export const HOST_SUMMARIES: Readonly<Record<MachineSnapshot['role'], string>> = {
   'control-plane': 'A control-plane node runs the components that manage the cluster.',
   worker: 'A worker node runs application pods and reports their status to the API server.',
   balancer: 'The load balancer gives clients one address for all the API servers.',
