@@ -26,7 +26,7 @@ export function filesOf(kind, name) {
   const page = `pages/${name}.mdx`;
   if (kind === 'chapter') return new Map([[page, fill('chapter.mdx', name)]]);
   return new Map([
-    [`labs/${name}/words.ts`, fill('words.ts', name)],
+    [`labs/${name}/steps.ts`, fill('steps.ts', name)],
     [`labs/${name}/lesson.ts`, fill('lesson.ts', name)],
     [page, fill('chapter-with-lab.mdx', name)],
   ]);

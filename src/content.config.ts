@@ -41,8 +41,9 @@ function findLabFault(lab: unknown): string {
   if (typeof lab !== 'string') return '';
   const [first = '', own = ''] = lab.split('/');
   const folder = first === 'team' ? `${teamFolder}/labs/${own}` : `labs/lessons/${first}`;
-  const words = `${folder}/words.ts`;
-  return existsSync(words) ? '' : `It uses the lab '${lab}', but ${words} does not exist.`;
+  // Older team labs have words.ts instead.
+  if (['steps.ts', 'words.ts'].some((file) => existsSync(`${folder}/${file}`))) return '';
+  return `It uses the lab '${lab}', but ${folder}/steps.ts does not exist.`;
 }
 
 export const collections = {

@@ -1,7 +1,7 @@
 import { SECOND, type HostTask } from '../cluster/kernel/index.ts';
 import type { Cluster } from '../topology/cluster.ts';
-import { snapshotMachine } from '../topology/scene.ts';
-import type { MachineSnapshot } from '../topology/scene-shape.ts';
+import { snapshotMachine } from '../observers/scene.ts';
+import type { MachineSnapshot } from '../observers/scene-shape.ts';
 
 /** Runs a new cluster until it's serving, for at most 60 s. Calls `between` every 100 ms. */
 export function* waitForBoot(cluster: Cluster, between: () => void): HostTask {

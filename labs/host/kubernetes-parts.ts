@@ -3,7 +3,7 @@ import { playgrounds } from '../lessons/playground/lesson.ts';
 import { teamLessons } from '../lessons/team.ts';
 import { toolbox } from '../shell/kubernetes-programs.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
-import { observeCluster } from '../topology/state/index.ts';
+import { observeCluster } from '../observers/state/index.ts';
 import { kubernetesModules } from './modules/kubernetes.ts';
 import type { Parts } from './parts.ts';
 

@@ -4,7 +4,7 @@ import type { Toolbox } from '../shell/programs.ts';
 import type { Cluster } from '../topology/cluster.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
 import type { ProfileName } from '../topology/spec.ts';
-import type { StateReader } from '../topology/state/index.ts';
+import type { StateReader } from '../observers/state/index.ts';
 import { kubernetesModules } from './modules/kubernetes.ts';
 import type { ModuleTable } from './modules/index.ts';
 import type { Lab } from './session.ts';
@@ -47,5 +47,5 @@ export const parts: Parts = {
   observer: (name) =>
     name === 'etcd'
       ? undefined
-      : import('../topology/state/index.ts').then(({ observeCluster }) => observeCluster),
+      : import('../observers/state/index.ts').then(({ observeCluster }) => observeCluster),
 };

@@ -1,7 +1,7 @@
 import { SECOND } from '../cluster/kernel/index.ts';
 import { findLesson } from '../lessons/index.ts';
-import type { Scene } from '../topology/scene-shape.ts';
-import type { ClusterState } from '../topology/state/state-shape.ts';
+import type { Scene } from '../observers/scene-shape.ts';
+import type { ClusterState } from '../observers/state/state-shape.ts';
 import { openSession } from './open-session.ts';
 import { parts } from './parts.ts';
 import { playStep } from './steps/play-step.ts';

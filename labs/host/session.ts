@@ -19,9 +19,9 @@ import type { NamedIncident } from '../incidents/incident.ts';
 import { COMMANDS_KEPT, type CommandRecord, type LabView, type Lesson } from '../lessons/lesson.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import { Cluster } from '../topology/cluster.ts';
-import { takeScene } from '../topology/scene.ts';
+import { takeScene } from '../observers/scene.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
-import type { Scene, Traffic } from '../topology/scene-shape.ts';
+import type { Scene, Traffic } from '../observers/scene-shape.ts';
 import { waitForBoot } from './boot.ts';
 import type { IncidentRun } from './incident/incident-run.ts';
 import type { Controls } from './server/controls.ts';
@@ -40,7 +40,7 @@ import type { Migration } from './records/releases/index.ts';
 import { viewLab } from './steps/lab-view.ts';
 import { askCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
-import type { RepairContext } from './repair/situation.ts';
+import type { RepairContext } from './repair/repair-context.ts';
 
 /** A lesson, or an attempt at an incident together with the code that runs it. */
 export interface Lab extends Lesson {

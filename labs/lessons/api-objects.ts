@@ -1,7 +1,7 @@
 /* Typed access to API objects, for checks that need more than the scene. */
 import type { Pod } from '../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../cluster/kernel/index.ts';
-import type { Scene } from '../topology/scene-shape.ts';
+import type { Scene } from '../observers/scene-shape.ts';
 import { findObject } from './checks.ts';
 import type { LabView } from './lesson.ts';
 import { ensure, type Start } from './starts.ts';

@@ -4,7 +4,7 @@ import type {
   ObjectSnapshot,
   StaticPodSnapshot,
   Scene,
-} from '../topology/scene-shape.ts';
+} from '../observers/scene-shape.ts';
 import type { CommandRecord, LabView } from './lesson.ts';
 
 /** The exit code after Ctrl-C, which is the normal way to end a watch. */

@@ -13,7 +13,7 @@ export {
   zonedTopology,
 } from './former-names.ts';
 export type { TeamTopology as TopologySpec } from './former-names.ts';
-export type { Scene, MachineSnapshot, ObjectSnapshot } from '../topology/scene-shape.ts';
+export type { Scene, MachineSnapshot, ObjectSnapshot } from '../observers/scene-shape.ts';
 export {
   answering,
   cut,
@@ -32,13 +32,13 @@ export type { Start } from './starts.ts';
 export { countServing, findLoss, findObject, hasRun, podsNamed, succeeded } from './checks.ts';
 export type { Check, CommandRecord, LabView } from './lesson.ts';
 export type { TeamLesson as Lesson } from './team.ts';
-export type { TeamWords as LessonWords } from './words.ts';
+export type { TeamWords as LessonWords } from './steps.ts';
 
 // Earlier names of the exports above. Team folders may still import them.
 export { withCoreDns as withNames, withSetup as withPast } from './former-names.ts';
 export type {
   MachineSnapshot as SeenMachine,
   ObjectSnapshot as SeenObject,
-} from '../topology/scene-shape.ts';
+} from '../observers/scene-shape.ts';
 export { ensure as seen, fileContains as fileSays, manifestMoved as shelved } from './starts.ts';
 export { succeeded as worked } from './checks.ts';

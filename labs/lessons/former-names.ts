@@ -3,7 +3,7 @@
  * accept a topology with either name and return one that can be read by both.
  */
 import * as spec from '../topology/spec.ts';
-import { withProfile, type ProfileOrOutfit } from './words.ts';
+import { withProfile, type ProfileOrOutfit } from './steps.ts';
 
 export type TeamTopology = ProfileOrOutfit<spec.TopologySpec>;
 

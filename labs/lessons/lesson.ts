@@ -1,7 +1,7 @@
 /**
  * A lesson is a cluster topology, a seed, and steps that are checked automatically.
  *
- * Each lab has one folder. `words.ts` has the text, which the page imports. `lesson.ts` has what
+ * Each lab has one folder. `steps.ts` has the text, which the page imports. `lesson.ts` has what
  * only the simulator needs: the seed, the topology, the checks and each step's starting state.
  *
  * Checks are read-only. They look at what happened in the cluster rather than what was typed,
@@ -9,9 +9,9 @@
  * starting states are in `starts.ts`.
  */
 import type { TopologySpec } from '../topology/spec.ts';
-import type { Scene, ObjectSnapshot } from '../topology/scene-shape.ts';
+import type { Scene, ObjectSnapshot } from '../observers/scene-shape.ts';
 import type { Start } from './starts.ts';
-import type { LessonWords } from './words.ts';
+import type { LessonWords } from './steps.ts';
 
 /** A finished command line, with a snapshot of the cluster when it ended. */
 export interface CommandRecord {

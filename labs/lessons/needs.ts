@@ -1,5 +1,5 @@
 import type { Lesson } from './lesson.ts';
-import type { LessonWords } from './words.ts';
+import type { LessonWords } from './steps.ts';
 
 type Needs = NonNullable<Lesson['needs']>;
 

@@ -1,5 +1,5 @@
 /* Diagnoses why a host hasn't joined an existing etcd cluster yet, for the rejoin tasks. */
-import type { MachineSnapshot } from '../topology/scene-shape.ts';
+import type { MachineSnapshot } from '../observers/scene-shape.ts';
 import { manifestPath } from '../topology/static-pods.ts';
 import type { LabView } from './lesson.ts';
 

@@ -3,7 +3,7 @@
  * `kubectl create` can't overwrite one, so *Solve this step* deletes it first. The solution, or a
  * `keyExists` start listed after it, then creates it again.
  */
-import type { ObjectSnapshot } from '../topology/scene-shape.ts';
+import type { ObjectSnapshot } from '../observers/scene-shape.ts';
 import { findObject } from './checks.ts';
 import type { LabView } from './lesson.ts';
 import type { Start } from './starts.ts';

@@ -9,7 +9,7 @@ import type { TopologySpec } from '../topology/spec.ts';
 import type { TeamTopology } from './former-names.ts';
 import type { Lesson } from './lesson.ts';
 import { importEach, listFolder, teamPath } from './node-files.ts';
-import { withProfile, type LessonWords, type TeamWords } from './words.ts';
+import { withProfile, type LessonWords, type TeamWords } from './steps.ts';
 
 /** A lesson whose id comes from its folder name. */
 export interface TeamLesson extends Omit<

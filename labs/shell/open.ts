@@ -13,7 +13,7 @@ import {
   type Terminal,
 } from '../cluster/kernel/index.ts';
 import { fileErrorTexts, type FileError } from '../cluster/machine/files.ts';
-import { processEnvironmentOf } from '../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../cluster/machine/process-environment.ts';
 import type { Files } from '../cluster/machine/mounted-files.ts';
 import { resolvePath } from '../cluster/machine/path.ts';
 

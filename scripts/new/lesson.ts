@@ -1,7 +1,7 @@
 // The lab's cluster topology and the checks that decide when each step is complete.
 import { stackedTopology, stopped, worked } from '#course/lab';
 import type { CommandRecord, LabView, Lesson, Scene } from '#course/lab';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 export const lesson: Lesson = {
   words,

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { LogReply } from '../../labs/host/protocol/logs.ts';
-import type { ViewName } from '../../labs/lessons/words.ts';
+import type { ViewName } from '../../labs/lessons/steps.ts';
 import type { Target } from '../diagram/target.ts';
 import type { DiagramTrace } from '../diagram/trace.ts';
 

@@ -14,7 +14,7 @@ import type {
   StepResult,
 } from '../../labs/host/protocol/protocol.ts';
 import type { FileRequest } from '../../labs/host/protocol/files.ts';
-import type { LessonWords } from '../../labs/lessons/words.ts';
+import type { LessonWords } from '../../labs/lessons/steps.ts';
 import { saveSteps } from '../progress/save-steps.ts';
 import { branchesOf } from './back-in-time/ways.ts';
 import { codeSpan } from './code-span.ts';

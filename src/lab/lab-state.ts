@@ -12,7 +12,7 @@ import type {
 } from '../../labs/host/protocol/protocol.ts';
 import type { IncidentReply } from '../../labs/host/protocol/incident.ts';
 import { applySceneReply } from '../../labs/host/protocol/scene.ts';
-import type { LessonWords } from '../../labs/lessons/words.ts';
+import type { LessonWords } from '../../labs/lessons/steps.ts';
 import { ButtonQueue } from './button-queue.ts';
 import { DiagramState } from './diagram-state.ts';
 import { readFastForward } from './fast-forward.ts';

@@ -1,6 +1,6 @@
 import { batch, computed, effect, untracked } from '@preact/signals';
 import type { StepResult } from '../../labs/host/protocol/protocol.ts';
-import type { StepWords } from '../../labs/lessons/words.ts';
+import type { StepWords } from '../../labs/lessons/steps.ts';
 import type { LabState } from './lab-state.ts';
 import { isStepperLab } from './stepper-lab.ts';
 

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../labs/lessons/words.ts';
+import type { LessonWords } from '../../labs/lessons/steps.ts';
 import type { LabOutline } from './outline.ts';
 
 export function outlineLab({ id, steps }: LessonWords): LabOutline {

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../labs/lessons/words.ts';
+import type { LessonWords } from '../../labs/lessons/steps.ts';
 import { requestPersistence } from '../lab/persistence.ts';
 import {
   announceProgress,

@@ -1,6 +1,6 @@
 /* Rewinding, branching and returning to a previous run, on a real lab without a browser. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { words } from '../../labs/lessons/quorum/words.ts';
+import { words } from '../../labs/lessons/quorum/steps.ts';
 import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
 import { Rewinder } from '../../src/lab/back-in-time/traveller.ts';
 import { fileClientOf } from '../../src/lab/files/file-client.ts';

@@ -1,5 +1,5 @@
 // The diagrams outside the labs: the front page, the overview and the comparison.
-import { words as kubelet } from '../../labs/lessons/kubelet/words.ts';
+import { words as kubelet } from '../../labs/lessons/kubelet/steps.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 

@@ -1,7 +1,7 @@
 // The progress page, and progress on a learning path.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { words } from '../../labs/lessons/kubelet/words.ts';
+import { words } from '../../labs/lessons/kubelet/steps.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 

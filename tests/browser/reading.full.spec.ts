@@ -1,6 +1,6 @@
 // The chapter beside its lab: predictions, step sync and progress in the sidebar.
 import type { Locator, Page } from '@playwright/test';
-import { words } from '../../labs/lessons/quorum/words.ts';
+import { words } from '../../labs/lessons/quorum/steps.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';

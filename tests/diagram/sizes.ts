@@ -1,4 +1,4 @@
-import type { ViewName } from '../../labs/lessons/words.ts';
+import type { ViewName } from '../../labs/lessons/steps.ts';
 import type { Size } from '../../src/diagram/shapes/geometry.ts';
 
 export const VIEWS: readonly ViewName[] = ['architecture', 'workloads', 'network'];

@@ -1,6 +1,6 @@
 /* The drawing is compared with what the lab's own tools print, never with the observer's state. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ViewName } from '../../labs/lessons/words.ts';
+import type { ViewName } from '../../labs/lessons/steps.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import type { Box, Drawing } from '../../src/diagram/shapes/shapes.ts';
 import { summarize } from '../../src/diagram/summary.ts';

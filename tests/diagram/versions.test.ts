@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ViewName } from '../../labs/lessons/words.ts';
+import type { ViewName } from '../../labs/lessons/steps.ts';
 import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { openObservedLab } from '../inspector/observed-lab.ts';

@@ -1,8 +1,8 @@
 // The reference solutions pass their labs' checks under real Node.js. They run in real time and
 // mostly wait, so the tests run concurrently.
 import { describe, expect, test } from 'vitest';
-import { words as operator } from '../../labs/lessons/write-operator/words.ts';
-import { words as scheduler } from '../../labs/lessons/write-scheduler/words.ts';
+import { words as operator } from '../../labs/lessons/write-operator/steps.ts';
+import { words as scheduler } from '../../labs/lessons/write-scheduler/steps.ts';
 import { ContainerExercise, ServedExercise } from './real-node-lab.ts';
 
 const apply = (name: string): string => `kubectl apply -f scheduler-tests/${name}.yaml`;

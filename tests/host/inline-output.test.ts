@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { words } from '../../labs/lessons/quorum/words.ts';
+import { words } from '../../labs/lessons/quorum/steps.ts';
 import { formatOutcome, watchExitCode } from '../../src/lab/chapter/command-outcome.ts';
 import { CommandOutput } from '../../src/lab/chapter/command-output.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
-import { words } from '../../labs/lessons/balancer/words.ts';
+import { words } from '../../labs/lessons/balancer/steps.ts';
 import { clickOrderOf, PATIENCE_MS } from '../../src/lab/chapter/click-order.ts';
 import { followTypedCommands } from '../../src/lab/chapter/typed-commands.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';

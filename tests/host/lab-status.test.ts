@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { words } from '../../labs/lessons/quorum/words.ts';
+import { words } from '../../labs/lessons/quorum/steps.ts';
 import { labStatus } from '../../src/components/lab/narration/Narration.tsx';
 import { LabSession } from '../../src/lab/lab-session.ts';
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { words } from '../../labs/lessons/wish/words.ts';
+import { words } from '../../labs/lessons/wish/steps.ts';
 import { waitSecondsOf } from '../../src/components/lab/steps/step-wait.ts';
 import type { CommandTrace } from '../../labs/host/protocol/protocol.ts';
 import { LabState } from '../../src/lab/lab-state.ts';

@@ -6,7 +6,7 @@ import { LabHarness } from './lab-desk.ts';
 const create = 'kubectl create deployment web --image=nginx';
 
 /** The request log's code is loaded on demand, so preload it. */
-beforeAll(() => import('../../labs/host/reporter/wire-report.ts'));
+beforeAll(() => import('../../labs/host/reporter/request-report.ts'));
 const loaded = () => new Promise((resolve) => setTimeout(resolve, 5));
 
 async function open(lesson: string, ...requests: LabRequest[]): Promise<LabHarness> {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Sample } from '../../labs/host/protocol/incident.ts';
 import type { Impact, NamedIncident } from '../../labs/incidents/incident.ts';
-import { observeCluster } from '../../labs/topology/state/index.ts';
+import { observeCluster } from '../../labs/observers/state/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { isHighlighted } from '../../src/diagram/subjects.ts';
 import { Attempt, codeFor } from './attempt.ts';

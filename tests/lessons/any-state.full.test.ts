@@ -6,7 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
-import { objectAt } from '../../labs/topology/objects.ts';
+import { objectAt } from '../../labs/observers/objects.ts';
 import { chosenLessons, explainUnpassedStep } from './chosen.ts';
 import { doAction, drawActions } from './disturbances.ts';
 import { essentialActions, leaveOut } from './essential-action.ts';

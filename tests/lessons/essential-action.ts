@@ -1,5 +1,5 @@
 import { importFromFolders } from '../../labs/lessons/node-files.ts';
-import type { StepWords } from '../../labs/lessons/words.ts';
+import type { StepWords } from '../../labs/lessons/steps.ts';
 
 type Solution = StepWords['solution'];
 

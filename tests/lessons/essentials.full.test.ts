@@ -4,9 +4,9 @@ import { runPreloaded, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { scriptTask } from '../../labs/host/steps/play-script.ts';
-import { CURL_SHOP, solutionOf } from '../../labs/lessons/essentials/words.ts';
+import { CURL_SHOP, solutionOf } from '../../labs/lessons/essentials/steps.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
-import type { StepWords } from '../../labs/lessons/words.ts';
+import type { StepWords } from '../../labs/lessons/steps.ts';
 import { describeQuorum } from '../../src/components/stepper/quorum.ts';
 
 const labs = lessons.filter(({ words }) => words.id.startsWith('essentials-'));

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { StepWords } from '../../labs/lessons/words.ts';
+import type { StepWords } from '../../labs/lessons/steps.ts';
 import { attempt } from './your-turn.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { kubernetesLessons } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
-import { componentsOf } from '../../labs/topology/state/hosts.ts';
-import { words as template } from '../../scripts/new/words.ts';
+import { componentsOf } from '../../labs/observers/state/hosts.ts';
+import { words as template } from '../../scripts/new/steps.ts';
 
 /** Objects that a cluster starts with, so no solution creates them. */
 const PREINSTALLED = ['Pod/web-1', 'Pod/web-2', 'Service/kube-dns'];

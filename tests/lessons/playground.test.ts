@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { choices } from '../../labs/lessons/playground/words.ts';
+import { choices } from '../../labs/lessons/playground/steps.ts';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 
 interface Size {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
-import { install, join } from '../../labs/lessons/build-stacked/words.ts';
+import { install, join } from '../../labs/lessons/build-stacked/steps.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { explainUnpassedStep } from './chosen.ts';
 import { attempt, testAttempts } from './your-turn.ts';

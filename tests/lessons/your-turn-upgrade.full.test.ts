@@ -1,4 +1,4 @@
-import { words } from '../../labs/lessons/upgrade/words.ts';
+import { words } from '../../labs/lessons/upgrade/steps.ts';
 import { testAttempts } from './your-turn.ts';
 
 const [budget, ...procedure] = words.steps.at(-1)!.solution.map(String);

@@ -6,7 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
-import type { StepWords } from '../../labs/lessons/words.ts';
+import type { StepWords } from '../../labs/lessons/steps.ts';
 import { followText } from './chapter-reader.ts';
 
 /** How long the cluster gets to settle after an attempt, in virtual seconds. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { words as balancer } from '../../labs/lessons/balancer/words.ts';
-import { words as pair } from '../../labs/lessons/balancer-pair/words.ts';
-import { words as kubelet } from '../../labs/lessons/kubelet/words.ts';
+import { words as balancer } from '../../labs/lessons/balancer/steps.ts';
+import { words as pair } from '../../labs/lessons/balancer-pair/steps.ts';
+import { words as kubelet } from '../../labs/lessons/kubelet/steps.ts';
 import { readPages } from '../../scripts/site/built-site.mjs';
 import type { ChapterOutline } from '../../src/progress/outline.ts';
 import { parseQuiz } from '../../src/progress/parse-quiz.ts';

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { words as etcd } from '../../labs/lessons/etcd/words.ts';
+import { words as etcd } from '../../labs/lessons/etcd/steps.ts';
 import { lessons } from '../../labs/lessons/index.ts';
-import { words as quorum } from '../../labs/lessons/quorum/words.ts';
-import type { LessonWords } from '../../labs/lessons/words.ts';
+import { words as quorum } from '../../labs/lessons/quorum/steps.ts';
+import type { LessonWords } from '../../labs/lessons/steps.ts';
 import { readReleased } from '../../scripts/released/files.ts';
 import { formatEditions } from '../../scripts/released/lab-lines.ts';
 import type { LabSession } from '../../src/lab/lab-session.ts';

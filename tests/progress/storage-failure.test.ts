@@ -1,7 +1,7 @@
 /* If a write is refused, the reader is told, can export the work, and loses nothing older. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
-import { words } from '../../labs/lessons/quorum/words.ts';
+import { words } from '../../labs/lessons/quorum/steps.ts';
 import { keepAnswer } from '../../src/components/quiz/answers.ts';
 import { setPending } from '../../src/components/quiz/pending-predictions.ts';
 import { keepRevealed } from '../../src/components/quiz/revealed-predictions.ts';

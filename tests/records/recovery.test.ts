@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { parts } from '../../labs/host/parts.ts';
 import type { LabHost } from '../../labs/host/protocol/protocol.ts';
-import { words } from '../../labs/lessons/quorum/words.ts';
+import { words } from '../../labs/lessons/quorum/steps.ts';
 import { branchesOf } from '../../src/lab/back-in-time/ways.ts';
 import { splitCodeSpans } from '../../src/lab/code-span.ts';
 import { LabSession } from '../../src/lab/lab-session.ts';

@@ -2,7 +2,7 @@
  * The layers ("floors") of the code, lowest first:
  *
  *   kernel, api → encoding, logging → machine, flags → net → client → components → shell
- *     → topology → lessons → incidents → host → src → content
+ *     → topology → observers → lessons → incidents → host → src → content
  *
  * A file may import only from lower layers. Components never import each other, and only the wiring
  * in labs/topology imports a component's code. Everything else reaches it over the simulated
@@ -40,7 +40,8 @@ const libraries = [
 const components = libraries.length;
 const layerNames = [
   ...libraries.map(([first]) => first),
-  ...['components', 'shell', 'topology', 'lessons', 'incidents', 'host', 'src', 'content'],
+  ...['components', 'shell', 'topology', 'observers', 'lessons', 'incidents', 'host'],
+  ...['src', 'content'],
 ];
 const componentNames = [
   ...['etcd', 'apiserver', 'scheduler', 'kubelet', 'proxy', 'network', 'balancer'],
@@ -49,7 +50,7 @@ const componentNames = [
 
 /** The messages between the page and a lab, and their framing. */
 const protocol = /^labs\/host\/protocol\//;
-const words = /^labs\/lessons\/(?:[\w*-]+\/)?words\.ts$/;
+const words = /^labs\/lessons\/(?:[\w*-]+\/)?steps\.ts$/;
 /** The one exception: figures are drawn while the site is built, by running the node host. */
 const figureHost = /^labs\/host\/scene\.ts$/;
 /** Likewise, incident pages are built from summaries that leave out the causes. */
@@ -61,7 +62,7 @@ const questions = ['src/components/quiz/storage-keys.ts', 'labs/lessons/*/releas
 const interpreter = /^labs\/shell\/(?:bash|editor)\//;
 const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
 /** The diagram explains scheduling, eviction and proxy rules with the code that decides them. */
-const observer = /^labs\/topology\/state\/(?:scheduling|services)\.ts$/;
+const observer = /^labs\/observers\/state\/(?:scheduling|services)\.ts$/;
 const worker = /^labs\/host\/worker\/[\w-]+-worker\.ts$/;
 /** etcdutl works on a stopped member's files, not over the network, so it needs etcd's code. */
 const offline: [folder: RegExp, file: string] = [
@@ -166,7 +167,8 @@ function locate(path: string): Place | undefined {
   if (top === 'src' || top === 'content') return { floor: layerNames.indexOf(top), part: top };
   if (top !== 'labs') return undefined;
   if (second !== 'cluster') {
-    const above = ['shell', 'topology', 'lessons', 'incidents', 'host'].indexOf(second);
+    const layers = ['shell', 'topology', 'observers', 'lessons', 'incidents', 'host'];
+    const above = layers.indexOf(second);
     return above < 0 ? undefined : { floor: above + components + 1, part: second };
   }
   const floor = libraries.findIndex((folders) => folders.includes(third));

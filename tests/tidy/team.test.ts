@@ -33,12 +33,12 @@ test('each team incident has a page, which the list and the progress page link t
   }
 });
 
-test('each team lab’s words.ts and lesson.ts are in the built scripts', () => {
+test('each team lab’s steps and checks are in the built scripts', () => {
   const scripts = listFiles(dist)
     .filter((file) => file.endsWith('.js'))
     .map((file) => readFileSync(dist + file, 'utf8'));
   const isIn = (text: string): boolean => scripts.some((script) => script.includes(text));
-  for (const file of files.filter((path) => /^labs\/[^/]+\/(words|lesson)\.ts$/.test(path))) {
+  for (const file of files.filter((path) => /^labs\/[^/]+\/(steps|words|lesson)\.ts$/.test(path))) {
     const text = readFileSync(`${teamFolder}/${file}`, 'utf8');
     // Search for the file's longest plain string, which any minifier leaves intact.
     const code = text.replaceAll(/^\s*(\/\/|\/?\*).*$/gm, '');

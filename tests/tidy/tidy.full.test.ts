@@ -173,7 +173,7 @@ const examples: Example[] = [
     good: [
       ['content/a.mdx', '<Fault kind="mend" /> <a id="the-helpers"></a> [Next](/mend/) `mend`'],
       ['content/a.mdx', 'It is well formed. A helper container stands in for your application.'],
-      ['labs/lessons/a/words.ts', "const step = { id: 'mended', title: 'Restore the network' };"],
+      ['labs/lessons/a/steps.ts', "const step = { id: 'mended', title: 'Restore the network' };"],
     ],
     bad: [
       ['content/a.mdx', 'etcd stores your wish.'],
@@ -181,7 +181,7 @@ const examples: Example[] = [
       ['content/reference/a.md', 'Cut the cable.'],
       ['content/a.mdx', 'Every request goes through the door.'],
       ['content/a.mdx', 'The flag stands in the manifest.'],
-      ['labs/lessons/a/words.ts', "const step = { title: 'Mend the network' };"],
+      ['labs/lessons/a/steps.ts', "const step = { title: 'Mend the network' };"],
       ['labs/lessons/a/lesson.ts', 'const why = `${node} is well.`;'],
       ['src/Note.tsx', 'const note = <p>The node fell silent.</p>;'],
     ],

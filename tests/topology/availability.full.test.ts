@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { observeCluster } from '../../labs/topology/state/index.ts';
+import { observeCluster } from '../../labs/observers/state/index.ts';
 import { explain, summarize } from '../../src/lab/manifests/availability-text.ts';
 import { run, wait } from '../records/terminal.ts';
 

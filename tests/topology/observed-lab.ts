@@ -1,6 +1,6 @@
 import type { Session } from '../../labs/host/session.ts';
-import { observeCluster, type StateReader } from '../../labs/topology/state/index.ts';
-import type { ComponentState } from '../../labs/topology/state/state-shape.ts';
+import { observeCluster, type StateReader } from '../../labs/observers/state/index.ts';
+import type { ComponentState } from '../../labs/observers/state/state-shape.ts';
 import { open, run } from './playground-lab.ts';
 
 const COMMAND_SECONDS_MAX = 120;

@@ -4,7 +4,7 @@ import type {
   MachineSnapshot,
   StaticPodSnapshot,
   Scene,
-} from '../../labs/topology/scene-shape.ts';
+} from '../../labs/observers/scene-shape.ts';
 
 /**
  * The output of `! cluster`: one line for each control-plane node, etcd host and load balancer.

@@ -8,7 +8,7 @@ import type { Machine } from './machine.ts';
 import { isBelow, MountedFiles, type Files, type ProcRootResolver } from './mounted-files.ts';
 import { parentPath, resolvePath } from './path.ts';
 import { PidNamespace } from './pid-namespace.ts';
-import { containerOf, type ContainerEnvironment, type Pids } from './surroundings.ts';
+import { containerOf, type ContainerEnvironment, type Pids } from './process-environment.ts';
 
 /** Standard Linux directories, created in every container. */
 const folders = ['/dev', '/etc', '/proc', '/root', '/run', '/sys', '/tmp', '/usr', '/var'];

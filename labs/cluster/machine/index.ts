@@ -50,7 +50,7 @@ export {
   takeMemory,
   type Pids,
   type ProcessEnvironment,
-} from './surroundings.ts';
+} from './process-environment.ts';
 export { syslog } from './syslog.ts';
 export { Systemd, type UnitError } from './systemd.ts';
 export { formatAgo, formatTimeSpan, formatTimestamp, parseTimeSpan } from './time-span.ts';

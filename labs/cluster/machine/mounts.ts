@@ -1,5 +1,5 @@
 import type { Process } from '../kernel/index.ts';
-import { processEnvironmentOf } from './surroundings.ts';
+import { processEnvironmentOf } from './process-environment.ts';
 import { isBelow, sourcePathOf, type Files } from './mounted-files.ts';
 
 /**

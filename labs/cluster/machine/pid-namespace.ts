@@ -1,5 +1,5 @@
 import type { Host, Process } from '../kernel/index.ts';
-import { containerOf, type Pids } from './surroundings.ts';
+import { containerOf, type Pids } from './process-environment.ts';
 
 /** The host's PID namespace, which contains all its processes. */
 export function pidsOf(host: Host): Pids {

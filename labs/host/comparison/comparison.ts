@@ -23,7 +23,7 @@ import { applyFault } from '../../topology/apply-fault.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { SUPER_ADMIN } from '../../topology/kubernetes/index.ts';
 import type { Profile } from '../../topology/profiles/profiles.ts';
-import { observeCluster } from '../../topology/state/index.ts';
+import { observeCluster } from '../../observers/state/index.ts';
 import { Controls } from '../server/controls.ts';
 import {
   AFTER_S,

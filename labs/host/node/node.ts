@@ -15,7 +15,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { findLesson, labs } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { apiEndpointsOf } from '../../topology/entrances.ts';
+import { apiEndpointsOf } from '../../observers/api-endpoints.ts';
 import { chooseByShortName, chooseIncident, listOfIncidents } from './incidents.ts';
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
 import { runInTerminal } from './terminal.ts';

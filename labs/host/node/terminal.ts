@@ -1,5 +1,5 @@
 import process from 'node:process';
-import type { LessonWords } from '../../lessons/words.ts';
+import type { LessonWords } from '../../lessons/steps.ts';
 import { LabServer } from '../server/lab-server.ts';
 import { parts } from '../parts.ts';
 import type { LabReply, LabRequest, StepResult } from '../protocol/protocol.ts';

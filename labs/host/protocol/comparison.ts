@@ -2,7 +2,7 @@
  * Messages between the page and the comparison worker: which failures to inject into the two
  * clusters, and what a client saw in each. See comparison/comparison.ts.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 
 /** The two etcd topologies. */
 export const layouts = ['stacked', 'external'] as const;

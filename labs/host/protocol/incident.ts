@@ -1,6 +1,6 @@
 /* What a page learns about an incident. Times are virtual microseconds. */
 import type { Cause, Incident, Link, Verdict } from '../../incidents/incident.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import type { ProfileName } from '../../topology/spec.ts';
 
 export type { Link, Verdict } from '../../incidents/incident.ts';

@@ -17,8 +17,8 @@ import type {
   HttpRequest,
   HttpClientMessage,
 } from '../../topology/gateway-shape.ts';
-import type { CommandTrace } from '../../topology/trace/trace-shape.ts';
-import type { WireBody, WireRow } from '../../topology/wire/wire-shape.ts';
+import type { CommandTrace } from '../../observers/trace/trace-shape.ts';
+import type { WireBody, WireRow } from '../../observers/requests/request-shape.ts';
 import type { FileReply, FileRequest, WriteFileInput } from './files.ts';
 import type { IncidentReply } from './incident.ts';
 import type { LogReply, LogRequest } from './logs.ts';
@@ -30,7 +30,7 @@ export type {
   HttpRequest,
   HttpClientMessage,
 } from '../../topology/gateway-shape.ts';
-export type * from '../../topology/state/state-shape.ts';
+export type * from '../../observers/state/state-shape.ts';
 export type { ProfileName } from '../../topology/spec.ts';
 export type {
   ApiServerSnapshot,
@@ -46,14 +46,14 @@ export type {
   Scene,
   Traffic,
   UnitSnapshot,
-} from '../../topology/scene-shape.ts';
+} from '../../observers/scene-shape.ts';
 export type {
   CommandTrace,
   HopEffect,
   TraceChanges,
   TraceHop,
-} from '../../topology/trace/trace-shape.ts';
-export type { WireBody, WireEnd, WireRow } from '../../topology/wire/wire-shape.ts';
+} from '../../observers/trace/trace-shape.ts';
+export type { WireBody, WireEnd, WireRow } from '../../observers/requests/request-shape.ts';
 
 /** Increment this for any change that an older page or lab would misread. */
 export const PROTOCOL_VERSION = 8;

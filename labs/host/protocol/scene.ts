@@ -1,5 +1,5 @@
-import type { Scene, Traffic } from '../../topology/scene-shape.ts';
-import type { ClusterState } from '../../topology/state/state-shape.ts';
+import type { Scene, Traffic } from '../../observers/scene-shape.ts';
+import type { ClusterState } from '../../observers/state/state-shape.ts';
 
 export interface SceneReply {
   readonly type: 'scene';

@@ -1,6 +1,6 @@
 import type { ApiServerView } from '../../cluster/apiserver/apiserver.ts';
 import type { RepairAction } from './index.ts';
-import { command, findProcess, wantedMachines, type RepairContext } from './situation.ts';
+import { command, findProcess, wantedMachines, type RepairContext } from './repair-context.ts';
 
 /**
  * Restoring an API server's manifest turns off encryption at rest, and the server then isn't ready

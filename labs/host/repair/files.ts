@@ -4,7 +4,7 @@ import { manifestPath, disabledManifestPath } from '../../topology/static-pods.t
 import type { RepairAction } from './index.ts';
 import { restoreFileCommand } from './edit-back.ts';
 import { enabledUnits } from './services.ts';
-import { command, managedMachines, type RepairContext } from './situation.ts';
+import { command, managedMachines, type RepairContext } from './repair-context.ts';
 
 /** Large directories that a reader is unlikely to move a cluster file into. */
 const UNSEARCHED = new Set(['/proc', '/sys', '/usr', '/var/lib/etcd', '/var/log']);

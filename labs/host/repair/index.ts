@@ -17,7 +17,7 @@
  */
 import type { LabView } from '../../lessons/lesson.ts';
 import type { Fault } from '../../topology/fault.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { findEncryptionMoves } from './encryption.ts';
 import { findFileMoves } from './files.ts';
 import { findMemberMoves } from './members.ts';
@@ -30,7 +30,7 @@ import {
   needsOthers,
 } from './services.ts';
 import { isSettled } from './settled.ts';
-import type { RepairContext } from './situation.ts';
+import type { RepairContext } from './repair-context.ts';
 import { findFirstUnmet, findStartMoves } from './starts.ts';
 
 /** One repair action: a button to press, or a line to type into a host's terminal. */

@@ -3,7 +3,7 @@ import type { Machine } from '../../cluster/machine/index.ts';
 import { etcdctlOn } from '../../topology/empty-host.ts';
 import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
 import type { RepairAction } from './index.ts';
-import { command, findProcess, managedMachines, type RepairContext } from './situation.ts';
+import { command, findProcess, managedMachines, type RepairContext } from './repair-context.ts';
 
 const DATA = '/var/lib/etcd/member';
 const UNIT = '/etc/systemd/system/etcd.service';

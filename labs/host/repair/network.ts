@@ -1,6 +1,6 @@
 import type { Host } from '../../cluster/kernel/index.ts';
 import type { RepairAction } from './index.ts';
-import { command, wantedMachines, type RepairContext } from './situation.ts';
+import { command, wantedMachines, type RepairContext } from './repair-context.ts';
 
 const RENEW_PLUGIN = 'systemctl restart kubelet; sleep 10';
 const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';

@@ -9,7 +9,7 @@ import {
   signalLine,
   wantedMachines,
   type RepairContext,
-} from './situation.ts';
+} from './repair-context.ts';
 
 const WANTS = /^\/etc\/systemd\/system\/multi-user\.target\.wants\/(.+)\.service$/;
 

@@ -2,10 +2,10 @@ import type {
   MachineSnapshot,
   StaticPodSnapshot,
   UnitSnapshot,
-} from '../../topology/scene-shape.ts';
+} from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { enabledUnits } from './services.ts';
-import { isLeftAlone, managedMachines, type RepairContext } from './situation.ts';
+import { isLeftAlone, managedMachines, type RepairContext } from './repair-context.ts';
 
 /**
  * True once the cluster has converged:

@@ -6,7 +6,7 @@ import type { Fault } from '../../topology/fault.ts';
 import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
 import { viewMember } from './members.ts';
 import type { RepairAction } from './index.ts';
-import { command, findProcess, signalLine, type RepairContext } from './situation.ts';
+import { command, findProcess, signalLine, type RepairContext } from './repair-context.ts';
 
 /** Starting conditions that can be set up only while the cluster is working. */
 const NEEDS_CLUSTER: ReadonlySet<Start['kind']> = new Set(['leads', 'key', 'file', 'seen']);

@@ -1,5 +1,5 @@
-import type { StateReader } from '../../topology/state/index.ts';
-import type { ClusterState } from '../../topology/state/state-shape.ts';
+import type { StateReader } from '../../observers/state/index.ts';
+import type { ClusterState } from '../../observers/state/state-shape.ts';
 
 /** Reading, copying and drawing a state all take longer with more pods, so it's done less often. */
 const PAUSE_PER_POD_MS = 0.4;

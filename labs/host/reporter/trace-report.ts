@@ -1,5 +1,5 @@
-import type { StateReader } from '../../topology/state/index.ts';
-import { Tracer } from '../../topology/trace/index.ts';
+import type { StateReader } from '../../observers/state/index.ts';
+import { Tracer } from '../../observers/trace/index.ts';
 import type { Input, LabReply } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 

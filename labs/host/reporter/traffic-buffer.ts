@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../cluster/kernel/index.ts';
-import type { Traffic } from '../../topology/scene-shape.ts';
+import type { Traffic } from '../../observers/scene-shape.ts';
 
 /** The most messages that one scene carries. */
 const MESSAGES_MAX = 120;

@@ -1,5 +1,5 @@
 import { findFault } from '../../lessons/faults.ts';
-import { observeApiEndpoints } from '../../topology/entrances.ts';
+import { observeApiEndpoints } from '../../observers/api-endpoints.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { Gateway } from '../../topology/gateway.ts';
 import { machinesOf } from '../../topology/spec.ts';

@@ -1,7 +1,7 @@
 /* Reads logs from a host's disk and events from etcd's store, so it works while the API is down. */
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
-import { newestMember, parseObject } from '../../topology/objects.ts';
+import { newestMember, parseObject } from '../../observers/objects.ts';
 import type { LogReply, LogSource } from '../protocol/logs.ts';
 
 const LINES_MAX = 20;

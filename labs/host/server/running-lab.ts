@@ -1,6 +1,6 @@
 import { loadedModules, type HostTask } from '../../cluster/kernel/index.ts';
 import type { Toolbox } from '../../shell/programs.ts';
-import { WireTape } from '../../topology/wire/tape.ts';
+import { WireTape } from '../../observers/requests/recorder.ts';
 import { Controls } from './controls.ts';
 import { handleFileRequest } from './file-access.ts';
 import { Pacer, type HostClock } from './pacer.ts';
@@ -20,7 +20,7 @@ import { replayTask } from '../replay.ts';
 import type { Reporter } from '../reporter/reporter.ts';
 import type { Session } from '../session.ts';
 import type * as tracing from '../reporter/trace-report.ts';
-import type { WireReport } from '../reporter/wire-report.ts';
+import type { WireReport } from '../reporter/request-report.ts';
 
 /** What `LabServer` provides to a running lab. */
 export interface LabContext {
@@ -209,7 +209,7 @@ export class RunningLab {
   /** Loads the request log's code on first use, since most readers never open that pane. */
   #wireOf(): Promise<WireReport> {
     const { clock, reply, reporter, session } = this.#context;
-    this.#wire ??= import('../reporter/wire-report.ts').then(({ WireReport: Report }) => {
+    this.#wire ??= import('../reporter/request-report.ts').then(({ WireReport: Report }) => {
       const wire = new Report(session, this.#tape, () => clock.now(), reply);
       reporter.extras.push(() => wire.report());
       return wire;

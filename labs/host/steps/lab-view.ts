@@ -1,9 +1,9 @@
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
 import type { CommandRecord, LabView } from '../../lessons/lesson.ts';
 import type { Cluster } from '../../topology/cluster.ts';
-import { newestMember, objectAt, objectsAt } from '../../topology/objects.ts';
-import { takeScene } from '../../topology/scene.ts';
-import { reachability } from '../../topology/state/reachability.ts';
+import { newestMember, objectAt, objectsAt } from '../../observers/objects.ts';
+import { takeScene } from '../../observers/scene.ts';
+import { reachability } from '../../observers/state/reachability.ts';
 
 /** What a check can read of the cluster as it is now. */
 export function viewLab(cluster: Cluster, commands: readonly CommandRecord[]): LabView {

@@ -3,7 +3,7 @@
  * are the point here, so most checks read command lines; the last ones also inspect the cluster as
  * it was when each command exited.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   countServing,
@@ -18,7 +18,7 @@ import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified } from '../specs.ts';
 import { answering, keyExists, ensure, manifestMoved } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn, yourTurnStarts } from './your-turn.ts';
 
 const hours = keyExists(

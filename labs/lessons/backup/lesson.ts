@@ -3,7 +3,7 @@
  * member and then all three, and finds a running pod that's no longer in the API. The checks
  * recognize restored members by their new IDs.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   findLostSite,
@@ -17,7 +17,7 @@ import {
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { fileExists, keyExists, off, ensure, type Start } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkSurvivor, RESTORE } from './your-turn.ts';
 
 const linesOf = (step: string): string =>

@@ -1,6 +1,6 @@
 /** The disaster recovery task: one surviving node has to serve the API by itself. */
 import { parseTimestamp } from '../../cluster/api/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { wallSecondsOf } from '../api-objects.ts';
 import { controlPlane, countInRotation, countServing, findObject, podsNamed } from '../checks.ts';
 import type { LabView } from '../lesson.ts';

@@ -3,12 +3,12 @@
  * reader powers off the one that holds it. The check looks at who holds the IP, not at node status,
  * because the failover is over before any node could become NotReady.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { virtualTopology } from '../../topology/spec.ts';
 import { GET_NODES, hasRun, succeeded } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkOutOfRotation } from './your-turn.ts';
 
 export const lesson: Lesson = {

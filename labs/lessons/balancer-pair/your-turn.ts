@@ -1,5 +1,5 @@
 /** The maintenance task. The check reads what each running HAProxy uses, not its files. */
-import type { MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { MachineSnapshot } from '../../observers/scene-shape.ts';
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 

@@ -3,7 +3,7 @@
  * balancer until the workers' pods are evicted. `curl` shows whether the application still runs,
  * since `kubectl` can't reach the API without the load balancer.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { withoutConfigMap } from '../api-objects.ts';
 import {
@@ -23,7 +23,7 @@ import {
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { answering, frozen, off, ensure, manifestMoved } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 /** The node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
 const EVICTION_US = 350 * 1_000_000;

@@ -4,7 +4,7 @@
  * Packages and the load balancer, which the previous chapter covers, are ready at the start.
  */
 import { decodeCertificates, isValidFor } from '../../cluster/api/index.ts';
-import type { Scene, EtcdSnapshot, MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, EtcdSnapshot, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { externalTopology, withEmptyHosts, withFiles, withSetup } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { countInRotation, countServing, findObject, succeeded } from '../checks.ts';
@@ -13,7 +13,7 @@ import { anyOrder } from '../needs.ts';
 import { findJoinObstacle } from '../rejoin.ts';
 import { doneBy, leftAlone, type Start } from '../starts.ts';
 import { addressOf, files, MEMBERS, setup } from './files.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 const DROP_IN = '/etc/systemd/system/kubelet.service.d/20-etcd-service-manager.conf';

@@ -3,7 +3,7 @@
  * and replaces a control-plane node. The checks read what kubeadm left on the hosts (progress.ts),
  * so it doesn't matter which terminal a command was typed in, or how the token got there.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology, withEmptyHosts } from '../../topology/spec.ts';
 import { listObjects } from '../api-objects.ts';
 import { controlPlane, countServing, findLoss, podsNamed, succeeded } from '../checks.ts';
@@ -13,7 +13,7 @@ import { countBackends, findMissingFlag, findNode, hasJoined, isHalfJoined } fro
 import { hasJoinedInRole, hasKubeconfig, hasNetworkPlugin, hasPackages } from './progress.ts';
 import { isNodeReady, memberOn } from './progress.ts';
 import { starts } from './starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 export const lesson: Lesson = {
   words,

@@ -1,6 +1,6 @@
 /* How far the reader has got with the cluster, read from the hosts' files and the API's objects. */
 import type { Node } from '../../cluster/api/index.ts';
-import type { Scene, EtcdSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, EtcdSnapshot } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';

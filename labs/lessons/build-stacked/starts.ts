@@ -9,7 +9,7 @@ import {
   hasNetworkPlugin,
 } from './progress.ts';
 import { hasJoinedInRole, hasKubeconfig, hasPackages, isHalfJoined } from './progress.ts';
-import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, join, waitFor } from './words.ts';
+import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, join, waitFor } from './steps.ts';
 
 const HOSTS = ['cp-1', 'cp-2', 'cp-3', 'worker-1'];
 

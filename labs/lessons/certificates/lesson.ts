@@ -7,7 +7,7 @@
  */
 import { isValidFor, type ConfigMap } from '../../cluster/api/index.ts';
 import { DAY } from '../../cluster/kernel/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology, withFiles, withKubeadm } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
@@ -17,7 +17,7 @@ import { anyOrder } from '../needs.ts';
 import { answering, doneBy, jumped, outage, type Start } from '../starts.ts';
 import { files } from './files.ts';
 import { findExpired, PKI, readCertificates } from './pki.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 const YEAR_DAYS = 366;
 const BALANCER_IP = '10.0.0.10';

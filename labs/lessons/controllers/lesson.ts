@@ -4,7 +4,7 @@
  * and how long the worker had been off.
  */
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { isOwned, isReady, listObjects, livePods, wallSecondsOf } from '../api-objects.ts';
 import {
@@ -22,7 +22,7 @@ import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, working } from '../specs.ts';
 import { keyExists, off, ensure, manifestMoved } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
 
 /** How long the reader must wait before checking. */

@@ -3,7 +3,7 @@
  * three of them, and then diagnoses a failure without the diagram. In that last step the page picks
  * the component to stop, so the check accepts either the scheduler or the controller manager.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { DELETE_PODS, findObject, GET_NODES, GET_PODS, podsNamed, succeeded } from '../checks.ts';
 import {
@@ -26,7 +26,7 @@ import {
 } from '../essentials/index.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { keyExists, ensure, type Start } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 const SCHEDULER = 'kube-scheduler';
 const MANAGER = 'kube-controller-manager';

@@ -13,7 +13,7 @@ import {
   writeWithout,
 } from '../essentials/index.ts';
 import type { Lesson } from '../lesson.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 export const lesson: Lesson = {
   words,

@@ -14,7 +14,7 @@ import {
   withShop,
 } from '../essentials/index.ts';
 import type { Lesson } from '../lesson.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 const nodeIsOff = whileOff(1, 'control-plane');
 

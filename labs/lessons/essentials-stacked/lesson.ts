@@ -4,7 +4,7 @@
  * checks count failures, so any nodes will do, except that the controller manager must be the
  * leader.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { controlPlane, succeeded } from '../checks.ts';
 import {
@@ -26,7 +26,7 @@ import {
 } from '../essentials/index.ts';
 import type { Lesson } from '../lesson.ts';
 import { leads } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 const MANAGER = 'kube-controller-manager';
 const GET_LEASE = /kubectl\b(?=.*kube-system|.*\s-A\b).*\b(get|describe)\b.*\bleases?\b/;

@@ -3,7 +3,7 @@
  * then loses a worker in stages: first its kubelet, then its power. Either worker will do. Past
  * scenes have no Node objects, so the checks tell `NotReady` from the time without a heartbeat.
  */
-import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { findObject, GET_NODES, GET_PODS, visitedWorkers, succeeded } from '../checks.ts';
 import {
@@ -22,7 +22,7 @@ import {
 } from '../essentials/index.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { off, ensure, stopped } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 /** The node controller's grace period is 50 s, and it looks every 5 s. */
 const NOT_READY_US = 55_000_000;

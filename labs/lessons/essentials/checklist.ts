@@ -2,9 +2,9 @@
  * Turns a list of tasks into a step's check. Progress is worked out afresh from the lab's history
  * and the present, so nothing about it is stored, and a reload or an undo can't put it out of step.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
-import type { LessonWords } from '../words.ts';
+import type { LessonWords } from '../steps.ts';
 import { isShopMissing } from './shop.ts';
 
 /** The cluster as a command ended, just before a fault, or now, with the commands so far. */

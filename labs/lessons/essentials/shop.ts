@@ -1,5 +1,5 @@
 /* The application in every Essentials lab: two replicas behind a NodePort Service. */
-import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { withFiles, withKubeadm, withSetup, type TopologySpec } from '../../topology/spec.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';

@@ -1,5 +1,5 @@
 /* Tasks and conditions that several Essentials labs use. */
-import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { controlPlane, countInRotation, podsNamed, succeeded } from '../checks.ts';
 import type { Moment, Task } from './checklist.ts';
 

@@ -3,7 +3,7 @@
  * database, recovers and turns on encryption at rest. Checks read the NOSPACE alarm and stored
  * values from the members, and everything else from the command history.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { withoutConfigMap } from '../api-objects.ts';
@@ -11,7 +11,7 @@ import { findObject, hasRun, podsNamed, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { fileContains, keyExists, ensure, type Start } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn, leaked, noCopies } from './your-turn.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';

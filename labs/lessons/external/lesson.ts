@@ -3,7 +3,7 @@
  * Checks count what was down at the end of each command, so any two of three will do. In the
  * stacked lab, the same two node failures also cost etcd its quorum.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { externalTopology } from '../../topology/spec.ts';
 import { withoutConfigMap } from '../api-objects.ts';
 import {
@@ -19,7 +19,7 @@ import {
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { off } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkShrunk } from './your-turn.ts';
 
 export const lesson: Lesson = {

@@ -3,7 +3,7 @@
  * evicted and starts it again. `curl` shows what is running; the Node and Pod objects show what the
  * API reports.
  */
-import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   CREATE_DEPLOYMENT,
@@ -20,7 +20,7 @@ import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { deploymentSpec, working } from '../specs.ts';
 import { answering, ensure, stopped } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
 
 /** The controller manager's node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */

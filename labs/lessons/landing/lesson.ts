@@ -7,7 +7,7 @@
  */
 import { stackedTopology, withSetup } from '../../topology/spec.ts';
 import type { Lesson } from '../lesson.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 export const lesson: Lesson = {
   words,

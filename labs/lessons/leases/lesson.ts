@@ -3,13 +3,13 @@
  * active controller manager, and powers off the Lease holder's node. The checks compare the holder
  * at the end of two commands, so it doesn't matter which node had the Lease.
  */
-import type { Scene, MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { controlPlane, IN_KUBE_SYSTEM, lookedThenReached, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { frozen, leads } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkFasterFailover } from './your-turn.ts';
 
 export const lesson: Lesson = {

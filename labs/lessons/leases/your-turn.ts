@@ -1,5 +1,5 @@
 /** The faster failover task. Each controller manager's flags are read from its mirror pod. */
-import type { MachineSnapshot } from '../../topology/scene-shape.ts';
+import type { MachineSnapshot } from '../../observers/scene-shape.ts';
 import { controlPlane, findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { fieldOf } from '../specs.ts';

@@ -4,7 +4,7 @@
  * events, which outlive a pod.
  */
 import type { Pod } from '../../cluster/api/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology, withFiles, withCoreDns } from '../../topology/spec.ts';
 import { findPod, isReady, listObjects, withoutDeployment } from '../api-objects.ts';
 import { findObject, hasRun, succeeded } from '../checks.ts';
@@ -13,7 +13,7 @@ import { anyOrder } from '../needs.ts';
 import { keyExists, ensure, type Start } from '../starts.ts';
 import { manifests } from './manifests.ts';
 import { eventsOf, hasEvent, uptimeOf } from './pod-history.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
 
 const REPORT = '/registry/deployments/default/report';

@@ -1,7 +1,7 @@
 /* What has happened to a pod, from its events and its container's status. */
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { listObjects } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
 

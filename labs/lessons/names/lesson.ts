@@ -9,7 +9,7 @@ import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
 import { keyExists, ensure } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { ALIAS_KEY, checkShortName, CLIENT_KEY } from './your-turn.ts';
 
 const [create = '', expose = '', run = ''] = words.steps[0]!.solution as string[];

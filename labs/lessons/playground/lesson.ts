@@ -19,7 +19,7 @@ import {
   type TopologySpec,
 } from '../../topology/spec.ts';
 import type { Lesson } from '../lesson.ts';
-import { choices, words } from './words.ts';
+import { choices, words } from './steps.ts';
 
 const prebuilt = [
   ...[1, 2, 3, 5].map((machines) => stackedTopology(machines, 2)),

@@ -3,7 +3,7 @@
  * the kube-proxy that writes them. The checks look at whether a request from a worker succeeded,
  * and at the commands before it.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { CHANGE_REPLICAS, succeeded } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
@@ -11,7 +11,7 @@ import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
 import { frozen, keyExists, ensure } from '../starts.ts';
 import { readVisits } from './visits.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { CANARY_IMAGE, checkCanary } from './your-turn.ts';
 
 const [create = '', expose = '', remember = ''] = words.steps[0]!.solution as string[];

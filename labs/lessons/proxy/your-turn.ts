@@ -1,5 +1,5 @@
 /** The canary task. A Service's rules pick among its ready endpoints, so the check counts those. */
-import type { ObjectSnapshot } from '../../topology/scene-shape.ts';
+import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { fieldOf } from '../specs.ts';

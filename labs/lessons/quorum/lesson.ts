@@ -4,12 +4,12 @@
  * `kill`, the power button or a partition.
  */
 import { etcdTopology } from '../../topology/spec.ts';
-import type { Scene, EtcdSnapshot } from '../../topology/scene-shape.ts';
+import type { Scene, EtcdSnapshot } from '../../observers/scene-shape.ts';
 import { countMembersDown, hasRun, membersDown, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { stopped } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 export const lesson: Lesson = {
   words,

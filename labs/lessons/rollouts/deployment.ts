@@ -1,6 +1,6 @@
 /* Reads the progress of the `shop` Deployment's rollout from the API objects. */
 import type { Event } from '../../cluster/api/index.ts';
-import type { ObjectSnapshot } from '../../topology/scene-shape.ts';
+import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
 import { listObjects } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';

@@ -17,7 +17,7 @@ import {
   isStuck,
   revisionOf,
 } from './deployment.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 const STAGING = '/registry/namespaces/staging';
 const DNS_RECORD = '/registry/configmaps/staging/dns-record';

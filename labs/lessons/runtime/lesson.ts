@@ -3,7 +3,7 @@
  * node, and stops a container and then containerd. Reading the API server's log only counts while
  * it's down, since that's when the log shows the error.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   countServing,
@@ -17,7 +17,7 @@ import {
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { answering, fileContains } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { badQuota, checkYourTurn } from './your-turn.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';

@@ -3,14 +3,14 @@
  * no node has room. The checks use the commands typed and whether a scheduler was running when each
  * one ended.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { desiredReplicas, findObject, GET_PODS, podsNamed, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec } from '../specs.ts';
 import { keyExists, ensure, manifestMoved } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn, yourTurnStarts } from './your-turn.ts';
 
 const lonely = keyExists('/registry/pods/default/lonely', 'kubectl run lonely --image=nginx');

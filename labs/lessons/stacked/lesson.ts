@@ -4,7 +4,7 @@
  * which node failed or how.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import {
   countInRotation,
   countOff,
@@ -22,7 +22,7 @@ import {
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { off, manifestMoved } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkRejoined } from './your-turn.ts';
 
 export const lesson: Lesson = {

@@ -4,7 +4,7 @@
  * checks read events, which outlive a pod.
  */
 import { claimNamesOf, type Event } from '../../cluster/api/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import {
   stackedTopology,
   withFiles,
@@ -19,7 +19,7 @@ import { anyOrder } from '../needs.ts';
 import { manifests } from './manifests.ts';
 import { DB, findNode, isOutOfService, isProvisionerUp, starts } from './starts.ts';
 import { findClaim, findVolumeOf, hasOrders, oldVolumes, oldVolumesWithOrders } from './volumes.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 export const lesson: Lesson = {
   words,

@@ -3,14 +3,14 @@
  * port, and forwards a local port to a pod. The checks look at which commands succeeded and which
  * failed while the web servers kept running.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { CHANGE_REPLICAS, podsNamed, visitedWorkers, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, serviceSpec, working } from '../specs.ts';
 import { keyExists } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkFirewall, KUBELET_PORT } from './your-turn.ts';
 
 const [create = '', expose = ''] = words.steps[2]!.solution as string[];

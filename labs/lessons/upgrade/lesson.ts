@@ -24,7 +24,7 @@ import {
   hasNewVersion,
 } from './nodes.ts';
 import { DEPLOY_SHOP, isTrafficRunning, shopFiles, START_TRAFFIC } from './shop.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkLastWorker, isAllOnLastWorker, RETRY } from './your-turn.ts';
 
 const CONTROL_PLANE = ['cp-1', 'cp-2', 'cp-3'];

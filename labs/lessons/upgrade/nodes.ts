@@ -1,6 +1,6 @@
 /* How far each node's upgrade has come. Each function returns what is left to do, if anything. */
 import { LATEST_VERSION, packagedBinary } from '../../cluster/machine/packages.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { findObject, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView } from '../lesson.ts';
 import { fieldOf } from '../specs.ts';

@@ -1,6 +1,6 @@
 /* The application that has to stay up, and a client that calls it once a second. */
 import { formatRfc3339 } from '../../cluster/kernel/index.ts';
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import type { LabView } from '../lesson.ts';
 
 const LOG = '/root/traffic.log';

@@ -1,5 +1,5 @@
 /* Both replicas are on the last worker, so a plain drain takes the shop down. */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import type { LabView } from '../lesson.ts';
 import { checkDrained, checkWorker } from './nodes.ts';
 import { countFailuresSince, countShopPods, isTrafficRunning } from './shop.ts';

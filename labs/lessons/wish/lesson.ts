@@ -3,7 +3,7 @@
  * turn, then restores them. The checks look at which of them were running when each command ended,
  * so any way of stopping a component counts.
  */
-import type { Scene } from '../../topology/scene-shape.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { withoutDeployment } from '../api-objects.ts';
 import {
@@ -21,7 +21,7 @@ import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, working } from '../specs.ts';
 import { keyExists, ensure, manifestMoved } from '../starts.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
 
 const [create = ''] = words.steps[0]!.solution as string[];

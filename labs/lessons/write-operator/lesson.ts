@@ -21,7 +21,7 @@ import {
   versionsOf,
   withHello,
 } from './websites.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn, START } from './your-turn.ts';
 
 export const lesson: Lesson = {

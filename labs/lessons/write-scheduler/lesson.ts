@@ -20,7 +20,7 @@ import {
   whyUnfit,
   type Finding,
 } from './placement.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
 
 const TAINT = 'node-role.kubernetes.io/control-plane';

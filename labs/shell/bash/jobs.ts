@@ -7,7 +7,7 @@ import {
   type Process,
   type Signal,
 } from '../../cluster/kernel/index.ts';
-import { pidOf } from '../../cluster/machine/surroundings.ts';
+import { pidOf } from '../../cluster/machine/process-environment.ts';
 
 /** A pipeline started by the shell. `text` is its command line. */
 export interface Job {

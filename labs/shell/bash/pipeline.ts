@@ -7,7 +7,7 @@ import {
   type Stream,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { pidOf } from '../../cluster/machine/surroundings.ts';
+import { pidOf } from '../../cluster/machine/process-environment.ts';
 import { startExternal } from './command.ts';
 import { runNode } from './execute.ts';
 import { closeAll } from './redirect.ts';

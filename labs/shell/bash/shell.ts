@@ -14,7 +14,7 @@ import {
   pidOf,
   processEnvironmentOf,
   type ProcessEnvironment,
-} from '../../cluster/machine/surroundings.ts';
+} from '../../cluster/machine/process-environment.ts';
 import { machineOf, type Machine } from '../../cluster/machine/machine.ts';
 import type { Files } from '../../cluster/machine/mounted-files.ts';
 import { DEFAULT_PATH, resolvePath } from '../../cluster/machine/path.ts';

@@ -10,7 +10,7 @@ import {
   type Stream,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { pidOf } from '../../cluster/machine/surroundings.ts';
+import { pidOf } from '../../cluster/machine/process-environment.ts';
 import { jobState, signalTexts, type Job } from './jobs.ts';
 import type { Shell } from './shell.ts';
 import { Unwind, unwind } from './unwind.ts';

@@ -1,5 +1,5 @@
 import type { Task } from '../../cluster/kernel/index.ts';
-import { pidOf } from '../../cluster/machine/surroundings.ts';
+import { pidOf } from '../../cluster/machine/process-environment.ts';
 import type { Fields } from './fields.ts';
 import type { Shell } from './shell.ts';
 import { unwind } from './unwind.ts';

@@ -1,5 +1,5 @@
 import { exitStatus, wait } from '../../cluster/kernel/index.ts';
-import { containerOf } from '../../cluster/machine/surroundings.ts';
+import { containerOf } from '../../cluster/machine/process-environment.ts';
 import { fileErrorTexts } from '../../cluster/machine/files.ts';
 import { machineOf } from '../../cluster/machine/machine.ts';
 import { makeTool, quoteName } from './tool.ts';

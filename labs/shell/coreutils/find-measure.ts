@@ -1,5 +1,5 @@
 import { MINUTE, type Process } from '../../cluster/kernel/index.ts';
-import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/process-environment.ts';
 import { resolvePath } from '../../cluster/machine/path.ts';
 
 /** Tests a file's age or size. */

@@ -7,7 +7,7 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/process-environment.ts';
 import { baseName, resolvePath } from '../../cluster/machine/path.ts';
 import { matchesPattern } from '../bash/pattern-match.ts';
 import { spawnChild } from '../procps/spawn-child.ts';

@@ -8,7 +8,7 @@ import {
   type Program,
   type Stream,
 } from '../../cluster/kernel/index.ts';
-import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/process-environment.ts';
 import { DEFAULT_PATH, resolvePath } from '../../cluster/machine/path.ts';
 import { LINUX_RELEASE, LINUX_VERSION } from '../../cluster/machine/linux.ts';
 import { errorText, openFile } from '../open.ts';

@@ -1,7 +1,7 @@
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
 import type { FileError } from '../../cluster/machine/files.ts';
 import type { Files } from '../../cluster/machine/mounted-files.ts';
-import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/process-environment.ts';
 import { resolvePath } from '../../cluster/machine/path.ts';
 import {
   hasOption,

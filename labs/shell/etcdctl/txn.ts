@@ -9,7 +9,7 @@ import { parseFlags } from './flags.ts';
 import { buildDel, buildGet, buildPut, kvCommands } from './kv-requests.ts';
 import { LineReader } from '../line-reader.ts';
 import { quote } from './print-fields.ts';
-import { argify, unquote } from './words.ts';
+import { argify, unquote } from './split-arguments.ts';
 
 /**
  * Reads a transaction from stdin and runs it with no deadline. See ctlv3/command/txn_command.go.

@@ -13,7 +13,7 @@ import { flag, globalFlags, parseFlags, type Flag } from './flags.ts';
 import { LineReader } from '../line-reader.ts';
 import { quote } from './print-fields.ts';
 import type { Printer } from './printer.ts';
-import { argify } from './words.ts';
+import { argify } from './split-arguments.ts';
 
 export const watchFlags: readonly Flag[] = [
   flag('interactive', 'bool', 'false', 'Interactive mode', 'i'),

@@ -9,7 +9,7 @@
  * Source: the layout and messages of man-db 2.11
  */
 import type { Process, Program } from '../../cluster/kernel/index.ts';
-import { processEnvironmentOf } from '../../cluster/machine/surroundings.ts';
+import { processEnvironmentOf } from '../../cluster/machine/process-environment.ts';
 import type { Completion } from '../completion.ts';
 import { compileRegex, loadRegexEngine } from '../regex/index.ts';
 import { pages, type Page } from './page-table.ts';

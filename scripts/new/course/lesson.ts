@@ -7,9 +7,9 @@ import { findObject } from '../../../labs/lessons/checks.ts';
 import type { LabView, Lesson } from '../../../labs/lessons/lesson.ts';
 import { anyOrder } from '../../../labs/lessons/needs.ts';
 import { stopped } from '../../../labs/lessons/starts.ts';
-import type { Scene } from '../../../labs/topology/scene-shape.ts';
+import type { Scene } from '../../../labs/observers/scene-shape.ts';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
-import { words } from './words.ts';
+import { words } from './steps.ts';
 
 export const lesson: Lesson = {
   words,

@@ -1,5 +1,5 @@
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import type { ViewName } from '../../../labs/lessons/words.ts';
+import type { ViewName } from '../../../labs/lessons/steps.ts';
 import { drawView } from '../../diagram/index.ts';
 import type { Size } from '../../diagram/shapes/geometry.ts';
 import { summarize } from '../../diagram/summary.ts';

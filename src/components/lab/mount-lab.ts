@@ -1,7 +1,7 @@
 /* Renders a lab into the page. This module is loaded when the lab is first needed. */
 import { h, render, type ComponentChild } from 'preact';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
-import type { LessonWords } from '../../../labs/lessons/words.ts';
+import type { LessonWords } from '../../../labs/lessons/steps.ts';
 import { followBarProgress } from '../../lab/chapter/lab-bar.ts';
 import { reportActivityOf } from '../../lab/chapter/report-activity.ts';
 import { markRunBlocks } from '../../lab/chapter/run-marks.ts';

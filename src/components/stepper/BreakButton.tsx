@@ -1,4 +1,4 @@
-import type { StepWords } from '../../../labs/lessons/words.ts';
+import type { StepWords } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { breakSomething } from './mystery.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { StepWords } from '../../../labs/lessons/words.ts';
+import type { StepWords } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { useWatching } from '../lab/diagram/use-watching.ts';
 import BreakButton from './BreakButton.tsx';

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { StepWords, Suspect } from '../../../labs/lessons/words.ts';
+import type { StepWords, Suspect } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { findStopped } from './mystery.ts';
 import { progressOf } from './step-progress.ts';

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import type { StepWords } from '../../../labs/lessons/words.ts';
+import type { StepWords } from '../../../labs/lessons/steps.ts';
 import { embedding } from '../../lab/embedding.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { closeSheet, isNarrow } from '../../lab/sheet.ts';

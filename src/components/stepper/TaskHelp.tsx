@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { StepWords, TaskWords } from '../../../labs/lessons/words.ts';
+import type { StepWords, TaskWords } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { openSheet } from '../../lab/sheet.ts';
 import Suspects from './Suspects.tsx';

@@ -1,5 +1,5 @@
 /* For a step with `suspects`: one of them is stopped in secret, and the reader has to name it. */
-import type { StepWords, Suspect } from '../../../labs/lessons/words.ts';
+import type { StepWords, Suspect } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 import { openSheet } from '../../lab/sheet.ts';
 import { progressOf } from './step-progress.ts';

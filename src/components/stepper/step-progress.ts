@@ -1,4 +1,4 @@
-import type { StepWords, TaskWords } from '../../../labs/lessons/words.ts';
+import type { StepWords, TaskWords } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/lab-session.ts';
 
 export interface StepProgress {

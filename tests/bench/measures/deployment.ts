@@ -3,7 +3,7 @@ import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import type { Lesson } from '../../../labs/lessons/lesson.ts';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
-import type { Scene } from '../../../labs/topology/scene-shape.ts';
+import type { Scene } from '../../../labs/observers/scene-shape.ts';
 import { heapUsed } from './heap.ts';
 import { timeOf } from './reference.ts';
 

@@ -1,7 +1,7 @@
 // Moves a lab into a WebContainer and back, using the real client and a test double of the service.
 import { expect } from '@playwright/test';
-import { words as quorum } from '../../../labs/lessons/quorum/words.ts';
-import { words as stacked } from '../../../labs/lessons/stacked/words.ts';
+import { words as quorum } from '../../../labs/lessons/quorum/steps.ts';
+import { words as stacked } from '../../../labs/lessons/stacked/steps.ts';
 import { ContainerPage, test } from './container-page.ts';
 
 // tests/host/webcontainer.full.test.ts covers the other labs in Node.

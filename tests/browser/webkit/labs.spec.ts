@@ -1,7 +1,7 @@
 // Solves each kind of lab through the UI in WebKit, which loads workers differently from the other
 // browser engines.
-import { words as quorum } from '../../../labs/lessons/quorum/words.ts';
-import { words as stacked } from '../../../labs/lessons/stacked/words.ts';
+import { words as quorum } from '../../../labs/lessons/quorum/steps.ts';
+import { words as stacked } from '../../../labs/lessons/stacked/steps.ts';
 import { expect, test } from './fixtures.ts';
 import type { Window } from './web-driver.ts';
 

@@ -1,6 +1,6 @@
 import type { Service } from '../../../cluster/api/index.ts';
 import type { Cluster } from '../../../topology/cluster.ts';
-import { newestMember, parseObject } from '../../../topology/objects.ts';
+import { newestMember, parseObject } from '../../../observers/objects.ts';
 import type { Input } from '../../protocol/protocol.ts';
 import { groupOf, scanLines, type GuessableValue } from './guessable-values.ts';
 import type { KeyEdits, TypedLine } from './typed-lines.ts';

@@ -6,7 +6,7 @@ import {
   type Process,
   type Task,
 } from '../../../cluster/kernel/index.ts';
-import { pidOf, processEnvironmentOf } from '../../../cluster/machine/surroundings.ts';
+import { pidOf, processEnvironmentOf } from '../../../cluster/machine/process-environment.ts';
 import { jobState, type Job } from '../jobs.ts';
 import { forgetEnded, waitForeground } from '../spawn.ts';
 import type { Shell } from '../shell.ts';

@@ -1,7 +1,7 @@
 import { useComputed } from '@preact/signals';
 import { useMemo, useRef } from 'preact/hooks';
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
-import type { ViewName } from '../../../../labs/lessons/words.ts';
+import type { ViewName } from '../../../../labs/lessons/steps.ts';
 import { drawView } from '../../../diagram/index.ts';
 import { hideComponents, hideServices } from '../../../diagram/introduced.ts';
 import { recentRequests } from '../../../diagram/network/services.ts';

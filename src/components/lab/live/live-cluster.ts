@@ -2,7 +2,7 @@
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { h, render } from 'preact';
 import type { LabHost } from '../../../../labs/host/protocol/protocol.ts';
-import { words } from '../../../../labs/lessons/landing/words.ts';
+import { words } from '../../../../labs/lessons/landing/steps.ts';
 import { LabSession } from '../../../lab/lab-session.ts';
 import { formatSeconds } from '../clock.ts';
 import { buttonFor, showExplanation, type Choice } from './controls.ts';

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { StepResult } from '../../../../labs/host/protocol/protocol.ts';
-import type { StepWords } from '../../../../labs/lessons/words.ts';
+import type { StepWords } from '../../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../../lab/lab-session.ts';
 import { outlineLab } from '../../../progress/lab-outline.ts';
 import { findNewSteps } from '../../../progress/new-steps.ts';

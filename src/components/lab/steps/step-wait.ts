@@ -1,4 +1,4 @@
-import type { StepWords } from '../../../../labs/lessons/words.ts';
+import type { StepWords } from '../../../../labs/lessons/steps.ts';
 
 const DEFAULT_SECONDS = 60;
 

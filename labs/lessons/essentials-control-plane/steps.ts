@@ -1,0 +1,216 @@
+import { checklistStep, CURL_SHOP, serviceTask } from '../essentials/steps.ts';
+import type { LessonWords } from '../steps.ts';
+
+const LIST_KEYS = 'ssh cp-1 etcdctl get /registry/pods/default --prefix --keys-only';
+/** In the order in which the chapter introduces them. */
+const COMPONENTS = [
+  'kube-apiserver',
+  'haproxy',
+  'etcd',
+  'kube-scheduler',
+  'kube-controller-manager',
+];
+
+function after(introduced: string | undefined): string[] {
+  const later = COMPONENTS.slice(introduced === undefined ? 0 : COMPONENTS.indexOf(introduced) + 1);
+  return [...later, 'kubelet', 'containerd', 'kube-proxy'];
+}
+
+const deleteShopPod = {
+  hint: 'Select a `shop` pod in the diagram and choose “Delete pod”, or use `kubectl delete pod`.',
+  command: 'kubectl delete pod POD',
+  solution: ['kubectl delete pods -l app=shop', 'sleep 5'],
+};
+
+export const words: LessonWords = {
+  id: 'essentials-control-plane',
+  title: 'Control plane components',
+  summary: 'Meet the four control plane components, and see what stops working without each one.',
+  minutes: 20,
+  profile: 'kubernetes',
+  firstTerminal: 'workstation',
+  steps: [
+    checklistStep({
+      id: 'nodes',
+      title: 'Look around the cluster',
+      highlight: ['cp-1'],
+      hides: after(undefined),
+      tasks: [
+        {
+          text: 'In the terminal, list the nodes: `kubectl get nodes`.',
+          hint: 'Select the terminal, type the command and press Enter.',
+          command: 'kubectl get nodes',
+        },
+        {
+          text: 'See which node each pod runs on: `kubectl get pods -o wide`.',
+          hint: '`-o wide` adds more columns, including `NODE`.',
+          command: 'kubectl get pods -o wide',
+        },
+      ],
+      done: 'the shop’s pods run on the workers.',
+    }),
+    checklistStep({
+      id: 'api-server',
+      title: 'Send requests to the API server',
+      highlight: ['kube-apiserver'],
+      hides: after('haproxy'),
+      showsApiStages: true,
+      tasks: [
+        {
+          text: 'Create a pod: `kubectl run hello --image=nginx`.',
+          hint: '`hello` is the pod’s name, and `nginx` is the container image to run.',
+          command: 'kubectl run hello --image=nginx',
+        },
+        {
+          text: 'Try to delete it as a guest: `kubectl delete pod hello --as=guest`.',
+          hint: '`--as` sends the request as another user. This one is meant to fail.',
+          command: 'kubectl delete pod hello --as=guest',
+        },
+        {
+          text: 'Try to create a pod named `Hello`, with a capital H.',
+          hint: 'Use `kubectl run` again. The Up arrow brings back earlier commands.',
+          command: 'kubectl run Hello --image=nginx',
+        },
+      ],
+      done: 'one request was accepted, and two were refused.',
+    }),
+    checklistStep({
+      id: 'etcd',
+      title: 'Find the pod in etcd',
+      highlight: ['etcd'],
+      hides: after('etcd'),
+      tasks: [
+        {
+          text: `List etcd’s keys for your pods: \`${LIST_KEYS}\`.`,
+          hint: '`ssh cp-1` runs the rest of the line on that node. `etcdctl` is etcd’s client.',
+          command: LIST_KEYS,
+        },
+        {
+          text: 'Delete the pod `hello`, as yourself this time.',
+          hint: 'Use `kubectl delete pod`, without `--as`.',
+          command: 'kubectl delete pod hello',
+        },
+        {
+          text: 'List the keys again. The Up arrow brings back earlier commands.',
+          hint: 'It’s the same command as in the first task.',
+          command: LIST_KEYS,
+        },
+      ],
+      done: 'the pod’s key disappeared from etcd along with the pod.',
+    }),
+    checklistStep({
+      id: 'scheduler',
+      title: 'Stop the scheduler',
+      highlight: ['kube-scheduler'],
+      hides: after('kube-scheduler'),
+      tasks: [
+        serviceTask(
+          'stop',
+          'cp-1',
+          'kube-scheduler',
+          'Select `kube-scheduler` in the diagram, and stop it.',
+        ),
+        {
+          text: 'Create a pod named `test`.',
+          hint: 'Use `kubectl run`, with the image `nginx`.',
+          command: 'kubectl run test --image=nginx',
+        },
+        {
+          text: 'Use `kubectl` to check its status and its node.',
+          hint: 'List the pods with `-o wide`, and read the `STATUS` and `NODE` columns.',
+          command: 'kubectl get pods -o wide',
+        },
+        serviceTask('start', 'cp-1', 'kube-scheduler', 'Get it running without creating it again.'),
+      ],
+      done: 'the pod stayed `Pending` until the scheduler was back.',
+    }),
+    checklistStep({
+      id: 'controllers',
+      title: 'Delete a pod, with and without the controller manager',
+      highlight: ['kube-controller-manager'],
+      hides: after('kube-controller-manager'),
+      tasks: [
+        { text: 'Delete one of the `shop` pods, and watch the diagram.', ...deleteShopPod },
+        serviceTask('stop', 'cp-1', 'kube-controller-manager', 'Stop `kube-controller-manager`.'),
+        { text: 'Delete a `shop` pod again, and see if it’s replaced.', ...deleteShopPod },
+        {
+          ...serviceTask(
+            'start',
+            'cp-1',
+            'kube-controller-manager',
+            'Get the missing pod replaced.',
+          ),
+          waitSeconds: 20,
+        },
+      ],
+      done: 'deleted pods are replaced only while the controller manager runs.',
+    }),
+    checklistStep({
+      id: 'outage',
+      title: 'Stop the API server',
+      highlight: ['kube-apiserver'],
+      hides: after('kube-controller-manager'),
+      tasks: [
+        serviceTask('stop', 'cp-1', 'kube-apiserver', 'Stop `kube-apiserver`.'),
+        {
+          text: 'Try to list the pods.',
+          hint: 'Use `kubectl get`. It retries for a few seconds before it gives up.',
+          command: 'kubectl get pods',
+        },
+        {
+          text: `Send the shop a request, as a customer would: \`${CURL_SHOP}\`.`,
+          hint: '`curl` sends an HTTP request. The shop is on port 30080 of each node.',
+          command: CURL_SHOP,
+        },
+        serviceTask('start', 'cp-1', 'kube-apiserver', 'Start the API server again.'),
+      ],
+      done: '`kubectl` failed, but the shop kept serving.',
+    }),
+    checklistStep({
+      id: 'your-turn',
+      isUnguided: true,
+      title: 'Find out which component is down',
+      suspects: [
+        { machine: 'cp-1', unit: 'kube-apiserver', symptom: 'Without it, `kubectl` would fail.' },
+        { machine: 'cp-1', unit: 'etcd', symptom: 'Without it, your change couldn’t be saved.' },
+        {
+          machine: 'cp-1',
+          unit: 'kube-scheduler',
+          canFail: true,
+          symptom: 'Without it, the new pods would exist, but stay `Pending`.',
+        },
+        {
+          machine: 'cp-1',
+          unit: 'kube-controller-manager',
+          canFail: true,
+          symptom: 'Without it, no new pods would have been created.',
+        },
+      ],
+      highlight: ['cp-1'],
+      hides: after('kube-controller-manager'),
+      tasks: [
+        {
+          text: 'Ask for four replicas: `kubectl scale deployment shop --replicas=4`.',
+          hint: 'This changes the Deployment’s desired state from two pods to four.',
+          command: 'kubectl scale deployment shop --replicas=4',
+          solution: [
+            { kind: 'stop', machine: 'cp-1', unit: 'kube-scheduler' },
+            'sleep 5',
+            'kubectl scale deployment shop --replicas=4',
+          ],
+        },
+        {
+          text: 'Find out how far your request got.',
+          hint: 'List the pods. Were the new ones created? Did they get a node?',
+          command: 'kubectl get pods -o wide',
+        },
+        {
+          text: 'Name the component that’s down.',
+          hint: 'Which component creates pods? Which one assigns them to nodes?',
+          solution: [{ kind: 'start', machine: 'cp-1', unit: 'kube-scheduler' }, 'sleep 30'],
+        },
+      ],
+      done: 'you found the failed component from its symptom.',
+    }),
+  ],
+};

@@ -1,0 +1,68 @@
+import type { Fault } from '../../topology/fault.ts';
+import type { StepWords, TaskWords } from '../steps.ts';
+
+export const CURL_SHOP = 'curl worker-1:30080';
+
+type Checklist = Omit<StepWords, 'text' | 'hints' | 'solution'> &
+  Required<Pick<StepWords, 'tasks'>>;
+
+/** Fills in what the command line and *Solve* need from a step's tasks. */
+export function checklistStep(step: Checklist): StepWords {
+  const { tasks } = step;
+  const solution = tasks.flatMap(solutionOf);
+  const commands = solution.filter((line) => typeof line === 'string');
+  return {
+    view: 'architecture',
+    ...step,
+    text: tasks.map(({ text }) => text).join(' '),
+    hints: [
+      tasks[0]!.hint,
+      tasks.map(({ hint }) => hint).join(' '),
+      `The commands are ${commands.map((line) => `\`${line}\``).join(', ')}.`,
+    ],
+    solution,
+  };
+}
+
+export function solutionOf({ command, solution }: TaskWords): readonly (string | Fault)[] {
+  return solution ?? (command === undefined ? [] : [command]);
+}
+
+/** A task that stops or starts a component in the diagram. */
+export function serviceTask(
+  kind: 'stop' | 'start',
+  machine: string,
+  unit: string,
+  text: string,
+): TaskWords {
+  const [button, seconds] = kind === 'stop' ? ['Stop', 10] : ['Start', 30];
+  return {
+    text,
+    hint: `Select \`${unit}\` on \`${machine}\` in the diagram, then choose “${button} ${unit}”.`,
+    select: `${machine}/${unit}`,
+    solution: [{ kind, machine, unit }, `sleep ${seconds}`],
+  };
+}
+
+/** A task that powers hosts off or on in the diagram. */
+export function powerTask(state: 'off' | 'on', hosts: readonly string[], text: string): TaskWords {
+  const again = hosts.length > 1 ? ` Do the same for \`${hosts[1]}\`.` : '';
+  return {
+    text,
+    hint: `Select the name \`${hosts[0]}\` in the diagram, then choose “Power ${state}”.${again}`,
+    select: hosts.join(' '),
+    solution: [
+      ...hosts.map((machine) => ({ kind: `power-${state}` as const, machine })),
+      'sleep 30',
+    ],
+  };
+}
+
+/** A task that proves that the API accepts a change. */
+export function scaleTask(replicas: number, text: string): TaskWords {
+  return {
+    text,
+    hint: 'Use `kubectl scale`. If it fails just after a host goes down, run it again.',
+    command: `kubectl scale deployment shop --replicas=${replicas}`,
+  };
+}

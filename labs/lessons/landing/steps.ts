@@ -1,0 +1,11 @@
+import type { LessonWords } from '../steps.ts';
+
+export const words: LessonWords = {
+  id: 'landing',
+  title: 'Front page',
+  summary: 'A highly available cluster that runs one Deployment with four replicas.',
+  minutes: 0,
+  profile: 'kubernetes',
+  firstTerminal: 'workstation',
+  steps: [],
+};

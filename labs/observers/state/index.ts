@@ -1,0 +1,94 @@
+/*
+ * Builds the `ClusterState` that the diagram draws.
+ *
+ * The observer reads memory directly: API objects from an etcd member's store, and processes,
+ * containers and iptables rules from the hosts. It sends no messages and draws no random numbers,
+ * so a lab runs the same with or without it, and it still works when the control plane is down.
+ *
+ * Attach it before the first input. Requests, and the data of an etcd member that exits, are
+ * recorded as they happen, so a replay ends in the same state however often it was observed.
+ *
+ * Left out: TLS or RBAC errors on a connection.
+ */
+import { isSame } from '../../cluster/api/index.ts';
+import { placeholdersOf } from '../../cluster/machine/index.ts';
+import type { Cluster } from '../../topology/cluster.ts';
+import { AvailabilityLog } from './availability.ts';
+import { componentStates } from './components.ts';
+import { ConnectionObserver } from './connections.ts';
+import { EtcdObserver } from './etcd.ts';
+import { observeHosts } from './hosts.ts';
+import { LatestRequest } from './latest-request.ts';
+import { memoize } from './memoize.ts';
+import { nodeStates } from './nodes.ts';
+import { podStates } from './pods.ts';
+import { ProgramLog } from './programs.ts';
+import { RequestLog } from './requests.ts';
+import { evictionTimes, findRejections, nodeInfos } from './scheduling.ts';
+import { proxyRulesOn, serviceStates } from './services.ts';
+import type { ClusterState } from './state-shape.ts';
+import { storageStates } from './storage.ts';
+import { storedObjects } from './stored-objects.ts';
+import { workloadStates } from './workloads.ts';
+
+/** Returns the current state. Unchanged fields keep their identity. */
+export type StateReader = () => ClusterState;
+
+export function observeCluster(cluster: Cluster): StateReader {
+  const hosts = observeHosts(cluster);
+  const etcd = new EtcdObserver(cluster.kernel, hosts);
+  const stored = storedObjects(etcd);
+  const connections = new ConnectionObserver(cluster.topology, hosts);
+  const requests = new RequestLog(cluster.kernel, hosts, stored.services);
+  const programs = new ProgramLog(cluster.kernel);
+  const latest = new LatestRequest(cluster.kernel);
+  const cached = {
+    infos: memoize(nodeInfos),
+    rejections: memoize(findRejections),
+    nodes: memoize(nodeStates),
+    workloads: memoize(workloadStates),
+    pods: memoize(podStates),
+    services: memoize(serviceStates),
+    storage: memoize(storageStates),
+  };
+  let evictions: Readonly<Record<string, number>> = {};
+  const build = (): ClusterState => {
+    const quorum = etcd.update();
+    const components = componentStates(hosts, etcd);
+    const [pods, owners] = [stored.pods(), stored.owners()];
+    const infos = cached.infos(stored.nodes(), pods);
+    const running = hosts.map((host) => host.runningPods);
+    const rules = hosts.map(({ machine }) => proxyRulesOn(machine));
+    evictions = reuse(evictions, evictionTimes(hosts));
+    const apiRequest = latest.read();
+    return {
+      ...(apiRequest && { apiRequest }),
+      components,
+      connections: connections.read(components),
+      etcd: quorum,
+      nodes: cached.nodes(infos),
+      workloads: cached.workloads(owners, pods, stored.dependents()),
+      pods: cached.pods(pods, owners, cached.rejections(infos, pods), evictions, ...running),
+      services: cached.services(stored.services(), stored.endpointSlices(), hosts, ...rules),
+      storage: cached.storage(stored.claims(), stored.volumes(), pods),
+      requests: requests.read(),
+      programs: programs.read(),
+      hasPlaceholders: placeholdersOf(cluster.kernel).isOn,
+    };
+  };
+  const log = cluster.topology.isForManifests && new AvailabilityLog(cluster.kernel, build);
+  let state = build();
+  return () => {
+    const built = build();
+    const next = log ? { ...built, availability: log.read(built) } : built;
+    const changed = (Object.keys(next) as (keyof ClusterState)[])
+      .filter((field) => !isSame(state[field], next[field]))
+      .map((field) => [field, next[field]] as const);
+    if (changed.length > 0) state = { ...state, ...Object.fromEntries(changed) };
+    return state;
+  };
+}
+
+function reuse<T>(previous: T, next: T): T {
+  return isSame(previous, next) ? previous : next;
+}
