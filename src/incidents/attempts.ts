@@ -3,7 +3,7 @@
  * lab's record, so a rewind doesn't take a hint back. Stored format: incident-attempts 1.
  */
 import { isAttemptCode, makeAttemptCode } from '../../labs/host/protocol/attempt.ts';
-import { readStored, writeStored } from '../lab/stored.ts';
+import { readStored, writeStored } from '../lab/browser-storage/stored.ts';
 import { readResults } from './results.ts';
 
 const PREFIX = 'quorate:incident-attempts:1:';

@@ -8,7 +8,7 @@ import type {
   TimelineEntry,
 } from '../../labs/host/protocol/incident.ts';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
-import { requestPersistence } from '../lab/persistence.ts';
+import { requestPersistence } from '../lab/browser-storage/persistence.ts';
 import { addHelp, countHints, mergeHelp, readHelp, type Help } from './attempts.ts';
 import { addResults, readResults, type IncidentResult } from './results.ts';
 

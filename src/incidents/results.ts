@@ -1,6 +1,6 @@
 /* The incidents that this reader has resolved. Stored format: incidents 1. */
-import { announceProgress } from '../lab/progress.ts';
-import { readStored, writeStored } from '../lab/stored.ts';
+import { announceProgress } from '../lab/browser-storage/progress.ts';
+import { readStored, writeStored } from '../lab/browser-storage/stored.ts';
 
 export const RESULTS_PREFIX = 'quorate:incidents:1:';
 

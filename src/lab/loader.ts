@@ -5,14 +5,14 @@
 import type { LabHost, ProfileName } from '../../labs/host/protocol/protocol.ts';
 import { showBarProgress } from './chapter/lab-bar.ts';
 import { handleRunRequest, type RunRequest } from './chapter/run-request.ts';
-import type { LabSession } from './lab-session.ts';
-import { readProgress } from './progress.ts';
-import { closeSheet, isNarrow, isSheetOpen, openSheet, whenBeside } from './sheet.ts';
-import { embedding } from './embedding.ts';
-import { addressedLab } from './lab-link.ts';
-import { addressedStep } from './step-address.ts';
-import { readText } from './stored.ts';
-import { fetchAhead, openEarly, workerHost } from './worker-host.ts';
+import type { LabSession } from './session/lab-session.ts';
+import { readProgress } from './browser-storage/progress.ts';
+import { closeSheet, isNarrow, isSheetOpen, openSheet, whenBeside } from './sheet/sheet.ts';
+import { embedding } from './embed/embedding.ts';
+import { addressedLab } from './records/lab-link.ts';
+import { addressedStep } from './steps/step-address.ts';
+import { readText } from './browser-storage/stored.ts';
+import { fetchAhead, openEarly, workerHost } from './session/worker-host.ts';
 
 /** Loads the lab's UI and renders it in `root`. */
 export type Opener = (root: HTMLElement, host: LabHost) => Promise<LabSession>;

@@ -1,4 +1,4 @@
-import { readStored, writeStored } from '../lab/stored.ts';
+import { readStored, writeStored } from '../lab/browser-storage/stored.ts';
 
 /** Stored beside the cache, so that every page can check for an offline copy cheaply. */
 const MARK = 'quorate:kept-site:1';

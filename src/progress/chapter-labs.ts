@@ -1,5 +1,5 @@
 import type { CollectionEntry } from 'astro:content';
-import { loadWords } from '../lab/lesson-words.ts';
+import { loadWords } from '../lab/steps/load-steps.ts';
 import { outlineLab } from './lab-outline.ts';
 import type { LabOutline } from './outline.ts';
 

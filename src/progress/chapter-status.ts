@@ -1,4 +1,4 @@
-import { readStored } from '../lab/stored.ts';
+import { readStored } from '../lab/browser-storage/stored.ts';
 import type { ChapterOutline } from './outline.ts';
 import { scoreQuiz, type QuizScore } from './quiz-score.ts';
 import { countSteps, groupLabs, isComplete, type Count } from './status.ts';

@@ -3,8 +3,8 @@
  * treat an unreadable value as absent, because writing over it would destroy it.
  */
 import { RESULTS_PREFIX, type IncidentResult } from '../incidents/results.ts';
-import { EDITION_PREFIX, STEPS_PREFIX } from '../lab/progress.ts';
-import { unsaved } from '../lab/stored.ts';
+import { EDITION_PREFIX, STEPS_PREFIX } from '../lab/browser-storage/progress.ts';
+import { unsaved } from '../lab/browser-storage/stored.ts';
 import { mergePage, union } from './merge-page.ts';
 import type { ChapterOutline } from './outline.ts';
 import {

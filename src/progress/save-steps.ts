@@ -1,13 +1,13 @@
 import type { LessonWords } from '../../labs/lessons/steps.ts';
-import { requestPersistence } from '../lab/persistence.ts';
+import { requestPersistence } from '../lab/browser-storage/persistence.ts';
 import {
   announceProgress,
   EDITION_PREFIX,
   readEdition,
   readProgress,
   STEPS_PREFIX,
-} from '../lab/progress.ts';
-import { writeStored } from '../lab/stored.ts';
+} from '../lab/browser-storage/progress.ts';
+import { writeStored } from '../lab/browser-storage/stored.ts';
 import { outlineLab } from './lab-outline.ts';
 import { findNewSteps } from './new-steps.ts';
 

@@ -1,6 +1,6 @@
 /* How far the reader is with a lab or an incident, for learning paths and the progress page. */
 import type { IncidentResult } from '../incidents/results.ts';
-import { readProgress } from '../lab/progress.ts';
+import { readProgress } from '../lab/browser-storage/progress.ts';
 import { findNewSteps } from './new-steps.ts';
 import type { LabOutline } from './outline.ts';
 

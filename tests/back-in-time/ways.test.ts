@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
-import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
-import { Branches, BRANCHES_KEPT } from '../../src/lab/back-in-time/ways.ts';
-import type { LabRecord } from '../../src/lab/record-format.ts';
+import { actionsOf } from '../../src/lab/timeline/actions.ts';
+import { Branches, BRANCHES_KEPT } from '../../src/lab/timeline/branches.ts';
+import type { LabRecord } from '../../src/lab/records/record-format.ts';
 import { Storage } from './storage.ts';
 
 let storage: Storage;

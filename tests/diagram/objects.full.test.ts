@@ -1,7 +1,7 @@
 /* Situations in which a careless diagram would look healthy, or blame the wrong thing. */
 import { beforeEach, expect, test } from 'vitest';
 import type { ViewName } from '../../labs/lessons/steps.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { focusOf } from '../../src/diagram/subjects.ts';
 import { summarize } from '../../src/diagram/summary.ts';

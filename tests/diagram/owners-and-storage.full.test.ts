@@ -6,7 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { stackedTopology, withStorage } from '../../labs/topology/spec.ts';
 import { observeCluster, type StateReader } from '../../labs/observers/state/index.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { summarize } from '../../src/diagram/summary.ts';
 import { statefulSet } from '../controllers/stateful-sets.ts';

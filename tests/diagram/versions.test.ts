@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ViewName } from '../../labs/lessons/steps.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { openObservedLab } from '../inspector/observed-lab.ts';
 import { geometryFlaws } from './geometry-flaws.ts';

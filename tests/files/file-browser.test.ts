@@ -5,12 +5,12 @@ import { EDIT_SIZE_MAX, SAVED_SIZE_MAX } from '../../labs/host/protocol/files.ts
 import { playRecord } from '../../labs/host/replay.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
+import { actionsOf } from '../../src/lab/timeline/actions.ts';
 import { Drafts } from '../../src/lab/files/drafts.ts';
 import { FileBrowser } from '../../src/lab/files/file-browser.ts';
 import type { FileClient } from '../../src/lab/files/file-client.ts';
-import { previewActions } from '../../src/lab/record-actions.ts';
-import { isRecordedInput } from '../../src/lab/record-input.ts';
+import { previewActions } from '../../src/lab/records/record-actions.ts';
+import { isRecordedInput } from '../../src/lab/records/record-input.ts';
 import { run } from '../records/terminal.ts';
 import { LabHarness } from '../host/lab-desk.ts';
 

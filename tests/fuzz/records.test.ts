@@ -5,9 +5,9 @@ import { expect, it } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
-import { readLink } from '../../src/lab/lab-link.ts';
-import { previewActions } from '../../src/lab/record-actions.ts';
+import { actionsOf } from '../../src/lab/timeline/actions.ts';
+import { readLink } from '../../src/lab/records/lab-link.ts';
+import { previewActions } from '../../src/lab/records/record-actions.ts';
 
 const terminal = 'workstation';
 const results = [{ machine: terminal, line: 'ls', code: 0 }];

@@ -9,11 +9,11 @@ import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { jumped } from '../../labs/lessons/starts.ts';
-import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
-import { narrate } from '../../src/components/lab/narration/narrate.ts';
-import { formatLabDate } from '../../src/components/lab/time/lab-date.ts';
-import { actionsOf } from '../../src/lab/back-in-time/actions.ts';
-import { isFault } from '../../src/lab/record-input.ts';
+import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
+import { narrate } from '../../src/lab/narration/narrate.ts';
+import { formatLabDate } from '../../src/lab/time/lab-date.ts';
+import { actionsOf } from '../../src/lab/timeline/actions.ts';
+import { isFault } from '../../src/lab/records/record-input.ts';
 import { run, wait } from '../records/terminal.ts';
 
 const lesson = findLesson('quorum')!;

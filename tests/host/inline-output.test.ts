@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { words } from '../../labs/lessons/quorum/steps.ts';
 import { formatOutcome, watchExitCode } from '../../src/lab/chapter/command-outcome.ts';
 import { CommandOutput } from '../../src/lab/chapter/command-output.ts';
-import { LabSession } from '../../src/lab/lab-session.ts';
+import { LabSession } from '../../src/lab/session/lab-session.ts';
 import { Storage } from '../back-in-time/storage.ts';
 import { ServerHost } from './server-host.ts';
 

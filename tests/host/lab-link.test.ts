@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
-import { ADDRESS_MAX, readLink, readMark, writeLink } from '../../src/lab/lab-link.ts';
-import type { LabRecord } from '../../src/lab/record-format.ts';
+import { ADDRESS_MAX, readLink, readMark, writeLink } from '../../src/lab/records/lab-link.ts';
+import type { LabRecord } from '../../src/lab/records/record-format.ts';
 
 const PAGE = 'https://learn.example/quorum/';
 

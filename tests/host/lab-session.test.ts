@@ -3,7 +3,7 @@ import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts'
 import { words } from '../../labs/lessons/balancer/steps.ts';
 import { clickOrderOf, PATIENCE_MS } from '../../src/lab/chapter/click-order.ts';
 import { followTypedCommands } from '../../src/lab/chapter/typed-commands.ts';
-import { LabSession } from '../../src/lab/lab-session.ts';
+import { LabSession } from '../../src/lab/session/lab-session.ts';
 
 /** A lab that is ready, whose host notes what it is asked and says what a test lets it say. */
 function openReady() {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { PromptWatch } from '../../src/lab/prompt-watch.ts';
+import { PromptWatch } from '../../src/lab/terminal/prompt-watch.ts';
 
 const PROMPT = '\x1b[?2004hroot@workstation:~# ';
 const ENTERED = '\r\n\x1b[?2004l\r';

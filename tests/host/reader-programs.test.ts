@@ -1,9 +1,9 @@
 /* The reader's programs in the diagram and in traces. The tests share one cluster, in order. */
 import { beforeAll, expect, test } from 'vitest';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
-import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
-import { narrate } from '../../src/components/lab/narration/narrate.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
+import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
+import { narrate } from '../../src/lab/narration/narrate.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { targetId } from '../../src/diagram/target.ts';
 import { geometryFlaws } from '../diagram/geometry-flaws.ts';

@@ -9,10 +9,10 @@ import type { LabReply, RecordedInput } from '../../labs/host/protocol/protocol.
 import { keepAnswer, readAnswers } from '../../src/components/quiz/answers.ts';
 import { isPending } from '../../src/components/quiz/pending-predictions.ts';
 import { wasRevealed } from '../../src/components/quiz/revealed-predictions.ts';
-import { readProgress } from '../../src/lab/progress.ts';
-import { parseRecord } from '../../src/lab/record-format.ts';
+import { readProgress } from '../../src/lab/browser-storage/progress.ts';
+import { parseRecord } from '../../src/lab/records/record-format.ts';
 import { Drafts } from '../../src/lab/files/drafts.ts';
-import { RecordStore } from '../../src/lab/record-keeper.ts';
+import { RecordStore } from '../../src/lab/records/record-store.ts';
 import { LabHarness } from './lab-desk.ts';
 
 const KEY = 'quorate:record:quorum';

@@ -5,7 +5,7 @@ import {
   disabledManifestPath,
   staticPodNames,
 } from '../../labs/topology/static-pods.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
 import { openObservedLab, type ObservedLab } from './observed-lab.ts';
 
 let lab: ObservedLab;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ComponentState, Scene } from '../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../labs/topology/spec.ts';
-import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
-import { currentFault } from '../../src/components/lab/narration/current-fault.ts';
-import { narrate } from '../../src/components/lab/narration/narrate.ts';
+import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
+import { currentFault } from '../../src/lab/narration/current-fault.ts';
+import { narrate } from '../../src/lab/narration/narrate.ts';
 import { madeUpScene } from '../diagram/made-up-scene.ts';
 
 const healthy = madeUpScene(stackedTopology(3, 2), 'healthy', 0);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
-import { narrate } from '../../src/components/lab/narration/narrate.ts';
+import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
+import { narrate } from '../../src/lab/narration/narrate.ts';
 import { sceneAfter } from '../../src/figures/scenes.ts';
 
 test('pods are called evicted even if no scene showed the countdown', async () => {

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { recentLogs } from '../../labs/host/server/recent-logs.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
 import { targetId, type Target } from '../../src/diagram/target.ts';
 import { openObservedLab, type ObservedLab } from './observed-lab.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { RANK } from '../../src/components/lab/narration/change.ts';
-import { LineQueue, type Line } from '../../src/components/lab/narration/line-queue.ts';
+import { RANK } from '../../src/lab/narration/change.ts';
+import { LineQueue, type Line } from '../../src/lab/narration/line-queue.ts';
 
 function line(rank: keyof typeof RANK, text: string, subject = text): Line {
   return { rank: RANK[rank], text, subject };

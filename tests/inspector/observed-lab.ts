@@ -4,9 +4,9 @@ import { parts } from '../../labs/host/parts.ts';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
-import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
-import { narrate } from '../../src/components/lab/narration/narrate.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
+import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
+import { narrate } from '../../src/lab/narration/narrate.ts';
 import type { Target } from '../../src/diagram/target.ts';
 
 export interface ObservedLab {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ClusterState, Scene } from '../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../labs/topology/spec.ts';
-import { CrashLoops } from '../../src/components/lab/narration/crash-loops.ts';
-import { LineQueue } from '../../src/components/lab/narration/line-queue.ts';
-import { narrate } from '../../src/components/lab/narration/narrate.ts';
+import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
+import { LineQueue } from '../../src/lab/narration/line-queue.ts';
+import { narrate } from '../../src/lab/narration/narrate.ts';
 import { madeUpScene } from '../diagram/made-up-scene.ts';
 
 const base = madeUpScene(stackedTopology(1, 2), 'healthy', 1);

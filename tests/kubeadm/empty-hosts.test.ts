@@ -1,8 +1,8 @@
 /* What the page shows while a reader builds a cluster. Each describe block shares one cluster. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
-import { currentFault } from '../../src/components/lab/narration/current-fault.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
+import { currentFault } from '../../src/lab/narration/current-fault.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { isProblem } from '../../src/diagram/shapes/boxes.ts';
 import { geometryFlaws } from '../diagram/geometry-flaws.ts';

@@ -4,8 +4,8 @@ import {
   replicasOf,
   type ExperimentId,
   type History,
-} from '../../src/components/lab/live/experiments.ts';
-import { explain, type Explanation } from '../../src/components/lab/live/explanation.ts';
+} from '../../src/lab/live/experiments.ts';
+import { explain, type Explanation } from '../../src/lab/live/explanation.ts';
 import { openObservedLab } from '../inspector/observed-lab.ts';
 
 export async function openLanding() {

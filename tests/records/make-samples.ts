@@ -3,8 +3,8 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
-import { writeLink } from '../../src/lab/lab-link.ts';
-import { RECORD_FORMAT } from '../../src/lab/record-format.ts';
+import { writeLink } from '../../src/lab/records/lab-link.ts';
+import { RECORD_FORMAT } from '../../src/lab/records/record-format.ts';
 import { run, wait } from './terminal.ts';
 
 export interface Sample {

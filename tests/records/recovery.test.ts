@@ -4,10 +4,10 @@ import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { parts } from '../../labs/host/parts.ts';
 import type { LabHost } from '../../labs/host/protocol/protocol.ts';
 import { words } from '../../labs/lessons/quorum/steps.ts';
-import { branchesOf } from '../../src/lab/back-in-time/ways.ts';
-import { splitCodeSpans } from '../../src/lab/code-span.ts';
-import { LabSession } from '../../src/lab/lab-session.ts';
-import { previewActions } from '../../src/lab/record-actions.ts';
+import { branchesOf } from '../../src/lab/timeline/branches.ts';
+import { splitCodeSpans } from '../../src/lab/widgets/code-span.ts';
+import { LabSession } from '../../src/lab/session/lab-session.ts';
+import { previewActions } from '../../src/lab/records/record-actions.ts';
 import { Storage } from '../back-in-time/storage.ts';
 
 beforeEach(() => {

@@ -10,7 +10,7 @@ import { playRecord } from '../../labs/host/replay.ts';
 import type { Lab, Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { listReleased } from '../../scripts/released/files.ts';
-import { readLink, readMark } from '../../src/lab/lab-link.ts';
+import { readLink, readMark } from '../../src/lab/records/lab-link.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
 import type { Sample } from './make-samples.ts';
 import { run } from './terminal.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { detailsOf } from '../../src/components/lab/inspector/details/index.ts';
+import { detailsOf } from '../../src/lab/inspector/details/index.ts';
 import {
   describeHost,
   isHighlighted,
@@ -7,7 +7,7 @@ import {
   viewHost,
   viewLink,
   viewQuorum,
-} from '../../src/components/lab/ring/ring-state.ts';
+} from '../../src/lab/ring/ring-state.ts';
 import { openObservedLab } from '../inspector/observed-lab.ts';
 
 async function openRing(members: number) {

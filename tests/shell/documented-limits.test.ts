@@ -18,8 +18,8 @@ import { LAB_MEMORY_MAX, VARIABLES_MAX } from '../../labs/shell/memory.ts';
 import { PRECISION_MAX } from '../../labs/shell/number-format.ts';
 import { OPEN_FILES_MAX } from '../../labs/shell/open.ts';
 import { INPUTS_KEPT } from '../../labs/host/protocol/protocol.ts';
-import { BRANCHES_KEPT } from '../../src/lab/back-in-time/ways.ts';
-import { ADDRESS_MAX } from '../../src/lab/lab-link.ts';
+import { BRANCHES_KEPT } from '../../src/lab/timeline/branches.ts';
+import { ADDRESS_MAX } from '../../src/lab/records/lab-link.ts';
 
 const page = readFileSync(new URL('../../content/limits.mdx', import.meta.url), 'utf8');
 

@@ -109,7 +109,7 @@ const examples: Example[] = [
     good: [
       ['labs/cluster/etcd/raft/raft-log.ts', ''],
       ['labs/lessons/quorum/files/etc/README_FIRST.txt', ''],
-      ['src/components/lab/Lab.astro', ''],
+      ['src/lab/Lab.astro', ''],
       ['src/components/lab/ClusterPicture.tsx', ''],
       ['src/pages/[...slug].astro', ''],
       ['tests/tidy/floors.test.ts', ''],

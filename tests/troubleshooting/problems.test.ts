@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RecordStore } from '../../src/lab/record-keeper.ts';
+import { RecordStore } from '../../src/lab/records/record-store.ts';
 import { problems } from '../../src/troubleshooting/index.ts';
 import { expectMessage, keeperFor, openLab } from './reproduce.ts';
 

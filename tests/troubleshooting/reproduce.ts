@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
-import { isTableRow } from '../../src/components/lab/terminal/table-row.ts';
-import { RecordStore } from '../../src/lab/record-keeper.ts';
+import { isTableRow } from '../../src/lab/terminal/table-row.ts';
+import { RecordStore } from '../../src/lab/records/record-store.ts';
 import { reproductionOf, type Problem } from '../../src/troubleshooting/problem.ts';
 import { LabHarness } from '../host/lab-desk.ts';
 

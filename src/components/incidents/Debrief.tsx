@@ -4,11 +4,11 @@ import type { IncidentBrief, Link } from '../../../labs/host/protocol/incident.t
 import { startNewAttempt } from '../../incidents/attempt-address.ts';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import { readResults, type IncidentResult } from '../../incidents/results.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 import { linkTo } from '../../link-to.ts';
 import StaticDiagram from '../diagram/StaticDiagram.tsx';
-import CodeText from '../lab/CodeText.tsx';
-import { useSize } from '../lab/diagram/use-size.ts';
+import CodeText from '../../lab/widgets/CodeText.tsx';
+import { useSize } from '../../lab/diagram/use-size.ts';
 import CopyButton from './CopyButton.tsx';
 import DebriefTimeline from './DebriefTimeline.tsx';
 import type { GuideProps } from './Guide.tsx';

@@ -1,7 +1,7 @@
 import { startNewAttempt } from '../../incidents/attempt-address.ts';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
-import { pageAddress } from '../../lab/embedding.ts';
-import type { WorkspaceProps } from '../lab/Workspace.tsx';
+import { pageAddress } from '../../lab/embed/embedding.ts';
+import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import CopyButton from './CopyButton.tsx';
 import Debrief from './Debrief.tsx';
 import Hints from './Hints.tsx';

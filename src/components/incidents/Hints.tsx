@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks';
 import { HINT_COUNT } from '../../incidents/attempts.ts';
-import CodeText from '../lab/CodeText.tsx';
+import CodeText from '../../lab/widgets/CodeText.tsx';
 import type { GuideProps } from './Guide.tsx';
 import { showGuideSection, showLiveStatus } from './guide-place.ts';
 

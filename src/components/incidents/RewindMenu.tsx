@@ -1,11 +1,11 @@
-import '../lab/timeline/timeline.css';
+import '../../lab/timeline/timeline.css';
 import { formatOffset } from '../../../labs/host/protocol/debrief.ts';
-import { rewinderOf } from '../../lab/back-in-time/traveller.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
-import type { Relay } from '../../lab/relay.ts';
-import CodeText from '../lab/CodeText.tsx';
-import Dropdown from '../lab/Dropdown.tsx';
-import UnderWay from '../lab/timeline/UnderWay.tsx';
+import { rewinderOf } from '../../lab/timeline/rewinder.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import type { Relay } from '../../lab/session/relay.ts';
+import CodeText from '../../lab/widgets/CodeText.tsx';
+import Dropdown from '../../lab/widgets/Dropdown.tsx';
+import UnderWay from '../../lab/timeline/UnderWay.tsx';
 
 interface Props {
   session: LabSession;

@@ -3,8 +3,8 @@ import { useMemo, useRef } from 'preact/hooks';
 import { drawTopology, summarizeTopology } from '../../diagram/topology.ts';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import Shapes from '../diagram/Shapes.tsx';
-import ScrollCue from '../lab/diagram/ScrollCue.tsx';
-import { useSize } from '../lab/diagram/use-size.ts';
+import ScrollCue from '../../lab/diagram/ScrollCue.tsx';
+import { useSize } from '../../lab/diagram/use-size.ts';
 
 const SCROLLBAR = 12;
 

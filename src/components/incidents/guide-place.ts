@@ -1,7 +1,7 @@
 /* The hints and the debrief are in the text column, or on the lab's Ticket tab if that's hidden. */
 import { signal } from '@preact/signals';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 
 /** Whether the ticket replaces the diagram. A phone uses `shownPart` instead. */
 export const isTicketOnStage = signal(true);

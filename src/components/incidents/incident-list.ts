@@ -1,6 +1,6 @@
 /* The list of incidents: filters, the reader's results, and Page me. */
 import { readResults } from '../../incidents/results.ts';
-import { onProgress } from '../../lab/progress.ts';
+import { onProgress } from '../../lab/browser-storage/progress.ts';
 
 const list = document.querySelector<HTMLElement>('[data-incident-list]')!;
 const filters = list.querySelector('form')!;

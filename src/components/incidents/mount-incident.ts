@@ -5,10 +5,10 @@ import { incidentLabId } from '../../../labs/host/protocol/attempt.ts';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import { IncidentPlay } from '../../incidents/incident-play.ts';
-import { tellIncident } from '../../incidents/tell-incident.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
-import { mountLab } from '../lab/mount-lab.ts';
-import { isTextBeside } from '../lab/text-beside.ts';
+import { tellIncident } from '../../incidents/post-result.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { mountLab } from '../../lab/mount-lab.ts';
+import { isTextBeside } from '../../lab/workspace/text-beside.ts';
 import Guide from './Guide.tsx';
 import IncidentWorkspace from './IncidentWorkspace.tsx';
 

@@ -3,7 +3,7 @@ import { incidentLabId } from '../../../labs/host/protocol/attempt.ts';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
 import { chooseAttempt, startNewAttempt } from '../../incidents/attempt-address.ts';
 import { prepareLab } from '../../lab/loader.ts';
-import { openSheet } from '../../lab/sheet.ts';
+import { openSheet } from '../../lab/sheet/sheet.ts';
 
 export function prepareIncident(root: HTMLElement): void {
   const incident = JSON.parse(root.dataset['incident']!) as IncidentSummary;
@@ -12,7 +12,7 @@ export function prepareIncident(root: HTMLElement): void {
   root.dataset['lesson'] = incidentLabId(incident.id, attempt);
   prepareLab(root, async (place, host) => {
     // The terminal is the largest download, so it starts now.
-    void import('../lab/terminal/screen.ts').catch(() => undefined);
+    void import('../../lab/terminal/screen.ts').catch(() => undefined);
     const { mountIncident } = await import('./mount-incident.ts');
     return mountIncident(place, host, incident, attempt);
   });

@@ -1,6 +1,6 @@
 /* Export and import, loaded when the reader first uses either. */
-import { requestPersistence } from '../../lab/persistence.ts';
-import { announceProgress } from '../../lab/progress.ts';
+import { requestPersistence } from '../../lab/browser-storage/persistence.ts';
+import { announceProgress } from '../../lab/browser-storage/progress.ts';
 import { describeExport, describeImport } from '../../progress/messages.ts';
 import type { ChapterOutline } from '../../progress/outline.ts';
 import { ProgressError } from '../../progress/progress-data.ts';

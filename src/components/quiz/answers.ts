@@ -1,5 +1,5 @@
 /* Stores the reader's first and latest answer to each question on this page. */
-import { readStored, writeStored } from '../../lab/stored.ts';
+import { readStored, writeStored } from '../../lab/browser-storage/stored.ts';
 
 /** Keyed by question name. */
 type Answers = Readonly<Record<string, readonly string[]>>;

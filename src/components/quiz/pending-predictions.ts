@@ -1,4 +1,4 @@
-import { readStored, writeStored } from '../../lab/stored.ts';
+import { readStored, writeStored } from '../../lab/browser-storage/stored.ts';
 import { pageKey } from './answers.ts';
 
 /** Whether a prediction's guess is stored but its answer hasn't been shown yet. */

@@ -1,6 +1,6 @@
 import { onActivity, type LabActivity } from '../../lab/chapter/activity.ts';
 import { isBefore, stepAround, stepMarkers } from '../../lab/chapter/step-markers.ts';
-import { readProgress } from '../../lab/progress.ts';
+import { readProgress } from '../../lab/browser-storage/progress.ts';
 import { keepAnswer, readAnswers } from './answers.ts';
 import type { Choice } from './choice.ts';
 import { ExperimentProgress, isAsDeclared, splitCommands } from './experiment-progress.ts';

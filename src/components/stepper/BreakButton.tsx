@@ -1,5 +1,5 @@
 import type { StepWords } from '../../../labs/lessons/steps.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 import { breakSomething } from './mystery.ts';
 
 export default function BreakButton({ session, step }: { session: LabSession; step: StepWords }) {

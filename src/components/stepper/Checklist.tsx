@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { StepWords } from '../../../labs/lessons/steps.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
-import { useWatching } from '../lab/diagram/use-watching.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { useWatching } from '../../lab/diagram/use-watching.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { StepWords, Suspect } from '../../../labs/lessons/steps.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 import { findStopped } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
 import TaskText from './TaskText.tsx';

@@ -1,10 +1,10 @@
 import { useRef } from 'preact/hooks';
 import type { StepWords } from '../../../labs/lessons/steps.ts';
-import { embedding } from '../../lab/embedding.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
-import { closeSheet, isNarrow } from '../../lab/sheet.ts';
-import ApiStages from '../lab/diagram/ApiStages.tsx';
-import { useWatching } from '../lab/diagram/use-watching.ts';
+import { embedding } from '../../lab/embed/embedding.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { closeSheet, isNarrow } from '../../lab/sheet/sheet.ts';
+import ApiStages from '../../lab/diagram/ApiStages.tsx';
+import { useWatching } from '../../lab/diagram/use-watching.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { pages, shownPage, stepOf } from './pages.ts';

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import type { StepWords, TaskWords } from '../../../labs/lessons/steps.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
-import { openSheet } from '../../lab/sheet.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { openSheet } from '../../lab/sheet/sheet.ts';
 import Suspects from './Suspects.tsx';
 import { progressOf } from './step-progress.ts';
 import { fillInCommand, findTarget } from './task-subjects.ts';

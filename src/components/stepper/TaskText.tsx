@@ -1,4 +1,4 @@
-import { splitCodeSpans } from '../../lab/code-span.ts';
+import { splitCodeSpans } from '../../lab/widgets/code-span.ts';
 
 /** A sentence that ends by introducing a command. */
 const WITH_COMMAND = /^(.*: )`([^`]+)`\.$/;

@@ -1,8 +1,8 @@
 /* Connects a stepper to its running lab. The stepper chooses the step, and the lab judges it. */
 import { effect, signal } from '@preact/signals';
 import { h, render, type ComponentChild } from 'preact';
-import type { LabSession } from '../../lab/lab-session.ts';
-import Workspace, { type WorkspaceProps } from '../lab/Workspace.tsx';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import Checklist from './Checklist.tsx';
 import { isUnsolved } from './mystery.ts';
 import { labOf, onPageShown, pages, shownPage, stepOf } from './pages.ts';

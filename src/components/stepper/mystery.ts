@@ -1,7 +1,7 @@
 /* For a step with `suspects`: one of them is stopped in secret, and the reader has to name it. */
 import type { StepWords, Suspect } from '../../../labs/lessons/steps.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
-import { openSheet } from '../../lab/sheet.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { openSheet } from '../../lab/sheet/sheet.ts';
 import { progressOf } from './step-progress.ts';
 
 export function breakSomething(session: LabSession, { suspects = [] }: StepWords): void {

@@ -1,5 +1,5 @@
 import type { StepWords, TaskWords } from '../../../labs/lessons/steps.ts';
-import type { LabSession } from '../../lab/lab-session.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 
 export interface StepProgress {
   readonly isPassed: boolean;

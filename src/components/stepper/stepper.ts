@@ -2,7 +2,7 @@
  * Moves between a stepper's pages. It works before the lab has loaded, and on a phone that never
  * opens it. The address holds the page, and a page that needs another cluster reloads with it.
  */
-import { onProgress, readProgress } from '../../lab/progress.ts';
+import { onProgress, readProgress } from '../../lab/browser-storage/progress.ts';
 import {
   addressedLabId,
   addressOf,

@@ -1,4 +1,4 @@
-import { unsaved, type UnsavedWork } from '../../lab/stored.ts';
+import { unsaved, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
 
 /** Tracks whether closing the page would lose work that is neither stored nor downloaded. */
 export class LeaveGuard {

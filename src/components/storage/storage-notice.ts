@@ -1,5 +1,5 @@
 /* The notice that appears on any page when the browser refuses to store the reader's work. */
-import { unsaved, type UnsavedWork } from '../../lab/stored.ts';
+import { unsaved, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
 import { linkTo } from '../../link-to.ts';
 import { exportFile } from '../progress/transfer.ts';
 import { download } from './download.ts';

@@ -1,7 +1,7 @@
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
-import { formatFault } from '../../components/fault-words.ts';
-import { codeSpan } from '../code-span.ts';
-import type { LabSession } from '../lab-session.ts';
+import { formatFault } from '../../components/format-fault.ts';
+import { codeSpan } from '../widgets/code-span.ts';
+import type { LabSession } from '../session/lab-session.ts';
 import { CommandOutput } from './command-output.ts';
 
 /** A command that runs for longer, such as a watch, may never end, so a fault goes ahead. */

@@ -1,5 +1,5 @@
 import type { CommandResult } from '../../../labs/host/protocol/protocol.ts';
-import type { LabSession } from '../lab-session.ts';
+import type { LabSession } from '../session/lab-session.ts';
 import type { Outcome } from './activity.ts';
 
 /** The exit status of a command that was interrupted with Ctrl-C. */

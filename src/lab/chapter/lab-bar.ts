@@ -1,5 +1,5 @@
 /* The progress in the bar that opens the lab on a narrow window: see TwoColumnContent.astro. */
-import type { LabSession } from '../lab-session.ts';
+import type { LabSession } from '../session/lab-session.ts';
 
 /** How long the bar names a step that has just passed. */
 const NEWS_MS = 6_000;

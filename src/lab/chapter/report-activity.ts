@@ -1,5 +1,5 @@
-import { formatFault } from '../../components/fault-words.ts';
-import type { LabSession } from '../lab-session.ts';
+import { formatFault } from '../../components/format-fault.ts';
+import type { LabSession } from '../session/lab-session.ts';
 import { reportActivity } from './activity.ts';
 
 /** In characters. Only the end of the output is kept, since that's where errors are. */

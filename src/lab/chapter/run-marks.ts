@@ -1,8 +1,8 @@
 /* Marks the Run and Do it blocks that a lab's record contains, however they were started. */
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { actionsOf } from '../back-in-time/actions.ts';
-import { parseRecord } from '../record-format.ts';
-import { readText } from '../stored.ts';
+import { actionsOf } from '../timeline/actions.ts';
+import { parseRecord } from '../records/record-format.ts';
+import { readText } from '../browser-storage/stored.ts';
 
 /** A command that has already run marks a later block only if it's among the next few. */
 const REPEAT_REACH = 3;

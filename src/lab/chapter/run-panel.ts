@@ -1,4 +1,4 @@
-import type { LabPart } from '../lab-state.ts';
+import type { LabPart } from '../session/lab-state.ts';
 
 export interface RunStatus {
   readonly label: string;

@@ -1,9 +1,9 @@
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
 import type { Run } from '../../components/run.ts';
-import type { LabSession } from '../lab-session.ts';
-import type { LabPart } from '../lab-state.ts';
-import { isNarrow, openSheet } from '../sheet.ts';
-import { traceWhenTyped } from '../trace-command.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { LabPart } from '../session/lab-state.ts';
+import { isNarrow, openSheet } from '../sheet/sheet.ts';
+import { traceWhenTyped } from '../trace/trace-command.ts';
 import { reportActivity, type Outcome } from './activity.ts';
 import { clickOrderOf } from './click-order.ts';
 import { formatOutcome, watchExitCode } from './command-outcome.ts';

@@ -1,5 +1,5 @@
-import type { LabSession } from '../lab-session.ts';
-import type { TextMove } from '../lab-state.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { TextMove } from '../session/lab-state.ts';
 import { isBefore, stepMarkers } from './step-markers.ts';
 
 /** A step is being read once its marker is above this share of the window's height. */

@@ -1,6 +1,6 @@
-import { TypedLine } from '../back-in-time/typed-line.ts';
-import type { LabSession } from '../lab-session.ts';
-import { EMPTY_LINE } from '../prompt-watch.ts';
+import { TypedLine } from '../timeline/typed-line.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { EMPTY_LINE } from '../terminal/prompt-watch.ts';
 import { stepAround } from './step-markers.ts';
 
 export interface ChapterCommand {

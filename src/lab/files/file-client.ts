@@ -1,5 +1,5 @@
 import type { FileResult, ReadRequest, SaveRequest } from '../../../labs/host/protocol/files.ts';
-import type { LabSession } from '../lab-session.ts';
+import type { LabSession } from '../session/lab-session.ts';
 
 export type FileClient = (request: ReadRequest | SaveRequest) => Promise<FileResult>;
 

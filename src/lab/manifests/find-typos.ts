@@ -1,4 +1,4 @@
-import { codeSpan } from '../code-span.ts';
+import { codeSpan } from '../widgets/code-span.ts';
 
 /** Each matches only where YAML expects syntax, so the same characters in a value are fine. */
 const TYPOS: readonly (readonly [pattern: RegExp, problem: string])[] = [

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { CommandOutput } from '../chapter/command-output.ts';
 import { fileClientOf } from '../files/file-client.ts';
-import type { LabSession } from '../lab-session.ts';
+import type { LabSession } from '../session/lab-session.ts';
 import { reportApply } from './apply-report.ts';
 import { ENTRIES_READ_MAX, fromDrop, type ChosenFile } from './dropped-files.ts';
 import { saveManifests } from './save-manifests.ts';

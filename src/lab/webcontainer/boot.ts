@@ -4,7 +4,7 @@
  */
 import { configureAPIKey, WebContainer } from '@webcontainer/api';
 import { settings } from '../../settings.ts';
-import type { Failure } from '../lab-failure.ts';
+import type { Failure } from '../session/lab-failure.ts';
 
 const SLOW_AFTER_MS = 10_000;
 /** How long to wait to learn whether the vendor's host answers at all. */

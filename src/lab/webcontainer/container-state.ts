@@ -1,4 +1,4 @@
-import type { Failure } from '../lab-failure.ts';
+import type { Failure } from '../session/lab-failure.ts';
 
 /** The status of a lab's move to or from a WebContainer. */
 export type ContainerState =

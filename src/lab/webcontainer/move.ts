@@ -5,8 +5,8 @@
  * match, the new lab takes over.
  */
 import type { LabHost, LabRequest, Recording } from '../../../labs/host/protocol/protocol.ts';
-import type { Relay } from '../relay.ts';
-import { StandbyLab } from './arrival.ts';
+import type { Relay } from '../session/relay.ts';
+import { StandbyLab } from './standby-lab.ts';
 
 /**
  * Moves the relay's lab to another host. Rejects if that host fails or the lab is closed, in which

@@ -1,0 +1,72 @@
+/*
+ * The page's access to localStorage. A browser may refuse a write, because the storage is full or
+ * blocked. The site then keeps working from memory, and tells the reader.
+ */
+
+/** Values that the browser refused, by key. They're readable and exported until the page closes. */
+export const unsaved = new Map<string, string | undefined>();
+
+/** Returns undefined if nothing is stored or the browser refuses. */
+export function readText(key: string): string | undefined {
+  if (unsaved.has(key)) return unsaved.get(key);
+  try {
+    return localStorage.getItem(key) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Removes the key if `text` is undefined. The caller must tell the reader if it returns false. */
+export function writeText(key: string, text: string | undefined): boolean {
+  try {
+    if (text === undefined) localStorage.removeItem(key);
+    else localStorage.setItem(key, text);
+    unsaved.delete(key);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns undefined if nothing is stored, it can't be read, or it isn't JSON. */
+export function readStored(key: string): unknown {
+  try {
+    return JSON.parse(readText(key) ?? 'null') ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function writeStored(key: string, value: unknown): void {
+  const text = value === undefined ? undefined : JSON.stringify(value);
+  // Some settings are rewritten on load, which is no reason for a notice.
+  if (writeText(key, text) || text === readText(key)) return;
+  unsaved.set(key, text);
+  reportUnsaved();
+}
+
+/** Work that isn't part of the progress file, and so needs its own download. */
+export interface UnsavedWork {
+  /** The label of its button. */
+  readonly label: string;
+  /** How to use the files later. */
+  readonly advice: string;
+  readonly getFiles: () => readonly File[] | Promise<readonly File[]>;
+  /** For work that keeps changing: differs after each change, and is undefined once it's saved. */
+  readonly getRevision?: () => unknown;
+}
+
+let hasAlerted = false;
+
+/** Shows the storage notice. It loads on demand, because few readers ever need it. */
+export function reportUnsaved(work?: UnsavedWork): void {
+  // Node tests have no document.
+  if (!globalThis.document) return;
+  import('../../components/storage/storage-notice.ts').then(
+    ({ showStorageNotice }) => showStorageNotice(work),
+    () => {
+      if (!hasAlerted) alert('Browser storage is full or blocked, so your work isn’t being saved.');
+      hasAlerted = true;
+    },
+  );
+}

@@ -1,0 +1,25 @@
+import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
+import type { CoveredDrawing } from '../../diagram/cover-workers.ts';
+import ApiStages from './ApiStages.tsx';
+import { MARGIN } from './use-drawing.ts';
+
+interface Props {
+  request: ApiRequestState | undefined;
+  covered: CoveredDrawing | undefined;
+  frameHeight: number;
+}
+
+/** Puts the API server's stages in the workers' place, or else below the diagram. */
+export default function ApiStagesDock({ request, covered, frameHeight }: Props) {
+  let style;
+  if (covered) {
+    const [left, top] = covered.corner;
+    const slack = Math.max(MARGIN, (frameHeight - covered.drawing.height) / 2);
+    style = { left, minHeight: Math.max(0, frameHeight - slack - top) };
+  }
+  return (
+    <div class={covered ? 'q-api-dock is-overlay' : 'q-api-dock'} style={style}>
+      <ApiStages request={request} />
+    </div>
+  );
+}

@@ -1,0 +1,75 @@
+import '../../components/diagram/diagram.css';
+import type { ComponentChild, VNode } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { coverWorkers } from '../../diagram/cover-workers.ts';
+import type { Box, Line } from '../../diagram/shapes/shapes.ts';
+import { summarize } from '../../diagram/summary.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import Shapes from '../../components/diagram/Shapes.tsx';
+import TraceShapes from '../../components/diagram/TraceShapes.tsx';
+import ApiStagesDock from './ApiStagesDock.tsx';
+import { moveFocus, useKeptFocus } from './focus.ts';
+import ScrollCue from './ScrollCue.tsx';
+import ShapeButton from './ShapeButton.tsx';
+import { shownStages } from './shown-stages.ts';
+import { MARGIN, useDrawing } from './use-drawing.ts';
+import { useSize } from './use-size.ts';
+
+/** The selected view of a running Kubernetes cluster. It's one tab stop; arrow keys move inside. */
+export default function LiveDiagram({ session }: { session: LabSession }) {
+  const frame = useRef<HTMLDivElement>(null);
+  const size = useSize(frame);
+  const { view, drawing: whole } = useDrawing(session, size);
+  const stages = whole && shownStages(session);
+  const covered =
+    stages && view === 'architecture' ? coverWorkers(whole, session.scene.value!) : undefined;
+  const drawing = covered?.drawing ?? whole;
+  useKeptFocus(frame);
+  const [focused, setFocused] = useState<string>();
+  const { highlight, selected, trace } = session.diagram;
+  const buttons = drawing ? [...drawing.boxes, ...drawing.lines].filter((one) => one.target) : [];
+  const tabStop = buttons.find(({ id }) => id === focused) ?? buttons[0];
+
+  const wrap = (shape: Box | Line, drawn: VNode): ComponentChild =>
+    shape.target ? (
+      <ShapeButton
+        shape={shape}
+        isTabStop={shape === tabStop}
+        selected={selected}
+        onFocus={() => setFocused(shape.id)}
+      >
+        {drawn}
+      </ShapeButton>
+    ) : (
+      drawn
+    );
+  const [width, height] = [drawing?.width ?? 0, drawing?.height ?? 0].map(
+    (one) => one + 2 * MARGIN,
+  );
+  return (
+    <div class="q-diagram-area">
+      <div class="q-diagram-frame" ref={frame} onKeyDown={moveFocus}>
+        {drawing && (
+          <>
+            <p class="q-hidden">{summarize(view, drawing)}</p>
+            <svg
+              key={view}
+              class="q-diagram"
+              viewBox={`${-MARGIN} ${-MARGIN} ${width} ${height}`}
+              width={width}
+              height={height}
+              role="toolbar"
+              aria-label="Diagram. Use the arrow keys to move, and Enter to inspect."
+              data-view={view}
+            >
+              <Shapes drawing={drawing} highlight={highlight.value} wrap={wrap} />
+              {trace.value && <TraceShapes drawing={drawing} trace={trace.value} />}
+            </svg>
+          </>
+        )}
+      </div>
+      <ScrollCue frame={frame} content={drawing} />
+      {stages && size && <ApiStagesDock {...stages} covered={covered} frameHeight={size.height} />}
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+import { signal } from '@preact/signals';
+import type { LogReply } from '../../../labs/host/protocol/logs.ts';
+import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { Target } from '../../diagram/target.ts';
+import type { DiagramTrace } from '../../diagram/trace.ts';
+
+/** What the reader is looking at in a lab's diagram. */
+export class DiagramState {
+  readonly tab = signal<ViewName | 'requests' | 'availability'>('architecture');
+  /** The subject of the step on screen: see `StepWords.highlight`. */
+  readonly highlight = signal<readonly string[]>([]);
+  readonly selected = signal<Target | undefined>(undefined);
+  /** The logs or events that the inspector last asked for. */
+  readonly logs = signal<LogReply | undefined>(undefined);
+  readonly trace = signal<DiagramTrace | undefined>(undefined);
+  /** In an incident, the inspector offers no repairs or faults beyond the power switch. */
+  isPowerOnly = false;
+}

@@ -1,0 +1,18 @@
+import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../session/lab-session.ts';
+
+/** The API server's stages are shown for a trace's hop at the server, or if the step says so. */
+export function shownStages({
+  diagram,
+  scene,
+  shownStep,
+  words,
+}: LabSession): { readonly request: ApiRequestState | undefined } | undefined {
+  const trace = diagram.trace.value;
+  if (trace) {
+    const request = trace.hops[trace.current]?.apiRequest;
+    return request && { request };
+  }
+  const step = words.steps.find(({ id }) => id === shownStep.value);
+  return step?.showsApiStages && { request: scene.value?.cluster?.apiRequest };
+}

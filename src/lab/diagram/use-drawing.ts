@@ -1,0 +1,61 @@
+import { useComputed } from '@preact/signals';
+import { useMemo, useRef } from 'preact/hooks';
+import type { Scene } from '../../../labs/host/protocol/protocol.ts';
+import type { ViewName } from '../../../labs/lessons/steps.ts';
+import { drawView } from '../../diagram/index.ts';
+import { hideComponents, hideServices } from '../../diagram/introduced.ts';
+import { recentRequests } from '../../diagram/network/services.ts';
+import type { Size } from '../../diagram/shapes/geometry.ts';
+import type { Drawing } from '../../diagram/shapes/shapes.ts';
+import { stateAtHop } from '../../diagram/state-at-hop.ts';
+import { focusOf } from '../../diagram/subjects.ts';
+import type { LabSession } from '../session/lab-session.ts';
+
+const SECOND_US = 1_000_000;
+const SCROLLBAR = 12;
+/** Room for the rings that reach past the outermost boxes. */
+export const MARGIN = 2;
+
+/** The current view's drawing. It's recomputed only when something in it can have changed. */
+export function useDrawing(
+  session: LabSession,
+  size: Size | undefined,
+): { readonly view: ViewName; readonly drawing: Drawing | undefined } {
+  const { highlight, selected, tab, trace } = session.diagram;
+  const lastView = useRef<ViewName>('architecture');
+  if (tab.value !== 'requests' && tab.value !== 'availability') lastView.current = tab.value;
+  const view = lastView.current;
+
+  // An object that the reader picked stays in view after the inspector closes.
+  const picked = useRef<readonly string[]>([]);
+  useMemo(() => (picked.current = []), [highlight.value]);
+  const chosen = selected.value ? focusOf(selected.value) : [];
+  if (chosen.length > 0) picked.current = [...new Set([...chosen, ...picked.current])].slice(0, 2);
+  const traced = trace.value?.hops[trace.value.current]?.path.flatMap(focusOf) ?? [];
+  const focus = [...traced, ...picked.current, ...highlight.value];
+
+  const hides = session.words.steps.find(({ id }) => id === session.shownStep.value)?.hides;
+  const scene = session.scene.value;
+  const atUs = useComputed(() => drawingTime(session.scene.value, session.clock.value.nowUs)).value;
+  const drawing = useMemo(() => {
+    if (!scene?.cluster || !size) return undefined;
+    const room = { width: size.width - 2 * MARGIN, height: size.height - 2 * MARGIN };
+    const state = trace.value ? stateAtHop(scene.cluster, trace.value) : scene.cluster;
+    const cluster = hideServices(state, hides ?? []);
+    const draw = (width: number): Drawing =>
+      drawView(view, { ...scene, atUs, cluster }, { ...room, width }, focus);
+    const full = draw(room.width);
+    return full.height > room.height ? draw(room.width - SCROLLBAR) : full;
+  }, [scene, size, view, atUs, trace.value, focus.join(), hides]);
+  return { view, drawing: drawing && hides ? hideComponents(drawing, hides) : drawing };
+}
+
+/** The lab sends no scene while nothing changes, but countdowns run and requests get old. */
+function drawingTime(scene: Scene | undefined, nowUs: number): number {
+  if (!scene?.cluster) return 0;
+  const atUs = Math.max(scene.atUs, nowUs - (nowUs % SECOND_US));
+  const isTicking =
+    scene.cluster.pods.some(({ evictionUs }) => evictionUs !== undefined) ||
+    recentRequests({ ...scene, atUs }, scene.cluster).length > 0;
+  return isTicking ? atUs : Infinity;
+}

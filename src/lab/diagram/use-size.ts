@@ -1,0 +1,19 @@
+import type { RefObject } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { Size } from '../../diagram/shapes/geometry.ts';
+import { onResize } from '../widgets/on-resize.ts';
+
+/** An element's size, or undefined until it has one. A hidden element keeps its last size. */
+export function useSize(element: RefObject<HTMLElement>): Size | undefined {
+  const [size, setSize] = useState<Size>();
+  useLayoutEffect(() => {
+    const measure = (): void => {
+      const { offsetHeight: height = 0, offsetWidth: width = 0 } = element.current ?? {};
+      if (width === 0) return;
+      setSize((old) => (old?.width === width && old.height === height ? old : { width, height }));
+    };
+    measure();
+    return onResize([element.current!], measure);
+  }, []);
+  return size;
+}

@@ -1,9 +1,0 @@
-/* What only an embedded page loads. */
-import './embedded-links.ts';
-import { embedding } from './embedding.ts';
-
-// `?embed=lab` hides the text beside a lab, and the quiz with it.
-const isTextShown = embedding() === 'chapter' || document.getElementById('lab') === null;
-if (isTextShown && document.querySelector('q-quiz') !== null) {
-  void import('../components/quiz/tell-quiz.ts').then(({ tellQuiz }) => tellQuiz());
-}

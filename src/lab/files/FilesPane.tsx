@@ -1,0 +1,65 @@
+import { useComputed, type Signal } from '@preact/signals';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { FileLocation } from '../../../labs/host/protocol/files.ts';
+import { formatLocation, type Drafts } from './drafts.ts';
+import { FileBrowser } from './file-browser.ts';
+import { fileClientOf } from './file-client.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { ShellLocations } from '../terminal/shell-locations.ts';
+import FileView from './FileView.tsx';
+import { isScript } from './is-script.ts';
+import './files.css';
+
+export interface FilesPaneProps {
+  session: LabSession;
+  shells: ShellLocations;
+  drafts: Drafts;
+  /** Files that were dropped and are waiting to be uploaded. */
+  dropped: Signal<readonly File[]>;
+}
+
+const REFRESH_MS = 1_000;
+
+/** Connects the file browser to the lab. It stays mounted while hidden, to keep its place. */
+export default function FilesPane({ session, shells, drafts, dropped }: FilesPaneProps) {
+  const isEnlarged = session.isFilesEnlarged;
+  const isShown = session.isFilesShown.value;
+  const isReady = session.boot.value === 'ready';
+  // As a string, so that a new scene with the same hosts doesn't render the pane again.
+  const names = useComputed(() => session.scene.value?.machines.map(({ name }) => name).join());
+  const hosts = names.value?.split(',') ?? session.terminals.value;
+  const locateShell = (): FileLocation => shells.locate(session.shownTerminal.peek(), hosts);
+  const isRestoring = (): boolean =>
+    session.input.isHeld.peek() || session.replayed.peek() !== undefined;
+  const browser = useMemo(
+    () => new FileBrowser(fileClientOf(session), drafts, locateShell(), isRestoring),
+    [],
+  );
+  const lastShell = useRef(formatLocation(browser.location.peek()));
+
+  useLayoutEffect(() => {
+    if (!isShown || !isReady) return undefined;
+    const shell = locateShell();
+    const hasMoved = formatLocation(shell) !== lastShell.current;
+    lastShell.current = formatLocation(shell);
+    // A file dropped on the terminal belongs in the shell's directory.
+    void browser.open(hasMoved || dropped.peek().length > 0 ? shell : browser.location.peek());
+    const timer = setInterval(() => document.hidden || void browser.refresh(), REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [isShown, isReady]);
+  const wanted = session.wantedFile.value;
+  useLayoutEffect(() => {
+    if (wanted === undefined || !isShown || !isReady) return;
+    void browser.open(wanted);
+    // A program's errors appear in the terminal, so keep it in view where there is room.
+    if (isScript(wanted.path) && matchMedia('(width >= 64rem)').matches) isEnlarged.value = true;
+    session.wantedFile.value = undefined;
+  }, [wanted, isShown, isReady]);
+  useEffect(() => {
+    if (dropped.value.length === 0 || !isReady) return;
+    void browser.upload(dropped.value);
+    dropped.value = [];
+  }, [dropped.value, isReady]);
+
+  return isShown ? <FileView browser={browser} hosts={hosts} isEnlarged={isEnlarged} /> : null;
+}

@@ -1,0 +1,37 @@
+import { Fragment } from 'preact';
+import type { Target } from '../../diagram/target.ts';
+import type { Fact } from './details/details.ts';
+
+interface Props {
+  facts: readonly Fact[];
+  onSelect: (target: Target) => void;
+}
+
+export default function Facts({ facts, onSelect }: Props) {
+  return (
+    <dl class="q-inspector-facts">
+      {facts.map(
+        ({ label, values }, row) =>
+          values.length > 0 && (
+            <Fragment key={`${row}/${label}`}>
+              <dt>{label}</dt>
+              <dd>
+                {values.map(({ text, target, note, isBad }) => (
+                  <span key={text} class={isBad ? 'is-bad' : undefined}>
+                    {target ? (
+                      <button type="button" onClick={() => onSelect(target)}>
+                        {text}
+                      </button>
+                    ) : (
+                      text
+                    )}
+                    {note && ` (${note})`}
+                  </span>
+                ))}
+              </dd>
+            </Fragment>
+          ),
+      )}
+    </dl>
+  );
+}

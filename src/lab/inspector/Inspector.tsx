@@ -1,0 +1,91 @@
+import './inspector.css';
+import { useRef } from 'preact/hooks';
+import { targetId } from '../../diagram/target.ts';
+import { codeSpan } from '../widgets/code-span.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { isStepperLab } from '../steps/stepper-lab.ts';
+import CodeText from '../widgets/CodeText.tsx';
+import { formatFault } from '../../components/format-fault.ts';
+import { isPowerAction, WORKSTATION, type Action } from './actions/action.ts';
+import { MainActions } from './Actions.tsx';
+import type { Details } from './details/details.ts';
+import { detailsOf, titleOf } from './details/index.ts';
+import DetailTabs from './DetailTabs.tsx';
+import { usePanel } from './use-panel.ts';
+
+/** A non-modal panel that explains the selected part of the diagram and offers ways to break it. */
+export default function Inspector({ session }: { session: LabSession }) {
+  const element = useRef<HTMLDivElement>(null);
+  const panel = usePanel(element, session.diagram.selected);
+  const target = session.diagram.selected.value;
+  const scene = session.scene.value;
+  if (!target) return null;
+  const details = scene && limitActions(session, detailsOf(scene, target));
+  const title = titleOf(target);
+
+  const perform = ({ fault, command, isRestore }: Action): void => {
+    // The panel would hide half of the consequences.
+    panel.close();
+    if (fault) session.fault(fault, `${formatFault(fault)}: ${codeSpan(command)}`);
+    else session.runCommand(command, WORKSTATION);
+    // On a phone, Essentials asks the reader to watch the diagram, not the command.
+    if (isStepperLab(session.words)) session.shownPart.value = 'picture';
+    // A repair lets a blocked trace continue. Anything else is a new experiment.
+    if (!isRestore) session.leaveTrace();
+  };
+  return (
+    <div class="q-inspector" role="dialog" aria-label={title} tabIndex={-1} ref={element}>
+      <div class="q-inspector-head">
+        {panel.back && (
+          <button type="button" class="q-inspector-icon" aria-label="Back" onClick={panel.back}>
+            ←
+          </button>
+        )}
+        <h3>{title}</h3>
+        {details && (
+          <span class={`q-inspector-status${details.status.isBad ? ' is-bad' : ''}`}>
+            {details.status.text}
+          </span>
+        )}
+        <button
+          type="button"
+          class="q-inspector-icon is-close"
+          aria-label="Close inspector"
+          onClick={panel.close}
+        >
+          ×
+        </button>
+      </div>
+      {details ? (
+        <>
+          <p>
+            <CodeText text={details.summary} />
+          </p>
+          <MainActions
+            actions={details.actions}
+            subject={target.type === 'component' ? target.name : undefined}
+            onPerform={perform}
+          />
+          <DetailTabs
+            key={targetId(target)}
+            session={session}
+            details={details}
+            onSelect={panel.follow}
+            onPerform={perform}
+          />
+        </>
+      ) : (
+        <p role="status">
+          {session.boot.value === 'ready'
+            ? `${title} is no longer in the diagram.`
+            : 'Waiting for the cluster…'}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function limitActions({ diagram }: LabSession, details: Details | undefined): Details | undefined {
+  if (!details || !diagram.isPowerOnly) return details;
+  return { ...details, actions: details.actions.filter(isPowerAction) };
+}

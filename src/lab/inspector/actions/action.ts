@@ -1,0 +1,30 @@
+import type { Fault } from '../../../../labs/host/protocol/protocol.ts';
+
+/** A way to break or restore something. */
+export interface Action {
+  readonly label: string;
+  /** Typed on the workstation. If there is a fault, this is only shown as its equivalent. */
+  readonly command: string;
+  readonly fault?: Fault;
+  readonly note?: string;
+  /** Shown at the top of the inspector as well as in the full list. */
+  readonly isMain?: boolean;
+  /** It undoes a fault. These are always shown at the top. */
+  readonly isRestore?: boolean;
+}
+
+export function isPowerAction({ fault }: Action): boolean {
+  return ['power-on', 'power-off', 'reboot'].includes(fault?.kind ?? '');
+}
+
+export const WORKSTATION = 'workstation';
+
+/** Wraps a command so that it runs on `host` when typed on the workstation. */
+export function onHost(host: string, command: string): string {
+  if (host === WORKSTATION) return command;
+  return /[$;|~*]/.test(command) ? `ssh ${host} '${command}'` : `ssh ${host} ${command}`;
+}
+
+export function kubectl(args: string, namespace = 'default'): string {
+  return namespace === 'default' ? `kubectl ${args}` : `kubectl ${args} -n ${namespace}`;
+}

@@ -1,0 +1,121 @@
+import type {
+  ComponentState,
+  ConnectionEnd,
+  Scene,
+} from '../../../../labs/host/protocol/protocol.ts';
+import { findComponent, findHost, findProcess, quorumOf } from '../../scene/scene-queries.ts';
+import { kubectl, onHost } from '../actions/action.ts';
+import { componentActions, runModeOf } from '../actions/component-actions.ts';
+import { powerAction } from '../actions/host-actions.ts';
+import { partitionActions } from '../actions/network-actions.ts';
+import { componentLogs } from './component-logs.ts';
+import { connectionFacts } from './connection.ts';
+import { bad, componentStatus, fact, hostLink, type Details, type Fact } from './details.ts';
+import { COMPONENT_SUMMARIES } from './summary-table.ts';
+
+export function componentDetails(scene: Scene, end: ConnectionEnd): Details | undefined {
+  const machine = findHost(scene, end.host);
+  if (!machine) return undefined;
+  const summary = COMPONENT_SUMMARIES[end.name];
+  if (end.name === 'kubectl') {
+    return {
+      status: machine.isOn ? { text: 'client' } : bad('powered off'),
+      summary,
+      facts: [fact('Host', hostLink(end.host)), ...connectionFacts(scene, end)],
+      command: 'kubectl cluster-info',
+      actions: [powerAction(machine), ...partitionActions(scene, end.host)],
+    };
+  }
+  const component = findComponent(scene, end);
+  if (!component) return undefined;
+  // A load balancer or an external etcd member may be drawn without a host around it.
+  const offersPower = !machine.isOn || machine.role === 'balancer' || machine.role === 'etcd';
+  return {
+    status: componentStatus(component),
+    summary,
+    facts: [
+      fact('Version', component.version),
+      ...stateFacts(scene, component),
+      ...connectionFacts(scene, end),
+      fact('Host', { ...hostLink(end.host), note: runModeOf(scene, component) }),
+    ],
+    command: statusCommand(scene, component),
+    logs: component.status === 'absent' ? undefined : componentLogs(scene, component),
+    actions: [
+      ...(offersPower ? [powerAction(machine)] : []),
+      ...componentActions(scene, component),
+    ],
+  };
+}
+
+function stateFacts(scene: Scene, component: ComponentState): Fact[] {
+  const process = findProcess(scene, component);
+  if (component.status === 'absent') return [fact('Set up by', setUpBy(component))];
+  if (!process || component.status === 'off') return [];
+  const { etcd, apiserver, balancer, router, keeper, isWanted } = process;
+  const election = process.manager ?? process.scheduler;
+  const quorum = component.name === 'etcd' ? quorumOf(scene) : undefined;
+  const always = [
+    fact(
+      'Manifest',
+      keeper === 'kubelet' && !isWanted && bad('missing from /etc/kubernetes/manifests'),
+      keeper === 'kubelet' &&
+        isWanted &&
+        component.status === 'stopped' &&
+        bad('present, but the kubelet isn’t running it: check the kubelet’s log'),
+    ),
+    fact(
+      'Quorum',
+      quorum && {
+        text: `${quorum.available} of ${quorum.members} members available`,
+        note: `${Math.floor(quorum.members / 2) + 1} needed`,
+        isBad: !quorum.hasQuorum,
+      },
+    ),
+  ];
+  // What a frozen process believes is out of date.
+  if (component.status !== 'running') return always;
+  const backends = (balancer?.servers ?? []).map(({ name, isUp }) => ({
+    text: `${name} ${isUp ? 'UP' : 'DOWN'}`,
+    isBad: !isUp,
+  }));
+  return [
+    ...always,
+    fact(
+      'Raft',
+      etcd &&
+        `${component.role === 'learner' ? 'learner' : etcd.role}, ` +
+          `term ${etcd.term}, commit index ${etcd.commitIndex}`,
+    ),
+    fact('Revision', etcd && String(etcd.revision)),
+    fact('Alarm', etcd?.hasNoSpace && bad('NOSPACE')),
+    fact('Watches', apiserver && String(apiserver.watches)),
+    fact(
+      'Lease',
+      election && (election.isLeader ? 'held by this instance' : 'waiting to acquire it'),
+    ),
+    fact('Backends', ...backends),
+    fact('VRRP', router && `${router.state}, priority ${router.priority}`),
+  ];
+}
+
+function setUpBy({ name }: ComponentState): string {
+  return name === 'kube-proxy' ? 'its DaemonSet, once the node has joined' : 'kubeadm init or join';
+}
+
+function statusCommand(scene: Scene, component: ComponentState): string {
+  const { host, name, status } = component;
+  if (status === 'running') {
+    // The guide's members on their own hosts don't listen on 127.0.0.1.
+    const { address, pods, role } = findHost(scene, host)!;
+    const endpoint =
+      role === 'etcd' && pods.length > 0 ? ` --endpoints=https://${address}:2379` : '';
+    if (name === 'etcd') return onHost(host, `etcdctl endpoint status -w table${endpoint}`);
+    if (name === 'kube-apiserver') return `curl -k 'https://${host}:6443/readyz?verbose'`;
+    if (name === 'haproxy') return `curl -sS 'http://${host}:8404/stats;csv' | cut -d, -f1,2,18`;
+    if (name === 'kube-scheduler' || name === 'kube-controller-manager')
+      return kubectl(`get lease ${name}`, 'kube-system');
+  }
+  const isService = runModeOf(scene, component) === 'systemd service';
+  return onHost(host, isService ? `systemctl status ${name}` : `crictl ps -a --name ${name}`);
+}

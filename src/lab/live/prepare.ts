@@ -1,0 +1,51 @@
+import { openNow, whenSeen } from '../loader.ts';
+import { whenBeside } from '../sheet/sheet.ts';
+import { choiceOf, showExplanation, type Choice } from './controls.ts';
+import type { LiveCluster } from './live-cluster.ts';
+
+const STARTING = {
+  title: 'Starting the cluster…',
+  text: 'It’s booting in your browser, which takes a few seconds.',
+  tone: 'waiting',
+} as const;
+const UNLOADED = {
+  title: 'The cluster couldn’t be loaded',
+  text: 'Check your connection, then reload the page.',
+  tone: 'bad',
+} as const;
+
+/**
+ * Brings the static figure to life without delaying the first paint: when a wide window is idle, or
+ * else at the first sign of interest. Clicks that come earlier are queued.
+ */
+export function prepareLive(root: HTMLElement): void {
+  const queued: Choice[] = [];
+  let live: LiveCluster | undefined;
+  let isOpening = false;
+  const open = (): void => {
+    if (isOpening) return;
+    isOpening = true;
+    openNow(root, async (_, host) => {
+      const module = await import('./live-cluster.ts');
+      live = new module.LiveCluster(root, host);
+      for (const choice of queued.splice(0)) live.choose(choice);
+      return live.session;
+    }).catch(() => {
+      isOpening = false;
+      if (queued.length > 0) showExplanation(root, UNLOADED);
+    });
+  };
+
+  root.addEventListener('click', ({ target }) => {
+    const choice = choiceOf(target);
+    if (choice === undefined) return;
+    const isView = choice === 'architecture' || choice === 'workloads';
+    if (choice === 'reset' || (!isView && root.dataset['lab'] !== 'open'))
+      showExplanation(root, STARTING);
+    if (live) return live.choose(choice);
+    queued.push(choice);
+    open();
+  });
+  for (const type of ['pointerover', 'focusin']) root.addEventListener(type, open, { once: true });
+  whenBeside(() => whenSeen(root, open));
+}

@@ -1,0 +1,147 @@
+import type { ComponentChildren } from 'preact';
+import { useRef } from 'preact/hooks';
+import type {
+  AvailabilityState,
+  Fault,
+  MachineSnapshot,
+} from '../../../labs/host/protocol/protocol.ts';
+import { qualifiedName } from '../../diagram/appearance/format.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { explain, STATUS_LABELS, summarize, worstFirst } from './availability-text.ts';
+import { formatFault } from '../../components/format-fault.ts';
+import { useWatching } from '../diagram/use-watching.ts';
+
+/** Each workload's replicas by node and zone, with the switches to fail those. */
+export default function Availability({ session }: { session: LabSession }) {
+  return session.diagram.tab.value === 'availability' ? <Table session={session} /> : null;
+}
+
+function Table({ session }: { session: LabSession }) {
+  const pane = useRef<HTMLElement>(null);
+  useWatching(pane, session);
+  const { cluster, machines = [] } = session.scene.value ?? {};
+  const all = cluster?.availability ?? [];
+  const hasReplicas = (host: string): boolean =>
+    all.some(({ replicas }) => replicas.some(({ node }) => node === host));
+  const nodes = machines
+    .filter(({ name, role }) => role === 'worker' || hasReplicas(name))
+    .toSorted((a, b) => (a.zone ?? '').localeCompare(b.zone ?? ''));
+  return (
+    <section class="q-availability" aria-label="Availability" tabIndex={0} ref={pane}>
+      <p>
+        <strong role="status">{summarize(all)}</strong> Click a zone or node to power it off or on.
+      </p>
+      <table>
+        <Head session={session} machines={machines} nodes={nodes} />
+        <tbody>
+          {worstFirst(all).map((one) => (
+            <Row key={`${one.kind}/${qualifiedName(one)}`} workload={one} nodes={nodes} />
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+interface HeadProps {
+  session: LabSession;
+  machines: readonly MachineSnapshot[];
+  nodes: readonly MachineSnapshot[];
+}
+
+function Head({ session, machines, nodes }: HeadProps) {
+  const power = (text: ComponentChildren, fault: Fault) => (
+    <button
+      type="button"
+      class={fault.kind.endsWith('-on') ? 'is-off' : undefined}
+      aria-label={formatFault(fault)}
+      title={formatFault(fault)}
+      onClick={() => session.fault(fault, `Done: ${formatFault(fault)}.`)}
+    >
+      {text}
+    </button>
+  );
+  const zones = [...new Set(nodes.map(({ zone = '' }) => zone))];
+  return (
+    <thead>
+      <tr>
+        <th rowSpan={2} scope="col">
+          Workload
+        </th>
+        <th rowSpan={2} scope="col">
+          Ready
+        </th>
+        {zones.map((zone) => {
+          const isOn = machines.some((one) => one.zone === zone && one.isOn);
+          return (
+            <th key={zone} colSpan={nodes.filter((one) => one.zone === zone).length}>
+              {power(zone, { kind: isOn ? 'zone-off' : 'zone-on', zone })}
+            </th>
+          );
+        })}
+      </tr>
+      <tr>
+        {nodes.map(({ isOn, name }) => (
+          <th key={name} scope="col">
+            {power(<NodeName name={name} />, {
+              kind: isOn ? 'power-off' : 'power-on',
+              machine: name,
+            })}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}
+
+/** A phone has room only for the number. */
+function NodeName({ name }: { name: string }) {
+  const [, number] = name.split('worker-');
+  return (
+    <>
+      {number && <span>worker-</span>}
+      {number ?? name}
+    </>
+  );
+}
+
+function Row({
+  workload,
+  nodes,
+}: {
+  workload: AvailabilityState;
+  nodes: readonly MachineSnapshot[];
+}) {
+  const { desired, kind, outage, replicas, serving, status } = workload;
+  const name = qualifiedName(workload);
+  return (
+    <tr data-status={status} class={outage ? 'had-outage' : undefined}>
+      <th scope="row">
+        {kind === 'Deployment' ? name : `${kind} ${name}`} <small>{explain(workload, nodes)}</small>
+      </th>
+      <td>
+        {serving}/{desired} <strong>{STATUS_LABELS[status]}</strong>
+      </td>
+      {nodes.map((host) => {
+        const here = replicas.filter(({ node }) => node === host.name);
+        const up = here.filter(({ isServing }) => isServing).length;
+        return (
+          <td key={host.name} class={host.isOn ? undefined : 'is-off'}>
+            <Marks count={up} mark="●" meaning="ready" />
+            <Marks count={here.length - up} mark={host.isOn ? '○' : '✕'} meaning="not ready" />
+          </td>
+        );
+      })}
+    </tr>
+  );
+}
+
+function Marks({ count, mark, meaning }: { count: number; mark: string; meaning: string }) {
+  if (count === 0) return null;
+  const label = `${count} ${meaning}`;
+  return (
+    <span role="img" aria-label={label} title={label} data-meaning={meaning}>
+      {count > 2 ? `${count}${mark}` : mark.repeat(count)}
+    </span>
+  );
+}

@@ -1,0 +1,74 @@
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import type { LabSession } from '../session/lab-session.ts';
+import { fromPicker } from './dropped-files.ts';
+import { ManifestImport } from './manifest-import.ts';
+import CodeText from '../widgets/CodeText.tsx';
+import { acceptFileDrops } from '../files/file-drop.ts';
+
+/** Takes the reader's manifests, by drop or file picker, and shows how applying them went. */
+export default function ManifestBar({ session }: { session: LabSession }) {
+  const importer = useMemo(() => new ManifestImport(session), [session]);
+  // On the whole page, because a browser navigates to a file that misses its target.
+  useEffect(() => acceptFileDrops(document.body, (_, transfer) => importer.drop(transfer)), []);
+  const { messages = [], overwrite, problems = [], text } = importer.status.value ?? {};
+  const hasDetails = messages.length + problems.length > 0;
+  return (
+    <section class="q-manifests" aria-label="Your manifests">
+      <p role="status">{text ?? 'Drop YAML files or a folder to apply them.'}</p>
+      {overwrite && (
+        <button type="button" onClick={overwrite}>
+          Overwrite and apply
+        </button>
+      )}
+      {hasDetails && (
+        <button type="button" onClick={() => (importer.status.value = undefined)}>
+          Close
+        </button>
+      )}
+      <Picker label="Choose files" importer={importer} />
+      <Picker label="Choose folder" importer={importer} isFolder />
+      {hasDetails && (
+        <ul tabIndex={0} aria-label="Errors and warnings">
+          {problems.map((problem) => (
+            <li key={problem}>
+              <CodeText text={problem} />
+            </li>
+          ))}
+          {messages.map((message) => (
+            <li key={message}>
+              <samp>{message}</samp>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+interface PickerProps {
+  label: string;
+  importer: ManifestImport;
+  isFolder?: boolean;
+}
+
+function Picker({ label, importer, isFolder = false }: PickerProps) {
+  const input = useRef<HTMLInputElement>(null);
+  const open = (): void => {
+    input.current!.webkitdirectory = isFolder;
+    input.current!.click();
+  };
+  const add = (): void => {
+    const files = fromPicker(input.current!.files ?? []);
+    // Otherwise choosing the same file again wouldn't count as a change.
+    input.current!.value = '';
+    if (files.length > 0) void importer.add(files);
+  };
+  return (
+    <>
+      <button type="button" onClick={open}>
+        {label}
+      </button>
+      <input ref={input} type="file" aria-label={label} multiple hidden onChange={add} />
+    </>
+  );
+}

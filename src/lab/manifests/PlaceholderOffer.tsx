@@ -1,0 +1,32 @@
+import { useComputed, useSignal } from '@preact/signals';
+import type { LabSession } from '../session/lab-session.ts';
+
+/** Offers placeholders once an image has failed to pull. Accepting types a command. */
+export default function PlaceholderOffer({ session }: { session: LabSession }) {
+  const declined = useSignal<readonly string[]>([]);
+  // As a string, so that other changes to the scene don't render this again.
+  const names = useComputed(() => {
+    const { hasPlaceholders, pods = [] } = session.scene.value?.cluster ?? {};
+    const images = hasPlaceholders ? [] : pods.flatMap(({ unknownImages }) => unknownImages ?? []);
+    return [...new Set(images)].sort().join(' ');
+  }).value;
+  const images = names === '' ? [] : names.split(' ');
+  const isDeclined = images.every((image) => declined.value.includes(image));
+  if (isDeclined || session.words.teachesPullFailure || !session.isReady.value) return null;
+  const others = images.length - 1;
+  return (
+    <div class="q-record">
+      <p role="status" title={images.join('\n')}>
+        The lab doesn’t have <code>{images[0]!.replace(/^.*\/|@.*/g, '')}</code>
+        {others > 0 && ` or ${others} other ${others === 1 ? 'image' : 'images'}`}. Placeholders
+        pass probes, but run none of your code.
+      </p>
+      <button type="button" onClick={() => session.runCommand('placeholders on')}>
+        Run as placeholders
+      </button>
+      <button type="button" onClick={() => (declined.value = images)}>
+        Not now
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,68 @@
+/* Renders a lab into the page. This module is loaded when the lab is first needed. */
+import { h, render, type ComponentChild } from 'preact';
+import type { LabHost } from '../../labs/host/protocol/protocol.ts';
+import type { LessonWords } from '../../labs/lessons/steps.ts';
+import { followBarProgress } from './chapter/lab-bar.ts';
+import { reportActivityOf } from './chapter/report-activity.ts';
+import { markRunBlocks } from './chapter/run-marks.ts';
+import { syncSteps } from './chapter/step-sync.ts';
+import { findChapterCommands, followTypedCommands } from './chapter/typed-commands.ts';
+import { embedding } from './embed/embedding.ts';
+import { followVisibility } from './session/follow-visibility.ts';
+import { LabSession } from './session/lab-session.ts';
+import { Relay } from './session/relay.ts';
+import { addressedLab } from './records/lab-link.ts';
+import { confirmOwnLab } from './records/make-own-lab.ts';
+import { addressedProblem } from './steps/problem-address.ts';
+import { reportUnsavedLab } from './records/report-unsaved-lab.ts';
+import { addressedStep, followAddress } from './steps/step-address.ts';
+import { keepInView } from './sheet/visual-viewport.ts';
+import { redirectTyping } from './terminal/redirect-typing.ts';
+import Workspace, { type WorkspaceProps } from './workspace/Workspace.tsx';
+
+/** `root` must contain a `.q-stage` element. Its `data-next-*` attributes name the next page. */
+export function mountLab(
+  root: HTMLElement,
+  host: LabHost,
+  words: LessonWords,
+  createView = (props: WorkspaceProps): ComponentChild => h(Workspace, props),
+): LabSession {
+  const { nextHref, nextLabel } = root.dataset;
+  const relay = new Relay(host);
+  const step = words.steps.find(({ id }) => id === addressedStep())?.id;
+  const link = addressedLab();
+  const problem = addressedProblem(root);
+  const addressed = {
+    ...(step !== undefined && { step }),
+    ...(link !== undefined && { link }),
+    ...(problem && { problem }),
+  };
+  // Placeholders would hide the problem that the reader came to see.
+  const own = problem && { title: problem.title, teachesPullFailure: true as const };
+  const session = new LabSession({ ...words, ...own }, { host: relay.host, addressed });
+  followAddress();
+  followVisibility(session);
+  reportUnsavedLab(session);
+  if (link === undefined) session.open();
+  else void session.invite(link);
+  confirmOwnLab(session);
+  if (embedding() !== undefined) {
+    void import('./embed/post-progress.ts').then(({ tellProgress }) => tellProgress(session));
+  }
+  addEventListener('pagehide', () => session.keeper?.leave());
+  const next =
+    nextHref === undefined || nextLabel === undefined
+      ? undefined
+      : { href: nextHref, label: nextLabel };
+  const stage = root.querySelector<HTMLElement>('.q-stage')!;
+  render(createView({ session, relay, next }), stage);
+  keepInView(stage);
+  redirectTyping(root);
+  syncSteps(session);
+  reportActivityOf(session);
+  followBarProgress(session);
+  session.keeper?.inputs.subscribe(markRunBlocks);
+  followTypedCommands(session, findChapterCommands());
+  root.dataset['lab'] = 'open';
+  return session;
+}

@@ -1,0 +1,69 @@
+import type { ClusterState } from '../../../labs/host/protocol/protocol.ts';
+
+/** Higher ranks are narrated first. */
+export const RANK = {
+  /** One pod's progress, or a process coming up. */
+  detail: 0,
+  workload: 1,
+  /** How the cluster reacts: elections, health checks, node conditions. */
+  reaction: 2,
+  /** The cluster lost or regained the ability to write. */
+  outage: 3,
+  /** Something was broken or repaired. */
+  cause: 4,
+} as const;
+
+/** One difference between two scenes. */
+export interface Change {
+  /** What changed. A later change to the same subject makes this one obsolete. */
+  readonly subject: string;
+  readonly rank: number;
+  readonly text: string;
+  /** For a line in the present tense, which mustn't be shown next to a diagram that disagrees. */
+  readonly isTrueOf?: (cluster: ClusterState) => boolean;
+}
+
+/** Pairs each item of `after` with its earlier state. Items that are new are left out. */
+export function paired<T>(
+  before: readonly T[],
+  after: readonly T[],
+  keyOf: (item: T) => string,
+): [T, T][] {
+  const known = new Map(before.map((item) => [keyOf(item), item]));
+  return after.flatMap((item): [T, T][] => {
+    const old = known.get(keyOf(item));
+    return old === undefined ? [] : [[old, item]];
+  });
+}
+
+/** The items that `others` doesn't have. */
+export function without<T>(
+  items: readonly T[],
+  others: readonly T[],
+  keyOf: (item: T) => string,
+): T[] {
+  const keys = new Set(others.map(keyOf));
+  return items.filter((item) => !keys.has(keyOf(item)));
+}
+
+export function nameKey({
+  namespace = '',
+  name,
+}: {
+  readonly namespace?: string;
+  readonly name: string;
+}): string {
+  return `${namespace}/${name}`;
+}
+
+export function plural(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+/** `shop` in the default namespace, `kube-system/coredns` in any other. */
+export function qualifiedName(object: {
+  readonly namespace: string;
+  readonly name: string;
+}): string {
+  return object.namespace === 'default' ? object.name : nameKey(object);
+}

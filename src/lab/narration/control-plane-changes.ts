@@ -1,0 +1,176 @@
+import type { ClusterState, NodeState, Scene } from '../../../labs/host/protocol/protocol.ts';
+import {
+  componentsOf,
+  connectionsOf,
+  findComponent,
+  findHost,
+  findProcess,
+  isSameEnd,
+  linksBetween,
+} from '../scene/scene-queries.ts';
+import { nameKey, paired, RANK, without, type Change } from './change.ts';
+import { componentKey } from './host-changes.ts';
+
+/** Changes to quorum, leaders, load balancer backends and nodes. */
+export function* controlPlaneChanges(before: Scene, after: Scene): Generator<Change> {
+  yield* etcdChanges(before, after);
+  yield* leaderChanges(before, after);
+  yield* virtualIpChanges(before, after);
+  yield* backendChanges(before, after);
+  if (!before.cluster || !after.cluster) return;
+  yield* quorumChanges(before.cluster, after.cluster);
+  yield* registrationChanges(before.cluster, after.cluster);
+  for (const [old, now] of paired(before.cluster.nodes, after.cluster.nodes, nameKey))
+    yield* nodeChanges(old, now, after);
+}
+
+function reaction(subject: string, text: string): Change {
+  return { subject, rank: RANK.reaction, text };
+}
+
+function* quorumChanges({ etcd: old }: ClusterState, { etcd }: ClusterState): Generator<Change> {
+  const count = `${etcd.available} of ${etcd.members} members available`;
+  if (etcd.members === 0) return;
+  if (old.members === 0) {
+    const state = etcd.hasQuorum ? 'has started' : 'is waiting for a quorum';
+    yield { subject: 'quorum', rank: RANK.outage, text: `etcd ${state}: ${count}.` };
+  } else if (old.hasQuorum !== etcd.hasQuorum) {
+    const text = etcd.hasQuorum
+      ? `etcd has quorum: ${count}.`
+      : `etcd lost quorum: ${count}, so writes fail.`;
+    yield { subject: 'quorum', rank: RANK.outage, text };
+  } else if (old.members !== etcd.members) {
+    yield reaction('membership', `etcd’s membership changed: ${count}.`);
+  }
+}
+
+function* etcdChanges(before: Scene, after: Scene): Generator<Change> {
+  const members = (scene: Scene) =>
+    componentsOf(scene).filter(({ name, status }) => name === 'etcd' && status === 'running');
+  const hasLeader = (scene: Scene): boolean => members(scene).some(({ role }) => role === 'leader');
+  const isFull = (scene: Scene): boolean =>
+    members(scene).some((member) => findProcess(scene, member)?.etcd?.hasNoSpace);
+  if (hasLeader(before) && !hasLeader(after) && after.cluster?.etcd.hasQuorum !== false) {
+    yield reaction('leader/etcd', 'etcd has no leader, so it can’t commit writes.');
+  }
+  if (isFull(before) !== isFull(after) && hasLeader(after)) {
+    const text = isFull(after)
+      ? 'etcd raised a NOSPACE alarm and rejects new data.'
+      : 'etcd’s NOSPACE alarm was cleared.';
+    yield { subject: 'alarm', rank: RANK.outage, text };
+  }
+}
+
+function* leaderChanges(before: Scene, after: Scene): Generator<Change> {
+  for (const [old, now] of paired(componentsOf(before), componentsOf(after), componentKey)) {
+    const { host, name, role, status } = now;
+    if (role === 'learner' && old.role !== role)
+      yield reaction(`member/${host}`, `${host} joined etcd as a learner, without a vote.`);
+    if (role === 'follower' && old.role === 'learner')
+      yield reaction(`member/${host}`, `${host} was promoted to a voting etcd member.`);
+    // A process that was frozen may wrongly believe that it still leads.
+    if (
+      role !== 'leader' ||
+      status !== 'running' ||
+      old.role === 'leader' ||
+      old.status === 'frozen'
+    )
+      continue;
+    const subject = `leader/${name}`;
+    const term = findProcess(after, now)?.etcd?.term;
+    if (name === 'etcd')
+      yield reaction(subject, `${host} was elected etcd leader for term ${term}.`);
+    else if (name !== 'haproxy' && name !== 'keepalived')
+      yield reaction(subject, `${componentKey(now)} acquired the Lease and is now the leader.`);
+  }
+}
+
+/** Reads the hosts' addresses, because a frozen keepalived doesn't release its own. */
+function* virtualIpChanges(before: Scene, after: Scene): Generator<Change> {
+  const [old = [], holders = []] = [before, after].map(({ machines }) =>
+    machines
+      .filter(({ heldAddresses, isOn }) => isOn && heldAddresses?.length)
+      .map(({ name }) => name),
+  );
+  if (old.join() === holders.join()) return;
+  const [first] = holders;
+  const say = (text: string): Change => reaction('virtual-ip', text);
+  if (!first) yield say('No load balancer holds the virtual IP.');
+  else if (holders.length > 1) yield say(`${holders.join(' and ')} both hold the virtual IP.`);
+  else if (old.includes(first)) yield say(`Only ${first} holds the virtual IP now.`);
+  else yield say(`${first} took the virtual IP.`);
+}
+
+function* registrationChanges(before: ClusterState, after: ClusterState): Generator<Change> {
+  // Without nodes the API's objects couldn't be read, which doesn't mean that they were deleted.
+  if (before.nodes.length === 0 || after.nodes.length === 0) return;
+  for (const { name } of without(before.nodes, after.nodes, nameKey))
+    yield {
+      subject: `node/${name}`,
+      rank: RANK.cause,
+      text: `Node ${name} was deleted from the API.`,
+    };
+  for (const { name } of without(after.nodes, before.nodes, nameKey))
+    yield reaction(`node/${name}`, `Node ${name} registered with the API server.`);
+}
+
+function* backendChanges(before: Scene, after: Scene): Generator<Change> {
+  const balancers = after.machines.filter(({ role }) => role === 'balancer');
+  for (const { name: host } of balancers) {
+    const servers = (scene: Scene) =>
+      findProcess(scene, { host, name: 'haproxy' })?.balancer?.servers ?? [];
+    const who = balancers.length === 1 ? 'The load balancer' : `Load balancer ${host}`;
+    const isOutage = servers(after).every(({ isUp }) => !isUp);
+    for (const [old, { name, isUp }] of paired(servers(before), servers(after), nameKey)) {
+      if (old.isUp === isUp || (!isUp && findHost(after, name)?.isEmpty)) continue;
+      const state = isUp ? 'up' : `down${backendProblem(after, host, name)}`;
+      const rest = isOutage && servers(after).length > 1 ? ' No backends are left.' : '';
+      yield reaction(`backend/${name}`, `${who} marked ${name} ${state}.${rest}`);
+    }
+  }
+}
+
+/** Returns a clause that starts with a colon, or nothing if the scene shows no reason. */
+function backendProblem(scene: Scene, balancer: string, host: string): string {
+  const server = findComponent(scene, { host, name: 'kube-apiserver' });
+  if (!server) return '';
+  if (server.status === 'off') return ': the host is powered off';
+  if (server.status === 'absent') return ': it has no API server';
+  if (server.status !== 'running') return `: its API server is ${server.status}`;
+  if (linksBetween(scene, balancer, host).some(({ state }) => state === 'cut'))
+    return ': the network is partitioned';
+  if (scene.cluster?.etcd.hasQuorum === false) return ': etcd has no quorum';
+  const toEtcd = connectionsOf(scene).filter(
+    ({ from, to }) => isSameEnd(from, server) && to.name === 'etcd',
+  );
+  const isCutOff =
+    toEtcd.length > 0 && toEtcd.every(({ status }) => status === 'blocked' || status === 'failing');
+  return isCutOff ? ': its API server can’t reach a working etcd member' : '';
+}
+
+function* nodeChanges(old: NodeState, now: NodeState, scene: Scene): Generator<Change> {
+  const { name } = now;
+  if (old.isReady !== now.isReady) {
+    const status = findComponent(scene, { host: name, name: 'kubelet' })?.status;
+    const isSilent = status === 'off' || status === 'stopped' || status === 'frozen';
+    const reason = isSilent ? ': its kubelet stopped sending heartbeats' : '';
+    yield reaction(
+      `node/${name}`,
+      now.isReady ? `Node ${name} is Ready.` : `Node ${name} is NotReady${reason}.`,
+    );
+  }
+  if (old.isCordoned !== now.isCordoned) {
+    const text = `Node ${name} was ${now.isCordoned ? 'cordoned' : 'uncordoned'}.`;
+    yield { subject: `cordon/${name}`, rank: RANK.cause, text };
+  }
+  for (const condition of without(now.conditions, old.conditions, String)) {
+    yield reaction(`condition/${name}`, `Node ${name} reports ${condition}.`);
+  }
+  // Built-in taints only repeat a condition or a cordon.
+  const custom = ({ taints }: NodeState): string[] =>
+    taints.filter((taint) => !taint.startsWith('node.kubernetes.io/'));
+  for (const taint of without(custom(now), custom(old), String))
+    yield reaction(`taint/${name}`, `Node ${name} was tainted ${taint}.`);
+  for (const taint of without(custom(old), custom(now), String))
+    yield reaction(`taint/${name}`, `Taint ${taint} was removed from ${name}.`);
+}

@@ -1,0 +1,81 @@
+import { signal } from '@preact/signals';
+import type { Scene } from '../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { formatClock } from '../time/clock.ts';
+import { RANK } from './change.ts';
+import { CrashLoops } from './crash-loops.ts';
+import { LineQueue, type Line } from './line-queue.ts';
+import { narrate } from './narrate.ts';
+
+/** How long a line stays before the next one, unless that is a new cause. */
+const HOLD_MS = 2_200;
+/** With scenes further apart than this, the time of a change is only an upper bound. */
+const EXACT_US = 10_000_000;
+
+const narrators = new WeakMap<LabSession, Narrator>();
+
+/** A session has one narrator, which keeps listening while its line is off screen. */
+export function narratorOf(session: LabSession): Narrator {
+  const narrator = narrators.get(session) ?? new Narrator(session);
+  narrators.set(session, narrator);
+  return narrator;
+}
+
+/** Turns a session's scenes and messages into one line at a time. */
+class Narrator {
+  readonly line = signal<Line | undefined>(undefined);
+  /** True while there is still something to read. */
+  readonly isBusy = signal(false);
+  #queue = new LineQueue();
+  #loops = new CrashLoops();
+  #scene: Scene | undefined;
+  #seenUs = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(session: LabSession) {
+    session.run.subscribe(() => {
+      this.#queue = new LineQueue();
+      this.#loops = new CrashLoops();
+      this.#scene = session.scene.peek();
+      this.#publish();
+    });
+    session.said.subscribe((text) => {
+      if (text !== '') this.#queue.interrupt({ subject: '', rank: RANK.cause, text });
+      else if (this.#queue.current?.time === undefined) {
+        this.#queue.current = undefined;
+        this.#queue.advance();
+      }
+      this.#publish();
+    });
+    // Unlike the scene signal, this also fires for scenes in which nothing has changed.
+    session.onTraffic.add(() => this.#see(session));
+  }
+
+  #see({ scene, boot, clock }: LabSession): void {
+    const [before, after] = [this.#scene, scene.peek()];
+    // Booting and replaying only establish the starting point.
+    if (before && after && before !== after && boot.peek() === 'ready') {
+      const isCatchUp = after.atUs - this.#seenUs > EXACT_US;
+      const time = (isCatchUp ? 'By ' : '') + formatClock(after.atUs).slice(0, -2);
+      // The order of changes within a gap is unknown, so only the most important one is shown.
+      const changes = narrate(before, after, this.#loops).slice(0, isCatchUp ? 1 : undefined);
+      this.#queue.add(changes.map((change) => ({ ...change, time })));
+      if (after.cluster) this.#queue.dropOutdated(after.cluster);
+      this.#publish();
+    }
+    this.#scene = after;
+    this.#seenUs = Math.max(after?.atUs ?? 0, clock.peek().nowUs);
+  }
+
+  #publish(): void {
+    const { current, isHeld } = this.#queue;
+    this.isBusy.value = isHeld;
+    if (current === this.line.peek()) return;
+    this.line.value = current;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => {
+      this.#queue.advance();
+      this.#publish();
+    }, HOLD_MS);
+  }
+}

@@ -1,0 +1,115 @@
+import type { ClusterState, PodState } from '../../../labs/host/protocol/protocol.ts';
+import { nameKey, plural, qualifiedName, RANK, without, type Change } from './change.ts';
+import { isAwaitingRestart, type CrashLoops } from './crash-loops.ts';
+
+const FAILURE = /Err|BackOff|OOMKilled|Evicted|Failed|Invalid/;
+/** The kubelet alternates between these for as long as it retries. */
+const PULL_FAILURE = /ErrImagePull|ImagePullBackOff/;
+
+/** Static pods and kube-proxy are narrated as components. */
+function applicationPods({ pods }: ClusterState): PodState[] {
+  return pods.filter(
+    ({ owner, isOrphan }) => !isOrphan && owner?.kind !== 'Node' && owner?.name !== 'kube-proxy',
+  );
+}
+
+/** Pods that changed in the same way share one sentence. */
+export function* podChanges(
+  earlier: ClusterState,
+  later: ClusterState,
+  atUs: number,
+  loops: CrashLoops,
+): Generator<Change> {
+  const [before, after] = [applicationPods(earlier), applicationPods(later)];
+  const known = new Map(before.map((pod) => [nameKey(pod), pod]));
+  const groups = new Map<
+    string,
+    { readonly first: PodState; readonly news: PodNews; count: number }
+  >();
+  const add = (pod: PodState, news: PodNews | undefined): void => {
+    if (!news) return;
+    const key = `${pod.namespace} ${news[1]}`;
+    const group = groups.get(key) ?? { first: pod, news, count: 0 };
+    group.count++;
+    groups.set(key, group);
+  };
+  for (const pod of without(before, after, nameKey)) {
+    if (pod.status !== 'Terminating') add(pod, [RANK.reaction, 'was deleted']);
+  }
+  for (const pod of after) add(pod, podNews(known.get(nameKey(pod)), pod, atUs, loops));
+  for (const { first, news, count } of groups.values()) {
+    const [rank, text] = news;
+    const where = first.namespace === 'default' ? '' : ` in ${first.namespace}`;
+    const pluralText = text
+      .replace(/^was/, 'were')
+      .replace(/^is/, 'are')
+      .replace(' its ', ' their ');
+    const sentence =
+      count === 1 ? `Pod ${qualifiedName(first)} ${text}.` : `${count} pods${where} ${pluralText}.`;
+    yield { subject: `pod/${nameKey(first)}`, rank, text: sentence };
+  }
+}
+
+type PodNews = readonly [rank: number, predicate: string];
+
+function podNews(
+  old: PodState | undefined,
+  pod: PodState,
+  atUs: number,
+  loops: CrashLoops,
+): PodNews | undefined {
+  const { status, node, rejections, evictionUs } = pod;
+  if (status === 'Terminating') {
+    if (old?.status === status) return undefined;
+    return [RANK.reaction, pod.isEvicted ? `was evicted from ${node}` : 'was deleted'];
+  }
+  const failure = failureOf(old, pod, loops);
+  if (failure) return [RANK.workload, failure];
+  if (rejections && !old?.rejections) {
+    return [
+      RANK.workload,
+      `can’t be scheduled: ${[...new Set(Object.values(rejections))].join('; ')}`,
+    ];
+  }
+  if (evictionUs !== undefined && old?.evictionUs === undefined && evictionUs > atUs) {
+    const seconds = Math.ceil((evictionUs - atUs) / 1_000_000);
+    const wait =
+      seconds < 90 ? plural(seconds, 'second') : `about ${Math.round(seconds / 60)} minutes`;
+    return [RANK.workload, `on ${node} will be evicted in ${wait}`];
+  }
+  if (!old)
+    return [
+      RANK.workload,
+      node ? `was created and assigned to ${node}` : 'was created, with no node yet',
+    ];
+  if (node !== old.node && node) return [RANK.workload, `was assigned to ${node}`];
+  if (loops.changeOf(pod) === 'ended' && pod.isReady) return [RANK.workload, 'stopped crashing'];
+  if (loops.has(pod)) return undefined;
+  if (pod.restarts > old.restarts) return [RANK.workload, `had a container restarted on ${node}`];
+  if (status === 'Completed' && pod.isFinished && !old.isFinished)
+    return [RANK.detail, 'completed'];
+  // An owner reports readiness for all of its pods.
+  if (pod.owner || pod.isReady === old.isReady) return undefined;
+  return [RANK.detail, pod.isReady ? `became ready on ${node}` : 'was marked not ready'];
+}
+
+/** A failure that the kubelet keeps retrying is narrated once, when it begins. */
+function failureOf(
+  old: PodState | undefined,
+  pod: PodState,
+  loops: CrashLoops,
+): string | undefined {
+  const { status } = pod;
+  const isOutOfMemory = status.endsWith('OOMKilled');
+  if (loops.changeOf(pod) === 'began') {
+    const container = status.startsWith('Init:') ? 'an init container' : 'a container';
+    const symptom = isOutOfMemory ? 'running out of memory' : 'exiting';
+    return `is in a crash loop: ${container} keeps ${symptom}`;
+  }
+  if (status === old?.status) return undefined;
+  if (PULL_FAILURE.test(status))
+    return PULL_FAILURE.test(old?.status ?? '') ? undefined : `can’t pull its image: ${status}`;
+  // The restart that follows a first exit is narrated instead.
+  if (isAwaitingRestart(pod) && (loops.has(pod) || !isOutOfMemory)) return undefined;
+  return FAILURE.test(status) ? `went into ${status}` : undefined;
+}

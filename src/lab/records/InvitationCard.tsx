@@ -1,0 +1,41 @@
+import type { LabSession } from '../session/lab-session.ts';
+import { previewActions } from './record-actions.ts';
+import { ownAddress } from '../steps/step-address.ts';
+import CodeText from '../widgets/CodeText.tsx';
+import SavedFiles from '../files/SavedFiles.tsx';
+
+/** Previews the actions in a shared lab and asks whether to replay them. */
+export default function InvitationCard({ session }: { session: LabSession }) {
+  const { value: invitation } = session.invitation;
+  if (invitation === undefined) return null;
+  const back = <a href={ownAddress()}>Back to my lab</a>;
+  if ('problem' in invitation) {
+    return (
+      <div class="q-invitation">
+        <p role="alert">{invitation.problem}</p>
+        {back}
+      </div>
+    );
+  }
+  const actions = previewActions(invitation.inputs);
+  return (
+    <section class="q-invitation" aria-label="Shared cluster">
+      <h3>Someone shared this cluster with you</h3>
+      <p>Opening it replays these actions in a new lab. Your own lab won’t change.</p>
+      <ol tabIndex={0} aria-label="Actions to replay">
+        {actions.map((action, at) => (
+          <li key={at}>
+            <CodeText text={action} />
+          </li>
+        ))}
+      </ol>
+      <SavedFiles inputs={invitation.inputs} />
+      <div class="q-row">
+        <button type="button" class="q-primary" onClick={() => session.accept(invitation)}>
+          Open it
+        </button>
+        {back}
+      </div>
+    </section>
+  );
+}

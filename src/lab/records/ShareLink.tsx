@@ -1,0 +1,79 @@
+import { useSignal } from '@preact/signals';
+import { pageAddress } from '../embed/embedding.ts';
+import { ADDRESS_MAX, readMark, writeLink } from './lab-link.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { formatOverflow } from './record-notes.ts';
+
+const messages = {
+  nothing: 'You haven’t done anything in this lab yet, so just share this page’s URL.',
+  copied: 'Copied. Anyone who opens the link can review your actions before they run.',
+  saved: 'This lab is too large for a link, so it was saved as a file. Load it with “Open a file”.',
+  refused: 'Your browser blocked clipboard access. Copy the link from here:',
+  noLab: 'This file doesn’t contain a saved lab.',
+};
+
+/** Shares the lab as a link, or as a file if it's too large, and opens shared files. */
+export default function ShareLink({ session }: { session: LabSession }) {
+  const note = useSignal('');
+  const link = useSignal<string | undefined>(undefined);
+  const share = async (): Promise<void> => {
+    link.value = undefined;
+    const record = session.keeper?.record;
+    if (record === undefined) {
+      note.value = messages.nothing;
+      return;
+    }
+    const text = await writeLink(pageAddress(), session.words.id, record);
+    const say = (message: string): void => {
+      note.value = `${formatOverflow(record.inputs)} ${message}`.trim();
+    };
+    if (text.length > ADDRESS_MAX) {
+      save(`${session.words.id.replace('/', '-')}.lab.txt`, text);
+      say(messages.saved);
+      return;
+    }
+    try {
+      await navigator.clipboard.writeText(text);
+      say(messages.copied);
+    } catch {
+      say(messages.refused);
+      link.value = text;
+    }
+  };
+  const open = async (file: File | undefined): Promise<void> => {
+    const lab = file && readMark(await file.text());
+    if (lab === undefined) note.value = messages.noLab;
+    else location.hash = `lab=${lab}`;
+  };
+  return (
+    <>
+      <button type="button" onClick={() => void share()}>
+        Copy a link to this cluster
+        <small>Includes your commands, files and faults.</small>
+      </button>
+      <label class="q-file">
+        Open a file
+        <small>Load a lab that was downloaded or shared as a file.</small>
+        <input
+          type="file"
+          accept=".txt,text/plain"
+          onChange={(event) => void open(event.currentTarget.files?.[0])}
+        />
+      </label>
+      <p role="status" hidden={note.value === ''}>
+        {note.value}
+        {link.value !== undefined && (
+          <input readOnly value={link.value} aria-label="Link to this cluster" />
+        )}
+      </p>
+    </>
+  );
+}
+
+function save(name: string, text: string): void {
+  const anchor = document.createElement('a');
+  anchor.href = URL.createObjectURL(new Blob([`${text}\n`], { type: 'text/plain' }));
+  anchor.download = name;
+  anchor.click();
+  URL.revokeObjectURL(anchor.href);
+}

@@ -1,0 +1,79 @@
+/* Copies a lab that came from a link or file over the reader's own saved lab. */
+import { incidentOfLab } from '../../incidents/lab-name.ts';
+import { Branches, BRANCHES_KEPT, type LeaveOutcome } from '../timeline/branches.ts';
+import { Drafts } from '../files/drafts.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { RecordStore } from './record-store.ts';
+import { ownAddress } from '../steps/step-address.ts';
+
+/** Carries the confirmation across the page load. */
+const CONFIRMATION = 'quorate:made-own-lab';
+
+const DONE = 'This is now your lab.';
+const REPLACED = `${DONE} The one it replaced is under “Previous runs” in the clock menu.`;
+const UNCHANGED = 'Nothing was changed.';
+const REFUSED = `Browser storage is full or blocked, so this can’t become your lab. ${UNCHANGED}`;
+const UNREADABLE = `Your own lab can’t be read. Go back to it and start over first. ${UNCHANGED}`;
+const HAS_DRAFTS = `Save or discard your unsaved edits in the Files pane first. ${UNCHANGED}`;
+const EMPTY = `This lab has nothing to save yet. ${UNCHANGED}`;
+
+const confirmations: Readonly<Record<Exclude<LeaveOutcome, 'full'>, string>> = {
+  within: DONE,
+  kept: REPLACED,
+  many: `${REPLACED} Only the last ${BRANCHES_KEPT} are kept.`,
+};
+
+interface Outcome {
+  readonly isSaved: boolean;
+  readonly text: string;
+}
+
+/** Not in an incident, where someone else's commands would then count as the reader's result. */
+export function canMakeOwnLab({ keeper, words }: LabSession): boolean {
+  return keeper?.isFromLink === true && incidentOfLab(words.id) === undefined;
+}
+
+/** Stores both the new lab and the one it replaces, or leaves the storage as it was. */
+export function saveAsOwnLab(linked: RecordStore): Outcome {
+  const { record } = linked;
+  if (record === undefined) return { isSaved: false, text: EMPTY };
+  // Drafts are stored under the link's name, so they would be left behind.
+  if (new Drafts(linked.name).all.value.length > 0) return { isSaved: false, text: HAS_DRAFTS };
+  const own = linked.readOwnLab();
+  if (!own.isSaving) return { isSaved: false, text: UNREADABLE };
+  const ways = new Branches(own.name);
+  const restoreWays = ways.backUp();
+  const left = ways.leave(own.record, record);
+  if (left !== 'full') {
+    own.exchange(record);
+    if (own.isSaving) return { isSaved: true, text: confirmations[left] };
+  }
+  restoreWays();
+  return { isSaved: false, text: REFUSED };
+}
+
+export function makeOwnLab(linked: RecordStore): void {
+  const { isSaved, text } = saveAsOwnLab(linked);
+  if (!isSaved) {
+    linked.note.value = text;
+    return;
+  }
+  try {
+    sessionStorage.setItem(CONFIRMATION, text);
+  } catch {
+    // The lab is saved either way.
+  }
+  location.assign(ownAddress());
+}
+
+/** Call after opening the lab. */
+export function confirmOwnLab(session: LabSession): void {
+  try {
+    const text = sessionStorage.getItem(CONFIRMATION);
+    if (text === null) return;
+    sessionStorage.removeItem(CONFIRMATION);
+    session.said.value = text;
+  } catch {
+    // Storage is blocked, so no lab was saved.
+  }
+}

@@ -1,0 +1,137 @@
+/*
+ * The storage format of a record. The header and chunks of inputs have separate keys, so that a
+ * keystroke writes at most a few kilobytes.
+ *
+ *     quorate:record:quorum      {"format":5,"build":…,"seed":…,"count":70,"endUs":…, …}
+ *     quorate:record:quorum:0    the first chunk of inputs, as JSON
+ *     quorate:record:quorum:1    the second chunk
+ *
+ * Every release must read what earlier ones wrote. tests/host/stored/ has a sample of each format.
+ */
+import { formatSeed, parseSeed } from '../../../labs/host/protocol/seed.ts';
+import {
+  INPUTS_KEPT,
+  type RecordedInput,
+  type Solving,
+} from '../../../labs/host/protocol/protocol.ts';
+import {
+  isCount,
+  isFault,
+  isObject,
+  isRecordedInput,
+  isText,
+  listOf,
+  optional,
+  shape,
+} from './record-input.ts';
+
+/** Increment this for any change that an older release would misread. */
+export const RECORD_FORMAT = 5;
+
+/** The number of inputs in a stored chunk. */
+export const PIECE = 64;
+
+/** A record's metadata. */
+export interface RecordHead {
+  readonly format: typeof RECORD_FORMAT;
+  /** The build that made the record. The same commands may take longer in another build. */
+  readonly build: string;
+  /** Names the starting cluster and the lesson's revision. Missing before the lab has run. */
+  readonly seed?: string;
+  /** Changes whenever inputs are written, so that a tab can detect another tab's writes. */
+  readonly stamp: string;
+  /** The number of inputs. */
+  readonly count: number;
+  /** The simulated time that the lab had reached. */
+  readonly endUs: number;
+  /** The ids of the passed steps. */
+  readonly passed: readonly string[];
+  /** The state of a solution that was still running. */
+  readonly solving?: Solving;
+  /** A description of the input that crashed or hung the lab. */
+  readonly endedBy?: string;
+}
+
+/** Everything needed to replay a lab. */
+export interface LabRecord {
+  readonly head: RecordHead;
+  readonly inputs: readonly RecordedInput[];
+}
+
+export const headKey = (lesson: string): string => `quorate:record:${lesson}`;
+export const pieceKey = (lesson: string, piece: number): string => `${headKey(lesson)}:${piece}`;
+
+/** Reads a key from the browser's storage, or from a fake in tests. */
+export type ReadText = (key: string) => string | undefined;
+
+/**
+ * Reads a lab's saved record.
+ *
+ * @returns undefined if there is none, or an error message for the reader if it's unreadable
+ */
+export function parseRecord(lesson: string, read: ReadText): LabRecord | string | undefined {
+  const text = read(headKey(lesson));
+  if (text === undefined) return undefined;
+  return readRecord(parse(text), (piece) => parse(read(pieceKey(lesson, piece)) ?? ''));
+}
+
+/** Validates and migrates a parsed record. Returns a message for the reader if it can't be read. */
+export function readRecord(
+  head: unknown,
+  readPiece: (piece: number) => unknown,
+): LabRecord | string {
+  if (!isObject(head) || typeof head['format'] !== 'number') return DAMAGED;
+  if (head['format'] > RECORD_FORMAT) return NEWER;
+  const format = head['format'];
+  if (!isHead(head)) return DAMAGED;
+  const inputs: RecordedInput[] = [];
+  for (let piece = 0; inputs.length < head.count; piece++) {
+    const part = readPiece(piece);
+    if (!Array.isArray(part) || part.length === 0 || !part.every(isRecordedInput)) return DAMAGED;
+    inputs.push(...part.slice(0, head.count - inputs.length));
+  }
+  return { head: format < RECORD_FORMAT ? migrateHead(head, format) : head, inputs };
+}
+
+/** Names the release that the lab replays the inputs on first: see labs/host/records/releases/. */
+function migrateHead({ seed = '', ...rest }: RecordHead, format: number): RecordHead {
+  const head = { ...rest, format: RECORD_FORMAT } as const;
+  // An empty record can start afresh.
+  if (head.count === 0) return head;
+  // Format 1 predates lesson revisions and keyed values.
+  const tagged =
+    format === 1
+      ? formatSeed({ base: seed, revision: 1, isSequential: true, release: '49e033c' })
+      : formatSeed({ ...parseSeed(seed), release: 'b6f1e498' });
+  return { ...head, seed: tagged };
+}
+
+const DAMAGED = 'This lab’s saved data is damaged.';
+const NEWER = 'This lab was saved by a newer version of the site.';
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+const isSolving = shape({
+  step: optional(isText),
+  busy: optional(isText),
+  lines: listOf((line) => isText(line) || isFault(line)),
+  tries: listOf(Array.isArray),
+});
+
+const isHead = shape({
+  format: (format) => isCount(format) && (format as number) >= 1,
+  build: isText,
+  seed: optional(isText),
+  stamp: isText,
+  count: (count) => isCount(count) && (count as number) <= INPUTS_KEPT,
+  endUs: isCount,
+  passed: listOf(isText),
+  solving: optional(isSolving),
+  endedBy: optional(isText),
+}) as (value: unknown) => value is RecordHead;

@@ -1,0 +1,313 @@
+/*
+ * Saves the reader's inputs, so that a lab can be restored after a reload or a crash.
+ *
+ * - If two tabs have the same lab open, the first to write wins, and the other shows a warning.
+ * - If storage or the record is full, the saved data stays and the page warns that saving stopped.
+ * - An unreadable record is left untouched until the reader starts over.
+ */
+import { signal } from '@preact/signals';
+import { INPUTS_KEPT } from '../../../labs/host/protocol/protocol.ts';
+import type { LabReply, OpenRequest, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
+import { readProgress } from '../browser-storage/progress.ts';
+import { findSuspect, listActions } from './record-actions.ts';
+import { headKey, parseRecord, PIECE, pieceKey, RECORD_FORMAT } from './record-format.ts';
+import type { LabRecord, RecordHead } from './record-format.ts';
+import { formatOverflow, formatRecovery, formatReplay, notes } from './record-notes.ts';
+import { readStored, readText } from '../browser-storage/stored.ts';
+import { writeTogether } from '../browser-storage/write-together.ts';
+
+/** The minimum interval between writes when only the clock has changed. */
+const CLOCK_MS = 5_000;
+
+/** How many trailing characters of a link identify it in the storage key. */
+const LINK_END = 16;
+
+/** What the URL asks for: a step to start at, a shared lab or a problem to reproduce. */
+export interface Addressed {
+  readonly step?: string;
+  readonly link?: string;
+  /** An entry of the troubleshooting reference, and the command lines that reproduce it. */
+  readonly problem?: { readonly id: string; readonly script: readonly string[] };
+}
+
+export class RecordStore {
+  /** A notice about the saved lab, or '' if there is none. */
+  readonly note = signal('');
+  /** All inputs so far, including terminal resizes and single keys. */
+  readonly inputs = signal<readonly RecordedInput[]>([]);
+  /** The name in the storage key. A lab opened from a step link or shared link gets its own. */
+  readonly name: string;
+  readonly #lesson: string;
+  /** How a lab with no inputs yet reaches the state that the URL asks for. */
+  readonly #start: Pick<OpenRequest, 'script' | 'step'> | undefined;
+  readonly #beside: string;
+  readonly #build: string;
+  readonly #problem: Addressed['problem'];
+  /** Undefined until the lab has a record. */
+  #head: Omit<RecordHead, 'format' | 'count' | 'stamp'> | undefined;
+  /** The stamp that this tab last read or wrote. */
+  #stamp: string | undefined;
+  /** How many inputs are in storage, and how many of those haven't changed since. */
+  #stored = 0;
+  #unchanged = 0;
+  /** How many inputs the running lab was opened with. */
+  #restored = 0;
+  /** Whether the reader has used the lab in this tab. */
+  #isUsed = false;
+  #writtenMs = 0;
+  #isKeeping = true;
+  /**
+   * Suspends writes until the reader's next input. Set when the stored record comes from another
+   * build, or contains an input that crashes this one.
+   */
+  #isWaiting = false;
+  /** How many inputs have been replayed so far. Undefined outside a replay. */
+  #played: number | undefined;
+  /** Set after a restore, when the lab's next report only echoes the replayed inputs. */
+  #expectsEcho = false;
+
+  constructor(lesson: string, build: string, { link, problem, step }: Addressed = {}) {
+    this.#lesson = lesson;
+    this.#start = step !== undefined ? { step } : problem && { script: problem.script };
+    this.#beside = link !== undefined ? notes.link : step !== undefined ? notes.step : '';
+    const part = link !== undefined ? `lab-${link.slice(-LINK_END)}` : `step-${step}`;
+    const own = problem === undefined ? lesson : `${lesson}#problem-${problem.id}`;
+    this.name = this.#beside === '' ? own : `${lesson}#${part}`;
+    this.#build = build;
+    this.#problem = problem;
+  }
+
+  get isFromLink(): boolean {
+    return this.#beside === notes.link;
+  }
+
+  /** Reads the reader's own lab for this page: the one that opens without a link or step. */
+  readOwnLab(): RecordStore {
+    const problem = this.#problem;
+    const own = new RecordStore(this.#lesson, this.#build, problem && { problem });
+    own.#read();
+    return own;
+  }
+
+  /** The current record, or undefined if there are no inputs. */
+  get record(): LabRecord | undefined {
+    if (this.#head === undefined || this.inputs.value.length === 0) return undefined;
+    const { solving: _, ...head } = this.#head;
+    const count = this.inputs.value.length;
+    return {
+      head: { ...head, format: RECORD_FORMAT, count, stamp: '' },
+      inputs: this.inputs.value,
+    };
+  }
+
+  /** Whether this browser already has a record of this lab. */
+  get isKnown(): boolean {
+    return readText(headKey(this.name)) !== undefined;
+  }
+
+  get isSaving(): boolean {
+    return this.#isKeeping;
+  }
+
+  /** Loads a record into memory without storing it. */
+  adopt({ head, inputs }: LabRecord): void {
+    const { build, endUs, passed, seed } = head;
+    this.#head = { build, endUs, passed, ...(seed !== undefined && { seed }) };
+    this.inputs.value = inputs;
+  }
+
+  /** Replaces the current run with `record`, and stores it. */
+  exchange(record: LabRecord): void {
+    // If saving stopped because the record was full, it can resume with a shorter one.
+    this.#isKeeping ||= this.#stored > 0 && this.#readStamp() === this.#stamp;
+    this.adopt(record);
+    this.#unchanged = 0;
+    this.#played = undefined;
+    this.#write();
+  }
+
+  /** Builds the `open` request that restores the saved lab. */
+  open(): OpenRequest {
+    if (this.#isKeeping) this.note.value = this.#beside;
+    if (this.#head === undefined) this.#read();
+    const lesson = this.#lesson;
+    const head = this.#head;
+    if (head === undefined) {
+      if (this.#start) return { type: 'open', lesson, ...this.#start };
+      return { type: 'open', lesson, passed: readProgress(lesson) };
+    }
+    const { build, endedBy, endUs, passed, seed, solving } = head;
+    const request = { type: 'open', lesson, passed, ...(seed !== undefined && { seed }) } as const;
+    if (endedBy !== undefined) this.note.value = formatRecovery(endedBy);
+    this.#restored = this.inputs.value.length;
+    this.#expectsEcho = this.#restored > 0;
+    if (this.inputs.value.length === 0) return { ...request, ...this.#start };
+    const isOfOtherBuild = build !== this.#build;
+    if (isOfOtherBuild) this.#isWaiting = true;
+    this.#played = 0;
+    const goesOn = solving !== undefined && !isOfOtherBuild && endedBy === undefined;
+    const replay = {
+      record: this.inputs.value,
+      endUs,
+      isOfOtherBuild,
+      ...(goesOn && { solving }),
+    };
+    return { ...request, replay };
+  }
+
+  /** Call with every reply from the lab. */
+  handleReply(reply: LabReply): void {
+    if (reply.type === 'replaying') this.#played = reply.inputs;
+    if (reply.type === 'boot' && reply.state === 'ready') this.#played = undefined;
+    if (reply.type === 'replayed' && this.#head?.endedBy === undefined) {
+      this.note.value = formatReplay(reply) || this.note.value;
+    }
+    if (reply.type === 'recorded') this.#handleInputs(reply);
+    // A full record ends where it filled up, however long the lab keeps running.
+    if (this.inputs.value.length >= INPUTS_KEPT) return;
+    if (this.#head === undefined || this.#played !== undefined) return;
+    if (reply.type === 'steps') {
+      const passed = reply.steps.filter(({ state }) => state === 'passed').map(({ id }) => id);
+      if (passed.length === this.#head.passed.length) return;
+      this.#head = { ...this.#head, passed };
+      this.#writeHead();
+    }
+    if (reply.type === 'clock') {
+      this.#head = { ...this.#head, endUs: reply.clock.nowUs };
+      if (performance.now() - this.#writtenMs > CLOCK_MS) this.#writeHead();
+    }
+  }
+
+  /** Saves the current clock. Call when the page unloads. */
+  leave(): void {
+    if (this.#head !== undefined && this.#played === undefined) this.#writeHead();
+  }
+
+  /**
+   * The lab has crashed or hung: cuts the record just before the last thing the reader started.
+   * Returns true if that came from the saved record, false if the reader did it just now.
+   */
+  cutLast(): boolean {
+    const inputs = this.inputs.value;
+    // Once the record is full, whatever hung the lab isn't in it.
+    if (inputs.length >= INPUTS_KEPT && this.#restored < INPUTS_KEPT) return false;
+    const last = findSuspect(inputs.slice(0, this.#played));
+    if (last === undefined || this.#head === undefined) return false;
+    // Later commands once worked, so the stored record stays whole until the reader moves on.
+    this.#isWaiting ||= listActions(inputs.slice(this.#played ?? inputs.length)).some(
+      (one) => one.startsWork,
+    );
+    this.#played = undefined;
+    this.inputs.value = inputs.slice(0, last.index);
+    this.#unchanged = Math.min(this.#unchanged, last.index);
+    this.#head = { ...this.#head, endUs: inputs[last.index]!.atUs, endedBy: last.name };
+    if (!this.#isWaiting) this.#write();
+    return last.index < this.#restored;
+  }
+
+  /** Discards the run and its passed steps. The chapter's progress is kept: see progress.ts. */
+  startOver(): void {
+    this.inputs.value = [];
+    this.#unchanged = 0;
+    this.#head = { build: this.#build, endUs: 0, passed: [] };
+    this.#isKeeping = true;
+    this.#played = undefined;
+    this.note.value = '';
+    this.#stamp = this.#readStamp();
+    this.#write();
+  }
+
+  #handleInputs(reply: Extract<LabReply, { type: 'recorded' }>): void {
+    const { endUs, passed, record, seed, since, solving } = reply;
+    const known = this.inputs.value;
+    const isEcho = this.#expectsEcho && since === 0;
+    this.#expectsEcho = false;
+    // Merely opening or resizing the page is no reason to take the lab from another tab.
+    const isNew = record.some(
+      ({ input }, at) => input.type !== 'resize' && since + at >= known.length,
+    );
+    this.#isUsed ||= isNew;
+    this.inputs.value = [...known.slice(0, since), ...record];
+    this.#unchanged = Math.min(this.#unchanged, since);
+    this.#head = { build: this.#build, seed, endUs, passed, solving };
+    const isUpdate =
+      !isEcho && record.some(({ input, results }) => results || input.type !== 'resize');
+    if (isNew || (isUpdate && this.#isUsed && !this.#isWaiting)) this.#write();
+    if (this.inputs.value.length >= INPUTS_KEPT) this.#stop(formatOverflow(this.inputs.value));
+  }
+
+  #read(): void {
+    const found = parseRecord(this.name, readText);
+    if (typeof found === 'string') this.#stop(`${found} ${notes.unreadable}`);
+    if (typeof found !== 'object') return;
+    this.#take(found);
+  }
+
+  #take({ head, inputs }: LabRecord): void {
+    this.#head = head;
+    this.inputs.value = inputs;
+    this.#stored = this.#unchanged = inputs.length;
+    this.#stamp = head.stamp;
+  }
+
+  #readStamp(): string | undefined {
+    const head = readStored(headKey(this.name)) as { readonly stamp?: string } | undefined;
+    return head?.stamp;
+  }
+
+  /** Stores the inputs that have changed, which usually means one or two chunks. */
+  #write(): void {
+    if (!this.#canSave()) return;
+    const first = Math.floor(this.#unchanged / PIECE);
+    const last = Math.ceil(this.inputs.value.length / PIECE);
+    const pieces = new Map<string, string | undefined>();
+    for (let piece = last; readText(pieceKey(this.name, piece)) !== undefined; piece++) {
+      pieces.set(pieceKey(this.name, piece), undefined);
+    }
+    for (let piece = first; piece < last; piece++) {
+      const inputs = this.inputs.value.slice(piece * PIECE, (piece + 1) * PIECE);
+      pieces.set(pieceKey(this.name, piece), JSON.stringify(inputs));
+    }
+    const stamp = Math.random().toString(36).slice(2);
+    if (!this.#storeHead(this.inputs.value.length, stamp, pieces)) return;
+    this.#stored = this.#unchanged = this.inputs.value.length;
+    this.#isWaiting = false;
+    this.#stamp = stamp;
+  }
+
+  #writeHead(): void {
+    if (this.#stored > 0 && !this.#isWaiting && this.#canSave()) this.#storeHead();
+  }
+
+  /** Whether this tab may still save. Stops saving if another tab has written the record. */
+  #canSave(): boolean {
+    if (this.#isKeeping && this.#readStamp() !== this.#stamp) this.#stop(notes.otherTab);
+    return this.#isKeeping;
+  }
+
+  /** The header must match its chunks, so they're stored together or not at all. */
+  #storeHead(
+    count = this.#stored,
+    stamp = this.#stamp,
+    pieces = new Map<string, string | undefined>(),
+  ): boolean {
+    this.#writtenMs = performance.now();
+    const { solving, ...head } = this.#head!;
+    const isSolving = solving !== undefined && solving.lines.length > 0;
+    const text = JSON.stringify({
+      format: RECORD_FORMAT,
+      ...head,
+      ...(isSolving && { solving }),
+      count,
+      stamp,
+    });
+    const isStored = writeTogether(pieces.set(headKey(this.name), text));
+    if (!isStored) this.#stop(notes.storageFull);
+    return isStored;
+  }
+
+  #stop(why: string): void {
+    this.#isKeeping = false;
+    this.note.value = why;
+  }
+}

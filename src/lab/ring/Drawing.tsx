@@ -1,0 +1,96 @@
+import type { Scene } from '../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import Card from './Card.tsx';
+import { around } from './geometry.ts';
+import { Legend, QuorumBadge } from './Labels.tsx';
+import type { Layout } from './layout.ts';
+import Link, { LinkMark } from './Link.tsx';
+import LinkHitAreas from './LinkHitAreas.tsx';
+import { useCounts } from './message-counts.ts';
+import Messages from './Messages.tsx';
+import {
+  describeHost,
+  isHighlighted,
+  linkTarget,
+  viewHost,
+  viewLink,
+  viewQuorum,
+} from './ring-state.ts';
+import Shape, { Toolbar } from './Shape.tsx';
+import TraceLayer from './TraceLayer.tsx';
+
+interface Props {
+  session: LabSession;
+  scene: Scene;
+  layout: Layout;
+}
+
+const HANDLE = { width: 26, height: 26 };
+
+export default function Drawing({ session, scene, layout }: Props) {
+  const { diagram } = session;
+  const { width, height, cards } = layout;
+  const counts = useCounts(session);
+  const trace = diagram.trace.value;
+  const hosts = scene.machines.map((machine) => viewHost(scene, machine));
+  const hostNamed = (wanted: string) => hosts.find(({ name }) => name === wanted)!;
+  const links = layout.links.map((place) => ({
+    key: `${place.a}~${place.b}`,
+    place,
+    link: viewLink(scene, hostNamed(place.a), hostNamed(place.b)),
+  }));
+  return (
+    <svg
+      class={hosts.length > 6 ? 'is-dense' : undefined}
+      viewBox={`0 0 ${width} ${height}`}
+      width={width}
+      height={height}
+    >
+      <g aria-hidden="true">
+        <QuorumBadge quorum={viewQuorum(scene, hosts)} place={layout.quorum} />
+        {!counts && <Legend place={layout.legend} />}
+        {links.map(({ key, ...props }) => (
+          <Link key={key} {...props} />
+        ))}
+        <Messages session={session} layout={layout} />
+        {hosts.map((host) => (
+          <Card
+            key={host.name}
+            host={host}
+            place={cards.get(host.name)!}
+            isHighlighted={isHighlighted(diagram.highlight.value, host.name)}
+          />
+        ))}
+        {links.map(({ key, ...props }) => (
+          <LinkMark key={key} {...props} count={counts?.get(key)} />
+        ))}
+        {trace && <TraceLayer trace={trace} layout={layout} />}
+      </g>
+      <LinkHitAreas diagram={diagram} layout={layout} />
+      <Toolbar label="Hosts">
+        {hosts.map((host, at) => (
+          <Shape
+            key={host.name}
+            diagram={diagram}
+            target={{ type: 'host', host: host.name }}
+            label={describeHost(host)}
+            place={cards.get(host.name)!}
+            isFirst={at === 0}
+          />
+        ))}
+      </Toolbar>
+      <Toolbar label="Links">
+        {links.map(({ key, place: { a, b, handle }, link }, at) => (
+          <Shape
+            key={key}
+            diagram={diagram}
+            target={linkTarget(a, b)}
+            label={`Link ${a} to ${b}: ${link.status}`}
+            place={around(handle, HANDLE)}
+            isFirst={at === 0}
+          />
+        ))}
+      </Toolbar>
+    </svg>
+  );
+}

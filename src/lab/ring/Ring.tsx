@@ -1,0 +1,30 @@
+import { useMemo, useRef } from 'preact/hooks';
+import type { LabSession } from '../session/lab-session.ts';
+import ScrollCue from '../diagram/ScrollCue.tsx';
+import { useSize } from '../diagram/use-size.ts';
+import Drawing from './Drawing.tsx';
+import { layOutRing } from './layout.ts';
+import { summarize } from './ring-state.ts';
+
+/** The diagram of an etcd-only lab: its members, their links and the Raft messages on them. */
+export default function Ring({ session }: { session: LabSession }) {
+  const frame = useRef<HTMLDivElement>(null);
+  const scene = session.scene.value;
+  const size = useSize(frame);
+  const members = (scene?.machines ?? []).flatMap(({ name, role }) =>
+    role === 'etcd' ? name : [],
+  );
+  const layout = useMemo(
+    () => (size && members.length > 0 ? layOutRing(members, size) : undefined),
+    [members.join(), size],
+  );
+  return (
+    <>
+      <div class="q-ring" ref={frame}>
+        {scene && <p class="q-hidden">{summarize(scene)}</p>}
+        {scene && layout && <Drawing session={session} scene={scene} layout={layout} />}
+      </div>
+      <ScrollCue frame={frame} content={layout} />
+    </>
+  );
+}

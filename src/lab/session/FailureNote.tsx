@@ -1,0 +1,24 @@
+import type { LabSession } from './lab-session.ts';
+
+/** Explains why the lab stopped and offers to restart it. */
+export default function FailureNote({ session }: { session: LabSession }) {
+  const failure = session.failure.value;
+  if (failure === undefined) return null;
+  return (
+    <div class="q-failure" role="alert">
+      <p>
+        <strong>{failure.what}</strong> {failure.advice}
+        {session.keeper?.isSaving && ' Your commands, files and completed steps are saved.'}
+      </p>
+      {failure.detail !== undefined && (
+        <details>
+          <summary>Error details</summary>
+          <code>{failure.detail}</code>
+        </details>
+      )}
+      <button type="button" class="q-primary" onClick={() => session.open()}>
+        Restart the lab
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import type { CrashCause } from '../../../labs/host/protocol/protocol.ts';
+
+/** Why a lab stopped, and what the reader can do about it. */
+export interface Failure {
+  readonly what: string;
+  readonly advice: string;
+  /** The underlying error message, for bug reports. */
+  readonly detail?: string;
+}
+
+const advice = 'Restart it to return to just before your last command.';
+
+export const unresponsive: Failure = { what: 'The lab hasn’t responded for ten seconds.', advice };
+
+export function crashed(detail: string): Failure {
+  return { what: 'The lab stopped because of a bug in the simulator.', advice, detail };
+}
+
+export const otherVersion: Failure = {
+  what: 'The page and the lab are on different versions.',
+  advice: 'Reload the page: the site was updated while it was open.',
+};
+
+export const unloaded: Readonly<Record<CrashCause, Failure>> = {
+  'no-network': {
+    what: 'The lab couldn’t be loaded because this site is unreachable.',
+    advice: 'Check your connection, then restart the lab.',
+  },
+  'other-version': otherVersion,
+};

@@ -1,0 +1,384 @@
+/*
+ * The page's connection to one lab: it sends the reader's actions and stores the replies in
+ * lab-state.ts. It outlives the worker: after a crash, `open` starts a new one and replays the
+ * record (see record-keeper.ts).
+ */
+import { batch } from '@preact/signals';
+import { PROTOCOL_VERSION } from '../../../labs/host/protocol/protocol.ts';
+import type {
+  Fault,
+  LabConnection,
+  LabHost,
+  LabReply,
+  LabRequest,
+  StepResult,
+} from '../../../labs/host/protocol/protocol.ts';
+import type { FileRequest } from '../../../labs/host/protocol/files.ts';
+import type { LessonWords } from '../../../labs/lessons/steps.ts';
+import { saveSteps } from '../../progress/save-steps.ts';
+import { branchesOf } from '../timeline/branches.ts';
+import { codeSpan } from '../widgets/code-span.ts';
+import { saveFastForward } from '../time/fast-forward.ts';
+import { hostsOf } from '../scene/fault-hosts.ts';
+import { InputQueue } from '../terminal/input-queue.ts';
+import { LabState, type TextMove } from './lab-state.ts';
+import { PromptWatch } from '../terminal/prompt-watch.ts';
+import { crashed, otherVersion, unloaded, unresponsive, type Failure } from './lab-failure.ts';
+import { readLink } from '../records/lab-link.ts';
+import type { LabRecord } from '../records/record-format.ts';
+import { RecordStore, type Addressed } from '../records/record-store.ts';
+import { StepNavigator } from '../steps/step-navigator.ts';
+import { TerminalFeed } from '../terminal/terminal-feed.ts';
+import { Watchdog } from './watchdog.ts';
+import { buildOf, workerHost } from './worker-host.ts';
+
+export interface SessionOptions {
+  readonly host?: LabHost;
+  /** False if the lab shouldn't be saved, as on the landing page. */
+  readonly isKept?: boolean;
+  /** The step, shared lab or problem in the page's URL. See step-address.ts and lab-link.ts. */
+  readonly addressed?: Addressed;
+}
+
+/** A terminal that isn't on a simulated host, such as the WebContainer's shell. */
+export interface ExternalTerminal {
+  readonly feed: TerminalFeed;
+  readonly type: (text: string) => void;
+  readonly resize: (columns: number, rows: number) => void;
+}
+
+/** How many times a saved lab that fails is automatically reopened one command earlier. */
+const RECOVERIES_MAX = 3;
+
+export class LabSession extends LabState {
+  /** Saves this lab. Undefined if saving is turned off. */
+  readonly keeper: RecordStore | undefined;
+  readonly input = new InputQueue(
+    () => this.#connection !== undefined && this.boot.peek() === 'ready' && !this.#isCatchingUp,
+  );
+  readonly #navigator = new StepNavigator(this, () => this.ask({ type: 'trace', isOn: false }));
+  readonly #feeds = new Map<string, TerminalFeed>();
+  readonly #externalTerminals = new Map<string, ExternalTerminal>();
+  readonly #prompts = new Map<string, PromptWatch>();
+  readonly #host: LabHost;
+  readonly #watchdog: Watchdog;
+  #connection: LabConnection | undefined;
+  /** A replay's last output arrives after 'ready', and the first clock report follows it. */
+  #isCatchingUp = false;
+  #isWatching = true;
+  #isHidden = false;
+  #resumeSpeed = 1;
+  #recoveries = 0;
+
+  constructor(words: LessonWords, options: SessionOptions = {}) {
+    const { addressed = {} } = options;
+    super(words, addressed);
+    this.#host = options.host ?? workerHost(words.profile);
+    const isKept = options.isKept ?? true;
+    this.keeper = isKept ? new RecordStore(words.id, buildOf(words.profile), addressed) : undefined;
+    this.#watchdog = new Watchdog(
+      () => this.#connection?.send({ type: 'ask-record', since: Number.MAX_SAFE_INTEGER }),
+      () => this.#fail(unresponsive),
+    );
+  }
+
+  /** Whether a command from a button is still waiting for its terminal's prompt. */
+  get hasWaitingCommand(): boolean {
+    return [...this.#prompts.values()].some((prompt) => prompt.isWaiting);
+  }
+
+  /** Starts the lab and restores its saved state. Queued input runs once it's ready. */
+  open(): void {
+    this.close();
+    this.#feeds.clear();
+    this.#prompts.clear();
+    this.reset();
+    const request = this.keeper?.open() ?? { type: 'open', lesson: this.words.id };
+    this.#connection = this.#host((reply) => batch(() => this.#receive(reply)));
+    this.#send(request);
+    this.#send({ type: 'fast-forward', isOn: this.isFastForwardOn.value });
+    if (!this.#isWatching) this.#send({ type: 'watch', isWatching: false });
+    if (this.#isHidden) this.#send({ type: 'visibility', isHidden: true });
+  }
+
+  /** Previews a shared lab, or opens it directly if the reader has already accepted it. */
+  async invite(link: string): Promise<void> {
+    if (this.keeper?.isKnown !== false) return this.open();
+    const found = await readLink(this.words.id, link);
+    this.invitation.value = typeof found === 'string' ? { problem: found } : found;
+  }
+
+  /** Opens a shared lab after the reader has confirmed. */
+  accept(record: LabRecord): void {
+    this.invitation.value = undefined;
+    this.keeper?.exchange(record);
+    this.open();
+  }
+
+  close(): void {
+    this.#watchdog.stop();
+    this.#connection?.close();
+    this.#connection = undefined;
+    this.#isCatchingUp = false;
+  }
+
+  /** Resets the lab and its steps. */
+  startOver(): void {
+    const hadInput = this.input.drop() || this.hasWaitingCommand;
+    this.keeper?.startOver();
+    this.shownTerminal.value = this.words.firstTerminal;
+    this.open();
+    if (hadInput) this.said.value = 'Input that was waiting for the previous lab didn’t run.';
+    this.#navigator.showFirst();
+  }
+
+  addExternalTerminal(terminal: string, external: ExternalTerminal): void {
+    this.#externalTerminals.set(terminal, external);
+    this.terminals.value = [...this.terminals.value, terminal];
+  }
+
+  removeExternalTerminal(terminal: string): void {
+    if (!this.#externalTerminals.delete(terminal)) return;
+    this.terminals.value = this.terminals.value.filter((name) => name !== terminal);
+    if (this.shownTerminal.value === terminal) this.shownTerminal.value = this.words.firstTerminal;
+  }
+
+  feed(terminal: string): TerminalFeed {
+    let feed = this.#externalTerminals.get(terminal)?.feed ?? this.#feeds.get(terminal);
+    if (feed === undefined) this.#feeds.set(terminal, (feed = new TerminalFeed()));
+    return feed;
+  }
+
+  /** Puts a step on the card and opens its view. Undefined shows the completion message. */
+  showStep(id: string | undefined): void {
+    this.#navigator.show(id);
+  }
+
+  /** Like `showStep`, and the chapter's text follows. */
+  goToStep(id: string | undefined, move: TextMove = 'jump'): void {
+    this.showStep(id);
+    for (const listener of this.onNavigate) listener(id, move);
+  }
+
+  /** Call after a rewind: the card and the text go to the first unfinished step. */
+  followRewind(): void {
+    this.#navigator.handleRewind();
+  }
+
+  /** Closes the trace on screen, if there is one, and returns to the step's view. */
+  leaveTrace(): void {
+    this.#navigator.leaveTrace();
+  }
+
+  type(terminal: string, text: string): void {
+    const deliver = (): void => {
+      if (text.includes('\r')) this.#navigator.handleCommand('keyboard');
+      this.#type(terminal, text);
+    };
+    if (this.#externalTerminals.has(terminal)) deliver();
+    else this.whenReady(deliver);
+  }
+
+  #type(terminal: string, text: string): void {
+    for (const hear of this.onType) hear(terminal, text);
+    // Entering a new line clears the message about the previous one.
+    if (text.includes('\r') && !this.hasWaitingCommand) this.said.value = '';
+    const external = this.#externalTerminals.get(terminal);
+    if (external === undefined) this.#send({ type: 'type', terminal, text });
+    else external.type(text);
+  }
+
+  /** Types a command line as soon as the terminal shows a prompt. */
+  runCommand(
+    command: string,
+    machine = this.words.firstTerminal,
+    onTyped?: () => void,
+    onCleared?: () => void,
+  ): void {
+    this.shownPart.value = 'terminal';
+    this.whenReady(() => {
+      if (!this.terminals.value.includes(machine)) return;
+      this.shownTerminal.value = machine;
+      this.isFilesShown.value = false;
+      this.#navigator.handleCommand('button');
+      const prompt = this.#promptOf(machine);
+      if (prompt.isFull) return onCleared?.();
+      const dequeue = this.queue.add(codeSpan(command), () => {
+        prompt.clear();
+        this.said.value = '';
+        onCleared?.();
+      });
+      const isTyped = prompt.run(command, () => {
+        dequeue();
+        onTyped?.();
+      });
+      if (!isTyped) {
+        const way = 'Press Ctrl-C to stop the running command.';
+        this.said.value = `Waiting for the prompt on ${machine}. ${way}`;
+      }
+    });
+  }
+
+  /** False if `runCommand` would drop a command for this machine. */
+  acceptsCommand(machine: string): boolean {
+    return this.terminals.value.includes(machine) && !this.#promptOf(machine).isFull;
+  }
+
+  resize(terminal: string, columns: number, rows: number): void {
+    const external = this.#externalTerminals.get(terminal);
+    if (external === undefined) this.#send({ type: 'resize', terminal, columns, rows });
+    else external.resize(columns, rows);
+  }
+
+  fault(fault: Fault, said: string, onDone?: (isInjected: boolean) => void): void {
+    this.shownPart.value = 'picture';
+    this.whenReady(() => {
+      // In a chapter with two clusters, the fault may name a host in the other one.
+      const missing = hostsOf(fault).find((name) => !this.terminals.value.includes(name));
+      if (missing !== undefined) {
+        const where = 'it’s in the chapter’s other cluster.';
+        this.said.value = `This cluster has no \`${missing}\`: ${where}`;
+        return onDone?.(false);
+      }
+      this.#navigator.handleCommand('button');
+      this.#send({ type: 'fault', fault });
+      this.said.value = said;
+      for (const listener of this.onFault) listener(fault);
+      onDone?.(true);
+    });
+  }
+
+  setSpeed(speed: number): void {
+    if (speed > 0) this.#resumeSpeed = speed;
+    this.clock.value = { ...this.clock.value, speed };
+    this.#send({ type: 'speed', speed });
+  }
+
+  setFastForward(isOn: boolean): void {
+    this.isFastForwardOn.value = isOn;
+    saveFastForward(isOn);
+    this.#send({ type: 'fast-forward', isOn });
+  }
+
+  togglePause(): void {
+    const { isAsleep, speed } = this.clock.value;
+    this.setSpeed(speed === 0 || isAsleep ? this.#resumeSpeed : 0);
+  }
+
+  skip(seconds: number): void {
+    this.whenReady(() => this.#send({ type: 'skip', byUs: seconds * 1_000_000 }));
+  }
+
+  solve(step: string): void {
+    this.isFilesShown.value = false;
+    this.shownPart.value = 'terminal';
+    this.whenReady(() => {
+      this.shownTerminal.value = this.words.firstTerminal;
+      this.said.value = '';
+      this.#navigator.handleSolve();
+      this.#send({ type: 'solve', step });
+    });
+  }
+
+  /** Tells the lab whether the diagram is visible. The simulation runs either way. */
+  watch(isWatching: boolean): void {
+    if (isWatching === this.#isWatching) return;
+    this.#isWatching = isWatching;
+    this.#send({ type: 'watch', isWatching });
+  }
+
+  setHidden(isHidden: boolean): void {
+    this.#isHidden = isHidden;
+    this.#send({ type: 'visibility', isHidden });
+  }
+
+  /** Sends a request for the Requests or Files pane, the inspector or a trace. */
+  ask(
+    request:
+      FileRequest | Extract<LabRequest, { type: 'wire' | 'ask-body' | 'ask-logs' | 'trace' }>,
+  ): void {
+    this.#send(request);
+  }
+
+  #promptOf(terminal: string): PromptWatch {
+    let prompt = this.#prompts.get(terminal);
+    if (prompt === undefined) {
+      prompt = new PromptWatch((text) => this.#type(terminal, text));
+      this.#prompts.set(terminal, prompt);
+    }
+    return prompt;
+  }
+
+  /** Calls `act` after any boot, replay or rewind, or `onDropped` if the lab fails or is reset. */
+  whenReady(act: () => void, onDropped?: () => void): void {
+    if (this.failure.peek() === undefined) this.input.add(act, onDropped);
+    else onDropped?.();
+  }
+
+  #send(request: LabRequest): void {
+    if (this.#connection === undefined) return;
+    this.#watchdog.expect();
+    this.#connection.send(request);
+  }
+
+  #receive(reply: LabReply): void {
+    this.#watchdog.heard();
+    this.keeper?.handleReply(reply);
+    switch (reply.type) {
+      case 'hello':
+        if (reply.version !== PROTOCOL_VERSION) this.#fail(otherVersion);
+        return;
+      case 'boot':
+        this.boot.value = reply.state;
+        this.replayed.value =
+          reply.state === 'replaying' || reply.state === 'preparing' ? 0 : undefined;
+        this.#isCatchingUp ||= this.replayed.value !== undefined;
+        return this.input.flush();
+      case 'opened':
+        this.terminals.value = [...reply.terminals, ...this.#externalTerminals.keys()];
+        if (this.terminals.value.includes(this.shownTerminal.value)) return;
+        this.shownTerminal.value = reply.firstTerminal;
+        return;
+      case 'output':
+        this.feed(reply.terminal).push(reply.text);
+        for (const hear of this.onOutput) hear(reply.terminal, reply.text);
+        // Last, because a prompt makes it type the next queued command.
+        return this.#promptOf(reply.terminal).handleOutput(reply.text);
+      case 'steps':
+        this.#receiveSteps(reply.steps);
+        return;
+      case 'clock':
+        if (reply.clock.speed > 0) this.#resumeSpeed = reply.clock.speed;
+        this.clock.value = reply.clock;
+        this.#isCatchingUp = false;
+        return this.input.flush();
+      case 'crash':
+        return this.#fail(reply.cause ? unloaded[reply.cause] : crashed(reply.message));
+      default:
+        this.show(reply);
+    }
+  }
+
+  #receiveSteps(steps: readonly StepResult[]): void {
+    this.steps.value = steps;
+    if (this.keeper === undefined) return;
+    const first = steps.findIndex(({ id }) => id === this.firstStep);
+    const own = steps.slice(Math.max(0, first));
+    const passed = own.filter((step) => step.state === 'passed').map((step) => step.id);
+    saveSteps(this.words, passed);
+  }
+
+  #fail(failure: Failure): void {
+    this.close();
+    const { value: boot } = this.boot;
+    // A failed download isn't caused by the last input, so the record stays whole.
+    const isDownload = Object.values(unloaded).includes(failure);
+    const { keeper } = this;
+    if (keeper && !isDownload && (boot === 'ready' || boot === 'replaying')) {
+      branchesOf(keeper).leave(keeper.record);
+      if (keeper.cutLast() && this.#recoveries++ < RECOVERIES_MAX) return this.open();
+    }
+    this.failure.value = failure;
+    this.input.drop();
+  }
+}

@@ -1,0 +1,164 @@
+import { batch, computed, signal, type Signal } from '@preact/signals';
+import type { FileLocation } from '../../../labs/host/protocol/files.ts';
+import type {
+  BootState,
+  ClockState,
+  CommandTrace,
+  Fault,
+  LabReply,
+  Scene,
+  StepResult,
+  Traffic,
+} from '../../../labs/host/protocol/protocol.ts';
+import type { IncidentReply } from '../../../labs/host/protocol/incident.ts';
+import { applySceneReply } from '../../../labs/host/protocol/scene.ts';
+import type { LessonWords } from '../../../labs/lessons/steps.ts';
+import { ButtonQueue } from '../terminal/button-queue.ts';
+import { DiagramState } from '../diagram/diagram-state.ts';
+import { readFastForward } from '../time/fast-forward.ts';
+import type { Failure } from './lab-failure.ts';
+import type { LabRecord } from '../records/record-format.ts';
+import type { Addressed } from '../records/record-store.ts';
+import { TerminalSize } from '../terminal/terminal-size.ts';
+
+/** The pane to show when the window only has room for one. */
+export type LabPart = 'step' | 'picture' | 'terminal';
+
+/** How the text scrolls to follow the card: straight to the step, or only as far as unread text. */
+export type TextMove = 'jump' | 'read-on';
+
+/** A shared lab that hasn't been opened yet, or the reason why it can't be. */
+export type Invitation = LabRecord | { readonly problem: string };
+
+/** The clock before the lab has started. */
+const STOPPED: ClockState = { nowUs: 0, speed: 1, isBusy: false, isAsleep: false };
+
+/** The signals and events that a lab's components read. `LabSession` keeps them up to date. */
+export class LabState {
+  readonly words: LessonWords;
+  readonly boot = signal<BootState | 'loading'>('loading');
+  readonly failure = signal<Failure | undefined>(undefined);
+  readonly terminals = signal<readonly string[]>([]);
+  readonly shownTerminal = signal('');
+  readonly terminalSize = new TerminalSize();
+  /** Commands and faults from buttons that wait for a running command. */
+  readonly queue = new ButtonQueue();
+  readonly isFilesShown = signal(false);
+  /** Whether the Files pane, when shown, takes the diagram's place instead of the terminal's. */
+  readonly isFilesEnlarged = signal(false);
+  readonly isFilesAbove = computed(() => this.isFilesShown.value && this.isFilesEnlarged.value);
+  /** A file that the chapter's text has asked the Files pane to open. */
+  readonly wantedFile = signal<FileLocation | undefined>(undefined);
+  /** Set by a chapter's button, until the lab is ready to open the WebContainer's shell. */
+  readonly isContainerWanted = signal(false);
+  readonly shownPart: Signal<LabPart>;
+  readonly scene = signal<Scene | undefined>(undefined);
+  readonly diagram = new DiagramState();
+  readonly steps = signal<readonly StepResult[]>([]);
+  /** The first step that hasn't passed. */
+  readonly currentStep = computed(
+    () => this.steps.value.find(({ state }) => state === 'current')?.id,
+  );
+  /** The step on the card, or undefined for the completion message. Set it with `showStep`. */
+  readonly shownStep = signal<string | undefined>(undefined);
+  readonly isReady = computed(() => this.boot.value === 'ready' && !this.failure.value);
+  readonly isFastForwardOn = signal(readFastForward());
+  readonly clock = signal(STOPPED);
+  /** Incremented on every start of the lab, and used as a key for per-run state. */
+  readonly run = signal(0);
+  /** Replay progress from 0 to 1, or undefined if the lab isn't replaying. */
+  readonly replayed = signal<number | undefined>(undefined);
+  /** The step that the URL asked to start at, if any. */
+  readonly firstStep: string | undefined;
+  /** True if the lab came from a step link or a shared link, and so is saved separately. */
+  readonly isBeside: boolean;
+  /** The shared lab in the URL, until the reader agrees to open it. */
+  readonly invitation = signal<Invitation | undefined>(undefined);
+  /** The status message for the reader, for example about the latest fault. */
+  readonly said = signal('');
+  readonly onTraffic = new Set<(traffic: readonly Traffic[]) => void>();
+  /** Listeners for requests between the cluster's components. See wire-feed.ts. */
+  readonly onWire = new Set<(reply: Extract<LabReply, { type: 'wire' | 'body' }>) => void>();
+  /** The trace that is armed or on screen. */
+  readonly trace = signal<CommandTrace | undefined>(undefined);
+  onFile: ((reply: Extract<LabReply, { type: 'file' }>) => void) | undefined;
+  onIncident: ((reply: IncidentReply) => void) | undefined;
+  readonly onOutput = new Set<(terminal: string, text: string) => void>();
+  /** Called for all terminal input, whether from the keyboard or a button. */
+  readonly onType = new Set<(terminal: string, text: string) => void>();
+  readonly onCommand = new Set<(line: string, code: number) => void>();
+  readonly onFault = new Set<(fault: Fault) => void>();
+  /** Called when the reader moves to another step on the card. */
+  readonly onNavigate = new Set<(step: string | undefined, move?: TextMove) => void>();
+
+  constructor(words: LessonWords, addressed: Addressed) {
+    this.words = words;
+    const withoutSteps = addressed.problem === undefined ? 'picture' : 'terminal';
+    this.shownPart = signal(words.steps.length > 0 ? 'step' : withoutSteps);
+    this.firstStep = addressed.step;
+    this.isBeside = addressed.step !== undefined || addressed.link !== undefined;
+  }
+
+  showFile(location: FileLocation): void {
+    batch(() => {
+      this.shownPart.value = 'terminal';
+      this.isFilesShown.value = true;
+      this.wantedFile.value = location;
+    });
+  }
+
+  /** Handles the replies that only update a signal or call listeners. */
+  protected show(reply: LabReply): void {
+    switch (reply.type) {
+      case 'command':
+        for (const listener of this.onCommand) listener(reply.line, reply.code);
+        return;
+      case 'scene':
+        this.scene.value = applySceneReply(this.scene.peek(), reply);
+        for (const see of this.onTraffic) see(reply.traffic);
+        return;
+      case 'wire':
+      case 'body':
+        for (const hear of this.onWire) hear(reply);
+        return;
+      case 'trace':
+        this.trace.value = reply.trace;
+        return;
+      case 'logs':
+        this.diagram.logs.value = reply;
+        return;
+      case 'file':
+        return this.onFile?.(reply);
+      case 'incident-brief':
+      case 'incident-status':
+      case 'incident-timeline':
+        return this.onIncident?.(reply);
+      case 'replaying':
+        this.replayed.value = Math.min(1, reply.nowUs / reply.endUs);
+        return;
+      default:
+    }
+  }
+
+  /** Clears everything that belongs to the previous run. */
+  protected reset(): void {
+    batch(() => {
+      this.boot.value = 'loading';
+      this.failure.value = undefined;
+      // Set the first terminal now, so that it opens while the hosts boot. A restored lab keeps the
+      // selected terminal, because the reader may be typing in it.
+      if (this.run.value === 0) {
+        this.terminals.value = [this.words.firstTerminal];
+        this.shownTerminal.value = this.words.firstTerminal;
+      }
+      this.queue.forget();
+      this.scene.value = undefined;
+      this.steps.value = [];
+      this.clock.value = STOPPED;
+      this.said.value = '';
+      this.trace.value = undefined;
+      this.replayed.value = undefined;
+      this.run.value++;
+    });
+  }
+}

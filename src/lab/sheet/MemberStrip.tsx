@@ -1,0 +1,28 @@
+import { useRef } from 'preact/hooks';
+import type { LabSession } from '../session/lab-session.ts';
+import { componentsOf, findHost } from '../scene/scene-queries.ts';
+import { useWatching } from '../diagram/use-watching.ts';
+import { viewHost } from '../ring/ring-state.ts';
+
+/** The etcd members in one line, for a phone's terminal, which has no diagram beside it. */
+export default function MemberStrip({ session }: { session: LabSession }) {
+  const strip = useRef<HTMLUListElement>(null);
+  useWatching(strip, session);
+  const scene = session.scene.value;
+  const members = scene
+    ? componentsOf(scene)
+        .filter(({ name, status }) => name === 'etcd' && status !== 'absent')
+        .map(({ host }) => viewHost(scene, findHost(scene, host)!))
+    : [];
+  // One member has no election to show. The empty list keeps scenes coming for the narration.
+  const shown = members.length > 1 ? members : [];
+  return (
+    <ul class="q-members" aria-label="etcd members" aria-hidden={shown.length === 0} ref={strip}>
+      {shown.map(({ name, status, tone }) => (
+        <li key={name} class={`is-${tone}`}>
+          {name} <strong>{status}</strong>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,37 @@
+import type { LabSession } from '../session/lab-session.ts';
+import type { LabPart } from '../session/lab-state.ts';
+
+interface Props {
+  session: LabSession;
+  cardTab: string | undefined;
+}
+
+/** The part that a phone shows. Without a tab for the card, the diagram comes first. */
+export function shownPartOf({ shownPart }: LabSession, cardTab: string | undefined): LabPart {
+  return shownPart.value === 'step' && cardTab === undefined ? 'picture' : shownPart.value;
+}
+
+/** Switches between the lab's panes on a phone, which shows one at a time. */
+export default function PartTabs({ session, cardTab }: Props) {
+  const step = session.steps.value.find(({ id }) => id === session.shownStep.value);
+  const names = { step: cardTab, picture: 'Diagram', terminal: 'Terminal' };
+  const parts: LabPart[] = ['picture', 'terminal'];
+  if (cardTab !== undefined) parts.unshift('step');
+  return (
+    <div class="q-parts" role="group" aria-label="Lab panes">
+      {parts.map((part) => (
+        <button
+          key={part}
+          type="button"
+          aria-pressed={part === shownPartOf(session, cardTab)}
+          onClick={() => {
+            session.shownPart.value = part;
+          }}
+        >
+          {names[part]}
+          {part === 'step' && step?.state === 'passed' && ' ✓'}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+/*
+ * On a narrow screen, the lab opens as a full-window sheet. Opening it adds a history entry, so
+ * Back closes it and restores the scroll position. While `data-lab-sheet` is set, the stylesheets
+ * hide the page underneath, including from the keyboard and screen readers.
+ */
+
+import { embedding } from '../embed/embedding.ts';
+
+const narrow = matchMedia('(width < 64rem)');
+
+/**
+ * Calls `act` if the lab fits beside the text now, and each time the window becomes wide enough.
+ */
+export function whenBeside(act: () => void): void {
+  const check = (): void => {
+    if (!narrow.matches) act();
+  };
+  narrow.addEventListener('change', check);
+  check();
+}
+
+/** Whether the lab has no room beside the text. */
+export function isNarrow(): boolean {
+  return narrow.matches;
+}
+
+/** Reads the history state, so the sheet stays open across a reload. */
+export function isSheetOpen(): boolean {
+  const { isLabOpen } = (history.state ?? {}) as { isLabOpen?: boolean };
+  return narrow.matches && (isLabOpen === true || embedding() === 'lab');
+}
+
+/** Returns false if the lab is beside the text and needs no sheet. */
+export function openSheet(): boolean {
+  if (narrow.matches && !isSheetOpen()) {
+    history.pushState({ isLabOpen: true }, '');
+    showSheet();
+  }
+  return narrow.matches;
+}
+
+export function closeSheet(): void {
+  if (isSheetOpen() && embedding() !== 'lab') history.back();
+}
+
+/** What had the focus when the sheet was opened. */
+let opener: Element | null = null;
+
+function showSheet(): void {
+  const root = document.documentElement;
+  const isOpen = isSheetOpen();
+  if (isOpen === root.hasAttribute('data-lab-sheet')) return;
+  if (isOpen) opener = document.activeElement;
+  root.toggleAttribute('data-lab-sheet', isOpen);
+  const next = isOpen ? document.querySelector('.q-stage') : opener;
+  // An embedded lab mustn't steal the focus from its parent page.
+  if (next instanceof HTMLElement && embedding() !== 'lab') next.focus({ preventScroll: true });
+}
+
+addEventListener('popstate', showSheet);
+// A lab-only embed has no text, so it shows the sheet whenever it's narrow.
+if (embedding() === 'lab') narrow.addEventListener('change', showSheet);
+showSheet();

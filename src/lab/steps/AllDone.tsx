@@ -1,0 +1,26 @@
+import type { LabSession } from '../session/lab-session.ts';
+import CodeText from '../widgets/CodeText.tsx';
+
+interface Props {
+  session: LabSession;
+  next?: { href: string; label: string } | undefined;
+}
+
+/** The completion message after the last step, with a link to the next page. */
+export default function AllDone({ session, next }: Props) {
+  const { steps } = session.words;
+  return (
+    <>
+      <h3>{steps.length === 2 ? 'Both' : `All ${steps.length}`} steps are done.</h3>
+      <div class="q-step-body">
+        <p class="q-step-text">
+          Keep experimenting with this cluster, or move on.{' '}
+          {next !== undefined && <a href={next.href}>Next: {next.label}</a>}
+        </p>
+        <p class="q-step-state is-passed">
+          <CodeText text={`Done: ${steps.at(-1)?.done}`} />
+        </p>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,19 @@
+import type { LabSession } from '../session/lab-session.ts';
+
+/** Runs the solution of the step on the card, unless it's done or needs an earlier one. */
+export default function SolveButton({ session }: { session: LabSession }) {
+  const step = session.shownStep.value;
+  if (step === undefined) return null;
+  const result = session.steps.value.find(({ id }) => id === step);
+  const isOpen = result !== undefined && result.state !== 'passed' && !result.waitsFor;
+  return (
+    <button
+      type="button"
+      data-closes-menu
+      disabled={!session.isReady.value || !isOpen}
+      onClick={() => session.solve(step)}
+    >
+      Solve this step
+    </button>
+  );
+}

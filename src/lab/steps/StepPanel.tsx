@@ -1,0 +1,83 @@
+import { useSignal } from '@preact/signals';
+import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
+import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { outlineLab } from '../../progress/lab-outline.ts';
+import { findNewSteps } from '../../progress/new-steps.ts';
+import CodeText from '../widgets/CodeText.tsx';
+import SkipButton from '../time/SkipButton.tsx';
+import SolveButton from './SolveButton.tsx';
+import { waitSecondsOf } from './step-wait.ts';
+
+interface Props {
+  session: LabSession;
+  step: StepWords;
+}
+
+const HINT_LABELS = ['Hint', 'Next hint', 'Last hint', 'Hide hint'];
+
+/** One step: its title, actions and text, followed by its status and any open hint. */
+export default function StepPanel({ session, step }: Props) {
+  const hintNumber = useSignal(0);
+  const result = session.steps.value.find(({ id }) => id === step.id);
+  const isPassed = result?.state === 'passed';
+  const hint = isPassed ? undefined : step.hints[hintNumber.value - 1];
+  const waitSeconds = isPassed ? undefined : waitSecondsOf(step);
+  const isNew = findNewSteps(outlineLab(session.words)).includes(step.id);
+  const advance = (): void => {
+    if (isPassed) session.goToStep(stepAfter(session, step), 'read-on');
+    else hintNumber.value = (hintNumber.value + 1) % HINT_LABELS.length;
+  };
+  return (
+    <>
+      <h3>
+        {isNew && (
+          <span class="q-new-step" title="Added after you finished this lab">
+            New{' '}
+          </span>
+        )}
+        {step.isUnguided && <span class="q-your-turn">Your turn: </span>}
+        {step.title}
+      </h3>
+      <div class="q-step-actions">
+        {waitSeconds !== undefined && <SkipButton session={session} seconds={waitSeconds} />}
+        {hint !== undefined && <SolveButton session={session} />}
+        <button type="button" class={isPassed ? 'q-primary' : undefined} onClick={advance}>
+          {isPassed ? 'Continue' : HINT_LABELS[hintNumber.value]}
+        </button>
+      </div>
+      <div class="q-step-body">
+        <p class="q-step-text">
+          <CodeText text={step.text} />
+        </p>
+        <p class={isPassed ? 'q-step-state is-passed' : 'q-step-state'}>
+          <CodeText text={formatStatus(session, step, result)} />
+        </p>
+        <p class="q-hint" aria-live="polite">
+          {hint !== undefined && (
+            <>
+              <strong>
+                Hint {hintNumber.value} of {step.hints.length}:
+              </strong>{' '}
+              <CodeText text={hint} />
+            </>
+          )}
+        </p>
+      </div>
+    </>
+  );
+}
+
+function formatStatus(session: LabSession, step: StepWords, result?: StepResult): string {
+  if (result?.state === 'passed') return `Done: ${step.done}`;
+  // Checks also fail while the lab starts, which says nothing about the reader's work.
+  if (result === undefined || !session.isReady.value) return '';
+  if (result.why !== undefined) return `Not yet. ${result.why}`;
+  const needed = session.words.steps.findIndex(({ id }) => id === result.waitsFor);
+  return needed < 0 ? '' : `Finish step ${needed + 1} first.`;
+}
+
+/** The next step in the text, even if it has passed. After the last, any that is still open. */
+function stepAfter({ currentStep, words }: LabSession, step: StepWords): string | undefined {
+  return words.steps[words.steps.indexOf(step) + 1]?.id ?? currentStep.value;
+}

@@ -1,0 +1,11 @@
+/*
+ * `/playground/?problem=ID` opens a lab that reproduces an entry of the troubleshooting reference.
+ * The scripts are in the playground's HTML, so no other page downloads them.
+ */
+import type { Reproduction } from '../../troubleshooting/problem.ts';
+
+/** The problem that choose.ts put on the lab's element, if the address names one. */
+export function addressedProblem(root: HTMLElement): Reproduction | undefined {
+  const json = root.dataset['problem'];
+  return json === undefined ? undefined : (JSON.parse(json) as Reproduction);
+}

@@ -1,0 +1,27 @@
+/*
+ * A step link such as `/quorum/#step-two-down` opens a lab with the earlier steps already done.
+ * That lab is saved separately, so the reader's own lab doesn't change.
+ */
+import { addressedLab } from '../records/lab-link.ts';
+
+const STEP = /^#step-(.+)$/;
+
+/** The id of the step in the URL, if there is one. */
+export function addressedStep(): string | undefined {
+  return STEP.exec(location.hash)?.[1];
+}
+
+/** The page's URL without its fragment, which opens the reader's own lab. */
+export function ownAddress(): string {
+  return location.pathname + location.search;
+}
+
+/** Reloads the page when the URL's fragment changes to another step or shared lab. */
+export function followAddress(): void {
+  const addressed = (): string | undefined => addressedLab() ?? addressedStep();
+  const opened = addressed();
+  addEventListener('hashchange', () => {
+    const wanted = addressed();
+    if (wanted !== undefined && wanted !== opened) location.reload();
+  });
+}

@@ -1,0 +1,132 @@
+import { batch, computed, effect, untracked } from '@preact/signals';
+import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
+import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { LabState } from '../session/lab-state.ts';
+import { isStepperLab } from './stepper-lab.ts';
+
+/** The first unfinished step after `id`, or else one that the reader left behind. */
+export function nextOpenStep(steps: readonly StepResult[], id: string): string | undefined {
+  const at = steps.findIndex((step) => step.id === id);
+  return [...steps.slice(at + 1), ...steps].find(({ state }) => state !== 'passed')?.id;
+}
+
+/**
+ * Chooses the step on the card, and with it the diagram's view. A step that passes stays on screen
+ * until the reader moves on, so that they can see its result.
+ */
+export class StepNavigator {
+  readonly #lab: LabState;
+  readonly #closeTrace: () => void;
+  /** A trace that is only armed has no hops, and doesn't use the diagram yet. */
+  readonly #isTracing = computed(() => (this.#lab.trace.value?.hops.length ?? 0) > 0);
+  /** The step that was on the card when the trace began. */
+  #traceStep: string | undefined;
+  /** The run that a rewind started, until its steps are known. */
+  #rewoundRun: number | undefined;
+  #previous: { run: number; current: string | undefined; steps: readonly StepResult[] } | undefined;
+  /** The step whose view opens once the trace is closed. */
+  #pending: StepWords | undefined;
+  /** Whether `show` was called since the last command. */
+  #isChosen = false;
+  /** In Essentials, the reader turns the pages, so a passed step never moves on by itself. */
+  readonly #isPaged: boolean;
+
+  constructor(lab: LabState, closeTrace: () => void) {
+    this.#lab = lab;
+    this.#closeTrace = closeTrace;
+    this.#isPaged = isStepperLab(lab.words);
+    this.showFirst();
+    lab.steps.subscribe((steps) => this.#handleResults(steps));
+    effect(() => {
+      if (this.#isTracing.value) this.#traceStep = lab.shownStep.peek();
+      else untracked(() => this.#applyView());
+    });
+  }
+
+  show(id: string | undefined): void {
+    this.#isChosen = true;
+    if (id !== this.#lab.shownStep.peek()) this.#open(id);
+    if (id !== this.#traceStep) this.leaveTrace();
+  }
+
+  /** For a new lab, which only reports its steps once it has booted. */
+  showFirst(): void {
+    this.#open(this.#lab.firstStep ?? this.#lab.words.steps[0]?.id);
+  }
+
+  /** Closes the trace on screen. The step's view opens once the lab has confirmed that. */
+  leaveTrace(): void {
+    if (!this.#isTracing.peek()) return;
+    this.#open(this.#lab.shownStep.peek());
+    this.#closeTrace();
+  }
+
+  handleRewind(): void {
+    this.#rewoundRun = this.#lab.run.peek();
+  }
+
+  handleSolve(): void {
+    this.#rewoundRun = undefined;
+    this.leaveTrace();
+  }
+
+  /** Leaves a passed step, unless the command comes from that step's own part of the chapter. */
+  handleCommand(source: 'keyboard' | 'button'): void {
+    const { shownStep, steps, trace } = this.#lab;
+    this.#rewoundRun = undefined;
+    const isPinned = this.#isChosen && source === 'button';
+    this.#isChosen = false;
+    const shown = steps.peek().find(({ id }) => id === shownStep.peek());
+    if (this.#isPaged || isPinned || shown?.state !== 'passed') return;
+    this.#open(nextOpenStep(steps.peek(), shown.id));
+    // The command may restore the component that a blocked trace is waiting for.
+    if (!trace.peek()?.hops.at(-1)?.isBlocked) this.leaveTrace();
+  }
+
+  #handleResults(steps: readonly StepResult[]): void {
+    if (steps.length === 0 || this.#isPaged) return;
+    const { currentStep, firstStep, run, shownStep } = this.#lab;
+    const current = currentStep.peek();
+    const previous = this.#previous;
+    this.#previous = { run: run.peek(), current, steps };
+    if (this.#rewoundRun === run.peek()) return this.#openRestored(current);
+    if (previous?.run !== run.peek()) {
+      // Don't undo a tab that the reader selected while the lab was starting.
+      if (current !== shownStep.peek()) this.#open(current);
+      return;
+    }
+    if (previous.current === current) return;
+    this.#isChosen = false;
+    if (current === undefined || current === firstStep) return this.#open(current);
+    const lastPassed = steps.findLastIndex(
+      ({ state }, at) => state === 'passed' && previous.steps[at]?.state !== 'passed',
+    );
+    const shown = steps.findIndex(({ id }) => id === shownStep.peek());
+    if (shown < lastPassed) shownStep.value = steps[lastPassed]!.id;
+  }
+
+  /** A rewound lab reports its steps before the replay, and again if the replay passes any. */
+  #openRestored(id: string | undefined): void {
+    if (this.#lab.isReady.peek()) this.#rewoundRun = undefined;
+    this.#open(id);
+    for (const listener of this.#lab.onNavigate) listener(id);
+  }
+
+  #open(id: string | undefined): void {
+    batch(() => {
+      this.#lab.shownStep.value = id;
+      this.#pending = this.#lab.words.steps.find((step) => step.id === id);
+      if (!this.#isTracing.peek()) this.#applyView();
+    });
+  }
+
+  #applyView(): void {
+    const step = this.#pending;
+    if (step === undefined) return;
+    this.#pending = undefined;
+    const { highlight, tab } = this.#lab.diagram;
+    highlight.value = step.highlight ?? [];
+    // A reader who opened Requests wants to see what the next command sends.
+    if (step.view !== undefined && tab.peek() !== 'requests') tab.value = step.view;
+  }
+}

@@ -1,0 +1,29 @@
+import type { Rewinder } from '../timeline/rewinder.ts';
+import type { LabSession } from '../session/lab-session.ts';
+
+interface Props {
+  session: LabSession;
+  traveller: Rewinder;
+}
+
+/** Explains why the terminal isn't echoing what the reader types. */
+export default function InputNote({ session, traveller }: Props) {
+  const text = describeInput(session);
+  const share = traveller.underWay.value?.share;
+  if (text === undefined) return null;
+  return (
+    <p class="q-input-note" role="status">
+      {text}
+      {share !== undefined && <progress max={1} value={share} aria-label="Rewind progress" />}
+    </p>
+  );
+}
+
+function describeInput({ failure, input }: LabSession): string | undefined {
+  if (failure.value !== undefined) {
+    return 'The terminal is locked until the lab restarts. Input that hadn’t run was discarded.';
+  }
+  if (input.isHeld.value)
+    return 'Restoring the lab. Typed commands, Run buttons and faults will take effect afterwards.';
+  return input.hasInput.value ? 'Your input will run when the lab is ready.' : undefined;
+}

@@ -1,0 +1,43 @@
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { LabSession } from '../session/lab-session.ts';
+import CodeText from '../widgets/CodeText.tsx';
+import { findPasteProblems } from './paste-problems.ts';
+import type { ShellLocations } from './shell-locations.ts';
+
+const PASTE_START = '\x1b[200~';
+
+interface Props {
+  session: LabSession;
+  shells: ShellLocations;
+}
+
+/** Names the lookalike characters in a pasted command. The command itself is left alone. */
+export default function PasteHint({ session, shells }: Props) {
+  const hint = useSignal('');
+  useEffect(() => {
+    let linesEntered = 0;
+    const check = (terminal: string, text: string): void => {
+      if (text.startsWith(PASTE_START) && shells.isAtPrompt(terminal)) {
+        hint.value = findPasteProblems(text.slice(PASTE_START.length)).join(' ');
+        linesEntered = 0;
+      } else if (text.includes('\r') && ++linesEntered > 1) {
+        // The hint outlasts the first Enter, because that is when the error appears.
+        hint.value = '';
+      }
+    };
+    session.onType.add(check);
+    return () => void session.onType.delete(check);
+  }, []);
+  if (hint.value === '') return null;
+  return (
+    <div class="q-paste-hint">
+      <p role="alert">
+        <CodeText text={hint.value} />
+      </p>
+      <button type="button" onClick={() => (hint.value = '')}>
+        Dismiss
+      </button>
+    </div>
+  );
+}

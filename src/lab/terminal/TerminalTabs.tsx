@@ -1,0 +1,52 @@
+import type { LabSession } from '../session/lab-session.ts';
+import { nextIndex } from '../widgets/roving.ts';
+import HostMenu from './HostMenu.tsx';
+import { panelId, tabId } from './ids.ts';
+import { useOpenTerminals } from './open-terminals.ts';
+
+/** A tab for each open terminal, and a menu of the other hosts. */
+export default function TerminalTabs({ session }: { session: LabSession }) {
+  const names = useOpenTerminals(session);
+  const others = session.terminals.value.filter((name) => !names.includes(name));
+  const shown = session.shownTerminal.value;
+  const show = (name: string): void => {
+    session.shownTerminal.value = name;
+    session.isFilesShown.value = false;
+  };
+  const open = (name: string): void => {
+    show(name);
+    // The terminal's input field exists only after the next render.
+    setTimeout(() => document.getElementById(panelId(name))?.querySelector('textarea')?.focus());
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const next = nextIndex(event.key, names.indexOf(shown), names.length);
+    const name = next === undefined ? undefined : names[next];
+    if (name === undefined) return;
+    event.preventDefault();
+    show(name);
+    document.getElementById(tabId(name))?.focus();
+  };
+  if (names.length === 0) return null;
+  return (
+    <div class="q-terminal-tabs">
+      <div role="tablist" aria-label="Terminals" onKeyDown={onKeyDown}>
+        {names.map((name) => (
+          <button
+            key={name}
+            type="button"
+            class="q-terminal-tab"
+            role="tab"
+            id={tabId(name)}
+            aria-controls={panelId(name)}
+            aria-selected={name === shown && !session.isFilesShown.value}
+            tabIndex={name === shown ? 0 : -1}
+            onClick={() => show(name)}
+          >
+            {name}
+          </button>
+        ))}
+      </div>
+      {others.length > 0 && <HostMenu hosts={others} onSelect={open} />}
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+import type { Signal } from '@preact/signals';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import type { LabSession } from '../session/lab-session.ts';
+import { withControl } from './control.ts';
+import { captureEarlyInput } from './early-input.ts';
+import { panelId, tabId } from './ids.ts';
+import { isReaderMode } from './reader-mode.ts';
+import type { Screen } from './screen.ts';
+import { useRoom } from './use-room.ts';
+
+interface Props {
+  session: LabSession;
+  name: string;
+  isShown: boolean;
+  /** Whether the on-screen Ctrl key is active. It applies to the next key only. */
+  isControl: Signal<boolean>;
+}
+
+/** One host's terminal. Its output is buffered until the terminal is first shown. */
+export default function TerminalView(props: Props) {
+  const { session, name, isShown, isControl } = props;
+  const place = useRef<HTMLDivElement>(null);
+  const screen = useRef<Screen>();
+  const isWanted = useRef(false);
+  const isGone = useRef(false);
+  const room = useRoom(session, name, isShown);
+
+  useLayoutEffect(() => {
+    if (!isShown || isWanted.current || place.current === null) return;
+    isWanted.current = true;
+    const element = place.current;
+    const onType = (text: string): void => {
+      session.type(name, isControl.peek() ? withControl(text) : text);
+      isControl.value = false;
+    };
+    const handOver = captureEarlyInput(element, name, onType);
+    const open = async (): Promise<void> => {
+      const { openScreen } = await import('./screen.ts');
+      const opened = await openScreen(element, {
+        name,
+        isReaderMode: isReaderMode.peek(),
+        feed: session.feed(name),
+        ...room,
+        onType,
+        onResize: (columns, rows) => session.resize(name, columns, rows),
+      });
+      handOver();
+      if (isGone.current) opened.close();
+      else screen.current = opened;
+    };
+    void open();
+  }, [isShown]);
+  useEffect(() => {
+    const showEnd = (terminal: string): void => {
+      if (terminal === name) screen.current?.showEnd();
+    };
+    session.onType.add(showEnd);
+    return () => void session.onType.delete(showEnd);
+  }, []);
+  useEffect(
+    () => () => {
+      isGone.current = true;
+      screen.current?.close();
+    },
+    [],
+  );
+  useEffect(() => screen.current?.setReaderMode(isReaderMode.value), [isReaderMode.value]);
+
+  return (
+    <div
+      class="q-screen"
+      role="tabpanel"
+      id={panelId(name)}
+      aria-labelledby={tabId(name)}
+      hidden={!isShown}
+      ref={place}
+    />
+  );
+}

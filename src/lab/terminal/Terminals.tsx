@@ -1,0 +1,88 @@
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { rewinderOf } from '../timeline/rewinder.ts';
+import { Drafts } from '../files/drafts.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { Relay } from '../session/relay.ts';
+import { acceptFileDrops } from '../files/file-drop.ts';
+import FilesButton from '../files/FilesButton.tsx';
+import LazyFiles from '../files/LazyFiles.tsx';
+import InputNote from './InputNote.tsx';
+import KeyRow from './KeyRow.tsx';
+import MaximizeButton from './MaximizeButton.tsx';
+import PasteHint from './PasteHint.tsx';
+import QueueBar from './QueueBar.tsx';
+import { ShellLocations } from './shell-locations.ts';
+import TerminalTabs from './TerminalTabs.tsx';
+import TerminalView from './TerminalView.tsx';
+import UndoButton from './UndoButton.tsx';
+import { useDiagramReturn } from './use-room.ts';
+
+/** The terminals and the Files pane, which share one area. */
+export default function Terminals({ session, relay }: { session: LabSession; relay: Relay }) {
+  const root = useRef<HTMLElement>(null);
+  const isControl = useSignal(false);
+  const dropped = useSignal<readonly File[]>([]);
+  const shells = useMemo(() => new ShellLocations(), []);
+  const drafts = useMemo(() => new Drafts(session.keeper?.name ?? session.words.id), []);
+  const focusTerminal = (): void => {
+    const field = root.current!.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
+    field?.focus({ preventScroll: true });
+  };
+  useLayoutEffect(() => {
+    // xterm.js handles clicks on its rows, but they don't fill the box.
+    root.current!.querySelector('.q-screens')!.addEventListener('click', ({ target }) => {
+      if ((target as Element).closest('.xterm') === null) focusTerminal();
+    });
+    acceptFileDrops(root.current!, (files) => {
+      dropped.value = files;
+      session.isFilesShown.value = true;
+    });
+    session.onOutput.add(shells.onOutput);
+    return () => void session.onOutput.delete(shells.onOutput);
+  }, []);
+  // A new run replaces the terminal. Without the focus, the reader's next keys would be lost.
+  const hadFocus = document.activeElement?.matches('.q-screen *') === true;
+  useLayoutEffect(() => {
+    if (hadFocus) focusTerminal();
+  }, [session.run.value]);
+  useDiagramReturn(session);
+  const traveller = rewinderOf(session, relay);
+  const isFilesShown = session.isFilesShown.value;
+  const isCovered = isFilesShown && !session.isFilesEnlarged.value;
+  return (
+    <section
+      class="q-terminals"
+      aria-label="Terminals"
+      ref={root}
+      style={{ '--q-output-height': `${session.terminalSize.outputHeight.value}px` }}
+    >
+      <div class="q-tab-row">
+        <TerminalTabs session={session} />
+        <span class="q-leave-note" aria-hidden="true">
+          Esc, then Tab leaves the terminal
+        </span>
+        <UndoButton traveller={traveller} />
+        <FilesButton isShown={session.isFilesShown} drafts={drafts} />
+        {!session.isFilesAbove.value && <MaximizeButton size={session.terminalSize} />}
+      </div>
+      <LazyFiles session={session} shells={shells} drafts={drafts} dropped={dropped} />
+      <div class="q-screens" hidden={isCovered}>
+        {session.terminals.value.map((name) => (
+          <TerminalView
+            key={`${session.run.value} ${name}`}
+            session={session}
+            name={name}
+            isShown={name === session.shownTerminal.value && !isCovered}
+            isControl={isControl}
+          />
+        ))}
+        <div class="q-beyond" aria-hidden="true" />
+        <InputNote session={session} traveller={traveller} />
+      </div>
+      <QueueBar queue={session.queue} />
+      {!isFilesShown && <PasteHint session={session} shells={shells} />}
+      {!isFilesShown && <KeyRow session={session} isControl={isControl} />}
+    </section>
+  );
+}

@@ -1,0 +1,19 @@
+import type { Rewinder } from '../timeline/rewinder.ts';
+
+/** Rewinds to just before the latest command, fault or file save. */
+export default function UndoButton({ traveller }: { traveller: Rewinder }) {
+  const latest = traveller.actions.value.at(-1);
+  const isBusy = traveller.underWay.value !== undefined;
+  return (
+    <button
+      type="button"
+      class="q-terminal-tab q-undo"
+      title={latest ? `Undo ${latest.name.replaceAll('`', '')}` : 'Nothing to undo yet'}
+      // Unlike `disabled`, this keeps the focus during the rewind.
+      aria-disabled={latest === undefined || isBusy}
+      onClick={() => void traveller.undo()}
+    >
+      {isBusy ? 'Undoing…' : 'Undo'}
+    </button>
+  );
+}

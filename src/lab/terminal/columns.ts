@@ -1,0 +1,127 @@
+/*
+ * Sizes the terminal. At a prompt it is wider than its viewport, so that tables stay whole and
+ * scroll sideways; line-wrapper.ts wraps everything else. A full-screen program gets the viewport.
+ */
+import type { FitAddon } from '@xterm/addon-fit';
+import type { Terminal } from '@xterm/xterm';
+import { onResize } from '../widgets/on-resize.ts';
+import { TTY_COLUMNS } from './line-wrapper.ts';
+
+/** Fixed, because at another width xterm.js would reflow lines that are already wrapped. */
+const BUFFER_COLUMNS = 260;
+/** How many columns stay in view to the right of the cursor. */
+const MARGIN_COLUMNS = 8;
+/** For estimating the width of a terminal that hasn't been visible yet, as on a phone. */
+const ESTIMATE = { cellPx: 7.3, marginsPx: 50 };
+const READER_EVENTS = ['wheel', 'pointerdown', 'touchstart', 'keydown'];
+/** Each correction causes a render, so one that never works would otherwise repeat forever. */
+const CORRECTIONS_MAX = 30;
+
+export interface TerminalSize {
+  /** The size that programs are told. */
+  readonly columns: number;
+  readonly rows: number;
+  readonly wrapColumns: number;
+}
+
+/**
+ * Fits the terminal to its element now, after each resize, and when a full-screen program starts
+ * or ends. Returns a function that stops it.
+ */
+export function keepFitting(
+  place: HTMLElement,
+  terminal: Terminal,
+  fit: FitAddon,
+  onFit: (size: TerminalSize) => void,
+): () => void {
+  let columnsInView = Math.floor((innerWidth - ESTIMATE.marginsPx) / ESTIMATE.cellPx);
+  columnsInView = Math.max(20, Math.min(columnsInView, terminal.cols));
+  // For a few frames after a resize, xterm.js scrolls by the old height and treats the result as
+  // the reader's choice. So the terminal is held at its end until the reader next touches it.
+  let staysAtEnd = false;
+  let corrections = 0;
+  const release = (): void => void (staysAtEnd = false);
+  const listening = new AbortController();
+  const options = { capture: true, passive: true, signal: listening.signal };
+  for (const type of READER_EVENTS) place.addEventListener(type, release, options);
+  const refit = (): void => {
+    const room = place.clientWidth > 0 ? fit.proposeDimensions() : undefined;
+    columnsInView = room?.cols || columnsInView;
+    const rows = room?.rows || terminal.rows;
+    const { type, viewportY, baseY } = terminal.buffer.active;
+    const isFilled = type === 'alternate';
+    staysAtEnd ||= viewportY === baseY;
+    corrections = 0;
+    terminal.resize(isFilled ? columnsInView : BUFFER_COLUMNS, rows);
+    // The last column is left for the cursor.
+    const wrapColumns = Math.min(columnsInView, BUFFER_COLUMNS) - 1;
+    onFit({ columns: isFilled ? columnsInView : TTY_COLUMNS, rows, wrapColumns });
+    widen(terminal, columnsInView);
+  };
+  refit();
+  const stopResizing = onResize([place], refit);
+  const mark = (): void => markCut(place);
+  place.addEventListener('scroll', mark, { passive: true, signal: listening.signal });
+  let hasMoved = false;
+  const listeners = [
+    terminal.buffer.onBufferChange(refit),
+    terminal.onCursorMove(() => (hasMoved = true)),
+    terminal.onRender(() => {
+      widen(terminal, columnsInView);
+      if (staysAtEnd && corrections < CORRECTIONS_MAX && scrollToEnd(terminal)) corrections++;
+      // A screen reader scrolls without any of `READER_EVENTS`.
+      if (terminal.options.screenReaderMode) release();
+      if (hasMoved) follow(place, terminal, columnsInView);
+      hasMoved = false;
+      mark();
+    }),
+  ];
+  return () => {
+    stopResizing();
+    listening.abort();
+    for (const listener of listeners) listener.dispose();
+  };
+}
+
+/** Returns false if the end was already in view. */
+function scrollToEnd(terminal: Terminal): boolean {
+  const { baseY, viewportY } = terminal.buffer.active;
+  if (viewportY === baseY) return false;
+  // The scroll bar can be at its end while the rows aren't. Moving it makes xterm.js resync them.
+  terminal.scrollLines(-1);
+  terminal.scrollToBottom();
+  return true;
+}
+
+/** Makes the paper as wide as its longest line, so that nothing scrolls without need. */
+function widen(terminal: Terminal, columnsInView: number): void {
+  const { active } = terminal.buffer;
+  let columns = active.cursorX + 1;
+  for (let row = 0; row < terminal.rows; row++) {
+    const line = active.getLine(active.viewportY + row)?.translateToString(true) ?? '';
+    columns = Math.max(columns, line.length);
+  }
+  const isWide = columns > columnsInView;
+  terminal.element!.style.width = isWide ? `${Math.ceil(columns * cellOf(terminal))}px` : '';
+}
+
+/** Scrolls until the cursor is in view: to the start of the line, where it can be. */
+function follow(place: HTMLElement, terminal: Terminal, columnsInView: number): void {
+  const column = terminal.buffer.active.cursorX;
+  const first = place.scrollLeft / cellOf(terminal);
+  if (column >= first && column < first + columnsInView) return;
+  const start = Math.max(0, column - columnsInView + MARGIN_COLUMNS);
+  place.scrollLeft = start * cellOf(terminal);
+}
+
+/** Tells the style sheet whether lines go on beyond the right edge: a phone shows no bar there. */
+function markCut(place: HTMLElement): void {
+  const { scrollWidth, scrollLeft, clientWidth } = place;
+  place.toggleAttribute('data-cut', scrollWidth - scrollLeft - clientWidth > 1);
+}
+
+/** The width of a character. Units: pixels. */
+function cellOf(terminal: Terminal): number {
+  const screen = terminal.element?.querySelector<HTMLElement>('.xterm-screen');
+  return (screen?.offsetWidth ?? 0) / terminal.cols || 1;
+}

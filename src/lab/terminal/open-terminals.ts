@@ -1,0 +1,29 @@
+import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
+import type { LabSession } from '../session/lab-session.ts';
+
+/**
+ * The terminals that have a tab, in the order they were opened: those shown during this visit,
+ * those the record has typed into, and any that isn't a host, such as the WebContainer's shell.
+ */
+export function useOpenTerminals(session: LabSession): readonly string[] {
+  const opened = useSignal<readonly string[]>([session.words.firstTerminal]);
+  const used = useComputed(() => {
+    const inputs = session.keeper?.inputs.value ?? [];
+    return new Set(inputs.flatMap(({ input }) => (input.type === 'type' ? input.terminal : [])));
+  });
+  const all = session.terminals;
+  useSignalEffect(() => {
+    const hosts = session.scene.value?.machines.map(({ name }) => name) ?? all.value;
+    const external = all.value.filter((name) => !hosts.includes(name));
+    const next = new Set([
+      ...opened.peek(),
+      ...used.value,
+      session.shownTerminal.value,
+      ...external,
+    ]);
+    if (next.size > opened.peek().length) opened.value = [...next];
+  });
+  // The effect runs after rendering, but the selected terminal needs its tab in this render.
+  const names = new Set([...opened.value, session.shownTerminal.value]);
+  return [...names].filter((name) => all.value.includes(name));
+}

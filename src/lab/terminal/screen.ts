@@ -1,0 +1,99 @@
+/*
+ * Sets up xterm.js with the site's theme and keyboard handling. It's the page's largest download,
+ * so it's loaded when the first terminal is shown.
+ */
+import { FitAddon } from '@xterm/addon-fit';
+import { Terminal } from '@xterm/xterm';
+import '@xterm/xterm/css/xterm.css';
+import type { TerminalFeed } from './terminal-feed.ts';
+import { keepFitting, type TerminalSize } from './columns.ts';
+import { preventFocusTrap } from './prevent-focus-trap.ts';
+import { LineWrapper } from './line-wrapper.ts';
+import { bracketFullScreenPastes } from './paste.ts';
+import { watchRoomNeeds, type RoomListener } from './room-needs.ts';
+import { readScreenKeyboard } from './screen-keyboard.ts';
+import { onThemeChange, readTheme } from './theme.ts';
+import { scrollByTouch } from './touch-scroll.ts';
+
+export interface ScreenOptions extends RoomListener {
+  readonly name: string;
+  readonly isReaderMode: boolean;
+  readonly feed: TerminalFeed;
+  readonly onType: (text: string) => void;
+  readonly onResize: (columns: number, rows: number) => void;
+}
+
+export interface Screen {
+  setReaderMode(isOn: boolean): void;
+  /** Scrolls back down to the prompt. */
+  showEnd(): void;
+  close(): void;
+}
+
+const SCROLLBACK_LINES = 5_000;
+/** Below this width, the normal font size would fit fewer than 50 columns. */
+const SMALL_BELOW_PX = 480;
+
+/** Splits the work over three event loop tasks to keep the page responsive. */
+export async function openScreen(element: HTMLElement, options: ScreenOptions): Promise<Screen> {
+  const terminal = new Terminal({
+    fontFamily: '"JetBrains Mono Variable", ui-monospace, monospace',
+    fontSize: element.clientWidth < SMALL_BELOW_PX ? 12 : 13,
+    lineHeight: 1.1,
+    scrollback: SCROLLBACK_LINES,
+    cursorBlink: false,
+    screenReaderMode: options.isReaderMode,
+    minimumContrastRatio: 4.5,
+    theme: readTheme(element),
+  });
+  const fit = new FitAddon();
+  terminal.loadAddon(fit);
+  await nextTask();
+  const paper = document.createElement('div');
+  paper.className = 'q-paper';
+  element.append(paper);
+  terminal.open(paper);
+  terminal.textarea?.setAttribute('aria-label', `Terminal of ${options.name}`);
+  terminal.onData(options.onType);
+  // xterm.js keeps its hidden text field where the cursor last moved. After a shrink, that can be
+  // below the window, and the browser would scroll the page to it on the next key.
+  terminal.onResize(() => Object.assign(terminal.textarea!.style, { top: '0', left: '0' }));
+  preventFocusTrap(terminal);
+  bracketFullScreenPastes(terminal, paper);
+  readScreenKeyboard(terminal, paper);
+  scrollByTouch(paper, terminal);
+  watchRoomNeeds(terminal, options);
+  await nextTask();
+  const wrapper = new LineWrapper();
+  let reported: TerminalSize | undefined;
+  const stopFitting = keepFitting(element, terminal, fit, (size) => {
+    const { columns, rows, wrapColumns } = size;
+    wrapper.width = wrapColumns;
+    if (columns !== reported?.columns || rows !== reported.rows) options.onResize(columns, rows);
+    reported = size;
+  });
+  const detach = options.feed.attach((text, done) => terminal.write(wrapper.write(text), done));
+  const stopThemes = onThemeChange(() => {
+    terminal.options.theme = readTheme(element);
+  });
+  return {
+    setReaderMode(isOn) {
+      terminal.options.screenReaderMode = isOn;
+    },
+    showEnd() {
+      terminal.scrollToBottom();
+    },
+    close() {
+      stopFitting();
+      stopThemes();
+      detach();
+      terminal.dispose();
+    },
+  };
+}
+
+function nextTask(): Promise<void> {
+  return new Promise((resolve) => {
+    setTimeout(resolve);
+  });
+}

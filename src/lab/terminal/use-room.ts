@@ -1,0 +1,51 @@
+import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { LabSession } from '../session/lab-session.ts';
+import type { RoomListener } from './room-needs.ts';
+
+const USES = ['click', 'keydown', 'wheel'];
+
+/** Lets one terminal ask for more room while it's the one that is shown. */
+export function useRoom(session: LabSession, name: string, isShown: boolean): RoomListener {
+  const size = session.terminalSize;
+  const isEditing = useSignal(false);
+  useEffect(() => {
+    if (!isShown || !isEditing.value) return undefined;
+    size.setEditing(true);
+    return () => size.setEditing(false);
+  }, [isShown, isEditing.value]);
+  return {
+    onEditing: (isOpen) => (isEditing.value = isOpen),
+    onOutputHeight: (height) => {
+      const isDiagramInUse = session.trace.peek() !== undefined;
+      if (name === session.shownTerminal.peek() && !isDiagramInUse)
+        size.outputHeight.value = height;
+    },
+  };
+}
+
+/** Gives the diagram its room back whenever there's something new to see in it. */
+export function useDiagramReturn(session: LabSession): void {
+  const size = session.terminalSize;
+  const isTracing = useComputed(() => (session.trace.value?.hops.length ?? 0) > 0);
+  useSignalEffect(() => {
+    if (isTracing.value) size.restore();
+  });
+  useEffect(() => {
+    const { diagram, isFilesShown, run, shownStep, shownTerminal } = session;
+    const stops = [diagram.tab, isFilesShown, run, shownStep, shownTerminal].map((state) =>
+      state.subscribe(() => size.shrink()),
+    );
+    const restore = (): void => size.restore();
+    const handleUse = ({ target }: Event): void => {
+      if ((target as Element).closest('.q-view-stage, .q-view-tabs, .q-separator')) size.shrink();
+    };
+    session.onFault.add(restore);
+    for (const type of USES) document.addEventListener(type, handleUse, true);
+    return () => {
+      for (const stop of stops) stop();
+      session.onFault.delete(restore);
+      for (const type of USES) document.removeEventListener(type, handleUse, true);
+    };
+  }, []);
+}

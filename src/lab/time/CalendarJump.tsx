@@ -1,0 +1,40 @@
+import { useComputed } from '@preact/signals';
+import { findJumpProblem } from '../../../labs/host/protocol/calendar.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { plural } from '../narration/change.ts';
+import { formatLabDate } from './lab-date.ts';
+
+/** The last is one day more than kubeadm's certificates are valid. */
+const JUMP_DAYS = [1, 30, 366];
+
+/** The clock menu's row for moving the date on every host. */
+export default function CalendarJump({ session }: { session: LabSession }) {
+  const skippedUs = useComputed(() => session.clock.value.skippedUs).value;
+  const date = useComputed(() => {
+    const clock = session.clock.value;
+    return formatLabDate(clock.nowUs, clock.skippedUs);
+  });
+  const limit = findJumpProblem(JUMP_DAYS.at(-1), skippedUs);
+  return (
+    <>
+      <strong>Calendar</strong>
+      <div class="q-row">
+        {JUMP_DAYS.map((days) => (
+          <button
+            key={days}
+            type="button"
+            data-closes-menu
+            disabled={!session.isReady.value || findJumpProblem(days, skippedUs) !== undefined}
+            onClick={() => session.fault({ kind: 'jump-calendar', days }, '')}
+          >
+            <span class="q-hidden">Jump </span>+{plural(days, 'day')}
+          </button>
+        ))}
+      </div>
+      <p class="q-calendar-note">
+        It’s {date} on every host.{' '}
+        {limit ?? 'A jump changes the date without simulating the days between.'}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,19 @@
+import { useComputed } from '@preact/signals';
+import type { LabSession } from '../session/lab-session.ts';
+import { formatSeconds } from './clock.ts';
+import { formatLabDate } from './lab-date.ts';
+
+/** Simulated time since the lab started, and the date once the calendar has jumped. */
+export default function Clock({ session }: { session: LabSession }) {
+  const time = useComputed(() => formatSeconds(session.clock.value.nowUs));
+  const date = useComputed(() => {
+    const { nowUs, skippedUs } = session.clock.value;
+    return skippedUs === undefined ? undefined : formatLabDate(nowUs, skippedUs);
+  }).value;
+  return (
+    <>
+      {date !== undefined && <strong class="q-date">{date} </strong>}
+      <span class="q-clock">{time}</span>
+    </>
+  );
+}

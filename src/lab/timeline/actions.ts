@@ -1,0 +1,83 @@
+/*
+ * Groups recorded inputs into the actions that a reader would recognize: command lines, faults and
+ * file saves. The record is finer-grained: it has an input for each key typed over ssh, and for
+ * each terminal resize.
+ */
+import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
+import { formatFault } from '../../components/format-fault.ts';
+import { describeInput } from '../records/describe-input.ts';
+import type { LabRecord } from '../records/record-format.ts';
+import { TypedLine } from './typed-line.ts';
+
+export interface Action {
+  /** The number of earlier inputs. Replaying that many rewinds to just before this action. */
+  readonly before: number;
+  /** Simulated time. */
+  readonly atUs: number;
+  /** Command lines are in backticks. */
+  readonly name: string;
+  /** The command line, or its first line if several were entered at once. */
+  readonly line?: string;
+}
+
+/** An `ssh` without a command, which opens a shell on the host. */
+const LOGIN = /^ssh\s+(?:-\w+\s+)*(?:\w+@)?(\w[\w.-]*)$/;
+
+interface Shell {
+  readonly typed: TypedLine;
+  before: number;
+  /** The `ssh` lines that haven't ended, outermost first. */
+  readonly logins: string[];
+}
+
+export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
+  const actions: Action[] = [];
+  const shells = new Map<string, Shell>();
+  let latest: Shell | undefined;
+  for (const [at, { atUs, input, isAtPrompt, results = [] }] of inputs.entries()) {
+    if (input.type === 'fault') actions.push({ before: at, atUs, name: formatFault(input.fault) });
+    if (input.type === 'write-file') actions.push({ before: at, atUs, name: describeInput(input) });
+    if (input.type === 'type' && isAtPrompt) {
+      latest = shells.get(input.terminal) ?? { typed: new TypedLine(), before: at, logins: [] };
+      shells.set(input.terminal, latest);
+      if (latest.typed.isEmpty) latest.before = at;
+      const { before, logins, typed } = latest;
+      const [line, ...others] = typed.type(input.text);
+      if (line !== undefined) {
+        const host = LOGIN.exec(logins.at(-1) ?? '')?.[1] ?? input.terminal;
+        // Lines entered together are one input, so a rewind can't stop between them.
+        const name = `\`${line}${others.length > 0 ? ' …' : ''}\` on ${host}`;
+        actions.push({ before, atUs: inputs[before]!.atUs, name, line });
+        latest.before = at + 1;
+        if (LOGIN.test(line)) logins.push(line);
+      }
+    }
+    // A login ends with its result, whether by `exit`, Ctrl-D or a lost connection.
+    for (const { line } of results) {
+      const shell = [latest, ...shells.values()].find((one) => one?.logins.includes(line.trim()));
+      shell?.logins.splice(shell.logins.lastIndexOf(line.trim()));
+    }
+  }
+  return actions.sort((one, other) => one.before - other.before);
+}
+
+/** The length of the common prefix of two input lists. */
+export function countShared(
+  one: readonly RecordedInput[],
+  other: readonly RecordedInput[],
+): number {
+  const isSame = (at: number): boolean =>
+    one[at]!.atUs === other[at]!.atUs &&
+    JSON.stringify(one[at]!.input) === JSON.stringify(other[at]!.input);
+  let count = 0;
+  while (count < one.length && count < other.length && isSame(count)) count++;
+  return count;
+}
+
+export type Run = Pick<LabRecord, 'inputs'>;
+
+/** Whether `one` is a prefix of `other`, ignoring any trailing resizes. */
+export function isWithin(one: Run, other: Run): boolean {
+  const shared = countShared(one.inputs, other.inputs);
+  return one.inputs.slice(shared).every(({ input }) => input.type === 'resize');
+}

@@ -1,0 +1,142 @@
+/*
+ * Rewinds a lab to an earlier point, or switches it to a previous run.
+ *
+ * The current lab keeps running until the restored one is ready. Meanwhile, input is queued for
+ * whichever lab the reader ends up in. Before it's replaced, the current run is saved as a previous
+ * run, unless the restored one contains all of it.
+ */
+import { computed, signal } from '@preact/signals';
+import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { LabRecord } from '../records/record-format.ts';
+import { RecordStore } from '../records/record-store.ts';
+import type { Relay } from '../session/relay.ts';
+import { buildOf } from '../session/worker-host.ts';
+import { actionsOf, type Action } from './actions.ts';
+import { BackgroundReplay } from './background-replay.ts';
+import { BRANCHES_KEPT, branchesOf, type LeaveOutcome, type Branches } from './branches.ts';
+
+const failed = 'The rewind failed, so your lab continues from where it was.';
+const unrun = 'Commands that were waiting for a prompt didn’t run.';
+
+const outcomeMessages: Readonly<Record<LeaveOutcome, string>> = {
+  kept: 'To go back, use “Previous runs” in the clock menu.',
+  within: '',
+  many: `To go back, use “Previous runs” in the clock menu. Only the last ${BRANCHES_KEPT} are kept.`,
+  full: 'Browser storage is full, so some previous runs won’t survive a reload.',
+};
+
+const rewinders = new WeakMap<LabSession, Rewinder>();
+
+/** Returns the session's shared instance, so that only one rewind runs at a time. */
+export function rewinderOf(session: LabSession, relay: Relay): Rewinder {
+  const rewinder = rewinders.get(session) ?? new Rewinder(session, session.keeper!, relay);
+  rewinders.set(session, rewinder);
+  return rewinder;
+}
+
+export class Rewinder {
+  /** What the reader has done, oldest first. */
+  readonly actions = computed(() => actionsOf(this.#keeper.inputs.value));
+  readonly ways: Branches;
+  /** The destination of the rewind in progress, and its progress from 0 to 1. */
+  readonly underWay = signal<{ readonly to: string; readonly share: number } | undefined>(
+    undefined,
+  );
+  readonly #session: LabSession;
+  readonly #keeper: RecordStore;
+  readonly #relay: Relay;
+  #journey: BackgroundReplay | undefined;
+
+  constructor(session: LabSession, keeper: RecordStore, relay: Relay) {
+    this.#session = session;
+    this.#keeper = keeper;
+    this.#relay = relay;
+    this.ways = branchesOf(keeper);
+    // Restarting the lab cancels any rewind in progress.
+    session.run.subscribe(() => this.cancel());
+  }
+
+  /** Rewinds to just before an action. */
+  async goBefore({ atUs, before, name }: Action): Promise<void> {
+    const { record } = this.#keeper;
+    if (record === undefined) return;
+    const inputs = record.inputs.slice(0, before);
+    const head = { ...record.head, count: before, endUs: atUs, passed: [] };
+    await this.#go({ head, inputs }, `before ${name}`);
+  }
+
+  /** Goes back to before the latest action, unless a rewind is already running. */
+  async undo(): Promise<void> {
+    const latest = this.actions.peek().at(-1);
+    if (latest !== undefined && this.underWay.peek() === undefined) await this.goBefore(latest);
+  }
+
+  /** Switches to a previous run. */
+  async take(way: LabRecord, name: string): Promise<void> {
+    await this.#go(way, `after ${name}`);
+  }
+
+  /** Abandons the rewind and releases queued input to the current lab. */
+  cancel(): void {
+    this.#journey?.cancel();
+    this.#journey = undefined;
+    this.underWay.value = undefined;
+    this.#session.input.release(this);
+  }
+
+  async #go(record: LabRecord, to: string): Promise<void> {
+    this.#journey?.cancel();
+    this.#session.input.hold(this);
+    this.underWay.value = { to, share: 0 };
+    const { start } = this.#relay;
+    const journey = new BackgroundReplay(start, this.#requestFor(record), (share) => {
+      if (this.#journey === journey) this.underWay.value = { to, share };
+    });
+    this.#journey = journey;
+    try {
+      const host = await journey.arrival;
+      if (this.#journey === journey) this.#arrive(record, host, to);
+    } catch {
+      if (this.#journey !== journey) return;
+      this.cancel();
+      this.#session.said.value = failed;
+    }
+  }
+
+  #requestFor(record: LabRecord): ReturnType<RecordStore['open']> {
+    const { firstStep, words, clock } = this.#session;
+    const build = buildOf(words.profile);
+    const asking = new RecordStore(
+      words.id,
+      build,
+      firstStep === undefined ? {} : { step: firstStep },
+    );
+    asking.adopt(record);
+    const { replay, ...request } = asking.open();
+    const { speed } = clock.value;
+    return { ...request, speed, ...(replay && { replay: { ...replay, rechecksSteps: true } }) };
+  }
+
+  #arrive(record: LabRecord, host: LabHost, to: string): void {
+    const session = this.#session;
+    const { start } = this.#relay;
+    const dropped = session.hasWaitingCommand ? unrun : '';
+    const isPrevious = this.ways.all.value.includes(record);
+    const restoreWays = this.ways.backUp();
+    const word = outcomeMessages[this.ways.leave(this.#keeper.record, record)];
+    this.#keeper.exchange(record);
+    // If a previous run can't be stored as the current one, it must stay stored where it was.
+    if (isPrevious && !this.#keeper.isSaving) restoreWays();
+    this.#journey = undefined;
+    this.underWay.value = undefined;
+    this.#relay.startAt(host);
+    session.open();
+    session.followRewind();
+    this.#relay.startAt(start);
+    // Set the message after the restored lab's buffered replies have been delivered.
+    queueMicrotask(() => {
+      session.said.value = [`Restored to ${to}.`, dropped, word].filter(Boolean).join(' ');
+    });
+  }
+}

@@ -1,0 +1,61 @@
+import type { RefObject } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { CommandTrace } from '../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../session/lab-session.ts';
+
+/** Long enough to read one sentence and find the hop in the diagram. */
+const HOP_MS = 2_200;
+
+interface Playback {
+  readonly current: number;
+  /** Shows a hop and stops autoplay. */
+  readonly select: (index: number) => void;
+}
+
+/** Plays the hops in order and keeps the diagram on the current one. A stale trace then closes. */
+export function usePlayback(
+  session: LabSession,
+  { changes, hops, isStale }: CommandTrace,
+  bar: RefObject<HTMLElement>,
+): Playback {
+  const { diagram } = session;
+  const [position, setPosition] = useState(0);
+  const [isPlaying, setPlaying] = useState(true);
+  const current = Math.max(0, Math.min(position, hops.length - 1));
+  const hasNext = current < hops.length - 1;
+  const view = hops[current]?.view;
+
+  useEffect(() => {
+    if (!isPlaying || !(hasNext || isStale)) return undefined;
+    const timer = setInterval(() => {
+      // On a phone, the lab can be closed while the command runs.
+      const isVisible = !document.hidden && !!bar.current?.offsetParent;
+      if (hasNext && isVisible) setPosition(current + 1);
+      else if (isStale) session.ask({ type: 'trace', isOn: false });
+    }, HOP_MS);
+    return () => clearInterval(timer);
+  }, [current, hasNext, isStale, isPlaying]);
+
+  useEffect(() => {
+    diagram.trace.value = hops.length > 0 ? { changes, hops, current } : undefined;
+  }, [changes, hops, current]);
+  useEffect(() => () => void (diagram.trace.value = undefined), []);
+
+  useEffect(() => {
+    if (view) diagram.tab.value = view;
+  }, [view]);
+
+  // Otherwise a trace that was stepped through by hand would stay open over later commands.
+  useEffect(() => {
+    if (isStale) setPlaying(true);
+  }, [isStale]);
+
+  const select = (index: number): void => {
+    const hop = hops[index];
+    if (!hop) return;
+    setPlaying(false);
+    setPosition(index);
+    diagram.tab.value = hop.view;
+  };
+  return { current, select };
+}

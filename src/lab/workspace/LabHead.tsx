@@ -1,0 +1,43 @@
+import type { ComponentChildren } from 'preact';
+import type { LabSession } from '../session/lab-session.ts';
+import { closeSheet } from '../sheet/sheet.ts';
+import CardDock from '../steps/CardDock.tsx';
+import PartTabs from '../sheet/PartTabs.tsx';
+import { isTextBeside } from './text-beside.ts';
+
+interface Props {
+  session: LabSession;
+  /** The name of the phone's first tab, if it has one besides the diagram and the terminal. */
+  cardTab: 'Step' | 'Ticket' | undefined;
+  /** The More menu, unless it's in the toolbar. */
+  more: ComponentChildren;
+  /** A card that the page also shows in its text, so that it's only needed without the text. */
+  pageCard?: ComponentChildren;
+  /** The card of a step or an incident. */
+  children: ComponentChildren;
+}
+
+/** The top of the workspace: a card or the lab's title. Beside the text, a card takes no room. */
+export default function LabHead({ session, cardTab, more, pageCard, children }: Props) {
+  const hasCard = Boolean(pageCard || children);
+  return (
+    <header
+      class={hasCard && isTextBeside.value ? 'q-head is-empty' : 'q-head'}
+      data-has-more={Boolean(more) || undefined}
+    >
+      <button
+        type="button"
+        class="q-quiet q-back"
+        aria-label="Back to the text"
+        onClick={closeSheet}
+      >
+        Text
+      </button>
+      <h2 class={hasCard ? 'q-hidden' : undefined}>{session.words.title}</h2>
+      <PartTabs session={session} cardTab={cardTab} />
+      {children && <CardDock>{children}</CardDock>}
+      {pageCard && !isTextBeside.value && <div class="q-page-card">{pageCard}</div>}
+      {more}
+    </header>
+  );
+}

@@ -1,0 +1,57 @@
+import type { Signal } from '@preact/signals';
+import { embedding, pageAddress } from '../embed/embedding.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { Relay } from '../session/relay.ts';
+import type { ContainerState } from '../webcontainer/container-state.ts';
+import ContainerSwitch from '../webcontainer/ContainerSwitch.tsx';
+import DownloadButton from '../diagram/DownloadButton.tsx';
+import Dropdown from '../widgets/Dropdown.tsx';
+import EmbedCode from '../embed/EmbedCode.tsx';
+import ResetDialog from '../timeline/ResetDialog.tsx';
+import { ResizeButton } from './Separator.tsx';
+import ShareLink from '../records/ShareLink.tsx';
+import SolveButton from '../steps/SolveButton.tsx';
+import ReaderModeSwitch from '../terminal/ReaderModeSwitch.tsx';
+import WidthSwitch from './WidthSwitch.tsx';
+
+interface Props {
+  session: LabSession;
+  relay: Relay;
+  state: Signal<ContainerState>;
+}
+
+const moreLabel = (
+  <>
+    <span class="q-hidden">More</span>
+    <svg viewBox="0 0 16 16" aria-hidden="true">
+      <path d="M3 8h.01M8 8h.01M13 8h.01" stroke-width="2.5" />
+    </svg>
+  </>
+);
+
+/** The controls that are seldom needed. */
+export default function MoreMenu({ session, relay, state }: Props) {
+  return (
+    <Dropdown name="q-more" title="More" label={moreLabel}>
+      <SolveButton session={session} />
+      <ResetDialog session={session} />
+      <hr />
+      <ShareLink session={session} />
+      <EmbedCode title={session.words.title} />
+      <DownloadButton session={session} />
+      <ContainerSwitch session={session} relay={relay} state={state} />
+      <hr />
+      {embedding() !== undefined && (
+        <a href={pageAddress()} target="_blank" rel="noopener">
+          Open the page
+        </a>
+      )}
+      <WidthSwitch />
+      <ResizeButton />
+      <ReaderModeSwitch />
+      <p>
+        To leave the terminal, press <kbd>Esc</kbd>, then <kbd>Tab</kbd>.
+      </p>
+    </Dropdown>
+  );
+}

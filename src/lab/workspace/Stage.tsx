@@ -1,0 +1,26 @@
+import type { LabSession } from '../session/lab-session.ts';
+import DiagramPane from '../diagram/DiagramPane.tsx';
+import LazyDiagram from '../diagram/LazyDiagram.tsx';
+import LazyManifests from '../manifests/LazyManifests.tsx';
+import RequestsPane from '../requests/RequestsPane.tsx';
+
+/** The selected tab's panel. The diagram stays mounted behind Requests, so scenes keep arriving. */
+export default function Stage({ session }: { session: LabSession }) {
+  const tab = session.diagram.tab.value;
+  return (
+    <div
+      class="q-view-stage"
+      id="q-view-stage"
+      role="tabpanel"
+      aria-labelledby={`q-view-tab-${tab}`}
+    >
+      <div class="q-stage-layer" inert={tab === 'requests' || tab === 'availability'}>
+        <DiagramPane session={session}>
+          <LazyDiagram session={session} />
+        </DiagramPane>
+      </div>
+      <RequestsPane session={session} />
+      <LazyManifests session={session} part="Availability" />
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+import type { LabSession } from '../session/lab-session.ts';
+import { nextIndex } from '../widgets/roving.ts';
+
+const LABELS = {
+  architecture: 'Architecture',
+  workloads: 'Workloads',
+  network: 'Network',
+  requests: 'Requests',
+  availability: 'Availability',
+};
+
+type Tab = keyof typeof LABELS;
+
+/** Selects what the stage shows. */
+export default function ViewTabs({ session }: { session: LabSession }) {
+  const { tab: selected } = session.diagram;
+  const tabs: Tab[] =
+    session.words.profile === 'etcd'
+      ? ['architecture', 'requests']
+      : ['architecture', 'workloads', 'network', 'requests'];
+  if (session.words.takesManifests) tabs.splice(2, 0, 'availability');
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const next = nextIndex(event.key, tabs.indexOf(selected.value), tabs.length);
+    if (next === undefined) return;
+    event.preventDefault();
+    selected.value = tabs[next]!;
+    (event.currentTarget as HTMLElement).querySelectorAll('button')[next]?.focus();
+  };
+  return (
+    <div class="q-view-tabs" role="tablist" aria-label="Cluster views" onKeyDown={onKeyDown}>
+      {tabs.map((tab) => (
+        <button
+          key={tab}
+          type="button"
+          role="tab"
+          id={`q-view-tab-${tab}`}
+          aria-controls="q-view-stage"
+          aria-selected={tab === selected.value}
+          tabIndex={tab === selected.value ? 0 : -1}
+          onClick={() => (selected.value = tab)}
+        >
+          {LABELS[tab]}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,94 @@
+import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import type { LabSession } from '../session/lab-session.ts';
+import type { Relay } from '../session/relay.ts';
+import type { ContainerState } from '../webcontainer/container-state.ts';
+import { pictureBorder, textBorder } from './borders.ts';
+import ContainerNote from '../webcontainer/ContainerNote.tsx';
+import FailureNote from '../session/FailureNote.tsx';
+import InvitationCard from '../records/InvitationCard.tsx';
+import LabHead from './LabHead.tsx';
+import LazyManifests from '../manifests/LazyManifests.tsx';
+import MoreMenu from './MoreMenu.tsx';
+import Narration from '../narration/Narration.tsx';
+import PlaceholderOffer from '../manifests/PlaceholderOffer.tsx';
+import RecordNote from '../records/RecordNote.tsx';
+import Separator from './Separator.tsx';
+import DoneNote from '../sheet/DoneNote.tsx';
+import MemberStrip from '../sheet/MemberStrip.tsx';
+import { shownPartOf } from '../sheet/PartTabs.tsx';
+import Stage from './Stage.tsx';
+import Steps from '../steps/Steps.tsx';
+import Terminals from '../terminal/Terminals.tsx';
+import { isNarrowWindow } from './text-beside.ts';
+import ClockMenu from '../time/ClockMenu.tsx';
+import Countdown from '../time/Countdown.tsx';
+import PauseButton from '../time/PauseButton.tsx';
+import ToolbarActions from './ToolbarActions.tsx';
+import TraceBar from '../trace/TraceBar.tsx';
+import TraceButton from '../trace/TraceButton.tsx';
+import ViewTabs from './ViewTabs.tsx';
+
+export interface WorkspaceProps {
+  session: LabSession;
+  relay: Relay;
+  /** The next page of the course. */
+  next?: { href: string; label: string } | undefined;
+  /** Replaces the step card, for a page with its own. Shown only where there's no text column. */
+  card?: ComponentChildren;
+}
+
+/** The lab column: step card, view tabs, stage, status line and terminals. */
+export default function Workspace({ session, relay, next, card }: WorkspaceProps) {
+  const container = useSignal<ContainerState>({ kind: 'off' });
+  const isInvited = session.invitation.value !== undefined;
+  const hasSteps = session.words.steps.length > 0 && !card;
+  const cardTab = hasSteps ? 'Step' : undefined;
+  const more = <MoreMenu session={session} relay={relay} state={container} />;
+  const isMoreInHead = isNarrowWindow.value || isInvited;
+  return (
+    <div
+      class={isInvited ? 'q-workspace is-invited' : 'q-workspace'}
+      data-part={shownPartOf(session, cardTab)}
+      data-tab={session.diagram.tab.value}
+      data-files-enlarged={session.isFilesAbove.value || undefined}
+      data-terminal={session.terminalSize.mode.value}
+    >
+      <Separator border={textBorder} />
+      <LabHead
+        session={session}
+        cardTab={cardTab}
+        more={isMoreInHead && more}
+        pageCard={!isInvited && card}
+      >
+        {hasSteps && !isInvited && <Steps session={session} next={next} />}
+      </LabHead>
+      {hasSteps && isNarrowWindow.value && <DoneNote session={session} />}
+      <ContainerNote state={container} />
+      <RecordNote session={session} />
+      <InvitationCard session={session} />
+      <FailureNote session={session} />
+      <LazyManifests session={session} part="ManifestBar" />
+      <PlaceholderOffer session={session} />
+      <div class="q-toolbar">
+        <ViewTabs session={session} />
+        <ToolbarActions session={session}>
+          <Countdown session={session} />
+          <TraceButton session={session} />
+          <PauseButton session={session} />
+          <ClockMenu session={session} relay={relay} />
+          {!isMoreInHead && more}
+        </ToolbarActions>
+      </div>
+      <Stage session={session} />
+      <div class="q-status">
+        <TraceBar session={session}>
+          <Narration session={session} />
+        </TraceBar>
+      </div>
+      <Separator border={pictureBorder} />
+      <MemberStrip session={session} />
+      <Terminals session={session} relay={relay} />
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+/*
+ * The draggable borders between the text and the lab, and between the diagram and the terminals.
+ * Each sets a CSS custom property to the size of the pane before it, as a percentage, and is saved
+ * in localStorage. TwoColumnContent.astro restores the text width before the first paint.
+ */
+import { readStored, writeStored } from '../browser-storage/stored.ts';
+
+export interface Border {
+  readonly label: string;
+  /** The axis that the border moves along. */
+  readonly axis: 'x' | 'y';
+  /** The CSS selector of the pane before the border. */
+  readonly part: string;
+  readonly property: string;
+  readonly key: string;
+  /** As a percentage of the pane's parent. */
+  readonly min: number;
+  readonly max: number;
+}
+
+export const textBorder: Border = {
+  label: 'Text width',
+  axis: 'x',
+  part: '.split-text',
+  property: '--q-text-share',
+  key: 'quorate:text-share:1',
+  min: 25,
+  max: 60,
+};
+
+export const pictureBorder: Border = {
+  label: 'Diagram height',
+  axis: 'y',
+  part: '.q-view-stage',
+  property: '--q-picture-share',
+  key: 'quorate:picture-share:1',
+  min: 15,
+  max: 75,
+};
+
+/** Returns the sizes of the pane (`own`) and its parent (`whole`), in pixels. */
+export function measure({ axis, part }: Border): { own: number; whole: number } {
+  const element = document.querySelector<HTMLElement>(part);
+  const size = axis === 'x' ? 'offsetWidth' : 'offsetHeight';
+  return { own: element?.[size] ?? 0, whole: element?.parentElement?.[size] || 1 };
+}
+
+/** Sets the pane's size in percent. Undefined resets it to the default. */
+export function move({ max, min, property }: Border, share: number | undefined): void {
+  const { style } = document.documentElement;
+  if (share === undefined) style.removeProperty(property);
+  else style.setProperty(property, `${Math.min(max, Math.max(min, share)).toFixed(2)}%`);
+}
+
+export function remember({ key, property }: Border): void {
+  writeStored(key, document.documentElement.style.getPropertyValue(property) || undefined);
+}
+
+/** Applies the saved position, if there is one. */
+export function restore(border: Border): void {
+  const stored = Number.parseFloat(String(readStored(border.key)));
+  if (!Number.isNaN(stored)) move(border, stored);
+}
