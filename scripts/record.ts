@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { lessons } from '../labs/lessons/index.ts';
 import type { Lesson } from '../labs/lessons/lesson.ts';
 import { playgrounds } from '../labs/lessons/playground/lesson.ts';
-import { makeSample } from '../tests/records/make-samples.ts';
+import { makeSample } from '../tests/host/records/make-samples.ts';
 import { recordAddresses } from './addresses.mjs';
 import { fileOfLab, readLines, readReleased, root, writeText } from './released/files.ts';
 import { compareLines, formatEditions, formatRevisions } from './released/lab-lines.ts';

@@ -3,16 +3,16 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** Path prefixes, roughly slowest first. They affect only the order, not which set a file is in. */
 export const startFirst = [
   'lessons/lessons.',
-  'records/samples-',
+  'host/records/samples-',
   'lessons/any-state.',
   'incidents/causes-',
   'lessons/chapters.',
-  'reference/failure-matrix.',
-  'troubleshooting/messages.',
+  'lessons/reference/failure-matrix.',
+  'lessons/troubleshooting/messages.',
   'lessons/other-ways.',
   'host/record.',
   'transcripts/lab.',
-  'drills/',
+  'fidelity/drills/',
   'simulation/',
 ].map((prefix) => `tests/${prefix}`);
 

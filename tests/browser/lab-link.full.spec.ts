@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Sample } from '../records/make-samples.ts';
+import type { Sample } from '../host/records/make-samples.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -58,7 +58,7 @@ test('a shared link opens the same cluster, after a confirmation', async ({ brow
 });
 
 test('a link from the first release opens with the pod IPs that it typed', async ({ page }) => {
-  const sample = readFileSync('tests/records/samples/49e033c/pod-ips.json', 'utf8');
+  const sample = readFileSync('tests/host/records/samples/49e033c/pod-ips.json', 'utf8');
   const { answers, link } = JSON.parse(sample) as Sample;
   await page.goto(link);
   await page.getByRole('button', { name: 'Open it' }).click();

@@ -7,9 +7,9 @@ import { ApiPort } from '../../labs/host/serve/api-port.ts';
 import { Authority } from '../../labs/host/serve/certificates.ts';
 import { Exchange } from '../../labs/host/serve/exchange.ts';
 import { Gateway } from '../../labs/topology/gateway.ts';
-import { sign } from '../api/certificates.ts';
-import { kubeconfig } from '../api/kubeconfig.ts';
-import type { RunResult } from '../etcd/harness.ts';
+import { sign } from '../cluster/api/certificates.ts';
+import { kubeconfig } from '../cluster/api/kubeconfig.ts';
+import type { RunResult } from '../cluster/etcd/harness.ts';
 import type { RecordedCase } from './recorded-case.ts';
 import { largeFile, ReferenceKubectl, SERVER, users } from './reference-kubectl.ts';
 

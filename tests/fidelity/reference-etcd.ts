@@ -1,4 +1,4 @@
-import { TestCluster, type RunResult, type TestMember } from '../etcd/harness.ts';
+import { TestCluster, type RunResult, type TestMember } from '../cluster/etcd/harness.ts';
 import { shellPrograms } from '../shell/run.ts';
 import { numberOf, type RecordedCase } from './recorded-case.ts';
 import { IdMapping } from './roles.ts';

@@ -15,12 +15,12 @@ import {
   type Program,
 } from '../../labs/cluster/kernel/index.ts';
 import { containerdUnit, kubelet, makeContainerd } from '../../labs/cluster/kubelet/index.ts';
-import { kubeletUnit } from '../kubelet/unit.ts';
+import { kubeletUnit } from '../cluster/kubelet/unit.ts';
 import { Machine } from '../../labs/cluster/machine/index.ts';
-import { accountFlags, authority, pemFiles, sign } from '../api/certificates.ts';
-import { kubeconfig } from '../api/kubeconfig.ts';
+import { accountFlags, authority, pemFiles, sign } from '../cluster/api/certificates.ts';
+import { kubeconfig } from '../cluster/api/kubeconfig.ts';
 import { shellPrograms, Sink, textStream } from '../shell/run.ts';
-import type { RunResult } from '../etcd/harness.ts';
+import type { RunResult } from '../cluster/etcd/harness.ts';
 import type { RecordedCase } from './recorded-case.ts';
 
 /** The working directory of the commands, with the kubeconfigs and certificates. */

@@ -14,7 +14,7 @@ import { narrate } from '../../src/lab/narration/narrate.ts';
 import { formatLabDate } from '../../src/lab/time/lab-date.ts';
 import { actionsOf } from '../../src/lab/timeline/actions.ts';
 import { isFault } from '../../src/lab/records/record-input.ts';
-import { run, wait } from '../records/terminal.ts';
+import { run, wait } from './records/terminal.ts';
 
 const lesson = findLesson('quorum')!;
 const jumpOf = (days: number) => ({ kind: 'jump-calendar', days }) as const;

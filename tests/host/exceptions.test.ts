@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { etcdPrograms } from '../../labs/cluster/etcd/member.ts';
 import { SECOND, sleep, type Program } from '../../labs/cluster/kernel/index.ts';
 import { parts } from '../../labs/host/parts.ts';
-import { LabHarness } from './lab-desk.ts';
+import { LabHarness } from './lab-harness.ts';
 
 const ETCD = '/usr/bin/etcd';
 

@@ -1,7 +1,7 @@
 // All durations are on the test's fake wall clock.
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { classifyCommand } from '../../labs/host/waits/commands.ts';
-import { LabHarness } from './lab-desk.ts';
+import { LabHarness } from './lab-harness.ts';
 
 describe('in a lab', () => {
   const harness = new LabHarness();

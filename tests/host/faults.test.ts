@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Fault, MachineSnapshot, Scene } from '../../labs/host/protocol/protocol.ts';
-import { LabHarness } from './lab-desk.ts';
+import { LabHarness } from './lab-harness.ts';
 
 const machine = 'etcd-2';
 const cable = { from: 'etcd-1', to: 'etcd-2' };

@@ -3,7 +3,7 @@ import { words } from '../../labs/lessons/quorum/steps.ts';
 import { formatOutcome, watchExitCode } from '../../src/lab/chapter/command-outcome.ts';
 import { CommandOutput } from '../../src/lab/chapter/command-output.ts';
 import { LabSession } from '../../src/lab/session/lab-session.ts';
-import { Storage } from '../back-in-time/storage.ts';
+import { Storage } from '../site/timeline/storage.ts';
 import { ServerHost } from './server-host.ts';
 
 beforeEach(() => vi.stubGlobal('localStorage', new Storage()));

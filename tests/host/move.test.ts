@@ -4,7 +4,7 @@ import { Pacer } from '../../labs/host/server/pacer.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { LabHarness } from './lab-desk.ts';
+import { LabHarness } from './lab-harness.ts';
 
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
 

@@ -6,8 +6,8 @@ import { parts } from '../../labs/host/parts.ts';
 import type { OpenRequest, Recording } from '../../labs/host/protocol/protocol.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
-import { makeHosts, spawn } from '../kernel/bare-lab.ts';
-import { LabHarness } from './lab-desk.ts';
+import { makeHosts, spawn } from '../cluster/kernel/bare-lab.ts';
+import { LabHarness } from './lab-harness.ts';
 
 const preloaded = new Map(loadedModules);
 afterEach(() => {

@@ -4,7 +4,7 @@ import { parts } from '../../labs/host/parts.ts';
 import type { LabReply } from '../../labs/host/protocol/protocol.ts';
 import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { Session } from '../../labs/host/session.ts';
-import { LabHarness } from './lab-desk.ts';
+import { LabHarness } from './lab-harness.ts';
 
 const PROMPT = 'root@workstation:~# ';
 

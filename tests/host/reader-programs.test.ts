@@ -6,8 +6,8 @@ import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
 import { narrate } from '../../src/lab/narration/narrate.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { targetId } from '../../src/diagram/target.ts';
-import { geometryFlaws } from '../diagram/geometry-flaws.ts';
-import { SIZES } from '../diagram/sizes.ts';
+import { geometryFlaws } from '../site/diagram/geometry-flaws.ts';
+import { SIZES } from '../site/diagram/sizes.ts';
 import { TracedLab } from './traced-lab.ts';
 
 const lab = new TracedLab();

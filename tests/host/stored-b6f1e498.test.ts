@@ -12,8 +12,8 @@ import { readProgress } from '../../src/lab/browser-storage/progress.ts';
 import { RecordStore } from '../../src/lab/records/record-store.ts';
 import { readProgressFile } from '../../src/progress/progress-file.ts';
 import { exportProgress, importProgress } from '../../src/progress/progress-store.ts';
-import { Storage } from '../back-in-time/storage.ts';
-import { LabHarness } from './lab-desk.ts';
+import { Storage } from '../site/timeline/storage.ts';
+import { LabHarness } from './lab-harness.ts';
 
 const FOLDER = 'tests/host/stored/b6f1e498';
 const EXPORT = 'progress-file-1.json';

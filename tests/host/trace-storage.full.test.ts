@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { parts } from '../../labs/host/parts.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { stackedTopology, withFiles, withStorage } from '../../labs/topology/spec.ts';
-import { statefulSet } from '../controllers/stateful-sets.ts';
+import { statefulSet } from '../cluster/controllers/stateful-sets.ts';
 import { TracedLab } from './traced-lab.ts';
 
 const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };

@@ -7,7 +7,7 @@ import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
-import { chosenLessons, explainUnpassedStep } from './chosen.ts';
+import { chosenLessons, explainUnpassedStep } from './selected-lessons.ts';
 import { doAction, drawActions } from './disturbances.ts';
 import { essentialActions, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { explainUnpassedStep } from './chosen.ts';
+import { explainUnpassedStep } from './selected-lessons.ts';
 import { attempt, testAttempts } from './your-turn.ts';
 
 const PKI = '/etc/kubernetes/pki';

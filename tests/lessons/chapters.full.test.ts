@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
-import { isChosen } from './chosen.ts';
+import { isChosen } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 /** Steps that the reader does in the diagram, because the host isn't known until the lab runs. */

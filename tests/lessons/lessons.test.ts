@@ -4,7 +4,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
-import { chosenLessons, explainUnpassedStep } from './chosen.ts';
+import { chosenLessons, explainUnpassedStep } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 const chapters = readChapters();

@@ -11,7 +11,7 @@ import { findNewQuestions } from '../../scripts/released/questions.ts';
 import { compareLabs } from '../../src/chapters.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapter } from './chapter-text.ts';
-import { findLack } from './chosen.ts';
+import { findLack } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 const files = courseFilesOf('node-health');

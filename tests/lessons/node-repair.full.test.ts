@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { lesson } from '../../labs/lessons/kubelet/lesson.ts';
 import { shell } from '../topology/observed-lab.ts';
-import { explainUnpassedStep } from './chosen.ts';
+import { explainUnpassedStep } from './selected-lessons.ts';
 
 test('solving a step undoes drop-ins, containerd settings and disk pressure', async () => {
   const session = await openSession({ lesson });

@@ -4,9 +4,9 @@ import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { run } from '../records/terminal.ts';
+import { run } from '../host/records/terminal.ts';
 import { readChapters } from './chapter-text.ts';
-import { explainUnpassedStep } from './chosen.ts';
+import { explainUnpassedStep } from './selected-lessons.ts';
 
 /** Opens a lab with the steps before `step` marked as done, but not performed. */
 function openAt(lab: string, step: string): Promise<Session> {

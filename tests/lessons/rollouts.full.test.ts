@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { lesson } from '../../labs/lessons/rollouts/lesson.ts';
 import { followText } from './chapter-reader.ts';
-import { explainUnpassedStep } from './chosen.ts';
+import { explainUnpassedStep } from './selected-lessons.ts';
 
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 

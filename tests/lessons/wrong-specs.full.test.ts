@@ -4,7 +4,7 @@ import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { followText } from './chapter-reader.ts';
-import { explainUnpassedStep } from './chosen.ts';
+import { explainUnpassedStep } from './selected-lessons.ts';
 
 const TYPO = 'kubectl create deployment shop --image=ngnix --replicas=3';
 const SHOP = 'kubectl create deployment shop --image=nginx --replicas=3';

@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
 import { install, join } from '../../labs/lessons/build-stacked/steps.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { explainUnpassedStep } from './chosen.ts';
+import { explainUnpassedStep } from './selected-lessons.ts';
 import { attempt, testAttempts } from './your-turn.ts';
 
 const addWorker = [install('worker-2'), ...join('worker-2')];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openPlayground } from '../kubelet/playground.ts';
+import { openPlayground } from '../cluster/kubelet/playground.ts';
 
 const { run, type } = openPlayground();
 

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Machine } from '../../labs/cluster/machine/index.ts';
 import { hasBig, writeBig } from './big-write.ts';
 import type { SimulatedCluster } from './cluster.ts';
-import { cut, everywhere, others } from './cables.ts';
+import { cut, everywhere, others } from './partitions.ts';
 import { beginFault, endFault } from './fault.ts';
 import { until, type Plan } from './plan.ts';
 

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../labs/cluster/kernel/index.ts';
-import { cut, everywhere, others } from './cables.ts';
+import { cut, everywhere, others } from './partitions.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import { beginFault, endFault } from './fault.ts';
 import { until, type Plan } from './plan.ts';

@@ -1,4 +1,4 @@
-import type { Lookup } from './archivist.ts';
+import type { Lookup } from './compactor.ts';
 import type { KeptLease } from './lease-keeper.ts';
 
 /** A client request and its response. Times are virtual. */

@@ -33,15 +33,15 @@ import type { Bug } from '../../labs/cluster/etcd/raft/index.ts';
 import { makeEtcd } from '../../labs/cluster/etcd/member.ts';
 import { makeCheckers, type Checker, type Finding } from './checkers/index.ts';
 import { administratorProgram } from './administrator.ts';
-import { compactorProgram, type Archive } from './archivist.ts';
+import { compactorProgram, type Archive } from './compactor.ts';
 import { clientProgram } from './client.ts';
 import { SimulatedCluster } from './cluster.ts';
 import type { Change, History, Operation } from './history.ts';
-import { historyReaderProgram, type RecoveredHistory } from './historian.ts';
+import { historyReaderProgram, type RecoveredHistory } from './history-reader.ts';
 import { leaseKeeperProgram, type KeptLease } from './lease-keeper.ts';
 import { Nemesis } from './nemesis.ts';
 import type { Violation } from './violation.ts';
-import { watcherProgram } from './witness.ts';
+import { watcherProgram } from './watcher.ts';
 
 /** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
 export interface Enemy {

@@ -9,7 +9,7 @@ import {
   type Lesson,
 } from '../../labs/lessons/for-teams.ts';
 import { toLesson } from '../../labs/lessons/team.ts';
-import { run } from '../records/terminal.ts';
+import { run } from '../host/records/terminal.ts';
 import { lesson as released } from './kept/labs/silent-worker/lesson.ts';
 
 describe('a team’s lab that uses the released names', () => {

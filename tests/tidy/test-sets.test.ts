@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { listNodeTests, quickBrowserTests, setOf } from '../../scripts/testing/test-sets.mjs';
-import { chosenLessons } from '../lessons/chosen.ts';
+import { chosenLessons } from '../lessons/selected-lessons.ts';
 import { startFirst } from '../sequencer.ts';
 
 const quick = listNodeTests('quick');
@@ -43,10 +43,11 @@ test.each([
 describe('the quick set', () => {
   test('has tests for every component', () => {
     const libraries = ['client', 'encoding', 'logging', 'net'];
-    const components = [...foldersOf('labs/cluster'), 'host', 'kubectl', 'shell', 'topology'];
-    const untested = components.filter(
-      (name) =>
-        !quick.some((file) => file.startsWith(`tests/${libraries.includes(name) ? 'api' : name}/`)),
+    const components = foldersOf('labs/cluster').map(
+      (name) => `cluster/${libraries.includes(name) ? 'api' : name}`,
+    );
+    const untested = [...components, 'host', 'shell/kubectl', 'shell', 'topology'].filter(
+      (folder) => !quick.some((file) => file.startsWith(`tests/${folder}/`)),
     );
     expect(untested).toEqual([]);
   });
@@ -54,7 +55,7 @@ describe('the quick set', () => {
   test('solves every lesson and opens the playground', () => {
     expect(quick).toContain('tests/lessons/lessons.test.ts');
     expect(quick).toContain('tests/lessons/playground.test.ts');
-    expect(quick).toContain('tests/landing/experiments.test.ts');
+    expect(quick).toContain('tests/lessons/landing/experiments.test.ts');
     const tested = ['playground', 'landing', ...chosenLessons.map(({ words }) => words.id)];
     // `essentials` is the code that the essentials-* lessons share.
     expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual(['essentials']);

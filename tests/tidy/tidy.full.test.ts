@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkBrowserFixture } from './browser-tests.ts';
 import { checkClocks } from './clocks.ts';
 import { checkDeterminism } from './determinism.ts';
-import { checkEssays } from './essays.ts';
+import { checkEssays } from './overviews.ts';
 import { checkNames } from './names.ts';
 import { checkFileLength, checkFunctionLength, checkLineLength } from './sizes.ts';
 import { readSources, root } from './source.ts';
@@ -15,7 +15,7 @@ import {
   checkStyles,
   checkSwitchedOff,
   checkUnfinished,
-} from './words.ts';
+} from './leftovers.ts';
 
 interface Example {
   rule: Rule;
@@ -110,7 +110,7 @@ const examples: Example[] = [
       ['labs/cluster/etcd/raft/raft-log.ts', ''],
       ['labs/lessons/quorum/files/etc/README_FIRST.txt', ''],
       ['src/lab/Lab.astro', ''],
-      ['src/components/lab/ClusterPicture.tsx', ''],
+      ['src/lab/ClusterPicture.tsx', ''],
       ['src/pages/[...slug].astro', ''],
       ['tests/tidy/floors.test.ts', ''],
     ],
@@ -119,8 +119,8 @@ const examples: Example[] = [
       ['labs/cluster/etcd/Raft.ts', ''],
       ['labs/cluster/etcd/utils.ts', ''],
       ['labs/cluster/helpers/etcd.ts', ''],
-      ['src/components/lab/cluster-picture.tsx', ''],
-      ['src/components/lab/tab_list.ts', ''],
+      ['src/lab/cluster-picture.tsx', ''],
+      ['src/lab/tab_list.ts', ''],
     ],
   },
   {

@@ -4,7 +4,7 @@ import { playRecord } from '../../labs/host/replay.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { observeCluster } from '../../labs/observers/state/index.ts';
 import { explain, summarize } from '../../src/lab/manifests/availability-text.ts';
-import { run, wait } from '../records/terminal.ts';
+import { run, wait } from '../host/records/terminal.ts';
 
 const lesson = findLesson('playground/manifests')!;
 const ZONE = 'topology.kubernetes.io/zone';

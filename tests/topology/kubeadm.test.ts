@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { Session } from '../../labs/host/session.ts';
-import { run } from '../records/terminal.ts';
+import { run } from '../host/records/terminal.ts';
 import { open } from './playground-lab.ts';
 
 const PKI = '/etc/kubernetes/pki';

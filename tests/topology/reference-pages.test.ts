@@ -66,7 +66,7 @@ test('the port overview agrees with the component pages', () => {
 });
 
 test('every path exists in the lab, apart from the listed exceptions', () => {
-  // The runbooks create their own paths, and tests/reference/ runs their commands.
+  // The runbooks create their own paths, and tests/lessons/reference/ runs their commands.
   const text = pages.filter((page) => !page.endsWith('runbooks')).map(read);
   const paths = captures(text.join('\n'), /[`= ](\/(?:etc|run|var)\/[\w./-]*\w)/g);
   const line = `for path in ${paths.join(' ')}; do if [ -e $path ]; then echo $path; fi; done`;

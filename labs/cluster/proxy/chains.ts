@@ -18,7 +18,7 @@ const endpointChain = (name: string, backend: Backend): string =>
  * The chains and rules as `iptables-save -t nat` prints them, without the masquerade and accounting
  * rules.
  *
- * Source: output recorded from kube-proxy 1.34.3, in tests/proxy/recorded/
+ * Source: output recorded from kube-proxy 1.34.3, in tests/cluster/proxy/recorded/
  */
 export function formatNat(rules: readonly ServiceRule[], pods: AddressRange | undefined): string[] {
   const served = rules.filter(({ backends }) => backends.length > 0);

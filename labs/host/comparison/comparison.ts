@@ -4,7 +4,7 @@
  * Each cluster gets a client that reads and writes through the load balancer every 0.4 seconds, on
  * a new connection each time. The failures are then injected, and the client runs for another
  * minute. The results are simulated rather than recorded, so changing a setting changes them.
- * `tests/drills` compares the same client's results with those from real clusters.
+ * `tests/fidelity/drills` compares the same client's results with those from real clusters.
  *
  * Not modelled: repairs, and client retries (`kubectl` retries reads).
  */

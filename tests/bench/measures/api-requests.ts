@@ -1,5 +1,5 @@
 import type { RestClient } from '../../../labs/cluster/client/rest/rest.ts';
-import { ApiLab } from '../../apiserver/harness.ts';
+import { ApiLab } from '../../cluster/apiserver/harness.ts';
 import { median } from './median.ts';
 import { timeOf } from './reference.ts';
 

@@ -1,7 +1,7 @@
 import { EtcdClient, Watch } from '../../../labs/cluster/client/etcd/index.ts';
 import type { Program } from '../../../labs/cluster/kernel/index.ts';
 import { Store } from '../../../labs/cluster/etcd/mvcc/index.ts';
-import { TestCluster } from '../../etcd/harness.ts';
+import { TestCluster } from '../../cluster/etcd/harness.ts';
 import { heapUsed } from './heap.ts';
 import { timeOf } from './reference.ts';
 

@@ -1,7 +1,7 @@
 import { EtcdClient } from '../../../labs/cluster/client/etcd/index.ts';
 import { RpcError } from '../../../labs/cluster/net/grpc/grpc.ts';
 import type { Program } from '../../../labs/cluster/kernel/index.ts';
-import { TestCluster } from '../../etcd/harness.ts';
+import { TestCluster } from '../../cluster/etcd/harness.ts';
 import { median } from './median.ts';
 import { timeOf } from './reference.ts';
 

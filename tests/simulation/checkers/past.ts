@@ -1,4 +1,4 @@
-import type { Lookup } from '../archivist.ts';
+import type { Lookup } from '../compactor.ts';
 import type { Change, History } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 

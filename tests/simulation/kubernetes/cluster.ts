@@ -14,7 +14,7 @@ import type { MachineRole } from '../../../labs/topology/spec.ts';
 import { manifestPath, staticPodNames } from '../../../labs/topology/static-pods.ts';
 import { DISK_SYNC_US } from '../cluster.ts';
 import { makeProfile, makeTopology } from './topology.ts';
-import { makeWriteObserver, type AcceptedWrite } from './witness.ts';
+import { makeWriteObserver, type AcceptedWrite } from './write-observer.ts';
 
 export interface ClusterOptions {
   readonly seed: string;

@@ -1,5 +1,5 @@
 import type { Node } from '../../../labs/cluster/api/index.ts';
-import type { AcceptedWrite } from './witness.ts';
+import type { AcceptedWrite } from './write-observer.ts';
 
 /** Counts notable events, so that tests can check that the faults had an effect. */
 export class Tally {

@@ -25,7 +25,7 @@ import { StackedCluster } from '../kubernetes/cluster.ts';
 import type { Violation } from '../violation.ts';
 import { makeCheckers } from './checkers.ts';
 import { developerProgram } from './developer.ts';
-import { makeNemesis } from './enemy.ts';
+import { makeNemesis } from './nemesis.ts';
 import { inspectorProgram, type Report } from './inspector.ts';
 
 export interface Outcome {

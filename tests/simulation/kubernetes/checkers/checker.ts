@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../../../labs/cluster/kernel/index.ts';
 import type { Finding } from '../../checkers/index.ts';
 import type { StackedCluster } from '../cluster.ts';
 import type { History } from '../history.ts';
-import type { AcceptedWrite } from '../witness.ts';
+import type { AcceptedWrite } from '../write-observer.ts';
 
 export type { Finding } from '../../checkers/index.ts';
 

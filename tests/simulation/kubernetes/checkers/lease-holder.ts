@@ -1,7 +1,7 @@
 import type { Lease } from '../../../../labs/cluster/api/index.ts';
 import { SECOND, type Process } from '../../../../labs/cluster/kernel/index.ts';
 import type { StackedCluster } from '../cluster.ts';
-import type { AcceptedWrite } from '../witness.ts';
+import type { AcceptedWrite } from '../write-observer.ts';
 import type { Checker, Finding } from './checker.ts';
 
 const LEASE = 'leases kube-system/kube-controller-manager';

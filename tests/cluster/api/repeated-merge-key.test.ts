@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import {
+  diffThreeWays,
+  diffTwoWays,
+  MergeError,
+  mergeStrategically,
+  type JsonFields,
+} from '../../../labs/cluster/api/index.ts';
+
+const udp = { name: 'dns', port: 53, protocol: 'UDP' };
+const tcp = { name: 'dns-tcp', port: 53, protocol: 'TCP' };
+const metrics = { name: 'metrics', port: 9153, protocol: 'TCP' };
+const web = { name: 'web', port: 80, protocol: 'TCP' };
+
+const service = (ports: JsonFields[]): JsonFields => ({ spec: { ports } });
+
+test.each([[[udp, tcp]], [[udp, tcp, metrics]], [[udp, metrics, tcp]]])(
+  'an unchanged list with a repeated merge key stays out of the patch: %j',
+  (ports) => {
+    const before = service(ports);
+    const after = { spec: { ports, type: 'NodePort' } };
+    expect(diffTwoWays('Service', before, after)).toEqual({ spec: { type: 'NodePort' } });
+    expect(diffThreeWays('Service', before, after, before)).toEqual({ spec: { type: 'NodePort' } });
+    expect(diffThreeWays('Service', {}, before, before)).toEqual({});
+  },
+);
+
+test.each<[string, JsonFields[], JsonFields[], JsonFields[]]>([
+  ['another port can be added', [udp, tcp], [udp, tcp, web], [udp, tcp, web]],
+  ['another port can be removed', [udp, tcp, metrics], [udp, tcp], [udp, tcp]],
+  ['both ports can be removed', [udp, tcp, metrics], [metrics], [metrics]],
+  [
+    'a change to the first port lands on it',
+    [udp, tcp],
+    [{ ...udp, targetPort: 1053 }, tcp],
+    [{ ...udp, targetPort: 1053 }, tcp],
+  ],
+  [
+    'a change to the second port lands on the first, as upstream',
+    [udp, tcp],
+    [udp, { ...tcp, targetPort: 1053 }],
+    [{ ...udp, targetPort: 1053 }, tcp],
+  ],
+  ['adding a second protocol has no effect, as upstream', [udp], [udp, tcp], [udp]],
+  ['deletions are applied before changes', [udp, tcp, metrics], [udp, metrics], [udp, metrics]],
+])('kubectl edit: %s', (_rule, before, wanted, result) => {
+  const patch = diffTwoWays('Service', service(before), service(wanted));
+  expect(mergeStrategically('Service', service(before), patch)).toEqual(service(result));
+});
+
+test('kubectl apply: removing one protocol removes both, as upstream', () => {
+  const before = service([udp, tcp, metrics]);
+  const patch = diffThreeWays('Service', before, service([udp, metrics]), before);
+  expect(mergeStrategically('Service', before, patch)).toEqual(service([metrics]));
+});
+
+test('kubectl apply: changes and deletions are sent in the order of the file', () => {
+  const before = service([{ ...web, appProtocol: 'http' }, metrics, udp]);
+  const wanted = service([web, { ...metrics, targetPort: 1 }]);
+  const patch = diffThreeWays('Service', before, wanted, before);
+  expect(mergeStrategically('Service', before, patch)).toEqual(wanted);
+});
+
+test.each<[string, JsonFields, JsonFields]>([
+  ['$patch: replace', service([web]), service([{ $patch: 'replace' }, udp, tcp])],
+  ['a new list', { spec: {} }, service([udp, tcp])],
+])('%s keeps both protocols', (_rule, before, patch) => {
+  expect(mergeStrategically('Service', before, patch)).toEqual(service([udp, tcp]));
+});
+
+test('a patch whose items contradict its $setElementOrder is rejected', () => {
+  const order = [{ port: 53 }, { port: 80 }];
+  const patch = { spec: { '$setElementOrder/ports': order, ports: [{ port: 80 }, { port: 53 }] } };
+  expect(mergeStrategically('Service', service([udp, web]), patch)).toEqual(
+    new MergeError(
+      'The order in patch list:\n[map[port:80] map[port:53]]\n' +
+        " doesn't match $setElementOrder list:\n[map[port:53] map[port:80]]\n",
+    ),
+  );
+});

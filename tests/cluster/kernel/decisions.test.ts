@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { DECISIONS_PER_KIND_MAX } from '../../../labs/cluster/kernel/decisions.ts';
+import { Decisions, SECOND, type Decision } from '../../../labs/cluster/kernel/index.ts';
+
+function open(saved: readonly Decision[] = []) {
+  const clock = { nowUs: 0 };
+  const decisions = new Decisions(clock);
+  const recorded: Decision[] = [];
+  decisions.onRecord = (decision) => recorded.push(decision);
+  decisions.expect(saved);
+  return { clock, decisions, recorded };
+}
+
+const always = (): boolean => true;
+
+it('reproduces each use of a key in turn, unless the saved value no longer fits', () => {
+  const { decisions, recorded } = open([
+    ['node/a', 'x'],
+    ['node/a#1', 'gone'],
+  ]);
+  const decide = (): string => decisions.decide('node/a', 'own', (saved) => saved !== 'gone');
+  expect([decide(), decide(), decide()]).toEqual(['x', 'own', 'own']);
+  expect(recorded).toEqual([
+    ['node/a', 'x'],
+    ['node/a#1', 'own'],
+    ['node/a#2', 'own'],
+  ]);
+});
+
+it('stops recording a kind that is full, but not other kinds or saved decisions', () => {
+  const { decisions, recorded } = open([['ip/late', 'x']]);
+  for (let pod = 0; pod < 1_000; pod++) decisions.decide(`ip/${pod}`, 'own', always);
+  expect(recorded).toHaveLength(DECISIONS_PER_KIND_MAX);
+  decisions.decide('ip/late', 'own', always);
+  decisions.decide('token/cp-1', 'own', always);
+  expect(recorded.slice(-2)).toEqual([
+    ['ip/late', 'x'],
+    ['token/cp-1', 'own'],
+  ]);
+});
+
+it('lets a loser stand only at the moment it did in the saved run', () => {
+  const first = open();
+  first.clock.nowUs = 7;
+  expect([first.decisions.mayStand('e', 'a'), first.decisions.mayStand('e', 'b')]).toEqual([
+    true,
+    true,
+  ]);
+  first.decisions.elect('e', 'b');
+  const { clock, decisions } = open(first.recorded);
+  expect(decisions.mayStand('e', 'a')).toBe(false);
+  expect(decisions.mayStand('e', 'b')).toBe(true);
+  clock.nowUs = 7;
+  expect(decisions.mayStand('e', 'a')).toBe(true);
+});
+
+it('holds an election up for ten seconds at most, and records what held it up', () => {
+  const { clock, decisions, recorded } = open([['e', 'dead']]);
+  expect(decisions.mayStand('e', 'a')).toBe(false);
+  decisions.forgetUnused();
+  clock.nowUs = 10 * SECOND - 1;
+  expect(decisions.mayStand('e', 'a')).toBe(false);
+  clock.nowUs = 10 * SECOND;
+  expect(decisions.mayStand('e', 'a')).toBe(true);
+  decisions.elect('e', 'a');
+  expect(recorded).toEqual([['e', 'dead']]);
+});
+
+it('forgets the decisions that a replay never reached', () => {
+  const { decisions } = open([['node/a', 'x']]);
+  decisions.forgetUnused();
+  expect(decisions.decide('node/a', 'own', always)).toBe('own');
+});

@@ -1,0 +1,138 @@
+import { describe, expect, it } from 'vitest';
+import {
+  listFlags,
+  parseDaemonFlags,
+  type DaemonFlags,
+} from '../../../labs/cluster/flags/index.ts';
+import {
+  CONTROL_PLANE_TAINT,
+  defaultKubeletParameters,
+  kubeadmKubeletConfiguration,
+} from '../../../labs/cluster/flags/kubeadm-kubelet.ts';
+import { fields } from '../../../labs/cluster/flags/kubelet-fields.ts';
+import { loadConfiguration } from '../../../labs/cluster/kubelet/config/index.ts';
+import { kubeletFlags as table } from '../../../labs/cluster/kubelet/flag-table.ts';
+import { loadRuntimeConfig } from '../../../labs/cluster/kubelet/runtime/config.ts';
+import { containerdConfig } from '../../../labs/cluster/kubelet/runtime/stock-config.ts';
+
+const HEAD = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
+
+function load(text: string, args: readonly string[] = [], dropIns: Record<string, string> = {}) {
+  const daemon = { program: 'kubelet', table, modelled: {}, usual: {} };
+  const flags = parseDaemonFlags(['--config=/c.yaml', ...args], daemon) as DaemonFlags;
+  const files = {
+    read: (path: string) => (path === '/c.yaml' ? text : HEAD + dropIns[path.slice(3)]),
+    list: () => Object.keys(dropIns),
+  };
+  const lines: string[] = [];
+  const result = loadConfiguration(files, flags, {
+    info: (_caller, message, more) => lines.push(`${message} ${String(more?.['err'])}`),
+    plain: (_severity, _caller, message) => lines.push(message),
+  });
+  return { result, problem: 'problem' in result ? result.problem : '', log: lines.join('\n') };
+}
+
+describe('the kubelet', () => {
+  it.each(['', CONTROL_PLANE_TAINT])("accepts kubeadm's file in silence", (taint) => {
+    const text = kubeadmKubeletConfiguration(defaultKubeletParameters) + taint;
+    expect(load(text)).toMatchObject({ problem: '', log: '' });
+  });
+
+  it('maps fields only to flags that exist', () => {
+    const names = new Set(listFlags(table).map(({ name }) => name));
+    expect([...fields.values()].filter(({ flag }) => flag && !names.has(flag))).toEqual([]);
+  });
+
+  it.each([
+    ['maxPods: many', 'cannot unmarshal string into Go struct field KubeletConfiguration.maxPods'],
+    ['clusterDNS: 10.96.0.10', 'KubeletConfiguration.clusterDNS of type []string'],
+    ['syncFrequency: 5x', 'time: unknown unit "x" in duration "5x"'],
+    ['maxPods: -1', 'maxPods (--max-pods) -1 must not be a negative number'],
+    ['port: 65536', 'port (--port) 65536 must be between 1 and 65535, inclusive'],
+    ['imageGCLowThresholdPercent: 85', '85 must be less than imageGCHighThresholdPercent'],
+    ['authorization: {mode: RBAC}', 'unknown authorization mode RBAC'],
+    ['registerWithTaints: [{key: a, effect: Never}]', 'invalid taint'],
+    ['evictionHard: {memory.free: 1Gi}', 'unsupported eviction signal memory.free'],
+    ['evictionHard: {memory.available: 1GB}', 'quantities must match the regular expression'],
+    ['evictionHard: {memory.available: null}', 'quantities must match the regular expression'],
+    ['evictionHard: {memory.available: "0"}', 'memory.available must be positive: 0'],
+    ['evictionHard: {memory.available: 101%}', 'must be <= 100%: 101%'],
+    ['evictionSoft: {memory.available: 1Gi}', 'grace period must be specified'],
+    ['kubeReserved: {gpu: "1"}', 'cannot reserve "gpu" resource'],
+    ['kubeReserved: {cpu: 2001m}', 'Expected capacity >= reservation'],
+  ])('exits on %s', (line, error) => {
+    expect(load(HEAD + line).problem).toContain(error);
+  });
+
+  it.each([
+    ['', 'kubelet config file "/c.yaml" was empty'],
+    ['kind: KubeletConfiguration', "Object 'apiVersion' is missing"],
+    [HEAD.replace('v1beta1', 'v1'), 'is registered for version "kubelet.config.k8s.io/v1"'],
+  ])('exits on the file %j', (text, error) => {
+    expect(load(text).problem).toContain(error);
+  });
+
+  it.each([
+    ['--node-labels=node-role.kubernetes.io/worker=', "unknown 'kubernetes.io' or 'k8s.io' labels"],
+    ['--register-with-taints=a=b:Never', 'invalid taint effect: Never'],
+    ['--eviction-hard=memory.available=1Gi', 'malformed pair, expect string<string'],
+  ])('exits on %s', (flag, error) => {
+    expect(load(HEAD, [flag]).problem).toContain(error);
+  });
+
+  it.each([
+    ['port: 65535\nkubeReserved: {cpu: "2"}\ncgroupDriver: systemd', [], /^$/],
+    ['', ['--node-labels=node.kubernetes.io/pool=a,team=b'], /^$/],
+    ['maxPod: 7', [], /^Using lenient decoding .* unknown field "maxPod"$/],
+    ['authorization: {modus: x}', [], /unknown field "authorization.modus"$/],
+    ['cgroupDriver: cgroupfs', [], /^This lab does not model cgroupDriver: ignored$/],
+    ['featureGates: {A: true}', [], /does not model featureGates/],
+    ['evictionHard: {pid.available: 1%}', [], /does not model the eviction signal pid.available/],
+    [
+      '',
+      ['--read-only-port=1', '--root-dir=/x'],
+      /^This .* --read-only-port, --root-dir: ignored$/,
+    ],
+  ])('starts with %j %j, and logs what it ignores', (lines, args, logged) => {
+    const { log, problem } = load(HEAD + lines, args);
+    expect(problem).toBe('');
+    expect(log).toMatch(logged);
+  });
+
+  it('applies the file, then drop-ins in name order, then flags', () => {
+    const { result } = load(
+      `${HEAD}maxPods: 1\npodsPerCore: 1\nkubeReserved: {cpu: 1m}`,
+      ['--config-dir=/d', '--max-pods=4', '--eviction-hard=memory.available<1Gi'],
+      {
+        'b.conf': 'podsPerCore: 3',
+        'a.conf': 'podsPerCore: 2\nkubeReserved: {memory: 1Mi}',
+        'c.bak': 'podsPerCore: 9',
+      },
+    );
+    expect(result).toMatchObject({
+      maxPods: 4,
+      podsPerCore: 3,
+      kubeReserved: { cpu: '1m', memory: '1Mi' },
+      evictionHard: { 'memory.available': '1Gi' },
+    });
+  });
+});
+
+it.each<[string, object]>([
+  [`# note\n${containerdConfig}`, { isCriDisabled: false, warning: undefined }],
+  ['disabled_plugins = ["cri"]', { isCriDisabled: true }],
+  ['version = 2\ndisabled_plugins = [\n  "io.containerd.grpc.v1.cri",\n]', { isCriDisabled: true }],
+  [
+    'version = 2\ndisabled_plugins = ["cri"]',
+    { code: 1, text: expect.stringContaining('plugin URI') },
+  ],
+  ['[grpc]\naddress = "/run/c.sock"', { socketPath: '/run/c.sock' }],
+  ['[grpc]\n[grpc]', { code: 1, text: expect.stringContaining('(2, 1): duplicated tables') }],
+  ['root = /data', { code: 1, text: expect.stringContaining('failed to load TOML') }],
+  [
+    containerdConfig.replace('true', 'false'),
+    { warning: expect.stringContaining('SystemdCgroup') },
+  ],
+])("containerd's config.toml: %#", (text, expected) => {
+  expect(loadRuntimeConfig({ read: () => text }, [])).toMatchObject(expected);
+});

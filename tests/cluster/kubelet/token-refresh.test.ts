@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import type { RestClient } from '../../../labs/cluster/client/rest/rest.ts';
+import { SECOND, type Process } from '../../../labs/cluster/kernel/index.ts';
+import { Tokens } from '../../../labs/cluster/kubelet/volumes/tokens.ts';
+import type { Klog } from '../../../labs/cluster/logging/klog.ts';
+import { webPod } from './stand-ins.ts';
+
+/** A token manager without jitter, whose server numbers its tokens and grants this lifetime. */
+function setUp(expirationSeconds: number) {
+  const server = { isUp: true, requests: [] as unknown[] };
+  const process = { wallUs: 0, random: { int: () => 0 } };
+  const client = {
+    *request(_method: string, path: string, { body }: { body: { spec: object } }) {
+      if (!server.isUp) return { status: 500, headers: {}, body: 'down' };
+      const token = `token-${server.requests.push({ path, ...body.spec })}`;
+      const made = { kind: 'TokenRequest', spec: { expirationSeconds }, status: { token } };
+      return { status: 201, headers: {}, body: JSON.stringify(made) };
+    },
+  } as unknown as RestClient;
+  const tokens = new Tokens(process as unknown as Process, client, {
+    error() {},
+  } as unknown as Klog);
+  const at = (seconds: number, source: object = {}): string => {
+    process.wallUs = seconds * SECOND;
+    const pod = webPod({ serviceAccountName: 'robot' });
+    const got = tokens.get(pod, { path: 't', ...source }).next().value as
+      string | { token: string };
+    return typeof got === 'string' ? got : got.token;
+  };
+  at(0);
+  return { at, server, tokens };
+}
+
+it.each([
+  [3_600, 2_879, 'token-1'],
+  [3_600, 2_881, 'token-2'],
+  [600, 481, 'token-2'],
+  [864_000, 86_399, 'token-1'],
+  [864_000, 86_401, 'token-2'],
+])('tokens refresh at 4/5 of %i s or after a day: at %i s, %s', (lifetime, seconds, expected) => {
+  expect(setUp(lifetime).at(seconds)).toBe(expected);
+});
+
+it.each([
+  [3_600, /^token-1$/],
+  [3_601, /expired and refresh failed/],
+])("a token that can't be refreshed is used until it expires: %i s", (seconds, expected) => {
+  const { at, server } = setUp(3_600);
+  server.isUp = false;
+  expect(at(seconds)).toMatch(expected);
+});
+
+it('tokens are bound to the pod, and requested for each audience and lifetime', () => {
+  const { at, server } = setUp(3_600);
+  at(0, { audience: 'vault' });
+  at(0, { expirationSeconds: 600 });
+  const usual = {
+    path: '/api/v1/namespaces/shop/serviceaccounts/robot/token',
+    expirationSeconds: 3_600,
+    boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'web', uid: 'uid' },
+  };
+  const others = [{ audiences: ['vault'] }, { expirationSeconds: 600 }];
+  expect(server.requests).toEqual([usual, ...others.map((own) => ({ ...usual, ...own }))]);
+});
+
+it.each([
+  ['uid', 'token-2'],
+  ['other', 'token-1'],
+])('deleting pod %s drops only its own tokens', (uid, expected) => {
+  const { at, tokens } = setUp(3_600);
+  tokens.forget(uid);
+  expect(at(1)).toBe(expected);
+});

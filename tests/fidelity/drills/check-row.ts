@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { compare, compareKinds } from './comparison.ts';
+import { drill } from './drill.ts';
+import { measures, summarize, type Summaries } from './measures.ts';
+import { reasonFor } from './misses.ts';
+import { recordingsOf, type Recording } from './recorded.ts';
+import { findRows, type Row } from './rows.ts';
+
+/** What must hold in every drill of a row, for any seed. Times are in seconds. */
+export interface Facts {
+  /** The errors that requests through the load balancer may get, and those every drill has. */
+  readonly fails: { readonly may: readonly string[]; readonly must: readonly string[] };
+  /** How long the slowest failed request takes, to within `LATENESS_S`. */
+  readonly slowestFailureS?: number;
+  /** Whether reads and writes work before the repair. */
+  readonly worksAfterwards: boolean;
+  /**
+   * The latest that a request may fail after the repair. One drill in 100 may exceed it: an API
+   * server has several etcd clients with separate backoffs, and the one used for health checks may
+   * reconnect long before the one that serves requests.
+   */
+  readonly servesAgainWithinS: number;
+}
+
+/** Normally a few seeds check the invariants. `npm run test:deep` also checks distributions. */
+const IS_DEEP = process.env['DEEP'] === '1';
+const SEEDS = IS_DEEP ? 200 : 8;
+/** A cluster counts as working if no request fails in this period before the repair. */
+const QUIET_S = 5;
+/** The most that the probes' own delay adds to a failed request's duration. */
+const LATENESS_S = 0.03;
+
+export function testRow(name: string, facts: Facts): void {
+  const row = findRows(name)[0]!;
+  const recordings = recordingsOf(row);
+  test(`${row.name}: ${SEEDS} seeds`, () => {
+    const drills = drillAll(row, recordings[0]!.windowUs);
+    for (const summaries of drills) checkFacts(summaries, facts, recordings);
+    const late = drills.filter((one) => servesAgainAfterS(one) > facts.servesAgainWithinS);
+    expect(late.length).toBeLessThanOrEqual(Math.floor(SEEDS / 100));
+    if (IS_DEEP) expect(unexplained(row, recordings, drills)).toEqual([]);
+  });
+}
+
+function drillAll(row: Row, windowUs: number): Summaries[] {
+  return Array.from({ length: SEEDS }, (_, at) => summarize(drill(row, windowUs, `${at + 1}`)));
+}
+
+function checkFacts(summaries: Summaries, facts: Facts, recordings: readonly Recording[]): void {
+  const measure = (name: string, of = summaries) => measureOf(name, of);
+  const { windowUs, summaries: recorded } = recordings[0]!;
+  const kinds = [...summaries].filter(([name]) => name.startsWith('lb.'));
+  const failures = new Set(kinds.flatMap(([, probe]) => [...probe.kinds]));
+  expect([...facts.fails.may, ...facts.fails.must]).toEqual(expect.arrayContaining([...failures]));
+  expect([...failures]).toEqual(expect.arrayContaining([...facts.fails.must]));
+  const slowest = measure('slowest failure');
+  if (facts.slowestFailureS !== undefined) {
+    expect(slowest).toBeGreaterThanOrEqual(facts.slowestFailureS);
+    expect(slowest).toBeLessThan(facts.slowestFailureS + LATENESS_S);
+  }
+  expect(measure('apiservers ready')).toBe(measure('apiservers ready', recorded));
+  const isQuiet = (measure('trouble ends') ?? 0) < windowUs / SECOND - QUIET_S;
+  expect(isQuiet).toBe(facts.worksAfterwards);
+}
+
+function servesAgainAfterS(summaries: Summaries): number {
+  return measureOf('balancer serves again', summaries) ?? 0;
+}
+
+function measureOf(name: string, summaries: Summaries): number | undefined {
+  return measures.find((known) => known.name.startsWith(name))!.of(summaries);
+}
+
+/** The measures where the drills miss a recorded value and misses.ts doesn't say why. */
+function unexplained(
+  row: Row,
+  recordings: readonly Recording[],
+  drills: readonly Summaries[],
+): string[] {
+  const missed = compare(recordings, drills)
+    .filter(({ recorded }) => !recorded.every(({ isHit }) => isHit))
+    .map(({ measure }) => measure);
+  const wrong = compareKinds(recordings, drills)
+    .filter(({ isHit }) => !isHit)
+    .map(({ what }) => what);
+  return [...missed, ...wrong].filter((what) => reasonFor(row.name, what) === undefined);
+}

@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { RecordStore } from '../../../src/lab/records/record-store.ts';
+import { problems } from '../../../src/troubleshooting/index.ts';
+import { expectMessage, keeperFor, openLab } from './reproduce.ts';
+
+const etcdProblem = problems.find(({ id }) => id === 'deadline-exceeded')!;
+
+beforeEach(() => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, text: string) => stored.set(key, text),
+    removeItem: (key: string) => stored.delete(key),
+  });
+});
+afterEach(() => vi.unstubAllGlobals());
+
+test('the page has every problem once, under its title', () => {
+  const page = readFileSync('content/reference/troubleshooting.mdx', 'utf8');
+  const entries = [...page.matchAll(/^### (.+)\s+(?:<Problem id="(.+)" \/>)?/gm)];
+  expect(entries.map(([, title, id]) => [id, title])).toEqual(
+    problems.map(({ id, title }) => [id, title]),
+  );
+  expect(new Set(problems.map(({ id }) => id)).size).toBe(problems.length);
+});
+
+test('published problems keep their id and topology', () => {
+  const published = readFileSync('tests/lessons/troubleshooting/published.txt', 'utf8')
+    .trim()
+    .split('\n');
+  const current = problems.map(({ id, topology }) => `${id} ${topology}`);
+  expect(current.toSorted()).toEqual(published.toSorted());
+});
+
+test('a Kubernetes problem opens with its message in the terminal', async () => {
+  const problem = problems.find(({ id }) => id === 'node-not-ready')!;
+  expectMessage(await openLab(keeperFor(problem)), problem);
+});
+
+test('a reload replays the script once, and Start over runs it again', async () => {
+  const first = await openLab(keeperFor(etcdProblem));
+  const keeper = keeperFor(etcdProblem);
+  const reloaded = await openLab(keeper);
+  expect(reloaded.all('replayed')).toHaveLength(1);
+  expect(reloaded.output()).toBe(first.output());
+
+  keeper.startOver();
+  const restarted = await openLab(keeper);
+  expect(restarted.all('replayed')).toHaveLength(0);
+  expectMessage(restarted, etcdProblem);
+});
+
+test('a problem is saved apart from the playground and from other problems', async () => {
+  const keeper = keeperFor(etcdProblem);
+  await openLab(keeper);
+  expect(keeper.isKnown).toBe(true);
+  expect(new RecordStore(`playground/${etcdProblem.topology}`, 'test').isKnown).toBe(false);
+  expect(keeperFor({ ...etcdProblem, id: 'other' }).isKnown).toBe(false);
+});

@@ -1,0 +1,41 @@
+import { stripVTControlCharacters } from 'node:util';
+import { expect } from 'vitest';
+import { isTableRow } from '../../../src/lab/terminal/table-row.ts';
+import { RecordStore } from '../../../src/lab/records/record-store.ts';
+import { reproductionOf, type Problem } from '../../../src/troubleshooting/problem.ts';
+import { LabHarness } from '../../host/lab-harness.ts';
+
+const PROMPT = 'root@workstation:~# ';
+
+/** The record keeper that the playground creates for `?problem=ID`. */
+export function keeperFor(problem: Problem): RecordStore {
+  const addressed = { problem: reproductionOf(problem) };
+  return new RecordStore(`playground/${problem.topology}`, 'test', addressed);
+}
+
+/** Opens the lab that a keeper asks for. No real time passes on the desk's clock. */
+export async function openLab(keeper: RecordStore): Promise<LabHarness> {
+  const desk = new LabHarness();
+  desk.hear = () => keeper.handleReply(desk.replies.at(-1)!);
+  await desk.open(keeper.open());
+  desk.pass(100);
+  return desk;
+}
+
+/** Checks that the terminal ends with the entry's message and a prompt. */
+export function expectMessage(desk: LabHarness, { message }: Problem): void {
+  const commands = stripVTControlCharacters(desk.output()).split(PROMPT);
+  expect(commands.at(-1)).toBe('');
+  // Drop the echoed command line, which could contain the message itself.
+  const [, ...lines] = commands.at(-2)!.split('\n');
+  // The terminal doesn't wrap table rows, so the end of a wide one is out of view.
+  const output = lines.map((line) => (isTableRow(line) ? line.slice(0, 80) : line)).join('\n');
+  const pieces = squeeze(message)
+    .split('…')
+    .map((piece) => piece.trim().replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  expect(squeeze(output)).toMatch(new RegExp(pieces.join('.*')));
+}
+
+function squeeze(text: string): string {
+  return text.replace(/\s+/g, ' ');
+}

@@ -1,0 +1,123 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { comparableLines, parseRecording } from '../../fidelity/kubeadm/recording.ts';
+import { LabDriver } from '../../transcripts/lab-driver.ts';
+
+/* The tests share one set of hosts, and each continues where the last one stopped. */
+
+const lab = new LabDriver();
+const read = (file: string): string =>
+  readFileSync(new URL(`recorded/${file}`, import.meta.url), 'utf8');
+
+function run(line: string): string {
+  const printed = lab.run(`$ { ${line}; } 2>&1 || echo "[exit $?]"`);
+  return printed.filter((text) => !text.startsWith('… ')).join('\n');
+}
+
+function write(path: string, text: string): void {
+  run(`echo ${btoa(text)} | base64 -d > ${path}`);
+}
+
+function replay(file: string): void {
+  for (const { line, output } of parseRecording(read(file))) {
+    const printed = comparableLines(run(line.replace('v1.34.3', 'v1.36.3')));
+    expect.soft(printed, line).toEqual(comparableLines(output));
+  }
+}
+
+function document(kind: string, body: string): string {
+  return `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ${kind}\n${body}\n`;
+}
+
+beforeAll(() => {
+  lab.run('! open playground/empty-3-2');
+  run("ssh lb 'cd /etc/haproxy; cp *.example haproxy.cfg; systemctl restart haproxy'");
+  lab.run('! on cp-1');
+  run('apt-get update; apt-get install -y kubelet kubeadm kubectl');
+  for (const file of ['stacked.yaml', 'external.yaml']) write(file, read(file));
+});
+
+describe('without a cluster', () => {
+  test('config, help and errors match the recordings', () => replay('init-offline.txt'));
+
+  test.each([
+    ['kubeadm version -o short', /^v1\.36\.3$/],
+    ['kubeadm init --kubernetes-version 1.30.0', /version >= 1\.35\.0\. Current version: v1\.30/],
+    ['kubeadm init --skip-phases addon/dns', /error: invalid phase name: addon\/dns/],
+    ['kubeadm init --dry-run; ls /etc/kubernetes', /--dry-run is not simulated[^]*\nmanifests$/],
+    ['kubeadm init --token abc', /bootstrap token "abc" was not of the form/],
+    ['kubeadm init --pod-network-cidr 10.244.0.0/25', /smaller than the size of node subnet/],
+    ['kubeadm init --service-cidr 172.20.0.0/16', /^error: .*172\.20\.0\.0\/16 is not simulated/],
+    ['sudo swapoff -a', /command not found\n.*Its hosts have no swap/],
+    ['eval $(ssh-agent)', /work between all hosts as root/],
+    ['kubeadm init phase certs', /Available Commands[^]*subcommand is required/],
+    ['kubeadm init phase certs apiserver', /phase certs\/apiserver: couldn't load CA certificate/],
+    ['kubeadm init --kubernetes-version 1.36.99', /ERROR ImagePull.*kube-apiserver:v1\.36\.99/],
+    ['kubeadm init --kubernetes-version stable-1.35', /ERROR KubeletVersion.*"1\.35\.7"/],
+    [
+      'kubeadm init phase preflight --config external.yaml',
+      /ERROR ExternalEtcdVersion.*ca\.crt: no such file.*(\n.*ClientCertificates.*){3}\n/,
+    ],
+    [
+      'kubeadm init phase preflight --config external.yaml --ignore-preflight-errors all',
+      /WARNING ExternalEtcdVersion[^]*images pull'$/,
+    ],
+  ])('%s', (line, expected) => expect(run(line)).toMatch(expected));
+
+  test.each([
+    ['apiServer: {certSANs: lb}', 'string into Go struct field ClusterConfiguration.apiServer'],
+    ['etcd: {local: {extraArgs: {name: a}}}', 'of type []v1beta4.Arg'],
+    ['etcd: {local: {}, external: {endpoints: [http://a]}}', 'are mutually exclusive'],
+    ['etcd: {external: {}}', 'at least one endpoint must be specified'],
+    ['featureGates: {A: true}', 'does not model featureGates: ignored\nok'],
+  ])('validates %s', (body, expected) => {
+    write('one.yaml', document('ClusterConfiguration', body));
+    expect(run('kubeadm config validate --config one.yaml')).toContain(expected);
+  });
+
+  test('the phases that write files match the recordings', () => {
+    replay('init-phases.txt');
+    run('kubeadm reset -f');
+  });
+
+  test('skips phases, and gives up on a control plane that does not start', () => {
+    const timeouts = 'timeouts: {controlPlaneComponentHealthCheck: 5s}';
+    const kubelet = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration';
+    write('one.yaml', `${document('InitConfiguration', timeouts)}---\n${kubelet}\nmaxPods: 50\n`);
+    const printed = run('kubeadm init --config one.yaml --skip-phases control-plane,certs/sa');
+    expect(printed).not.toMatch(/"sa"|\[control-plane\]/);
+    expect(printed).toContain('kube-scheduler is not healthy after 5');
+    expect(printed).toMatch(/phase wait-control-plane: .*kube-apiserver check failed.*refused/);
+    expect(run('grep -c -e "maxPods: 50" -e staticPodPath /var/lib/kubelet/config.yaml')).toBe('2');
+    run('kubeadm reset -f');
+  });
+});
+
+describe('kubeadm init', () => {
+  test('matches the recording, both the first and the second time', () => {
+    const [first, second] = parseRecording(read('live-init.txt'));
+    // The recording had a stand-in for the kubelet, and the components come up in any order.
+    const lines = (text: string): string[] =>
+      comparableLines(text.replace(/^(\[kubelet-finalize|.*Port-10250).*$/gm, '')).map((line) =>
+        line.replace(/kube-\S+ is healthy/, 'COMPONENT is healthy'),
+      );
+    expect(lines(run(first!.line))).toEqual(lines(first!.output));
+    expect(lines(run(second!.line))).toEqual(lines(second!.output));
+  });
+
+  test('leaves a labelled, tainted node whose kubelet rotates its certificate', () => {
+    const copy = 'mkdir -p $HOME/.kube; sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config';
+    expect(run(`${copy}; sudo chown $(id -u):$(id -g) $HOME/.kube/config`)).toBe('');
+    expect(run('chown kim .kube; chown root none')).toMatch(/invalid user.*\n.*cannot access/);
+    expect(run('kubectl get nodes')).toMatch(/cp-1 +NotReady +control-plane/);
+    expect(run('kubectl describe node cp-1')).toContain('control-plane:NoSchedule');
+    expect(run('grep -c kubelet-client-current.pem /etc/kubernetes/kubelet.conf')).toBe('2');
+    expect(run('kubectl -n kube-system get cm kubeadm-config -o yaml')).toContain('lb:6443');
+  });
+
+  test('keeps the number of CoreDNS replicas when the add-on is applied again', () => {
+    run('kubectl -n kube-system scale deployment coredns --replicas=1');
+    expect(run('kubeadm init phase addon all --config stacked.yaml')).toMatch(/kube-proxy$/);
+    expect(run('kubectl -n kube-system get deployment coredns')).toContain('0/1');
+  });
+});

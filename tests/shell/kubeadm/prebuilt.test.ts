@@ -1,0 +1,50 @@
+/* A prebuilt cluster must look as if kubeadm had built it. The tests share one cluster. */
+import { beforeAll, expect, test } from 'vitest';
+import { LabDriver } from '../../transcripts/lab-driver.ts';
+
+const lab = new LabDriver();
+
+function run(line: string): string[] {
+  return lab.run(`$ ${line}`).filter((printed) => !printed.startsWith('…'));
+}
+
+beforeAll(() => {
+  lab.run('! open playground/stacked-1-2');
+  lab.run('! on cp-1');
+});
+
+test('only certificates are readable by other users', () => {
+  const paths = 'admin.conf manifests/etcd.yaml pki/ca.crt pki/ca.key pki/front-proxy-ca.key';
+  expect(run(`cd /etc/kubernetes; ls -l ${paths} | cut -c1-10; cd`)).toEqual([
+    '-rw-------',
+    '-rw-------',
+    '-rw-r--r--',
+    '-rw-------',
+    '-rw-------',
+  ]);
+});
+
+test("the kubelet has kubeadm's drop-in and a certificate file of its own", () => {
+  expect(run('systemctl cat kubelet').join('\n')).toMatch(/10-kubeadm\.conf.*--bootstrap-kube/s);
+  expect(run('grep client-certificate /etc/kubernetes/kubelet.conf')).toEqual([
+    '    client-certificate: /var/lib/kubelet/pki/kubelet-client-current.pem',
+  ]);
+});
+
+test('kube-proxy uses its ServiceAccount, which outlives the certificates', () => {
+  const get = 'kubectl get -n kube-system';
+  expect(run(`${get} configmap kube-proxy -o yaml`).join('\n')).toContain('tokenFile: /var/run/');
+  expect(run(`${get} ds kube-proxy -o jsonpath='{..serviceAccountName}'; echo`)).toEqual([
+    'kube-proxy',
+  ]);
+});
+
+test('kubeadm regenerates the same manifests from the stored configuration', () => {
+  const stored = "-o jsonpath='{.data.ClusterConfiguration}'";
+  run(`kubectl get -n kube-system configmap kubeadm-config ${stored} > kubeadm.yaml`);
+  const before = run('cat /etc/kubernetes/manifests/kube-*');
+  run('rm /etc/kubernetes/manifests/kube-*');
+  run('kubeadm init phase control-plane all --config kubeadm.yaml');
+  expect(run('cat /etc/kubernetes/manifests/kube-*')).toEqual(before);
+  expect(before).toContain('    - --cluster-signing-key-file=/etc/kubernetes/pki/ca.key');
+});

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { describeEnvironment } from '../../../labs/shell/kubectl/commands/describe/environment.ts';
+import { Page } from '../../../labs/shell/kubectl/commands/describe/page.ts';
+
+test('describe names the Secrets and ConfigMaps that an environment comes from', () => {
+  const page = new Page(0);
+  describeEnvironment(page, {
+    name: 'app',
+    envFrom: [{ secretRef: { name: 'db' } }, { configMapRef: { name: 'flags' }, prefix: 'X_' }],
+    env: [
+      { name: 'A', valueFrom: { configMapKeyRef: { name: 'flags', key: 'a' } } },
+      { name: 'B', valueFrom: { secretKeyRef: { name: 'db', key: 'b', optional: true } } },
+    ],
+  });
+  expect(page.finish().replace(/ {2,}/g, '|').split('\n')).toEqual([
+    '|Environment Variables from:',
+    '|db|Secret|Optional: false',
+    "|flags|ConfigMap with prefix 'X_'|Optional: false",
+    '|Environment:',
+    "|A:|<set to the key 'a' of config map 'flags'>|Optional: false",
+    "|B:|<set to the key 'b' in secret 'db'>|Optional: true",
+    '',
+  ]);
+});

@@ -1,0 +1,29 @@
+import * as fc from 'fast-check';
+import { beforeAll, expect, test } from 'vitest';
+import { ApiLab } from '../../cluster/apiserver/harness.ts';
+import { corruptedJson } from '../../cluster/apiserver/odd-input.ts';
+import { validObjects } from '../../cluster/apiserver/valid-objects.ts';
+import { Workstation } from './workstation.ts';
+
+const INPUTS = process.env['DEEP'] === '1' ? 2_000 : 100;
+
+let workstation: Workstation;
+
+beforeAll(() => {
+  workstation = new Workstation(new ApiLab('odd-manifests').start());
+});
+
+test('kubectl accepts a corrupted manifest or prints an error, and never panics', () => {
+  const text = fc.constantFrom(...validObjects).chain(({ object }) => corruptedJson(object));
+  const command = fc.constantFrom('apply', 'create', 'replace', 'diff', 'delete --wait=false');
+  fc.assert(
+    fc.property(command, text, (verb, file) => {
+      workstation.machine.files.write('/srv/x.yaml', file);
+      const { code, stderr, stdout } = workstation.run(`kubectl ${verb} -f x.yaml`);
+      expect(code).toBeLessThanOrEqual(2);
+      expect(stdout + stderr).toMatch(code === 0 ? /^/ : /\S/);
+      expect(stderr).not.toMatch(/panic|InternalError/);
+    }),
+    { numRuns: INPUTS },
+  );
+}, 3_600_000);

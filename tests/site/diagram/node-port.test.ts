@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { stackedTopology } from '../../../labs/topology/spec.ts';
+import { drawView } from '../../../src/diagram/index.ts';
+import { centerY } from '../../../src/diagram/shapes/geometry.ts';
+import { geometryFlaws } from './geometry-flaws.ts';
+import { madeUpScene } from './made-up-scene.ts';
+import { SIZES } from './sizes.ts';
+
+const scene = madeUpScene(stackedTopology(1, 2), 'healthy', 2);
+const cases = Object.entries(SIZES).flatMap(([name, size]) =>
+  ['worker-1', 'worker-2'].map((via) => ({ name, size, via })),
+);
+
+test.each(cases)(
+  'a NodePort request passes through the rules of $via at $name',
+  ({ size, via }) => {
+    const request = { ...scene.cluster!.requests[0]!, id: 1, host: 'workstation' };
+    const cluster = { ...scene.cluster!, requests: [{ ...request, service: 'default/shop', via }] };
+    const drawing = drawView('network', { ...scene, atUs: 0, cluster }, size, ['Service/shop']);
+    const rules = drawing.boxes.find(({ id }) => id.includes(via) && /rules.*shop/.test(id))!;
+    const pointsOf = (id: string) => drawing.lines.find((line) => line.id === id)!.points;
+    expect(pointsOf('request-1-in').at(-1)).toEqual([rules.x, centerY(rules)]);
+    expect(pointsOf('request-1')[0]![0]).toBe(rules.x + rules.width);
+    expect(geometryFlaws(drawing)).toEqual([]);
+  },
+);

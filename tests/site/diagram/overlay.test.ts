@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { externalTopology } from '../../../labs/topology/spec.ts';
+import { drawView } from '../../../src/diagram/index.ts';
+import { isHighlighted } from '../../../src/diagram/subjects.ts';
+import type { Target } from '../../../src/diagram/target.ts';
+import { drawTrace } from '../../../src/diagram/trace-overlay.ts';
+import { touches } from './geometry-flaws.ts';
+import { madeUpScene } from './made-up-scene.ts';
+import { SIZES } from './sizes.ts';
+
+const scene = madeUpScene(externalTopology(3, 3, 2), 'healthy', 20);
+const size = SIZES['1366×768'];
+const drawing = drawView('architecture', scene, size);
+
+const kubectl: Target = { type: 'component', host: 'workstation', name: 'kubectl' };
+const balancer: Target = { type: 'component', host: 'lb', name: 'haproxy' };
+const apiserver: Target = { type: 'component', host: 'cp-1', name: 'kube-apiserver' };
+const etcd: Target = { type: 'component', host: 'etcd-3', name: 'etcd' };
+const hops = [
+  { path: [kubectl, balancer, apiserver], actor: kubectl },
+  { path: [etcd, apiserver], actor: etcd },
+  { path: [apiserver], actor: apiserver, isBlocked: true },
+];
+
+function boxesAt(point: readonly [number, number]): string[] {
+  return drawing.boxes
+    .filter((box) => box.kind !== 'card' && touches(box, point))
+    .map(({ id }) => id);
+}
+
+test('a hop follows the connections, in the direction of its message', () => {
+  const ends = (current: number): string[][] =>
+    drawTrace(drawing, { hops, current }).legs.map((leg) => [
+      ...boxesAt(leg[0]!),
+      ...boxesAt(leg.at(-1)!),
+    ]);
+  expect(ends(0)).toEqual([
+    ['component/workstation/kubectl', 'component/lb/haproxy'],
+    ['component/lb/haproxy', 'component/cp-1/kube-apiserver'],
+  ]);
+  expect(ends(1)).toEqual([['component/etcd-3/etcd', 'component/cp-1/kube-apiserver']]);
+});
+
+test('only the hops so far are numbered', () => {
+  expect(drawTrace(drawing, { hops, current: 1 }).badges).toMatchObject([
+    { number: 1, isCurrent: false },
+    { number: 2, isCurrent: true },
+  ]);
+  expect(drawTrace(drawing, { hops, current: 2 }).badges.at(-1)?.isBlocked).toBe(true);
+});
+
+test.each([
+  ['etcd', ['component/etcd-1/etcd', 'component/etcd-2/etcd', 'component/etcd-3/etcd']],
+  ['cp-2/kubelet', ['component/cp-2/kubelet']],
+  ['worker-1', ['host/worker-1']],
+  ['lb', ['component/lb/haproxy']],
+])('a step can highlight %s', (subject, ids) => {
+  expect(drawing.boxes.filter((box) => isHighlighted(box, [subject])).map(({ id }) => id)).toEqual(
+    ids,
+  );
+});
+
+test.each([
+  ['workloads', 'Deployment/f', 'workload/Deployment/default/f'],
+  ['network', 'Service/f', 'rules/worker-1/default/f'],
+] as const)('%s makes room for the object in focus', (view, subject, id) => {
+  const ids = (focus: string[]): string[] =>
+    drawView(view, scene, size, focus).boxes.map((box) => box.id);
+  expect(ids([])).not.toContain(id);
+  expect(ids([subject])).toContain(id);
+});

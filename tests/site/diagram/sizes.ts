@@ -1,0 +1,18 @@
+import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { Size } from '../../../src/diagram/shapes/geometry.ts';
+
+export const VIEWS: readonly ViewName[] = ['architecture', 'workloads', 'network'];
+
+/** What the page leaves for the drawing. */
+export const SIZES = {
+  '1366×641': { width: 784, height: 268 },
+  '1366×768': { width: 784, height: 296 },
+  '1920×1080': { width: 1_060, height: 430 },
+  'wiki embed': { width: 580, height: 268 },
+  'small laptop': { width: 500, height: 296 },
+  'wide figure': { width: 660, height: 330 },
+  'medium figure': { width: 490, height: 400 },
+  'narrow figure': { width: 340, height: 480 },
+  '390×844': { width: 362, height: 640 },
+  '320×568': { width: 284, height: 380 },
+} satisfies Record<string, Size>;

@@ -1,0 +1,225 @@
+/* The drawing is compared with what the lab's own tools print, never with the observer's state. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { ViewName } from '../../../labs/lessons/steps.ts';
+import { drawView } from '../../../src/diagram/index.ts';
+import type { Box, Drawing } from '../../../src/diagram/shapes/shapes.ts';
+import { summarize } from '../../../src/diagram/summary.ts';
+import { openObserved, type ObservedLab } from '../../topology/observed-lab.ts';
+import { run } from '../../topology/playground-lab.ts';
+import { geometryFlaws, touches } from './geometry-flaws.ts';
+import { SIZES } from './sizes.ts';
+
+let lab: ObservedLab;
+
+function draw(view: ViewName, focus: readonly string[] = []): Drawing {
+  const scene = { ...lab.session.takeScene(), cluster: lab.read() };
+  const drawing = drawView(view, scene, SIZES['1920×1080'], focus);
+  expect(geometryFlaws(drawing)).toEqual([]);
+  return drawing;
+}
+
+function box(view: ViewName, id: string): Box {
+  const found = draw(view).boxes.find((one) => one.id === id);
+  if (!found) throw new Error(`${id} isn't drawn in ${view}`);
+  return found;
+}
+
+/** What a reader sees in a box. */
+function shown(view: ViewName, id: string): string {
+  return box(view, id)
+    .texts.map(({ text }) => text)
+    .join(' | ');
+}
+
+function table(command: string): string[][] {
+  return lab.sh(`${command} --no-headers`).map((line) => line.split(/\s+/));
+}
+
+function podsOn(node: string, selector = 'app=shop'): string[] {
+  return table(`kubectl get pods -l ${selector} --field-selector spec.nodeName=${node}`).map(
+    ([name]) => name!,
+  );
+}
+
+describe('one control-plane node', () => {
+  beforeAll(async () => {
+    lab = await openObserved('stacked-1-2');
+    lab.sh('kubectl create deployment shop --image=nginx --replicas=2');
+    lab.sh('kubectl expose deployment shop --port=80; kubectl rollout status deployment shop');
+    run(lab.session, 2);
+  });
+
+  test('a healthy cluster has nothing loud in it', () => {
+    for (const view of ['architecture', 'workloads', 'network'] as const) {
+      const drawing = draw(view);
+      expect(summarize(view, drawing)).toContain('Everything shown is healthy');
+      expect(drawing.lines.filter(({ status }) => status !== 'ok')).toEqual([]);
+    }
+  });
+
+  test('rules match iptables, and a request ends at the pod that answered', () => {
+    const rules = lab.sh('iptables-save -t nat | grep default/shop | grep DNAT', 'worker-1');
+    const targets = rules.map((rule) => /--to-destination ([\d.]+)/.exec(rule)![1]);
+    expect(targets).toHaveLength(2);
+    expect(shown('network', 'rules/worker-1/default/shop').split(' | ').slice(1).sort()).toEqual(
+      targets.sort(),
+    );
+
+    lab.sh(
+      'kubectl run box --image=busybox -- sleep 9999; kubectl wait pod box --for=condition=Ready',
+    );
+    lab.sh('kubectl exec box -- wget -qO- shop');
+    const server = podsOn('worker-1')
+      .concat(podsOn('worker-2'))
+      .find((name) => lab.sh(`kubectl logs ${name}`).some((line) => line.includes('GET /')));
+    const { boxes, lines } = draw('network');
+    const ends = lines
+      .filter(({ id, kind }) => kind === 'request' && !id.endsWith('-in'))
+      .map(
+        ({ points }) =>
+          boxes.find((one) => one.kind === 'pod' && touches(one, points.at(-1)!))?.label,
+      );
+    expect(ends).toEqual([
+      expect.stringContaining('coredns'),
+      expect.stringContaining(`Pod ${server}:`),
+    ]);
+    lab.sh('kubectl delete pod box --grace-period=1');
+  });
+
+  test('a frozen kube-proxy keeps rules that lead to deleted pods', () => {
+    const [[, , address]] = table('kubectl get service shop') as [string[]];
+    lab.sh('pkill -STOP kube-proxy', 'worker-1');
+    lab.sh('kubectl delete pods -l app=shop; kubectl rollout status deployment shop; sleep 3');
+    lab.sh(`curl -s -m 1 ${address}`, 'worker-1');
+    expect(box('network', 'component/worker-1/kube-proxy').tone).toBe('fault');
+    expect(shown('network', 'rules/worker-1/default/shop')).toContain('stale');
+    expect(shown('network', 'rules/worker-2/default/shop')).not.toContain('stale');
+    expect(shown('network', 'requests/worker-1')).toContain('failed');
+    expect(summarize('network', draw('network'))).toMatch(/10\.244\.\d+\.\d+: no such pod/);
+    lab.sh('pkill -CONT kube-proxy; sleep 3', 'worker-1');
+    expect(shown('network', 'rules/worker-1/default/shop')).not.toContain('stale');
+  });
+
+  test('each pod is on its node with the status that kubectl prints', () => {
+    lab.sh('kubectl run typo --image=ngnix; kubectl run crash --image=busybox -- false; sleep 25');
+    const pods = table(
+      'kubectl get pods -o custom-columns=NAME:.metadata.name,NODE:.spec.nodeName',
+    );
+    for (const [name, , status] of table('kubectl get pods')) {
+      const node = pods.find(([other]) => other === name)![1];
+      for (const view of ['architecture', 'workloads'] as const) {
+        const [pod, card] = [box(view, `pod/default/${name}`), box(view, `host/${node}`)];
+        expect(pod.label).toContain(`: ${status}`);
+        expect(pod.x > card.x && pod.x < card.x + card.width).toBe(true);
+        expect(pod.tone).toBe(status === 'Running' ? 'good' : 'fault');
+      }
+    }
+    expect(pods).toHaveLength(6);
+    lab.sh('kubectl delete pod typo crash');
+  });
+
+  test('an unscheduled pod lists the reason of every node', () => {
+    lab.sh('kubectl cordon worker-2; kubectl create deployment big --image=nginx --replicas=0');
+    lab.sh('kubectl set resources deployment big --requests=cpu=1500m');
+    lab.sh('kubectl scale deployment big --replicas=2; sleep 8');
+    const reasons = draw('workloads').boxes.filter(({ id }) => id.startsWith('rejection/'));
+    expect(reasons.map(({ label }) => label)).toEqual([
+      'cp-1: untolerated taint',
+      'worker-1: Insufficient cpu',
+      'worker-2: cordoned',
+    ]);
+    expect(shown('workloads', 'workload/Deployment/default/big')).toContain('2 desired · 1 ready');
+    expect(shown('workloads', 'host/worker-2')).toContain('cordoned');
+    const [described] = lab.sh('kubectl describe node worker-1 | grep -E "^  cpu +[0-9]+m"');
+    expect(shown('workloads', 'meter/worker-1/CPU')).toBe(
+      `CPU requests ${/\d+m/.exec(described!)} of 2`,
+    );
+    lab.sh('kubectl uncordon worker-2; kubectl delete deployment big');
+  });
+
+  test('many pods are grouped, and a broken one stays visible', () => {
+    lab.sh('kubectl scale deployment shop --replicas=50; kubectl rollout status deployment shop');
+    lab.sh(
+      `kubectl run typo --image=ngnix --overrides='{"spec":{"nodeName":"worker-1"}}'; sleep 5`,
+    );
+    const labels = draw('workloads').boxes.map(({ label }) => label);
+    expect(labels).toContain(`shop ×${podsOn('worker-1').length} on worker-1: Running`);
+    expect(box('workloads', 'pod/default/typo').tone).toBe('fault');
+    lab.sh('kubectl delete pod typo; kubectl scale deployment shop --replicas=2; sleep 5');
+  });
+
+  test('a dead node shows both the API and reality, and counts down to the eviction', () => {
+    const [pod] = podsOn('worker-1');
+    lab.session.input({ type: 'fault', fault: { kind: 'power-off', machine: 'worker-1' } });
+    run(lab.session, 5);
+    expect(table('kubectl get node worker-1')[0]![1]).toBe('Ready');
+    expect(shown('workloads', 'host/worker-1')).toBe(
+      'worker-1 | powered off · API still says Ready',
+    );
+    expect(shown('workloads', `pod/default/${pod}`)).toMatch(/down.*Running/);
+
+    run(lab.session, 60);
+    expect(shown('workloads', 'host/worker-1')).toContain('NotReady');
+    const [, minutes, seconds] = /eviction in (\d):(\d\d)/.exec(
+      shown('workloads', 'note/worker-1'),
+    )!;
+    run(lab.session, Number(minutes) * 60 + Number(seconds) - 3);
+    expect(table(`kubectl get pod ${pod}`)[0]![2]).toBe('Running');
+    run(lab.session, 5);
+    expect(table(`kubectl get pod ${pod}`)[0]![2]).toBe('Terminating');
+    expect(shown('workloads', `pod/default/${pod}`)).toContain('Terminating');
+  });
+});
+
+describe('three control-plane nodes', () => {
+  const leaders = (name: string): string[] =>
+    draw('architecture').boxes.flatMap(({ target, tone }) =>
+      tone === 'leader' && target?.type === 'component' && target.name === name ? target.host : [],
+    );
+  const status = (id: string): string | undefined =>
+    draw('architecture').lines.find((line) => line.id === id)?.status;
+
+  beforeAll(async () => {
+    lab = await openObserved('stacked-3-2');
+  });
+
+  test('the stars are on the holders of the Leases and on the Raft leader', () => {
+    for (const name of ['kube-scheduler', 'kube-controller-manager']) {
+      const [, holder] = table(`kubectl -n kube-system get lease ${name}`)[0]!;
+      expect(leaders(name)).toEqual([holder!.split('_')[0]]);
+    }
+    const isLeader = (host: string): boolean =>
+      lab.sh('etcdctl endpoint status', host)[0]!.split(', ')[4] === 'true';
+    expect(leaders('etcd')).toEqual(['cp-1', 'cp-2', 'cp-3'].filter(isLeader));
+  });
+
+  test('a firewall in front of a kubelet blocks only the way in', () => {
+    lab.sh('iptables -A INPUT -p tcp --dport 10250 -j DROP', 'worker-1');
+    expect([status('tunnel-to-worker-1'), status('tunnel-to-worker-2')]).toEqual(['blocked', 'ok']);
+    expect(status('connection/worker-1/kubelet/lb/haproxy')).toBe('ok');
+    expect(shown('architecture', 'host/worker-1')).toContain('port 10250');
+  });
+
+  test('a partition is drawn and named', () => {
+    const link = { from: 'cp-1', to: 'cp-3' };
+    lab.session.input({ type: 'fault', fault: { kind: 'cut', ...link } });
+    run(lab.session, 1);
+    expect(shown('architecture', 'host/cp-1')).toContain('cut off from cp-3');
+    expect(status('connection/cp-1/etcd/cp-3/etcd')).toBe('blocked');
+    lab.session.input({ type: 'fault', fault: { kind: 'mend', ...link } });
+  });
+
+  test('the cause is louder than its consequences, and quorum is counted', () => {
+    lab.sh('mv /etc/kubernetes/manifests/etcd.yaml .; sleep 25', 'cp-2');
+    const faults = draw('architecture').boxes.filter(({ tone }) => tone === 'fault');
+    expect(faults.map(({ id }) => id)).toEqual(['component/cp-2/etcd']);
+    expect(shown('architecture', 'component/cp-2/kube-apiserver')).toContain('not ready');
+    expect(shown('architecture', 'component/lb/haproxy')).toContain('2 of 3 API servers up');
+    expect(shown('architecture', `component/${leaders('etcd')}/etcd`)).toContain('quorum: 2 of 3');
+
+    lab.sh('mv /etc/kubernetes/manifests/etcd.yaml .; sleep 25', 'cp-3');
+    expect(shown('architecture', 'component/cp-1/etcd')).toContain('no quorum · 1 of 3');
+    expect(shown('architecture', 'host/worker-2')).toContain('last reported Ready');
+    expect(shown('workloads', 'Desired state')).toContain('no quorum');
+  });
+});

@@ -1,0 +1,123 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { causeNumberOf } from '../../../labs/host/protocol/attempt.ts';
+import type {
+  IncidentBrief,
+  IncidentStatus,
+  IncidentSummary,
+} from '../../../labs/host/protocol/incident.ts';
+import { findOpenAttempt, makeAttempt, readHelp } from '../../../src/incidents/attempts.ts';
+import { setCurrentAttempt } from '../../../src/incidents/attempts.ts';
+import { IncidentPlay } from '../../../src/incidents/incident-play.ts';
+import { requestHealth } from '../../../src/incidents/request-health.ts';
+import { readResults } from '../../../src/incidents/results.ts';
+import { Storage } from '../timeline/storage.ts';
+
+const ID = 'node-not-ready';
+const NO_HELP = { hints: 0, isDiagramLive: false, isSolutionShown: false };
+let storage: Storage;
+
+beforeEach(() => {
+  storage = new Storage();
+  vi.stubGlobal('localStorage', storage);
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+function loadSample(file: string): void {
+  const texts = JSON.parse(readFileSync(`tests/host/stored/${file}`, 'utf8')) as object;
+  for (const [key, text] of Object.entries(texts)) storage.setItem(key, text as string);
+}
+
+function openAttempt(attempt: string, isOwn = true): IncidentPlay {
+  const play = new IncidentPlay({ id: ID } as IncidentSummary, attempt, isOwn);
+  const brief = { causeNumber: causeNumberOf(attempt), pagedUs: 100e6 } as IncidentBrief;
+  play.receive({ type: 'incident-brief', brief, scene: { atUs: 0, machines: [], links: [] } });
+  return play;
+}
+
+function report(play: IncidentPlay, status: Partial<IncidentStatus> = {}): void {
+  const start = { customers: [], api: [], hintsShown: 0, isSolutionShown: false };
+  play.receive({
+    type: 'incident-status',
+    status: { ...start, check: { state: 'idle' }, ...status },
+  });
+}
+
+describe('stored formats', () => {
+  test('incident-attempts 1 still opens', () => {
+    loadSample('incident-attempts-1.json');
+    expect(findOpenAttempt(ID, 1)).toBe('1bbbbb');
+    expect(readHelp(ID, '1bbbbb')).toEqual({ ...NO_HELP, hints: 2, isDiagramLive: true });
+  });
+
+  test('incidents 1 still opens', () => {
+    loadSample('incidents-1.json');
+    expect(readResults(ID)).toMatchObject([{ attempt: '1aaaaa', hints: 2, seconds: 282 }]);
+  });
+
+  test.each(['{', '7', '{"current":"9zzzzz","help":{"1aaaaa":{"hints":"many"}}}'])(
+    'damaged storage counts as empty: %s',
+    (text) => {
+      storage.setItem(`quorate:incident-attempts:1:${ID}`, text);
+      expect(findOpenAttempt(ID, 3)).toBeUndefined();
+      expect(readHelp(ID, '1aaaaa')).toEqual(NO_HELP);
+    },
+  );
+});
+
+describe('an attempt', () => {
+  test('keeps the help from the page and the terminal across a rewind and a reload', () => {
+    const play = openAttempt('3aaaaa');
+    play.takeHelp({ hints: 1, isDiagramLive: true });
+    report(play, { hintsShown: 2 });
+    report(play);
+    expect(play.isAnswered.value).toBe(false);
+    expect(openAttempt('3aaaaa').help.value).toEqual({ ...NO_HELP, hints: 2, isDiagramLive: true });
+    expect(openAttempt('3bbbbb').help.value).toEqual(NO_HELP);
+  });
+
+  test('shows hints even if the browser stores nothing', () => {
+    storage.room = 0;
+    const play = openAttempt('3aaaaa');
+    play.takeHelp({ hints: 1 });
+    play.takeHelp({ isDiagramLive: true });
+    expect(play.help.value).toMatchObject({ hints: 1, isDiagramLive: true });
+  });
+
+  test('stores its first result, with the live diagram as a hint', () => {
+    const play = openAttempt('3aaaaa');
+    play.takeHelp({ hints: 1, isDiagramLive: true });
+    report(play, { resolvedUs: 190e6 });
+    report(play, { resolvedUs: 130e6, isSolutionShown: true });
+    expect(play.result.value).toMatchObject({ hints: 2, seconds: 90, isSolutionShown: false });
+    expect(readResults(ID)).toEqual([play.result.value]);
+  });
+
+  test('stores no result for a replay of someone else’s commands', () => {
+    const play = openAttempt('3aaaaa', false);
+    report(play, { resolvedUs: 190e6 });
+    expect(play.isAnswered.value).toBe(true);
+    expect(readResults(ID)).toEqual([]);
+  });
+
+  test('is resumed until it’s resolved, and the next has another cause', () => {
+    setCurrentAttempt(ID, '2aaaaa');
+    expect(findOpenAttempt(ID, 2)).toBe('2aaaaa');
+    report(openAttempt('2aaaaa'), { resolvedUs: 190e6 });
+    expect(findOpenAttempt(ID, 2)).toBeUndefined();
+    const causes = Array.from({ length: 30 }, () => causeNumberOf(makeAttempt(ID, 2)));
+    expect(causes).not.toContain(causeNumberOf('2aaaaa'));
+  });
+});
+
+test('the monitor is OK only without failures, and names the latest error', () => {
+  const health = (marks: string): string => {
+    const errors: Record<string, object> = { x: { error: 'HTTP 502' }, t: { error: 'timed out' } };
+    const samples = marks.split('').map((mark, atUs) => ({ atUs, ...errors[mark] }));
+    return Object.values(requestHealth(samples)).join(': ');
+  };
+  expect(health('xx..........')).toBe('Degraded: HTTP 502 (2/12)');
+  expect(health('............')).toBe('OK: no recent errors');
+  expect(health('.......x.t')).toBe('Degraded: timed out (2/10)');
+  expect(health('..txxxxxxxxx')).toBe('Down: HTTP 502 (10/12)');
+});

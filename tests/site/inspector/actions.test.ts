@@ -1,0 +1,41 @@
+import { beforeAll, expect, test } from 'vitest';
+import type { ConnectionEnd } from '../../../labs/host/protocol/protocol.ts';
+import {
+  manifestPath,
+  disabledManifestPath,
+  staticPodNames,
+} from '../../../labs/topology/static-pods.ts';
+import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
+import { openObservedLab, type ObservedLab } from './observed-lab.ts';
+
+let lab: ObservedLab;
+
+beforeAll(async () => {
+  lab = await openObservedLab('playground/stacked-1-2');
+});
+
+function commandsOf(name: string): Record<string, string> {
+  const target = { type: 'component', host: 'cp-1', name: name as ConnectionEnd['name'] } as const;
+  const { actions } = detailsOf(lab.scene(), target)!;
+  return Object.fromEntries(actions.map(({ label, command }) => [label, command]));
+}
+
+test.each([...staticPodNames])('the command that stops %s matches its fault', (pod) => {
+  const folder = disabledManifestPath(pod).replace(/[^/]+$/, '');
+  expect(commandsOf(pod)[`Stop ${pod}`]).toBe(`ssh cp-1 mv ${manifestPath(pod)} ${folder}`);
+});
+
+test('signals use systemd for a service and the truncated process name for a static pod', () => {
+  expect(commandsOf('kubelet')['Freeze kubelet']).toBe(
+    'ssh cp-1 systemctl kill -s SIGSTOP kubelet',
+  );
+  expect(commandsOf('kube-controller-manager')['Kill kube-controller-manager']).toBe(
+    'ssh cp-1 pkill -KILL -x kube-controller',
+  );
+});
+
+test('a stopped static pod can be started, but not killed', () => {
+  lab.perform({ type: 'component', host: 'cp-1', name: 'kube-scheduler' }, 'Stop kube-scheduler');
+  lab.wait(25);
+  expect(Object.keys(commandsOf('kube-scheduler'))).toEqual(['Start kube-scheduler']);
+});

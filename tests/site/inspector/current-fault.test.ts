@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import type { ComponentState, Scene } from '../../../labs/host/protocol/protocol.ts';
+import { stackedTopology } from '../../../labs/topology/spec.ts';
+import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
+import { currentFault } from '../../../src/lab/narration/current-fault.ts';
+import { narrate } from '../../../src/lab/narration/narrate.ts';
+import { madeUpScene } from '../diagram/made-up-scene.ts';
+
+const healthy = madeUpScene(stackedTopology(3, 2), 'healthy', 0);
+
+function sceneWith(scheduler: ComponentState['status'], available: number): Scene {
+  const cluster = healthy.cluster!;
+  const components = cluster.components.map((one) =>
+    one.name === 'kube-scheduler' && one.host === 'cp-1' ? { ...one, status: scheduler } : one,
+  );
+  const etcd = { ...cluster.etcd, available, hasQuorum: available > 1 };
+  return { ...healthy, cluster: { ...cluster, components, etcd } };
+}
+
+test('a lab that opens broken names its most important fault', () => {
+  expect(currentFault(healthy)).toBeUndefined();
+  expect(currentFault(sceneWith('stopped', 3))).toBe('kube-scheduler on cp-1 is stopped.');
+  expect(currentFault(sceneWith('stopped', 1))).toMatch(/^etcd has no quorum: 1 of 3/);
+});
+
+test('a scheduler restart is only news while etcd has quorum', () => {
+  const restart = (available: number) =>
+    narrate(sceneWith('running', available), sceneWith('crashing', available), new CrashLoops());
+  expect(restart(3)).toHaveLength(1);
+  expect(restart(1)).toEqual([]);
+});

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import type { ClusterState, Scene } from '../../../labs/host/protocol/protocol.ts';
+import { stackedTopology } from '../../../labs/topology/spec.ts';
+import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
+import { LineQueue } from '../../../src/lab/narration/line-queue.ts';
+import { narrate } from '../../../src/lab/narration/narrate.ts';
+import { madeUpScene } from '../diagram/made-up-scene.ts';
+
+const base = madeUpScene(stackedTopology(1, 2), 'healthy', 1);
+const cluster: ClusterState = base.cluster!;
+
+/** A Deployment and a Service with one pod, after its container has exited this many times. */
+function scene(isReady: boolean, exits: number): Scene {
+  const owner = { kind: 'Deployment', name: 'shop' };
+  const pod = {
+    ...cluster.pods[0]!,
+    owner,
+    isReady,
+    status: isReady ? 'Running' : exits > 0 ? 'OOMKilled' : 'ContainerCreating',
+    restarts: isReady ? exits : Math.max(0, exits - 1),
+  };
+  const [workload, service] = [cluster.workloads[0]!, cluster.services[0]!];
+  const workloads = [{ ...workload, desired: 1, ready: Number(isReady) }];
+  const services = [
+    { ...service, endpoints: [{ ...service.endpoints[0]!, ip: pod.ip!, isReady }] },
+  ];
+  return { ...base, cluster: { ...cluster, pods: [pod], workloads, services } };
+}
+
+/** What the reader sees after these scenes have arrived in quick succession. */
+function shown(...scenes: readonly Scene[]): string[] {
+  const [queue, loops] = [new LineQueue(), new CrashLoops()];
+  for (const [at, after] of scenes.slice(1).entries()) {
+    queue.add(narrate(scenes[at]!, after, loops));
+    queue.dropOutdated(after.cluster!);
+  }
+  const texts: string[] = [];
+  for (; queue.isHeld; queue.advance()) texts.push(queue.current!.text);
+  return texts;
+}
+
+test('ready counts are shown while they are true', () => {
+  expect(shown(scene(false, 0), scene(true, 0))).toEqual([
+    'Deployment shop has 1 of 1 pod ready.',
+    'Service shop has 1 ready endpoint.',
+  ]);
+});
+
+test.each([1, 2])('nothing is called ready after its container’s exit number %i', (exits) => {
+  const runs = Array.from({ length: exits }, (_, at) => [scene(true, at), scene(false, at + 1)]);
+  const text = shown(scene(false, 0), ...runs.flat()).join('\n');
+  expect(text).not.toMatch(/1 of 1 pod ready|1 ready endpoint/);
+  expect(text).toMatch(exits === 1 ? /OOMKilled/ : /crash loop/);
+});

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { putOnPaper } from '../../../src/components/print/on-paper.ts';
+
+const slugs = ['quorum', 'glossary'];
+const paper = (html: string): string => putOnPaper(html, 'quorum', slugs);
+
+test('links to pages in the printed document become internal anchors', () => {
+  const links = ['#stop-one', '/glossary/#member', '/learn/k8s/glossary/', '/quorum/#step-write'];
+  expect(links.map((href) => paper(`<a href="${href}">`))).toEqual([
+    '<a href="#quorum-stop-one">',
+    '<a href="#glossary-member">',
+    '<a href="#glossary">',
+    '<a href="#quorum">',
+  ]);
+  const others = ['/playground/?topology=etcd-5', 'https://etcd.io/docs/quorum/'];
+  for (const href of others) expect(paper(`<a href="${href}">`)).toBe(`<a href="${href}">`);
+});
+
+test('a heading is demoted one level, and its anchor gets the chapter’s prefix', () => {
+  expect(paper('<h2 id="stop-one">Stop one</h2>')).toBe(
+    '<span id="quorum-stop-one"></span><h3>Stop one</h3>',
+  );
+});
+
+test('quiz answers are expanded, and inputs and scripts are removed', () => {
+  const question =
+    '<q-choice class="choice"><label><input type="radio" name="a" required><span>Yes.</span>' +
+    '</label><details><summary>What happens</summary></details></q-choice>' +
+    '<script type="module" src="/_astro/choice.js"></script>';
+  expect(paper(question)).toBe(
+    '<div class="choice"><label><span aria-hidden="true">○</span><span>Yes.</span>' +
+      '</label><details open><summary>What happens</summary></details></div>',
+  );
+});

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { words as balancer } from '../../../labs/lessons/balancer/steps.ts';
+import { words as pair } from '../../../labs/lessons/balancer-pair/steps.ts';
+import { words as kubelet } from '../../../labs/lessons/kubelet/steps.ts';
+import { readPages } from '../../../scripts/site/built-site.mjs';
+import type { ChapterOutline } from '../../../src/progress/outline.ts';
+import { parseQuiz } from '../../../src/progress/parse-quiz.ts';
+
+const pages = new Map(readPages().map((page) => [page.address, page]));
+const { html } = pages.get('/progress/')!;
+const chapters = [...html.matchAll(/data-chapter="([^"]+)"/g)].map(
+  ([, json]) =>
+    JSON.parse(json!.replace(/&#34;|&quot;/g, '"').replace(/&#38;|&amp;/g, '&')) as ChapterOutline,
+);
+
+test('the progress page has the quiz of every chapter', () => {
+  const quizzes = [...pages.values()].filter(
+    (page) => page.html.includes('<q-quiz') && !page.address.startsWith('/team/'),
+  );
+  expect(quizzes.length).toBeGreaterThan(15);
+  for (const page of quizzes) {
+    const { questions = [] } = chapters.find((one) => one.page === page.address) ?? {};
+    expect(questions, page.address).toEqual(parseQuiz(page.html));
+    expect(page.html).toContain(`data-count="${questions.length}"`);
+  }
+});
+
+test('the progress page has both labs of a chapter, with Your turn apart', () => {
+  expect(chapters.find(({ page }) => page === '/balancer/')!.labs).toEqual(
+    [balancer, pair].map(({ id, steps }) => ({
+      id,
+      guided: steps.filter((step) => !step.isUnguided).map((step) => step.id),
+      unguided: steps.filter((step) => step.isUnguided).map((step) => step.id),
+      editions: id === pair.id ? { 'your-turn': 2 } : {},
+    })),
+  );
+});
+
+test('the sidebar’s tick doesn’t wait for Your turn', () => {
+  const guided = kubelet.steps.filter((step) => !step.isUnguided).map((step) => step.id);
+  expect(html).toContain(`data-chapter-lab="kubelet" data-steps="${guided.join(' ')}"`);
+});
+
+test('an Essentials chapter is ticked only after the steps of all its clusters', () => {
+  const { labs } = chapters.find(({ page }) => page === '/essentials/high-availability/')!;
+  expect(labs.length).toBeGreaterThan(1);
+  expect(labs.slice(1).filter((lab) => !lab.joinsFirst)).toEqual([]);
+  const ids = labs.map(({ id }) => id).join(' ');
+  const steps = labs.flatMap(({ guided }) => guided).join(' ');
+  expect(html).toContain(`data-chapter-lab="${ids}" data-steps="${steps}"`);
+});

@@ -1,0 +1,113 @@
+import { describe, expect, test } from 'vitest';
+import { cardLines, LINE_PX } from '../../../src/lab/ring/card-lines.ts';
+import { around, overlaps, touches } from '../../../src/lab/ring/geometry.ts';
+import { layOutFigure, layOutRing } from '../../../src/lab/ring/layout.ts';
+import type { HostView } from '../../../src/lab/ring/ring-state.ts';
+
+const STAGES = [
+  { width: 790, height: 270 },
+  { width: 790, height: 300 },
+  { width: 1_100, height: 440 },
+  { width: 366, height: 600 },
+];
+const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+/** Generous average letter widths: the detail line is 12 px, the others are 13 px and bold. */
+const LETTER_PX = { name: 7.8, status: 7.4, problem: 7.4, detail: 6.3 };
+
+const raft = { term: 12, revision: 123_456 };
+const WORDIEST: readonly HostView[] = [
+  { name: 'etcd-9', tone: 'fault', status: 'powered off' },
+  { name: 'etcd-9', tone: 'electing', status: 'pre-candidate', raft },
+  { name: 'etcd-9', tone: 'leader', status: 'leader', raft, problem: 'disk slow' },
+];
+
+function membersOf(count: number): string[] {
+  return Array.from({ length: count }, (_, at) => `etcd-${at + 1}`);
+}
+
+describe.each(STAGES)('a stage of $width×$height', (stage) => {
+  test.each(COUNTS)('fits %i members', (count) => {
+    const layout = layOutRing(membersOf(count), stage);
+    expect(layout).toMatchObject(stage);
+    const boxes = [...layout.cards.values(), layout.quorum, layout.legend];
+    for (const [at, box] of boxes.entries()) {
+      expect(Math.min(box.x, box.y)).toBeGreaterThanOrEqual(0);
+      expect(box.x + box.width).toBeLessThanOrEqual(stage.width);
+      expect(box.y + box.height).toBeLessThanOrEqual(stage.height);
+      expect(boxes.slice(at + 1).filter((other) => overlaps(box, other, 8))).toEqual([]);
+    }
+
+    expect(layout.links).toHaveLength((count * (count + 1)) / 2);
+    for (const { a, b, route, handle } of layout.links) {
+      const others = boxes.filter(
+        (box) => box !== layout.cards.get(a) && box !== layout.cards.get(b),
+      );
+      expect
+        .soft(
+          others.some((box) => touches(route, box)),
+          `${a}–${b} crosses a card`,
+        )
+        .toBe(false);
+      const mark = around(handle, { width: 18, height: 18 });
+      expect
+        .soft(
+          boxes.some((box) => overlaps(mark, box)),
+          `${a}–${b} marks a card`,
+        )
+        .toBe(false);
+      const nearest = Math.min(
+        ...layout.links.flatMap((other) =>
+          other.handle === handle
+            ? []
+            : Math.hypot(other.handle.x - handle.x, other.handle.y - handle.y),
+        ),
+      );
+      expect.soft(nearest, `${a}–${b} has room for its mark`).toBeGreaterThanOrEqual(18);
+    }
+
+    const card = layout.cards.get('etcd-1')!;
+    for (const lines of WORDIEST.map((host) => cardLines(host, card))) {
+      expect(lines.length * LINE_PX).toBeLessThan(card.height);
+      for (const { kind, text } of lines)
+        expect(text.length * LETTER_PX[kind], text).toBeLessThan(card.width - 6);
+    }
+  });
+});
+
+test.each(STAGES)(
+  'with three members, no link crosses another’s handle at $width×$height',
+  (stage) => {
+    const { links } = layOutRing(membersOf(3), stage);
+    const crossed = links.filter((link) =>
+      links.some(
+        (other) =>
+          other !== link && touches(other.route, around(link.handle, { width: 18, height: 18 })),
+      ),
+    );
+    expect(crossed).toEqual([]);
+  },
+);
+
+test('a stage that is too small scrolls instead of shrinking the text', () => {
+  const { width, cards } = layOutRing(membersOf(9), { width: 480, height: 200 });
+  expect(width).toBeGreaterThan(480);
+  expect(cards.get('etcd-9')!.height).toBeGreaterThan(2 * LINE_PX);
+});
+
+test.each(COUNTS)('a figure fits %i members', (count) => {
+  const { cards, quorum, width, height } = layOutFigure(membersOf(count));
+  const boxes = [quorum, ...cards.values()];
+  for (const [at, box] of boxes.entries()) {
+    expect(box.x + box.width <= width && box.y + box.height <= height).toBe(true);
+    expect(boxes.slice(at + 1).filter((other) => overlaps(box, other, 8))).toEqual([]);
+  }
+});
+
+test.each(COUNTS)('%i members get a layout on the smallest stages', (count) => {
+  for (const stage of [
+    { width: 100, height: 400 },
+    { width: 296, height: 400 },
+    { width: 600, height: 96 },
+  ])
+    expect(layOutRing(membersOf(count), stage).cards.size).toBe(count + 1);
+});

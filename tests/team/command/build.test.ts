@@ -1,0 +1,44 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { findWarnings } from '../../../scripts/site/build-warnings.mjs';
+import { dist, listFiles } from '../../../scripts/site/built-site.mjs';
+
+test.each([
+  [{ QUORATE_SITE: 'https://learn.example;x' }, '{}', 'Invalid QUORATE_SITE'],
+  [{ QUORATE_BASE: '/k8s;x/' }, '{}', 'Invalid QUORATE_BASE'],
+  [{ QUORATE_REPOSITORY: 'us/course' }, '{}', 'invalid QUORATE_REPOSITORY'],
+  [{}, '\uFEFF{\r\n  "name": “x”\r\n}', 'invalid JSON on line 2'],
+])('a build with %j and the settings %j fails with one line', (variables, settings, message) => {
+  const team = mkdtempSync(join(tmpdir(), 'quorate-build-'));
+  onTestFinished(() => rmSync(team, { recursive: true }));
+  writeFileSync(join(team, 'settings.json'), settings);
+  const env = { ...process.env, ...variables, QUORATE_TEAM: team };
+  const args = ['scripts/astro.mjs', 'build', '--outDir', join(team, 'dist')];
+  const { status, stderr } = spawnSync(process.execPath, args, { env, encoding: 'utf8' });
+  expect(stderr.trim().split('\n')).toEqual([expect.stringContaining(message)]);
+  expect(status).toBe(1);
+});
+
+test('the build has .nojekyll', () => {
+  expect(existsSync(`${dist}.nojekyll`)).toBe(true);
+});
+
+test('the WebContainer program is an asset that is not saved for offline use', () => {
+  const files = listFiles(dist, '_astro/');
+  const program = files.find((file) => file.includes('container-run-program'));
+  const loader = files.find((file) => /container-run\..*\.js$/.test(file));
+  expect(readFileSync(dist + loader, 'utf8')).toContain(`/${program}`);
+  expect(readFileSync(`${dist}offline.json`, 'utf8')).not.toContain(program);
+});
+
+test("`npm test` notices build warnings, except for a team's broken links", () => {
+  const output = [
+    '12:00:00 [build] Complete!',
+    '12:00:00 \u001b[33m[WARN]\u001b[39m [vite] Large chunk',
+    '12:00:00 [WARN] [quorate:team-links] /team/us/: /wiki/ is a broken link',
+  ];
+  expect(findWarnings(output.join('\n'))).toEqual(['12:00:00 [WARN] [vite] Large chunk']);
+});

@@ -1,0 +1,42 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+
+const root = fileURLToPath(new URL('../../../', import.meta.url));
+
+/** The files that `npm pack` would include. */
+function listPacked(): string[] {
+  const npm = process.env['npm_execpath'] ?? '';
+  const args = ['pack', '--dry-run', '--json', '--ignore-scripts'];
+  const options = { cwd: root, encoding: 'utf8' } as const;
+  const { stdout } = /npm-cli\.[cm]?js$/.test(npm)
+    ? spawnSync(process.execPath, [npm, ...args], options)
+    : spawnSync('npm', args, options);
+  const [{ files }] = JSON.parse(stdout) as [{ files: { path: string }[] }];
+  return files.map(({ path }) => path);
+}
+
+const paths = listPacked();
+
+test('the package contains only the command, the packed site and its documents', () => {
+  const others = paths.filter((path) => !/^(command|packed)\//.test(path));
+  expect(others.sort()).toEqual(['LICENSE', 'NOTICE', 'README.md', 'package.json']);
+  expect(paths).toContain('command/quorate.mjs');
+});
+
+test('the package has no runtime dependencies', () => {
+  const manifest = JSON.parse(readFileSync(`${root}package.json`, 'utf8')) as object;
+  const kinds = ['dependencies', 'optionalDependencies', 'peerDependencies'];
+  expect(Object.keys(manifest).filter((key) => kinds.includes(key))).toEqual([]);
+
+  const code = paths.filter((path) => /^command\/.*\.mjs$/.test(path));
+  const imports = code.flatMap((path) => {
+    const statements = /^(?:import|\} from)\b.*?'([^']+)';$/gm;
+    return [...readFileSync(root + path, 'utf8').matchAll(statements)].map((hit) => hit[1] ?? '');
+  });
+  expect(imports.length).toBeGreaterThan(code.length);
+  const foreign = imports.filter((name) => !isBuiltin(name) && !/^\.\/[\w-]+\.mjs$/.test(name));
+  expect(foreign).toEqual([]);
+});

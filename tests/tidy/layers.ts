@@ -1,0 +1,233 @@
+/*
+ * The layers ("floors") of the code, lowest first:
+ *
+ *   kernel, api → encoding, logging → machine, flags → net → client → components → shell
+ *     → topology → observers → lessons → incidents → host → src → content
+ *
+ * A file may import only from lower layers. Components never import each other, and only the wiring
+ * in labs/topology imports a component's code. Everything else reaches it over the simulated
+ * network, so that a partition really isolates it. Types may be imported from any lower layer,
+ * because they don't exist at run time. The site may import only the listed lab modules, so that
+ * the simulator never ends up in a text page's bundle.
+ */
+import { posix } from 'node:path';
+import ts from 'typescript';
+import { at, visit } from './source.ts';
+import type { Rule, Source } from './source.ts';
+
+interface Place {
+  floor: number;
+  /** The unit whose files may import each other: `kernel`, `controllers/deployment`, `shell`… */
+  part: string;
+}
+
+interface Import {
+  node: ts.Node;
+  specifier: string;
+  typeOnly: boolean;
+  /** A `?worker&url` import, which yields only a URL and loads no code into the importer. */
+  worker: boolean;
+}
+
+/** The folders of labs/cluster/ below the components, lowest layer first. */
+const libraries = [
+  ['kernel', 'api'],
+  ['encoding', 'logging'],
+  ['machine', 'flags'],
+  ['net'],
+  ['client'],
+];
+const components = libraries.length;
+const layerNames = [
+  ...libraries.map(([first]) => first),
+  ...['components', 'shell', 'topology', 'observers', 'lessons', 'incidents', 'host'],
+  ...['src', 'content'],
+];
+const componentNames = [
+  ...['etcd', 'apiserver', 'scheduler', 'kubelet', 'proxy', 'network', 'balancer'],
+  ...['keepalived', 'images', 'dns'],
+];
+
+/** The messages between the page and a lab, and their framing. */
+const protocol = /^labs\/host\/protocol\//;
+const words = /^labs\/lessons\/(?:[\w*-]+\/)?steps\.ts$/;
+/** The one exception: figures are drawn while the site is built, by running the node host. */
+const figureHost = /^labs\/host\/scene\.ts$/;
+/** Likewise, incident pages are built from summaries that leave out the causes. */
+const incidentList = ['src/incidents/catalogue.ts', 'labs/host/incident/summaries.ts'];
+/** The lessons are sorted by the table of chapters, which imports nothing. */
+const lessonOrder = ['labs/lessons/index.ts', 'src/chapters.ts'];
+/** Quizzes are checked against the released questions while the site is built. */
+const questions = ['src/components/quiz/storage-keys.ts', 'labs/lessons/*/released/questions.json'];
+const interpreter = /^labs\/shell\/(?:bash|editor)\//;
+const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
+/** The diagram explains scheduling, eviction and proxy rules with the code that decides them. */
+const observer = /^labs\/observers\/state\/(?:scheduling|services)\.ts$/;
+const worker = /^labs\/host\/worker\/[\w-]+-worker\.ts$/;
+/** etcdutl works on a stopped member's files, not over the network, so it needs etcd's code. */
+const offline: [folder: RegExp, file: string] = [
+  /^labs\/shell\/etcdutl\//,
+  'labs/cluster/etcd/offline.ts',
+];
+
+/** The npm packages that lab code may import, by folder. All others are banned. */
+const packages: [folder: RegExp, name: RegExp][] = [
+  [/^labs\/shell\//, /^unbash$/],
+  [/^labs\/shell\/regex\//, /^re2js$/],
+  [/^labs\/cluster\/apiserver\/custom-resources\/pattern\.ts$/, /^re2js$/],
+  [/^labs\/(?:lessons\/team|incidents\/index|host\/incident\/download-lab)\.ts$/, /^#team\//],
+  [/^labs\/shell\/node\//, /^sucrase$/],
+  [/^labs\/host\/records\/releases\//, /^(?:unbash|re2js|sucrase|@jitl\/quickjs-.*)$/],
+  [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],
+  [/^labs\/host\/(?:node|webcontainer)\//, /^node:/],
+  [/^labs\/host\/runner\//, /^(?:node:.*|sucrase)$/],
+  [/^labs\/host\/serve\//, /^(?:node:.*|node-forge|ws)$/],
+];
+
+export const checkLayers: Rule = (source) => {
+  const from = locate(source.path);
+  if (from === undefined) {
+    return /^labs\/.*\.tsx?$/.test(source.path)
+      ? [`${source.path}:1: stands on no floor: see tests/tidy/layers.ts for the folders there are`]
+      : [];
+  }
+  return findImports(source).flatMap((found) => {
+    const why = checkImport(source.path, from, found);
+    return why === undefined ? [] : [at(source, found.node, why)];
+  });
+};
+
+function checkImport(path: string, from: Place, found: Import): string | undefined {
+  const target = resolve(path, found.specifier);
+  if (target === undefined) return checkPackage(path, found.specifier);
+  const to = locate(target);
+  if (to === undefined) return undefined;
+  if (from.floor >= layerNames.indexOf('src')) return checkPage(path, from, target, to, found);
+
+  if (!found.typeOnly && protocol.test(path) && !protocol.test(target)) {
+    return 'the page loads the protocol, so it takes only types from elsewhere';
+  }
+  if (!found.typeOnly && words.test(path) && !words.test(target)) {
+    return "the page loads a lesson's words, so they take only types from elsewhere";
+  }
+  if (interpreter.test(path) && isProgram(target)) {
+    return 'the interpreter looks programs up in its machine and never imports them';
+  }
+  if (isWithin(from, to)) return undefined;
+  if (path === lessonOrder[0] && target === lessonOrder[1]) return undefined;
+  if (from.floor === components && to.floor === components) {
+    return `components meet only on the network: ${from.part} may not import ${to.part}`;
+  }
+  if (to.floor >= from.floor) {
+    return `imports go down: ${from.part} may not import ${to.part}`;
+  }
+  // The table of on-demand modules names a component's code without running it.
+  if (path === 'labs/host/modules/kubernetes.ts') return undefined;
+  if (offline[0].test(path) && target === offline[1]) return undefined;
+  if (to.floor === components && !found.typeOnly && !wiring.test(path) && !observer.test(path)) {
+    return `only labs/topology wires a component's code: reach ${to.part} over the network`;
+  }
+  return undefined;
+}
+
+function checkPage(path: string, from: Place, target: string, to: Place, found: Import) {
+  if (to.floor >= layerNames.indexOf('src')) {
+    return to.floor > from.floor ? `imports go down: src may not import content` : undefined;
+  }
+  if (found.worker) {
+    return worker.test(target) ? undefined : 'a page starts a worker of labs/host and no other';
+  }
+  if (protocol.test(target) || words.test(target)) return undefined;
+  if (path.startsWith('src/figures/') && figureHost.test(target)) return undefined;
+  if (path === questions[0] && target === questions[1]) return undefined;
+  if (path === incidentList[0] && target === incidentList[1]) return undefined;
+  return "a page imports the host's protocol and the lessons' words, and nothing else of the labs";
+}
+
+function checkPackage(path: string, specifier: string): string | undefined {
+  if (!path.startsWith('labs/')) return undefined;
+  const allowed = packages.some(([folder, name]) => folder.test(path) && name.test(specifier));
+  return allowed ? undefined : `the labs bring no package but those listed: not ${specifier}`;
+}
+
+/** Files directly in controllers/ may import the individual controllers, which they assemble. */
+function isWithin(from: Place, to: Place): boolean {
+  return (
+    from.part === to.part || (from.part === 'controllers' && to.part.startsWith('controllers/'))
+  );
+}
+
+/** regex/ is a library that programs and the interpreter share. */
+function isProgram(target: string): boolean {
+  return /^labs\/shell\/(?!regex\/)[^/]+\//.test(target) && !interpreter.test(target);
+}
+
+function locate(path: string): Place | undefined {
+  const [top = '', second = '', third = '', fourth = '', fifth] = path.split('/');
+  if (top === 'src' || top === 'content') return { floor: layerNames.indexOf(top), part: top };
+  if (top !== 'labs') return undefined;
+  if (second !== 'cluster') {
+    const layers = ['shell', 'topology', 'observers', 'lessons', 'incidents', 'host'];
+    const above = layers.indexOf(second);
+    return above < 0 ? undefined : { floor: above + components + 1, part: second };
+  }
+  const floor = libraries.findIndex((folders) => folders.includes(third));
+  if (floor >= 0) return { floor, part: third };
+  if (componentNames.includes(third)) return { floor: components, part: third };
+  if (third !== 'controllers') return undefined;
+  const part = fifth === undefined ? third : `${third}/${fourth}`;
+  return { floor: components, part };
+}
+
+/** Returns the project-relative path, or undefined for a package. */
+function resolve(path: string, specifier: string): string | undefined {
+  // A glob may exclude a path with a leading '!'.
+  const plain = specifier.replace(/^!|\?.*$/g, '');
+  if (plain.startsWith('/')) return plain.slice(1);
+  if (!plain.startsWith('.')) return undefined;
+  return posix.join(posix.dirname(path), plain);
+}
+
+/** Finds import and export statements, `import()`, globs and `new URL(…, import.meta.url)`. */
+function findImports(source: Source): Import[] {
+  const found: Import[] = [];
+  visit(source, (node) => {
+    const typeOnly = isTypeOnly(node);
+    for (const specifier of specifiersOf(node)) {
+      found.push({ node, specifier, typeOnly, worker: specifier.endsWith('?worker&url') });
+    }
+  });
+  return found;
+}
+
+function specifiersOf(node: ts.Node): string[] {
+  const text = (one: ts.Node | undefined): string[] =>
+    one !== undefined && ts.isStringLiteralLike(one) ? [one.text] : [];
+
+  if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
+    return text(node.moduleSpecifier);
+  }
+  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) {
+    return text(node.argument.literal);
+  }
+  if (ts.isCallExpression(node)) {
+    const callee = node.expression.getText();
+    if (callee !== 'import' && callee !== 'import.meta.glob') return [];
+    const [first] = node.arguments;
+    const many = first !== undefined && ts.isArrayLiteralExpression(first);
+    return many ? first.elements.flatMap(text) : text(first);
+  }
+  if (ts.isNewExpression(node) && node.expression.getText() === 'URL') {
+    const [first, base] = node.arguments ?? [];
+    return base?.getText() === 'import.meta.url' ? text(first) : [];
+  }
+  return [];
+}
+
+function isTypeOnly(node: ts.Node): boolean {
+  if (ts.isImportTypeNode(node)) return true;
+  if (ts.isImportDeclaration(node)) {
+    return node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
+  }
+  return ts.isExportDeclaration(node) && node.isTypeOnly;
+}
