@@ -23,7 +23,7 @@ const allowed: [path: string, text: string][] = [
   ['labs/observers/scene.ts', "import type { Role } from '../cluster/etcd/raft/node.ts';"],
   ['labs/host/node/node.ts', "import { stdin } from 'node:process';"],
   ['labs/host/protocol/protocol.ts', "import type { Scene } from '../../topology/scene.ts';"],
-  ['src/lab/session.ts', "import { hello } from '../../../labs/host/protocol/protocol.ts';"],
+  ['src/lab/session/a.ts', "import { hello } from '../../../labs/host/protocol/protocol.ts';"],
   ['src/lab/a.ts', "import { encodeFrame } from '../../labs/host/protocol/frames.ts';"],
   ['src/pages/labs.astro', "---\nimport { w } from '../../labs/lessons/quorum/steps.ts';\n---\n"],
   ['src/lab.ts', "import.meta.glob('../labs/lessons/*/steps.ts');"],

@@ -15,7 +15,7 @@ const teamFiles = import.meta.glob<TeamWords>('#team/labs/*/{steps,words}.ts', {
 export async function loadWords(lab: string): Promise<LessonWords> {
   const [lesson = '', chosen] = lab.split('/');
   if (lesson === 'team') return withProfile<LessonWords>({ ...(await loadTeam(chosen)), id: lab });
-  const load = files[`../../labs/lessons/${lesson}/steps.ts`];
+  const load = files[`../../../labs/lessons/${lesson}/steps.ts`];
   if (load === undefined) throw new Error(`There is no lesson “${lesson}” in labs/lessons`);
   const { words, choices } = await load();
   const choice = choices?.find(({ id }) => id === chosen);
