@@ -32,7 +32,7 @@ export type { Start } from './starts.ts';
 export { countServing, findLoss, findObject, hasRun, podsNamed, succeeded } from './checks.ts';
 export type { Check, CommandRecord, LabView } from './lesson.ts';
 export type { TeamLesson as Lesson } from './team.ts';
-export type { TeamWords as LessonWords } from './steps.ts';
+export type { TeamLessonText as LessonText } from './steps.ts';
 
 // Earlier names of the exports above. Team folders may still import them.
 export { withCoreDns as withNames, withSetup as withPast } from './former-names.ts';
@@ -42,3 +42,4 @@ export type {
 } from '../observers/scene-shape.ts';
 export { ensure as seen, fileContains as fileSays, manifestMoved as shelved } from './starts.ts';
 export { succeeded as worked } from './checks.ts';
+export type { TeamLessonText as LessonWords } from './steps.ts';

@@ -11,7 +11,7 @@
 import type { TopologySpec } from '../topology/spec.ts';
 import type { Scene, ObjectSnapshot } from '../observers/scene-shape.ts';
 import type { Start } from './starts.ts';
-import type { LessonWords } from './steps.ts';
+import type { LessonText } from './steps.ts';
 
 /** A finished command line, with a snapshot of the cluster when it ended. */
 export interface CommandRecord {
@@ -67,7 +67,7 @@ export interface Revision extends Pick<Lesson, 'seed' | 'topology'> {
 }
 
 export interface Lesson {
-  readonly words: LessonWords;
+  readonly words: LessonText;
   readonly seed: string;
   readonly topology: TopologySpec;
   /** The clusters this lesson started with in earlier releases, oldest first, for saved labs. */

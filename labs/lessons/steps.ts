@@ -4,7 +4,7 @@ import type { ProfileName } from '../topology/spec.ts';
 export type ViewName = 'architecture' | 'workloads' | 'network';
 
 /** One item of a step's checklist. */
-export interface TaskWords {
+export interface ChecklistTask {
   /** Plain text; `code` in backticks. It shows a command only the first time that it's needed. */
   readonly text: string;
   readonly hint: string;
@@ -29,7 +29,7 @@ export interface Suspect {
 }
 
 /** What the page shows of one step. */
-export interface StepWords {
+export interface StepText {
   readonly id: string;
   /** A few words, in the imperative. */
   readonly title: string;
@@ -48,7 +48,7 @@ export interface StepWords {
    */
   readonly done: string;
   /** In Essentials: a checklist, ticked off in order. */
-  readonly tasks?: readonly TaskWords[];
+  readonly tasks?: readonly ChecklistTask[];
   /** In Essentials: what the diagram doesn't show yet. See src/diagram/introduced.ts. */
   readonly hides?: readonly string[];
   /** In Essentials: the page stops one of these in secret, and the last task is to name it. */
@@ -72,7 +72,7 @@ export interface StepWords {
 }
 
 /** What the page shows of one lesson, without running it. */
-export interface LessonWords {
+export interface LessonText {
   readonly id: string;
   readonly title: string;
   /** One sentence. */
@@ -82,15 +82,15 @@ export interface LessonWords {
   readonly profile: ProfileName;
   /** The machine whose terminal is shown first. */
   readonly firstTerminal: string;
-  readonly steps: readonly StepWords[];
+  readonly steps: readonly StepText[];
   /** The page doesn't offer placeholders, because an image is meant to fail to pull. */
   readonly teachesPullFailure?: true;
   /** Files dropped on the lab are applied, and it has an Availability tab. */
   readonly takesManifests?: true;
 }
 
-/** `LessonWords` for a team's lab, whose id comes from its folder name. */
-export type TeamWords = ProfileOrOutfit<Omit<LessonWords, 'id'>>;
+/** `LessonText` for a team's lab, whose id comes from its folder name. */
+export type TeamLessonText = ProfileOrOutfit<Omit<LessonText, 'id'>>;
 
 interface HasProfile {
   readonly profile: ProfileName;

@@ -9,14 +9,14 @@ import type { TopologySpec } from '../topology/spec.ts';
 import type { TeamTopology } from './former-names.ts';
 import type { Lesson } from './lesson.ts';
 import { importEach, listFolder, teamPath } from './node-files.ts';
-import { withProfile, type LessonWords, type TeamWords } from './steps.ts';
+import { withProfile, type LessonText, type TeamLessonText } from './steps.ts';
 
 /** A lesson whose id comes from its folder name. */
 export interface TeamLesson extends Omit<
   Lesson,
   'starts' | 'words' | 'topology' | 'earlierRevisions'
 > {
-  readonly words: TeamWords;
+  readonly words: TeamLessonText;
   readonly topology: TeamTopology;
   readonly earlierRevisions?: readonly Pick<TeamLesson, 'seed' | 'topology'>[];
   /** Optional if every step starts from a healthy cluster. */
@@ -40,7 +40,7 @@ export function toLesson(id: string, lesson: TeamLesson): Lesson {
   return {
     starts: {},
     ...lesson,
-    words: withProfile<LessonWords>({ ...lesson.words, id }),
+    words: withProfile<LessonText>({ ...lesson.words, id }),
     topology: read(lesson.topology),
     earlierRevisions: (lesson.earlierRevisions ?? []).map(({ seed, topology }) => ({
       seed,

@@ -1,7 +1,7 @@
 // The lab's text. The page loads it before the simulator, so it must import only this type.
-import type { LessonWords } from '#course/lab';
+import type { LessonText } from '#course/lab';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   title: '%TITLE%',
   summary: 'Stop a worker’s kubelet, see how the cluster reacts, then start it again.',
   minutes: 5,

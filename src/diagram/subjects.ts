@@ -1,4 +1,4 @@
-/* A subject names something that a step highlights or a view must include: see `StepWords`. */
+/* A subject names something that a step highlights or a view must include: see `StepText`. */
 import type { Box } from './shapes/shapes.ts';
 import type { Target } from './target.ts';
 

@@ -18,7 +18,7 @@ interface IncidentMessage {
 }
 
 /** Posts `started` once the lab is ready, then the verdict of each check. */
-export function tellIncident(session: LabSession, play: IncidentPlay): void {
+export function postResult(session: LabSession, play: IncidentPlay): void {
   const origin = embedder();
   if (origin === undefined || window.parent === window) return;
   const post = (state: IncidentMessage['state']): void => {

@@ -1,7 +1,7 @@
 /* Renders a lab into the page. This module is loaded when the lab is first needed. */
 import { h, render, type ComponentChild } from 'preact';
 import type { LabHost } from '../../labs/host/protocol/protocol.ts';
-import type { LessonWords } from '../../labs/lessons/steps.ts';
+import type { LessonText } from '../../labs/lessons/steps.ts';
 import { followBarProgress } from './chapter/lab-bar.ts';
 import { reportActivityOf } from './chapter/report-activity.ts';
 import { markRunBlocks } from './chapter/run-marks.ts';
@@ -24,7 +24,7 @@ import Workspace, { type WorkspaceProps } from './workspace/Workspace.tsx';
 export function mountLab(
   root: HTMLElement,
   host: LabHost,
-  words: LessonWords,
+  words: LessonText,
   createView = (props: WorkspaceProps): ComponentChild => h(Workspace, props),
 ): LabSession {
   const { nextHref, nextLabel } = root.dataset;
@@ -47,7 +47,7 @@ export function mountLab(
   else void session.invite(link);
   confirmOwnLab(session);
   if (embedding() !== undefined) {
-    void import('./embed/post-progress.ts').then(({ tellProgress }) => tellProgress(session));
+    void import('./embed/post-progress.ts').then(({ postProgress }) => postProgress(session));
   }
   addEventListener('pagehide', () => session.keeper?.leave());
   const next =

@@ -1,5 +1,5 @@
 import type { CollectionEntry } from 'astro:content';
-import { loadWords } from '../lab/steps/load-steps.ts';
+import { loadLessonText } from '../lab/steps/load-steps.ts';
 import { outlineLab } from './lab-outline.ts';
 import type { LabOutline } from './outline.ts';
 
@@ -15,7 +15,7 @@ export async function outlineLabs({ data, body = '' }: Page): Promise<LabOutline
   const find = (pattern: RegExp): string[] => [...body.matchAll(pattern)].map(([, id]) => id!);
   const stepLabs = find(STEP_LAB);
   const ids = new Set([data.lab, ...stepLabs, ...find(SECOND_LAB)]);
-  const labs = await Promise.all([...ids].map(async (id) => outlineLab(await loadWords(id))));
+  const labs = await Promise.all([...ids].map(async (id) => outlineLab(await loadLessonText(id))));
   return labs
     .map((lab, at) => (at > 0 && stepLabs.includes(lab.id) ? { ...lab, joinsFirst: true } : lab))
     .filter(({ guided, unguided }) => guided.length + unguided.length > 0);

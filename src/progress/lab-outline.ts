@@ -1,7 +1,7 @@
-import type { LessonWords } from '../../labs/lessons/steps.ts';
+import type { LessonText } from '../../labs/lessons/steps.ts';
 import type { LabOutline } from './outline.ts';
 
-export function outlineLab({ id, steps }: LessonWords): LabOutline {
+export function outlineLab({ id, steps }: LessonText): LabOutline {
   const added = steps.flatMap((step) => (step.edition ? [[step.id, step.edition] as const] : []));
   return {
     id,

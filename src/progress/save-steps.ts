@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../labs/lessons/steps.ts';
+import type { LessonText } from '../../labs/lessons/steps.ts';
 import { requestPersistence } from '../lab/browser-storage/persistence.ts';
 import {
   announceProgress,
@@ -12,7 +12,7 @@ import { outlineLab } from './lab-outline.ts';
 import { findNewSteps } from './new-steps.ts';
 
 /** Adds to the stored steps: a passed step counts, whatever happens to the lab afterwards. */
-export function saveSteps(words: LessonWords, passed: readonly string[]): void {
+export function saveSteps(words: LessonText, passed: readonly string[]): void {
   const known = readProgress(words.id);
   const all = [...new Set([...known, ...passed])];
   if (all.length === known.length) return;

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import type { Fault, LabReply, ProfileName } from '../../labs/host/protocol/protocol.ts';
-import type { LessonWords } from '../../labs/lessons/steps.ts';
+import type { LessonText } from '../../labs/lessons/steps.ts';
 import { labsOf, parts } from '../../src/chapters.ts';
 import { scriptLesson } from '../simulation/determinism-script.ts';
 import { expect, test } from './fixtures.ts';
@@ -17,11 +17,11 @@ import type { Played, Run } from './play-in-node.ts';
 const inFirefoxToo = { tag: '@firefox' };
 
 // Not from labs/lessons/index.ts: it loads lessons with `require`, which Playwright's hooks break.
-const lessons: LessonWords[] = [];
+const lessons: LessonText[] = [];
 for (const lab of parts.flatMap(({ pages }) => pages.flatMap(labsOf))) {
   const folder = new URL(`../../labs/lessons/${lab}/`, import.meta.url);
   if (lab === 'playground' || !existsSync(new URL('lesson.ts', folder))) continue;
-  lessons.push(((await import(`${folder.href}steps.ts`)) as { words: LessonWords }).words);
+  lessons.push(((await import(`${folder.href}steps.ts`)) as { words: LessonText }).words);
 }
 
 /** Labs with the same profile use the same worker, so the first of each is enough. */

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { WireRow } from '../../labs/host/protocol/protocol.ts';
+import type { RequestRow } from '../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../../src/lab/session/lab-session.ts';
 import { RequestFeed } from '../../src/lab/requests/request-feed.ts';
 
@@ -12,7 +12,7 @@ test('a backlog of replies updates the request list once', () => {
   const updates: number[][] = [];
   feed.rows.subscribe((rows) => updates.push(rows.map(({ id }) => id)));
   for (const id of [1, 2, 3]) {
-    const rows = [{ id, inputs: [] } as Partial<WireRow> as WireRow];
+    const rows = [{ id, inputs: [] } as Partial<RequestRow> as RequestRow];
     for (const onReply of onWire) onReply({ type: 'wire', rows, inputs: [] });
   }
   vi.runAllTimers();

@@ -1,6 +1,6 @@
 /* The request log: the messages between cluster components, as the reader sees them. */
 import { beforeAll, expect, test } from 'vitest';
-import type { LabRequest, WireRow } from '../../labs/host/protocol/protocol.ts';
+import type { LabRequest, RequestRow } from '../../labs/host/protocol/protocol.ts';
 import { LabHarness } from './lab-harness.ts';
 
 const create = 'kubectl create deployment web --image=nginx';
@@ -24,8 +24,8 @@ function run(harness: LabHarness, line: string, ms = 6_000): void {
 }
 
 /** The latest state of each row. */
-function rowsOf(harness: LabHarness): WireRow[] {
-  const rows = new Map<number, WireRow>();
+function rowsOf(harness: LabHarness): RequestRow[] {
+  const rows = new Map<number, RequestRow>();
   for (const reply of harness.all('wire')) for (const row of reply.rows) rows.set(row.id, row);
   return [...rows.values()];
 }
@@ -48,7 +48,7 @@ test('the request log shows what a command caused, without changing the trace', 
   ]) {
     expect(summaries).toContain(summary);
   }
-  const isLease = ({ path }: WireRow): boolean => path.includes('/leases/kube-');
+  const isLease = ({ path }: RequestRow): boolean => path.includes('/leases/kube-');
   expect(rows.some(isLease)).toBe(true);
   expect(caused.some(isLease)).toBe(false);
 
@@ -64,7 +64,12 @@ test('the request log shows what a command caused, without changing the trace', 
   unobserved.send({ type: 'wire', look: 'shown', hasRaft: false });
   await loaded();
   unobserved.pass(1_000);
-  const summarize = ({ atUs, path, status, tookUs }: WireRow) => ({ atUs, path, status, tookUs });
-  const post = ({ from, verb }: WireRow): boolean => from.who === 'kubectl' && verb === 'POST';
+  const summarize = ({ atUs, path, status, tookUs }: RequestRow) => ({
+    atUs,
+    path,
+    status,
+    tookUs,
+  });
+  const post = ({ from, verb }: RequestRow): boolean => from.who === 'kubectl' && verb === 'POST';
   expect(rowsOf(unobserved).filter(post).map(summarize)).toEqual(rows.filter(post).map(summarize));
 });

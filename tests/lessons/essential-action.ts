@@ -1,7 +1,7 @@
 import { importFromFolders } from '../../labs/lessons/node-files.ts';
-import type { StepWords } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/steps.ts';
 
-type Solution = StepWords['solution'];
+type Solution = StepText['solution'];
 
 /**
  * The action that each step is about, by lesson and step. An entry is part of a command in the

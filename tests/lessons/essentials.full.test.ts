@@ -6,7 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { scriptTask } from '../../labs/host/steps/play-script.ts';
 import { CURL_SHOP, solutionOf } from '../../labs/lessons/essentials/steps.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
-import type { StepWords } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/steps.ts';
 import { describeQuorum } from '../../src/components/stepper/quorum.ts';
 
 const labs = lessons.filter(({ words }) => words.id.startsWith('essentials-'));
@@ -42,7 +42,7 @@ function resultOf(session: Session, id: string) {
 }
 
 /** Types lines and injects faults, a second apart. Returns what the last command printed. */
-function perform(session: Session, lines: StepWords['solution']): string {
+function perform(session: Session, lines: StepText['solution']): string {
   let output = '';
   for (const line of lines) {
     session.runTo(session.nowUs + SECOND);

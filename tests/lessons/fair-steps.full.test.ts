@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { StepWords } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/steps.ts';
 import { attempt } from './your-turn.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
@@ -12,7 +12,7 @@ const NODES = 'kubectl get nodes';
 /** `run` types lines and lets the cluster settle. It returns the step's message, or 'passed'. */
 async function open(lesson: string) {
   const session = await openSession({ lesson: findLesson(lesson)! });
-  const run = (step: string, ...lines: StepWords['solution']): string =>
+  const run = (step: string, ...lines: StepText['solution']): string =>
     attempt(session, step, lines) ?? 'passed';
   return { run, session };
 }

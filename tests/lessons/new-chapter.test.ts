@@ -11,7 +11,7 @@ import { findNewQuestions } from '../../scripts/released/questions.ts';
 import { compareLabs } from '../../src/chapters.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapter } from './chapter-text.ts';
-import { findLack } from './selected-lessons.ts';
+import { explainUnpassedStep } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 const files = courseFilesOf('node-health');
@@ -30,7 +30,7 @@ test('its text completes the guided step, and leaves “Your turn” to the read
   const session = await openSession({ lesson });
   const { actions } = readChapter('node-health.mdx', files.get('content/node-health.mdx')!);
   expect(followText(session, actions, 0)).toEqual([]);
-  expect(findLack(session, 'stop')).toBe('');
+  expect(explainUnpassedStep(session, 'stop')).toBe('');
   expect(attempt(session, 'your-turn', [])).toBeDefined();
   expect(attempt(session, 'your-turn', lesson.words.steps[1]!.solution)).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
-import type { StepWords } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/steps.ts';
 import { followText } from './chapter-reader.ts';
 
 /** How long the cluster gets to settle after an attempt, in virtual seconds. */
@@ -16,7 +16,7 @@ const SETTLE_S = 20;
 export interface Attempt {
   readonly what: string;
   /** Command lines, which may fail, and faults. */
-  readonly lines: StepWords['solution'];
+  readonly lines: StepText['solution'];
   /** Part of the check's message. Omit it for an attempt that must pass. */
   readonly refusal?: string;
   /** Set where the attempt leaves something behind that *Solve this step* has to clean up. */
@@ -45,7 +45,7 @@ export function testAttempts(lessonId: string, attempts: readonly Attempt[]): vo
 /** For an attempt in stages. The result types lines, and returns the message or 'passed'. */
 export async function startTask(
   lessonId: string,
-): Promise<(...lines: StepWords['solution']) => string> {
+): Promise<(...lines: StepText['solution']) => string> {
   const session = await openAtStart(findLesson(lessonId)!, 'your-turn');
   return (...lines) => attempt(session, 'your-turn', lines) ?? 'passed';
 }
@@ -57,7 +57,7 @@ export async function startTask(
 export function attempt(
   session: Session,
   id: string,
-  lines: StepWords['solution'],
+  lines: StepText['solution'],
 ): string | undefined {
   const stepOf = () => session.checkSteps().find((step) => step.id === id)!;
   for (const line of lines) {

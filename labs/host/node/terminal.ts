@@ -1,5 +1,5 @@
 import process from 'node:process';
-import type { LessonWords } from '../../lessons/steps.ts';
+import type { LessonText } from '../../lessons/steps.ts';
 import { LabServer } from '../server/lab-server.ts';
 import { parts } from '../parts.ts';
 import type { LabReply, LabRequest, StepResult } from '../protocol/protocol.ts';
@@ -28,7 +28,7 @@ export type MakeApiHost = (
  * `--serve`, it runs until the process is signalled.
  */
 export function runInTerminal(
-  words: LessonWords,
+  words: LessonText,
   typeAhead: string,
   makeApiHost?: MakeApiHost,
 ): void {
@@ -36,7 +36,7 @@ export function runInTerminal(
 }
 
 class NodeTerminal {
-  readonly #words: LessonWords;
+  readonly #words: LessonText;
   readonly #server: LabServer;
   readonly #api: ApiHost | undefined;
   #announced = '';
@@ -50,7 +50,7 @@ class NodeTerminal {
   #isAsleep = false;
   #isShutDown = false;
 
-  constructor(words: LessonWords, makeApiHost: MakeApiHost | undefined) {
+  constructor(words: LessonText, makeApiHost: MakeApiHost | undefined) {
     this.#words = words;
     this.#api = makeApiHost?.(
       // Closing the ports cancels their requests, but the lab has already shut down by then.

@@ -18,7 +18,7 @@ import type {
   HttpClientMessage,
 } from '../../topology/gateway-shape.ts';
 import type { CommandTrace } from '../../observers/trace/trace-shape.ts';
-import type { WireBody, WireRow } from '../../observers/requests/request-shape.ts';
+import type { RequestBody, RequestRow } from '../../observers/requests/request-shape.ts';
 import type { FileReply, FileRequest, WriteFileInput } from './files.ts';
 import type { IncidentReply } from './incident.ts';
 import type { LogReply, LogRequest } from './logs.ts';
@@ -53,7 +53,11 @@ export type {
   TraceChanges,
   TraceHop,
 } from '../../observers/trace/trace-shape.ts';
-export type { WireBody, WireEnd, WireRow } from '../../observers/requests/request-shape.ts';
+export type {
+  RequestBody,
+  RequestPeer,
+  RequestRow,
+} from '../../observers/requests/request-shape.ts';
 
 /** Increment this for any change that an older page or lab would misread. */
 export const PROTOCOL_VERSION = 8;
@@ -307,11 +311,11 @@ export type LabReply =
   /** New and updated rows of the Requests pane, and the inputs they refer to. */
   | {
       readonly type: 'wire';
-      readonly rows: readonly WireRow[];
+      readonly rows: readonly RequestRow[];
       readonly inputs: readonly (readonly [number: number, input: Input])[];
     }
   /** `body` is absent if the row has been evicted. */
-  | { readonly type: 'body'; readonly row: number; readonly body?: WireBody }
+  | { readonly type: 'body'; readonly row: number; readonly body?: RequestBody }
   /** The trace so far. It's missing once the trace is closed. */
   | { readonly type: 'trace'; readonly trace?: CommandTrace }
   /** Part of a response to an external client. */

@@ -1,4 +1,4 @@
-import type { WireTape } from '../../observers/requests/recorder.ts';
+import type { TrafficRecorder } from '../../observers/requests/recorder.ts';
 import { TrafficDecoder } from '../../observers/requests/index.ts';
 import type { Input, LabReply, LabRequest } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
@@ -7,9 +7,9 @@ import type { Session } from '../session.ts';
 const ROWS_MS = 150;
 
 /** Sends the page new requests between components, while the Requests pane is visible. */
-export class WireReport {
+export class RequestReport {
   readonly #session: Session;
-  readonly #tape: WireTape;
+  readonly #tape: TrafficRecorder;
   readonly #now: () => number;
   readonly #reply: (reply: LabReply) => void;
   #wire: TrafficDecoder | undefined;
@@ -19,7 +19,7 @@ export class WireReport {
   /** @param now The host's real clock, in milliseconds. */
   constructor(
     session: Session,
-    tape: WireTape,
+    tape: TrafficRecorder,
     now: () => number,
     reply: (reply: LabReply) => void,
   ) {

@@ -1,6 +1,6 @@
 import { loadedModules, type HostTask } from '../../cluster/kernel/index.ts';
 import type { Toolbox } from '../../shell/programs.ts';
-import { WireTape } from '../../observers/requests/recorder.ts';
+import { TrafficRecorder } from '../../observers/requests/recorder.ts';
 import { Controls } from './controls.ts';
 import { handleFileRequest } from './file-access.ts';
 import { Pacer, type HostClock } from './pacer.ts';
@@ -20,7 +20,7 @@ import { replayTask } from '../replay.ts';
 import type { Reporter } from '../reporter/reporter.ts';
 import type { Session } from '../session.ts';
 import type * as tracing from '../reporter/trace-report.ts';
-import type { WireReport } from '../reporter/request-report.ts';
+import type { RequestReport } from '../reporter/request-report.ts';
 
 /** What `LabServer` provides to a running lab. */
 export interface LabContext {
@@ -35,15 +35,15 @@ export interface LabContext {
 /** A booted lab that carries out the page's requests. */
 export class RunningLab {
   readonly #context: LabContext;
-  readonly #tape: WireTape;
+  readonly #tape: TrafficRecorder;
   #pacer: Pacer | undefined;
   /** Set when the Requests pane is first opened. */
-  #wire: Promise<WireReport> | undefined;
+  #wire: Promise<RequestReport> | undefined;
   #trace: tracing.TraceReport | undefined;
 
   constructor(around: LabContext) {
     this.#context = around;
-    this.#tape = new WireTape(around.session.cluster.kernel);
+    this.#tape = new TrafficRecorder(around.session.cluster.kernel);
   }
 
   complete(toolbox: Toolbox): HostTask {
@@ -207,9 +207,9 @@ export class RunningLab {
   }
 
   /** Loads the request log's code on first use, since most readers never open that pane. */
-  #wireOf(): Promise<WireReport> {
+  #wireOf(): Promise<RequestReport> {
     const { clock, reply, reporter, session } = this.#context;
-    this.#wire ??= import('../reporter/request-report.ts').then(({ WireReport: Report }) => {
+    this.#wire ??= import('../reporter/request-report.ts').then(({ RequestReport: Report }) => {
       const wire = new Report(session, this.#tape, () => clock.now(), reply);
       reporter.extras.push(() => wire.report());
       return wire;

@@ -1,10 +1,10 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const ROLE = 'kubectl create role pod-watcher -n kube-system --verb=list,watch --resource=pods';
 const BINDING =
   'kubectl create rolebinding pod-watcher -n kube-system --role=pod-watcher --user=bob';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'apiserver',
   title: 'Send requests to the API server',
   summary:

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const PEERS =
   'peers=cp-1=https://10.0.0.21:2380,cp-2=https://10.0.0.22:2380,cp-3=https://10.0.0.23:2380';
@@ -19,7 +19,7 @@ function restoreAll(options = ''): string {
   );
 }
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'backup',
   title: 'Restore a cluster',
   summary:

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const START_KUBELETS =
   'for n in 1 2 3; do scp -r kubelet.service.d etcd-$n:/etc/systemd/system/; ' +
@@ -19,7 +19,7 @@ function unlessJoined(host: string, command: string): string {
   return `ssh ${host} test -e /etc/kubernetes/kubelet.conf || ssh ${host} ${command}`;
 }
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'build-external',
   title: 'Build a cluster with external etcd',
   summary:

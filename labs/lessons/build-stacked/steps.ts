@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const PACKAGES = 'kubelet kubeadm kubectl';
 const NEW_KEY = 'key=$(ssh cp-1 kubeadm init phase upload-certs --upload-certs | tail -1)';
@@ -35,7 +35,7 @@ export function join(host: string): string[] {
     : [NEW_TOKEN, `ssh ${host} $join && sleep 5`];
 }
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'build-stacked',
   title: 'Build a stacked cluster',
   summary:

@@ -1,10 +1,10 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const MANIFESTS = '/etc/kubernetes/manifests';
 const RESTART = `mkdir -p off; mv ${MANIFESTS}/*.yaml off/; sleep 20; mv off/*.yaml ${MANIFESTS}/`;
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'certificates',
   title: 'Issue and renew certificates',
   summary:

@@ -1,8 +1,8 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-controller-manager.yaml';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'controllers',
   title: 'Test the reconciliation loops',
   summary:

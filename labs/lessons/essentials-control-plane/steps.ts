@@ -1,5 +1,5 @@
 import { checklistStep, CURL_SHOP, serviceTask } from '../essentials/steps.ts';
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const LIST_KEYS = 'ssh cp-1 etcdctl get /registry/pods/default --prefix --keys-only';
 /** In the order in which the chapter introduces them. */
@@ -22,7 +22,7 @@ const deleteShopPod = {
   solution: ['kubectl delete pods -l app=shop', 'sleep 5'],
 };
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'essentials-control-plane',
   title: 'Control plane components',
   summary: 'Meet the four control plane components, and see what stops working without each one.',

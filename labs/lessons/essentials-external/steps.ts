@@ -1,7 +1,7 @@
 import { checklistStep, powerTask, scaleTask } from '../essentials/steps.ts';
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'essentials-external',
   title: 'External etcd',
   summary: 'Lose two control-plane nodes and keep the API, then lose two etcd hosts.',

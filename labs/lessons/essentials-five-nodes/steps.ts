@@ -1,7 +1,7 @@
 import { checklistStep, powerTask, scaleTask } from '../essentials/steps.ts';
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'essentials-five-nodes',
   title: 'Five stacked nodes',
   summary: 'Prove that five stacked control-plane nodes survive two failures.',

@@ -1,7 +1,7 @@
 import { checklistStep, powerTask } from '../essentials/steps.ts';
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'essentials-single-node',
   title: 'One control-plane node',
   summary: 'Lose the only control-plane node.',

@@ -1,10 +1,10 @@
 import { checklistStep, powerTask, scaleTask, serviceTask } from '../essentials/steps.ts';
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const MANAGER = 'kube-controller-manager';
 const GET_LEASE = `kubectl get lease ${MANAGER} -n kube-system`;
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'essentials-stacked',
   title: 'Stacked etcd',
   summary: 'See how three control-plane nodes survive one failure, and why not two.',

@@ -1,5 +1,5 @@
 import { checklistStep, CURL_SHOP, powerTask, serviceTask } from '../essentials/steps.ts';
-import type { LessonWords, TaskWords } from '../steps.ts';
+import type { LessonText, ChecklistTask } from '../steps.ts';
 
 const LOGS = 'kubectl logs -l app=shop';
 
@@ -10,7 +10,7 @@ const listPods = {
 };
 const curl = { hint: 'The Up arrow brings back earlier commands.', command: CURL_SHOP };
 
-function proxyTask(verb: 'Freeze' | 'Unfreeze', text: string): TaskWords {
+function proxyTask(verb: 'Freeze' | 'Unfreeze', text: string): ChecklistTask {
   const signal = verb === 'Freeze' ? 'SIGSTOP' : 'SIGCONT';
   return {
     text,
@@ -20,12 +20,12 @@ function proxyTask(verb: 'Freeze' | 'Unfreeze', text: string): TaskWords {
   };
 }
 
-function waitTask(waitSeconds: number, text: string): TaskWords {
+function waitTask(waitSeconds: number, text: string): ChecklistTask {
   const hint = 'The lab has its own clock, so you can skip ahead instead of waiting.';
   return { text, hint, waitSeconds, solution: [`sleep ${waitSeconds}`] };
 }
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'essentials-worker-nodes',
   title: 'Worker node components',
   summary: 'See what the kubelet, the container runtime and kube-proxy do, then lose a node.',

@@ -4,7 +4,7 @@
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 import { isShopMissing } from './shop.ts';
 
 /** The cluster as a command ended, just before a fault, or now, with the commands so far. */
@@ -34,7 +34,7 @@ export interface Checklist {
 
 /** The checks of a lab, by step id. Its steps can be done in any order, unless it adds `needs`. */
 export function checklists(
-  words: LessonWords,
+  words: LessonText,
   lists: Readonly<Record<string, Checklist>>,
 ): Required<Pick<Lesson, 'checks' | 'needs' | 'tasksDone'>> {
   const byStep = <T>(make: (list: Checklist, id: string) => T): Record<string, T> =>

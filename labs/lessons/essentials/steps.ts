@@ -1,13 +1,12 @@
 import type { Fault } from '../../topology/fault.ts';
-import type { StepWords, TaskWords } from '../steps.ts';
+import type { StepText, ChecklistTask } from '../steps.ts';
 
 export const CURL_SHOP = 'curl worker-1:30080';
 
-type Checklist = Omit<StepWords, 'text' | 'hints' | 'solution'> &
-  Required<Pick<StepWords, 'tasks'>>;
+type Checklist = Omit<StepText, 'text' | 'hints' | 'solution'> & Required<Pick<StepText, 'tasks'>>;
 
 /** Fills in what the command line and *Solve* need from a step's tasks. */
-export function checklistStep(step: Checklist): StepWords {
+export function checklistStep(step: Checklist): StepText {
   const { tasks } = step;
   const solution = tasks.flatMap(solutionOf);
   const commands = solution.filter((line) => typeof line === 'string');
@@ -24,7 +23,7 @@ export function checklistStep(step: Checklist): StepWords {
   };
 }
 
-export function solutionOf({ command, solution }: TaskWords): readonly (string | Fault)[] {
+export function solutionOf({ command, solution }: ChecklistTask): readonly (string | Fault)[] {
   return solution ?? (command === undefined ? [] : [command]);
 }
 
@@ -34,7 +33,7 @@ export function serviceTask(
   machine: string,
   unit: string,
   text: string,
-): TaskWords {
+): ChecklistTask {
   const [button, seconds] = kind === 'stop' ? ['Stop', 10] : ['Start', 30];
   return {
     text,
@@ -45,7 +44,11 @@ export function serviceTask(
 }
 
 /** A task that powers hosts off or on in the diagram. */
-export function powerTask(state: 'off' | 'on', hosts: readonly string[], text: string): TaskWords {
+export function powerTask(
+  state: 'off' | 'on',
+  hosts: readonly string[],
+  text: string,
+): ChecklistTask {
   const again = hosts.length > 1 ? ` Do the same for \`${hosts[1]}\`.` : '';
   return {
     text,
@@ -59,7 +62,7 @@ export function powerTask(state: 'off' | 'on', hosts: readonly string[], text: s
 }
 
 /** A task that proves that the API accepts a change. */
-export function scaleTask(replicas: number, text: string): TaskWords {
+export function scaleTask(replicas: number, text: string): ChecklistTask {
   return {
     text,
     hint: 'Use `kubectl scale`. If it fails just after a host goes down, run it again.',

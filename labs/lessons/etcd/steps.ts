@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const COMPACT =
   "revision=$(ssh cp-1 etcdctl endpoint status -w json | jq '.[0].Status.header.revision'); " +
@@ -9,7 +9,7 @@ const ENCRYPTION_CONFIG =
   "'kind: EncryptionConfiguration' 'resources:' '- resources: [secrets]' '  providers:' " +
   `"  - aescbc: {keys: [{name: key1, secret: $key}]}" '  - identity: {}' > enc.yaml`;
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'etcd',
   title: 'Inspect etcd and fill its quota',
   summary:

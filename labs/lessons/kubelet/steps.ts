@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const CREATE = 'kubectl create deployment shop --image=nginx --replicas=3';
 const ADDRESSES = "ips=$(kubectl get pods -l app=shop -o jsonpath='{.items[*].status.podIP}')";
@@ -6,7 +6,7 @@ const ADDRESSES = "ips=$(kubectl get pods -l app=shop -o jsonpath='{.items[*].st
 const WRITE_STATUS = 'kubectl run status --image=nginx --dry-run=client -o yaml > status.yaml';
 const COPY_STATUS = 'scp status.yaml worker-2:/etc/kubernetes/manifests/';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'kubelet',
   title: 'Stop a node’s kubelet',
   summary:

@@ -1,6 +1,6 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'landing',
   title: 'Front page',
   summary: 'A highly available cluster that runs one Deployment with four replicas.',

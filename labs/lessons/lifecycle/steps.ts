@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const MOVE_PAGE = 'kubectl exec shop -c nginx -- mv /usr/share/nginx/html/index.html /tmp/';
 const CURL_SHOP = 'kubectl exec catalog -- curl -sSI http://shop';
@@ -11,7 +11,7 @@ const PROBED =
   '{"name":"nginx","livenessProbe":{"httpGet":{"path":"/index.html","port":80},"periodSeconds":5}}';
 const DELETE_PAGE = 'kubectl exec deploy/site -- rm /usr/share/nginx/html/index.html';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'lifecycle',
   title: 'Follow a pod from start to shutdown',
   summary:

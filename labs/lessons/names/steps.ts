@@ -1,6 +1,6 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'names',
   title: 'Break cluster DNS and the pod network',
   summary:

@@ -1,5 +1,5 @@
 import type { ProfileName } from '../../topology/spec.ts';
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 /** A topology offered in the playground. */
 export interface Choice {
@@ -117,7 +117,7 @@ export const choices: readonly Choice[] = [
   },
 ];
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'playground',
   title: 'Playground',
   summary: 'Your own cluster, with every tool and fault available and no steps to follow.',

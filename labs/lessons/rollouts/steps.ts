@@ -1,11 +1,11 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const STATUS = 'kubectl rollout status deployment shop';
 const BUDGET = 'kubectl create pdb shop --selector=app=shop --min-available=3';
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 const PATCH = `kubectl patch configmap dns-record -n staging -p '{"metadata":{"finalizers":null}}'`;
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'rollouts',
   title: 'Replace and delete pods safely',
   summary:

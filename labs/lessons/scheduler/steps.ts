@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-scheduler.yaml';
 
@@ -6,7 +6,7 @@ const PLACEMENT =
   '"nodeSelector":{"kubernetes.io/hostname":"cp-1"},' +
   '"tolerations":[{"key":"node-role.kubernetes.io/control-plane","effect":"NoSchedule"}]';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'scheduler',
   title: 'Debug Pending pods',
   summary:

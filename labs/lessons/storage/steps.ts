@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const FORCE = 'kubectl delete pod db-0 --force';
 const TAINT =
@@ -6,7 +6,7 @@ const TAINT =
 const RETAIN = `kubectl patch pv $pv -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`;
 const RESERVE = `-p '{"spec":{"claimRef":{"namespace":"default","name":"data-db-0","uid":null}}}'`;
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'storage',
   title: 'Keep data through pod and node failures',
   summary:

@@ -1,8 +1,8 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const FORWARD = 'kubectl port-forward service/shop 8080:80 > /dev/null';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'tunnel',
   title: 'Follow logs and port-forward to a pod',
   summary:

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const SWITCH_REPOSITORY =
   'for n in cp-{1,2,3} worker-{1,2}; do ssh $n ' +
@@ -34,7 +34,7 @@ function upgradeWorker(node: string): string[] {
   return [...upgradeNode(node), ...upgradeKubelet(node)];
 }
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'upgrade',
   title: 'Upgrade a cluster',
   summary:

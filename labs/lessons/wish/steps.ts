@@ -1,9 +1,9 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 const RUNNING = '--field-selector=status.phase=Running';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'wish',
   title: 'Stop the control plane',
   summary:

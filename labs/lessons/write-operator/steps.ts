@@ -1,10 +1,10 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 const run = (file: string): string => `pkill node; node solutions/${file} &`;
 const CREATE_TEMP = 'sed s/hello/temp/ website.yaml | kubectl apply -f -';
 const SCALE = `kubectl patch website hello --type=merge -p '{"spec":{"replicas":3}}'`;
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'write-operator',
   title: 'Write an operator',
   summary: 'Add a Website resource to the API, write its controller, then try to break it.',

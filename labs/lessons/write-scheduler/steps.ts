@@ -1,4 +1,4 @@
-import type { LessonWords } from '../steps.ts';
+import type { LessonText } from '../steps.ts';
 
 /** Two schedulers would compete, so this stops the reader's, and the solution stops itself. */
 function solveWith(solution: string, manifest: string, seconds = 10): string[] {
@@ -9,7 +9,7 @@ function solveWith(solution: string, manifest: string, seconds = 10): string[] {
   ];
 }
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: 'write-scheduler',
   title: 'Write a scheduler',
   summary: 'Complete `scheduler.ts` so that it watches for pods, then filters, scores and binds.',

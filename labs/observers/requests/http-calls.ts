@@ -3,7 +3,7 @@ import type { Message as RaftMessage } from '../../cluster/etcd/raft/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
 import { apiEventOf, etcdEventsOf, etcdKeyOf, summarizeRaft } from './name-message.ts';
 import { describeDnat, endOf } from './peers.ts';
-import type { WireLog } from './request-log.ts';
+import type { RequestLog } from './request-log.ts';
 
 /** A request whose response isn't complete yet. */
 interface Call {
@@ -26,14 +26,14 @@ export function isStreamMessage(body: unknown): body is StreamMessage {
 
 /** Logs HTTP and gRPC requests, pairing each with its response. */
 export class HttpCalls {
-  readonly #log: WireLog;
+  readonly #log: RequestLog;
   /** Keyed by the client's end of the connection, then by stream ID. */
   readonly #open = new Map<Connection, Map<number, Call>>();
   /** Raft heartbeats are counted in one row per pair of members. This maps pairs to row IDs. */
   readonly #heartbeats = new Map<string, number>();
   hasRaft = false;
 
-  constructor(log: WireLog) {
+  constructor(log: RequestLog) {
     this.#log = log;
   }
 

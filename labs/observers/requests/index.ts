@@ -25,7 +25,7 @@ import { DNS_QUERY, DNS_RESPONSE } from '../../cluster/net/dns/index.ts';
 import type { DnsQuery, DnsResponse } from '../../cluster/net/dns/index.ts';
 import { HttpCalls, isStreamMessage } from './http-calls.ts';
 import { describeDnat, endOf, ownerOf } from './peers.ts';
-import { WireLog } from './request-log.ts';
+import { RequestLog } from './request-log.ts';
 
 const dialErrors: Readonly<Record<DialError, string>> = {
   ECONNREFUSED: 'connection refused',
@@ -37,7 +37,7 @@ const dialErrors: Readonly<Record<DialError, string>> = {
 const silent = new Set(['tls', 'http']);
 
 export class TrafficDecoder implements Omit<Tap, 'dialling'> {
-  readonly log: WireLog;
+  readonly log: RequestLog;
   readonly #calls: HttpCalls;
   /** Unanswered DNS queries, by message ID. */
   readonly #questions = new Map<string, { readonly row: number; readonly sentUs: number }>();
@@ -45,7 +45,7 @@ export class TrafficDecoder implements Omit<Tap, 'dialling'> {
   readonly #otherStreams = new Map<Connection, number>();
 
   constructor(kernel: Kernel) {
-    this.log = new WireLog(kernel);
+    this.log = new RequestLog(kernel);
     this.#calls = new HttpCalls(this.log);
   }
 

@@ -1,8 +1,8 @@
 import type { Connection, Destination, Process } from '../../cluster/kernel/index.ts';
-import type { WireEnd } from './request-shape.ts';
+import type { RequestPeer } from './request-shape.ts';
 
 /** Labels a process with its pod's name, or with its program's name on the host network. */
-export function endOf({ argv, env, host, isolation, netns }: Process): WireEnd {
+export function endOf({ argv, env, host, isolation, netns }: Process): RequestPeer {
   const machine = host.name;
   const pod = env['HOSTNAME'];
   if (isolation !== undefined && netns !== host.netns && pod !== undefined) {
@@ -21,7 +21,7 @@ export function listenerAt(from: Process, { address, port }: Destination): Proce
 }
 
 /** Labels a destination with its listening process, or else with the host that has the IP. */
-export function ownerOf(from: Process, to: Destination): WireEnd {
+export function ownerOf(from: Process, to: Destination): RequestPeer {
   const listener = listenerAt(from, to);
   if (listener !== undefined) return endOf(listener);
   const owner = from.kernel.network.find(to.address, from.netns);

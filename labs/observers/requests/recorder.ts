@@ -25,7 +25,7 @@ interface Kept {
  * Decoding is deferred because it takes a fifth of an idle lab's CPU time, and most readers never
  * open the log.
  */
-export class WireTape implements Tap {
+export class TrafficRecorder implements Tap {
   readonly #kernel: Kernel;
   readonly #kept: Kept[] = [];
   #wire: TrafficDecoder | undefined;

@@ -1,6 +1,6 @@
 import type { Kernel } from '../../cluster/kernel/index.ts';
 import { causeNow } from '../../cluster/kernel/index.ts';
-import type { WireBody, WireRow } from './request-shape.ts';
+import type { RequestBody, RequestRow } from './request-shape.ts';
 
 /**
  * The row limit. It applies separately to rows caused by inputs and to background traffic, which
@@ -11,16 +11,16 @@ const ROWS_KEPT = 400;
 const TEXT_MAX = 20_000;
 
 /** A row without the fields that the log assigns. */
-export type NewRow = Omit<WireRow, 'id' | 'atUs' | 'inputs'>;
+export type NewRow = Omit<RequestRow, 'id' | 'atUs' | 'inputs'>;
 
 interface Entry {
-  row: WireRow;
+  row: RequestRow;
   readonly asked: unknown[];
   readonly answered: unknown[];
 }
 
 /** Stores the request log's rows, oldest first. It holds at most twice `ROWS_KEPT`. */
-export class WireLog {
+export class RequestLog {
   readonly #kernel: Kernel;
   readonly #entries = new Map<number, Entry>();
   #changed = new Set<number>();
@@ -71,7 +71,7 @@ export class WireLog {
     this.#changed.add(id);
   }
 
-  find(id: number): WireRow | undefined {
+  find(id: number): RequestRow | undefined {
     return this.#entries.get(id)?.row;
   }
 
@@ -82,7 +82,7 @@ export class WireLog {
   }
 
   /** Returns the rows that were added or changed since the last call. */
-  take(): readonly WireRow[] {
+  take(): readonly RequestRow[] {
     const changed = this.#changed;
     this.#changed = new Set();
     return [...changed].map((id) => this.#entries.get(id)!.row);
@@ -94,7 +94,7 @@ export class WireLog {
   }
 
   /** Returns undefined if the row has been evicted. */
-  bodyOf(id: number): WireBody | undefined {
+  bodyOf(id: number): RequestBody | undefined {
     const entry = this.#entries.get(id);
     return entry && { asked: textOf(entry.asked), answered: textOf(entry.answered) };
   }

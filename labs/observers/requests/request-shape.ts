@@ -1,5 +1,5 @@
 /** The sender or receiver of a message. */
-export interface WireEnd {
+export interface RequestPeer {
   /** Absent if no host has the IP address. */
   readonly machine?: string;
   /** A program, or the pod that it runs in: `kube-apiserver`, `pod web-5d9c7b-x2x4z`. */
@@ -7,12 +7,12 @@ export interface WireEnd {
 }
 
 /** A row of the request log: a request with its response, or another exchange, as plain data. */
-export interface WireRow {
+export interface RequestRow {
   readonly id: number;
   /** Virtual time. */
   readonly atUs: number;
-  readonly from: WireEnd;
-  readonly to: WireEnd;
+  readonly from: RequestPeer;
+  readonly to: RequestPeer;
   readonly protocol: 'HTTP' | 'gRPC' | 'Raft' | 'DNS' | 'TCP';
   /** The operation, such as `GET`, `Range`, `MsgApp`, `A` or `connect`. */
   readonly verb: string;
@@ -32,7 +32,7 @@ export interface WireRow {
 }
 
 /** A row's request and response bodies. */
-export interface WireBody {
+export interface RequestBody {
   readonly asked: string;
   readonly answered: string;
 }

@@ -23,7 +23,7 @@ import { memoize } from './memoize.ts';
 import { nodeStates } from './nodes.ts';
 import { podStates } from './pods.ts';
 import { ProgramLog } from './programs.ts';
-import { RequestLog } from './requests.ts';
+import { RecentRequests } from './requests.ts';
 import { evictionTimes, findRejections, nodeInfos } from './scheduling.ts';
 import { proxyRulesOn, serviceStates } from './services.ts';
 import type { ClusterState } from './state-shape.ts';
@@ -39,7 +39,7 @@ export function observeCluster(cluster: Cluster): StateReader {
   const etcd = new EtcdObserver(cluster.kernel, hosts);
   const stored = storedObjects(etcd);
   const connections = new ConnectionObserver(cluster.topology, hosts);
-  const requests = new RequestLog(cluster.kernel, hosts, stored.services);
+  const requests = new RecentRequests(cluster.kernel, hosts, stored.services);
   const programs = new ProgramLog(cluster.kernel);
   const latest = new LatestRequest(cluster.kernel);
   const cached = {

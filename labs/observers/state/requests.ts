@@ -41,7 +41,7 @@ interface Entry {
 }
 
 /** Records application traffic as it passes. A request is one TCP connection. */
-export class RequestLog implements Tap {
+export class RecentRequests implements Tap {
   readonly #kernel: Kernel;
   readonly #hosts: readonly ObservedHost[];
   readonly #services: List<Service>;

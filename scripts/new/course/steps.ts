@@ -1,7 +1,7 @@
 // The lab's text. The page loads it before the simulator, so it may import only types.
-import type { LessonWords } from '../../../labs/lessons/steps.ts';
+import type { LessonText } from '../../../labs/lessons/steps.ts';
 
-export const words: LessonWords = {
+export const words: LessonText = {
   id: '%NAME%',
   title: '%TITLE%',
   summary: 'Stop a worker’s kubelet, see how the cluster reacts, then recover the node.',

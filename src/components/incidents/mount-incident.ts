@@ -5,7 +5,7 @@ import { incidentLabId } from '../../../labs/host/protocol/attempt.ts';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import { IncidentPlay } from '../../incidents/incident-play.ts';
-import { tellIncident } from '../../incidents/post-result.ts';
+import { postResult } from '../../incidents/post-result.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { mountLab } from '../../lab/mount-lab.ts';
 import { isTextBeside } from '../../lab/workspace/text-beside.ts';
@@ -33,7 +33,7 @@ export function mountIncident(
     session.onIncident = (reply) => play.receive(reply);
     session.diagram.isPowerOnly = true;
     session.shownPart.value = 'step';
-    tellIncident(session, play);
+    postResult(session, play);
     const column = document.querySelector('[data-incident-guide]')!;
     effect(() => {
       render(isTextBeside.value && h(Guide, { session, play, next }), column);

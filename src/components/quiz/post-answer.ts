@@ -11,7 +11,7 @@ export interface QuizMessage extends QuizScore {
   readonly page: string;
 }
 
-export function tellQuiz(): void {
+export function postAnswer(): void {
   const origin = embedder();
   if (origin === undefined || window.parent === window) return;
   const choices = [...document.querySelectorAll<HTMLElement>('q-quiz q-choice')];

@@ -1,8 +1,8 @@
-import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { breakSomething } from './mystery.ts';
 
-export default function BreakButton({ session, step }: { session: LabSession; step: StepWords }) {
+export default function BreakButton({ session, step }: { session: LabSession; step: StepText }) {
   return (
     <div class="q-task-help">
       <button type="button" class="q-primary" onClick={() => breakSomething(session, step)}>

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { useWatching } from '../../lab/diagram/use-watching.ts';
 import BreakButton from './BreakButton.tsx';
@@ -10,7 +10,7 @@ import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
 
 /** A step's tasks, ticked off as the lab sees them done. It replaces the list in the HTML. */
-export default function Checklist({ session, step }: { session: LabSession; step: StepWords }) {
+export default function Checklist({ session, step }: { session: LabSession; step: StepText }) {
   const { isPassed, task, tasksDone } = progressOf(session, step);
   const list = useRef<HTMLOListElement>(null);
   // Hints and mysteries read the scene, even while a phone shows only the text.

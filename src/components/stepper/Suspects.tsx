@@ -1,12 +1,12 @@
 import { useSignal } from '@preact/signals';
-import type { StepWords, Suspect } from '../../../labs/lessons/steps.ts';
+import type { StepText, Suspect } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { findStopped } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
 import TaskText from './TaskText.tsx';
 
 /** The last task of a mystery. The right answer starts the component again. */
-export default function Suspects({ session, step }: { session: LabSession; step: StepWords }) {
+export default function Suspects({ session, step }: { session: LabSession; step: StepText }) {
   const wrongGuess = useSignal<Suspect | undefined>(undefined);
   const stopped = findStopped(session, step);
   if (stopped.length === 0 || progressOf(session, step).task !== step.tasks?.at(-1)) return null;

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/steps.ts';
 import { embedding } from '../../lab/embed/embedding.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { closeSheet, isNarrow } from '../../lab/sheet/sheet.ts';
@@ -43,7 +43,7 @@ export default function TaskCard({ session }: { session: LabSession }) {
   );
 }
 
-function CurrentTask({ session, step }: { session: LabSession; step: StepWords }) {
+function CurrentTask({ session, step }: { session: LabSession; step: StepText }) {
   const { task, tasksDone } = progressOf(session, step);
   const command = task?.command;
   const later = pages.slice(pages.indexOf(shownPage()) + 1);

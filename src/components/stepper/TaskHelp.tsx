@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { StepWords, TaskWords } from '../../../labs/lessons/steps.ts';
+import type { StepText, ChecklistTask } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { openSheet } from '../../lab/sheet/sheet.ts';
 import Suspects from './Suspects.tsx';
@@ -9,7 +9,7 @@ import TaskText, { Code } from './TaskText.tsx';
 
 interface Props {
   session: LabSession;
-  step: StepWords;
+  step: StepText;
 }
 
 /** What goes with the current task: advice, a way to skip a wait, and a hint that can do it. */
@@ -63,7 +63,7 @@ export default function TaskHelp({ session, step }: Props) {
   );
 }
 
-function Hint({ session, step, task }: Props & { task: TaskWords }) {
+function Hint({ session, step, task }: Props & { task: ChecklistTask }) {
   const isCommandShown = useSignal(false);
   const scene = session.scene.value;
   const command = task.command && fillInCommand(task.command, scene);

@@ -1,10 +1,10 @@
 /* For a step with `suspects`: one of them is stopped in secret, and the reader has to name it. */
-import type { StepWords, Suspect } from '../../../labs/lessons/steps.ts';
+import type { StepText, Suspect } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { openSheet } from '../../lab/sheet/sheet.ts';
 import { progressOf } from './step-progress.ts';
 
-export function breakSomething(session: LabSession, { suspects = [] }: StepWords): void {
+export function breakSomething(session: LabSession, { suspects = [] }: StepText): void {
   const candidates = suspects.filter(({ canFail }) => canFail);
   const { machine, unit } = candidates[Math.floor(Math.random() * candidates.length)]!;
   openSheet();
@@ -13,17 +13,17 @@ export function breakSomething(session: LabSession, { suspects = [] }: StepWords
 }
 
 /** While this holds, the diagram is hidden, because it would give the answer away. */
-export function isUnsolved(session: LabSession, step: StepWords): boolean {
+export function isUnsolved(session: LabSession, step: StepText): boolean {
   return !progressOf(session, step).isPassed && findStopped(session, step).length > 0;
 }
 
-export function isWaitingToBreak(session: LabSession, step: StepWords): boolean {
+export function isWaitingToBreak(session: LabSession, step: StepText): boolean {
   if (step.suspects === undefined || findStopped(session, step).length > 0) return false;
   const { isPassed, task } = progressOf(session, step);
   return !isPassed && task !== step.tasks?.at(-1);
 }
 
-export function findStopped(session: LabSession, { suspects = [] }: StepWords): Suspect[] {
+export function findStopped(session: LabSession, { suspects = [] }: StepText): Suspect[] {
   return suspects.filter(({ canFail, machine, unit }) => {
     const host = session.scene.value?.machines.find(({ name }) => name === machine);
     return canFail && host?.pods.some(({ hasManifest, name }) => name === unit && !hasManifest);

@@ -1,18 +1,18 @@
-import type { StepWords, TaskWords } from '../../../labs/lessons/steps.ts';
+import type { StepText, ChecklistTask } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 
 export interface StepProgress {
   readonly isPassed: boolean;
   readonly tasksDone: number;
   /** The first task that isn't done. */
-  readonly task: TaskWords | undefined;
+  readonly task: ChecklistTask | undefined;
   /** What's in the way, if the task's own text doesn't say. */
   readonly advice: string | undefined;
   /** An earlier step that has to be done first. */
   readonly waitsFor: string | undefined;
 }
 
-export function progressOf(session: LabSession, { id, tasks = [] }: StepWords): StepProgress {
+export function progressOf(session: LabSession, { id, tasks = [] }: StepText): StepProgress {
   const result = session.steps.value.find((one) => one.id === id);
   const isPassed = result?.state === 'passed';
   // Checks also fail while the lab starts, which says nothing about the reader's work.

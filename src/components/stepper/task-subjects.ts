@@ -1,4 +1,4 @@
-/* Resolves what a task's hint refers to in the cluster as it is now: see `TaskWords`. */
+/* Resolves what a task's hint refers to in the cluster as it is now: see `ChecklistTask`. */
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { Target } from '../../diagram/target.ts';
 

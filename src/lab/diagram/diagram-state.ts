@@ -7,7 +7,7 @@ import type { DiagramTrace } from '../../diagram/trace.ts';
 /** What the reader is looking at in a lab's diagram. */
 export class DiagramState {
   readonly tab = signal<ViewName | 'requests' | 'availability'>('architecture');
-  /** The subject of the step on screen: see `StepWords.highlight`. */
+  /** The subject of the step on screen: see `StepText.highlight`. */
   readonly highlight = signal<readonly string[]>([]);
   readonly selected = signal<Target | undefined>(undefined);
   /** The logs or events that the inspector last asked for. */

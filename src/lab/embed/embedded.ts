@@ -5,5 +5,5 @@ import { embedding } from './embedding.ts';
 // `?embed=lab` hides the text beside a lab, and the quiz with it.
 const isTextShown = embedding() === 'chapter' || document.getElementById('lab') === null;
 if (isTextShown && document.querySelector('q-quiz') !== null) {
-  void import('../../components/quiz/post-answer.ts').then(({ tellQuiz }) => tellQuiz());
+  void import('../../components/quiz/post-answer.ts').then(({ postAnswer }) => postAnswer());
 }

@@ -16,7 +16,7 @@ export interface ProgressMessage {
 }
 
 /** Posts the reader's progress to the parent page, restricted to that page's origin. */
-export function tellProgress({ steps, words }: LabSession): void {
+export function postProgress({ steps, words }: LabSession): void {
   const origin = embedder();
   if (origin === undefined || window.parent === window) return;
   let lastPosted: string | undefined;

@@ -1,6 +1,6 @@
 import type { Signal } from '@preact/signals';
 import { useSignal } from '@preact/signals';
-import type { WireRow } from '../../../labs/host/protocol/protocol.ts';
+import type { RequestRow } from '../../../labs/host/protocol/protocol.ts';
 import type { RequestFeed } from './request-feed.ts';
 import CodeText from '../widgets/CodeText.tsx';
 import { lineOf } from './row-text.ts';
@@ -9,7 +9,7 @@ interface Props {
   feed: RequestFeed;
   /** The search text. */
   text: Signal<string>;
-  rows: readonly WireRow[];
+  rows: readonly RequestRow[];
 }
 
 /** The toolbar above the request list. */

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import type { WireEnd, WireRow } from '../../../labs/host/protocol/protocol.ts';
+import type { RequestPeer, RequestRow } from '../../../labs/host/protocol/protocol.ts';
 import type { RequestFeed } from './request-feed.ts';
 import CodeText from '../widgets/CodeText.tsx';
 import { formatMoment } from '../time/clock.ts';
@@ -9,7 +9,7 @@ import { wordsOf } from './row-explanation.ts';
 
 interface Props {
   feed: RequestFeed;
-  rows: readonly WireRow[];
+  rows: readonly RequestRow[];
 }
 
 /** The requests, newest last. One row at a time can be expanded to show its bodies. */
@@ -32,7 +32,7 @@ export default function RequestRows({ feed, rows }: Props) {
 }
 
 interface LineProps {
-  row: WireRow;
+  row: RequestRow;
   isOpen: boolean;
   toggle: (row: number) => void;
 }
@@ -66,7 +66,7 @@ function Line({ row, isOpen, toggle }: LineProps) {
 }
 
 /** One end of a request. `isNear` omits the host when both ends are on the same one. */
-function End({ end: { machine, who }, isNear = false }: { end: WireEnd; isNear?: boolean }) {
+function End({ end: { machine, who }, isNear = false }: { end: RequestPeer; isNear?: boolean }) {
   return (
     <>
       {machine !== undefined && !isNear && <small>{machine}</small>} {who}
@@ -74,7 +74,7 @@ function End({ end: { machine, who }, isNear = false }: { end: WireEnd; isNear?:
   );
 }
 
-function Details({ feed, row }: { feed: RequestFeed; row: WireRow }) {
+function Details({ feed, row }: { feed: RequestFeed; row: RequestRow }) {
   const { body, row: answered } = feed.body.value ?? {};
   const [cause] = row.inputs;
   return (

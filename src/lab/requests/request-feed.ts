@@ -1,5 +1,10 @@
 import { signal } from '@preact/signals';
-import type { Input, LabReply, WireBody, WireRow } from '../../../labs/host/protocol/protocol.ts';
+import type {
+  Input,
+  LabReply,
+  RequestBody,
+  RequestRow,
+} from '../../../labs/host/protocol/protocol.ts';
 import { describeInput } from '../records/describe-input.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
@@ -11,7 +16,7 @@ export type Only = 'all' | 'latest' | number;
 
 /** The state of the Requests tab. */
 export class RequestFeed {
-  readonly rows = signal<readonly WireRow[]>([]);
+  readonly rows = signal<readonly RequestRow[]>([]);
   readonly isPaused = signal(false);
   readonly hasRaft = signal(false);
   /** With 'latest', every row is shown until a command causes a request. */
@@ -19,13 +24,15 @@ export class RequestFeed {
   /** The input number of the latest command or fault that caused a request. */
   readonly latest = signal<number | undefined>(undefined);
   /** The request and response bodies of the expanded row. */
-  readonly body = signal<{ readonly row: number; readonly body?: WireBody } | undefined>(undefined);
+  readonly body = signal<{ readonly row: number; readonly body?: RequestBody } | undefined>(
+    undefined,
+  );
   readonly #session: LabSession;
   readonly #inputs = new Map<number, Input>();
   /** The id of the last row that the reader cleared. */
   #cleared = 0;
   #isShown = false;
-  #arrived: WireRow[] = [];
+  #arrived: RequestRow[] = [];
 
   constructor(session: LabSession) {
     this.#session = session;
@@ -106,7 +113,7 @@ export class RequestFeed {
  * Keeps the newest rows. Those caused by inputs have their own quota, so that background traffic
  * can't push them out.
  */
-function keep(rows: WireRow[]): WireRow[] {
+function keep(rows: RequestRow[]): RequestRow[] {
   rows.sort((a, b) => a.id - b.id);
   if (rows.length <= ROWS_KEPT) return rows;
   const caused = rows.filter(({ inputs }) => inputs.length > 0).slice(-ROWS_KEPT);

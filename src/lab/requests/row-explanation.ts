@@ -1,5 +1,5 @@
 /* Short descriptions that follow the client's name: "kube-scheduler renews its leader lease". */
-import type { WireRow } from '../../../labs/host/protocol/protocol.ts';
+import type { RequestRow } from '../../../labs/host/protocol/protocol.ts';
 
 const httpVerbs: Readonly<Record<string, string>> = {
   POST: 'creates',
@@ -37,7 +37,7 @@ const raftVerbs: Readonly<Record<string, string>> = {
   MsgTimeoutNow: 'transfers leadership',
 };
 
-export function wordsOf(row: WireRow): string {
+export function wordsOf(row: RequestRow): string {
   const { from, isFailure, path, protocol, verb } = row;
   if (from.who === 'haproxy' && !isHealthCheck(path)) return 'forwards it';
   switch (protocol) {
@@ -69,7 +69,7 @@ function describeEvent(event: string): string {
   return `sends a watch event: ${subject} ${changes[type] ?? 'changed'}`;
 }
 
-function requestWords({ path, verb }: WireRow): string {
+function requestWords({ path, verb }: RequestRow): string {
   const [place = '', query = ''] = path.split('?');
   if (isHealthCheck(path)) return 'runs a health check';
   if (place.includes('/leases/kube-') || place.includes('/kube-system/leases/')) {

@@ -1,9 +1,9 @@
-import type { WireEnd, WireRow } from '../../../labs/host/protocol/protocol.ts';
+import type { RequestPeer, RequestRow } from '../../../labs/host/protocol/protocol.ts';
 import { formatMoment } from '../time/clock.ts';
 import { wordsOf } from './row-explanation.ts';
 
 /** For example, `cp-1 kube-apiserver`. */
-export function nameOf({ machine, who }: WireEnd): string {
+export function nameOf({ machine, who }: RequestPeer): string {
   return machine === undefined ? who : `${machine} ${who}`;
 }
 
@@ -15,21 +15,21 @@ export function formatTook(tookUs: number | undefined): string {
 }
 
 /** The response status, `pending`, or the message count of a stream that is still open. */
-export function stateOf({ pieces, status = '', tookUs }: WireRow): string {
+export function stateOf({ pieces, status = '', tookUs }: RequestRow): string {
   const isOver = tookUs !== undefined || /^(closed|connection lost|ended by)/.test(status);
   if (pieces === undefined || isOver) return status || 'pending';
   return `open, ${pieces} ${pieces === 1 ? 'message' : 'messages'}`;
 }
 
 /** A row as one line of text, for searching and copying. */
-export function lineOf(row: WireRow): string {
+export function lineOf(row: RequestRow): string {
   const { atUs, from, note, path, protocol, to, tookUs, verb } = row;
   const words = [formatMoment(atUs), nameOf(from), '→', nameOf(to), protocol, verb, path];
   return [...words, stateOf(row), formatTook(tookUs), note].filter(Boolean).join(' ');
 }
 
 /** Whether the row contains every word of the search text, in any order. */
-export function matches(row: WireRow, typed: string): boolean {
+export function matches(row: RequestRow, typed: string): boolean {
   const wanted = typed.toLowerCase().split(/\s+/).filter(Boolean);
   if (wanted.length === 0) return true;
   const text = `${lineOf(row)} ${wordsOf(row)}`.toLowerCase();

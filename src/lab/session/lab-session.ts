@@ -14,7 +14,7 @@ import type {
   StepResult,
 } from '../../../labs/host/protocol/protocol.ts';
 import type { FileRequest } from '../../../labs/host/protocol/files.ts';
-import type { LessonWords } from '../../../labs/lessons/steps.ts';
+import type { LessonText } from '../../../labs/lessons/steps.ts';
 import { saveSteps } from '../../progress/save-steps.ts';
 import { branchesOf } from '../timeline/branches.ts';
 import { codeSpan } from '../widgets/code-span.ts';
@@ -70,7 +70,7 @@ export class LabSession extends LabState {
   #resumeSpeed = 1;
   #recoveries = 0;
 
-  constructor(words: LessonWords, options: SessionOptions = {}) {
+  constructor(words: LessonText, options: SessionOptions = {}) {
     const { addressed = {} } = options;
     super(words, addressed);
     this.#host = options.host ?? workerHost(words.profile);

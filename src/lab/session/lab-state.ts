@@ -12,7 +12,7 @@ import type {
 } from '../../../labs/host/protocol/protocol.ts';
 import type { IncidentReply } from '../../../labs/host/protocol/incident.ts';
 import { applySceneReply } from '../../../labs/host/protocol/scene.ts';
-import type { LessonWords } from '../../../labs/lessons/steps.ts';
+import type { LessonText } from '../../../labs/lessons/steps.ts';
 import { ButtonQueue } from '../terminal/button-queue.ts';
 import { DiagramState } from '../diagram/diagram-state.ts';
 import { readFastForward } from '../time/fast-forward.ts';
@@ -35,7 +35,7 @@ const STOPPED: ClockState = { nowUs: 0, speed: 1, isBusy: false, isAsleep: false
 
 /** The signals and events that a lab's components read. `LabSession` keeps them up to date. */
 export class LabState {
-  readonly words: LessonWords;
+  readonly words: LessonText;
   readonly boot = signal<BootState | 'loading'>('loading');
   readonly failure = signal<Failure | undefined>(undefined);
   readonly terminals = signal<readonly string[]>([]);
@@ -91,7 +91,7 @@ export class LabState {
   /** Called when the reader moves to another step on the card. */
   readonly onNavigate = new Set<(step: string | undefined, move?: TextMove) => void>();
 
-  constructor(words: LessonWords, addressed: Addressed) {
+  constructor(words: LessonText, addressed: Addressed) {
     this.words = words;
     const withoutSteps = addressed.problem === undefined ? 'picture' : 'terminal';
     this.shownPart = signal(words.steps.length > 0 ? 'step' : withoutSteps);

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
-import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { outlineLab } from '../../progress/lab-outline.ts';
 import { findNewSteps } from '../../progress/new-steps.ts';
@@ -11,7 +11,7 @@ import { waitSecondsOf } from './step-wait.ts';
 
 interface Props {
   session: LabSession;
-  step: StepWords;
+  step: StepText;
 }
 
 const HINT_LABELS = ['Hint', 'Next hint', 'Last hint', 'Hide hint'];
@@ -68,7 +68,7 @@ export default function StepPanel({ session, step }: Props) {
   );
 }
 
-function formatStatus(session: LabSession, step: StepWords, result?: StepResult): string {
+function formatStatus(session: LabSession, step: StepText, result?: StepResult): string {
   if (result?.state === 'passed') return `Done: ${step.done}`;
   // Checks also fail while the lab starts, which says nothing about the reader's work.
   if (result === undefined || !session.isReady.value) return '';
@@ -78,6 +78,6 @@ function formatStatus(session: LabSession, step: StepWords, result?: StepResult)
 }
 
 /** The next step in the text, even if it has passed. After the last, any that is still open. */
-function stepAfter({ currentStep, words }: LabSession, step: StepWords): string | undefined {
+function stepAfter({ currentStep, words }: LabSession, step: StepText): string | undefined {
   return words.steps[words.steps.indexOf(step) + 1]?.id ?? currentStep.value;
 }

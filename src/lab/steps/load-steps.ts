@@ -1,20 +1,22 @@
 import type { Choice } from '../../../labs/lessons/playground/steps.ts';
-import { withProfile, type LessonWords, type TeamWords } from '../../../labs/lessons/steps.ts';
+import { withProfile, type LessonText, type TeamLessonText } from '../../../labs/lessons/steps.ts';
 
-interface WordsFile {
-  readonly words: LessonWords;
+interface StepsFile {
+  readonly words: LessonText;
   /** The topologies, for a lab that offers several. */
   readonly choices?: readonly Choice[];
 }
 
-const files = import.meta.glob<WordsFile>('../../../labs/lessons/*/steps.ts');
+const files = import.meta.glob<StepsFile>('../../../labs/lessons/*/steps.ts');
 // Older team labs have words.ts instead of steps.ts.
-const teamFiles = import.meta.glob<TeamWords>('#team/labs/*/{steps,words}.ts', { import: 'words' });
+const teamFiles = import.meta.glob<TeamLessonText>('#team/labs/*/{steps,words}.ts', {
+  import: 'words',
+});
 
 /** Downloads the text of one lab, such as `quorum`, `playground/etcd-5` or `team/ours`. */
-export async function loadWords(lab: string): Promise<LessonWords> {
+export async function loadLessonText(lab: string): Promise<LessonText> {
   const [lesson = '', chosen] = lab.split('/');
-  if (lesson === 'team') return withProfile<LessonWords>({ ...(await loadTeam(chosen)), id: lab });
+  if (lesson === 'team') return withProfile<LessonText>({ ...(await loadTeam(chosen)), id: lab });
   const load = files[`../../../labs/lessons/${lesson}/steps.ts`];
   if (load === undefined) throw new Error(`There is no lesson “${lesson}” in labs/lessons`);
   const { words, choices } = await load();
@@ -24,7 +26,7 @@ export async function loadWords(lab: string): Promise<LessonWords> {
   return { ...words, id: lab, title, profile, ...(takesManifests && { takesManifests }) };
 }
 
-async function loadTeam(name = ''): Promise<TeamWords> {
+async function loadTeam(name = ''): Promise<TeamLessonText> {
   // words.ts comes first: a lab that has it may use a steps.ts for something else.
   const [path] = ['words.ts', 'steps.ts'].flatMap((file) =>
     Object.keys(teamFiles).filter((one) => one.endsWith(`/labs/${name}/${file}`)),

@@ -1,6 +1,6 @@
 import { batch, computed, effect, untracked } from '@preact/signals';
 import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
-import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabState } from '../session/lab-state.ts';
 import { isStepperLab } from './stepper-lab.ts';
 
@@ -25,7 +25,7 @@ export class StepNavigator {
   #rewoundRun: number | undefined;
   #previous: { run: number; current: string | undefined; steps: readonly StepResult[] } | undefined;
   /** The step whose view opens once the trace is closed. */
-  #pending: StepWords | undefined;
+  #pending: StepText | undefined;
   /** Whether `show` was called since the last command. */
   #isChosen = false;
   /** In Essentials, the reader turns the pages, so a passed step never moves on by itself. */

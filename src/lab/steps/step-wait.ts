@@ -1,4 +1,4 @@
-import type { StepWords } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/steps.ts';
 
 const DEFAULT_SECONDS = 60;
 
@@ -6,7 +6,7 @@ const DEFAULT_SECONDS = 60;
 export function waitSecondsOf({
   solution,
   text,
-}: Pick<StepWords, 'solution' | 'text'>): number | undefined {
+}: Pick<StepText, 'solution' | 'text'>): number | undefined {
   if (!/\b(wait|skip|minutes?|seconds)\b/i.test(text)) return undefined;
   const script = solution.filter((line) => typeof line === 'string').join('\n');
   const sleeps = [...script.matchAll(/\bsleep (\d+)\b/g)].map((match) => Number(match[1]));

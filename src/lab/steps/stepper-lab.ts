@@ -1,6 +1,6 @@
-import type { LessonWords } from '../../../labs/lessons/steps.ts';
+import type { LessonText } from '../../../labs/lessons/steps.ts';
 
 /** Whether a lab's steps are checklists on the pages of a stepper, as in Essentials. */
-export function isStepperLab({ steps }: LessonWords): boolean {
+export function isStepperLab({ steps }: LessonText): boolean {
   return steps.some(({ tasks }) => tasks !== undefined);
 }

@@ -6,7 +6,7 @@ import ActionList from './ActionList.tsx';
 import { useFocusKept } from './keep-focus.ts';
 import MomentMenu from './MomentMenu.tsx';
 import UnderWay from './UnderWay.tsx';
-import { waysOf } from './labels.ts';
+import { branchEntriesOf } from './labels.ts';
 
 /** The clock menu's rewind controls: what was done in this run, and the previous runs. */
 export default function Timeline({ traveller }: { traveller: Rewinder }) {
@@ -28,7 +28,7 @@ export default function Timeline({ traveller }: { traveller: Rewinder }) {
       {menuAnchor.value !== undefined && (
         <MomentMenu
           title={`Return to a previous run (the last ${BRANCHES_KEPT} are kept)`}
-          moments={waysOf(traveller)}
+          moments={branchEntriesOf(traveller)}
           anchor={menuAnchor.value}
           onClose={() => (menuAnchor.value = undefined)}
         />

@@ -5,7 +5,7 @@ import { formatClock } from '../time/clock.ts';
 import type { Moment } from './MomentMenu.tsx';
 
 /** Menu entries for the previous runs, each named after its last action. */
-export function waysOf(traveller: Rewinder): Moment[] {
+export function branchEntriesOf(traveller: Rewinder): Moment[] {
   return traveller.ways.all.value.map((way) => {
     const name = lastNameOf(way);
     const count = actionsOf(way.inputs).length;

@@ -5,11 +5,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { words as etcd } from '../../../labs/lessons/etcd/steps.ts';
 import { lessons } from '../../../labs/lessons/index.ts';
 import { words as quorum } from '../../../labs/lessons/quorum/steps.ts';
-import type { LessonWords } from '../../../labs/lessons/steps.ts';
+import type { LessonText } from '../../../labs/lessons/steps.ts';
 import { readReleased } from '../../../scripts/released/files.ts';
 import { formatEditions } from '../../../scripts/released/lab-lines.ts';
 import type { LabSession } from '../../../src/lab/session/lab-session.ts';
-import { tellProgress } from '../../../src/lab/embed/post-progress.ts';
+import { postProgress } from '../../../src/lab/embed/post-progress.ts';
 import { outlineLab } from '../../../src/progress/lab-outline.ts';
 import { findNewSteps } from '../../../src/progress/new-steps.ts';
 import { formatProgressFile, readProgressFile } from '../../../src/progress/progress-file.ts';
@@ -24,10 +24,10 @@ afterEach(() => vi.unstubAllGlobals());
 const released = readReleased('steps.txt');
 const firstSix = ['find', 'secret', 'delete-key', 'fill', 'delete-object', 'make-room'];
 
-const newSteps = (words: LessonWords): string[] => findNewSteps(outlineLab(words));
+const newSteps = (words: LessonText): string[] => findNewSteps(outlineLab(words));
 
 /** A cluster that exists only for a chapter's *Your turn* has no guided steps. */
-function isFinished(words: LessonWords): boolean {
+function isFinished(words: LessonText): boolean {
   const lab = outlineLab(words);
   return isComplete(countSteps([lab], lab.guided.length > 0 ? 'guided' : 'unguided'));
 }
@@ -99,7 +99,7 @@ test('an embedded lab lists an added step in newSteps until it’s done', () => 
   vi.stubGlobal('window', { parent: { postMessage } });
   vi.stubGlobal('location', { search: '?tell=https://wiki.example' });
   const steps = signal(firstSix.map((id) => ({ id, state: 'passed' })));
-  tellProgress({ steps, words: etcd } as unknown as LabSession);
+  postProgress({ steps, words: etcd } as unknown as LabSession);
   steps.value = [...steps.value, { id: 'encrypt', state: 'passed' }];
   const seven = [...firstSix, 'encrypt'];
   expect(postMessage.mock.calls.map(([message]) => message)).toMatchObject([
