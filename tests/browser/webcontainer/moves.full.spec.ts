@@ -38,6 +38,8 @@ test('offers the container’s own shell, and serves the API on plain HTTP', asy
   double,
   page,
 }) => {
+  // The stacked cluster boots twice in the container.
+  test.slow();
   const lab = new ContainerPage(page);
   await lab.open('/stacked/');
   await lab.ask();
@@ -49,10 +51,11 @@ test('offers the container’s own shell, and serves the API on plain HTTP', asy
   await lab.type('node watch-nodes.mjs');
   await expect(lab.screen).toContainText(/cp-1 is Ready.*worker-2 is Ready/s);
   await lab.perform(lab.machine('worker-1'), 'Power off');
-  await lab.setSpeed(60);
+  // Skips instead of speeding up: at 60×, redrawing leaves a busy machine no time for a click.
+  await lab.openClock();
+  await lab.lab.getByRole('button', { name: 'Skip 10 s' }).click({ clickCount: 6 });
+  await lab.clock.click();
   await expect(lab.screen).toContainText('worker-1 is Unknown', { timeout: 30_000 });
-  // At full speed, redrawing starves axe on a busy machine.
-  await lab.setSpeed(1);
   await lab.expectAccessible();
 
   // The lab stays in the container after Start over.
