@@ -8,7 +8,7 @@ import type { Rule } from './source.ts';
 const own = /^tests\/tidy\//;
 /** These files describe the lab's hosts, which have their own /tmp and /root. */
 const aboutMachines =
-  /^(labs|content|tests\/(transcripts|fidelity|lessons|records|browser|simulation))\//;
+  /^(labs|content|tests\/(transcripts|fidelity|lessons|host\/records|browser|simulation))\//;
 
 export const checkUnfinished: Rule = (source) =>
   scan(source, /\b(TODO|FIXME)\b/, 'finish it, or file an issue and leave the note there');

@@ -51,7 +51,7 @@ function isTable(path: string): boolean {
   return path.endsWith('-table.ts') || exempt.has(path);
 }
 
-/** URLs and SVG path data can't be wrapped, so they don't count. */
+/** URLs, SVG path data and the path of a one-name import can't be wrapped, so they don't count. */
 function withoutUnbreakable(line: string): string {
-  return line.replace(/https?:\/\/\S+|\bd="[^"]*"/g, '');
+  return line.replace(/https?:\/\/\S+|\bd="[^"]*"|(?<=^import \{ \w+ \} from )'.*'/g, '');
 }
