@@ -1,16 +1,13 @@
 // Marks code in a sentence that fits into any line, so that src/styles/site.css can keep it in one
 // piece with the full stop or the bracket beside it.
-
-/** What a list on a phone has room for. Units: characters */
-const SHORT_MAX = 28;
+import { isShortCode } from '../../src/lab/widgets/code-span.ts';
 
 const step = {
   name: 'quorate:short-code',
   element: {
     filter: ['code'],
     visit(node, context) {
-      if (context.textContent(node).length <= SHORT_MAX)
-        context.setProperty(node, 'data-short', '');
+      if (isShortCode(context.textContent(node))) context.setProperty(node, 'data-short', '');
     },
   },
 };

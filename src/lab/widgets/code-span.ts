@@ -10,3 +10,11 @@ export function codeSpan(text: string): string {
 export function splitCodeSpans(message: string): string[] {
   return message.split('`').map((part) => part.replaceAll(BACKTICK, '`'));
 }
+
+/** The most that fits on one line of a list on a phone. */
+const SHORT_CODE_CHARACTERS = 28;
+
+/** Whether inline code fits on any line, so that it and its punctuation need never be wrapped. */
+export function isShortCode(code: string): boolean {
+  return code.length <= SHORT_CODE_CHARACTERS;
+}
