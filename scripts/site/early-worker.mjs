@@ -7,7 +7,8 @@ import { listFiles } from '../../command/site.mjs';
 
 /**
  * It covers only a plain visit in a wide window, and leaves a saved or linked lab for the page to
- * open. src/lab/session/early-worker.ts takes the worker over, or discards it if it's the wrong one.
+ * open. src/lab/session/early-worker.ts takes the worker over, or discards it if it's the wrong
+ * one.
  */
 const SCRIPT = `try {
   const { worker: address, opens: lesson } = document.currentScript.dataset;

@@ -23,8 +23,8 @@ const references = {
 const USAGE = `Usage: npm run fidelity -- etcdctl|kubectl|kubeadm --cases DIR [OPTIONS]
 
   --cases DIR      Recordings of the real program: one JSON file per command, like those in
-                   tests/shell/kubectl/recorded/. The complete set isn't in this repository, and a part
-                   of it won't do, because each command runs on what the earlier ones left.
+                   tests/shell/kubectl/recorded/. The complete set isn't in this repository, and a
+                   part of it won't do, because each command runs on what the earlier ones left.
                    npm test replays the recordings that are here.
   --out DIR        Writes the lab's output there in the same format, to compare the two.
   --with PROGRAM   Runs the commands with this real kubectl, against the lab's API server.

@@ -59,9 +59,8 @@ export const isQualifiedName: NameRule = (text) => {
   const parts = text.split('/');
   if (parts.length > 2) {
     const optional = " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')";
-    return [
-      `a qualified name ${formatRegexError(what, ['MyName', 'my.name', '123-abc'], QUALIFIED)}${optional}`,
-    ];
+    const rule = formatRegexError(what, ['MyName', 'my.name', '123-abc'], QUALIFIED);
+    return [`a qualified name ${rule}${optional}`];
   }
   const name = parts.at(-1)!;
   const errors = parts.length === 2 ? prefixErrors(parts[0]!) : [];

@@ -81,8 +81,8 @@ const LEAVE_MAX_US = 20 * SECOND;
 export const kubeApiserver = makeKubeApiserver();
 
 /**
- * @param auditFilters Filters that see each request after authentication, like an audit log. Used by
- * tests.
+ * @param auditFilters Filters that see each request after authentication, like an audit log.
+ * Used by tests.
  */
 export function makeKubeApiserver(auditFilters: readonly Filter[] = []): Program {
   return function* (process, argv) {

@@ -144,7 +144,8 @@ class Reader {
       return other.name === name && (other.kind === kind || [other.kind, kind].includes('listen'));
     });
     if (duplicate === undefined) return;
-    const same = `has the same name as ${duplicate.kind} '${duplicate.name}' declared at ${duplicate.where}`;
+    const other = `${duplicate.kind} '${duplicate.name}'`;
+    const same = `has the same name as ${other} declared at ${duplicate.where}`;
     this.#findings.alert(`Parsing [${where}]: ${kind} '${name}' ${same}.`);
   }
 

@@ -38,7 +38,7 @@ export class Findings {
     if (!this.isTest) this.lines.push(text);
   }
 
-  /** Returns a required parameter. If it's missing, reports that and throws `MissingParameterError`. */
+  /** Returns a required parameter, or reports it missing and throws `MissingParameterError`. */
   word(words: readonly string[], at: number): string {
     const word = words[at];
     if (word !== undefined) return word;

@@ -35,8 +35,8 @@ const exitStatusNames: Readonly<Record<number, string>> = {
 };
 
 /**
- * Maps the main process's exit to a service result. `successStatuses` lists the codes and signals in
- * SuccessExitStatus=.
+ * Maps the main process's exit to a service result. `successStatuses` lists the codes and signals
+ * in SuccessExitStatus=.
  */
 export function resultOfExit(exit: Exit, successStatuses: readonly string[] = []): ServiceResult {
   if (successStatuses.includes(exit.signal ?? String(exit.code))) return 'success';

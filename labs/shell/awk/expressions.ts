@@ -13,8 +13,8 @@ const LEVELS: readonly (readonly string[])[] = [
 ];
 
 /**
- * Recursive-descent expression parser. Methods take `isPrintArgument`, which is true in the arguments of
- * `print`, where `>` is a redirection rather than a comparison.
+ * Recursive-descent expression parser. Methods take `isPrintArgument`, which is true in the
+ * arguments of `print`, where `>` is a redirection rather than a comparison.
  */
 export class ExpressionParser {
   readonly #tokens: TokenReader;

@@ -57,7 +57,8 @@ export function* memberAdd(context: Context): Task<number | Failure> {
     member: jsonMember(member),
     members: members.map(jsonMember),
   };
-  const simple = `${formatChange(member.ID, 'added to', response)}\n${settings(name, peerURLs, response)}`;
+  const change = formatChange(member.ID, 'added to', response);
+  const simple = `${change}\n${settings(name, peerURLs, response)}`;
   return yield* show(context, printer, printer.other({ simple, json }));
 }
 

@@ -1,6 +1,7 @@
 /**
  * Generates multi-document manifest files that use every style of YAML. The files stay within what
- * kubectl and the YAML specification agree on; tests/cluster/api/yaml.test.ts lists the differences.
+ * kubectl and the YAML specification agree on; tests/cluster/api/yaml.test.ts lists the
+ * differences.
  */
 import type { Random } from '../../../labs/cluster/kernel/index.ts';
 

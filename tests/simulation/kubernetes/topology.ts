@@ -32,8 +32,8 @@ export function makeTopology(workers: number, clients: number): TopologySpec {
 }
 
 /**
- * The lab's profile, with the `writeObserver` filter in each API server, the planted bugs, and `more`
- * images for the clients' pods. No role is bound to the admin group here, so clients use the
+ * The lab's profile, with the `writeObserver` filter in each API server, the planted bugs, and
+ * `more` images for the clients' pods. No role is bound to the admin group here, so clients use the
  * super-admin kubeconfig, which bypasses RBAC.
  */
 export function makeProfile(

@@ -56,7 +56,8 @@ function indent(text: string, by: number): string {
 /** Formats a field with its description. */
 function formatField(types: Types, struct: string, name: string, type: string): string {
   const descriptionText = types.descriptionOf(struct, name) ?? '<no description>';
-  return `${formatLine(types, struct, name, type, 1)}${indent(wrap(descriptionText, WIDTH - 2), 4)}\n\n`;
+  const heading = formatLine(types, struct, name, type, 1);
+  return `${heading}${indent(wrap(descriptionText, WIDTH - 2), 4)}\n\n`;
 }
 
 function formatLine(
