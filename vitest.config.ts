@@ -4,15 +4,17 @@ import { teamAlias } from './scripts/team/team.mjs';
 import { SlowestFirst } from './tests/sequencer.ts';
 
 const labs = fileURLToPath(new URL('labs/', import.meta.url)).replaceAll('\\', '/');
-// JSON, and imports with a query such as `?worker&url`, still need Vite.
-const engine = new RegExp(labs.replace(/[$()*+.?[\]^{|}]/g, '\\$&') + '[^?]*(?<!\\.json)$');
+// Tests, JSON, and imports with a query such as `?worker&url` still need Vite.
+const engine = new RegExp(
+  labs.replace(/[$()*+.?[\]^{|}]/g, '\\$&') + '[^?]*(?<!\\.json|\\.test\\.ts)$',
+);
 
 export default defineConfig({
   resolve: { alias: teamAlias },
   test: {
     environment: 'node',
     setupFiles: ['tests/setup.ts'],
-    include: ['tests/**/*.test.ts'],
+    include: ['tests/**/*.test.ts', 'labs/**/*.test.ts'],
     exclude: ['tests/browser/**', 'node_modules/**'],
     // The engine keeps nothing between two clusters. So files may share a process, which then reads
     // and compiles it once: that was two thirds of the work.

@@ -5,6 +5,7 @@ import { allIncidents } from '../labs/incidents/index.ts';
 import { findFault } from '../labs/lessons/faults.ts';
 import { findLesson, labs } from '../labs/lessons/index.ts';
 import { leftOut } from '../labs/lessons/node-files.ts';
+import { listNodeTests } from './testing/test-sets.mjs';
 
 const report = fileURLToPath(new URL('team/lab-report.mjs', import.meta.url));
 const names = [
@@ -35,8 +36,12 @@ if (leftOut.length > 0) {
   const files = ['lessons', 'any-state.full', 'chapters.full'].map(
     (file) => `tests/lessons/${file}.test.ts`,
   );
-  console.log(`Testing ${name} and its page. This takes about 30 seconds.\n`);
-  run(files, { QUORATE_LAB: name });
+  const own = [...listNodeTests('quick'), ...listNodeTests('full')].filter((file) =>
+    file.startsWith(`labs/lessons/${name}/`),
+  );
+  const time = own.length > 0 ? 'a minute' : '30 seconds';
+  console.log(`Testing ${name} and its page. This takes about ${time}.\n`);
+  run([...files, ...own], { QUORATE_LAB: name });
 }
 
 /** @param {string[]} files @param {Record<string, string>} variables */

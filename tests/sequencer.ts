@@ -2,19 +2,19 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Path prefixes, roughly slowest first. They affect only the order, not which set a file is in. */
 export const startFirst = [
-  'lessons/lessons.',
-  'host/records/samples-',
-  'lessons/any-state.',
-  'incidents/causes-',
-  'lessons/chapters.',
-  'lessons/reference/failure-matrix.',
-  'lessons/troubleshooting/messages.',
-  'lessons/other-ways.',
-  'host/record.',
-  'transcripts/lab.',
-  'fidelity/drills/',
-  'simulation/',
-].map((prefix) => `tests/${prefix}`);
+  'tests/lessons/lessons.',
+  'tests/host/records/samples-',
+  'tests/lessons/any-state.',
+  'tests/incidents/causes-',
+  'tests/lessons/chapters.',
+  'tests/lessons/reference/failure-matrix.',
+  'tests/lessons/troubleshooting/messages.',
+  'labs/lessons/',
+  'tests/host/record.',
+  'tests/transcripts/lab.',
+  'tests/fidelity/drills/',
+  'tests/simulation/',
+];
 
 /**
  * On a fresh clone Vitest starts the largest files first. Our slowest files are short loops over

@@ -1,8 +1,10 @@
 // What `npm run test:lab` prints, for somebody who writes a lab: a line for each thing that was
 // tried, and below it what was found. Whatever no test has words for comes in full.
+import { basename } from 'node:path';
 
 /** Where the tests of pages stand; all others are about the lab. */
 const ofPages = /chapters\.full\.test/;
+const inLessonFolder = /\/labs\/lessons\/[^/]+\/[^/]+$/;
 
 /** @implements {import('vitest/node').Reporter} */
 export default class LabReport {
@@ -10,8 +12,8 @@ export default class LabReport {
 
   /** @param {import('vitest/node').TestCase} test */
   onTestCaseResult(test) {
-    // One that belongs to no lab and no page is about the course.
-    if (test.parent.type !== 'suite') return;
+    // In a shared file, a test outside any suite is about the whole course.
+    if (test.parent.type !== 'suite' && !inLessonFolder.test(test.module.moduleId)) return;
     const { state, errors = [] } = test.result();
     if (state === 'skipped') return;
     this.#counts[state] += 1;
@@ -47,6 +49,7 @@ export function describeError({ message, diff, stack = '', actual, expected }) {
 /** @param {import('vitest/node').TestCase} test */
 function subjectOf({ module, parent }) {
   if (module.moduleId.includes('/incidents/')) return `${parent.name}:`;
+  if (inLessonFolder.test(module.moduleId)) return `${basename(module.moduleId)}:`;
   return ofPages.test(module.moduleId) ? 'The page' : 'The lab';
 }
 

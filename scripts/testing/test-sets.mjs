@@ -18,9 +18,9 @@ export function setOf(file) {
 
 /** @param {TestSet} set @returns {string[]} */
 export function listNodeTests(set) {
-  return listFiles(root, 'tests/').filter(
-    (file) => file.endsWith('.test.ts') && setOf(file) === set,
-  );
+  return ['tests/', 'labs/']
+    .flatMap((folder) => listFiles(root, folder))
+    .filter((file) => file.endsWith('.test.ts') && setOf(file) === set);
 }
 
 /**

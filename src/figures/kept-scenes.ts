@@ -50,7 +50,8 @@ function hashOf(folder: string): string {
   const paths = files
     .filter((file) => file.isFile())
     .map(({ name, parentPath }) => `${parentPath}/${name}`)
-    // No lab reads what `npm run record` writes.
+    // No lab reads its tests, or what `npm run record` writes.
+    .filter((path) => !path.endsWith('.test.ts'))
     .filter((path) => !/^labs.lessons.[\w-]+.released[\\/]/.test(path));
   for (const path of paths.sort()) hash.update(`${path}\n`).update(readFileSync(path));
   return hash.digest('hex');

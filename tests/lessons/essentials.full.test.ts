@@ -1,13 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { runPreloaded, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
-import { scriptTask } from '../../labs/host/steps/play-script.ts';
-import { CURL_SHOP, solutionOf } from '../../labs/lessons/essentials/steps.ts';
+import { solutionOf } from '../../labs/lessons/essentials/steps.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
-import type { StepText } from '../../labs/lessons/steps.ts';
 import { describeQuorum } from '../../src/components/stepper/quorum.ts';
+import { perform, resultOf } from './essentials-tasks.ts';
 
 const labs = lessons.filter(({ words }) => words.id.startsWith('essentials-'));
 const chapters = ['control-plane', 'worker-nodes', 'high-availability'].map((name) => ({
@@ -37,23 +35,6 @@ const PRINTS: Readonly<Record<string, RegExp>> = {
   'stacked/leader-election/3': /manager +cp-[23]_/,
 };
 
-function resultOf(session: Session, id: string) {
-  return session.checkSteps().find((step) => step.id === id)!;
-}
-
-/** Types lines and injects faults, a second apart. Returns what the last command printed. */
-function perform(session: Session, lines: StepText['solution']): string {
-  let output = '';
-  for (const line of lines) {
-    session.runTo(session.nowUs + SECOND);
-    session.takeOutput('workstation');
-    if (typeof line === 'string') runPreloaded(scriptTask(session, [line], () => undefined));
-    else session.input({ type: 'fault', fault: line });
-    output = session.takeOutput('workstation');
-  }
-  return output.replace(/^.*\n/, '');
-}
-
 describe.each(labs)('$words.id', (lesson) => {
   test('ticks off each task when it is done, and not before', async () => {
     const session = await openSession({ lesson });
@@ -82,45 +63,6 @@ function moveLeaseToCp1(session: Session): void {
     `for n in cp-2 cp-3; do ssh $n pkill -${name} -x kube-controller; done`;
   perform(session, [signal('STOP'), 'sleep 20', signal('CONT'), 'sleep 20']);
 }
-
-test('a reader who skips ahead is told what is in the way, and can pass a later step', async () => {
-  const session = await openSession({ lesson: findLesson('essentials-control-plane')! });
-  const stop = (unit: string) => ({ kind: 'stop', machine: 'cp-1', unit }) as const;
-  perform(session, [stop('kube-scheduler'), 'sleep 5']);
-  expect(resultOf(session, 'controllers').why).toContain('`kube-scheduler` on `cp-1` is stopped');
-  perform(session, [{ ...stop('kube-scheduler'), kind: 'start' }, 'kubectl delete deploy shop']);
-  expect(resultOf(session, 'outage').why).toContain('kubectl apply -f shop.yaml');
-  perform(session, ['kubectl apply -f shop.yaml', 'sleep 30']);
-
-  // A typo fails too, but not because the API server is down.
-  perform(session, [stop('kube-apiserver'), 'sleep 10', 'kubeclt get pods', CURL_SHOP]);
-  expect(resultOf(session, 'outage').tasksDone).toBe(1);
-  perform(session, ['kubectl get pods', CURL_SHOP, { ...stop('kube-apiserver'), kind: 'start' }]);
-  session.runTo(session.nowUs + 40 * SECOND);
-  expect(resultOf(session, 'outage').state).toBe('passed');
-  expect(resultOf(session, 'nodes').state).toBe('current');
-});
-
-test('a task stays done when the next one undoes it, with no command in between', async () => {
-  const session = await openSession({ lesson: findLesson('essentials-worker-nodes')! });
-  const power = (kind: 'power-off' | 'power-on', machine: string, waitS: number): void => {
-    perform(session, [{ kind, machine }]);
-    session.runTo(session.nowUs + waitS * SECOND);
-  };
-  power('power-off', 'worker-1', 370);
-  power('power-on', 'worker-1', 30);
-  expect(resultOf(session, 'eviction').tasksDone).toBe(1);
-  perform(session, [
-    'kubectl get pods',
-    'kubectl get pods',
-    'kubectl scale deploy shop --replicas=3',
-  ]);
-  session.runTo(session.nowUs + 10 * SECOND);
-  power('power-off', 'worker-2', 60);
-  expect(resultOf(session, 'your-turn').tasksDone).toBe(3);
-  expect(perform(session, [CURL_SHOP])).toContain('on worker-1');
-  expect(resultOf(session, 'your-turn').state).toBe('passed');
-});
 
 test.each(chapters)('$name has a page for each step of its labs, in order', ({ text }) => {
   const own = /^export const lab = '(.*)'/m.exec(text)?.[1];

@@ -4,7 +4,6 @@ import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import type { StepText } from '../../labs/lessons/steps.ts';
 import { followText } from './chapter-reader.ts';
@@ -27,9 +26,8 @@ export interface Attempt {
  * Defines one test per attempt. Each starts in a new cluster that has been brought to the task's
  * `starts`, so the earlier steps aren't played.
  */
-export function testAttempts(lessonId: string, attempts: readonly Attempt[]): void {
-  test.each(attempts)(`${lessonId}: $what`, async ({ lines, needsCleanup, refusal }) => {
-    const lesson = findLesson(lessonId)!;
+export function testAttempts(lesson: Lesson, attempts: readonly Attempt[]): void {
+  test.each(attempts)('your turn: $what', async ({ lines, needsCleanup, refusal }) => {
     const { id, solution } = lesson.words.steps.find(({ isUnguided }) => isUnguided)!;
     const session = await openAtStart(lesson, id);
     expect(session.isDone(id), 'the task is done before the attempt').toBe(false);
@@ -44,9 +42,9 @@ export function testAttempts(lessonId: string, attempts: readonly Attempt[]): vo
 
 /** For an attempt in stages. The result types lines, and returns the message or 'passed'. */
 export async function startTask(
-  lessonId: string,
+  lesson: Lesson,
 ): Promise<(...lines: StepText['solution']) => string> {
-  const session = await openAtStart(findLesson(lessonId)!, 'your-turn');
+  const session = await openAtStart(lesson, 'your-turn');
   return (...lines) => attempt(session, 'your-turn', lines) ?? 'passed';
 }
 

@@ -8,11 +8,12 @@
  * in labs/topology imports a component's code. Everything else reaches it over the simulated
  * network, so that a partition really isolates it. Types may be imported from any lower layer,
  * because they don't exist at run time. The site may import only the listed lab modules, so that
- * the simulator never ends up in a text page's bundle.
+ * the simulator never ends up in a text page's bundle. Tests, including those in a lesson's folder,
+ * may import anything, and no layer may import them.
  */
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { at, visit } from './source.ts';
+import { at, isTest, visit } from './source.ts';
 import type { Rule, Source } from './source.ts';
 
 interface Place {
@@ -85,6 +86,7 @@ const packages: [folder: RegExp, name: RegExp][] = [
 ];
 
 export const checkLayers: Rule = (source) => {
+  if (isTest(source.path)) return [];
   const from = locate(source.path);
   if (from === undefined) {
     return /^labs\/.*\.tsx?$/.test(source.path)
@@ -100,6 +102,7 @@ export const checkLayers: Rule = (source) => {
 function checkImport(path: string, from: Place, found: Import): string | undefined {
   const target = resolve(path, found.specifier);
   if (target === undefined) return checkPackage(path, found.specifier);
+  if (isTest(target)) return 'only a test may import a test or its helpers';
   const to = locate(target);
   if (to === undefined) return undefined;
   if (from.floor >= layerNames.indexOf('src')) return checkPage(path, from, target, to, found);

@@ -3,7 +3,7 @@
  * and any that are listed in `exempt`.
  */
 import ts from 'typescript';
-import { at, parse, visit } from './source.ts';
+import { at, isTest, parse, visit } from './source.ts';
 import type { Rule } from './source.ts';
 
 const linesPerFile = 400;
@@ -14,17 +14,17 @@ const columnsPerLine = 100;
 const exempt = new Map<string, string>([]);
 
 const measured = /\.(astro|css|mjs|ts|tsx)$/;
-const inHouse = /^(labs|src)\//;
+const isProduct = (path: string): boolean => /^(labs|src)\//.test(path) && !isTest(path);
 
 export const checkFileLength: Rule = ({ path, text }) => {
-  if (!inHouse.test(path) || !measured.test(path) || isTable(path)) return [];
+  if (!isProduct(path) || !measured.test(path) || isTable(path)) return [];
   const lines = text.trimEnd().split('\n').length;
   if (lines <= linesPerFile) return [];
   return [`${path}:1: ${lines} lines; split it by its nouns before it has ${linesPerFile}`];
 };
 
 export const checkFunctionLength: Rule = (source) => {
-  if (!inHouse.test(source.path) || !/\.tsx?$/.test(source.path)) return [];
+  if (!isProduct(source.path) || !/\.tsx?$/.test(source.path)) return [];
   const tree = parse(source);
   const findings: string[] = [];
   visit(source, (node) => {

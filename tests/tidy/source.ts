@@ -47,6 +47,11 @@ export function isCode({ path }: Source): boolean {
   return /\.(ts|tsx|mjs|astro|mdx)$/.test(path);
 }
 
+/** A lesson's tests are in labs/, but follow the rules of tests/. */
+export function isTest(path: string): boolean {
+  return path.startsWith('tests/') || path.endsWith('.test.ts');
+}
+
 const trees = new WeakMap<Source, ts.SourceFile>();
 
 /** Returns the syntax tree, which is cached. */

@@ -12,9 +12,11 @@ function foldersOf(path: string): string[] {
 }
 
 test('every Node test file is in exactly one set', () => {
-  const all = readdirSync('tests', { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.test\.\w+$/.test(file))
-    .map((file) => `tests/${file.replaceAll('\\', '/')}`);
+  const all = ['tests', 'labs'].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.test\.\w+$/.test(file))
+      .map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
+  );
   expect([...quick, ...listNodeTests('full')].sort()).toEqual(all.sort());
 });
 
@@ -54,8 +56,8 @@ describe('the quick set', () => {
 
   test('solves every lesson and opens the playground', () => {
     expect(quick).toContain('tests/lessons/lessons.test.ts');
-    expect(quick).toContain('tests/lessons/playground.test.ts');
-    expect(quick).toContain('tests/lessons/landing/experiments.test.ts');
+    expect(quick).toContain('labs/lessons/playground/lesson.test.ts');
+    expect(quick).toContain('labs/lessons/landing/lesson.test.ts');
     const tested = ['playground', 'landing', ...chosenLessons.map(({ words }) => words.id)];
     // `essentials` is the code that the essentials-* lessons share.
     expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual(['essentials']);

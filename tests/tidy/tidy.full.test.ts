@@ -25,6 +25,7 @@ interface Example {
 }
 
 const lab = 'labs/cluster/kernel/clock.ts';
+const lessonTest = 'labs/lessons/quorum/lesson.test.ts';
 const lines = (count: number): string => 'step();\n'.repeat(count);
 
 const examples: Example[] = [
@@ -43,6 +44,7 @@ const examples: Example[] = [
     good: [
       ['labs/host/worker/worker.ts', 'setTimeout(() => Date.now());'],
       ['src/clock.ts', 'const now = Date.now();'],
+      [lessonTest, 'async function open() {}'],
       [lab, "const headers = { Date: format(now) }; headers.Date = '';"],
       [lab, 'Math.floor(Math.sqrt(9)); const size = 2 ** 32;'],
       [lab, 'function raise(by: bigint) { return by < 0n ? 0n : base ** by; }'],
@@ -73,6 +75,7 @@ const examples: Example[] = [
       [lab, lines(400)],
       ['labs/cluster/api/kind-table.ts', lines(401)],
       ['tests/simulation/run.ts', lines(401)],
+      [lessonTest, lines(401)],
     ],
     bad: [
       [lab, lines(401)],
@@ -82,7 +85,10 @@ const examples: Example[] = [
   {
     rule: checkFunctionLength,
     about: 'a function is split before 70 lines',
-    good: [[lab, `function run() {\n${lines(68)}}`]],
+    good: [
+      [lab, `function run() {\n${lines(68)}}`],
+      [lessonTest, `function run() {\n${lines(69)}}`],
+    ],
     bad: [
       [lab, `function run() {\n${lines(69)}}`],
       [lab, `const run = () => {\n${lines(69)}};`],

@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
-import { install, join } from '../../labs/lessons/build-stacked/steps.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
-import { explainUnpassedStep } from './selected-lessons.ts';
-import { attempt, testAttempts } from './your-turn.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
+import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep, playUpTo } from '../../host/steps/play-step.ts';
+import { lesson } from './lesson.ts';
+import { install, join } from './steps.ts';
 
 const addWorker = [install('worker-2'), ...join('worker-2')];
 const selector = '--field-selector type=bootstrap.kubernetes.io/token';
 
-testAttempts('build-stacked', [
+testAttempts(lesson, [
   {
     what: 'deleting the tokens as Secrets',
     lines: [...addWorker, `kubectl -n kube-system delete secret ${selector}`],
@@ -22,7 +23,7 @@ testAttempts('build-stacked', [
 ]);
 
 test('Solve recovers from a wrong init, a join in the wrong role and a failed join', async () => {
-  const session = await openSession({ lesson: findLesson('build-stacked')! });
+  const session = await openSession({ lesson });
   playUpTo(session, 'init', () => undefined);
   expect(attempt(session, 'init', ['ssh cp-1 kubeadm init'])).toContain('--control-plane-endpoint');
   for (const id of ['init', 'network']) playStep(session, id);
@@ -38,3 +39,5 @@ test('Solve recovers from a wrong init, a join in the wrong role and a failed jo
   playStep(session, 'second');
   expect(explainUnpassedStep(session, 'second')).toBe('');
 });
+
+testKeyMoment(lesson, { step: 'two-members', cause: /cp-2: powered off/, effect: /no quorum/ });

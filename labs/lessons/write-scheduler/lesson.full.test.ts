@@ -1,10 +1,14 @@
 /* Schedulers that a reader might write, and what the checks say about each. */
 import { expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { playStep } from '../../labs/host/steps/play-step.ts';
-import { exerciseFiles } from '../../labs/lessons/write-scheduler/exercise-table.ts';
-import { lesson } from '../../labs/lessons/write-scheduler/lesson.ts';
-import { attempt, testAttempts } from './your-turn.ts';
+import { drawView } from '../../../src/diagram/index.ts';
+import { sceneAfter } from '../../../src/figures/scenes.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { SIZES } from '../../../tests/site/diagram/sizes.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep } from '../../host/steps/play-step.ts';
+import { exerciseFiles } from './exercise-table.ts';
+import { lesson } from './lesson.ts';
 
 type Edit = readonly [from: string, to: string];
 
@@ -64,7 +68,7 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
 
 const RUN_JOB = 'kubectl replace --force -f scheduler-tests/batch.yaml; sleep 20';
 
-testAttempts('write-scheduler', [
+testAttempts(lesson, [
   {
     what: 'polling instead of watching',
     lines: [
@@ -95,3 +99,27 @@ testAttempts('write-scheduler', [
     refusal: 'must ask for `my-scheduler`',
   },
 ]);
+
+testKeyMoment(lesson, {
+  step: 'filter',
+  cause: /worker-1: Ready, cordoned/,
+  effect: /careful.*3 desired, 3 ready/,
+});
+
+test('kube-scheduler doesn’t count a pod that waits for another scheduler', async () => {
+  const scene = await sceneAfter('write-scheduler', 'filter');
+  const textOf = (view: 'architecture' | 'workloads'): string =>
+    drawView(view, scene, SIZES['1366×768'], [])
+      .boxes.flatMap(({ texts }) => texts.map(({ text }) => text))
+      .join(' ');
+  expect(textOf('workloads')).toMatch(/theirs\S* Pending/);
+  expect(textOf('architecture')).toContain('kube-scheduler');
+  expect(textOf('architecture')).not.toContain('Pending');
+});
+
+test('the scheduler chapter’s figure fits a laptop, and blames no program', async () => {
+  const scene = await sceneAfter('write-scheduler', 'filter');
+  const { boxes, height } = drawView('workloads', scene, SIZES['1366×768']);
+  expect.soft(height).toBeLessThanOrEqual(SIZES['1366×768'].height);
+  expect(boxes.filter(({ target }) => target?.type === 'program')).toEqual([]);
+});

@@ -1,9 +1,20 @@
 import { expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { playStep } from '../../labs/host/steps/play-step.ts';
-import { lesson } from '../../labs/lessons/rollouts/lesson.ts';
-import { followText } from './chapter-reader.ts';
-import { explainUnpassedStep } from './selected-lessons.ts';
+import { followText } from '../../../tests/lessons/chapter-reader.ts';
+import { DEPLOY_SHOP } from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
+import { openLab } from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep } from '../../host/steps/play-step.ts';
+import { lesson } from './lesson.ts';
+
+test('two good updates are no rollback', async () => {
+  const { run } = await openLab(lesson);
+  const update = (tag: string): string =>
+    `kubectl set image deploy/shop nginx=nginx:${tag}; sleep 20`;
+  expect(run('undo', DEPLOY_SHOP, update('1.27'), update('1.28'))).toContain('nothing to undo');
+});
 
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 
@@ -44,3 +55,22 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   expect(adviceAfter('kubectl delete ns staging --force --timeout=20s')).toContain('Terminating');
   solve('finalizer');
 });
+
+const removeFinalizer =
+  'kubectl patch configmap dns-record -n staging --type=json ' +
+  `-p '[{"op":"remove","path":"/metadata/finalizers"}]'`;
+
+testAttempts(lesson, [
+  { what: 'releasing the object first', lines: [removeFinalizer, 'kubectl delete ns staging'] },
+  {
+    what: 'forcing the namespace out',
+    lines: [
+      'kubectl delete ns staging --timeout=15s',
+      'ssh cp-1 etcdctl del /registry/namespaces/staging',
+    ],
+    refusal: 'left an object in etcd',
+    needsCleanup: true,
+  },
+]);
+
+testKeyMoment(lesson, { step: 'stuck', cause: /ImagePull/, effect: /2 of 4 updated, 3 ready/ });

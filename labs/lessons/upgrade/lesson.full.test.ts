@@ -1,5 +1,6 @@
-import { words } from '../../labs/lessons/upgrade/steps.ts';
-import { testAttempts } from './your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+import { words } from './steps.ts';
 
 const [budget, ...procedure] = words.steps.at(-1)!.solution.map(String);
 const withoutDrain = procedure.filter((line) => !line.includes('drain'));
@@ -7,7 +8,7 @@ const moveFirst =
   'kubectl cordon worker-2; kubectl rollout restart deploy/shop; ' +
   'kubectl rollout status deploy/shop';
 
-testAttempts('upgrade', [
+testAttempts(lesson, [
   { what: 'moving the pods with a rollout', lines: [moveFirst, ...procedure] },
   { what: 'a plain drain', lines: procedure, refusal: 'requests failed', needsCleanup: true },
   { what: 'a second try', lines: [...procedure, 'bash retry.sh', budget!, ...procedure] },

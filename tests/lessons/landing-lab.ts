@@ -1,12 +1,12 @@
-import { SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import {
   planExperiment,
   replicasOf,
   type ExperimentId,
   type History,
-} from '../../../src/lab/live/experiments.ts';
-import { explain, type Explanation } from '../../../src/lab/live/explanation.ts';
-import { openObservedLab } from '../../site/inspector/observed-lab.ts';
+} from '../../src/lab/live/experiments.ts';
+import { explain, type Explanation } from '../../src/lab/live/explanation.ts';
+import { openObservedLab } from '../site/inspector/observed-lab.ts';
 
 export async function openLanding() {
   const { session, scene } = await openObservedLab('landing');

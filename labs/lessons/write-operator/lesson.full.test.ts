@@ -1,21 +1,12 @@
 // One lab goes through the steps in order. Each step refuses wrong operators before a right one.
 import { beforeAll, expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import type { Session } from '../../labs/host/session.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
-import { attempt, testAttempts } from './your-turn.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { openSession } from '../../host/open-session.ts';
+import type { Session } from '../../host/session.ts';
+import { lesson } from './lesson.ts';
 
-const lesson = findLesson('write-operator')!;
-const STOP = 'pkill node; sleep 1';
-const DRILL = 'bash drill.sh';
-const WATCH_DEPLOYMENTS = '/kube.watch(Deployment/d';
-const TIMESTAMP = 's/observedGeneration:/lastUpdateTime: new Date().toISOString(), &/';
 let session: Session;
-
-/** Runs a solution after editing it with a sed script. */
-function runEdited(script: string, file = 'solutions/operator.ts'): string {
-  return `${STOP}; sed '${script}' ${file} > operator.ts; node operator.ts & sleep 5`;
-}
 
 const solutionOf = (id: string) => lesson.words.steps.find((step) => step.id === id)!.solution;
 
@@ -23,6 +14,8 @@ beforeAll(async () => {
   session = await openSession({ lesson });
   attempt(session, 'define', solutionOf('define'));
 });
+
+const STOP = 'pkill node; sleep 1';
 
 test('the skeleton and a handmade Deployment don’t count', () => {
   expect(attempt(session, 'create', ['node operator.ts &'])).toContain('no Deployment `hello`');
@@ -32,6 +25,11 @@ test('the skeleton and a handmade Deployment don’t count', () => {
   expect(attempt(session, 'create', lines)).toBeUndefined();
 });
 
+/** Runs a solution after editing it with a sed script. */
+function runEdited(script: string, file = 'solutions/operator.ts'): string {
+  return `${STOP}; sed '${script}' ${file} > operator.ts; node operator.ts & sleep 5`;
+}
+
 test('a missing or mistyped owner reference is named', () => {
   expect(attempt(session, 'own', [])).toContain('no owner reference');
   const quoted = runEdited('s/site.metadata.uid!/"site.metadata.uid"/');
@@ -40,6 +38,9 @@ test('a missing or mistyped owner reference is named', () => {
   expect(attempt(session, 'own', [mistyped])).toContain('must name');
   expect(attempt(session, 'own', solutionOf('own'))).toBeUndefined();
 });
+
+const WATCH_DEPLOYMENTS = '/kube.watch(Deployment/d';
+const TIMESTAMP = 's/observedGeneration:/lastUpdateTime: new Date().toISOString(), &/';
 
 test('a missing status, a missing watch and a hot loop are told apart', () => {
   const clear = `kubectl patch site hello --subresource=status --type=merge -p '{"status":null}'`;
@@ -51,6 +52,8 @@ test('a missing status, a missing watch and a hot loop are told apart', () => {
   expect(attempt(session, 'status', [runEdited(TIMESTAMP)])).toContain('hot loop');
   expect(attempt(session, 'status', [runEdited('')])).toBeUndefined();
 });
+
+const DRILL = 'bash drill.sh';
 
 test.each([
   ['no operator', STOP, 'Is the operator running?'],
@@ -90,7 +93,7 @@ const withService = (script: string): string => runEdited(script, 'solutions/ope
 const DELETE = 'kubectl delete service hello; sleep 3';
 const WATCH_SERVICES = '/kube.watch(Service/d';
 
-testAttempts('write-operator', [
+testAttempts(lesson, [
   {
     what: 'only creating the Service',
     lines: [withService('s/await kube.patch(Service.*/{}/'), DELETE],
@@ -117,3 +120,5 @@ testAttempts('write-operator', [
     needsCleanup: true,
   },
 ]);
+
+testKeyMoment(lesson, { step: 'create', cause: /Website/, effect: /2 desired, 2 ready/ });

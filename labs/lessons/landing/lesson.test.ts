@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { SECOND } from '../../cluster/kernel/index.ts';
 import { replicasOf } from '../../../src/lab/live/experiments.ts';
-import { openLanding } from './landing-lab.ts';
+import { openLanding } from '../../../tests/lessons/landing-lab.ts';
 
 test('a deleted pod is replaced', async () => {
   const { run, nodes, now, scene } = await openLanding();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
-import { choices } from '../../labs/lessons/playground/steps.ts';
-import type { Scene } from '../../labs/host/protocol/protocol.ts';
+import { openSession } from '../../host/open-session.ts';
+import { findLesson } from '../index.ts';
+import { choices } from './steps.ts';
+import type { Scene } from '../../host/protocol/protocol.ts';
 
 interface Size {
   readonly members: number;

@@ -1,4 +1,6 @@
-import { testAttempts } from './your-turn.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
 
 const issue = 'ssh etcd-1 bash issue-certs.sh etcd-3';
 const id = '$(ssh etcd-1 etcdctl member list | grep 10.0.0.43 | cut -d, -f1)';
@@ -10,7 +12,7 @@ const start =
 const reset = 'ssh etcd-3 kubeadm reset -f';
 const learner = [issue, remove, `${add} --learner`, asExisting, start, 'sleep 10'];
 
-testAttempts('build-external', [
+testAttempts(lesson, [
   {
     what: 'adding a learner and promoting it',
     lines: [...learner, `ssh etcd-1 etcdctl member promote ${id}`],
@@ -44,3 +46,14 @@ testAttempts('build-external', [
     refusal: 'has a copy of `ca.key`',
   },
 ]);
+
+testKeyMoment(lesson, {
+  step: 'members',
+  cause: /etcd on etcd-\d: leader/,
+  effect: /quorum: 3 of 3/,
+});
+testKeyMoment(lesson, {
+  step: 'reset',
+  cause: /etcd on etcd-3: wiped, but still a member/,
+  effect: /quorum: 2 of 3/,
+});

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planExperiment } from '../../../src/lab/live/experiments.ts';
-import { openLanding } from './landing-lab.ts';
+import { openLanding } from '../../../tests/lessons/landing-lab.ts';
 
 test('the pods of a lost worker are replaced after two fast-forwarded waits', async () => {
   const { run, nodes } = await openLanding();

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { GET_NODES, MANIFESTS } from '../../../tests/lessons/commands.ts';
+import { openLab } from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+
+test('powering off the standby is no failover', async () => {
+  const { run } = await openLab(lesson);
+  expect(run('taken-over', { kind: 'power-off', machine: 'lb-2' }, GET_NODES)).toContain(
+    'the standby',
+  );
+});
+
+const dropBackend = (n: number): string =>
+  `ssh lb-${n} "sed -i /cp-3/d /etc/haproxy/haproxy.cfg; systemctl restart haproxy"`;
+
+testAttempts(lesson, [
+  {
+    what: 'a weight of zero',
+    lines: [1, 2].map(
+      (n) =>
+        `ssh lb-${n} "sed -i '/cp-3/s/check/check weight 0/' /etc/haproxy/haproxy.cfg; ` +
+        'systemctl reload haproxy"',
+    ),
+  },
+  { what: 'deleting the backend', lines: [dropBackend(2), dropBackend(1)] },
+  { what: 'only the active host', lines: [dropBackend(1)], refusal: 'a failover' },
+  {
+    what: 'stopping the API server',
+    lines: [`ssh cp-3 mv ${MANIFESTS}/kube-apiserver.yaml /root/`],
+    refusal: 'have to stay running',
+  },
+]);

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import {
+  testNearMisses,
+  testSolveAfter,
+  testValidSolutions,
+  type,
+} from '../../../tests/lessons/step-cases.ts';
+import { SECOND } from '../../cluster/kernel/index.ts';
+import { openSession } from '../../host/open-session.ts';
+import type { CommandRecord } from '../lesson.ts';
+import { lesson } from './lesson.ts';
+
+testValidSolutions(lesson, [
+  {
+    what: 'a balancer that was shut down, and a visit by address',
+    step: 'given-up',
+    runs: type('ssh lb poweroff; sleep 380', 'curl 10.0.0.31'),
+  },
+]);
+
+testSolveAfter(lesson, [
+  {
+    what: 'the end of the web site',
+    step: 'given-up',
+    runs: type('kubectl delete pod web-1 web-2; sleep 5'),
+  },
+]);
+
+testNearMisses(lesson, [
+  {
+    step: 'one-left',
+    poweredOff: ['cp-1', 'cp-2'],
+    command: 'sleep 20',
+    advice: 'stop only the API servers',
+  },
+  {
+    step: 'dark',
+    poweredOff: ['lb'],
+    command: 'kubectl -s https://cp-1:6443 get nodes',
+    advice: 'were still `Ready`',
+  },
+]);
+
+test('returned: the step stays open while the website still responds', async () => {
+  const session = await openSession({ lesson });
+  const runAfter = (kind: 'power-on' | 'power-off', line: string): CommandRecord => {
+    session.input({ type: 'fault', fault: { kind, machine: 'lb' } });
+    session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
+    const scene = session.takeScene();
+    return { atUs: session.nowUs, machine: 'workstation', line, code: 0, scene };
+  };
+  const commands = [runAfter('power-off', 'date'), runAfter('power-on', 'curl http://worker-1/')];
+  const view = { scene: session.takeScene(), commands };
+  expect(lesson.checks.returned?.(view)).toContain('still responds');
+});
+
+testKeyMoment(lesson, {
+  step: 'dark',
+  cause: /haproxy on lb: powered off/,
+  effect: /worker-1: NotReady/,
+});

@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import { run } from '../../../tests/host/records/terminal.ts';
+import { readChapters } from '../../../tests/lessons/chapter-text.ts';
+import { MANIFESTS } from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
+import { openAt, openLab } from '../../../tests/lessons/step-cases.ts';
+import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep } from '../../host/steps/play-step.ts';
+import { lesson } from './lesson.ts';
+
+test('the group gets the access, and only to read', async () => {
+  const { run, session } = await openLab(lesson);
+  const { solution } = session.lesson.words.steps.find(({ id }) => id === 'user')!;
+  const bind = (name: string, flags: string): string =>
+    `kubectl create rolebinding ${name} ${flags}; kubectl --context kim get pods`;
+  const toKim = bind('a', '--clusterrole=admin --user=kim');
+  expect(run('user', ...solution.slice(0, -2), toKim)).toContain('her group `dev` doesn’t');
+  expect(run('user', bind('b', '--clusterrole=edit --group=dev'))).toContain('`dev` write');
+  expect(run('user', bind('c', '--clusterrole=view --group=dev'))).toBe('passed');
+});
+
+const PKI = '/etc/kubernetes/pki';
+const restart = (pod: string): string =>
+  `ssh cp-2 'mv ${MANIFESTS}/${pod}.yaml .; sleep 20; mv ${pod}.yaml ${MANIFESTS}'; sleep 30`;
+
+testAttempts(lesson, [
+  {
+    what: 'correcting the script to sign with the etcd CA',
+    lines: ["sed 's| ca\\.| etcd/ca.|g' renew-by-hand.sh | ssh cp-2 bash", 'sleep 60'],
+  },
+  {
+    what: 'restarting the API server',
+    lines: [restart('kube-apiserver')],
+    refusal: 'A certificate on `cp-2` is still wrong',
+  },
+  {
+    what: 'making etcd trust the cluster CA',
+    lines: [`ssh cp-2 'cat ${PKI}/ca.crt >> ${PKI}/etcd/ca.crt'`, restart('etcd')],
+    refusal: 'You changed what etcd trusts',
+    needsCleanup: true,
+  },
+]);
+
+test('Solve renews first for a reader who jumped a year too early', async () => {
+  const session = await openSession({
+    lesson,
+    passed: ['authorities'],
+  });
+  session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 366 } });
+  playStep(session, 'user');
+  expect(explainUnpassedStep(session, 'user')).toBe('');
+});
+
+test('a year that passes after a renewal doesn’t count as an expiry', async () => {
+  const session = await openSession({
+    lesson,
+    passed: ['authorities', 'user', 'san'],
+  });
+  const verdict = attempt(session, 'expire', [
+    { kind: 'jump-calendar', days: 30 },
+    'for n in 1 2 3; do ssh cp-$n kubeadm certs renew all; done',
+    'scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config; sleep 2',
+    { kind: 'jump-calendar', days: 340 },
+    'kubectl get nodes',
+    'curl http://worker-1/',
+  ]);
+  expect(verdict ?? 'The check passed.').toContain('haven’t expired');
+});
+
+test('the new certificate has the advertise address it was given', async () => {
+  const session = await openAt(lesson, 'san');
+  const { solution } = session.lesson.words.steps.find(({ id }) => id === 'san')!;
+  const commands = readChapters()
+    .find(({ lab }) => lab === 'certificates')!
+    .actions.flatMap((action) => ('run' in action ? action.run.command : []));
+  const procedure = solution.slice(0, -1) as readonly string[];
+  expect(commands).toEqual(expect.arrayContaining([...procedure]));
+  // As if each API server were on a second interface, which kubeadm wouldn't choose by itself.
+  for (const line of procedure) run(session, line.replace('10.0.0.2$n', '192.168.7.2$n'));
+  const certificate = '/etc/kubernetes/pki/apiserver.crt';
+  const sans = run(session, `ssh cp-2 openssl x509 -in ${certificate} -noout -ext subjectAltName`);
+  for (const name of ['DNS:cp-2', 'DNS:lb', '10.96.0.1', '10.0.0.10', '192.168.7.22']) {
+    expect(sans).toContain(name);
+  }
+});
+
+test('kubeadm reset leaves the etcd member if it can’t load the configuration', async () => {
+  const session = await openAt(lesson, 'authorities');
+  run(session, 'ssh cp-3 rm /etc/kubernetes/admin.conf');
+  expect(run(session, 'ssh cp-3 kubeadm reset -f')).toContain('No kubeadm config');
+  expect(run(session, 'ssh cp-3 ls /var/lib/etcd')).toBe('');
+  expect(run(session, 'sleep 10; ssh cp-1 etcdctl member list')).toContain('cp-3');
+});
+
+testKeyMoment(lesson, {
+  step: 'expire',
+  cause: /kube-apiserver on cp-1: certificate expired/,
+  effect: /web-1: Running/,
+});

@@ -1,0 +1,112 @@
+import { expect, test } from 'vitest';
+import { run } from '../../../tests/host/records/terminal.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
+import {
+  openAt,
+  openLab,
+  testNearMisses,
+  testSolveAfter,
+  type,
+} from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { shell } from '../../../tests/topology/observed-lab.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep } from '../../host/steps/play-step.ts';
+import { lesson } from './lesson.ts';
+
+const FILL_ETCD = lesson.words.steps.find(({ id }) => id === 'fill')!.solution as string[];
+
+testSolveAfter(lesson, [
+  {
+    what: 'an alarm that was switched off too early',
+    step: 'delete-object',
+    runs: type(
+      ...FILL_ETCD,
+      'ssh cp-1 etcdctl alarm disarm',
+      'kubectl create configmap after',
+      'kubectl delete configmap diary',
+    ),
+  },
+  {
+    what: 'a small object that was there before',
+    step: 'make-room',
+    runs: type('kubectl create configmap after'),
+  },
+]);
+
+testNearMisses(lesson, [
+  {
+    step: 'delete-key',
+    command: 'ssh cp-1 etcdctl del /registry/configmap/default/shop; kubectl get configmap shop',
+    advice: 'still finds it',
+  },
+]);
+
+test('a misspelled key is neither read nor deleted', async () => {
+  const { run } = await openLab(lesson);
+  const etcdctl = (verb: string, name: string): string =>
+    `ssh cp-1 etcdctl ${verb} /registry/configmaps/default/${name}`;
+  expect(run('find', 'kubectl create cm shop', etcdctl('get', 'shpo'))).toContain('read its key');
+  expect(run('delete-key', etcdctl('del', 'shpo'), 'kubectl get cm')).toContain('still finds it');
+  expect(run('delete-key', etcdctl('del', 'shop'), 'kubectl get cm')).toBe('passed');
+});
+
+test('solving a step deletes a Secret that the restored API server can’t decrypt', async () => {
+  const session = await openSession({ lesson });
+  shell(session, 'ssh cp-1 etcdctl put /registry/secrets/default/a k8s:enc:aescbc:v1:lost:AAAA');
+  shell(session, 'ssh cp-1 pkill -KILL kube-apiserver; sleep 30');
+  expect(shell(session, 'kubectl get secret a 2>&1').join()).toContain(
+    'tried to read encrypted data',
+  );
+  playStep(session, 'find');
+  expect(explainUnpassedStep(session, 'find')).toBe('');
+  expect(shell(session, 'kubectl get secret a 2>&1').join()).toContain('not found');
+});
+
+const copyToSecret = 'kubectl create secret generic smtp --from-literal=password=tr0ub4dor';
+const copyToMap = 'kubectl create configmap smtp --from-literal=password=tr0ub4dor';
+const removePassword = `kubectl patch configmap mailer -p '{"data":{"password":null}}'`;
+const compact =
+  "ssh cp-1 etcdctl compact $(ssh cp-1 etcdctl get x -w json | jq '.header.revision')";
+
+testAttempts(lesson, [
+  {
+    what: 'moving the password to another ConfigMap',
+    lines: [copyToMap, removePassword, compact],
+    refusal: '`smtp` has the password too',
+    needsCleanup: true,
+  },
+  {
+    what: 'deleting that ConfigMap after compacting',
+    lines: [copyToMap, removePassword, compact, 'kubectl delete configmap smtp'],
+    refusal: 'an old revision of',
+  },
+  { what: 'moving it to an encrypted Secret', lines: [copyToSecret, removePassword, compact] },
+  { what: 'patching and compacting', lines: [removePassword, compact] },
+  { what: 'compacting too early', lines: [compact, removePassword], refusal: 'etcd still has it' },
+  {
+    what: 'deleting the ConfigMap',
+    lines: ['kubectl delete configmap mailer', compact],
+    refusal: 'still needs `mailer`',
+    needsCleanup: true,
+  },
+]);
+
+test('under NOSPACE, only deletes that need no update succeed', async () => {
+  const session = await openAt(lesson, 'make-room');
+  run(session, 'kubectl create configmap plain; kubectl create configmap held');
+  run(session, `kubectl patch configmap held -p '{"metadata":{"finalizers":["a.io/hold"]}}'`);
+  run(session, 'kubectl run web --image nginx; kubectl wait --for=condition=Ready pod/web');
+  const setQuota = 's/- etcd$/&\\n    - --quota-backend-bytes=8192/';
+  run(session, `ssh cp-1 "sed -i '${setQuota}' /etc/kubernetes/manifests/etcd.yaml"; sleep 45`);
+  expect(run(session, 'kubectl delete pod web')).toContain('database space exceeded');
+  expect(run(session, 'kubectl delete configmap held')).toContain('database space exceeded');
+  expect(run(session, 'kubectl delete configmap plain')).toContain('deleted');
+});
+
+testKeyMoment(lesson, {
+  step: 'fill',
+  cause: /etcd on cp-1: NOSPACE/,
+  effect: /kubectl on workstation: no writes/,
+});

@@ -1,0 +1,153 @@
+import { expect, test } from 'vitest';
+import {
+  CREATE_WITH_TYPO,
+  createDeployment,
+  DEPLOY_SHOP,
+  MANIFESTS,
+  patchPodSpec,
+  TYPO_ADVICE,
+} from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
+import {
+  on,
+  testMistakes,
+  testNearMisses,
+  testSolveAfter,
+  testValidSolutions,
+  testWrongSolutions,
+  type,
+} from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { shell } from '../../../tests/topology/observed-lab.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep } from '../../host/steps/play-step.ts';
+import { lesson } from './lesson.ts';
+
+testValidSolutions(lesson, [
+  {
+    what: 'a Deployment of another name, from a file, that gets more copies later',
+    step: 'pods',
+    runs: type(
+      'kubectl create deploy bakery --image=nginx --dry-run=client -o yaml > bakery.yaml',
+      'kubectl apply -f bakery.yaml',
+      'kubectl scale deployment bakery --replicas=4',
+      'kubectl get po; sleep 5',
+    ),
+  },
+  {
+    what: 'a visit from the worker itself',
+    step: 'silent',
+    runs: [
+      ...on('worker-1', 'systemctl stop kubelet; sleep 60'),
+      ...type('kubectl get nodes', 'ssh worker-1 curl localhost'),
+    ],
+  },
+  {
+    what: 'a stop and six minutes in one line',
+    step: 'given-up',
+    runs: type('ssh worker-1 systemctl stop kubelet; sleep 380', 'curl worker-1'),
+  },
+]);
+
+testWrongSolutions(lesson, [
+  {
+    what: 'a single copy',
+    step: 'pods',
+    runs: type('kubectl create deployment shop --image=nginx; sleep 5; kubectl get pods'),
+  },
+  {
+    what: 'a list of nodes before the silence was noticed',
+    step: 'silent',
+    runs: type('ssh worker-1 systemctl stop kubelet', 'kubectl get nodes', 'curl http://worker-1/'),
+  },
+  {
+    what: 'a visit to the machine that is well',
+    step: 'given-up',
+    runs: type('ssh worker-1 systemctl stop kubelet', 'sleep 380', 'curl worker-2'),
+  },
+]);
+
+testSolveAfter(lesson, [
+  {
+    what: 'the end of the web site',
+    step: 'silent',
+    runs: type('kubectl delete pod web-1 web-2; sleep 5'),
+  },
+  {
+    what: 'the end of the web site',
+    step: 'given-up',
+    runs: type('kubectl delete pod web-1 web-2; sleep 5'),
+  },
+  {
+    what: 'copies that a silent kubelet has kept on one side',
+    step: 'pods',
+    runs: type(`ssh worker-1 systemctl stop kubelet; sleep 60; ${DEPLOY_SHOP}`),
+  },
+]);
+
+testMistakes(lesson, [{ step: 'pods', command: CREATE_WITH_TYPO, advice: TYPO_ADVICE }]);
+
+testNearMisses(lesson, [
+  {
+    step: 'given-up',
+    command: 'kubectl delete deployment shop; sleep 5',
+    advice: 'Start its kubelet',
+  },
+  {
+    step: 'pods',
+    command:
+      'ssh worker-1 systemctl stop kubelet; sleep 60; ' +
+      'kubectl create deployment shop --image=nginx --replicas=3; sleep 5; ' +
+      'ssh worker-1 systemctl start kubelet; sleep 20; kubectl get pods',
+    advice: 'Delete the pods so that they spread over both',
+  },
+]);
+
+test('solving a step undoes drop-ins, containerd settings and disk pressure', async () => {
+  const session = await openSession({ lesson });
+  const folder = '/etc/systemd/system/kubelet.service.d';
+  const breakNode = [
+    `mkdir ${folder}; printf '[Service]\\nExecStart=/x\\n' > ${folder}/a.conf`,
+    'seq 20 > /etc/containerd/config.toml',
+    'systemctl daemon-reload; systemctl stop kubelet; systemctl restart containerd',
+  ];
+  shell(session, breakNode.join('; '), 'worker-1');
+  shell(session, 'fallocate -l 18G /big; sleep 12; rm /big', 'worker-2');
+  const { id } = lesson.words.steps[0]!;
+  playStep(session, id);
+  expect(explainUnpassedStep(session, id)).toBe('');
+  expect(shell(session, 'systemctl is-active containerd', 'worker-1')).toEqual(['active']);
+  expect(shell(session, `ls ${folder}`, 'worker-1')).toEqual([]);
+  expect(shell(session, 'kubectl describe nodes | grep disk-pressure')).toEqual([]);
+});
+
+const staticPodOn = (node: string, verb = 'run'): string =>
+  `kubectl ${verb} status --image=nginx --dry-run=client -o json | ` +
+  `ssh ${node} 'cat > ${MANIFESTS}/page.json'; sleep 10`;
+
+testAttempts(lesson, [
+  {
+    what: 'a pod that never restarts',
+    lines: [staticPodOn('worker-2', 'run --restart=Never')],
+    refusal: 'would stay down',
+  },
+  {
+    what: 'a Deployment as a static manifest',
+    lines: [staticPodOn('worker-2', 'create deployment')],
+    refusal: 'its journal says why',
+  },
+  { what: 'a JSON manifest', lines: [staticPodOn('worker-2')] },
+  { what: 'the wrong node', lines: [staticPodOn('cp-1')], refusal: 'not `worker-2`' },
+  {
+    what: 'a Deployment',
+    lines: [createDeployment('status'), patchPodSpec('status', { nodeName: 'worker-2' })],
+    refusal: 'from the API server',
+  },
+]);
+
+testKeyMoment(lesson, {
+  step: 'silent',
+  cause: /kubelet on worker-1: stopped/,
+  effect: /up, but marked not ready/,
+});

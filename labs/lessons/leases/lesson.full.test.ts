@@ -1,0 +1,38 @@
+import { MANIFESTS } from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { testNearMisses } from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+
+testNearMisses(lesson, [
+  { step: 'holder', command: 'kubectl get leases', advice: 'Add `-n kube-system`' },
+  {
+    step: 'holder-off',
+    poweredOff: ['cp-1'],
+    command: 'sleep 25; kubectl get lease -A',
+    advice: '`cp-1` did not hold',
+  },
+]);
+
+const setFlags = (nodes: string, ...flags: string[]): string =>
+  `for n in ${nodes}; do ssh cp-$n "sed -i 's/--leader-elect=true/` +
+  flags.map((flag) => `--leader-elect${flag}`).join('\\n    - ') +
+  `/' ${MANIFESTS}/kube-controller-manager.yaml"; done; sleep 30`;
+const FAST = ['-lease-duration=6s', '-renew-deadline=4s', '-retry-period=1s'];
+
+testAttempts(lesson, [
+  { what: 'other timings', lines: [setFlags('1 2 3', ...FAST)] },
+  { what: 'only the leader', lines: [setFlags('1', ...FAST)], refusal: '`cp-2`, `cp-3`' },
+  {
+    what: 'a Lease that is shorter than the renew deadline',
+    lines: [setFlags('1 2 3', '-lease-duration=8s')],
+    refusal: 'read its log',
+  },
+  { what: 'no election', lines: [setFlags('1 2 3', '=false', ...FAST)], refusal: 'turned off' },
+]);
+
+testKeyMoment(lesson, {
+  step: 'cannot-renew',
+  cause: /kube-apiserver on cp-1: frozen/,
+  effect: /manager on cp-[23]: leader/,
+});

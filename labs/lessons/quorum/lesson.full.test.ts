@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { openLab } from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+
+const etcd = (verb: string, n: number): string => `ssh etcd-${n} systemctl ${verb} etcd; sleep 3`;
+
+test('the guided steps don’t rig the election of Your turn', async () => {
+  const { run } = await openLab(lesson);
+  const put = 'etcdctl put course x';
+  const lines = [etcd('stop', 2), put, etcd('stop', 1), put, etcd('start', 2)];
+  expect(run('your-turn', ...lines)).toContain('last member of an earlier step');
+});
+
+testAttempts(lesson, [
+  {
+    what: 'partitions instead of stops',
+    lines: [
+      { kind: 'cut', from: 'etcd-2', to: 'etcd-1' },
+      { kind: 'cut', from: 'etcd-2', to: 'etcd-3' },
+      'sleep 3; ssh etcd-3 etcdctl put a b',
+      { kind: 'cut', from: 'etcd-1', to: 'etcd-3' },
+      'sleep 3',
+      { kind: 'mend', from: 'etcd-2', to: 'etcd-3' },
+      'sleep 5',
+    ],
+  },
+  {
+    what: 'move-leader',
+    lines: ['etcdctl move-leader f3aa90ebec496bdd; sleep 1', etcd('stop', 1)],
+    refusal: 'nothing kept the others from winning',
+  },
+  {
+    what: 'letting etcd-3 miss the write',
+    lines: [etcd('stop', 3), 'etcdctl put a b', etcd('stop', 2), etcd('start', 3)],
+    refusal: 'isn’t the leader',
+  },
+]);

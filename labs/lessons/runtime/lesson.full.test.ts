@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import { MANIFESTS } from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import {
+  on,
+  openLab,
+  testSolveAfter,
+  testValidSolutions,
+  testWrongSolutions,
+  type,
+} from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+
+testValidSolutions(lesson, [
+  {
+    what: 'a visit by address',
+    step: 'no-runtime',
+    runs: [...on('worker-1', 'systemctl stop containerd'), ...type('curl 10.0.0.31')],
+  },
+]);
+
+testWrongSolutions(lesson, [
+  {
+    what: 'a visit after the runtime was back',
+    step: 'no-runtime',
+    runs: type(
+      'ssh worker-1 systemctl stop containerd',
+      'ssh worker-1 systemctl start containerd',
+      'curl http://worker-1/',
+    ),
+  },
+]);
+
+testSolveAfter(lesson, [
+  {
+    what: 'the end of the web site',
+    step: 'restarted',
+    runs: type('kubectl delete pod web-1 web-2; sleep 5'),
+  },
+  {
+    what: 'the end of the web site',
+    step: 'no-runtime',
+    runs: type('kubectl delete pod web-1 web-2; sleep 5'),
+  },
+]);
+
+test('the request has to go to the node whose runtime is stopped', async () => {
+  const { run } = await openLab(lesson);
+  const stop = 'ssh worker-1 systemctl stop containerd';
+  expect(run('no-runtime', stop, 'curl worker-2')).toContain('on that node');
+});
+
+const editEtcd = (script: string): string =>
+  `ssh cp-1 "sed -i '${script}' ${MANIFESTS}/etcd.yaml"; sleep 40`;
+const indent = editEtcd('s/^ *- --quota/    - --quota/');
+
+testAttempts(lesson, [
+  { what: 'one mistake at a time, in GiB', lines: [indent, editEtcd('s/4GB/4294967296/')] },
+  { what: 'only the indentation', lines: [indent], refusal: 'can read the manifest now' },
+  {
+    what: 'only the unit',
+    lines: [editEtcd('s/4GB/4000000000/')],
+    refusal: 'can’t read its manifest',
+  },
+  {
+    what: 'reverting the edit',
+    lines: [editEtcd('/4GB/d')],
+    refusal: 'default quota',
+    needsCleanup: true,
+  },
+  {
+    what: 'too few zeros',
+    lines: [editEtcd('s/.*4GB/    - --quota-backend-bytes=400000000/')],
+    refusal: '`400000000` bytes',
+  },
+]);
+
+testKeyMoment(lesson, {
+  step: 'no-runtime',
+  cause: /containerd on worker-1: stopped/,
+  effect: /no runtime/,
+});

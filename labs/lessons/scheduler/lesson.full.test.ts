@@ -1,0 +1,169 @@
+import { expect, test } from 'vitest';
+import {
+  createDeployment,
+  DEPLOY_SHOP,
+  patchPodSpec,
+  stopComponent,
+  TYPO_ADVICE,
+} from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import {
+  openLab,
+  testMistakes,
+  testNearMisses,
+  testSolveAfter,
+  testValidSolutions,
+  testWrongSolutions,
+  type,
+} from '../../../tests/lessons/step-cases.ts';
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+
+const PINNED_SPEC = 'spec: { nodeName: worker-1, containers: [{ name: p, image: nginx }] }';
+
+testValidSolutions(lesson, [
+  {
+    what: 'a pod from a file that names its machine',
+    step: 'by-hand',
+    runs: type(
+      stopComponent('scheduler'),
+      `printf 'apiVersion: v1\\nkind: Pod\\nmetadata: { name: p }\\n${PINNED_SPEC}\\n' > p.yaml`,
+      'kubectl apply -f p.yaml; sleep 5',
+      'kubectl get pods',
+    ),
+  },
+  {
+    what: 'a limit, which is a request as well',
+    step: 'full',
+    runs: type(
+      'kubectl create deployment big --image=nginx --replicas=5',
+      'kubectl set resources deployment big --limits=cpu=1000m',
+      'kubectl get pods',
+    ),
+  },
+]);
+
+const runOnNode = (machine: string, image: string): string =>
+  `kubectl run placed --image=${image} --overrides='{"spec":{"nodeName":"${machine}"}}'`;
+const SSD_SELECTOR = '{"spec":{"nodeSelector":{"disk":"ssd"}}}';
+const RUN_PICKY = `kubectl run picky --image=nginx --overrides='${SSD_SELECTOR}'`;
+
+testWrongSolutions(lesson, [
+  {
+    what: 'a pod on a machine that is not there',
+    step: 'by-hand',
+    runs: type(
+      stopComponent('scheduler'),
+      `${runOnNode('worker1', 'nginx')}; sleep 5; kubectl get pods`,
+    ),
+  },
+  {
+    what: 'a pod whose image is not there',
+    step: 'by-hand',
+    runs: type(
+      stopComponent('scheduler'),
+      `${runOnNode('worker-1', 'ngnix')}; sleep 5; kubectl get pods`,
+    ),
+  },
+  {
+    what: 'a label that is misspelt',
+    step: 'picky',
+    runs: type(RUN_PICKY, 'kubectl label node worker-2 disc=ssd; sleep 5; kubectl get pods'),
+  },
+  {
+    what: 'copies that all have room',
+    step: 'full',
+    runs: type(
+      'kubectl create deployment big --image=nginx --replicas=3',
+      'kubectl set resources deployment big --requests=cpu=1; sleep 9; kubectl get pods',
+    ),
+  },
+  {
+    what: 'half a processor',
+    step: 'full',
+    runs: type(
+      'kubectl create deployment big --image=nginx --replicas=5',
+      'kubectl set resources deployment big --requests=cpu=500m; kubectl get pods',
+    ),
+  },
+  {
+    what: 'a node that was closed while nothing was created',
+    step: 'stays',
+    runs: type('kubectl cordon worker-1; kubectl uncordon worker-1; kubectl get pods'),
+  },
+]);
+
+testSolveAfter(lesson, [
+  {
+    what: 'copies that were there before the node was closed',
+    step: 'stays',
+    runs: type('kubectl create deployment small --image=nginx', 'kubectl cordon worker-1'),
+  },
+]);
+
+testMistakes(lesson, [
+  { step: 'by-hand', command: 'kubectl run placed --image=ngnix', advice: TYPO_ADVICE },
+  { step: 'full', command: 'kubectl create deployment big --image=ngnix', advice: TYPO_ADVICE },
+]);
+
+testNearMisses(lesson, [
+  {
+    step: 'nobody-looks',
+    command:
+      'kubectl run lonely --image=nginx; sleep 2; ' +
+      'ssh cp-1 mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/; sleep 5; ' +
+      'kubectl describe pod lonely',
+    advice: 'already has a node',
+  },
+]);
+
+test('after a cordon, the advice is to create pods before uncordoning', async () => {
+  const { run } = await openLab(lesson);
+  expect(run('stays', 'kubectl cordon worker-1')).toContain('Create some pods');
+  expect(run('stays', DEPLOY_SHOP)).toContain('Now run `kubectl uncordon`');
+});
+
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+const tolerations = [{ key: CONTROL_PLANE, operator: 'Exists' }];
+const nodeSelectorTerms = [{ matchExpressions: [{ key: CONTROL_PLANE, operator: 'Exists' }] }];
+const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
+
+testAttempts(lesson, [
+  {
+    what: 'node affinity',
+    lines: [
+      createDeployment('audit'),
+      patchPodSpec('audit', { tolerations, affinity: { nodeAffinity } }),
+    ],
+  },
+  {
+    what: 'nodeName',
+    lines: [createDeployment('audit'), patchPodSpec('audit', { nodeName: 'cp-1' })],
+    refusal: 'bypasses the scheduler',
+  },
+  {
+    what: 'removing the taint',
+    lines: [
+      `kubectl taint node cp-1 ${CONTROL_PLANE}-`,
+      createDeployment('audit'),
+      patchPodSpec('audit', { affinity: { nodeAffinity } }),
+    ],
+    refusal: 'open to every pod',
+    needsCleanup: true,
+  },
+  {
+    what: 'cordoning the workers',
+    lines: [
+      'kubectl cordon worker-1 worker-2',
+      createDeployment('audit'),
+      patchPodSpec('audit', { tolerations }),
+    ],
+    refusal: 'off the workers',
+  },
+]);
+
+testKeyMoment(lesson, {
+  step: 'full',
+  cause: /worker-1: Insufficient cpu/,
+  effect: /CPU requests 2 of 2/,
+});

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import { GET_NODES, MANIFESTS, powerOn } from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { openLab } from '../../../tests/lessons/step-cases.ts';
+import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+
+test('an early look counts once the cluster gets there', async () => {
+  const { run, session } = await openLab(lesson);
+  expect(run('look', GET_NODES, 'kubectl get pods')).toContain('`kube-system`');
+  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, GET_NODES, 'sleep 20')).toBe(
+    'passed',
+  );
+  // By now, the liveness probe has stopped the API server on cp-2 too.
+  const restore = `sleep 100; ssh cp-2 mv /root/etcd.yaml ${MANIFESTS}/`;
+  const look = `${restore}; ${GET_NODES}`;
+  expect(run('member-back', look, 'sleep 90')).toBe('passed');
+  expect(session.isDone('server')).toBe(false);
+  expect(run('server', `ssh cp-1 mv ${MANIFESTS}/kube-apiserver.yaml /root/`, GET_NODES)).toBe(
+    'passed',
+  );
+  // The reader forgets to restart that API server.
+  const loseNode = [{ kind: 'power-off', machine: 'cp-3' } as const, 'sleep 30', GET_NODES];
+  expect(run('machine', ...loseNode)).toContain('Restart the stopped API server first. On `cp-1`');
+  const power = (kind: 'power-on' | 'power-off') =>
+    ['cp-2', 'cp-3'].map((machine) => ({ kind, machine }));
+  expect(run('two-machines', ...power('power-off'), 'sleep 20', GET_NODES)).toBe('passed');
+  expect(run('back', ...power('power-on'), 'sleep 60', GET_NODES)).toContain(
+    'On `cp-1`, `kube-apiserver.yaml` is missing',
+  );
+  const restart = `ssh cp-1 mv /root/kube-apiserver.yaml ${MANIFESTS}/`;
+  expect(run('machine', restart)).toBe('Power off one control-plane node.');
+  expect(run('machine', ...loseNode)).toBe('passed');
+});
+
+test('powering a node off and on doesn’t count as moving a manifest back', async () => {
+  const { run } = await openLab(lesson);
+  const power = (kind: 'power-off' | 'power-on') => ({ kind, machine: 'cp-3' });
+  const cycle = [
+    power('power-off'),
+    'sleep 20',
+    power('power-on'),
+    'sleep 1',
+    'sleep 60',
+    GET_NODES,
+  ];
+  expect(run('member-back', ...cycle)).toBe('No member has been stopped yet.');
+});
+
+const REMOVE_CP_3 = 'sleep 10; ssh cp-1 etcdctl member remove fba3f9d21c819624';
+const ADD_CP_3 = 'ssh cp-1 etcdctl member add cp-3 --peer-urls=https://10.0.0.23:2380';
+
+testAttempts(lesson, [
+  {
+    what: 'joining as a learner, with a new data directory',
+    lines: [
+      REMOVE_CP_3,
+      `${ADD_CP_3} --learner`,
+      powerOn('cp-3'),
+      'sleep 20',
+      "ssh cp-3 \"sed -i -e 's/state=new/state=existing/' -e 's,path: /var/lib/etcd,&-2,' " +
+        `${MANIFESTS}/etcd.yaml"; sleep 30`,
+      'ssh cp-1 etcdctl member promote $(ssh cp-1 etcdctl member list | grep cp-3 | cut -d, -f1)',
+      'sleep 60',
+    ],
+  },
+]);
+
+test('the card names each obstacle in turn', async () => {
+  const say = await startTask(lesson);
+  const onCp3 = (line: string): string => `ssh cp-3 "${line}"; sleep 15`;
+  const wipe = onCp3('rm -rf /var/lib/etcd/member');
+  const addCp4 = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';
+  const cp4 = '$(ssh cp-1 etcdctl member list | grep 10.0.0.24 | cut -d, -f1)';
+  expect(say(REMOVE_CP_3, addCp4, powerOn('cp-3'))).toContain('10.0.0.24:2380`, but no host');
+  expect(say(`ssh cp-1 etcdctl member remove ${cp4}`)).toContain('isn’t in etcd’s member list');
+  expect(say(ADD_CP_3)).toContain('Fix both');
+  // etcd restarts between the two fixes, and writes a new data directory under its old ID.
+  const fixFlag = onCp3(`sed -i s/state=new/state=existing/ ${MANIFESTS}/etcd.yaml`);
+  expect(say(wipe, 'sleep 100', fixFlag)).toContain('delete it, even if you did that before');
+  expect(say(onCp3(`mv ${MANIFESTS}/etcd.yaml .`), wipe)).toContain('has no manifest');
+  expect(say(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 200')).toBe('passed');
+});
+
+testKeyMoment(lesson, {
+  step: 'member',
+  cause: /etcd on cp-2: stopped/,
+  effect: /kube-apiserver on cp-2: not ready/,
+});

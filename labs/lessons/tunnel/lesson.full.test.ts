@@ -1,0 +1,64 @@
+import { CREATE_WITH_TYPO, DEPLOY_SHOP, TYPO_ADVICE } from '../../../tests/lessons/commands.ts';
+import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import {
+  fail,
+  on,
+  testMistakes,
+  testValidSolutions,
+  testWrongSolutions,
+  type,
+} from '../../../tests/lessons/step-cases.ts';
+import { lesson } from './lesson.ts';
+
+testValidSolutions(lesson, [
+  {
+    what: 'a worker that takes nothing from the machine of the API server, and a command',
+    step: 'closed',
+    runs: [
+      ...on('worker-2', 'iptables -I INPUT -s cp-1 -j DROP'),
+      fail('kubectl exec web-2 -- true', 'i/o timeout'),
+      ...type('curl worker-2'),
+    ],
+  },
+  {
+    what: 'a forward to the Deployment, and copies that are replaced by a new version',
+    step: 'lost',
+    runs: [
+      ...type(
+        DEPLOY_SHOP,
+        'kubectl port-forward deployment/shop 9000:80 & sleep 1',
+        'curl 127.0.0.1:9000',
+        'kubectl rollout restart deployment shop; sleep 10',
+      ),
+      fail('curl 127.0.0.1:9000', 'Empty reply'),
+    ],
+  },
+]);
+
+testWrongSolutions(lesson, [
+  {
+    what: 'a kubelet that is stopped, and a log that fails for it',
+    step: 'closed',
+    runs: [
+      ...type('ssh worker-1 systemctl stop kubelet', 'curl worker-1'),
+      fail('kubectl logs web-1', 'connection refused'),
+    ],
+  },
+  {
+    what: 'a visit to the machine in place of the forwarded port',
+    step: 'forward',
+    runs: type(
+      DEPLOY_SHOP,
+      'kubectl port-forward deployment/shop 9000:80 & sleep 1',
+      'curl worker-1',
+    ),
+  },
+]);
+
+testMistakes(lesson, [{ step: 'forward', command: CREATE_WITH_TYPO, advice: TYPO_ADVICE }]);
+
+testKeyMoment(lesson, {
+  step: 'closed',
+  cause: /firewall blocks port 10250/,
+  effect: /10250, Ready/,
+});

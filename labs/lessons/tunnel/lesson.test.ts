@@ -1,0 +1,32 @@
+import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { lesson } from './lesson.ts';
+
+const rule = (options: string): string => `ssh worker-1 iptables ${options}`;
+const KUBELET = 'INPUT -p tcp --dport 10250';
+
+testAttempts(lesson, [
+  {
+    what: 'an exception inserted afterwards',
+    lines: [rule(`-A ${KUBELET} -j DROP`), rule('-I INPUT -s cp-1 -j ACCEPT')],
+  },
+  {
+    what: 'a negated match, which the lab refuses instead of ignoring',
+    lines: [rule(`-A ${KUBELET} ! -s 10.0.0.21 -j DROP`)],
+    refusal: 'open to every host',
+  },
+  {
+    what: 'an exception for the workstation',
+    lines: [rule(`-A ${KUBELET} -s 10.0.0.5 -j ACCEPT`), rule(`-A ${KUBELET} -j DROP`)],
+    refusal: 'would time out',
+  },
+  {
+    what: 'blocking only the workstation',
+    lines: [rule(`-A ${KUBELET} -s 10.0.0.5 -j DROP`)],
+    refusal: 'can still connect',
+  },
+  {
+    what: 'closing every port',
+    lines: [rule('-A INPUT -s 10.0.0.21 -j ACCEPT'), `${rule('-A INPUT -j DROP')} &`],
+    refusal: 'blocks too much',
+  },
+]);

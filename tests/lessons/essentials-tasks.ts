@@ -1,0 +1,22 @@
+// Helpers for testing the Essentials labs, whose steps are checklists of tasks.
+import { runPreloaded, SECOND } from '../../labs/cluster/kernel/index.ts';
+import type { Session } from '../../labs/host/session.ts';
+import { scriptTask } from '../../labs/host/steps/play-script.ts';
+import type { StepText } from '../../labs/lessons/steps.ts';
+
+export function resultOf(session: Session, id: string) {
+  return session.checkSteps().find((step) => step.id === id)!;
+}
+
+/** Types lines and injects faults, a second apart. Returns what the last command printed. */
+export function perform(session: Session, lines: StepText['solution']): string {
+  let output = '';
+  for (const line of lines) {
+    session.runTo(session.nowUs + SECOND);
+    session.takeOutput('workstation');
+    if (typeof line === 'string') runPreloaded(scriptTask(session, [line], () => undefined));
+    else session.input({ type: 'fault', fault: line });
+    output = session.takeOutput('workstation');
+  }
+  return output.replace(/^.*\n/, '');
+}
