@@ -9,19 +9,19 @@ import { at, isTest, visit } from './source.ts';
 import type { Rule } from './source.ts';
 
 const timer = 'yield* sleep(…) in a process';
-const generator = 'write a generator and yield* what it waits for';
-const elsewhere = 'nothing that is collected later may be seen by the model';
+const generator = 'use a generator and yield* instead';
+const elsewhere = 'the simulation must not depend on garbage collection';
 
 const bannedNames = new Map([
-  ['Date', 'take the time from the kernel clock, and format it with our own functions'],
-  ['performance', 'take the time from the kernel clock'],
+  ['Date', "use the kernel clock and the lab's date formatters"],
+  ['performance', 'use the kernel clock'],
   ['setTimeout', timer],
   ['setInterval', timer],
   ['setImmediate', timer],
   ['queueMicrotask', timer],
   ['requestAnimationFrame', timer],
   ['Promise', generator],
-  ['Intl', 'write the format out: locales differ between machines'],
+  ['Intl', 'format it explicitly, because locales differ between machines'],
   ['WeakRef', elsewhere],
   ['FinalizationRegistry', elsewhere],
 ]);
@@ -32,7 +32,7 @@ const inexact = [
   ...['expm1', 'hypot', 'log', 'log10', 'log1p', 'log2', 'pow', 'sin', 'sinh', 'tan', 'tanh'],
 ];
 const bannedMath = new Map([
-  ['random', 'draw from the seeded random that the kernel forks for each process'],
+  ['random', 'use the seeded generator that the kernel gives each process'],
   ...inexact.map((name): [string, string] => [name, exact]),
 ]);
 
@@ -69,7 +69,7 @@ function bannedProperty(node: ts.PropertyAccessExpression) {
   const owner = node.expression.getText();
   if (name === 'localeCompare') return { what: name, instead: byUnits };
   if (name.startsWith('toLocale'))
-    return { what: name, instead: 'use the function without locale' };
+    return { what: name, instead: 'use the locale-independent function' };
   const table = { Math: bannedMath, globalThis: bannedNames }[owner];
   const instead = table?.get(name);
   return instead === undefined ? undefined : { what: `${owner}.${name}`, instead };

@@ -1,5 +1,5 @@
 /*
- * The layers ("floors") of the code, lowest first:
+ * The layers of the code, lowest first:
  *
  *   kernel, api → encoding, logging → machine, flags → net → client → components → shell
  *     → topology → observers → lessons → incidents → host → src → content
@@ -16,10 +16,10 @@ import ts from 'typescript';
 import { at, isTest, visit } from './source.ts';
 import type { Rule, Source } from './source.ts';
 
-interface Place {
-  floor: number;
+interface Location {
+  layer: number;
   /** The unit whose files may import each other: `kernel`, `controllers/deployment`, `shell`… */
-  part: string;
+  unit: string;
 }
 
 interface Import {
@@ -51,7 +51,7 @@ const componentNames = [
 
 /** The messages between the page and a lab, and their framing. */
 const protocol = /^labs\/host\/protocol\//;
-const words = /^labs\/lessons\/(?:[\w*-]+\/)?steps\.ts$/;
+const lessonSteps = /^labs\/lessons\/(?:[\w*-]+\/)?steps\.ts$/;
 /** The one exception: figures are drawn while the site is built, by running the node host. */
 const figureHost = /^labs\/host\/scene\.ts$/;
 /** Likewise, incident pages are built from summaries that leave out the causes. */
@@ -90,7 +90,7 @@ export const checkLayers: Rule = (source) => {
   const from = locate(source.path);
   if (from === undefined) {
     return /^labs\/.*\.tsx?$/.test(source.path)
-      ? [`${source.path}:1: stands on no floor: see tests/tidy/layers.ts for the folders there are`]
+      ? [`${source.path}:1: not in any layer; the folders are listed in tests/tidy/layers.ts`]
       : [];
   }
   return findImports(source).flatMap((found) => {
@@ -99,64 +99,70 @@ export const checkLayers: Rule = (source) => {
   });
 };
 
-function checkImport(path: string, from: Place, found: Import): string | undefined {
+function checkImport(path: string, from: Location, found: Import): string | undefined {
   const target = resolve(path, found.specifier);
   if (target === undefined) return checkPackage(path, found.specifier);
   if (isTest(target)) return 'only a test may import a test or its helpers';
   const to = locate(target);
   if (to === undefined) return undefined;
-  if (from.floor >= layerNames.indexOf('src')) return checkPage(path, from, target, to, found);
+  if (from.layer >= layerNames.indexOf('src')) return checkPage(path, from, target, to, found);
 
   if (!found.typeOnly && protocol.test(path) && !protocol.test(target)) {
-    return 'the page loads the protocol, so it takes only types from elsewhere';
+    return 'pages load the protocol, so it may import only types from other modules';
   }
-  if (!found.typeOnly && words.test(path) && !words.test(target)) {
-    return "the page loads a lesson's words, so they take only types from elsewhere";
+  if (!found.typeOnly && lessonSteps.test(path) && !lessonSteps.test(target)) {
+    return "pages load a lesson's steps.ts, so it may import only types from other modules";
   }
   if (interpreter.test(path) && isProgram(target)) {
-    return 'the interpreter looks programs up in its machine and never imports them';
+    return 'the interpreter must find programs on the PATH, not import them';
   }
   if (isWithin(from, to)) return undefined;
   if (path === lessonOrder[0] && target === lessonOrder[1]) return undefined;
-  if (from.floor === components && to.floor === components) {
-    return `components meet only on the network: ${from.part} may not import ${to.part}`;
+  if (from.layer === components && to.layer === components) {
+    return `components communicate only over the network: ${from.unit} may not import ${to.unit}`;
   }
-  if (to.floor >= from.floor) {
-    return `imports go down: ${from.part} may not import ${to.part}`;
+  if (to.layer >= from.layer) {
+    return `only lower layers may be imported: ${from.unit} may not import ${to.unit}`;
   }
   // The table of on-demand modules names a component's code without running it.
   if (path === 'labs/host/modules/kubernetes.ts') return undefined;
   if (offline[0].test(path) && target === offline[1]) return undefined;
-  if (to.floor === components && !found.typeOnly && !wiring.test(path) && !observer.test(path)) {
-    return `only labs/topology wires a component's code: reach ${to.part} over the network`;
+  if (to.layer === components && !found.typeOnly && !wiring.test(path) && !observer.test(path)) {
+    return `only labs/topology may import a component; call ${to.unit} over the network`;
   }
   return undefined;
 }
 
-function checkPage(path: string, from: Place, target: string, to: Place, found: Import) {
-  if (to.floor >= layerNames.indexOf('src')) {
-    return to.floor > from.floor ? `imports go down: src may not import content` : undefined;
+function checkPage(path: string, from: Location, target: string, to: Location, found: Import) {
+  if (to.layer >= layerNames.indexOf('src')) {
+    return to.layer > from.layer
+      ? `only lower layers may be imported: src may not import content`
+      : undefined;
   }
   if (found.worker) {
-    return worker.test(target) ? undefined : 'a page starts a worker of labs/host and no other';
+    return worker.test(target)
+      ? undefined
+      : 'a page may start only the workers in labs/host/worker';
   }
-  if (protocol.test(target) || words.test(target)) return undefined;
+  if (protocol.test(target) || lessonSteps.test(target)) return undefined;
   if (path.startsWith('src/figures/') && figureHost.test(target)) return undefined;
   if (path === questions[0] && target === questions[1]) return undefined;
   if (path === incidentList[0] && target === incidentList[1]) return undefined;
-  return "a page imports the host's protocol and the lessons' words, and nothing else of the labs";
+  return "from labs/, a page may import only the host's protocol and a lesson's steps.ts";
 }
 
 function checkPackage(path: string, specifier: string): string | undefined {
   if (!path.startsWith('labs/')) return undefined;
   const allowed = packages.some(([folder, name]) => folder.test(path) && name.test(specifier));
-  return allowed ? undefined : `the labs bring no package but those listed: not ${specifier}`;
+  return allowed
+    ? undefined
+    : `${specifier} isn't in the list of packages that lab code may import`;
 }
 
 /** Files directly in controllers/ may import the individual controllers, which they assemble. */
-function isWithin(from: Place, to: Place): boolean {
+function isWithin(from: Location, to: Location): boolean {
   return (
-    from.part === to.part || (from.part === 'controllers' && to.part.startsWith('controllers/'))
+    from.unit === to.unit || (from.unit === 'controllers' && to.unit.startsWith('controllers/'))
   );
 }
 
@@ -165,21 +171,21 @@ function isProgram(target: string): boolean {
   return /^labs\/shell\/(?!regex\/)[^/]+\//.test(target) && !interpreter.test(target);
 }
 
-function locate(path: string): Place | undefined {
+function locate(path: string): Location | undefined {
   const [top = '', second = '', third = '', fourth = '', fifth] = path.split('/');
-  if (top === 'src' || top === 'content') return { floor: layerNames.indexOf(top), part: top };
+  if (top === 'src' || top === 'content') return { layer: layerNames.indexOf(top), unit: top };
   if (top !== 'labs') return undefined;
   if (second !== 'cluster') {
     const layers = ['shell', 'topology', 'observers', 'lessons', 'incidents', 'host'];
     const above = layers.indexOf(second);
-    return above < 0 ? undefined : { floor: above + components + 1, part: second };
+    return above < 0 ? undefined : { layer: above + components + 1, unit: second };
   }
-  const floor = libraries.findIndex((folders) => folders.includes(third));
-  if (floor >= 0) return { floor, part: third };
-  if (componentNames.includes(third)) return { floor: components, part: third };
+  const layer = libraries.findIndex((folders) => folders.includes(third));
+  if (layer >= 0) return { layer, unit: third };
+  if (componentNames.includes(third)) return { layer: components, unit: third };
   if (third !== 'controllers') return undefined;
-  const part = fifth === undefined ? third : `${third}/${fourth}`;
-  return { floor: components, part };
+  const unit = fifth === undefined ? third : `${third}/${fourth}`;
+  return { layer: components, unit };
 }
 
 /** Returns the project-relative path, or undefined for a package. */

@@ -7,30 +7,30 @@ import type { Rule } from './source.ts';
 /** The rules and their tests are exempt, because they have to contain the banned text. */
 const own = /^tests\/tidy\//;
 /** These files describe the lab's hosts, which have their own /tmp and /root. */
-const aboutMachines =
+const aboutLabHosts =
   /^(labs|content|tests\/(transcripts|fidelity|lessons|host\/records|browser|simulation))\//;
 
 export const checkUnfinished: Rule = (source) =>
-  scan(source, /\b(TODO|FIXME)\b/, 'finish it, or file an issue and leave the note there');
+  scan(source, /\b(TODO|FIXME)\b/, 'finish the work, or move the note to an issue');
 
-export const checkSwitchedOff: Rule = (source) =>
+export const checkDisabledTests: Rule = (source) =>
   scan(
     source,
     /\b(bench|describe|it|suite|test)(\.\w+)*\.(fixme|only|runIf|skip|skipIf|todo)\b/,
-    'every test runs, every time: mend it or take it out',
+    'tests may not be skipped or focused; fix it or delete it',
   );
 
 export const checkAbsolutePaths: Rule = (source) => {
   const everywhere = /(?<![\w.~-])\/(work|Users)\/|\b[A-Z]:\\Users\\/;
-  const onOurs = /(?<![\w.~-])\/(work|Users|home|root|tmp)\/|\b[A-Z]:\\Users\\/;
-  const places = aboutMachines.test(source.path) ? everywhere : onOurs;
-  return scan(source, places, 'a path of one machine: write it from the root of the project');
+  const includingUnixFolders = /(?<![\w.~-])\/(work|Users|home|root|tmp)\/|\b[A-Z]:\\Users\\/;
+  const places = aboutLabHosts.test(source.path) ? everywhere : includingUnixFolders;
+  return scan(source, places, 'absolute path; make it relative to the project root');
 };
 
 /** With `:has()`, each character in a terminal makes the browser restyle the whole page. */
 export const checkStyles: Rule = (source) =>
   /\.(css|astro)$/.test(source.path)
-    ? scan(source, /:has\(.*\{$/, 'a class or an attribute says it, and costs nothing')
+    ? scan(source, /:has\(.*\{$/, ':has() is slow; use a class or an attribute')
     : [];
 
 /** The lockfile must not pin a registry URL, so that users can install from their own. */
@@ -41,7 +41,7 @@ export function checkLockfile(text: string): string[] {
   const named = Object.entries(lock.packages).filter(
     ([, { resolved, link }]) => resolved !== undefined && link !== true,
   );
-  return named.map(([path]) => `package-lock.json: ${path} names the server it came from`);
+  return named.map(([path]) => `package-lock.json: ${path} has a registry URL`);
 }
 
 function scan({ path, text }: { path: string; text: string }, banned: RegExp, why: string) {

@@ -1,5 +1,5 @@
 /*
- * The main file of each folder in labs/ must open with an overview (an "essay"): what the component
+ * The main file of each folder in labs/ must open with an overview: what the component
  * is in Kubernetes, how ours works, what it leaves out, and its sources. These guide a newcomer
  * through the tree. A folder that only groups files has a README.md instead.
  */
@@ -13,22 +13,22 @@ const mainFiles: [folder: RegExp, file: string][] = [
   [/^labs\/lessons(\/[^/]+)?$/, 'lesson.ts'],
 ];
 
-const essayLines = 3;
+const minOverviewLines = 3;
 
 /** Reports folders in labs/ that have code but no overview. */
-export function checkEssays(sources: Source[]): string[] {
+export function checkOverviews(sources: Source[]): string[] {
   const code = sources.filter(({ path }) => /^labs\/.*\.tsx?$/.test(path));
   const texts = new Map(code.map(({ path, text }) => [path, text]));
   const folders = new Set(code.map(({ path }) => posix.dirname(path)));
   const readmes = sources.filter(({ path }) => posix.basename(path) === 'README.md');
-  const explained = readmes.filter(({ text }) => countLines(text) > essayLines);
-  for (const { path } of explained) folders.delete(posix.dirname(path));
+  const withOverview = readmes.filter(({ text }) => countLines(text) > minOverviewLines);
+  for (const { path } of withOverview) folders.delete(posix.dirname(path));
   return [...folders].flatMap((folder) => {
     const candidates = mainFilesOf(folder);
     const mains = candidates.filter((path) => texts.has(path));
-    if (mains.length === 0) return [`${folder}: has no main file: ${candidates.join(' or ')}`];
-    const hasOverview = mains.some((path) => opensWithEssay(texts.get(path) ?? ''));
-    return hasOverview ? [] : [`${mains[0]}:1: opens without an essay`];
+    if (mains.length === 0) return [`${folder}: no main file; expected ${candidates.join(' or ')}`];
+    const hasOverview = mains.some((path) => startsWithOverview(texts.get(path) ?? ''));
+    return hasOverview ? [] : [`${mains[0]}:1: no overview comment at the top of the file`];
   });
 }
 
@@ -39,9 +39,9 @@ function mainFilesOf(folder: string): string[] {
 }
 
 /** Whether the file starts with a block comment that has at least three lines of text. */
-function opensWithEssay(text: string): boolean {
+function startsWithOverview(text: string): boolean {
   const comment = /^\/\*(.*?)\*\//s.exec(text.replace(/^#!.*\n/, '').trimStart())?.[1] ?? '';
-  return countLines(comment) >= essayLines;
+  return countLines(comment) >= minOverviewLines;
 }
 
 function countLines(text: string): number {

@@ -20,7 +20,7 @@ export const checkFileLength: Rule = ({ path, text }) => {
   if (!isProduct(path) || !measured.test(path) || isTable(path)) return [];
   const lines = text.trimEnd().split('\n').length;
   if (lines <= linesPerFile) return [];
-  return [`${path}:1: ${lines} lines; split it by its nouns before it has ${linesPerFile}`];
+  return [`${path}:1: ${lines} lines; the limit is ${linesPerFile}, so split the file`];
 };
 
 export const checkFunctionLength: Rule = (source) => {
@@ -32,7 +32,7 @@ export const checkFunctionLength: Rule = (source) => {
     const first = tree.getLineAndCharacterOfPosition(node.getStart(tree)).line;
     const lines = tree.getLineAndCharacterOfPosition(node.end).line - first + 1;
     if (lines <= linesPerFunction) return;
-    const advice = `a function of ${lines} lines; keep the ifs here and move the work into leaves`;
+    const advice = `this function has ${lines} lines; the limit is ${linesPerFunction}`;
     findings.push(at(source, node, advice));
   });
   return findings;
@@ -43,7 +43,7 @@ export const checkLineLength: Rule = ({ path, text }) => {
   return text.split('\n').flatMap((line, index) => {
     const columns = [...withoutUnbreakable(line)].length;
     if (columns <= columnsPerLine) return [];
-    return [`${path}:${index + 1}: ${columns} columns; break it before ${columnsPerLine}`];
+    return [`${path}:${index + 1}: ${columns} columns; the limit is ${columnsPerLine}`];
   });
 };
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkBrowserFixture } from './browser-tests.ts';
 import { checkClocks } from './clocks.ts';
 import { checkDeterminism } from './determinism.ts';
-import { checkEssays } from './overviews.ts';
+import { checkOverviews } from './overviews.ts';
 import { checkNames } from './names.ts';
 import { checkFileLength, checkFunctionLength, checkLineLength } from './sizes.ts';
 import { readSources, root } from './source.ts';
@@ -13,7 +13,7 @@ import {
   checkLockfile,
   checkAbsolutePaths,
   checkStyles,
-  checkSwitchedOff,
+  checkDisabledTests,
   checkUnfinished,
 } from './leftovers.ts';
 
@@ -48,7 +48,7 @@ const examples: Example[] = [
       [lab, "const headers = { Date: format(now) }; headers.Date = '';"],
       [lab, 'Math.floor(Math.sqrt(9)); const size = 2 ** 32;'],
       [lab, 'function raise(by: bigint) { return by < 0n ? 0n : base ** by; }'],
-      [lab, '// Date and Promise are only spoken of here'],
+      [lab, '// Date and Promise are only mentioned here'],
       [lab, 'function* wait() { yield* sleep(second); }'],
     ],
     bad: [
@@ -70,7 +70,7 @@ const examples: Example[] = [
   },
   {
     rule: checkFileLength,
-    about: 'a file is split before 400 lines',
+    about: 'files have at most 400 lines',
     good: [
       [lab, lines(400)],
       ['labs/cluster/api/kind-table.ts', lines(401)],
@@ -84,7 +84,7 @@ const examples: Example[] = [
   },
   {
     rule: checkFunctionLength,
-    about: 'a function is split before 70 lines',
+    about: 'functions have at most 70 lines',
     good: [
       [lab, `function run() {\n${lines(68)}}`],
       [lessonTest, `function run() {\n${lines(69)}}`],
@@ -97,7 +97,7 @@ const examples: Example[] = [
   },
   {
     rule: checkLineLength,
-    about: 'a line has at most 100 columns',
+    about: 'lines have at most 100 columns',
     good: [
       [lab, `// ${'x'.repeat(97)}`],
       [lab, '→'.repeat(100)],
@@ -111,14 +111,14 @@ const examples: Example[] = [
   },
   {
     rule: checkNames,
-    about: 'files are kebab-case, components PascalCase, and every name says something',
+    about: 'file names are specific, and kebab-case or (for components) PascalCase',
     good: [
       ['labs/cluster/etcd/raft/raft-log.ts', ''],
       ['labs/lessons/quorum/files/etc/README_FIRST.txt', ''],
       ['src/lab/Lab.astro', ''],
       ['src/lab/ClusterPicture.tsx', ''],
       ['src/pages/[...slug].astro', ''],
-      ['tests/tidy/floors.test.ts', ''],
+      ['tests/tidy/layers.test.ts', ''],
     ],
     bad: [
       ['labs/cluster/etcd/raftLog.ts', ''],
@@ -131,7 +131,7 @@ const examples: Example[] = [
   },
   {
     rule: checkUnfinished,
-    about: 'nothing is left to do',
+    about: 'there are no TODO or FIXME notes',
     good: [[lab, '// mastodon']],
     bad: [
       [lab, '// TODO: later'],
@@ -139,8 +139,8 @@ const examples: Example[] = [
     ],
   },
   {
-    rule: checkSwitchedOff,
-    about: 'no test is switched off or runs alone',
+    rule: checkDisabledTests,
+    about: 'no test is skipped or focused',
     good: [['tests/a.test.ts', "test('only this', skip);"]],
     bad: [
       ['tests/a.test.ts', "test.skip('a', run);"],
@@ -150,7 +150,7 @@ const examples: Example[] = [
   },
   {
     rule: checkAbsolutePaths,
-    about: 'no path of the machine that it was built on',
+    about: 'there are no absolute paths from a developer machine',
     good: [
       ['labs/shell/coreutils/ls.ts', "'/tmp/notes'; '/root/.kube/config'"],
       ['README.md', 'See ../work/plan.md and https://example.com/work/'],
@@ -163,7 +163,7 @@ const examples: Example[] = [
   },
   {
     rule: checkStyles,
-    about: 'no style depends on what an element has in it',
+    about: 'styles do not use :has()',
     good: [
       ['src/styles/site.css', '.quiz.is-done {'],
       [lab, 'if (names.has(name)) {'],
@@ -210,15 +210,15 @@ const examples: Example[] = [
 const sources = readSources();
 
 describe.each(examples)('$about', ({ rule, good, bad }) => {
-  test('throughout the project', () => {
+  test('the project passes', () => {
     expect(sources.flatMap(rule)).toEqual([]);
   });
 
-  test('and the rule accepts the good examples', () => {
+  test('the rule accepts the good examples', () => {
     for (const [path, text] of good) expect(rule({ path, text }), text).toEqual([]);
   });
 
-  test('and the rule reports the bad examples', () => {
+  test('the rule reports the bad examples', () => {
     for (const [path, text] of bad) {
       expect(rule({ path, text }).length, `${path}: ${text.slice(0, 60)}`).toBeGreaterThan(0);
     }
@@ -226,21 +226,24 @@ describe.each(examples)('$about', ({ rule, good, bad }) => {
 });
 
 describe('each folder in labs/ opens with an overview', () => {
-  const essay = '/*\n * What it is.\n * How ours works.\n * What it leaves out.\n */\nexport {};\n';
+  const overview =
+    '/*\n * What it is.\n * How ours works.\n * What it leaves out.\n */\nexport {};\n';
 
-  test('throughout the project', () => {
-    expect(checkEssays(sources)).toEqual([]);
+  test('the project passes', () => {
+    expect(checkOverviews(sources)).toEqual([]);
   });
 
-  test('and the rule finds the main file by its name', () => {
+  test('the rule finds the main file by its name', () => {
     const paths = ['labs/cluster/etcd/raft/index.ts', 'labs/cluster/machine/machine.ts'];
     const more = ['labs/topology/cluster.ts', 'labs/lessons/quorum/lesson.ts'];
-    expect(checkEssays([...paths, ...more].map((path) => ({ path, text: essay })))).toEqual([]);
+    expect(checkOverviews([...paths, ...more].map((path) => ({ path, text: overview })))).toEqual(
+      [],
+    );
   });
 
-  test('and the rule accepts a README that has more than a title', () => {
+  test('the rule accepts a README that has more than a title', () => {
     const check = (text: string): string[] =>
-      checkEssays([
+      checkOverviews([
         { path: 'labs/cluster/logging/klog.ts', text: 'export {};' },
         { path: 'labs/cluster/logging/README.md', text },
       ]);
@@ -248,20 +251,22 @@ describe('each folder in labs/ opens with an overview', () => {
     expect(check('# Logs\n')).toHaveLength(1);
   });
 
-  test('and the rule reports an overview that is missing, short or misplaced', () => {
+  test('the rule reports an overview that is missing, short or misplaced', () => {
     const path = 'labs/cluster/etcd/etcd.ts';
-    expect(checkEssays([{ path, text: 'export {};' }])).toHaveLength(1);
-    expect(checkEssays([{ path, text: '/* etcd. */\nexport {};' }])).toHaveLength(1);
-    expect(checkEssays([{ path: 'labs/cluster/etcd/member.ts', text: essay }])).toHaveLength(1);
+    expect(checkOverviews([{ path, text: 'export {};' }])).toHaveLength(1);
+    expect(checkOverviews([{ path, text: '/* etcd. */\nexport {};' }])).toHaveLength(1);
+    expect(checkOverviews([{ path: 'labs/cluster/etcd/member.ts', text: overview }])).toHaveLength(
+      1,
+    );
   });
 });
 
 describe('the lockfile has no registry URLs', () => {
-  test('in this project', () => {
+  test('the project passes', () => {
     expect(checkLockfile(readFileSync(`${root}package-lock.json`, 'utf8'))).toEqual([]);
   });
 
-  test('and the rule reports one that does', () => {
+  test('the rule reports a registry URL', () => {
     const packages = { 'node_modules/a': { resolved: 'https://example.com/a.tgz' } };
     expect(checkLockfile(JSON.stringify({ packages }))).toHaveLength(1);
   });
