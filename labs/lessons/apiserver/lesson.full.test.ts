@@ -17,7 +17,7 @@ const STOP_NGINX = "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'";
 
 testValidSolutions(lesson, [
   {
-    what: 'a web server that was stopped before, and so comes back later,',
+    what: 'a container that restarts late because of its back-off',
     step: 'shut',
     runs: [
       ...type(`${STOP_NGINX}; sleep 15`, `${STOP_NGINX}; sleep 30`, stopComponent('apiserver')),
@@ -29,7 +29,7 @@ testValidSolutions(lesson, [
 
 testWrongSolutions(lesson, [
   {
-    what: 'a watch that ended before anything was created',
+    what: 'a watch that ended before the object was created',
     step: 'watch',
     runs: type('timeout 5 kubectl get configmaps --watch &', 'sleep 9', 'kubectl create cm menu'),
   },
@@ -37,7 +37,7 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'the end of the web site',
+    what: 'deleting the website’s pods',
     step: 'shut',
     runs: type('kubectl delete pod web-1 web-2; sleep 5'),
   },
@@ -53,7 +53,7 @@ testMistakes(lesson, [
   },
 ]);
 
-test('a name that is taken isn’t an invalid one', async () => {
+test('a duplicate name doesn’t count as an invalid one', async () => {
   const { run } = await openLab(lesson);
   const create = (name: string): string => `kubectl create configmap ${name} --from-literal=A_B=c`;
   const read = 'ssh cp-1 etcdctl get /registry/configmaps --prefix --keys-only';
@@ -69,7 +69,7 @@ const bindBob = bind('--clusterrole=pods --user=bob');
 testAttempts(lesson, [
   { what: 'a ClusterRole bound in the namespace', lines: [role('get,list,watch'), bindBob] },
   { what: 'no watch verb', lines: [role('get,list'), bindBob], refusal: 'still forbidden' },
-  { what: 'every verb', lines: [role("'*'"), bindBob], refusal: 'more than read' },
+  { what: 'a role with every verb', lines: [role("'*'"), bindBob], refusal: 'more than read' },
   { what: 'the view role', lines: [bind('--clusterrole=view --user=bob')], refusal: 'than pods' },
   {
     what: 'a ClusterRoleBinding',

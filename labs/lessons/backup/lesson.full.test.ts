@@ -10,7 +10,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep, playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('forgotten can be solved after a kubelet has killed the forgotten pod', async () => {
+test('step forgotten can be solved after a kubelet kills the untracked pod', async () => {
   const session = await openSession({ lesson });
   playUpTo(session, 'forgotten', () => undefined);
   const restart = type('ssh worker-2 systemctl restart kubelet; sleep 30')[0]!;

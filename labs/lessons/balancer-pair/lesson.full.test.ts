@@ -4,7 +4,7 @@ import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 
-test('powering off the standby is no failover', async () => {
+test('powering off the standby isn’t a failover', async () => {
   const { run } = await openLab(lesson);
   expect(run('taken-over', { kind: 'power-off', machine: 'lb-2' }, GET_NODES)).toContain(
     'the standby',
@@ -16,7 +16,7 @@ const dropBackend = (n: number): string =>
 
 testAttempts(lesson, [
   {
-    what: 'a weight of zero',
+    what: 'a backend weight of zero',
     lines: [1, 2].map(
       (n) =>
         `ssh lb-${n} "sed -i '/cp-3/s/check/check weight 0/' /etc/haproxy/haproxy.cfg; ` +
@@ -24,7 +24,11 @@ testAttempts(lesson, [
     ),
   },
   { what: 'deleting the backend', lines: [dropBackend(2), dropBackend(1)] },
-  { what: 'only the active host', lines: [dropBackend(1)], refusal: 'a failover' },
+  {
+    what: 'changing only the active load balancer',
+    lines: [dropBackend(1)],
+    refusal: 'a failover',
+  },
   {
     what: 'stopping the API server',
     lines: [`ssh cp-3 mv ${MANIFESTS}/kube-apiserver.yaml /root/`],

@@ -13,7 +13,7 @@ import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
   {
-    what: 'a balancer that was shut down, and a visit by address',
+    what: 'shutting down the load balancer, then a request by IP address',
     step: 'given-up',
     runs: type('ssh lb poweroff; sleep 380', 'curl 10.0.0.31'),
   },
@@ -21,7 +21,7 @@ testValidSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'the end of the web site',
+    what: 'deleting the website’s pods',
     step: 'given-up',
     runs: type('kubectl delete pod web-1 web-2; sleep 5'),
   },
@@ -42,7 +42,7 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('returned: the step stays open while the website still responds', async () => {
+test('step returned stays open while the website still responds', async () => {
   const session = await openSession({ lesson });
   const runAfter = (kind: 'power-on' | 'power-off', line: string): CommandRecord => {
     session.input({ type: 'fault', fault: { kind, machine: 'lb' } });

@@ -19,18 +19,18 @@ testAttempts(lesson, [
   },
   { what: 'leaving it a learner', lines: learner, refusal: 'still a learner' },
   {
-    what: 'repeating the first setup',
+    what: 'repeating the initial setup',
     lines: [issue, start, 'sleep 20'],
     refusal: 'still has the old member',
     needsCleanup: true,
   },
   {
-    what: 'keeping the data of a start as a new cluster',
+    what: 'keeping the data from starting as a new cluster',
     lines: [issue, remove, add, start, 'sleep 20', asExisting, start, 'sleep 20'],
     refusal: 'left data in `/var/lib/etcd`',
   },
   {
-    what: 'resetting again after a start as a new cluster',
+    what: 'resetting again after starting as a new cluster',
     lines: [issue, remove, add, start, 'sleep 20', reset, issue, asExisting, start, 'sleep 10'],
   },
   {

@@ -10,7 +10,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('the group gets the access, and only to read', async () => {
+test('access must go to the group, and be read-only', async () => {
   const { run, session } = await openLab(lesson);
   const { solution } = session.lesson.words.steps.find(({ id }) => id === 'user')!;
   const bind = (name: string, flags: string): string =>

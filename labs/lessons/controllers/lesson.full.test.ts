@@ -19,7 +19,7 @@ import { lesson } from './lesson.ts';
 
 testWrongSolutions(lesson, [
   {
-    what: 'a machine whose silence was noticed while a line ran',
+    what: 'a node that became NotReady during the same command line',
     step: 'unnoticed',
     runs: type(
       `ssh worker-1 poweroff || sleep 60; ${stopComponent('controller-manager')}`,
@@ -27,12 +27,12 @@ testWrongSolutions(lesson, [
     ),
   },
   {
-    what: 'a Deployment that is deleted',
+    what: 'deleting the Deployment instead of a pod',
     step: 'replaced',
     runs: type(DEPLOY_SHOP, 'kubectl delete deployment/shop; kubectl get pods'),
   },
   {
-    what: 'a machine whose silence was noticed',
+    what: 'a node that is already NotReady',
     step: 'unnoticed',
     runs: type(
       'ssh worker-1 poweroff || sleep 60; kubectl get nodes',
@@ -44,7 +44,7 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'a machine whose silence was noticed',
+    what: 'a node that is already NotReady',
     step: 'unnoticed',
     runs: type('ssh worker-1 poweroff || sleep 60; kubectl get nodes'),
   },
@@ -80,7 +80,11 @@ testAttempts(lesson, [
     lines: [`kubectl patch pod ${runningPod('shop')} -p '{"metadata":{"ownerReferences":null}}'`],
     refusal: 'still belongs',
   },
-  { what: 'a new pod', lines: ['kubectl run shop-copy --image=nginx'], refusal: 'the originals' },
+  {
+    what: 'a new pod instead of one of the originals',
+    lines: ['kubectl run shop-copy --image=nginx'],
+    refusal: 'the originals',
+  },
 ]);
 
 testKeyMoment(lesson, {

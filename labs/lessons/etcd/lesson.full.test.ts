@@ -19,7 +19,7 @@ const FILL_ETCD = lesson.words.steps.find(({ id }) => id === 'fill')!.solution a
 
 testSolveAfter(lesson, [
   {
-    what: 'an alarm that was switched off too early',
+    what: 'disarming the NOSPACE alarm too early',
     step: 'delete-object',
     runs: type(
       ...FILL_ETCD,
@@ -29,7 +29,7 @@ testSolveAfter(lesson, [
     ),
   },
   {
-    what: 'a small object that was there before',
+    what: 'creating the step’s ConfigMap in advance',
     step: 'make-room',
     runs: type('kubectl create configmap after'),
   },

@@ -26,7 +26,7 @@ import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
   {
-    what: 'a Deployment of another name, from a file, that gets more copies later',
+    what: 'a differently named Deployment, applied from a file and scaled up',
     step: 'pods',
     runs: type(
       'kubectl create deploy bakery --image=nginx --dry-run=client -o yaml > bakery.yaml',
@@ -36,7 +36,7 @@ testValidSolutions(lesson, [
     ),
   },
   {
-    what: 'a visit from the worker itself',
+    what: 'a request sent from the worker itself',
     step: 'silent',
     runs: [
       ...on('worker-1', 'systemctl stop kubelet; sleep 60'),
@@ -44,7 +44,7 @@ testValidSolutions(lesson, [
     ],
   },
   {
-    what: 'a stop and six minutes in one line',
+    what: 'stopping the kubelet and waiting six minutes in one line',
     step: 'given-up',
     runs: type('ssh worker-1 systemctl stop kubelet; sleep 380', 'curl worker-1'),
   },
@@ -52,17 +52,17 @@ testValidSolutions(lesson, [
 
 testWrongSolutions(lesson, [
   {
-    what: 'a single copy',
+    what: 'a single replica',
     step: 'pods',
     runs: type('kubectl create deployment shop --image=nginx; sleep 5; kubectl get pods'),
   },
   {
-    what: 'a list of nodes before the silence was noticed',
+    what: 'listing the nodes before the node is NotReady',
     step: 'silent',
     runs: type('ssh worker-1 systemctl stop kubelet', 'kubectl get nodes', 'curl http://worker-1/'),
   },
   {
-    what: 'a visit to the machine that is well',
+    what: 'a request to the healthy node',
     step: 'given-up',
     runs: type('ssh worker-1 systemctl stop kubelet', 'sleep 380', 'curl worker-2'),
   },
@@ -70,17 +70,17 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'the end of the web site',
+    what: 'deleting the website’s pods',
     step: 'silent',
     runs: type('kubectl delete pod web-1 web-2; sleep 5'),
   },
   {
-    what: 'the end of the web site',
+    what: 'deleting the website’s pods',
     step: 'given-up',
     runs: type('kubectl delete pod web-1 web-2; sleep 5'),
   },
   {
-    what: 'copies that a silent kubelet has kept on one side',
+    what: 'a stopped kubelet left all replicas on one node',
     step: 'pods',
     runs: type(`ssh worker-1 systemctl stop kubelet; sleep 60; ${DEPLOY_SHOP}`),
   },

@@ -17,7 +17,7 @@ test('a deleted pod is replaced', async () => {
   expect(text).toContain(`shop-${added.name.slice(-5)}. It’s now running on ${added.node}`);
 });
 
-test('a fault from the inspector is named', async () => {
+test('the explanation names a fault injected from the inspector', async () => {
   const { session, now } = await openLanding();
   session.input({ type: 'fault', fault: { kind: 'stop', machine: 'worker-2', unit: 'kubelet' } });
   session.runTo(session.nowUs + SECOND);

@@ -21,14 +21,18 @@ const setFlags = (nodes: string, ...flags: string[]): string =>
 const FAST = ['-lease-duration=6s', '-renew-deadline=4s', '-retry-period=1s'];
 
 testAttempts(lesson, [
-  { what: 'other timings', lines: [setFlags('1 2 3', ...FAST)] },
-  { what: 'only the leader', lines: [setFlags('1', ...FAST)], refusal: '`cp-2`, `cp-3`' },
+  { what: 'other lease timings', lines: [setFlags('1 2 3', ...FAST)] },
+  { what: 'changing only the leader', lines: [setFlags('1', ...FAST)], refusal: '`cp-2`, `cp-3`' },
   {
     what: 'a Lease that is shorter than the renew deadline',
     lines: [setFlags('1 2 3', '-lease-duration=8s')],
     refusal: 'read its log',
   },
-  { what: 'no election', lines: [setFlags('1 2 3', '=false', ...FAST)], refusal: 'turned off' },
+  {
+    what: 'turning leader election off',
+    lines: [setFlags('1 2 3', '=false', ...FAST)],
+    refusal: 'turned off',
+  },
 ]);
 
 testKeyMoment(lesson, {

@@ -25,7 +25,7 @@ testAttempts(lesson, [
     ],
   },
   {
-    what: 'a second shop',
+    what: 'a second `shop` Service in the client’s namespace',
     lines: ['kubectl run shop -n billing --image=nginx --port=80 --expose; sleep 10', REQUEST],
     refusal: 'only matches pods in its own namespace',
   },

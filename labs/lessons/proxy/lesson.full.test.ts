@@ -20,7 +20,7 @@ const SERVICE_YAML = [
 
 testValidSolutions(lesson, [
   {
-    what: 'a Service from a file, and a visit from the other worker',
+    what: 'a Service from a manifest, and a request from the other worker',
     step: 'service',
     runs: [
       ...type(
@@ -33,7 +33,7 @@ testValidSolutions(lesson, [
     ],
   },
   {
-    what: 'a kube-proxy that is frozen on the other worker, by number',
+    what: 'freezing the other worker’s kube-proxy by signal number',
     step: 'frozen',
     runs: type(
       DEPLOY_SHOP,
@@ -43,7 +43,7 @@ testValidSolutions(lesson, [
     ),
   },
   {
-    what: 'a pod of kube-proxy that is deleted',
+    what: 'deleting the kube-proxy pods',
     step: 'awake',
     runs: type(
       DEPLOY_SHOP,
@@ -60,12 +60,12 @@ testValidSolutions(lesson, [
 
 testWrongSolutions(lesson, [
   {
-    what: "a visit to the worker's own web site",
+    what: 'a request to the worker’s own website',
     step: 'service',
     runs: type(DEPLOY_SHOP, EXPOSE_SHOP, 'ssh worker-1 curl localhost'),
   },
   {
-    what: 'a visit from the worker that is not frozen',
+    what: 'a request from the worker whose kube-proxy isn’t frozen',
     step: 'frozen',
     runs: type(
       DEPLOY_SHOP,
@@ -76,7 +76,7 @@ testWrongSolutions(lesson, [
     ),
   },
   {
-    what: 'a mistyped address',
+    what: 'a request that fails on a name the node can’t resolve',
     step: 'stale',
     runs: [
       ...type(DEPLOY_SHOP, EXPOSE_SHOP, 'ssh worker-1 pkill -STOP kube-proxy'),
@@ -88,7 +88,7 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'copies that were replaced while it was frozen',
+    what: 'replacing the pods while kube-proxy is frozen',
     step: 'frozen',
     runs: type(
       DEPLOY_SHOP,
@@ -98,7 +98,7 @@ testSolveAfter(lesson, [
     ),
   },
   {
-    what: 'an address that was never kept',
+    what: 'never saving the ClusterIP in `$ip`',
     step: 'frozen',
     runs: type(DEPLOY_SHOP, EXPOSE_SHOP),
   },

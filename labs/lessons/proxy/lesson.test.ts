@@ -34,7 +34,7 @@ testAttempts(lesson, [
     refusal: 'isn’t a ready endpoint',
   },
   {
-    what: 'the wrong share',
+    what: 'the wrong share of traffic',
     lines: [
       'kubectl scale deployment shop --replicas=1; sleep 5',
       'kubectl run next --image=nginx:1.28 -l app=shop',

@@ -9,7 +9,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('two good updates are no rollback', async () => {
+test('two successful updates aren’t a rollback', async () => {
   const { run } = await openLab(lesson);
   const update = (tag: string): string =>
     `kubectl set image deploy/shop nginx=nginx:${tag}; sleep 20`;
@@ -61,9 +61,9 @@ const removeFinalizer =
   `-p '[{"op":"remove","path":"/metadata/finalizers"}]'`;
 
 testAttempts(lesson, [
-  { what: 'releasing the object first', lines: [removeFinalizer, 'kubectl delete ns staging'] },
+  { what: 'removing the finalizer first', lines: [removeFinalizer, 'kubectl delete ns staging'] },
   {
-    what: 'forcing the namespace out',
+    what: 'deleting the namespace’s key from etcd',
     lines: [
       'kubectl delete ns staging --timeout=15s',
       'ssh cp-1 etcdctl del /registry/namespaces/staging',

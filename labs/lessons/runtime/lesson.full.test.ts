@@ -14,7 +14,7 @@ import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
   {
-    what: 'a visit by address',
+    what: 'a request by IP address',
     step: 'no-runtime',
     runs: [...on('worker-1', 'systemctl stop containerd'), ...type('curl 10.0.0.31')],
   },
@@ -22,7 +22,7 @@ testValidSolutions(lesson, [
 
 testWrongSolutions(lesson, [
   {
-    what: 'a visit after the runtime was back',
+    what: 'a request after containerd has restarted',
     step: 'no-runtime',
     runs: type(
       'ssh worker-1 systemctl stop containerd',
@@ -34,12 +34,12 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'the end of the web site',
+    what: 'deleting the website’s pods',
     step: 'restarted',
     runs: type('kubectl delete pod web-1 web-2; sleep 5'),
   },
   {
-    what: 'the end of the web site',
+    what: 'deleting the website’s pods',
     step: 'no-runtime',
     runs: type('kubectl delete pod web-1 web-2; sleep 5'),
   },
@@ -57,9 +57,9 @@ const indent = editEtcd('s/^ *- --quota/    - --quota/');
 
 testAttempts(lesson, [
   { what: 'one mistake at a time, in GiB', lines: [indent, editEtcd('s/4GB/4294967296/')] },
-  { what: 'only the indentation', lines: [indent], refusal: 'can read the manifest now' },
+  { what: 'fixing only the indentation', lines: [indent], refusal: 'can read the manifest now' },
   {
-    what: 'only the unit',
+    what: 'fixing only the unit',
     lines: [editEtcd('s/4GB/4000000000/')],
     refusal: 'can’t read its manifest',
   },
@@ -70,7 +70,7 @@ testAttempts(lesson, [
     needsCleanup: true,
   },
   {
-    what: 'too few zeros',
+    what: 'a quota with too few zeros',
     lines: [editEtcd('s/.*4GB/    - --quota-backend-bytes=400000000/')],
     refusal: '`400000000` bytes',
   },

@@ -23,7 +23,7 @@ const PINNED_SPEC = 'spec: { nodeName: worker-1, containers: [{ name: p, image: 
 
 testValidSolutions(lesson, [
   {
-    what: 'a pod from a file that names its machine',
+    what: 'a pod manifest that sets nodeName',
     step: 'by-hand',
     runs: type(
       stopComponent('scheduler'),
@@ -33,7 +33,7 @@ testValidSolutions(lesson, [
     ),
   },
   {
-    what: 'a limit, which is a request as well',
+    what: 'a CPU limit, which also sets the request',
     step: 'full',
     runs: type(
       'kubectl create deployment big --image=nginx --replicas=5',
@@ -50,7 +50,7 @@ const RUN_PICKY = `kubectl run picky --image=nginx --overrides='${SSD_SELECTOR}'
 
 testWrongSolutions(lesson, [
   {
-    what: 'a pod on a machine that is not there',
+    what: 'a pod bound to a node that doesn’t exist',
     step: 'by-hand',
     runs: type(
       stopComponent('scheduler'),
@@ -58,7 +58,7 @@ testWrongSolutions(lesson, [
     ),
   },
   {
-    what: 'a pod whose image is not there',
+    what: 'a pod whose image doesn’t exist',
     step: 'by-hand',
     runs: type(
       stopComponent('scheduler'),
@@ -66,12 +66,12 @@ testWrongSolutions(lesson, [
     ),
   },
   {
-    what: 'a label that is misspelt',
+    what: 'a misspelled node label',
     step: 'picky',
     runs: type(RUN_PICKY, 'kubectl label node worker-2 disc=ssd; sleep 5; kubectl get pods'),
   },
   {
-    what: 'copies that all have room',
+    what: 'replicas that all fit',
     step: 'full',
     runs: type(
       'kubectl create deployment big --image=nginx --replicas=3',
@@ -79,7 +79,7 @@ testWrongSolutions(lesson, [
     ),
   },
   {
-    what: 'half a processor',
+    what: 'a request of half a CPU',
     step: 'full',
     runs: type(
       'kubectl create deployment big --image=nginx --replicas=5',
@@ -87,7 +87,7 @@ testWrongSolutions(lesson, [
     ),
   },
   {
-    what: 'a node that was closed while nothing was created',
+    what: 'a cordon during which no pod was created',
     step: 'stays',
     runs: type('kubectl cordon worker-1; kubectl uncordon worker-1; kubectl get pods'),
   },
@@ -95,7 +95,7 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'copies that were there before the node was closed',
+    what: 'creating the pods before the cordon',
     step: 'stays',
     runs: type('kubectl create deployment small --image=nginx', 'kubectl cordon worker-1'),
   },

@@ -5,7 +5,7 @@ import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 
-test('an early look counts once the cluster gets there', async () => {
+test('listing the nodes too early counts once the cluster catches up', async () => {
   const { run, session } = await openLab(lesson);
   expect(run('look', GET_NODES, 'kubectl get pods')).toContain('`kube-system`');
   expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, GET_NODES, 'sleep 20')).toBe(

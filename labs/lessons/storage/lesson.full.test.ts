@@ -54,7 +54,7 @@ testAttempts(lesson, [
   },
 ]);
 
-test('the force-delete step, from its link and with the node off', async () => {
+test('step force-delete passes from its link once the node is powered off', async () => {
   const session = await openSession({ lesson });
   playUpTo(session, 'force-delete', () => undefined);
   const force = 'kubectl delete pod db-0 --force; sleep 15';

@@ -12,7 +12,7 @@ import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
   {
-    what: 'a worker that takes nothing from the machine of the API server, and a command',
+    what: 'dropping all traffic from cp-1, then `kubectl exec`',
     step: 'closed',
     runs: [
       ...on('worker-2', 'iptables -I INPUT -s cp-1 -j DROP'),
@@ -21,7 +21,7 @@ testValidSolutions(lesson, [
     ],
   },
   {
-    what: 'a forward to the Deployment, and copies that are replaced by a new version',
+    what: 'a port-forward to the Deployment, then a rollout restart',
     step: 'lost',
     runs: [
       ...type(
@@ -37,7 +37,7 @@ testValidSolutions(lesson, [
 
 testWrongSolutions(lesson, [
   {
-    what: 'a kubelet that is stopped, and a log that fails for it',
+    what: '`kubectl logs` failing because the kubelet is stopped',
     step: 'closed',
     runs: [
       ...type('ssh worker-1 systemctl stop kubelet', 'curl worker-1'),
@@ -45,7 +45,7 @@ testWrongSolutions(lesson, [
     ],
   },
   {
-    what: 'a visit to the machine in place of the forwarded port',
+    what: 'a request to the node instead of the forwarded port',
     step: 'forward',
     runs: type(
       DEPLOY_SHOP,

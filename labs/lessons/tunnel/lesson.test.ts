@@ -6,7 +6,7 @@ const KUBELET = 'INPUT -p tcp --dport 10250';
 
 testAttempts(lesson, [
   {
-    what: 'an exception inserted afterwards',
+    what: 'an ACCEPT rule inserted before the DROP rule',
     lines: [rule(`-A ${KUBELET} -j DROP`), rule('-I INPUT -s cp-1 -j ACCEPT')],
   },
   {
@@ -15,7 +15,7 @@ testAttempts(lesson, [
     refusal: 'open to every host',
   },
   {
-    what: 'an exception for the workstation',
+    what: 'an ACCEPT rule for the workstation only',
     lines: [rule(`-A ${KUBELET} -s 10.0.0.5 -j ACCEPT`), rule(`-A ${KUBELET} -j DROP`)],
     refusal: 'would time out',
   },

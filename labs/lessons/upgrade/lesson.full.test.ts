@@ -11,7 +11,10 @@ const moveFirst =
 testAttempts(lesson, [
   { what: 'moving the pods with a rollout', lines: [moveFirst, ...procedure] },
   { what: 'a plain drain', lines: procedure, refusal: 'requests failed', needsCleanup: true },
-  { what: 'a second try', lines: [...procedure, 'bash retry.sh', budget!, ...procedure] },
+  {
+    what: 'a second attempt after a plain drain',
+    lines: [...procedure, 'bash retry.sh', budget!, ...procedure],
+  },
   { what: 'skipping the drain', lines: withoutDrain, refusal: 'while the node is drained' },
   {
     what: 'stopping the traffic',

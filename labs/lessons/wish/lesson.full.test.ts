@@ -31,7 +31,7 @@ import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
   {
-    what: 'a line that creates the Deployment and then fails',
+    what: 'a command line that creates the Deployment, then fails',
     step: 'wish',
     runs: [
       fail(`${DEPLOY_SHOP}; cat missing`, 'No such file'),
@@ -39,12 +39,12 @@ testValidSolutions(lesson, [
     ],
   },
   {
-    what: 'a list of all that there is',
+    what: '`kubectl get all` as the list of pods',
     step: 'wish',
     runs: type('kubectl create deploy shop --image nginx --replicas 3; sleep 5', 'kubectl get all'),
   },
   {
-    what: 'a fourth copy that only a returning controller manager orders',
+    what: 'a fourth replica created once the controller manager is back',
     step: 'no-node',
     runs: type(
       DEPLOY_SHOP,
@@ -59,24 +59,24 @@ testValidSolutions(lesson, [
 
 testWrongSolutions(lesson, [
   {
-    what: 'a single copy',
+    what: 'a single replica',
     step: 'wish',
     runs: type('kubectl create deployment shop --image=nginx; sleep 5; kubectl get pods'),
   },
   {
-    what: 'an image that is not there',
+    what: 'an image that doesn’t exist',
     step: 'wish',
     runs: type(
       'kubectl create deployment shop --image=ngnix --replicas=3; sleep 5; kubectl get pods',
     ),
   },
   {
-    what: 'a ConfigMap',
+    what: 'a ConfigMap instead of a Deployment',
     step: 'wish',
     runs: type('kubectl create configmap shop', 'kubectl get pods'),
   },
   {
-    what: 'a fourth copy that ran before',
+    what: 'a fourth replica that was already running',
     step: 'no-node',
     runs: type(
       DEPLOY_SHOP,
@@ -86,7 +86,7 @@ testWrongSolutions(lesson, [
     ),
   },
   {
-    what: 'a Deployment that is deleted',
+    what: 'deleting the Deployment instead of a pod',
     step: 'unnoticed',
     runs: type(
       DEPLOY_SHOP,
@@ -98,7 +98,7 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
-    what: 'four copies',
+    what: 'scaling to four replicas in advance',
     step: 'no-node',
     runs: type(DEPLOY_SHOP, 'kubectl scale deployment shop --replicas=4'),
   },

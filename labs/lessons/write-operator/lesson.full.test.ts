@@ -30,7 +30,7 @@ function runEdited(script: string, file = 'solutions/operator.ts'): string {
   return `${STOP}; sed '${script}' ${file} > operator.ts; node operator.ts & sleep 5`;
 }
 
-test('a missing or mistyped owner reference is named', () => {
+test('a missing or mistyped owner reference is reported', () => {
   expect(attempt(session, 'own', [])).toContain('no owner reference');
   const quoted = runEdited('s/site.metadata.uid!/"site.metadata.uid"/');
   expect(attempt(session, 'own', [quoted, STOP])).toContain('garbage collector deleted');
