@@ -7,8 +7,8 @@ import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
-import { chosenLessons, explainUnpassedStep } from './selected-lessons.ts';
-import { doAction, drawActions } from './disturbances.ts';
+import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
+import { applyAction, pickDisturbances } from './disturbances.ts';
 import { essentialActions, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
 
@@ -25,7 +25,7 @@ const WRITEBACK_US = 30 * SECOND;
  * *Solve this step* must work whatever the reader did before, both in a fresh cluster (as after a
  * reload) and in a broken one. It must also keep the reader's own objects.
  */
-describe.each(chosenLessons)('$words.id', (lesson) => {
+describe.each(selectedLessons)('$words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 
   // lessons.test.ts covers the last step, as opened from its link.
@@ -47,16 +47,16 @@ describe.each(chosenLessons)('$words.id', (lesson) => {
     const session = await openSession({ lesson });
     let key: string | undefined;
     for (const [at, id] of ids.entries()) {
-      key ??= makeObject(session);
-      const actions = Object.entries(drawActions(session, `${seed} ${id}`));
+      key ??= createOwnObject(session);
+      const actions = Object.entries(pickDisturbances(session, `${seed} ${id}`));
       const [name, action] = actions[(hash(seed) + at * 7) % actions.length]!;
       if (name === 'off' && usesKubeadm(lesson.topology))
         session.advance(session.nowUs + WRITEBACK_US, Number.MAX_SAFE_INTEGER);
-      doAction(session, action);
+      applyAction(session, action);
       session.advance(session.nowUs + SETTLE_US, Number.MAX_SAFE_INTEGER);
       playStep(session, id);
-      const lack = explainUnpassedStep(session, id);
-      expect(lack && `After ${name}, ${JSON.stringify(action)}: ${lack}`).toBe('');
+      const reason = explainUnpassedStep(session, id);
+      expect(reason && `After ${name}, ${JSON.stringify(action)}: ${reason}`).toBe('');
     }
     const members = [...session.cluster.machines.values()].flatMap((one) => viewMember(one) ?? []);
     expect(members.some((member) => member.has(key ?? 'nothing'))).toBe(true);
@@ -96,13 +96,14 @@ function hash(text: string): number {
 }
 
 /** Creates the reader's own object. Returns its key in etcd, unless there is no cluster yet. */
-function makeObject(session: Session): string | undefined {
+function createOwnObject(session: Session): string | undefined {
   const { isEmpty, profile } = session.lesson.topology;
   const isEtcd = profile === 'etcd';
   const line = isEtcd ? 'etcdctl put mine kept' : 'kubectl create configmap mine';
   const key = isEtcd ? 'mine' : '/registry/configmaps/default/mine';
-  if (!isEmpty) doAction(session, { on: 'workstation', line });
-  else doAction(session, { on: 'cp-1', line: `${line} --kubeconfig /etc/kubernetes/admin.conf` });
+  if (!isEmpty) applyAction(session, { on: 'workstation', line });
+  else
+    applyAction(session, { on: 'cp-1', line: `${line} --kubeconfig /etc/kubernetes/admin.conf` });
   session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
   return isEmpty && objectAt(session.cluster, key) === undefined ? undefined : key;
 }

@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
-import { isChosen } from './selected-lessons.ts';
+import { isSelected } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 /** Steps that the reader does in the diagram, because the host isn't known until the lab runs. */
@@ -17,7 +17,7 @@ const diagramSteps: Readonly<Record<string, readonly string[]>> = { leases: ['ho
 const isDeep = process.env['DEEP'] === '1';
 const chapters = readChapters()
   .map((chapter, at) => ({ ...chapter, pauses: isDeep ? [0, 20] : [(at % 2) * 20] }))
-  .filter(({ lab }) => isChosen(lab));
+  .filter(({ lab }) => isSelected(lab));
 
 describe.each(chapters)('$name', ({ name, lab, actions, pauses }) => {
   test.each(pauses)('behaves as its text says, with pauses of %i s', async (pauseS) => {
@@ -27,12 +27,12 @@ describe.each(chapters)('$name', ({ name, lab, actions, pauses }) => {
     const undone = session
       .checkSteps()
       .filter(({ id, state }) => state !== 'passed' && id !== task?.id);
-    const drawn = diagramSteps[name] ?? [];
-    const missed = undone.filter(({ id }) => !drawn.includes(id));
+    const doneInDiagram = diagramSteps[name] ?? [];
+    const missed = undone.filter(({ id }) => !doneInDiagram.includes(id));
     expect(missed.map(({ id }) => `Step '${id}' is not done by then.`).join('\n')).toBe('');
-    expect(undone).toHaveLength(drawn.length);
+    expect(undone).toHaveLength(doneInDiagram.length);
     if (task === undefined) return;
-    session.resumeProgress({ passed: drawn, solving: session.recording(0).solving });
+    session.resumeProgress({ passed: doneInDiagram, solving: session.recording(0).solving });
     expect(attempt(session, task.id, []), 'the text gives the task away').toBeDefined();
     expect(attempt(session, task.id, task.solution)).toBeUndefined();
   });

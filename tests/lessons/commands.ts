@@ -9,8 +9,8 @@ export const createDeployment = (name: string, replicas = 1): string =>
 export const patchPodSpec = (name: string, spec: object): string =>
   `kubectl patch deployment ${name} -p '${JSON.stringify({ spec: { template: { spec } } })}'`;
 export const MANIFESTS = '/etc/kubernetes/manifests';
-export const stopComponent = (part: string): string =>
-  `ssh cp-1 mv /etc/kubernetes/manifests/kube-${part}.yaml /root/; sleep 5`;
+export const stopComponent = (name: string): string =>
+  `ssh cp-1 mv /etc/kubernetes/manifests/kube-${name}.yaml /root/; sleep 5`;
 export const runningPod = (app: string): string =>
   `$(kubectl get pods -l app=${app} | grep Running | head -1 | cut -d ' ' -f 1)`;
 export const CREATE_SHOP = 'kubectl create deployment shop --image=nginx --replicas=3';

@@ -10,7 +10,7 @@ const MANIFESTS = '/etc/kubernetes/manifests';
 type Action = Fault | { readonly on: string; readonly line: string };
 
 /** One disturbance of each kind, on hosts chosen from the seed. */
-export function drawActions(session: Session, seed: string): Readonly<Record<string, Action>> {
+export function pickDisturbances(session: Session, seed: string): Readonly<Record<string, Action>> {
   const random = new Random(seed);
   const { topology } = session.cluster;
   const members = topology.machines.filter((machine) => hasMember(machine, topology));
@@ -31,12 +31,15 @@ export function drawActions(session: Session, seed: string): Readonly<Record<str
     frozen: { on: one, line: `pkill -STOP ${program.slice(0, 15)}` },
     stopped: { kind: 'stop', machine: one, unit: program },
     killed: { kind: 'kill', machine: one, unit: program, signal: 'SIGKILL' },
-    filter: { on: one, line: `iptables -A INPUT -s ${address} -j DROP` },
-    'closed filter': { on: one, line: 'iptables -P INPUT DROP' },
+    firewall: { on: one, line: `iptables -A INPUT -s ${address} -j DROP` },
+    'default-drop firewall': { on: one, line: 'iptables -P INPUT DROP' },
     'removed member': { kind: 'remove-member', machine: one },
-    'in front': { on: 'workstation', line: random.pick(['cat', 'watch date', `ssh ${one}`]) },
+    'foreground program': {
+      on: 'workstation',
+      line: random.pick(['cat', 'watch date', `ssh ${one}`]),
+    },
     editor: { on: 'workstation', line: 'nano notes' },
-    'half a line': { on: 'workstation', line: 'echo "and then' },
+    'unfinished line': { on: 'workstation', line: 'echo "and then' },
     ...(topology.profile === 'etcd' ? unitActions(one) : manifestActions(one, program)),
   };
 }
@@ -60,7 +63,7 @@ function manifestActions(on: string, pod: string): Record<string, Action> {
   const file = `${MANIFESTS}/${pod}.yaml`;
   return {
     'edited manifest': { on, line: `sed -i 's/- --/- ---/' ${file}` },
-    'misspelt folder': {
+    'misspelled folder': {
       on,
       line: `mkdir /etc/kubernetes/manifest; mv ${file} /etc/kubernetes/manifest/`,
     },
@@ -69,7 +72,7 @@ function manifestActions(on: string, pod: string): Record<string, Action> {
   };
 }
 
-export function doAction(session: Session, action: Action): void {
+export function applyAction(session: Session, action: Action): void {
   const input: Input =
     'on' in action
       ? { type: 'type', terminal: action.on, text: `${action.line}\r` }

@@ -4,7 +4,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
-import { chosenLessons, explainUnpassedStep } from './selected-lessons.ts';
+import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 const chapters = readChapters();
@@ -13,7 +13,7 @@ const chapters = readChapters();
  * Every lab is a test: no step is passed when it opens, and each printed solution passes its own
  * step but no later one.
  */
-describe.each(chosenLessons)('$words.id', (lesson) => {
+describe.each(selectedLessons)('$words.id', (lesson) => {
   const { steps } = lesson.words;
 
   test('has exactly one check for each step', () => {

@@ -8,9 +8,9 @@ const name = process.env['QUORATE_LAB'];
 const one = name === undefined ? undefined : findLesson(name);
 
 /** The lessons to test: the course's and the team's, or only the named one. */
-export const chosenLessons: readonly Lesson[] = one ? [one] : [...lessons, ...teamLessons];
+export const selectedLessons: readonly Lesson[] = one ? [one] : [...lessons, ...teamLessons];
 
-export const isChosen = (lab: string): boolean => one === undefined || lab === name;
+export const isSelected = (lab: string): boolean => one === undefined || lab === name;
 
 /** Tells the lab's author why a solution didn't pass its step. Returns '' if it did. */
 export function explainUnpassedStep(session: Session, id: string): string {

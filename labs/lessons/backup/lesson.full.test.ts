@@ -40,19 +40,19 @@ const save = (file: string): string => `ssh cp-1 etcdctl snapshot save ${file}`;
 const AGE_SNAPSHOT = [powerOn('cp-2'), 'sleep 150', powerOff('cp-2')];
 
 test('the old backup is refused, and the survivor’s data is accepted', async () => {
-  const say = await startTask(lesson);
+  const submit = await startTask(lesson);
   const bumped = `${restore('backup.db', 1)} --bump-revision 1000000000 --mark-compacted`;
-  expect(say(...AGE_SNAPSHOT, save('new.db'), STOP, bumped, START)).toContain('is older than');
-  expect(say(STOP, restore('new.db', 1), START)).toBe('passed');
+  expect(submit(...AGE_SNAPSHOT, save('new.db'), STOP, bumped, START)).toContain('is older than');
+  expect(submit(STOP, restore('new.db', 1), START)).toBe('passed');
 });
 
 test('a revision that went backwards needs a bump, or restarted kubelets', async () => {
-  const say = await startTask(lesson);
+  const submit = await startTask(lesson);
   // A reader who has lost the survivor's data can only go on from the backup.
   const fromBackup = [STOP, restore('backup.db', 1), START, save('new.db')];
-  const verdict = say(...AGE_SNAPSHOT, ...fromBackup, STOP, restore('new.db', 1), START);
+  const verdict = submit(...AGE_SNAPSHOT, ...fromBackup, STOP, restore('new.db', 1), START);
   expect(verdict).toContain('kubelets are missing changes');
-  expect(say('for n in 1 2; do ssh worker-$n systemctl restart kubelet; done')).toBe('passed');
+  expect(submit('for n in 1 2; do ssh worker-$n systemctl restart kubelet; done')).toBe('passed');
 });
 
 testAttempts(lesson, [

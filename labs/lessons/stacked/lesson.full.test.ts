@@ -67,19 +67,19 @@ testAttempts(lesson, [
 ]);
 
 test('the card names each obstacle in turn', async () => {
-  const say = await startTask(lesson);
+  const run = await startTask(lesson);
   const onCp3 = (line: string): string => `ssh cp-3 "${line}"; sleep 15`;
   const wipe = onCp3('rm -rf /var/lib/etcd/member');
   const addCp4 = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';
   const cp4 = '$(ssh cp-1 etcdctl member list | grep 10.0.0.24 | cut -d, -f1)';
-  expect(say(REMOVE_CP_3, addCp4, powerOn('cp-3'))).toContain('10.0.0.24:2380`, but no host');
-  expect(say(`ssh cp-1 etcdctl member remove ${cp4}`)).toContain('isn’t in etcd’s member list');
-  expect(say(ADD_CP_3)).toContain('Fix both');
+  expect(run(REMOVE_CP_3, addCp4, powerOn('cp-3'))).toContain('10.0.0.24:2380`, but no host');
+  expect(run(`ssh cp-1 etcdctl member remove ${cp4}`)).toContain('isn’t in etcd’s member list');
+  expect(run(ADD_CP_3)).toContain('Fix both');
   // etcd restarts between the two fixes, and writes a new data directory under its old ID.
   const fixFlag = onCp3(`sed -i s/state=new/state=existing/ ${MANIFESTS}/etcd.yaml`);
-  expect(say(wipe, 'sleep 100', fixFlag)).toContain('delete it, even if you did that before');
-  expect(say(onCp3(`mv ${MANIFESTS}/etcd.yaml .`), wipe)).toContain('has no manifest');
-  expect(say(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 200')).toBe('passed');
+  expect(run(wipe, 'sleep 100', fixFlag)).toContain('delete it, even if you did that before');
+  expect(run(onCp3(`mv ${MANIFESTS}/etcd.yaml .`), wipe)).toContain('has no manifest');
+  expect(run(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 200')).toBe('passed');
 });
 
 testKeyMoment(lesson, {

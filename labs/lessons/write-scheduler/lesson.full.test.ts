@@ -117,7 +117,7 @@ test('kube-scheduler doesn’t count a pod that waits for another scheduler', as
   expect(textOf('architecture')).not.toContain('Pending');
 });
 
-test('the scheduler chapter’s figure fits a laptop, and doesn’t draw the reader’s program', async () => {
+test('the figure fits a laptop’s screen, and doesn’t draw the reader’s program', async () => {
   const scene = await sceneAfter('write-scheduler', 'filter');
   const { boxes, height } = drawView('workloads', scene, SIZES['1366×768']);
   expect.soft(height).toBeLessThanOrEqual(SIZES['1366×768'].height);

@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { problems } from '../../../src/troubleshooting/index.ts';
-import { expectMessage, keeperFor, openLab } from './reproduce.ts';
+import { expectMessage, storeFor, openLab } from './reproduce.ts';
 
 test.each(problems)('the lab for $id shows the message on the page', async (problem) => {
-  expectMessage(await openLab(keeperFor(problem)), problem);
+  expectMessage(await openLab(storeFor(problem)), problem);
 });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { RecordStore } from '../../../src/lab/records/record-store.ts';
 import { problems } from '../../../src/troubleshooting/index.ts';
-import { expectMessage, keeperFor, openLab } from './reproduce.ts';
+import { expectMessage, storeFor, openLab } from './reproduce.ts';
 
 const etcdProblem = problems.find(({ id }) => id === 'deadline-exceeded')!;
 
@@ -35,26 +35,26 @@ test('published problems keep their id and topology', () => {
 
 test('a Kubernetes problem opens with its message in the terminal', async () => {
   const problem = problems.find(({ id }) => id === 'node-not-ready')!;
-  expectMessage(await openLab(keeperFor(problem)), problem);
+  expectMessage(await openLab(storeFor(problem)), problem);
 });
 
 test('a reload replays the script once, and Start over runs it again', async () => {
-  const first = await openLab(keeperFor(etcdProblem));
-  const keeper = keeperFor(etcdProblem);
-  const reloaded = await openLab(keeper);
+  const first = await openLab(storeFor(etcdProblem));
+  const store = storeFor(etcdProblem);
+  const reloaded = await openLab(store);
   expect(reloaded.all('replayed')).toHaveLength(1);
   expect(reloaded.output()).toBe(first.output());
 
-  keeper.startOver();
-  const restarted = await openLab(keeper);
+  store.startOver();
+  const restarted = await openLab(store);
   expect(restarted.all('replayed')).toHaveLength(0);
   expectMessage(restarted, etcdProblem);
 });
 
 test('a problem is saved apart from the playground and from other problems', async () => {
-  const keeper = keeperFor(etcdProblem);
-  await openLab(keeper);
-  expect(keeper.isKnown).toBe(true);
+  const store = storeFor(etcdProblem);
+  await openLab(store);
+  expect(store.isKnown).toBe(true);
   expect(new RecordStore(`playground/${etcdProblem.topology}`, 'test').isKnown).toBe(false);
-  expect(keeperFor({ ...etcdProblem, id: 'other' }).isKnown).toBe(false);
+  expect(storeFor({ ...etcdProblem, id: 'other' }).isKnown).toBe(false);
 });

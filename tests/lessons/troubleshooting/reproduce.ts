@@ -7,24 +7,24 @@ import { LabHarness } from '../../host/lab-harness.ts';
 
 const PROMPT = 'root@workstation:~# ';
 
-/** The record keeper that the playground creates for `?problem=ID`. */
-export function keeperFor(problem: Problem): RecordStore {
+/** The record store that the playground creates for `?problem=ID`. */
+export function storeFor(problem: Problem): RecordStore {
   const addressed = { problem: reproductionOf(problem) };
   return new RecordStore(`playground/${problem.topology}`, 'test', addressed);
 }
 
-/** Opens the lab that a keeper asks for. No real time passes on the desk's clock. */
-export async function openLab(keeper: RecordStore): Promise<LabHarness> {
-  const desk = new LabHarness();
-  desk.hear = () => keeper.handleReply(desk.replies.at(-1)!);
-  await desk.open(keeper.open());
-  desk.pass(100);
-  return desk;
+/** Opens the lab that a store asks for. No real time passes on the harness's clock. */
+export async function openLab(store: RecordStore): Promise<LabHarness> {
+  const harness = new LabHarness();
+  harness.hear = () => store.handleReply(harness.replies.at(-1)!);
+  await harness.open(store.open());
+  harness.pass(100);
+  return harness;
 }
 
 /** Checks that the terminal ends with the entry's message and a prompt. */
-export function expectMessage(desk: LabHarness, { message }: Problem): void {
-  const commands = stripVTControlCharacters(desk.output()).split(PROMPT);
+export function expectMessage(harness: LabHarness, { message }: Problem): void {
+  const commands = stripVTControlCharacters(harness.output()).split(PROMPT);
   expect(commands.at(-1)).toBe('');
   // Drop the echoed command line, which could contain the message itself.
   const [, ...lines] = commands.at(-2)!.split('\n');
