@@ -49,54 +49,64 @@ export const fail = (command: string, fails: string): RunTag => ({
 
 /** Each case passes its step. */
 export function testValidSolutions(lesson: Lesson, cases: readonly StepCase[]): void {
-  test.each(cases)('step $step accepts $what', async (one) => {
-    expect(stateOf(await openAfterCase(lesson, one), one.step)).toBe('passed');
-  });
+  for (const one of cases) {
+    test(`step ${one.step} accepts ${one.what}`, async () => {
+      expect(stateOf(await openAfterCase(lesson, one), one.step)).toBe('passed');
+    });
+  }
 }
 
 /** Each case leaves its step open. */
 export function testWrongSolutions(lesson: Lesson, cases: readonly StepCase[]): void {
-  test.each(cases)('step $step rejects $what', async (one) => {
-    expect(stateOf(await openAfterCase(lesson, one), one.step)).toBe('current');
-  });
+  for (const one of cases) {
+    test(`step ${one.step} rejects ${one.what}`, async () => {
+      expect(stateOf(await openAfterCase(lesson, one), one.step)).toBe('current');
+    });
+  }
 }
 
 /** Each case leaves its step open, and *Solve this step* then passes it. */
 export function testSolveAfter(lesson: Lesson, cases: readonly StepCase[]): void {
-  test.each(cases)('step $step can be solved after $what', async (one) => {
-    const session = await openAfterCase(lesson, one);
-    expect(stateOf(session, one.step)).toBe('current');
-    playStep(session, one.step);
-    expect(stateOf(session, one.step)).toBe('passed');
-  });
+  for (const one of cases) {
+    test(`step ${one.step} can be solved after ${one.what}`, async () => {
+      const session = await openAfterCase(lesson, one);
+      expect(stateOf(session, one.step)).toBe('current');
+      playStep(session, one.step);
+      expect(stateOf(session, one.step)).toBe('passed');
+    });
+  }
 }
 
 /** Each case creates a wrong object. The card says what's wrong, and *Solve this step* fixes it. */
 export function testMistakes(lesson: Lesson, cases: readonly Mistake[]): void {
-  test.each(cases)('step $step explains and repairs $command', async (one) => {
-    const session = await openAfter(lesson, one.step, one.command);
-    expect(adviceOf(session)).toContain(one.advice);
-    playStep(session, one.step);
-    expect(explainUnpassedStep(session, one.step)).toBe('');
-    const failedCreates = session.commands.filter(
-      ({ code, line }) => code !== 0 && /kubectl (create|run|expose)/.test(line),
-    );
-    expect(failedCreates.map(({ line }) => line)).toEqual([]);
-  });
+  for (const one of cases) {
+    test(`step ${one.step} explains and repairs: ${one.command}`, async () => {
+      const session = await openAfter(lesson, one.step, one.command);
+      expect(adviceOf(session)).toContain(one.advice);
+      playStep(session, one.step);
+      expect(explainUnpassedStep(session, one.step)).toBe('');
+      const failedCreates = session.commands.filter(
+        ({ code, line }) => code !== 0 && /kubectl (create|run|expose)/.test(line),
+      );
+      expect(failedCreates.map(({ line }) => line)).toEqual([]);
+    });
+  }
 }
 
 /** Each case runs after the earlier steps have been solved, and gets advice instead of passing. */
 export function testNearMisses(lesson: Lesson, cases: readonly NearMiss[]): void {
-  test.each(cases)('step $step answers a near miss with $advice', async (one) => {
-    const { advice, command, poweredOff = [], step } = one;
-    const session = await openSession({ lesson });
-    playUpTo(session, step, () => undefined);
-    const faults = poweredOff.map((machine): Fault => ({ kind: 'power-off', machine }));
-    const actions = [...faults.map((fault) => ({ fault })), { run: { command } }];
-    expect(followText(session, actions, 0)).toEqual([]);
-    const current = session.checkSteps().find(({ state }) => state === 'current');
-    expect(current).toMatchObject({ id: step, why: expect.stringContaining(advice) });
-  });
+  for (const one of cases) {
+    test(`step ${one.step} answers a near miss with “${one.advice}”`, async () => {
+      const { advice, command, poweredOff = [], step } = one;
+      const session = await openSession({ lesson });
+      playUpTo(session, step, () => undefined);
+      const faults = poweredOff.map((machine): Fault => ({ kind: 'power-off', machine }));
+      const actions = [...faults.map((fault) => ({ fault })), { run: { command } }];
+      expect(followText(session, actions, 0)).toEqual([]);
+      const current = session.checkSteps().find(({ state }) => state === 'current');
+      expect(current).toMatchObject({ id: step, why: expect.stringContaining(advice) });
+    });
+  }
 }
 
 /** `run` types lines and lets the cluster settle. It returns the step's message, or 'passed'. */

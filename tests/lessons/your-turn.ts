@@ -27,17 +27,20 @@ export interface Attempt {
  * `starts`, so the earlier steps aren't played.
  */
 export function testAttempts(lesson: Lesson, attempts: readonly Attempt[]): void {
-  test.each(attempts)('your turn: $what', async ({ lines, needsCleanup, refusal }) => {
-    const { id, solution } = lesson.words.steps.find(({ isUnguided }) => isUnguided)!;
-    const session = await openAtStart(lesson, id);
-    expect(session.isDone(id), 'the task is done before the attempt').toBe(false);
-    const verdict = attempt(session, id, lines);
-    if (refusal === undefined) expect(verdict).toBeUndefined();
-    else expect(verdict ?? 'The check passed.').toContain(refusal);
-    if (!needsCleanup) return;
-    playStep(session, id);
-    expect(attempt(session, id, solution)).toBeUndefined();
-  });
+  // `test.each` would cut the titles off after 40 characters.
+  for (const { lines, needsCleanup, refusal, what } of attempts) {
+    test(`your turn: ${what}`, async () => {
+      const { id, solution } = lesson.words.steps.find(({ isUnguided }) => isUnguided)!;
+      const session = await openAtStart(lesson, id);
+      expect(session.isDone(id), 'the task is done before the attempt').toBe(false);
+      const verdict = attempt(session, id, lines);
+      if (refusal === undefined) expect(verdict).toBeUndefined();
+      else expect(verdict ?? 'The check passed.').toContain(refusal);
+      if (!needsCleanup) return;
+      playStep(session, id);
+      expect(attempt(session, id, solution)).toBeUndefined();
+    });
+  }
 }
 
 /** For an attempt in stages. The result types lines, and returns the message or 'passed'. */
