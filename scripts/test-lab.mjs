@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { allIncidents } from '../labs/incidents/index.ts';
 import { findFault } from '../labs/lessons/faults.ts';
 import { findLesson, labs } from '../labs/lessons/index.ts';
-import { leftOut } from '../labs/lessons/node-files.ts';
+import { skippedFiles } from '../labs/lessons/node-files.ts';
 import { listNodeTests } from './testing/test-sets.mjs';
 
 const report = fileURLToPath(new URL('team/lab-report.mjs', import.meta.url));
@@ -18,8 +18,8 @@ const name = ['', 'team/', 'incident/team/', 'incident/']
   .find((id) => names.includes(id));
 
 // The tests import every file in the team's folder, so one that doesn't load would fail them all.
-if (leftOut.length > 0) {
-  console.error(`Fix ${leftOut.length === 1 ? 'that file' : 'those files'} first.`);
+if (skippedFiles.length > 0) {
+  console.error(`Fix ${skippedFiles.length === 1 ? 'that file' : 'those files'} first.`);
   process.exitCode = 1;
 } else if (given === undefined || rest.length > 0 || name === undefined) {
   const why = given && rest.length === 0 ? `Unknown lab '${given}'.\n` : '';

@@ -35,10 +35,10 @@ import type {
   StepResult,
 } from './protocol/protocol.ts';
 import { formatSeed, type Seed } from './protocol/seed.ts';
-import { InputLog, ReferenceFinder, startingCluster, type PromptPlace } from './records/index.ts';
+import { InputLog, ReferenceFinder, startingCluster, type PromptId } from './records/index.ts';
 import type { Migration } from './records/releases/index.ts';
 import { viewLab } from './steps/lab-view.ts';
-import { askCheck, StepList } from './steps/step-list.ts';
+import { runCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
 import type { RepairContext } from './repair/repair-context.ts';
 
@@ -237,11 +237,11 @@ export class Session {
   }
 
   /** The cluster's current state and the step's starting conditions, for a repair. */
-  situationOf(step: string): RepairContext {
+  repairContextOf(step: string): RepairContext {
     const { cluster, lesson } = this;
-    const { firstTerminal: desk } = lesson.words;
+    const { firstTerminal: workstation } = lesson.words;
     const { baseline } = this.#requiredControls;
-    return { cluster, baseline, view: this.#view, starts: lesson.starts[step] ?? [], desk };
+    return { cluster, baseline, view: this.#view, starts: lesson.starts[step] ?? [], workstation };
   }
 
   /** A terminal's output since the last call. */
@@ -268,13 +268,13 @@ export class Session {
   }
 
   /** The address and state of each API endpoint, for external clients. */
-  seeEntrances(): ApiEndpoint[] {
-    return this.#requiredControls.seeEntrances();
+  observeEndpoints(): ApiEndpoint[] {
+    return this.#requiredControls.observeEndpoints();
   }
 
   /** True if the step's check passes, regardless of earlier steps. */
   isDone(step: string): boolean {
-    return askCheck(this.lesson, step, this.#view) === undefined;
+    return runCheck(this.lesson, step, this.#view) === undefined;
   }
 
   checkSteps(): StepResult[] {
@@ -299,7 +299,7 @@ export class Session {
     return size?.columns === columns && size.rows === rows;
   }
 
-  #promptOf(terminal: string): PromptPlace | undefined {
+  #promptOf(terminal: string): PromptId | undefined {
     const number = this.cluster.consoles.get(terminal)?.tty.prompt;
     if (number === undefined) return undefined;
     return { number, isLocal: this.foreground(terminal) === undefined };
@@ -359,7 +359,7 @@ export class Session {
         this.#requiredControls.gateway.send(input);
         break;
       case 'http-word':
-        this.#requiredControls.gateway.say(input);
+        this.#requiredControls.gateway.sendData(input);
         break;
       case 'http-cancel':
         this.#requiredControls.gateway.cancel(input.id);

@@ -23,16 +23,16 @@ export function hasRun(view: LabView, line: RegExp): boolean {
 }
 
 /**
- * True if the reader ran a command that `isLook` accepts, and the cluster reached a state then or
+ * True if the reader ran a command that `isInspection` accepts, and the cluster reached a state then or
  * later. Use it when a step ends by inspecting the cluster, which a quick reader may do a few
- * seconds early. `isLook` must only accept commands that follow the step's action.
+ * seconds early. `isInspection` must only accept commands that follow the step's action.
  */
-export function lookedThenReached(
+export function inspectedThenReached(
   { commands, scene }: LabView,
-  isLook: (command: CommandRecord, at: number) => boolean,
+  isInspection: (command: CommandRecord, at: number) => boolean,
   isReached: (scene: Scene) => boolean,
 ): boolean {
-  const at = commands.findIndex(isLook);
+  const at = commands.findIndex(isInspection);
   return at !== -1 && (isReached(scene) || commands.slice(at).some((one) => isReached(one.scene)));
 }
 
@@ -141,7 +141,7 @@ export function countInRotation({ machines }: Scene): number {
 }
 
 /** Counts the control-plane nodes that are powered off. */
-export function countOff(scene: Scene): number {
+export function countPoweredOff(scene: Scene): number {
   return controlPlane(scene).filter(({ isOn }) => !isOn).length;
 }
 
@@ -173,7 +173,7 @@ export function withCause(message: string, scene: Scene, pod: string): string {
  */
 export function findLoss(scene: Scene): string | undefined {
   const all = controlPlane(scene).length;
-  const dark = countOff(scene);
+  const dark = countPoweredOff(scene);
   if (dark === 1) return 'One control-plane node is off.';
   if (dark > 1) return `${dark} of ${all} control-plane nodes are off.`;
   const members = countServing(scene, 'etcd');

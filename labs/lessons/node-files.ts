@@ -4,7 +4,7 @@
  */
 
 /** Why files were skipped. The build fails on these; a terminal still opens the other labs. */
-export const leftOut: string[] = [];
+export const skippedFiles: string[] = [];
 
 export function teamPath(folder: string): string {
   return `${process.env['QUORATE_TEAM'] || 'team'}/${folder}`;
@@ -75,6 +75,6 @@ function skip(file: string, { message, stack = '' }: Error, name: string): void 
   // A file that Windows PowerShell redirected is UTF-16, which Node reads as garbage.
   const advice = message.includes('\uFFFD') ? '. Save the file as UTF-8' : '';
   const fault = `${relative('', decodeURI(place))}: ${message}${advice}`;
-  leftOut.push(fault);
+  skippedFiles.push(fault);
   process.stderr.write(`${fault}. Skipping this ${name === 'lesson' ? 'lab' : name}.\n`);
 }

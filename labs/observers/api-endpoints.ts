@@ -20,9 +20,9 @@ export function apiEndpointsOf(
  * traffic, so it doesn't affect the simulation.
  */
 export function observeApiEndpoints(cluster: Cluster): ApiEndpoint[] {
-  return apiEndpointsOf(cluster.topology).map((entrance) => ({
-    ...entrance,
-    state: stateOf(cluster, entrance),
+  return apiEndpointsOf(cluster.topology).map((apiEndpoint) => ({
+    ...apiEndpoint,
+    state: stateOf(cluster, apiEndpoint),
   }));
 }
 
@@ -34,18 +34,18 @@ function stateOf(
   const here = spec && machines.get(spec.name)?.netns;
   const there = here?.isUp ? network.find(address, here) : undefined;
   if (!here || !there?.isUp) return 'silent';
-  const ways = [
+  const paths = [
     network.path(here, there, { ports: { destination: port } }),
     network.path(there, here, { ports: { source: port } }),
   ];
-  if (ways.some(({ isCut, loss }) => isCut || loss === 1)) return 'silent';
+  if (paths.some(({ isCut, loss }) => isCut || loss === 1)) return 'silent';
   const listener = there.listeners.get(port);
   if (!listener?.isBoundTo(address)) return 'refused';
   const { process } = listener;
   if (process.state === 'stopped') return 'silent';
   // HAProxy's worker owns the listener, but its master exposes the server states.
   const master = there.host.processes.get(process.parentPid);
-  const view = master?.look() as Partial<BalancerView> | undefined;
+  const view = master?.readView() as Partial<BalancerView> | undefined;
   const isEmpty = view?.kind === 'haproxy' && view.servers?.every(({ isUp }) => !isUp);
   return isEmpty ? 'closed' : 'open';
 }

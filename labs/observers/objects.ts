@@ -31,7 +31,7 @@ export function newestMember({ machines }: Cluster): EtcdView | undefined {
   const views = [...machines.values()].flatMap(({ processes }) =>
     [...processes.values()]
       .filter(({ argv }) => baseName(argv[0] ?? '') === 'etcd')
-      .flatMap((process) => (process.look() as EtcdView | undefined) ?? []),
+      .flatMap((process) => (process.readView() as EtcdView | undefined) ?? []),
   );
   return views.toSorted((a, b) => b.appliedIndex - a.appliedIndex)[0];
 }

@@ -9,7 +9,7 @@ import { HEALTHY_SYNC_US, MILLISECOND, type Process } from '../cluster/kernel/in
 import { baseName, type Machine, type Service } from '../cluster/machine/index.ts';
 import type { SchedulerView } from '../cluster/scheduler/index.ts';
 import type { Cluster } from '../topology/cluster.ts';
-import { canBeNode, isEmptyHost, keepsManifest } from '../topology/empty-host.ts';
+import { canBeNode, isEmptyHost, hasManifestFile } from '../topology/empty-host.ts';
 import { userPodsOn } from './user-pods.ts';
 import type { MachineSpec, TopologySpec } from '../topology/spec.ts';
 import { manifestPath, staticPodNames, staticPodsOf } from '../topology/static-pods.ts';
@@ -115,7 +115,7 @@ function podsOf(
   const processes = [...machine.processes.values()];
   // kubeadm doesn't care what a host was meant for, so it may have other static pods.
   const names = staticPodNames.filter(
-    (pod) => planned.includes(pod) || keepsManifest(machine, pod),
+    (pod) => planned.includes(pod) || hasManifestFile(machine, pod),
   );
   return names.map((name) => {
     const process = processes.find(({ argv }) => baseName(argv[0] ?? '') === name);
@@ -184,9 +184,9 @@ function processOf(
 /** A process with no view of its own, such as a forking daemon, uses its newest child's. */
 function viewOf(process: Process, machine: Machine): View | undefined {
   const { pid, view } = process;
-  if (view) return process.look() as View | undefined;
+  if (view) return process.readView() as View | undefined;
   const children = [...machine.processes.values()].filter(({ parentPid }) => parentPid === pid);
-  return children.at(-1)?.look() as View | undefined;
+  return children.at(-1)?.readView() as View | undefined;
 }
 
 function detailsOf(view: View | undefined): ComponentDetails {

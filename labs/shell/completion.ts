@@ -5,7 +5,7 @@ import type { Machine } from '../cluster/machine/machine.ts';
  * Completions that come from running a command: the command line, and a parser for its output. Its
  * stderr is discarded.
  */
-export interface Question {
+export interface CompletionQuery {
   readonly line: string;
   read(output: string): readonly string[];
 }
@@ -17,7 +17,7 @@ export interface Question {
 export type Completion = (
   words: readonly string[],
   machine: Machine,
-) => readonly string[] | Question;
+) => readonly string[] | CompletionQuery;
 
 /** A completion, or a way to load it on the first Tab. */
 export type CompletionSource = Completion | { load(): Task<Completion> };

@@ -1,6 +1,6 @@
 import { recordMemory } from './memory.ts';
 import { MIB, never, type Process, type Task } from '../cluster/kernel/index.ts';
-import { baseName, takeMemory } from '../cluster/machine/index.ts';
+import { baseName, chargeMemory } from '../cluster/machine/index.ts';
 
 /** Maximum buffered input per process. All of a lab's programs share one browser tab's memory. */
 export const HELD_MAX_MIB = 16;
@@ -13,18 +13,18 @@ const takenMib = new WeakMap<Process, number>();
  * Input over `HELD_MAX_MIB` is treated as infinite, so it exceeds any memory limit.
  * @param length The total number of characters currently buffered.
  */
-export function* holdInput(process: Process, length: number): Task<void> {
+export function* chargeBufferedInput(process: Process, length: number): Task<void> {
   const heldMib = Math.floor(length / MIB);
   const moreMib = heldMib - (takenMib.get(process) ?? 0);
   if (moreMib <= 0) return;
   takenMib.set(process, heldMib);
   if (heldMib <= HELD_MAX_MIB) {
     recordMemory(process, 'input', length);
-    takeMemory(process, moreMib * MIB);
+    chargeMemory(process, moreMib * MIB);
   } else {
     const why = `programs in this lab buffer at most ${HELD_MAX_MIB} MiB of input`;
     yield* process.warn(`${baseName(process.argv[0] ?? '')}: out of memory: ${why}\n`);
-    takeMemory(process, Number.MAX_SAFE_INTEGER);
+    chargeMemory(process, Number.MAX_SAFE_INTEGER);
     process.signal('SIGKILL');
   }
   if (process.state === 'exited') yield never;

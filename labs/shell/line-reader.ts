@@ -1,5 +1,5 @@
 import type { Process, Task } from '../cluster/kernel/index.ts';
-import { holdInput } from './hold-input.ts';
+import { chargeBufferedInput } from './hold-input.ts';
 
 /** Reads stdin line by line. A final line without a newline is discarded. */
 export class LineReader {
@@ -21,7 +21,7 @@ export class LineReader {
       const text = yield* this.#process.read();
       if (text === '') return undefined;
       this.#rest += text;
-      yield* holdInput(this.#process, this.#rest.length);
+      yield* chargeBufferedInput(this.#process, this.#rest.length);
     }
   }
 }

@@ -113,7 +113,7 @@ function applyToDisk({ disk, files }: Machine, fault: DiskFault): void {
 function removeMember(cluster: Cluster, machine: Machine): void {
   const memberOn = (one: Machine) =>
     [...one.processes.values()].find(({ argv }) => baseName(argv[0] ?? '') === 'etcd');
-  const id = (memberOn(machine)?.look() as EtcdView | undefined)?.memberId;
+  const id = (memberOn(machine)?.readView() as EtcdView | undefined)?.memberId;
   const other = [...cluster.machines.values()].find((one) => one !== machine && memberOn(one));
   if (id !== undefined && other)
     cluster.runLine(other, `${etcdctlOn(cluster.topology, other)} member remove ${id}`);

@@ -37,7 +37,7 @@ import { commonFiles } from './profiles/common-files.ts';
 import type { MachineFiles } from './profiles/machine-files.ts';
 import type { Profile } from './profiles/profiles.ts';
 import { machinesOf, type MachineSpec, type TopologySpec } from './spec.ts';
-import { layZones } from './zones.ts';
+import { addZoneLatency } from './zones.ts';
 
 /** Debian's default terminal size. */
 const CONSOLE_SIZE = { columns: 80, rows: 24 };
@@ -98,7 +98,7 @@ export class Cluster {
       this.consoles.set(spec.name, new Console(machine, CONSOLE_SIZE));
     }
     profile.surround?.(this.kernel, topology);
-    layZones(this.kernel, topology, (name) => this.machine(name));
+    addZoneLatency(this.kernel, topology, (name) => this.machine(name));
   }
 
   /** A machine's files before its first boot. Throws if there is no such machine. */

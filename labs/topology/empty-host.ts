@@ -25,7 +25,7 @@ export function isEmptyHost({ files }: Machine): boolean {
 }
 
 /** Whether a host has a static pod's manifest, in place or where the Stop action moves it. */
-export function keepsManifest({ files }: Machine, pod: string): boolean {
+export function hasManifestFile({ files }: Machine, pod: string): boolean {
   return files.isFile(manifestPath(pod)) || files.isFile(disabledManifestPath(pod));
 }
 

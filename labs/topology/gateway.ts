@@ -65,7 +65,7 @@ export class Gateway {
   }
 
   /** Forwards a client message on an upgraded stream. It's dropped if the stream has closed. */
-  say({ data, id, isEnd = false }: HttpClientMessage): void {
+  sendData({ data, id, isEnd = false }: HttpClientMessage): void {
     this.#upgradedStreams.get(id)?.send('http/DATA', { data, isEnd });
   }
 

@@ -17,7 +17,7 @@ const BETWEEN_ZONES: Link = {
 };
 
 /** Adds cross-zone latency between machines in different zones. Other links stay at LAN speed. */
-export function layZones(
+export function addZoneLatency(
   kernel: Kernel,
   { machines }: TopologySpec,
   machineOf: (name: string) => Machine,

@@ -8,7 +8,7 @@ export function teamLabs() {
 
 async function checkLabs() {
   const { teamLessons } = await import('../../labs/lessons/team.ts');
-  const { leftOut } = await import('../../labs/lessons/node-files.ts');
+  const { skippedFiles } = await import('../../labs/lessons/node-files.ts');
   const { allIncidents } = await import('../../labs/incidents/index.ts');
   allIncidents();
   const { findFault } = await import('../../labs/lessons/faults.ts');
@@ -17,6 +17,6 @@ async function checkLabs() {
     const folder = lesson.words.id.replace('team/', `${teamFolder}/labs/`);
     return fault === '' ? [] : `${folder}/lesson.ts: ${fault}`;
   });
-  const all = [...leftOut, ...faults];
+  const all = [...skippedFiles, ...faults];
   if (all.length > 0) throw new Error(all.join('\n'));
 }

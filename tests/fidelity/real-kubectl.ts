@@ -27,7 +27,7 @@ const CASE_MAX_MS = 150_000;
  */
 export class RealKubectl {
   readonly #reference = new ReferenceKubectl();
-  readonly #gateway = new Gateway(() => this.#reference.desk);
+  readonly #gateway = new Gateway(() => this.#reference.workstation);
   readonly #folder = mkdtempSync(join(tmpdir(), 'fidelity-'));
   readonly #exchange: Exchange;
   readonly #port: ApiPort;
@@ -36,7 +36,7 @@ export class RealKubectl {
   private constructor(authority: Authority, pair: Awaited<ReturnType<Authority['signServer']>>) {
     this.#exchange = new Exchange((request) => {
       if (request.type === 'http') this.#gateway.send(request);
-      if (request.type === 'http-word') this.#gateway.say(request);
+      if (request.type === 'http-word') this.#gateway.sendData(request);
       if (request.type === 'http-cancel') this.#gateway.cancel(request.id);
     });
     const endpoint = { name: 'vm', address: ADDRESS, port: PORT, state: 'open' } as const;

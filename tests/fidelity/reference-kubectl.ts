@@ -79,11 +79,11 @@ function servePlainHttp(machine: Machine): void {
  */
 export class ReferenceKubectl {
   readonly kernel = new Kernel('reference-kubectl');
-  readonly desk: Machine;
+  readonly workstation: Machine;
 
   constructor() {
-    this.desk = this.#makeMachine('vm', ADDRESS, controlPlaneFiles());
-    this.desk.files.makeDirectory('/var/lib/etcd', true);
+    this.workstation = this.#makeMachine('vm', ADDRESS, controlPlaneFiles());
+    this.workstation.files.makeDirectory('/var/lib/etcd', true);
     this.#start('etcd', ...etcdFlags);
     const apiserver = this.#start('kube-apiserver', ...apiserverFlags);
     const view = (): ApiServerView | undefined => apiserver.view?.() as ApiServerView | undefined;
@@ -98,11 +98,11 @@ export class ReferenceKubectl {
     const { kernel } = this;
     this.#runFor(BETWEEN);
     for (const [name, text] of Object.entries(files)) {
-      this.desk.files.write(`${FOLDER}/${name}`, text);
+      this.workstation.files.write(`${FOLDER}/${name}`, text);
     }
     const [out, err] = [new Sink(), new Sink()];
     const startUs = kernel.nowUs;
-    const process = this.desk.spawn({
+    const process = this.workstation.spawn({
       program: shellPrograms.get('/bin/bash')!,
       argv: ['bash', '-c', cmd],
       env: { PATH: '/usr/local/bin:/usr/bin:/bin', HOME: '/root', KUBECONFIG: 'admin.conf' },
@@ -126,7 +126,7 @@ export class ReferenceKubectl {
 
   #start(name: string, ...flags: string[]): Process {
     const streams = [new NullStream(), new NullStream(), new NullStream()];
-    return this.desk.spawn({ program: daemons[name]!, argv: [name, ...flags], streams });
+    return this.workstation.spawn({ program: daemons[name]!, argv: [name, ...flags], streams });
   }
 
   #makeNode(name: string, address: string): void {

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { loadedModules, loadModule, SECOND, type Task } from '../../labs/cluster/kernel/index.ts';
-import { runLoading, type ModuleTable } from '../../labs/host/modules/index.ts';
+import { runWithImports, type ModuleTable } from '../../labs/host/modules/index.ts';
 import type * as awk from '../../labs/shell/awk/index.ts';
 import { parts } from '../../labs/host/parts.ts';
 import type { OpenRequest, Recording } from '../../labs/host/protocol/protocol.ts';
@@ -76,7 +76,7 @@ describe('a missing module', () => {
     expect([kernel.nowUs, order]).toEqual([0, []]);
     expect(() => kernel.run(SECOND)).toThrow("Module 'awk' isn't loaded");
     const table = { awk: () => Promise.resolve('a'), regex: () => Promise.resolve('b') };
-    await runLoading(table, kernel.runTask(SECOND));
+    await runWithImports(table, kernel.runTask(SECOND));
     expect([kernel.nowUs, order]).toEqual([SECOND, ['a', 'b', 'other thread', 'input']]);
   });
 

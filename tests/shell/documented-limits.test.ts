@@ -1,7 +1,7 @@
 import { PROMPT_MAX } from '../../labs/shell/bash/prompt.ts';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { COPIED_MAX } from '../../labs/cluster/api/json-patch.ts';
+import { COPY_BYTES_MAX } from '../../labs/cluster/api/json-patch.ts';
 import { DEPTH_MAX as YAML_DEPTH_MAX } from '../../labs/cluster/encoding/yaml/scanner.ts';
 import { VALUES_MAX } from '../../labs/cluster/encoding/yaml/value.ts';
 import * as cpu from '../../labs/cluster/kernel/cpu.ts';
@@ -45,7 +45,7 @@ const limits = {
   'Changed lines': EDITS_MAX,
   'Nesting in YAML': YAML_DEPTH_MAX,
   'Values in a YAML': VALUES_MAX,
-  'Data copied': COPIED_MAX,
+  'Data copied': COPY_BYTES_MAX,
   'Characters in the prompt': PROMPT_MAX,
   "A container's": EXPANDED_MAX,
   'One paste': INPUT_CAPACITY,

@@ -99,14 +99,14 @@ function decodePem(label: string, pem: string): unknown[] {
     .filter((value) => typeof value === 'object' && value !== null && 'keyId' in value);
 }
 
-export type CertificateFault = 'expired' | 'not yet valid' | 'unknown authority';
+export type CertificateError = 'expired' | 'not yet valid' | 'unknown authority';
 
 /** Checks that a certificate was signed by one of the CAs and is valid at the given time. */
 export function verify(
   certificate: Certificate,
   authorities: readonly Certificate[],
   atSeconds: number,
-): CertificateFault | undefined {
+): CertificateError | undefined {
   const authority = authorities.find(
     ({ keyId, isAuthority }) => isAuthority && keyId === certificate.authorityKeyId,
   );
@@ -136,7 +136,11 @@ export function isValidFor({ sans }: Certificate, host: string): boolean {
  * Source: Go crypto/x509/verify.go `CertificateInvalidError`, `UnknownAuthorityError`,
  * `HostnameError`
  */
-export function describeFault(fault: CertificateFault, now: string, limit: string): string {
+export function describeCertificateError(
+  fault: CertificateError,
+  now: string,
+  limit: string,
+): string {
   if (fault === 'unknown authority') return 'x509: certificate signed by unknown authority';
   const relation = fault === 'expired' ? 'after' : 'before';
   const what = 'x509: certificate has expired or is not yet valid';

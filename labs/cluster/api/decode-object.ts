@@ -7,13 +7,13 @@ import { hasField } from './type-shape.ts';
  * Receives messages about unknown and duplicate fields, such as `unknown field "spec.nodename"`.
  * Returns an error message to reject the object, or undefined to accept it.
  */
-export type FieldFaultHandler = (faults: readonly string[]) => string | undefined;
+export type FieldErrorHandler = (faults: readonly string[]) => string | undefined;
 
 /** Decodes JSON into an object of the given kind, or returns an error message. */
 export function decodeObject(
   json: unknown,
   kind: Kind,
-  onFieldFaults: FieldFaultHandler = () => undefined,
+  onFieldFaults: FieldErrorHandler = () => undefined,
   duplicates: readonly string[] = [],
 ): KubeObject | string {
   const decoded =
@@ -21,15 +21,18 @@ export function decodeObject(
     decodeAs<Partial<KubeObject>>(kind.typeName ?? kind.kind, json ?? {});
   if (typeof decoded === 'string') return decoded;
   const { unknown, value } = decoded;
-  return onFieldFaults([...duplicates, ...unknown.map(describeUnknown)]) ?? complete(value, kind);
+  return (
+    onFieldFaults([...duplicates, ...unknown.map(describeUnknownFields)]) ??
+    normalizeObject(value, kind)
+  );
 }
 
-export function describeUnknown(field: string): string {
+export function describeUnknownFields(field: string): string {
   return `unknown field ${JSON.stringify(field)}`;
 }
 
 /** Adds the fields that Go always serializes and drops the empty metadata that it omits. */
-export function complete(object: Partial<KubeObject>, kind: Kind): KubeObject {
+export function normalizeObject(object: Partial<KubeObject>, kind: Kind): KubeObject {
   const { metadata: written = {}, ...rest } = object;
   const metadata = withoutEmpty(written);
   const whole = { ...rest, apiVersion: groupVersionOf(kind), kind: kind.kind, metadata };

@@ -204,7 +204,7 @@ interface CustomUnmarshaler {
   convert?(json: unknown): unknown;
 }
 
-export const NO_QUANTITY =
+export const INVALID_QUANTITY =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
 /** Unlike Go, the error for an invalid timestamp always blames the year. */
@@ -227,7 +227,7 @@ const customUnmarshalers: Readonly<Record<string, CustomUnmarshaler>> = {
   'resource.Quantity': {
     validate: (json) => {
       const isAmount = typeof json === 'string' || typeof json === 'number';
-      return isAmount && parseQuantity(json) !== undefined ? undefined : NO_QUANTITY;
+      return isAmount && parseQuantity(json) !== undefined ? undefined : INVALID_QUANTITY;
     },
     convert: String,
   },

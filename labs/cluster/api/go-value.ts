@@ -3,12 +3,12 @@ import type { Json } from './json.ts';
 import { shapeOf } from './type-shape.ts';
 
 /** Formats a value like Go's `%+v`, for example `map[spec:map[containers:[a b]]]`. */
-export function describeGo(value: Json): string {
+export function formatGoValue(value: Json): string {
   if (value === null) return '<nil>';
-  if (Array.isArray(value)) return `[${value.map(describeGo).join(' ')}]`;
+  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`;
   if (typeof value !== 'object') return String(value);
   const pairs = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return `map[${pairs.map(([key, inner]) => `${key}:${describeGo(inner)}`).join(' ')}]`;
+  return `map[${pairs.map(([key, inner]) => `${key}:${formatGoValue(inner)}`).join(' ')}]`;
 }
 
 /**

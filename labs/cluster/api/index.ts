@@ -23,18 +23,30 @@ export * from './bootstrap-token.ts';
 export { escapeUrl } from './escape.ts';
 export * from './certificate.ts';
 export {
-  complete,
+  normalizeObject,
   decodeObject,
-  describeUnknown,
-  type FieldFaultHandler,
+  describeUnknownFields,
+  type FieldErrorHandler,
 } from './decode-object.ts';
 export { parseSchedule, type CronSchedule } from './cron-schedule.ts';
-export { decodeAs, goType, NO_QUANTITY, type Decoded } from './decode.ts';
+export { decodeAs, goType, INVALID_QUANTITY, type Decoded } from './decode.ts';
 export * from './field-error.ts';
-export { describeGo, describeUnstructured } from './go-value.ts';
-export { applyOperations, findUnknown, readOperations, type Operation } from './json-patch.ts';
-export { findJsonFault } from './json-fault.ts';
-export { decodeJson, encodeJson, inGoOrder, isFields, type Json, type JsonFields } from './json.ts';
+export { formatGoValue, describeUnstructured } from './go-value.ts';
+export {
+  applyOperations,
+  findUnknownFields,
+  readOperations,
+  type Operation,
+} from './json-patch.ts';
+export { findJsonSyntaxError } from './json-fault.ts';
+export {
+  decodeJson,
+  encodeJson,
+  withGoFieldOrder,
+  isFields,
+  type Json,
+  type JsonFields,
+} from './json.ts';
 export {
   completeKind,
   groupVersionOf,
@@ -52,12 +64,12 @@ export * from './meta-selector.ts';
 export { isLabelValue, isQualifiedName, nameAlphabet } from './name-rule.ts';
 export * from './object.ts';
 export { matchesRequiredNodeAffinity, matchesTerm, type NamedNode } from './node-affinity.ts';
-export { requestsOf, thousandthsOf, type Resources } from './pod-requests.ts';
+export { requestsOf, milliValueOf, type Resources } from './pod-requests.ts';
 export { parseQuantity } from './quantity.ts';
 export * from './selector.ts';
 export * from './status.ts';
-export { diffThreeWays, diffTwoWays } from './strategic-diff.ts';
-export { MergeError, mergeStrategically } from './strategic-merge.ts';
+export { createThreeWayPatch, createTwoWayPatch } from './strategic-diff.ts';
+export { MergeError, applyStrategicMergePatch } from './strategic-merge.ts';
 export { ageOf, humanDuration, parseTimestamp } from './timestamp.ts';
 export { tolerates } from './toleration.ts';
 export { addTypes, shapeOf, UNSTRUCTURED } from './type-shape.ts';

@@ -1,5 +1,5 @@
 /** A JSON syntax error, with Go's message. */
-export interface JsonFault {
+export interface JsonSyntaxError {
   /** The number of bytes read, including the invalid one. */
   readonly offset: number;
   readonly text: string;
@@ -8,7 +8,7 @@ export interface JsonFault {
 export const END = 'unexpected end of JSON input';
 
 /** Returns a syntax error unless the text is exactly one JSON value. */
-export function findJsonFault(text: string): JsonFault | undefined {
+export function findJsonSyntaxError(text: string): JsonSyntaxError | undefined {
   const end = scanJson(text);
   if (typeof end !== 'number') return end;
   const at = skipSpace(text, end);
@@ -22,7 +22,7 @@ export function findJsonFault(text: string): JsonFault | undefined {
  *
  * @returns The index just past the value, or the syntax error.
  */
-export function scanJson(text: string, from = 0): number | JsonFault {
+export function scanJson(text: string, from = 0): number | JsonSyntaxError {
   const open: ('{' | '[')[] = [];
   let at = skipSpace(text, from);
   let wants: 'value' | 'first value' | 'name' | 'first name' = 'value';
@@ -61,7 +61,11 @@ export function scanJson(text: string, from = 0): number | JsonFault {
 }
 
 /** Skips the closing brackets after a value. Returns the index of the next comma or the end. */
-function scanClosingBrackets(text: string, from: number, open: ('{' | '[')[]): number | JsonFault {
+function scanClosingBrackets(
+  text: string,
+  from: number,
+  open: ('{' | '[')[],
+): number | JsonSyntaxError {
   let at = from;
   while (open.length > 0) {
     at = skipSpace(text, at);
@@ -80,7 +84,7 @@ function scanClosingBrackets(text: string, from: number, open: ('{' | '[')[]): n
   return at;
 }
 
-function scanScalar(text: string, at: number): number | JsonFault {
+function scanScalar(text: string, at: number): number | JsonSyntaxError {
   const char = text[at] ?? '';
   if (char === '"') return scanString(text, at);
   const word = ['true', 'false', 'null'].find((one) => one[0] === char);
@@ -95,9 +99,9 @@ function scanScalar(text: string, at: number): number | JsonFault {
   return scanNumber(text, at);
 }
 
-function scanNumber(text: string, from: number): number | JsonFault {
+function scanNumber(text: string, from: number): number | JsonSyntaxError {
   let at = from + (text[from] === '-' ? 1 : 0);
-  const scanDigits = (why: string): JsonFault | undefined => {
+  const scanDigits = (why: string): JsonSyntaxError | undefined => {
     if (!isDigit(text[at])) return syntaxError(text, at, why);
     while (isDigit(text[at])) at++;
     return undefined;
@@ -120,7 +124,7 @@ function scanNumber(text: string, from: number): number | JsonFault {
   return at;
 }
 
-function scanString(text: string, from: number): number | JsonFault {
+function scanString(text: string, from: number): number | JsonSyntaxError {
   for (let at = from + 1; ; at++) {
     const char = text[at] ?? '';
     if (char === '"') return at + 1;
@@ -150,7 +154,7 @@ export function skipSpace(text: string, from: number): number {
 }
 
 /** Go scans bytes, so it reports only the first byte of a multi-byte character. */
-function syntaxError(text: string, at: number, where: string): JsonFault {
+function syntaxError(text: string, at: number, where: string): JsonSyntaxError {
   const encoder = new TextEncoder();
   const before = encoder.encode(text.slice(0, at)).length;
   if (at >= text.length) return { offset: before, text: END };

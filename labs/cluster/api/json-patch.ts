@@ -1,4 +1,4 @@
-import { describeUnknown } from './decode-object.ts';
+import { describeUnknownFields } from './decode-object.ts';
 import type { Json } from './json.ts';
 import { copyOf, isSame } from './object.ts';
 import { badRequest, failure, type Status } from './status.ts';
@@ -17,7 +17,7 @@ export interface Operation {
 const OPERATIONS_MAX = 10_000;
 
 /** In bytes. Each copy can double the document. Source: apiserver `JSONPatchMaxCopyBytes` */
-export const COPIED_MAX = 3 * 1_024 * 1_024;
+export const COPY_BYTES_MAX = 3 * 1_024 * 1_024;
 
 /**
  * Returns the operations, or a 400 or 413 Status worded as in evanphx/json-patch and the API
@@ -42,11 +42,11 @@ export function readOperations(patch: Json): readonly Operation[] | Status {
 const known = new Set(['op', 'path', 'from', 'value']);
 
 /** Returns messages such as `unknown field "[0].valeu"`. */
-export function findUnknown(operations: readonly Operation[]): string[] {
+export function findUnknownFields(operations: readonly Operation[]): string[] {
   return operations.flatMap((operation, at) =>
     Object.keys(operation)
       .filter((key) => !known.has(key))
-      .map((key) => describeUnknown(`[${at}].${key}`)),
+      .map((key) => describeUnknownFields(`[${at}].${key}`)),
   );
 }
 
@@ -63,8 +63,8 @@ export function applyOperations(
   for (const operation of operations) {
     const source = operation.op === 'copy' ? find(root, operation.from) : undefined;
     if (source) copied += JSON.stringify(read(source) ?? null).length;
-    if (copied > COPIED_MAX) {
-      return new Error(`the patch copies ${copied} bytes, exceeding the limit ${COPIED_MAX}`);
+    if (copied > COPY_BYTES_MAX) {
+      return new Error(`the patch copies ${copied} bytes, exceeding the limit ${COPY_BYTES_MAX}`);
     }
     if (!applyOperation(root, operation)) return undefined;
   }

@@ -24,7 +24,7 @@ type Fields = Readonly<Record<string, unknown>>;
  * Reorders an object's fields the way the API server serializes them. Only the top level,
  * `metadata` and known maps are reordered; nested fields keep the order the client sent.
  */
-export function inGoOrder<T extends object>(object: T): T {
+export function withGoFieldOrder<T extends object>(object: T): T {
   return arrange(object as Fields, topOrder, (key, value) =>
     key === 'metadata' ? arrange(value as Fields, metaOrder, sortIfMap) : sortIfMap(key, value),
   ) as T;

@@ -37,10 +37,10 @@ export function requestsOf(pod: Pod): Resources {
 
 function addTo(sum: Map<string, number>, { resources }: Container): void {
   for (const [name, amount] of Object.entries(resources?.requests ?? {})) {
-    sum.set(name, (sum.get(name) ?? 0) + thousandthsOf(amount));
+    sum.set(name, (sum.get(name) ?? 0) + milliValueOf(amount));
   }
 }
 
-export function thousandthsOf(amount: string | number): number {
+export function milliValueOf(amount: string | number): number {
   return Number(parseQuantity(amount) ?? 0n);
 }

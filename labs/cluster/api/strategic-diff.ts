@@ -1,6 +1,6 @@
 import { isFields, type Json, type JsonFields as Fields } from './json.ts';
 import { isSame } from './object.ts';
-import { innerType, isDeletion, itemType, keyIn } from './strategic-merge.ts';
+import { innerType, isDeletion, itemType, mergeKeyValueOf } from './strategic-merge.ts';
 import { mergeRuleOf } from './type-shape.ts';
 
 /** Which kinds of difference to include in the patch. */
@@ -16,7 +16,7 @@ interface Options {
  *
  * Source: apimachinery util/strategicpatch/patch.go `CreateThreeWayMergePatch`
  */
-export function diffThreeWays(
+export function createThreeWayPatch(
   type: string,
   original: Fields,
   wanted: Fields,
@@ -28,7 +28,7 @@ export function diffThreeWays(
 }
 
 /** Computes the patch that turns `original` into `wanted`. Source: `CreateTwoWayMergePatch` */
-export function diffTwoWays(type: string, original: Fields, wanted: Fields): Fields {
+export function createTwoWayPatch(type: string, original: Fields, wanted: Fields): Fields {
   return diff(type, original, wanted, { hasChanges: true, hasDeletions: true });
 }
 
@@ -73,7 +73,7 @@ function diffList(
   }
   if (before.length === 0) return options.hasChanges && after.length > 0 ? { [key]: after } : {};
   if (mergeKey === '') return diffSet(key, before, after, options);
-  const keyOf = (item: Json): Json => keyIn(item, mergeKey);
+  const keyOf = (item: Json): Json => mergeKeyValueOf(item, mergeKey);
   const of = itemType(innerType(type, key));
   // Items that share a key (53/UDP and 53/TCP) pair up from the end, because upstream's sort
   // reverses equal items. That keeps its known bugs when only one of them is added or removed.
@@ -100,9 +100,9 @@ function diffList(
 
 /** Puts a patch's items in the given order, followed by its deletions. */
 function sortPatchList(items: Json[], order: Json[], mergeKey: string): Json[] {
-  const keys = order.map((item) => keyIn(item, mergeKey));
+  const keys = order.map((item) => mergeKeyValueOf(item, mergeKey));
   const rank = (item: Json): number =>
-    isDeletion(item) ? keys.length : keys.indexOf(keyIn(item, mergeKey));
+    isDeletion(item) ? keys.length : keys.indexOf(mergeKeyValueOf(item, mergeKey));
   return items.toSorted((a, b) => rank(a) - rank(b));
 }
 
@@ -142,7 +142,9 @@ function joinLists(
   const of = itemType(innerType(type, key));
   const joined = [...first];
   for (const item of second) {
-    const at = joined.findIndex((other) => keyIn(other, mergeKey) === keyIn(item, mergeKey));
+    const at = joined.findIndex(
+      (other) => mergeKeyValueOf(other, mergeKey) === mergeKeyValueOf(item, mergeKey),
+    );
     if (at < 0) joined.push(item);
     else joined[at] = join(of, joined[at] as Fields, item as Fields);
   }

@@ -1,4 +1,4 @@
-import { describeGo } from './go-value.ts';
+import { formatGoValue } from './go-value.ts';
 import { isFields, type Json, type JsonFields as Fields } from './json.ts';
 import { mergeRuleOf, shapeOf } from './type-shape.ts';
 
@@ -16,7 +16,7 @@ const ORDER = '$setElementOrder/';
  *
  * @returns The merged object, or a MergeError for an invalid directive or a missing merge key.
  */
-export function mergeStrategically(
+export function applyStrategicMergePatch(
   type: string,
   current: Fields,
   patch: Fields,
@@ -111,18 +111,18 @@ function mergeInOrder(
 /** A patch must list its items in the order of its own `$setElementOrder`. */
 function checkOrder(patch: Json[], order: Json[], mergeKey: string): void {
   if (order.length === 0) return;
-  const keys = order.map((item) => keyIn(item, mergeKey));
+  const keys = order.map((item) => mergeKeyValueOf(item, mergeKey));
   let next = 0;
   for (const item of patch.filter((one) => !isFields(one) || !('$patch' in one))) {
-    next = keys.indexOf(keyIn(item, mergeKey), next) + 1;
+    next = keys.indexOf(mergeKeyValueOf(item, mergeKey), next) + 1;
     if (next > 0) continue;
-    const why = `doesn't match $setElementOrder list:\n${describeGo(order)}`;
-    throw new MergeError(`The order in patch list:\n${describeGo(patch)}\n ${why}\n`);
+    const why = `doesn't match $setElementOrder list:\n${formatGoValue(order)}`;
+    throw new MergeError(`The order in patch list:\n${formatGoValue(patch)}\n ${why}\n`);
   }
 }
 
 /** Returns a list item's merge key value. Scalars have the merge key '' and are their own key. */
-export function keyIn(item: Json, mergeKey: string): Json {
+export function mergeKeyValueOf(item: Json, mergeKey: string): Json {
   if (mergeKey === '') return item;
   return isFields(item) ? (item[mergeKey] ?? null) : null;
 }
@@ -149,7 +149,7 @@ function mergeItems(type: string, mergeKey: string, before: Json[], patch: Json[
     const key = item[mergeKey];
     if (key === undefined) {
       const why = `does not contain declared merge key: ${mergeKey}`;
-      throw new MergeError(`map: ${describeGo(item)} ${why}`);
+      throw new MergeError(`map: ${formatGoValue(item)} ${why}`);
     }
     const isIt = (other: Json): boolean => isFields(other) && other[mergeKey] === key;
     if (directive === 'delete') {
@@ -166,8 +166,8 @@ function mergeItems(type: string, mergeKey: string, before: Json[], patch: Json[
 /** Sorts the items listed in `order`, then interleaves the others by their position in `before`. */
 function inOrder(items: Json[], mergeKey: string, order: Json[], before: Json[]): Json[] {
   const place = (list: Json[], item: Json): number => {
-    const key = keyIn(item, mergeKey);
-    return list.findIndex((other) => keyIn(other, mergeKey) === key);
+    const key = mergeKeyValueOf(item, mergeKey);
+    return list.findIndex((other) => mergeKeyValueOf(other, mergeKey) === key);
   };
   const sorted = (some: Json[], by: Json[]): Json[] =>
     some.toSorted((a, b) => place(by, a) - place(by, b));
@@ -214,7 +214,7 @@ function without({ ...fields }: Fields, key: string): Fields {
 }
 
 function unknownDirective(directive: Json, patch: Fields): MergeError {
-  return new MergeError(`unknown patch type: ${String(directive)} in map: ${describeGo(patch)}`);
+  return new MergeError(`unknown patch type: ${String(directive)} in map: ${formatGoValue(patch)}`);
 }
 
 /** Returns a field's type, or '' if it's unknown. */

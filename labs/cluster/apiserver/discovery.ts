@@ -1,8 +1,8 @@
 import { groupVersionOf, type Kind, type Subresource } from '../api/index.ts';
 import { buildOf, minorOf } from '../machine/index.ts';
-import { answerWith } from './pipeline/pipeline.ts';
+import { objectReply } from './pipeline/pipeline.ts';
 import { healthPaths } from './health.ts';
-import type { Answer, ApiRequest } from './pipeline/request.ts';
+import type { ApiReply, ApiRequest } from './pipeline/request.ts';
 
 /** The body of `/version`, which `kubectl version` reads. */
 function versionInfo(gitVersion: string): Readonly<Record<string, string>> {
@@ -39,26 +39,26 @@ export function discover(
   request: ApiRequest,
   address: string,
   version: string,
-): Answer | undefined {
+): ApiReply | undefined {
   const { path } = request.info;
   const isAggregated = /as=APIGroupDiscoveryList/.test(request.head.headers['accept'] ?? '');
   const clean = path === '/' ? path : path.replace(/\/$/, '');
   const groups = groupsOf(kinds);
   switch (clean) {
     case '/':
-      return answerWith({ paths: rootPaths(kinds) });
+      return objectReply({ paths: rootPaths(kinds) });
     case '/version':
-      return answerWith(versionInfo(version));
+      return objectReply(versionInfo(version));
     case '/api':
       if (isAggregated) return aggregated(kinds, ['']);
-      return answerWith({
+      return objectReply({
         kind: 'APIVersions',
         versions: ['v1'],
         serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress: address }],
       });
     case '/apis':
       if (isAggregated) return aggregated(kinds, groups);
-      return answerWith({
+      return objectReply({
         kind: 'APIGroupList',
         apiVersion: 'v1',
         groups: groups.map((name) => groupOf(kinds, name)),
@@ -68,12 +68,12 @@ export function discover(
   }
 }
 
-function discoverGroup(kinds: readonly Kind[], path: string): Answer | undefined {
+function discoverGroup(kinds: readonly Kind[], path: string): ApiReply | undefined {
   const [prefix, first = '', second] = path.split('/').slice(1);
   if (prefix === 'api' && second === undefined) return resourcesOf(kinds, '', first);
   if (prefix !== 'apis' || !groupsOf(kinds).includes(first)) return undefined;
   if (second !== undefined) return resourcesOf(kinds, first, second);
-  return answerWith({ ...groupOf(kinds, first), kind: 'APIGroup', apiVersion: 'v1' });
+  return objectReply({ ...groupOf(kinds, first), kind: 'APIGroup', apiVersion: 'v1' });
 }
 
 function versionsOf(kinds: readonly Kind[], name: string): readonly string[] {
@@ -89,10 +89,10 @@ function groupOf(kinds: readonly Kind[], name: string) {
   return { name, versions, preferredVersion: versions[0] };
 }
 
-function resourcesOf(kinds: readonly Kind[], group: string, version: string): Answer | undefined {
+function resourcesOf(kinds: readonly Kind[], group: string, version: string): ApiReply | undefined {
   const found = kinds.filter((kind) => kind.group === group && kind.version === version);
   if (found.length === 0) return undefined;
-  return answerWith({
+  return objectReply({
     kind: 'APIResourceList',
     ...(group !== '' && { apiVersion: 'v1' }),
     groupVersion: groupVersionOf(found[0]!),
@@ -123,8 +123,8 @@ function below({ plural, isNamespaced, kind }: Kind) {
   });
 }
 
-function aggregated(kinds: readonly Kind[], names: readonly string[]): Answer {
-  const answer = answerWith({
+function aggregated(kinds: readonly Kind[], names: readonly string[]): ApiReply {
+  const answer = objectReply({
     kind: 'APIGroupDiscoveryList',
     apiVersion: 'apidiscovery.k8s.io/v2',
     metadata: {},
@@ -134,7 +134,7 @@ function aggregated(kinds: readonly Kind[], names: readonly string[]): Answer {
         ...{ version, resources: aggregatedOf(kinds, name, version), freshness: 'Current' },
       })),
     })),
-  }) as Extract<Answer, { body: unknown }>;
+  }) as Extract<ApiReply, { body: unknown }>;
   const type = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
   return { ...answer, headers: { 'content-type': type } };
 }

@@ -1,7 +1,7 @@
 import type { TlsFiles } from '../net/tls/files.ts';
 import {
   parseDaemonFlags,
-  refuseArguments,
+  rejectPositionalArgs,
   type Daemon,
   type DaemonFlags,
   type EarlyExit,
@@ -114,7 +114,7 @@ const daemon: Daemon = {
 export function parseFlags(argv: readonly string[], version?: string): ApiServerConfig | EarlyExit {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
-  const problem = checkAddresses(flags) ?? refuseArguments(daemon.program, flags.args);
+  const problem = checkAddresses(flags) ?? rejectPositionalArgs(daemon.program, flags.args);
   if (problem !== undefined) return { problem };
   const requestedModes = flags.list('authorization-mode');
   const otherFiles = Object.fromEntries(OTHER_FILE_FLAGS.map((name) => [name, flags.text(name)]));

@@ -3,8 +3,8 @@ import type { EtcdClient } from '../client/etcd/index.ts';
 import { RpcError } from '../net/grpc/grpc.ts';
 import type { Klog } from '../logging/klog.ts';
 import { SECOND, type Process, type Task } from '../kernel/index.ts';
-import { answerText, answerWith } from './pipeline/pipeline.ts';
-import { decodeQuery, type Answer, type ApiRequest } from './pipeline/request.ts';
+import { textReply, objectReply } from './pipeline/pipeline.ts';
+import { decodeQuery, type ApiReply, type ApiRequest } from './pipeline/request.ts';
 
 /** Source: apiserver server/options/etcd.go `HealthcheckTimeout`, `ReadycheckTimeout`. */
 const ETCD_TIMEOUT_US = 2 * SECOND;
@@ -84,15 +84,15 @@ export class Health {
     return /^\/(?:healthz|livez|readyz)(?:\/|$)/.test(path);
   }
 
-  *handle({ info, query, head }: ApiRequest): Task<Answer> {
+  *handle({ info, query, head }: ApiRequest): Task<ApiReply> {
     const [name = '', ...rest] = info.path.split('/').filter(Boolean);
     const all = checks[name]!;
     if (rest.length > 0) {
       const check = rest.join('/');
-      if (!all.includes(check)) return answerWith(unknownPath());
+      if (!all.includes(check)) return objectReply(unknownPath());
       const probe = this.#probes.get(check);
       const isOk = probe ? yield* probe.passes() : passesLocalCheck(check, this.#state());
-      return isOk ? answerText(200, 'ok') : answerText(500, `internal server error: ${check}\n`);
+      return isOk ? textReply(200, 'ok') : textReply(500, `internal server error: ${check}\n`);
     }
     const excluded = new Set(readAll(head.path, 'exclude'));
     const state = this.#state();
@@ -104,10 +104,10 @@ export class Health {
     }
     if (failed.length > 0) {
       this.#log.plain('I', 'healthz.go:280', `${failed.join(',')} check failed: ${name}`);
-      return answerText(500, `${listChecks(all, excluded, failed)}${name} check failed\n`);
+      return textReply(500, `${listChecks(all, excluded, failed)}${name} check failed\n`);
     }
-    if (!query.has('verbose')) return answerText(200, 'ok');
-    return answerText(200, `${listChecks(all, excluded, failed)}${name} check passed\n`);
+    if (!query.has('verbose')) return textReply(200, 'ok');
+    return textReply(200, `${listChecks(all, excluded, failed)}${name} check passed\n`);
   }
 }
 

@@ -30,25 +30,25 @@ import { authorization, Authorizer, type CacheOf } from './authorization/index.t
 import { compactor } from './storage/compactor.ts';
 import { checkTimeout, timeoutOf } from './pipeline/deadline.ts';
 import { runningVersion } from '../machine/index.ts';
-import { CustomResourceGate, type ServerParts } from './custom-resources/gate.ts';
+import { CustomResourceGate, type ServerDependencies } from './custom-resources/gate.ts';
 import { discover } from './discovery.ts';
 import { fairness, type InFlight } from './pipeline/fairness.ts';
 import type { ApiServerConfig } from './flags.ts';
 import { Health } from './health.ts';
 import {
-  contextAt,
+  internalContext,
   expireEventsAfterJumps,
-  keepIdentityLease,
-  keepSystemNamespaces,
+  renewIdentityLease,
+  ensureSystemNamespaces,
   makePriorityClasses,
 } from './housekeeping/housekeeping.ts';
 import { KubernetesService } from './housekeeping/kubernetes-service.ts';
-import { answerWith, compose, type Filter } from './pipeline/pipeline.ts';
+import { objectReply, compose, type Filter } from './pipeline/pipeline.ts';
 import { Registry } from './registry/registry.ts';
 import {
   parsePath,
   readRequestInfo,
-  type Answer,
+  type ApiReply,
   type ApiRequest,
   type Handler,
 } from './pipeline/request.ts';
@@ -131,7 +131,7 @@ export class ApiServer {
     const onDemand = onDemandAccess(this.#storage, cacheOf);
     this.#reviews = { authorizer, find, listKnown, tokens, usageOf, ...onDemand };
     this.#tunnel = { ...files.kubelets, cacheOf, find };
-    const makeRegistry: ServerParts['makeRegistry'] = (storage, cache) =>
+    const makeRegistry: ServerDependencies['makeRegistry'] = (storage, cache) =>
       new Registry(process, storage, cache, config.admissionPlugins.enabled, this.#reviews);
     this.registries = new Map(
       [...caches].map(([kind, cache]) => [kind, makeRegistry(this.#storage, cache)]),
@@ -227,7 +227,7 @@ export class ApiServer {
     }
   }
 
-  *#answer(request: ApiRequest): Task<Answer> {
+  *#answer(request: ApiRequest): Task<ApiReply> {
     this.#open++;
     try {
       return yield* this.#handle(request);
@@ -255,7 +255,7 @@ export class ApiServer {
   }
 
   /** Dispatches an authorized request to its handler. */
-  *#route(request: ApiRequest): Task<Answer> {
+  *#route(request: ApiRequest): Task<ApiReply> {
     const { info } = request;
     const review = info.isResourceRequest ? findReview(info) : undefined;
     if (review) return yield* handleReview(review, request, this.#reviews);
@@ -272,11 +272,11 @@ export class ApiServer {
     const extension = yield* this.#custom.openFor(request);
     if (info.isResourceRequest) {
       const custom = extension?.find(info);
-      if (isStatus(custom)) return answerWith(custom);
+      if (isStatus(custom)) return objectReply(custom);
       return yield* handleResource(this.registries, request, custom);
     }
     const description = extension?.describe(info.path);
-    if (description) return answerWith(description);
+    if (description) return objectReply(description);
     const { advertiseAddress, securePort } = this.#config;
     const found = discover(
       [...listedKinds, ...(extension?.kinds ?? [])],
@@ -284,7 +284,7 @@ export class ApiServer {
       `${advertiseAddress}:${securePort}`,
       runningVersion(this.process),
     );
-    return found ?? answerWith(unknownPath());
+    return found ?? objectReply(unknownPath());
   }
 
   /** Gets an object from the watch cache, falling back to etcd. */
@@ -324,7 +324,7 @@ export class ApiServer {
     yield* this.#awaitCaches(ROLES_POLL_US);
     const registryOf = this.#registryOf.bind(this);
     yield* makePriorityClasses(this.process, this.#registryOf(priorityClassKind));
-    yield* ensureDefaultRoles(this.process, registryOf, () => contextAt(this.process));
+    yield* ensureDefaultRoles(this.process, registryOf, () => internalContext(this.process));
     this.#areRolesMade = true;
   }
 
@@ -332,10 +332,10 @@ export class ApiServer {
     yield* this.#awaitCaches(SECOND / 10);
     if (this.unreadableKey) this.process.go(this.#syncInformers());
     else this.#areInformersSynced = true;
-    this.process.go(keepSystemNamespaces(this.process, this.#registryOf(namespaceKind)));
+    this.process.go(ensureSystemNamespaces(this.process, this.#registryOf(namespaceKind)));
     yield* sleep(this.process.random.int(HOOKS_MIN_US, HOOKS_MAX_US));
     while (!this.#areRolesMade) yield* sleep(SECOND / 10);
-    this.process.go(keepIdentityLease(this.process, this.#registryOf(leaseKind)));
+    this.process.go(renewIdentityLease(this.process, this.#registryOf(leaseKind)));
     this.process.go(this.#service.keep());
     this.process.go(expireEventsAfterJumps(this.#storage.client));
     this.#areHooksDone = true;

@@ -2,14 +2,14 @@ import { hash32 } from '../kernel/index.ts';
 import type { Proxy } from './configuration.ts';
 import type { Logger } from './logger.ts';
 import { Server, type AdminState } from './server.ts';
-import { Tally } from './tally.ts';
+import { ConnectionCounters } from './tally.ts';
 import { Uptime } from './uptime.ts';
 
 /** A pool of servers and the load-balancing algorithm that assigns connections to them. */
 export class Backend {
   readonly proxy: Proxy;
   readonly servers: readonly Server[];
-  readonly tally = new Tally();
+  readonly tally = new ConnectionCounters();
   /** A backend with no servers counts as up. */
   readonly uptime: Uptime;
   /** How many times a server was selected (`lbtot` in the statistics). */
@@ -57,7 +57,7 @@ export class Backend {
   }
 
   /** Logs a change in a server's health. `isTransition` means that the server went up or down. */
-  tell(server: Server, isPassed: boolean, isTransition: boolean, logger: Logger): void {
+  logHealthChange(server: Server, isPassed: boolean, isTransition: boolean, logger: Logger): void {
     const { name, options } = this.proxy;
     const logsChecks = options.has('log-health-checks');
     if (logsChecks) {
@@ -124,7 +124,7 @@ export class Backend {
   #updateUptime(nowUs: number, logger: Logger): void {
     const { active, backup } = this.count();
     const isUp = active + backup > 0;
-    if (isUp !== this.uptime.isUp) this.uptime.turn(isUp, nowUs);
+    if (isUp !== this.uptime.isUp) this.uptime.setUp(isUp, nowUs);
     if (isUp) return;
     const { name } = this.proxy;
     const none = 'has no server available!';
@@ -144,11 +144,11 @@ function pickRoundRobin(servers: readonly Server[]): Server | undefined {
   let chosen: Server | undefined;
   let sum = 0;
   for (const server of servers) {
-    server.turn += server.config.weight;
+    server.setUp += server.config.weight;
     sum += server.config.weight;
-    if (chosen === undefined || server.turn > chosen.turn) chosen = server;
+    if (chosen === undefined || server.setUp > chosen.setUp) chosen = server;
   }
-  if (chosen !== undefined) chosen.turn -= sum;
+  if (chosen !== undefined) chosen.setUp -= sum;
   return chosen;
 }
 

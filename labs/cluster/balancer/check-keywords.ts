@@ -1,7 +1,7 @@
 import type { HealthCheck, Proxy } from './configuration.ts';
 
 /** Parses `option httpchk [method] [uri]`. Returns HAProxy's error message if it's invalid. */
-export function takeHttpchk(proxy: Proxy, words: readonly string[]): string | undefined {
+export function parseHttpchk(proxy: Proxy, words: readonly string[]): string | undefined {
   const { check } = proxy;
   check.kind = 'http';
   if (words.length > 3) return `'option httpchk' cannot handle unexpected argument '${words[3]!}'.`;
@@ -15,7 +15,7 @@ export function takeHttpchk(proxy: Proxy, words: readonly string[]): string | un
  *
  * @returns HAProxy's error message if the rule is invalid
  */
-export function takeCheckRule(
+export function parseCheckRule(
   proxy: Proxy,
   keyword: 'http-check' | 'tcp-check',
   [verb = '', ...words]: readonly string[],

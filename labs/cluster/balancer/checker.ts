@@ -55,9 +55,9 @@ function* checkOnce(
 ): Task<void> {
   const result = yield* checkServer(process, backend.proxy, server.config);
   if (server.admin === 'maint') return;
-  const { isNews, isTurn } = server.take(result, process.nowUs);
-  if (isNews) backend.tell(server, result.isPassed, isTurn, logger);
-  if (isTurn && !server.isUp && server.config.endsSessions) {
+  const { shouldLog, isTransition } = server.take(result, process.nowUs);
+  if (shouldLog) backend.logHealthChange(server, result.isPassed, isTransition, logger);
+  if (isTransition && !server.isUp && server.config.endsSessions) {
     for (const end of [...server.sessions]) end();
   }
 }

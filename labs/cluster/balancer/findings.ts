@@ -1,19 +1,19 @@
 export type Level = 'NOTICE' | 'WARNING' | 'ALERT';
 
 /** A configuration diagnostic. An alert stops HAProxy from starting; a warning doesn't. */
-export interface Finding {
+export interface Diagnostic {
   readonly level: Level;
   readonly text: string;
 }
 
 /** Formats a line of HAProxy's stderr, such as `[ALERT] (412) : config : …`. */
-export function formatFinding(pid: number, level: Level, text: string): string {
+export function formatDiagnostic(pid: number, level: Level, text: string): string {
   return `${`[${level}]`.padEnd(10)} (${pid}) : ${text}\n`;
 }
 
 /** Collects the diagnostics from one parse of the configuration. */
-export class Findings {
-  readonly all: Finding[] = [];
+export class Diagnostics {
+  readonly all: Diagnostic[] = [];
 
   get hasAlert(): boolean {
     return this.all.some(({ level }) => level === 'ALERT');

@@ -1,10 +1,10 @@
 import type { Proxy } from './configuration.ts';
-import { Rate, Tally } from './tally.ts';
+import { Rate, ConnectionCounters } from './tally.ts';
 
 /** The connection and request counters of a frontend. */
 export class Frontend {
   readonly proxy: Proxy;
-  readonly tally = new Tally();
+  readonly tally = new ConnectionCounters();
   /** Counts only the requests that HAProxy answers itself, as does `statuses`. */
   readonly requests = new Rate();
   readonly statuses = new Map<number, number>();

@@ -3,7 +3,7 @@ import { machineOf, resolvePath } from '../machine/index.ts';
 import { Loader } from './loader.ts';
 import { Master } from './master.ts';
 import type { Parsed } from './parse-configuration.ts';
-import { portFaults } from './ports.ts';
+import { findBindErrors } from './ports.ts';
 import { BANNER, USAGE } from './version.ts';
 import { Worker } from './worker.ts';
 
@@ -42,7 +42,7 @@ function parseOptions(words: readonly string[]): Options | 'usage' | 'no word' {
 export const haproxy: Program = function* (process, argv) {
   const options = parseOptions(argv.slice(1));
   if (options === 'no word') {
-    yield* new Loader(process, '').say('ALERT', 'failed to copy argv.');
+    yield* new Loader(process, '').printDiagnostic('ALERT', 'failed to copy argv.');
     return 1;
   }
   const isVersion = options !== 'usage' && (options.flags.has('-v') || options.flags.has('-vv'));
@@ -64,7 +64,7 @@ export const haproxy: Program = function* (process, argv) {
 function* reportCheckResult(process: Process, parsed: Parsed, isQuiet: boolean): Task<number> {
   const hasListener = parsed.proxies.some(({ binds }) => binds.length > 0);
   if (!isQuiet) {
-    if (parsed.findings.length > 0) yield* process.print('Warnings were found.\n');
+    if (parsed.diagnostics.length > 0) yield* process.print('Warnings were found.\n');
     yield* process.print(hasListener ? 'Configuration file is valid\n' : NO_LISTENER);
   }
   return hasListener ? 0 : 2;
@@ -87,8 +87,8 @@ function* serve(
     writePid(process.pid);
     return yield* new Master(process, loader).run(parsed);
   }
-  const faults = portFaults(process.netns, parsed, () => false, false);
-  for (const fault of faults) yield* loader.say('ALERT', fault);
+  const faults = findBindErrors(process.netns, parsed, () => false, false);
+  for (const fault of faults) yield* loader.printDiagnostic('ALERT', fault);
   if (faults.length > 0) return 1;
   const worker = new Worker(parsed);
   if (flags.has('-D') || (parsed.isDaemon && !flags.has('-db'))) {

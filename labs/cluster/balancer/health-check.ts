@@ -1,6 +1,6 @@
 import { statusTexts } from '../net/http/status.ts';
 import { dialHttp, HttpLink, isStreamEnd, type StreamEnd } from '../net/http/http.ts';
-import { dialTls, faultOf } from '../net/tls/tls.ts';
+import { dialTls, certificateErrorOf } from '../net/tls/tls.ts';
 import { after, MILLISECOND, select, type Process, type Task } from '../kernel/index.ts';
 import type { HealthCheck, Proxy, ServerConfig } from './configuration.ts';
 
@@ -82,7 +82,10 @@ function* connect(
     const isLayer4 = cause !== 'EOF' && cause !== 'not TLS' && cause !== 'certificate';
     return isLayer4 ? layer4(cause, step) : noHandshake;
   }
-  if (verify === 'required' && faultOf(dialled.peer, authorities ?? [], process) !== undefined) {
+  if (
+    verify === 'required' &&
+    certificateErrorOf(dialled.peer, authorities ?? [], process) !== undefined
+  ) {
     dialled.connection.close();
     return noHandshake;
   }

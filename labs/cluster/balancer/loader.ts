@@ -1,6 +1,6 @@
 import type { Process, Task } from '../kernel/index.ts';
 import { machineOf, resolvePath } from '../machine/index.ts';
-import { formatFinding, type Level } from './findings.ts';
+import { formatDiagnostic, type Level } from './findings.ts';
 import { parseConfiguration, type Parsed } from './parse-configuration.ts';
 import { VERSION } from './version.ts';
 
@@ -24,23 +24,23 @@ export class Loader {
     const text = machine.files.read(resolvePath(this.#process.cwd, this.#path));
     if (text === undefined) {
       const what = `Cannot open configuration file/directory ${this.#path}`;
-      yield* this.say('ALERT', `config : ${what} : No such file or directory`);
+      yield* this.printDiagnostic('ALERT', `config : ${what} : No such file or directory`);
       return undefined;
     }
     const parsed = parseConfiguration(machine, this.#path, text);
-    for (const finding of parsed.findings) {
-      yield* this.say(finding.level, `config : ${finding.text}`);
+    for (const diagnostic of parsed.diagnostics) {
+      yield* this.printDiagnostic(diagnostic.level, `config : ${diagnostic.text}`);
     }
     return parsed.isFatal ? undefined : parsed;
   }
 
-  *say(level: Level, text: string): Task<void> {
+  *printDiagnostic(level: Level, text: string): Task<void> {
     const { pid } = this.#process;
-    let lines = formatFinding(pid, level, text);
+    let lines = formatDiagnostic(pid, level, text);
     if (level !== 'NOTICE' && !this.#hasPrintedBanner) {
       this.#hasPrintedBanner = true;
-      const version = formatFinding(pid, 'NOTICE', `haproxy version is ${VERSION}`);
-      const path = formatFinding(pid, 'NOTICE', 'path to executable is /usr/sbin/haproxy');
+      const version = formatDiagnostic(pid, 'NOTICE', `haproxy version is ${VERSION}`);
+      const path = formatDiagnostic(pid, 'NOTICE', 'path to executable is /usr/sbin/haproxy');
       lines = version + path + lines;
     }
     yield* this.#process.warn(lines);

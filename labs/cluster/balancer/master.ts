@@ -2,7 +2,7 @@ import { Channel, exitStatus, wait, type Process, type Task } from '../kernel/in
 import { JournalStream, machineOf } from '../machine/index.ts';
 import type { Loader } from './loader.ts';
 import type { Parsed } from './parse-configuration.ts';
-import { portFaults } from './ports.ts';
+import { findBindErrors } from './ports.ts';
 import { Worker } from './worker.ts';
 
 type Event = 'reload' | 'SIGTERM' | 'SIGUSR1' | Process;
@@ -52,19 +52,19 @@ export class Master {
   }
 
   *#reload(): Task<void> {
-    yield* this.#loader.say('NOTICE', 'Reloading HAProxy');
+    yield* this.#loader.printDiagnostic('NOTICE', 'Reloading HAProxy');
     this.#loader.resetBanner();
     const parsed = yield* this.#loader.read();
     const isStarted = parsed !== undefined && (yield* this.#start(parsed));
-    if (!isStarted) yield* this.#loader.say('WARNING', 'Loading failure!');
+    if (!isStarted) yield* this.#loader.printDiagnostic('WARNING', 'Loading failure!');
   }
 
   /** Starts a worker that takes over the old one's ports. Returns false if a port is in use. */
   *#start(parsed: Parsed): Task<boolean> {
     const process = this.#process;
     const former = this.#current?.process;
-    const faults = portFaults(process.netns, parsed, (pid) => pid === former?.pid, true);
-    for (const fault of faults) yield* this.#loader.say('ALERT', fault);
+    const faults = findBindErrors(process.netns, parsed, (pid) => pid === former?.pid, true);
+    for (const fault of faults) yield* this.#loader.printDiagnostic('ALERT', fault);
     if (faults.length > 0) return false;
     former?.signal('SIGUSR1');
     const worker = new Worker(parsed);
@@ -84,8 +84,8 @@ export class Master {
     this.#workers.push(child);
     process.go(this.#watch(child));
     process.hold({ release: (isPowerLoss) => killOrphan(child, isPowerLoss) });
-    yield* this.#loader.say('NOTICE', `New worker (${child.pid}) forked`);
-    yield* this.#loader.say('NOTICE', 'Loading success.');
+    yield* this.#loader.printDiagnostic('NOTICE', `New worker (${child.pid}) forked`);
+    yield* this.#loader.printDiagnostic('NOTICE', 'Loading success.');
     return true;
   }
 
@@ -101,18 +101,21 @@ export class Master {
     const isCurrent = child === this.#current?.process;
     const how = `(${child.pid}) exited with code ${code} (${nameOf(code)})`;
     const level = isCurrent && code !== 0 ? 'ALERT' : 'WARNING';
-    yield* this.#loader.say(level, `${isCurrent ? 'Current' : 'Former'} worker ${how}`);
+    yield* this.#loader.printDiagnostic(level, `${isCurrent ? 'Current' : 'Former'} worker ${how}`);
   }
 
   /** Stops the workers and exits. SIGUSR1 lets open connections finish; SIGTERM doesn't. */
   *#stop(signal: 'SIGTERM' | 'SIGUSR1'): Task<number> {
-    yield* this.#loader.say('WARNING', 'Exiting Master process...');
+    yield* this.#loader.printDiagnostic('WARNING', 'Exiting Master process...');
     for (const child of this.#workers) child.signal(signal);
     return yield* this.#await(0);
   }
 
   *#fail(code: number): Task<number> {
-    yield* this.#loader.say('ALERT', 'exit-on-failure: killing every processes with SIGTERM');
+    yield* this.#loader.printDiagnostic(
+      'ALERT',
+      'exit-on-failure: killing every processes with SIGTERM',
+    );
     for (const child of this.#workers) child.signal('SIGTERM');
     return yield* this.#await(code);
   }
@@ -123,7 +126,7 @@ export class Master {
       if (event === 'SIGTERM') for (const child of this.#workers) child.signal('SIGTERM');
       else if (typeof event !== 'string') yield* this.#handleWorkerExit(event);
     }
-    yield* this.#loader.say('WARNING', `All workers exited. Exiting... (${code})`);
+    yield* this.#loader.printDiagnostic('WARNING', `All workers exited. Exiting... (${code})`);
     return code;
   }
 }

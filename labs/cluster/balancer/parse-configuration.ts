@@ -6,17 +6,17 @@ import {
   type Proxy,
   type StatsSocket,
 } from './configuration.ts';
-import { Findings, type Finding } from './findings.ts';
+import { Diagnostics, type Diagnostic } from './findings.ts';
 import { globalKeywords, proxyKeywords, sectionNames } from './keywords.ts';
 import { parseLog } from './parse-log.ts';
-import { isIPv6, parseServer, takeServerWords } from './parse-server.ts';
+import { isIPv6, parseServer, parseServerKeywords } from './parse-server.ts';
 import { keywords } from './proxy-keywords.ts';
 import { parseStats } from './stats-keywords.ts';
-import { checkWhole } from './whole-file.ts';
+import { validateConfiguration } from './whole-file.ts';
 import { didYouMean } from './word-match.ts';
 
 export interface Parsed extends Configuration {
-  readonly findings: readonly Finding[];
+  readonly diagnostics: readonly Diagnostic[];
   /** True if the configuration has errors that stop HAProxy from starting. */
   readonly isFatal: boolean;
 }
@@ -34,7 +34,7 @@ export function parseConfiguration(machine: Machine, path: string, text: string)
 class Reader {
   readonly #machine: Machine;
   readonly #path: string;
-  readonly #findings = new Findings();
+  readonly #diagnostics = new Diagnostics();
   readonly #proxies: Proxy[] = [];
   readonly #globalLogs: LogTarget[] = [];
   /** Errors that are reported after parsing, and only if there were no others. */
@@ -61,7 +61,7 @@ class Reader {
     if (quote >= 0) {
       const line = `  ${raw.trimStart()}\n  ${' '.repeat(quote - indent(raw))}^`;
       const what = `unmatched quote at position ${quote + 1}:\n${line}`;
-      this.#findings.alert(`parsing ${at}: ${what}`);
+      this.#diagnostics.alert(`parsing ${at}: ${what}`);
       return;
     }
     const words = splitLine(raw);
@@ -70,10 +70,10 @@ class Reader {
     const [keyword, ...rest] = words;
     if (keyword === undefined) return;
     if (hasNo && keyword !== 'option' && keyword !== 'log') {
-      this.#findings.alert(`parsing ${at}: ${NO_WHAT}`);
+      this.#diagnostics.alert(`parsing ${at}: ${NO_WHAT}`);
     } else if (sectionNames.includes(keyword)) this.#open(keyword, rest, number);
     else if (this.#section === '') {
-      this.#findings.alert(`parsing ${at}: unknown keyword '${keyword}' out of section.`);
+      this.#diagnostics.alert(`parsing ${at}: unknown keyword '${keyword}' out of section.`);
     } else if (this.#section === 'global') this.#takeGlobal(keyword, rest, at);
     else this.#takeOfProxy(keyword, rest, number, hasNo);
   }
@@ -81,32 +81,33 @@ class Reader {
   /** Reports a last line with no newline, which HAProxy treats as a truncated file. */
   reportMissingNewline(raw: string, number: number): void {
     const what = 'Missing LF on last line, file might have been truncated at position';
-    this.#findings.alert(`parsing [${this.#path}:${number}]: ${what} ${raw.length + 1}.`);
+    this.#diagnostics.alert(`parsing [${this.#path}:${number}]: ${what} ${raw.length + 1}.`);
   }
 
   finish(): Parsed {
-    const findings = this.#findings;
+    const diagnostics = this.#diagnostics;
     const proxies = this.#proxies;
-    if (findings.hasAlert) findings.alert(`Error(s) found in configuration file : ${this.#path}`);
+    if (diagnostics.hasAlert)
+      diagnostics.alert(`Error(s) found in configuration file : ${this.#path}`);
     if (!this.#isAborted) {
-      if (!findings.hasAlert) {
-        for (const fault of this.#deferredErrors) findings.alert(fault);
-        checkWhole(proxies, findings);
+      if (!diagnostics.hasAlert) {
+        for (const fault of this.#deferredErrors) diagnostics.alert(fault);
+        validateConfiguration(proxies, diagnostics);
       }
-      if (findings.hasAlert) findings.alert('Fatal errors found in configuration.');
+      if (diagnostics.hasAlert) diagnostics.alert('Fatal errors found in configuration.');
       else if (this.#unresolved.length > 0) {
-        for (const fault of this.#unresolved) findings.alert(fault);
-        findings.alert('Failed to initialize server(s) addr.');
+        for (const fault of this.#unresolved) diagnostics.alert(fault);
+        diagnostics.alert('Failed to initialize server(s) addr.');
       }
     }
     for (const proxy of proxies) if (proxy.logsToGlobal) proxy.logs.push(...this.#globalLogs);
-    const isFatal = findings.hasAlert;
+    const isFatal = diagnostics.hasAlert;
     return {
       proxies,
       isDaemon: this.#isDaemon,
       statsSockets: this.#statsSockets,
       maxConnections: this.#maxConnections,
-      findings: findings.all,
+      diagnostics: diagnostics.all,
       isFatal,
     };
   }
@@ -123,15 +124,15 @@ class Reader {
     const kind = keyword as 'frontend' | 'backend' | 'listen';
     const odd = /[^\w.:-]/.exec(name)?.[0];
     if (name === '') {
-      this.#findings.alert(`parsing [${where}] : '${kind}' expects an <id> argument`);
+      this.#diagnostics.alert(`parsing [${where}] : '${kind}' expects an <id> argument`);
       this.#isAborted = true;
     } else if (odd !== undefined) {
       const what = `character '${odd}' is not permitted in '${kind}' name '${name}'.`;
-      this.#findings.alert(`parsing [${where}] : ${what}`);
+      this.#diagnostics.alert(`parsing [${where}] : ${what}`);
       this.#proxy = newProxy(kind, name, where, this.#defaults);
     } else if (more !== undefined && kind !== 'backend') {
       const what = "please use the 'bind' keyword for listening addresses.";
-      this.#findings.alert(`parsing [${where}] : ${what}`);
+      this.#diagnostics.alert(`parsing [${where}] : ${what}`);
     } else {
       this.#proxy = newProxy(kind, name, where, this.#defaults);
       this.#reportDuplicateName(this.#proxy);
@@ -146,7 +147,7 @@ class Reader {
     if (duplicate === undefined) return;
     const other = `${duplicate.kind} '${duplicate.name}'`;
     const same = `has the same name as ${other} declared at ${duplicate.where}`;
-    this.#findings.alert(`Parsing [${where}]: ${kind} '${name}' ${same}.`);
+    this.#diagnostics.alert(`Parsing [${where}]: ${kind} '${name}' ${same}.`);
   }
 
   #takeGlobal(keyword: string, words: readonly string[], at: string): void {
@@ -155,11 +156,11 @@ class Reader {
     else if (keyword === 'maxconn') this.#maxConnections = Number(words[0]) || MAX_CONNECTIONS;
     else if (keyword === 'stats') {
       const socket = parseStats(words);
-      if (typeof socket === 'string') this.#findings.alert(`parsing ${at} : ${socket}`);
+      if (typeof socket === 'string') this.#diagnostics.alert(`parsing ${at} : ${socket}`);
       else if (socket !== undefined) this.#statsSockets.push(socket);
     } else if (keyword === 'log') {
       const target = parseLog(words, true);
-      if (typeof target === 'string') this.#findings.alert(`parsing ${at} : ${target}`);
+      if (typeof target === 'string') this.#diagnostics.alert(`parsing ${at} : ${target}`);
       else this.#globalLogs.push(target);
     }
   }
@@ -169,7 +170,7 @@ class Reader {
     const where = `${this.#path}:${number}`;
     const at = `[${where}]`;
     if (proxy === undefined) {
-      this.#findings.alert(`parsing ${at} : 'listen' or 'defaults' expected.`);
+      this.#diagnostics.alert(`parsing ${at} : 'listen' or 'defaults' expected.`);
       return;
     }
     if (keyword === 'server' || keyword === 'default-server') {
@@ -178,39 +179,41 @@ class Reader {
     }
     const take = keywords[keyword];
     if (take !== undefined) {
-      const fault = take({ proxy, words, findings: this.#findings, where, hasNo });
+      const fault = take({ proxy, words, diagnostics: this.#diagnostics, where, hasNo });
       const isTight = hasNo || (keyword === 'option' && words.length === 0);
       const colon = isTight || (keyword === 'stats' && !fault?.startsWith("'")) ? ':' : ' :';
-      if (fault !== undefined) this.#findings.alert(`parsing ${at}${colon} ${fault}`);
+      if (fault !== undefined) this.#diagnostics.alert(`parsing ${at}${colon} ${fault}`);
     } else if (!proxyKeywords.includes(keyword))
       this.#reportUnknownKeyword(at, keyword, proxyKeywords);
   }
 
   #takeServer(proxy: Proxy, keyword: string, words: readonly string[], number: number): void {
     const at = `[${this.#path}:${number}]`;
-    const findings = this.#findings;
+    const diagnostics = this.#diagnostics;
     if (proxy.kind === 'frontend') {
       const why = `because frontend '${proxy.name}' has no backend capability.`;
-      findings.alert(`${at} : parsing ${at} : '${keyword}' not allowed ${why}`);
+      diagnostics.alert(`${at} : parsing ${at} : '${keyword}' not allowed ${why}`);
       return;
     }
     if (keyword === 'default-server') {
-      const fault = takeServerWords(this.#machine, proxy.defaultServer, words, keyword);
-      if (fault !== undefined) findings.alert(`${at} : ${fault}`);
+      const fault = parseServerKeywords(this.#machine, proxy.defaultServer, words, keyword);
+      if (fault !== undefined) diagnostics.alert(`${at} : ${fault}`);
       return;
     }
     const server = parseServer(this.#machine, proxy, words);
     if ('fault' in server) {
       const text = `${at} : ${server.fault}`;
-      if (server.said === 'now') findings.alert(text);
-      else if (server.said === 'end') this.#deferredErrors.push(text);
+      if (server.reportedAt === 'now') diagnostics.alert(text);
+      else if (server.reportedAt === 'end') this.#deferredErrors.push(text);
       else this.#unresolved.push(text);
       const path = /ca-file '(.*)' \(/.exec(text)?.[1];
-      if (path !== undefined) findings.alert(`'ca-file' : unable to load ${path}.`);
+      if (path !== undefined) diagnostics.alert(`'ca-file' : unable to load ${path}.`);
       return;
     }
     if (isIPv6(server.address)) {
-      findings.warn(`${at} : IPv6 is not modelled in this lab: '${server.name}' is unreachable.`);
+      diagnostics.warn(
+        `${at} : IPv6 is not modelled in this lab: '${server.name}' is unreachable.`,
+      );
     }
     const duplicate = this.#serverLines.get(`${proxy.name}/${server.name}`);
     this.#serverLines.set(`${proxy.name}/${server.name}`, number);
@@ -223,7 +226,7 @@ class Reader {
 
   #reportUnknownKeyword(at: string, keyword: string, known: readonly string[]): void {
     const what = `unknown keyword '${keyword}' in '${this.#section}' section`;
-    this.#findings.alert(`parsing ${at} : ${what}${didYouMean(keyword, known)}`);
+    this.#diagnostics.alert(`parsing ${at} : ${what}${didYouMean(keyword, known)}`);
   }
 }
 

@@ -6,10 +6,10 @@ import { parseTime } from './parse-time.ts';
 import { didYouMean } from './word-match.ts';
 
 /** HAProxy's error message for an invalid `server` line. */
-export interface ServerFault {
+export interface ServerLineError {
   readonly fault: string;
   /** When it's reported: at once, after an otherwise clean parse, or during name resolution. */
-  readonly said: 'now' | 'end' | 'address';
+  readonly reportedAt: 'now' | 'end' | 'address';
 }
 
 /** Applies one keyword's value. Returns HAProxy's error message if the value is invalid. */
@@ -93,7 +93,7 @@ function setCount(value: string, name: string, set: (count: number) => void): st
  * @param server the server's name, or `default-server`
  * @returns HAProxy's error message if a keyword is invalid
  */
-export function takeServerWords(
+export function parseServerKeywords(
   machine: Machine,
   settings: ServerSettings,
   words: readonly string[],
@@ -135,11 +135,11 @@ export function parseServer(
   machine: Machine,
   proxy: Proxy,
   words: readonly string[],
-): ServerConfig | ServerFault {
+): ServerConfig | ServerLineError {
   const [name, where, ...rest] = words;
   if (name === undefined || where === undefined) {
     const fault = "'server' expects <name> and <addr>[:<port>] as arguments.";
-    return { fault, said: 'now' };
+    return { fault, reportedAt: 'now' };
   }
   const label = `'server ${proxy.name}/${name}' : `;
   const at = where.lastIndexOf(':');
@@ -147,20 +147,20 @@ export function parseServer(
   const odd = /\D/.exec(portText)?.[0];
   if (odd !== undefined) {
     const which = `invalid character '${odd}' in port number '${portText}' in '${where}'`;
-    return { fault: `${label}${which}\n`, said: 'now' };
+    return { fault: `${label}${which}\n`, reportedAt: 'now' };
   }
   const port = Number(portText);
-  if (port > 65_535) return { fault: `${label}invalid port '${portText}'`, said: 'now' };
+  if (port > 65_535) return { fault: `${label}invalid port '${portText}'`, reportedAt: 'now' };
   const settings = { ...proxy.defaultServer };
-  const fault = takeServerWords(machine, settings, rest, name);
-  if (fault !== undefined) return { fault: label + fault, said: 'now' };
+  const fault = parseServerKeywords(machine, settings, rest, name);
+  if (fault !== undefined) return { fault: label + fault, reportedAt: 'now' };
   const address = isIPv6(host) ? host.replace(/^\[|\]$/g, '') : machine.resolveName(host);
   if (address === undefined) {
-    return { fault: `${label}could not resolve address '${host}'.`, said: 'address' };
+    return { fault: `${label}could not resolve address '${host}'.`, reportedAt: 'address' };
   }
   const isOverTls = settings.isCheckedOverTls || settings.verify === 'required';
   if (isOverTls && settings.verify !== 'none' && settings.authorities === undefined) {
-    return { fault: label + NO_AUTHORITY, said: 'end' };
+    return { fault: label + NO_AUTHORITY, reportedAt: 'end' };
   }
   return { ...settings, name, address, port };
 }

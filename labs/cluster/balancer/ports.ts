@@ -8,7 +8,7 @@ import type { Configuration } from './configuration.ts';
  * @param isMaster a master has its own socket, so it accepts a configuration with no ports
  * @returns HAProxy's error messages, or an empty list if all ports are free
  */
-export function portFaults(
+export function findBindErrors(
   { listeners }: NetworkNamespace,
   { proxies }: Configuration,
   isOurs: (pid: number) => boolean,

@@ -1,17 +1,17 @@
-import { takeCheckRule, takeHttpchk } from './check-keywords.ts';
+import { parseCheckRule, parseHttpchk } from './check-keywords.ts';
 import { timeoutNames, type LogTarget, type Proxy, type Timeout } from './configuration.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 import { optionNames, plainOptionNames } from './keywords.ts';
 import { parseLog } from './parse-log.ts';
 import { parseTime } from './parse-time.ts';
-import { takeStats } from './stats-keywords.ts';
+import { parseProxyStats } from './stats-keywords.ts';
 import { didYouMean } from './word-match.ts';
 
 /** One line of a proxy section, with the context that a keyword handler needs. */
 export interface ProxyLine {
   readonly proxy: Proxy;
   readonly words: readonly string[];
-  readonly findings: Findings;
+  readonly diagnostics: Diagnostics;
   /** The file and line, such as `haproxy.cfg:17`. */
   readonly where: string;
   readonly hasNo: boolean;
@@ -57,14 +57,14 @@ export const keywords: Readonly<Record<string, Keyword>> = {
   },
   'http-check'(line) {
     if (isIgnored(line, 'http-check', 'backend')) return undefined;
-    return takeCheckRule(line.proxy, 'http-check', line.words);
+    return parseCheckRule(line.proxy, 'http-check', line.words);
   },
   'tcp-check'(line) {
     if (isIgnored(line, 'tcp-check', 'backend')) return undefined;
-    return takeCheckRule(line.proxy, 'tcp-check', line.words);
+    return parseCheckRule(line.proxy, 'tcp-check', line.words);
   },
   bind: takeBind,
-  stats: ({ proxy, words }) => takeStats(proxy, words),
+  stats: ({ proxy, words }) => parseProxyStats(proxy, words),
   default_backend(line) {
     isIgnored(line, 'default_backend', 'frontend');
     if (line.words[0] === undefined) return "'default_backend' expects a backend name.";
@@ -81,7 +81,7 @@ const BALANCE_WORDS =
 
 /** Warns and returns true if the section lacks the capability that a keyword needs. */
 function isIgnored(
-  { proxy, findings, where }: ProxyLine,
+  { proxy, diagnostics, where }: ProxyLine,
   what: string,
   capability: 'frontend' | 'backend',
 ): boolean {
@@ -89,8 +89,8 @@ function isIgnored(
   if (kind === 'defaults' || kind === 'listen' || kind === capability) return false;
   const why = `because ${kind} '${name}' has no ${capability} capability`;
   if (what.startsWith('timeout')) {
-    findings.warn(`parsing [${where}] : '${what}' will be ignored ${why}`);
-  } else findings.warn(`parsing [${where}] : '${what}' ignored ${why}.`);
+    diagnostics.warn(`parsing [${where}] : '${what}' will be ignored ${why}`);
+  } else diagnostics.warn(`parsing [${where}] : '${what}' ignored ${why}.`);
   return true;
 }
 
@@ -149,7 +149,7 @@ function takeOption(line: ProxyLine): string | undefined {
   }
   if (checkOptions.includes(name)) {
     if (isIgnored(line, name, 'backend')) return undefined;
-    if (name === 'httpchk') return takeHttpchk(proxy, rest);
+    if (name === 'httpchk') return parseHttpchk(proxy, rest);
     proxy.check.kind = 'tcp-check';
     if (name === 'ssl-hello-chk') proxy.check.isTls = true;
     return undefined;
@@ -159,7 +159,7 @@ function takeOption(line: ProxyLine): string | undefined {
   }
   if ((name === 'tcplog' || name === 'httplog') && proxy.kind === 'backend') {
     const what = `'option ${name}' directive is ignored in backends.`;
-    line.findings.warn(`parsing [${line.where}] : backend '${proxy.name}' : ${what}`);
+    line.diagnostics.warn(`parsing [${line.where}] : backend '${proxy.name}' : ${what}`);
   }
   // A proxy has only one log format, so the last of `httplog`, `tcplog` and `log-format` wins.
   if (name === 'httplog') proxy.httplogAt = line.where;

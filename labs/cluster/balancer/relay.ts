@@ -8,7 +8,7 @@ import {
   type Process,
   type Task,
 } from '../kernel/index.ts';
-import type { Tally } from './tally.ts';
+import type { ConnectionCounters } from './tally.ts';
 
 /** The idle timeouts: `timeout client` and `timeout server`. */
 export interface IdleTimeouts {
@@ -25,12 +25,12 @@ export interface IdleTimeouts {
  */
 export class Relay {
   bytes = 0;
-  hasClientSpoken = false;
+  hasClientSentData = false;
   readonly #process: Process;
   readonly #client: Connection;
   readonly #server: Connection;
   readonly #timeouts: IdleTimeouts;
-  readonly #tallies: readonly Tally[];
+  readonly #tallies: readonly ConnectionCounters[];
   readonly #ended = new Condition();
   #lastActivityUs: number;
   /** The session's two-letter termination state. Empty while the relay is running. */
@@ -41,7 +41,7 @@ export class Relay {
     client: Connection,
     server: Connection,
     timeouts: IdleTimeouts,
-    tallies: readonly Tally[],
+    tallies: readonly ConnectionCounters[],
   ) {
     this.#tallies = tallies;
     this.#process = process;
@@ -88,7 +88,7 @@ export class Relay {
       this.#lastActivityUs = this.#process.nowUs;
       const isRequest = from === this.#client;
       const bytes = sizeOf(message);
-      if (isRequest) this.hasClientSpoken = true;
+      if (isRequest) this.hasClientSentData = true;
       else this.bytes += bytes;
       for (const tally of this.#tallies) {
         if (isRequest) tally.bytesIn += bytes;

@@ -1,6 +1,6 @@
 import type { ServerConfig } from './configuration.ts';
 import { formatResult, type CheckResult } from './health-check.ts';
-import { Tally } from './tally.ts';
+import { ConnectionCounters } from './tally.ts';
 import { Uptime } from './uptime.ts';
 
 /** Set by `set server … state`. */
@@ -18,7 +18,7 @@ export class Server {
   readonly config: ServerConfig;
   /** One callback per open connection. Calling it closes the connection. */
   readonly sessions = new Set<() => void>();
-  readonly tally = new Tally();
+  readonly tally = new ConnectionCounters();
   readonly uptime: Uptime;
   lastResult: CheckResult | undefined;
   /** Counts only the checks that failed while the server was up. */
@@ -26,7 +26,7 @@ export class Server {
   /** How many times it was selected (`lbtot` in the statistics). */
   turns = 0;
   /** Its current weight in the smooth round-robin of `Backend.choose`. */
-  turn = 0;
+  setUp = 0;
   #health: number;
   #admin: AdminState;
 
@@ -45,7 +45,7 @@ export class Server {
   setAdmin(state: AdminState, nowUs: number): void {
     if (this.#admin === 'maint') this.#health = this.config.rise;
     this.#admin = state;
-    this.uptime.turn(this.isUp, nowUs);
+    this.uptime.setUp(this.isUp, nowUs);
   }
 
   get isUp(): boolean {
@@ -89,10 +89,13 @@ export class Server {
   }
 
   /**
-   * Records a check result. `isNews` means that the health counter changed, and `isTurn` that the
+   * Records a check result. `shouldLog` means that the health counter changed, and `isTransition` that the
    * server went up or down.
    */
-  take(result: CheckResult, nowUs: number): { readonly isNews: boolean; readonly isTurn: boolean } {
+  take(
+    result: CheckResult,
+    nowUs: number,
+  ): { readonly shouldLog: boolean; readonly isTransition: boolean } {
     this.lastResult = result;
     const { rise, fall } = this.config;
     const wasUp = this.isUp;
@@ -104,8 +107,8 @@ export class Server {
       if (before >= rise) this.failedChecks++;
       this.#health = before > rise ? before - 1 : 0;
     }
-    const isTurn = this.isUp !== wasUp;
-    if (isTurn) this.uptime.turn(this.isUp, nowUs);
-    return { isNews: this.#health !== before, isTurn };
+    const isTransition = this.isUp !== wasUp;
+    if (isTransition) this.uptime.setUp(this.isUp, nowUs);
+    return { shouldLog: this.#health !== before, isTransition };
   }
 }

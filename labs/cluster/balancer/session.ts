@@ -150,7 +150,7 @@ export class Session {
       if (this.#flags.startsWith('S')) tally.serverAborts++;
     }
     this.#bytes = relay.bytes;
-    this.#hasClientData = relay.hasClientSpoken;
+    this.#hasClientData = relay.hasClientSentData;
   }
 
   /** Registers a connection with a server, and returns a function that unregisters it. */

@@ -51,7 +51,10 @@ export function parseStats([what = '', path, ...rest]: readonly string[]):
 }
 
 /** Parses a proxy's `stats` line, which also enables the page. Returns any error message. */
-export function takeStats(proxy: Proxy, [what, value]: readonly string[]): string | undefined {
+export function parseProxyStats(
+  proxy: Proxy,
+  [what, value]: readonly string[],
+): string | undefined {
   if (what === undefined) return `missing keyword in 'stats', ${EXPECTED}`;
   if (!known.has(what)) return `unknown stats parameter '${what}', ${EXPECTED}`;
   if (what === 'http-request') return undefined;

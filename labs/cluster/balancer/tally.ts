@@ -1,7 +1,7 @@
 import { SECOND } from '../kernel/index.ts';
 
 /** The connection counters of a frontend, backend or server. */
-export class Tally {
+export class ConnectionCounters {
   current = 0;
   max = 0;
   total = 0;

@@ -12,7 +12,7 @@ export class Uptime {
   }
 
   /** Sets the state. `changedUs` is updated even if the state stays the same. */
-  turn(isUp: boolean, nowUs: number): void {
+  setUp(isUp: boolean, nowUs: number): void {
     if (!this.isUp) this.#downUs += nowUs - this.changedUs;
     if (this.isUp && !isUp) this.falls++;
     this.isUp = isUp;

@@ -16,7 +16,7 @@ import { Frontend } from './frontend.ts';
 import { LineWriter, Logger } from './logger.ts';
 import { Session } from './session.ts';
 import { Commands, serveStats, type Overview } from './stats/index.ts';
-import type { Tally } from './tally.ts';
+import type { ConnectionCounters } from './tally.ts';
 
 /** The server state that the diagram shows. */
 export interface ServerView {
@@ -115,8 +115,9 @@ export class Worker {
     for (const listener of this.#listeners) listener.close();
     for (const thread of this.#checks) thread.cancel();
     for (const proxy of this.#configuration.proxies) {
-      const taken = (all: readonly { readonly proxy: Proxy; readonly tally: Tally }[]): number =>
-        all.find((one) => one.proxy === proxy)?.tally.total ?? 0;
+      const taken = (
+        all: readonly { readonly proxy: Proxy; readonly tally: ConnectionCounters }[],
+      ): number => all.find((one) => one.proxy === proxy)?.tally.total ?? 0;
       const counts = `FE: ${taken(this.#frontends)}, BE: ${taken(this.#backends)}`;
       const text = `Proxy ${proxy.name} stopped (cumulated conns: ${counts}).`;
       new Logger(writer, proxy.logs).announce('WARNING', text, 'warning');

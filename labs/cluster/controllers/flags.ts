@@ -11,7 +11,7 @@ import {
 } from '../client/rest/delegated-authentication.ts';
 import {
   parseDaemonFlags,
-  refuseArguments,
+  rejectPositionalArgs,
   type Daemon,
   type DaemonFlags,
   type EarlyExit,
@@ -79,7 +79,7 @@ const daemon: Daemon = {
 export function parseFlags(argv: readonly string[], version?: string): ManagerOptions | EarlyExit {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
-  const problem = refuseArguments(daemon.program, flags.args);
+  const problem = rejectPositionalArgs(daemon.program, flags.args);
   if (problem !== undefined) return { problem };
   const nodeRanges = readNodeRanges(flags);
   if (typeof nodeRanges === 'string') return { problem: nodeRanges };

@@ -4,7 +4,7 @@ import { cachePlugin } from './cache.ts';
 import { parseCorefile, type Directive, type ServerBlock } from './corefile.ts';
 import { forwardPlugin } from './forward.ts';
 import { hostsPlugin } from './hosts.ts';
-import { kubernetesPlugin, type ClusterNames } from './kubernetes-zone.ts';
+import { kubernetesPlugin, type ClusterListers } from './kubernetes-zone.ts';
 import { loopPlugin } from './loop.ts';
 import { SERVFAIL, type Handler, type Plugin, type PluginContext } from './plugin.ts';
 import { errorsPlugin, loadbalancePlugin, logPlugin } from './plugins.ts';
@@ -21,7 +21,7 @@ export interface CorefileSource {
   readonly path: string;
   readonly defaultPort: number;
   /** Connects to the API server on first use. Returns an error message if that fails. */
-  watchCluster(): Task<ClusterNames | string>;
+  watchCluster(): Task<ClusterListers | string>;
 }
 
 type Setup = (context: PluginContext, directive: Directive) => Plugin | string;

@@ -11,7 +11,7 @@ import {
 import { readerOf } from '../machine/index.ts';
 import { buildServers, type CorefileSource, type Server } from './chain.ts';
 import { optionArgs, type Directive } from './corefile.ts';
-import type { ClusterNames } from './kubernetes-zone.ts';
+import type { ClusterListers } from './kubernetes-zone.ts';
 import { Listeners } from './listeners.ts';
 import { watchCluster } from './watched-cluster.ts';
 
@@ -54,7 +54,7 @@ export function* runCoredns(
   }
   const stopped = new Condition();
   process.onSignal('SIGTERM', () => stopped.notify());
-  let cluster: ClusterNames | undefined;
+  let cluster: ClusterListers | undefined;
   const source: CorefileSource = {
     path,
     defaultPort: Number(values.get('dns.port') ?? values.get('p') ?? 53),

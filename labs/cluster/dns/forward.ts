@@ -1,6 +1,6 @@
 import { SECOND, type Process, type Task } from '../kernel/index.ts';
 import { readerOf } from '../machine/index.ts';
-import { askServer } from '../net/dns/index.ts';
+import { queryServer } from '../net/dns/index.ts';
 import { optionArgs, type Directive } from './corefile.ts';
 import {
   isInAnyZone,
@@ -85,7 +85,7 @@ function* ask(process: Process, servers: readonly string[], request: DnsRequest)
   for (let at = 0; process.nowUs < endUs && reachable.length > 0; at++) {
     const [address = '', port = '53'] = reachable[at % reachable.length]!.split(':');
     const options = { port: Number(port), timeout: READ_TIMEOUT_S, random };
-    const found = yield* askServer(process, address, [question], options);
+    const found = yield* queryServer(process, address, [question], options);
     if (typeof found !== 'string') {
       const { answers, authority = [], code, isAuthoritative } = found[0]!;
       return { answers, authority, code, isAuthoritative };

@@ -12,7 +12,7 @@ import {
 } from './plugin.ts';
 
 /** The cached API objects that the kubernetes plugin answers from. */
-export interface ClusterNames {
+export interface ClusterListers {
   readonly services: Lister<Service>;
   readonly slices: Lister<EndpointSlice>;
   readonly namespaces: Lister<Namespace>;
@@ -31,7 +31,7 @@ interface Target {
 
 /** The cluster as the plugin's options expose it. */
 interface View {
-  readonly names: ClusterNames;
+  readonly names: ClusterListers;
   readonly ttl: number;
   readonly hasPods: boolean;
   readonly hasEndpoints: boolean;
@@ -59,7 +59,7 @@ const DEFAULT_TTL = 5;
  * rules are in kubernetes/dns docs/specification.md
  */
 export function kubernetesPlugin(
-  names: ClusterNames,
+  names: ClusterListers,
   serverZones: readonly string[],
   directive: Directive,
 ): Plugin | string {

@@ -1,5 +1,5 @@
 import { SECOND, sleep, type Task } from '../kernel/index.ts';
-import { askServer } from '../net/dns/index.ts';
+import { queryServer } from '../net/dns/index.ts';
 import type { Plugin, PluginContext } from './plugin.ts';
 
 /** Source: coredns plugin/loop: setup.go, loop.go */
@@ -19,7 +19,7 @@ export function loopPlugin({ process, zones: [zone = '.'], port, onStart }: Plug
     while (process.nowUs < endUs) {
       sightings = 0;
       const options = { port, timeout: TIMEOUT_S, random };
-      const result = yield* askServer(process, '127.0.0.1', [{ name, type: 'HINFO' }], options);
+      const result = yield* queryServer(process, '127.0.0.1', [{ name, type: 'HINFO' }], options);
       if (typeof result !== 'string') return;
       yield* sleep(SECOND);
     }

@@ -10,7 +10,7 @@ import {
   type Process,
   type Task,
 } from '../kernel/index.ts';
-import type { ClusterNames } from './kubernetes-zone.ts';
+import type { ClusterListers } from './kubernetes-zone.ts';
 
 /** The sync timeout and poll interval. Source: coredns plugin/kubernetes `defaultStartupTimeout` */
 const STARTUP_TIMEOUT_US = 5 * SECOND;
@@ -20,7 +20,7 @@ const PAUSE_US = 500 * MILLISECOND;
  * Starts informers for Services, EndpointSlices and Namespaces, and waits up to 5 s for them to
  * sync. Returns an error message if there's no in-cluster configuration.
  */
-export function* watchCluster(process: Process, userAgent: string): Task<ClusterNames | string> {
+export function* watchCluster(process: Process, userAgent: string): Task<ClusterListers | string> {
   const config = inClusterConfig(process, userAgent);
   if (typeof config === 'string') return config;
   const client = new RestClient(process, config);
@@ -40,7 +40,7 @@ export function* watchCluster(process: Process, userAgent: string): Task<Cluster
   };
   services.onEvent({ onAdd: note, onUpdate: note, onDelete: note });
   slices.onEvent({ onAdd: note, onUpdate: note, onDelete: note });
-  const names: ClusterNames = {
+  const names: ClusterListers = {
     services: services.lister,
     slices: slices.lister,
     namespaces: namespaces.lister,

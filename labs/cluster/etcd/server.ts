@@ -21,7 +21,7 @@ import { nodeOf, type ConfChange } from './membership/conf-change.ts';
 import { failDisk } from './storage/disk-failure.ts';
 import { electionHooksOf } from './election-hooks.ts';
 import type { EtcdConfig } from './flags.ts';
-import { expireLeases, noteTick } from './apply/lease-expiry.ts';
+import { expireLeases, recordTick } from './apply/lease-expiry.ts';
 import type { EtcdLog } from './log.ts';
 import type { Membership } from './membership/membership.ts';
 import { Lessor, Store, type Body } from './mvcc/index.ts';
@@ -298,7 +298,7 @@ export class EtcdServer {
     const { process, config, node, transport } = this;
     for (;;) {
       yield* sleep(config.heartbeatUs);
-      noteTick(this);
+      recordTick(this);
       node.tick();
       transport.check(process.nowUs);
     }

@@ -1,4 +1,4 @@
-import { SPEAKS_TLS, type Handshake } from '../net/http/http.ts';
+import { TLS_REQUIRED_ALERT, type Handshake } from '../net/http/http.ts';
 import { readCredentials, type Credentials, type TlsFiles } from '../net/tls/files.ts';
 import { acceptTls } from '../net/tls/tls.ts';
 import type { Process } from '../kernel/index.ts';
@@ -36,7 +36,7 @@ export function makeTlsHandshake(
     const clients = isChecked ? own.authorities : undefined;
     const result = yield* acceptTls(connection, own.certificate, clients);
     if (!('refused' in result)) return result;
-    if (result.instead) connection.send(SPEAKS_TLS);
+    if (result.instead) connection.send(TLS_REQUIRED_ALERT);
     log.warn('embed/config_logging.go:177', `rejected connection on ${endpoint} endpoint`, {
       'remote-addr': connection.ends.remote,
       'server-name': '',

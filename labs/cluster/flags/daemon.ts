@@ -76,7 +76,7 @@ export function parseDaemonFlags(
 }
 
 /** Source: cmd/kube-apiserver/app/server.go `Args`, which the other components repeat */
-export function refuseArguments(program: string, args: readonly string[]): string | undefined {
+export function rejectPositionalArgs(program: string, args: readonly string[]): string | undefined {
   if (args.every((arg) => arg === '')) return undefined;
   const given = args.map((arg) => JSON.stringify(arg)).join(' ');
   return `"${program}" does not take any arguments, got [${given}]`;

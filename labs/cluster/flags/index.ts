@@ -20,7 +20,7 @@
 export {
   describeUnmodelled,
   parseDaemonFlags,
-  refuseArguments,
+  rejectPositionalArgs,
   type Daemon,
   type DaemonFlags,
   type EarlyExit,

@@ -19,7 +19,7 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { processEnvironmentOf, type Image } from '../machine/index.ts';
-import { commonNames, machinePrograms } from './machine-programs.ts';
+import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { wget } from './wget.ts';
 
 interface Command {
@@ -68,7 +68,7 @@ const agnhost: Program = function* (process, argv) {
 export const agnhostImage: Image = {
   programs: new Map([
     ['/agnhost', agnhost],
-    ...machinePrograms('/bin', [...commonNames, 'bash']),
+    ...machinePrograms('/bin', [...commonProgramNames, 'bash']),
     ...machinePrograms('/usr/bin', ['curl', 'dig', 'free', 'getent', 'nc', 'nslookup']),
     ...machinePrograms('/bin', ['ping', 'ps']),
     ['/usr/bin/wget', wget],

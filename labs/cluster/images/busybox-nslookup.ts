@@ -1,5 +1,5 @@
 import {
-  askServer,
+  queryServer,
   DNS_PORT,
   readResolverConfig,
   type DnsQuestion,
@@ -81,7 +81,7 @@ function* askAll(
 ): Task<number> {
   for (const server of servers) {
     for (let attempt = 0; attempt < TRIES; attempt++) {
-      const found = yield* askServer(process, server, questions, { timeout: TIMEOUT / TRIES });
+      const found = yield* queryServer(process, server, questions, { timeout: TIMEOUT / TRIES });
       if (found === 'ECONNREFUSED') {
         yield* process.warn(`nslookup: write to '${server}': Connection refused\n`);
         break;

@@ -1,5 +1,5 @@
 import {
-  askServer,
+  queryServer,
   lookUpHost,
   readResolverConfig,
   type ResolverConfig,
@@ -57,7 +57,7 @@ function* nameOf(
 ): Task<string | undefined> {
   const name = `${address.split('.').toReversed().join('.')}.in-addr.arpa.`;
   for (const server of servers) {
-    const found = yield* askServer(process, server, [{ name, type: 'PTR' }], { timeout });
+    const found = yield* queryServer(process, server, [{ name, type: 'PTR' }], { timeout });
     if (typeof found !== 'string') return found[0]?.answers[0]?.data.replace(/\.$/, '');
   }
   return undefined;

@@ -4,8 +4,8 @@ import { nslookup } from './busybox-nslookup.ts';
 import { oldNslookup } from './busybox-old-nslookup.ts';
 import { makePs } from './busybox-ps.ts';
 import {
-  absentPrograms,
-  commonNames,
+  unsupportedPrograms,
+  commonProgramNames,
   machineProgram,
   machinePrograms,
 } from './machine-programs.ts';
@@ -13,7 +13,7 @@ import { wget } from './wget.ts';
 
 const applets: ProgramTable = new Map<string, Program>([
   ...machinePrograms('/bin', [
-    ...commonNames,
+    ...commonProgramNames,
     'chroot',
     'free',
     'killall',
@@ -27,7 +27,7 @@ const applets: ProgramTable = new Map<string, Program>([
     'vi',
     'watch',
   ]),
-  ...absentPrograms('/bin', [
+  ...unsupportedPrograms('/bin', [
     ...['arp', 'arping', 'httpd', 'ifconfig', 'ip', 'netstat', 'route', 'telnet', 'traceroute'],
     ...['dmesg', 'hexdump', 'lsof', 'more', 'mount', 'su', 'sysctl', 'top', 'umount', 'unzip'],
   ]),

@@ -1,6 +1,6 @@
 import type { Image } from '../machine/index.ts';
 import { makeBusybox } from './busybox.ts';
-import { commonNames, machinePrograms } from './machine-programs.ts';
+import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 
 /**
  * The programs that the Ubuntu and Debian base images have in common. A distribution image runs a
@@ -10,7 +10,7 @@ import { commonNames, machinePrograms } from './machine-programs.ts';
  * Packages, commands and amd64 sizes come from docker-library/repo-info (`repos/ubuntu`,
  * `repos/debian`, `repos/alpine`).
  */
-const essentials = [...commonNames, 'apt', 'apt-get', 'bash', 'getent', 'pidof'];
+const essentials = [...commonProgramNames, 'apt', 'apt-get', 'bash', 'getent', 'pidof'];
 
 interface Release {
   /** The point release, such as `24.04.5`. */

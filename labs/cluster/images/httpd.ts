@@ -10,9 +10,9 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { DEFAULT_PATH, type Image } from '../machine/index.ts';
-import { commonNames, machinePrograms } from './machine-programs.ts';
+import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { clock, findPage, logTime, monthName, padTwoDigits } from './static-site.ts';
-import { formatUnread, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
+import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
 
 const PORT = 80;
 const ROOT = '/usr/local/apache2/htdocs';
@@ -40,7 +40,7 @@ export function makeHttpd(version: string): Image {
       yield* process.print(`Server version: Apache/${version} (Unix)\n`);
       return 0;
     }
-    const unread = formatUnread(process, [CONFIGURATION, `${CONFIGURATION}/extra`]);
+    const unread = formatIgnoredConfigWarning(process, [CONFIGURATION, `${CONFIGURATION}/extra`]);
     yield* process.warn(unread);
     if (options === '') return yield* serve(process, version);
     if (options === '-t' && unread === '') {
@@ -54,7 +54,7 @@ export function makeHttpd(version: string): Image {
     programs: new Map([
       ['/usr/local/apache2/bin/httpd', httpd],
       ['/usr/local/bin/httpd-foreground', httpd],
-      ...machinePrograms('/usr/bin', [...commonNames, 'bash', 'getent']),
+      ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'getent']),
     ]),
     files: { [`${ROOT}/index.html`]: WELCOME, [`${CONFIGURATION}/httpd.conf`]: PLACEHOLDER_CONFIG },
     environment: { PATH: `/usr/local/apache2/bin:${DEFAULT_PATH}` },

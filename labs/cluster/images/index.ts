@@ -24,7 +24,7 @@
 import { CNI_IMAGE, cniImage } from './lab-cni/index.ts';
 import { loadModule, type Task } from '../kernel/index.ts';
 import type { Image } from '../machine/index.ts';
-import { released, tagged, type Tags } from './catalogue.ts';
+import { versionedImages, taggedImages, type Tags } from './catalogue.ts';
 import type * as extra from './extra/index.ts';
 import { PROVISIONER_IMAGE, provisionerImage } from './lab-provisioner/index.ts';
 import { makeNginx } from './nginx.ts';
@@ -64,8 +64,8 @@ const pauseTags = ['3.1', '3.2', '3.5', '3.6', '3.7', '3.8', '3.9', '3.10', '3.1
 
 /** Keyed by fully qualified name, as containerd stores it. */
 export const baseImages: ReadonlyMap<string, Image> = new Map([
-  ...released('docker.io/library/nginx', nginxTags, makeNginx),
-  ...tagged('registry.k8s.io/pause', pauseTags, pauseImage),
+  ...versionedImages('docker.io/library/nginx', nginxTags, makeNginx),
+  ...taggedImages('registry.k8s.io/pause', pauseTags, pauseImage),
   [CNI_IMAGE, cniImage],
   [PROVISIONER_IMAGE, provisionerImage],
 ]);

@@ -17,7 +17,7 @@ export function machineProgram(name: string): Program {
 }
 
 /** Stubs for programs that the real image has but the lab doesn't. Each prints an error. */
-export function absentPrograms(folder: string, names: readonly string[]): ProgramTable {
+export function unsupportedPrograms(folder: string, names: readonly string[]): ProgramTable {
   return new Map(names.map((name) => [`${folder}/${name}`, absentProgram(name)]));
 }
 
@@ -29,7 +29,7 @@ function absentProgram(name: string): Program {
 }
 
 /** The utilities that most images have: a shell, coreutils, findutils, grep, sed and awk. */
-export const commonNames = [
+export const commonProgramNames = [
   ...['sh', 'awk', 'basename', 'base64', 'cat', 'chmod', 'clear', 'cp', 'cut', 'date', 'df'],
   ...['diff', 'dirname', 'du', 'echo', 'egrep', 'env', 'expr', 'false', 'find', 'grep', 'head'],
   ...['hostname', 'id', 'install', 'kill', 'ls', 'mkdir', 'mv', 'nl', 'printf', 'pwd'],

@@ -30,7 +30,7 @@ export interface LoginError {
 }
 
 /** The server side: answers each client's login, then closes the connection. */
-export function* admitClients(process: Process, listener: Listener): Task<void> {
+export function* serveLogins(process: Process, listener: Listener): Task<void> {
   for (;;) {
     const connection = yield* listener.accept();
     if (connection === undefined) return;

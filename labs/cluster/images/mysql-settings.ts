@@ -56,7 +56,7 @@ export function checkVariables(env: Environment): string {
 }
 
 /** Imitates `openssl rand -base64 24`. */
-export function drawPassword(random: Random): string {
+export function randomPassword(random: Random): string {
   const signs = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'];
   return Array.from({ length: 32 }, () => random.pick(signs)).join('');
 }

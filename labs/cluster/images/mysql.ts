@@ -11,7 +11,7 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { baseName, parentPath, processEnvironmentOf, type Image } from '../machine/index.ts';
-import { commonNames, machinePrograms } from './machine-programs.ts';
+import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { mysql, mysqladmin } from './mysql-client.ts';
 import {
   entrypointLines,
@@ -23,8 +23,8 @@ import {
   temporaryServerStopLines,
   type LogLine,
 } from './mysql-log-table.ts';
-import { checkVariables, drawPassword, readVariables } from './mysql-settings.ts';
-import { admitClients, PORT, SOCKET, TABLES, type Accounts } from './mysql-login.ts';
+import { checkVariables, randomPassword, readVariables } from './mysql-settings.ts';
+import { serveLogins, PORT, SOCKET, TABLES, type Accounts } from './mysql-login.ts';
 
 const SCRIPT = '/usr/local/bin/docker-entrypoint.sh';
 
@@ -43,7 +43,7 @@ export function makeMysql(version: string): Image {
       ['/usr/sbin/mysqld', mysqld],
       ['/usr/bin/mysql', mysql],
       ['/usr/bin/mysqladmin', mysqladmin],
-      ...machinePrograms('/usr/bin', [...commonNames, 'bash', 'curl', 'getent']),
+      ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'curl', 'getent']),
     ]),
     files: {},
     size: 246_437_000,
@@ -92,7 +92,7 @@ function* serve(process: Process, version: string, given: Environment): Task<num
   const listener = Listener.open(process, PORT);
   if (typeof listener === 'string') return 1;
   files.write(SOCKET, '');
-  process.go(admitClients(process, listener));
+  process.go(serveLogins(process, listener));
   const stopRequested = new Condition();
   process.onSignal('SIGTERM', () => stopRequested.notify());
   yield* logLines(startupLines.slice(-1));
@@ -118,7 +118,7 @@ function* prepare(process: Process, env: Environment, logLines: LogLines): Task<
     MYSQL_RANDOM_ROOT_PASSWORD: isRandom,
     MYSQL_USER: user,
   } = env;
-  const root = isRandom ? drawPassword(process.random) : (env['MYSQL_ROOT_PASSWORD'] ?? '');
+  const root = isRandom ? randomPassword(process.random) : (env['MYSQL_ROOT_PASSWORD'] ?? '');
   if (isRandom) yield* logLines([[0, `GENERATED ROOT PASSWORD: ${root}`]]);
   write({ root, ...(user && password && { [user]: password }) });
   if (database) yield* logLines([[0, `Creating database ${database}`]]);

@@ -13,10 +13,10 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { LINUX_RELEASE, pidOf, processEnvironmentOf, type Image } from '../machine/index.ts';
-import { commonNames, machinePrograms } from './machine-programs.ts';
+import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { parseOptions, signals } from './nginx-options.ts';
 import { clock, fileOf, findPage, logTime, padTwoDigits } from './static-site.ts';
-import { formatUnread, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
+import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
 import { WELCOME } from './welcome-page.ts';
 
 const PORT = 80;
@@ -67,7 +67,7 @@ export function makeNginx(version: string): Image {
     }
     const named = options.get('c') ?? CONFIGURATION;
     const unread = (): string =>
-      formatUnread(process, folders, named === CONFIGURATION ? [] : [named]);
+      formatIgnoredConfigWarning(process, folders, named === CONFIGURATION ? [] : [named]);
     if (options.has('v') || options.has('V')) {
       yield* process.warn(`nginx version: nginx/${version}\n`);
       if (!options.has('t')) return 0;
@@ -80,7 +80,7 @@ export function makeNginx(version: string): Image {
   return {
     programs: new Map([
       ['/usr/sbin/nginx', nginx],
-      ...machinePrograms('/usr/bin', [...commonNames, 'bash', 'curl', 'getent']),
+      ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'curl', 'getent']),
     ]),
     files: {
       [`${ROOT}/index.html`]: WELCOME,

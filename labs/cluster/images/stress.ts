@@ -1,6 +1,6 @@
 import { never, SECOND, select, after, sleep, type Program, type Task } from '../kernel/index.ts';
-import { takeMemory, type Image } from '../machine/index.ts';
-import { commonNames, machinePrograms } from './machine-programs.ts';
+import { chargeMemory, type Image } from '../machine/index.ts';
+import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 
 /** How fast the allocated memory is touched, in bytes per second. */
 const TOUCHED_PER_SECOND = 2_000_000_000;
@@ -25,15 +25,15 @@ const stress: Program = function* (process, argv) {
   }
   const count = (name: string): number => Number(given.get(name) ?? 0);
   const hogs = ['cpu', 'io', 'vm', 'hdd'].map((name) => `${count(name)} ${name}`).join(', ');
-  const say = (text: string): Task<void> =>
+  const report = (text: string): Task<void> =>
     process.print(given.has('quiet') ? '' : `stress: info: [1] ${text}\n`);
-  yield* say(`dispatching hogs: ${hogs}`);
+  yield* report(`dispatching hogs: ${hogs}`);
   const bytes = count('vm') * sizeOf(given.get('vm-bytes') ?? '256M');
   yield* sleep((bytes / TOUCHED_PER_SECOND) * SECOND);
-  takeMemory(process, bytes);
+  chargeMemory(process, bytes);
   const seconds = count('timeout');
   yield* select({ end: seconds > 0 ? after(seconds * SECOND) : never });
-  yield* say(`successful run completed in ${seconds}s`);
+  yield* report(`successful run completed in ${seconds}s`);
   return 0;
 };
 
@@ -59,7 +59,10 @@ function sizeOf(text: string): number {
 }
 
 export const stressImage: Image = {
-  programs: new Map([['/usr/local/bin/stress', stress], ...machinePrograms('/bin', commonNames)]),
+  programs: new Map([
+    ['/usr/local/bin/stress', stress],
+    ...machinePrograms('/bin', commonProgramNames),
+  ]),
   files: {},
   size: 4_041_495,
   entrypoint: [],

@@ -6,7 +6,7 @@ import { containerOf, processEnvironmentOf } from '../machine/index.ts';
  *
  * @returns one line for each custom file in `folders` and each of `others`, or '' if there are none
  */
-export function formatUnread(
+export function formatIgnoredConfigWarning(
   process: Process,
   folders: readonly string[],
   others: readonly string[] = [],

@@ -1,5 +1,5 @@
 import type { Draft, InstanceSettings } from './configuration.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 import { Numbers } from './numbers.ts';
 
 /** Every simulated host has exactly these interfaces. */
@@ -15,7 +15,7 @@ export function isAddress(text: string): boolean {
 }
 
 /** Returns false for an unknown interface, and flags the draft so that validation fails later. */
-export function knowsInterface(draft: Draft, name: string): boolean {
+export function checkInterface(draft: Draft, name: string): boolean {
   if (interfaces.has(name)) return true;
   draft.namesMissingInterface = true;
   return false;
@@ -26,37 +26,37 @@ export function knowsInterface(draft: Draft, name: string): boolean {
  *
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp_ipaddress.c `parse_ipaddress`, `alloc_ipaddress`
  */
-export function takeAddress(
+export function parseAddressLine(
   draft: Draft,
   instance: InstanceSettings,
   words: readonly string[],
-  findings: Findings,
+  diagnostics: Diagnostics,
 ): void {
   const whole = words[0]!;
   const [address = '', length] = whole.split('/');
   let prefixLength = 32;
   if (length !== undefined) {
-    const value = new Numbers(findings).unsigned(length, 0, 32);
+    const value = new Numbers(diagnostics).unsigned(length, 0, 32);
     if (value === undefined) {
-      findings.report(`Invalid address prefix len ${length} for address ${whole} - using 32`);
+      diagnostics.report(`Invalid address prefix len ${length} for address ${whole} - using 32`);
     }
     prefixLength = value ?? 32;
   }
   if (!isAddress(address)) {
-    findings.report(`VRRP parsed invalid IP ${whole}. skipping IP...`);
+    diagnostics.report(`VRRP parsed invalid IP ${whole}. skipping IP...`);
     return;
   }
   for (let at = 1; at < words.length; at++) {
     const word = words[at]!;
     if (word === 'dev') {
-      const name = findings.word(words, ++at);
-      if (knowsInterface(draft, name)) continue;
-      findings.report(`WARNING - interface ${name} for ip address ${whole} doesn't exist`);
+      const name = diagnostics.word(words, ++at);
+      if (checkInterface(draft, name)) continue;
+      diagnostics.report(`WARNING - interface ${name} for ip address ${whole} doesn't exist`);
       return;
     }
     if (valued.has(word)) at++;
     else if (!plain.has(word)) {
-      findings.report(`Unknown configuration entry '${word}' for ip address - ignoring`);
+      diagnostics.report(`Unknown configuration entry '${word}' for ip address - ignoring`);
     }
   }
   instance.addresses.push({ address, prefixLength });

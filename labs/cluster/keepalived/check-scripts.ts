@@ -1,6 +1,6 @@
 import type { Machine } from '../machine/index.ts';
 import type { Draft, Script } from './configuration.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 
 /**
  * Removes the scripts whose command is missing or not executable. Root owns every file in the
@@ -9,13 +9,13 @@ import type { Findings } from './findings.ts';
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `check_vrrp_script_security`, lib/notify.c
  * `check_script_secure`
  */
-export function checkScripts(machine: Machine, draft: Draft, findings: Findings): void {
+export function checkScripts(machine: Machine, draft: Draft, diagnostics: Diagnostics): void {
   if (draft.instances.length === 0) return;
   const { instances, scripts, globals } = draft;
-  const isAnyThere = scripts.map((script) => isThere(machine, script, findings)).includes(true);
+  const isAnyThere = scripts.map((script) => isThere(machine, script, diagnostics)).includes(true);
   if (isAnyThere && !globals.isScriptSecurityOn) {
     const what = 'scripts are being executed but script_security not enabled.';
-    findings.report(`SECURITY VIOLATION - ${what}`, 'security');
+    diagnostics.report(`SECURITY VIOLATION - ${what}`, 'security');
   }
   const isDisabled = ({ isDisabled: is }: Script): boolean => is;
   for (const { scripts: tracked } of instances) {
@@ -25,28 +25,30 @@ export function checkScripts(machine: Machine, draft: Draft, findings: Findings)
 }
 
 /** Returns whether the script's file exists. Disables the script if it can't be run. */
-function isThere(machine: Machine, script: Script, findings: Findings): boolean {
+function isThere(machine: Machine, script: Script, diagnostics: Diagnostics): boolean {
   const name = script.words[0]!;
   const path = name.includes('/') ? name : machine.findProgram(name, '/')?.path;
   const status = path === undefined ? undefined : machine.files.stat(path);
   if (path === undefined || status === undefined) {
-    findings.note(
+    diagnostics.note(
       path === undefined
         ? `Cannot find script ${name} in path - disabling`
         : `Script ${name} cannot be accessed - No such file or directory`,
     );
     const what = `Disabling track script ${script.name} since not found/accessible`;
-    findings.report(what);
+    diagnostics.report(what);
     script.isDisabled = true;
     return false;
   }
   if (path !== name) {
     const advice = 'Please specify full path.';
-    findings.note(`WARNING - script \`${name}\` resolved by path search to \`${path}\`. ${advice}`);
+    diagnostics.note(
+      `WARNING - script \`${name}\` resolved by path search to \`${path}\`. ${advice}`,
+    );
     script.words = [path, ...script.words.slice(1)];
   }
   if ((status.mode & 0o111) === 0) {
-    findings.note(`WARNING - script '${path}' is not executable for uid:gid 0:0 - disabling.`);
+    diagnostics.note(`WARNING - script '${path}' is not executable for uid:gid 0:0 - disabling.`);
     script.isDisabled = true;
   }
   return true;

@@ -6,7 +6,7 @@ import {
   type Instance,
   type InstanceSettings,
 } from './configuration.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 import { formatDecimal } from './numbers.ts';
 
 /** VRRPv3 measures intervals in centiseconds. */
@@ -24,9 +24,9 @@ export function completeInstance(
   settings: InstanceSettings,
   globals: GlobalSettings,
   address: string,
-  findings: Findings,
+  diagnostics: Diagnostics,
 ): Instance | undefined {
-  const report = (text: string): void => findings.report(`(${settings.name}) ${text}`);
+  const report = (text: string): void => diagnostics.report(`(${settings.name}) ${text}`);
   const isStrict = settings.isStrict ?? globals.isStrict;
   const version = settings.version ?? globals.version;
   if (!checkAddresses(settings, version === 3 || isStrict, report)) return undefined;

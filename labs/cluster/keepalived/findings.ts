@@ -11,7 +11,7 @@ export class MissingParameterError extends Error {}
  *
  * @see keepalived 2.2.7 lib/parser.c `vreport_config_error`, `null_strvec`
  */
-export class Findings {
+export class Diagnostics {
   readonly lines: string[] = [];
   /** The file name to print before line numbers. The main process prints none. */
   readonly #file: string | undefined;

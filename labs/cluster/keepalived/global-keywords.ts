@@ -1,6 +1,6 @@
 import { SECOND } from '../kernel/index.ts';
 import type { GlobalSettings } from './configuration.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 import type { Keyword, Keywords } from './keyword-reader.ts';
 import { Numbers } from './numbers.ts';
 
@@ -24,23 +24,23 @@ const ignoredKeywords = [
 ];
 
 /** The keywords of `global_defs`. */
-export function globalKeywords(globals: GlobalSettings, findings: Findings): Keywords {
-  const numbers = new Numbers(findings);
+export function globalKeywords(globals: GlobalSettings, diagnostics: Diagnostics): Keywords {
+  const numbers = new Numbers(diagnostics);
   const count = (name: string, text: string, max: number): number | undefined => {
     const value = numbers.unsigned(text, 0, max);
-    if (value === undefined) findings.report(`${name} '${text}' invalid - ignoring`);
+    if (value === undefined) diagnostics.report(`${name} '${text}' invalid - ignoring`);
     return value;
   };
   const delay = (set: (us: number) => void): Keyword => ({
     take: (words) => {
-      const value = count(words[0]!, findings.word(words, 1), SECONDS_MAX);
+      const value = count(words[0]!, diagnostics.word(words, 1), SECONDS_MAX);
       if (value !== undefined) set(value * SECOND);
     },
   });
   const repeat = (set: (times: number) => void): Keyword => ({
     take: (words) => {
-      const value = count(words[0]!, findings.word(words, 1), UNSIGNED_MAX);
-      if (value === 0) findings.report(`${words[0]} must be greater than 0, setting to 1`);
+      const value = count(words[0]!, diagnostics.word(words, 1), UNSIGNED_MAX);
+      if (value === 0) diagnostics.report(`${words[0]} must be greater than 0, setting to 1`);
       if (value !== undefined) set(Math.max(value, 1));
     },
   });
@@ -49,13 +49,13 @@ export function globalKeywords(globals: GlobalSettings, findings: Findings): Key
   return new Map<string, Keyword>([
     ...ignoredKeywords.map((name): [string, Keyword] => [name, {}]),
     ['notification_email', block],
-    ['script_user', { take: (words) => takeUser(globals, words, findings) }],
+    ['script_user', { take: (words) => takeUser(globals, words, diagnostics) }],
     ['enable_script_security', flag(() => (globals.isScriptSecurityOn = true))],
-    ['vrrp_version', { take: (words) => takeVersion(globals, words, findings) }],
+    ['vrrp_version', { take: (words) => takeVersion(globals, words, diagnostics) }],
     ['vrrp_strict', flag(() => (globals.isStrict = true))],
     ['max_auto_priority', flag(() => (globals.hasAutoPriority = true))],
     ['log_unknown_vrids', flag(() => (globals.logsUnknownIds = true))],
-    ['vrrp_startup_delay', { take: (words) => takeStartupDelay(globals, words, findings) }],
+    ['vrrp_startup_delay', { take: (words) => takeStartupDelay(globals, words, diagnostics) }],
     ['vrrp_garp_master_delay', delay((us) => (globals.garpDelayUs = us))],
     ['vrrp_garp_master_repeat', repeat((times) => (globals.garpRepeat = times))],
     ['vrrp_garp_lower_prio_delay', delay((us) => (globals.garpLowerDelayUs = us))],
@@ -65,28 +65,36 @@ export function globalKeywords(globals: GlobalSettings, findings: Findings): Key
   ]);
 }
 
-function takeUser(globals: GlobalSettings, words: readonly string[], findings: Findings): void {
-  if (words.length < 2) findings.report('No script username specified');
+function takeUser(
+  globals: GlobalSettings,
+  words: readonly string[],
+  diagnostics: Diagnostics,
+): void {
+  if (words.length < 2) diagnostics.report('No script username specified');
   else if (words.slice(1).every((name) => users.has(name))) globals.scriptUser = 'root';
   else {
     globals.scriptUser = 'nobody';
-    findings.report('Error setting global script uid/gid');
+    diagnostics.report('Error setting global script uid/gid');
   }
 }
 
-function takeVersion(globals: GlobalSettings, words: readonly string[], findings: Findings): void {
-  const version = new Numbers(findings).signed(findings.word(words, 1), 2, 3);
-  if (version === undefined) findings.report('VRRP Error: Version must be either 2 or 3');
+function takeVersion(
+  globals: GlobalSettings,
+  words: readonly string[],
+  diagnostics: Diagnostics,
+): void {
+  const version = new Numbers(diagnostics).signed(diagnostics.word(words, 1), 2, 3);
+  if (version === undefined) diagnostics.report('VRRP Error: Version must be either 2 or 3');
   else globals.version = version === 2 ? 2 : 3;
 }
 
 function takeStartupDelay(
   globals: GlobalSettings,
   words: readonly string[],
-  findings: Findings,
+  diagnostics: Diagnostics,
 ): void {
-  const text = findings.word(words, 1);
-  const us = new Numbers(findings).time(text, SECOND / 1_000, UNSIGNED_MAX);
-  if (us === undefined) findings.report(`vrrp_startup_delay '${text}' is invalid`);
+  const text = diagnostics.word(words, 1);
+  const us = new Numbers(diagnostics).time(text, SECOND / 1_000, UNSIGNED_MAX);
+  if (us === undefined) diagnostics.report(`vrrp_startup_delay '${text}' is invalid`);
   else globals.startupDelayUs = us;
 }

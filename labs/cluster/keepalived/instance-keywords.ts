@@ -1,5 +1,5 @@
 import { SECOND } from '../kernel/index.ts';
-import { isAddress, knowsInterface, takeAddress } from './address-line.ts';
+import { isAddress, checkInterface, parseAddressLine } from './address-line.ts';
 import {
   newInstance,
   PRIORITY_DEFAULT,
@@ -7,11 +7,11 @@ import {
   type Draft,
   type InstanceSettings,
 } from './configuration.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 import type { Keyword, KeywordReader, Keywords } from './keyword-reader.ts';
 import { Numbers } from './numbers.ts';
 import { repeatKeywords } from './repeat-keywords.ts';
-import { takeTrackedScript } from './tracked-script.ts';
+import { parseTrackedScript } from './tracked-script.ts';
 
 const PREEMPT_SECONDS_MAX = 1_000;
 const ADVERT_SECONDS_MAX = 255;
@@ -37,26 +37,26 @@ const ignoredBlocks = [
  *
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp_parser.c `vrrp_…_handler`
  */
-export function instanceKeyword(draft: Draft, findings: Findings): Keyword {
+export function instanceKeyword(draft: Draft, diagnostics: Diagnostics): Keyword {
   const latest = (): InstanceSettings => draft.instances.at(-1)!;
   const on = (take: (instance: InstanceSettings, words: readonly string[]) => void): Keyword => ({
     take: (words) => take(latest(), words),
   });
   const text = (take: (instance: InstanceSettings, text: string) => void): Keyword => ({
-    take: (words) => take(latest(), findings.word(words, 1)),
+    take: (words) => take(latest(), diagnostics.word(words, 1)),
   });
   const values = (take: (instance: InstanceSettings, words: readonly string[]) => void) => ({
     take: (words: readonly string[], reader: KeywordReader) =>
       reader.values(words, (line) => take(latest(), line)),
   });
-  const scalar = new Scalars(draft, findings);
+  const scalar = new Scalars(draft, diagnostics);
   return {
     meet: () => (draft.hasVrrp = true),
-    take: (words, reader) => beginInstance(draft, words, findings, reader),
+    take: (words, reader) => beginInstance(draft, words, diagnostics, reader),
     block: new Map<string, Keyword>([
       ...ignoredKeywords.map((name): [string, Keyword] => [name, {}]),
       ...ignoredBlocks.map((name): [string, Keyword] => [name, values(() => undefined)]),
-      ...repeatKeywords(latest, findings),
+      ...repeatKeywords(latest, diagnostics),
       ['state', text(scalar.state)],
       ['interface', text(scalar.interface)],
       ['virtual_router_id', text(scalar.id)],
@@ -81,10 +81,10 @@ export function instanceKeyword(draft: Draft, findings: Findings): Keyword {
           },
         },
       ],
-      ['virtual_ipaddress', values((it, line) => takeAddress(draft, it, line, findings))],
-      ['track_script', values((it, line) => takeTrackedScript(draft, it, line, findings))],
+      ['virtual_ipaddress', values((it, line) => parseAddressLine(draft, it, line, diagnostics))],
+      ['track_script', values((it, line) => parseTrackedScript(draft, it, line, diagnostics))],
       ['track_interface', values((it, line) => void it.interfaces.push(line[0]!))],
-      ['authentication', { block: authenticationKeywords(latest, findings) }],
+      ['authentication', { block: authenticationKeywords(latest, diagnostics) }],
     ]),
   };
 }
@@ -92,15 +92,15 @@ export function instanceKeyword(draft: Draft, findings: Findings): Keyword {
 function beginInstance(
   draft: Draft,
   words: readonly string[],
-  findings: Findings,
+  diagnostics: Diagnostics,
   reader: KeywordReader,
 ): void {
   const name = words.length === 2 ? words[1] : undefined;
-  if (name === undefined) findings.report('vrrp_instance must have a name');
+  if (name === undefined) diagnostics.report('vrrp_instance must have a name');
   else if (draft.instances.every((other) => other.name !== name)) {
     draft.instances.push(newInstance(name));
     return;
-  } else findings.report(`vrrp instance ${name} already defined`);
+  } else diagnostics.report(`vrrp instance ${name} already defined`);
   reader.skipBlock();
 }
 
@@ -108,15 +108,18 @@ function isTrue(words: readonly string[]): boolean {
   return !['false', 'no', 'off'].includes(words[1] ?? 'true');
 }
 
-function authenticationKeywords(latest: () => InstanceSettings, findings: Findings): Keywords {
+function authenticationKeywords(
+  latest: () => InstanceSettings,
+  diagnostics: Diagnostics,
+): Keywords {
   return new Map<string, Keyword>([
     [
       'auth_type',
       {
         take: (words) => {
-          const type = findings.word(words, 1);
+          const type = diagnostics.word(words, 1);
           if (type === 'PASS' || type === 'AH') latest().authentication = type;
-          else findings.report(`(${latest().name}) unknown authentication type '${type}'`);
+          else diagnostics.report(`(${latest().name}) unknown authentication type '${type}'`);
         },
       },
     ],
@@ -124,9 +127,9 @@ function authenticationKeywords(latest: () => InstanceSettings, findings: Findin
       'auth_pass',
       {
         take: (words) => {
-          const password = findings.word(words, 1);
+          const password = diagnostics.word(words, 1);
           const isLong = password.length > PASSWORD_LENGTH;
-          if (isLong) findings.report(`Truncating auth_pass to ${PASSWORD_LENGTH} characters`);
+          if (isLong) diagnostics.report(`Truncating auth_pass to ${PASSWORD_LENGTH} characters`);
           latest().password = password.slice(0, PASSWORD_LENGTH);
         },
       },
@@ -137,34 +140,35 @@ function authenticationKeywords(latest: () => InstanceSettings, findings: Findin
 /** Handlers for the keywords that take a single value. */
 class Scalars {
   readonly #draft: Draft;
-  readonly #findings: Findings;
+  readonly #diagnostics: Diagnostics;
   readonly #numbers: Numbers;
 
-  constructor(draft: Draft, findings: Findings) {
+  constructor(draft: Draft, diagnostics: Diagnostics) {
     this.#draft = draft;
-    this.#findings = findings;
-    this.#numbers = new Numbers(findings);
+    this.#diagnostics = diagnostics;
+    this.#numbers = new Numbers(diagnostics);
   }
 
   readonly state = (instance: InstanceSettings, text: string): void => {
     const { name } = instance;
     if (text === 'BACKUP' && instance.state === 'MASTER') {
-      this.#findings.report(`(${name}) state previously set as MASTER - ignoring BACKUP`);
+      this.#diagnostics.report(`(${name}) state previously set as MASTER - ignoring BACKUP`);
       return;
     }
     const isKnown = text === 'MASTER' || text === 'BACKUP';
     instance.state = isKnown ? text : 'BACKUP';
-    if (!isKnown) this.#findings.report(`(${name}) unknown state '${text}', defaulting to BACKUP`);
+    if (!isKnown)
+      this.#diagnostics.report(`(${name}) unknown state '${text}', defaulting to BACKUP`);
   };
 
   readonly interface = (instance: InstanceSettings, text: string): void => {
     const { name } = instance;
-    if (!knowsInterface(this.#draft, text)) {
+    if (!checkInterface(this.#draft, text)) {
       const what = `interface ${text} for vrrp_instance ${name} doesn't exist`;
-      this.#findings.report(`WARNING - ${what}`);
+      this.#diagnostics.report(`WARNING - ${what}`);
     } else if (text === 'lo') {
       const what = 'cannot use a loopback interface (lo) for vrrp - ignoring';
-      this.#findings.report(`(${name}) ${what}`);
+      this.#diagnostics.report(`(${name}) ${what}`);
     } else instance.interface = text;
   };
 
@@ -173,7 +177,7 @@ class Scalars {
     if (id !== undefined) instance.id = id;
     else {
       const rule = 'not valid - must be between 1 & 255';
-      this.#findings.report(`(${instance.name}): VRID '${text}' ${rule}`);
+      this.#diagnostics.report(`(${instance.name}): VRID '${text}' ${rule}`);
     }
   };
 
@@ -182,14 +186,14 @@ class Scalars {
     instance.priority = priority ?? PRIORITY_DEFAULT;
     if (priority === undefined) {
       const rule = `must be between 1 & ${PRIORITY_OWNER}. Using default ${PRIORITY_DEFAULT}`;
-      this.#findings.report(`(${instance.name}) Priority not valid! ${rule}`);
+      this.#diagnostics.report(`(${instance.name}) Priority not valid! ${rule}`);
     }
   };
 
   readonly version = (instance: InstanceSettings, text: string): void => {
     const version = this.#numbers.signed(text, 2, 3);
     if (version !== undefined) instance.version = version === 2 ? 2 : 3;
-    else this.#findings.report(`(${instance.name}): Version must be either 2 or 3`);
+    else this.#diagnostics.report(`(${instance.name}): Version must be either 2 or 3`);
   };
 
   readonly advert = (instance: InstanceSettings, text: string): void => {
@@ -197,7 +201,7 @@ class Scalars {
     if (us !== undefined) instance.advertUs = us;
     else {
       const what = `Advert interval (${text}) not valid! Must be > 0 - ignoring`;
-      this.#findings.report(`(${instance.name}) ${what}`);
+      this.#diagnostics.report(`(${instance.name}) ${what}`);
     }
   };
 
@@ -206,7 +210,7 @@ class Scalars {
     instance.preemptDelayUs = us ?? 0;
     if (us === undefined) {
       const rule = `must be between 0-${PREEMPT_SECONDS_MAX}`;
-      this.#findings.report(`(${instance.name}) Preempt_delay not valid! ${rule}`);
+      this.#diagnostics.report(`(${instance.name}) Preempt_delay not valid! ${rule}`);
     }
   };
 
@@ -227,6 +231,6 @@ class Scalars {
 
   #malformed({ name }: InstanceSettings, what: string): void {
     const where = `Configuration error: VRRP instance[${name}]`;
-    this.#findings.report(`${where} malformed ${what}. Skipping...`);
+    this.#diagnostics.report(`${where} malformed ${what}. Skipping...`);
   }
 }

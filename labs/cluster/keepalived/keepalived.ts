@@ -2,7 +2,7 @@ import { NullStream, type Process, type Program, type Task } from '../kernel/ind
 import { machineOf, resolvePath } from '../machine/index.ts';
 import { Parent } from './parent.ts';
 import { parseOptions } from './options.ts';
-import { complete, readPart } from './read-configuration.ts';
+import { completeConfiguration, parseForProcess } from './read-configuration.ts';
 import { BANNER } from './version.ts';
 
 const DEFAULT_FILE = '/etc/keepalived/keepalived.conf';
@@ -53,18 +53,20 @@ function* testFile(process: Process, file: string): Task<number> {
     yield* process.warn(`Config files missing '${file}'.\n`);
     return 0;
   }
-  const main = readPart(text, 'main', undefined, { isTest: true });
+  const main = parseForProcess(text, 'main', undefined, { isTest: true });
   const { globals } = main.draft;
   const readings = [main];
   for (const part of ['checker', 'vrrp', 'bfd'] as const) {
     if (!readings.at(-1)!.isWhole) break;
-    const reading = readPart(text, part, file, { isTest: true, globals });
-    if (reading.isWhole && part === 'vrrp') complete(machine, reading);
+    const reading = parseForProcess(text, part, file, { isTest: true, globals });
+    if (reading.isWhole && part === 'vrrp') completeConfiguration(machine, reading);
     readings.push(reading);
   }
-  yield* process.warn(readings.flatMap(({ findings }) => findings.lines.map(toLine)).join(''));
+  yield* process.warn(
+    readings.flatMap(({ diagnostics }) => diagnostics.lines.map(toLine)).join(''),
+  );
   if (!readings.at(-1)!.isWhole) return BROKEN;
-  const codes = readings.map(({ findings: { worst } }) => (worst ? testCodes[worst] : 0));
+  const codes = readings.map(({ diagnostics: { worst } }) => (worst ? testCodes[worst] : 0));
   return Math.max(...codes);
 }
 

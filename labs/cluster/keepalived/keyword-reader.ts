@@ -1,4 +1,4 @@
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 import type { LineReader } from './line-reader.ts';
 
 /** The handlers for one keyword. An empty object accepts the keyword and ignores it. */
@@ -24,20 +24,20 @@ export type Keywords = ReadonlyMap<string, Keyword>;
  */
 export class KeywordReader {
   readonly #lines: LineReader;
-  readonly #findings: Findings;
+  readonly #diagnostics: Diagnostics;
   #level = 0;
   /** The brace depth inside a skipped block, or -1 while waiting for its opening brace. */
   #skipped = 0;
 
-  constructor(lines: LineReader, findings: Findings) {
+  constructor(lines: LineReader, diagnostics: Diagnostics) {
     this.#lines = lines;
-    this.#findings = findings;
+    this.#diagnostics = diagnostics;
   }
 
   read(keywords: Keywords): void {
     this.#stream(keywords, false);
     const missing = this.#lines.depth;
-    if (missing > 0) this.#findings.report(`There are ${missing} missing '}'s or extra '{'s`);
+    if (missing > 0) this.#diagnostics.report(`There are ${missing} missing '}'s or extra '{'s`);
   }
 
   /** Skips the block that follows the current keyword. */
@@ -48,7 +48,7 @@ export class KeywordReader {
   /** Reads a block whose lines are values rather than keywords, such as `virtual_ipaddress`. */
   values(words: readonly string[], take: (words: readonly string[]) => void): void {
     if (words.length > 1) {
-      this.#findings.report(`Block ${words[0]} has extra parameters ${words[1]} ...`);
+      this.#diagnostics.report(`Block ${words[0]} has extra parameters ${words[1]} ...`);
     }
     let isFirst = true;
     for (let line = this.#lines.next(); line !== undefined; line = this.#lines.next()) {
@@ -79,10 +79,10 @@ export class KeywordReader {
       if (first === '{') {
         const isExpected = isBraceDue && this.#level > 0;
         isBraceDue = false;
-        if (!isExpected) this.#findings.report("Unexpected '{' - ignoring");
+        if (!isExpected) this.#diagnostics.report("Unexpected '{' - ignoring");
         continue;
       }
-      if (isBraceDue) this.#findings.report("Missing '{' at beginning of configuration block");
+      if (isBraceDue) this.#diagnostics.report("Missing '{' at beginning of configuration block");
       isBraceDue = false;
       if (first === '}' && this.#level > 0) return false;
       this.#take(keywords.get(first), words);
@@ -98,7 +98,7 @@ export class KeywordReader {
 
   #take(keyword: Keyword | undefined, words: readonly string[]): void {
     if (keyword === undefined) {
-      this.#findings.report(`Unknown keyword '${words[0]}'`);
+      this.#diagnostics.report(`Unknown keyword '${words[0]}'`);
       return;
     }
     keyword.meet?.();

@@ -1,4 +1,4 @@
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 
 /**
  * Tokenizes a configuration. It strips comments and treats each brace as a line of its own.
@@ -8,14 +8,14 @@ import type { Findings } from './findings.ts';
  * @see keepalived 2.2.7 lib/parser.c `read_line`, `decomment`, `alloc_strvec_r`
  */
 export class LineReader {
-  readonly #findings: Findings;
+  readonly #diagnostics: Diagnostics;
   readonly #lines: readonly string[];
   #at = 0;
   #rest = '';
   #depth = 0;
 
-  constructor(text: string, findings: Findings) {
-    this.#findings = findings;
+  constructor(text: string, diagnostics: Diagnostics) {
+    this.#diagnostics = diagnostics;
     this.#lines = text.split('\n');
   }
 
@@ -38,11 +38,11 @@ export class LineReader {
     while (this.#rest === '') {
       const line = this.#lines[this.#at];
       if (line === undefined) {
-        this.#findings.line = 0;
+        this.#diagnostics.line = 0;
         return undefined;
       }
       this.#at++;
-      this.#findings.line = this.#at;
+      this.#diagnostics.line = this.#at;
       this.#rest = this.#decomment(line);
     }
     const text = this.#rest;
@@ -52,7 +52,7 @@ export class LineReader {
     this.#rest = text.slice(end).trim();
     if (piece === '{') this.#depth++;
     else if (piece === '}' && this.#depth-- < 1) {
-      this.#findings.report("Extra '}' found");
+      this.#diagnostics.report("Extra '}' found");
       this.#depth = 0;
     }
     return piece;
@@ -68,7 +68,7 @@ export class LineReader {
       else if (char === '"') isQuoted = !isQuoted;
       else if (!isQuoted && (char === '!' || char === '#')) end = at;
     }
-    if (isQuoted) this.#findings.report(`Unterminated quote '${text}'`);
+    if (isQuoted) this.#diagnostics.report(`Unterminated quote '${text}'`);
     return text.slice(0, end).trim();
   }
 
@@ -77,7 +77,7 @@ export class LineReader {
     for (let rest = piece; rest !== '';) {
       const [whole, quoted, plain] = /^"([^"]*)"|^([^\s"]+)/.exec(rest) ?? [];
       if (whole === undefined) {
-        this.#findings.report(`Unmatched quote: '${piece}'`);
+        this.#diagnostics.report(`Unmatched quote: '${piece}'`);
         break;
       }
       words.push(quoted ?? plain!);

@@ -1,5 +1,5 @@
 import { SECOND } from '../kernel/index.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 
 const UNSIGNED_MAX = 4_294_967_295;
 
@@ -11,34 +11,34 @@ const UNSIGNED_MAX = 4_294_967_295;
  * `read_decimal_unsigned_long_func`
  */
 export class Numbers {
-  readonly #findings: Findings;
+  readonly #diagnostics: Diagnostics;
 
-  constructor(findings: Findings) {
-    this.#findings = findings;
+  constructor(diagnostics: Diagnostics) {
+    this.#diagnostics = diagnostics;
   }
 
   /** Parses a non-negative integer. Returns undefined if it's invalid or out of range. */
   unsigned(text: string, min: number, max: number, isLenient = true): number | undefined {
-    const warning = isLenient && !this.#findings.isTest ? 'WARNING - ' : '';
+    const warning = isLenient && !this.#diagnostics.isTest ? 'WARNING - ' : '';
     if (text.startsWith('-')) {
-      this.#findings.report(`${warning}negative number '${text}'`);
+      this.#diagnostics.report(`${warning}negative number '${text}'`);
       return undefined;
     }
     const value = Number.parseInt(text, 10);
     const isWhole = /^\d+$/.test(text);
-    if (!isWhole) this.#findings.report(`${warning}invalid number '${text}'`);
+    if (!isWhole) this.#diagnostics.report(`${warning}invalid number '${text}'`);
     else if (value > UNSIGNED_MAX) {
-      this.#findings.report(`${warning}number '${text}' outside unsigned integer range`);
+      this.#diagnostics.report(`${warning}number '${text}' outside unsigned integer range`);
     } else if (value < min || value > max) this.#outside(text, min, max);
     return isWhole || warning !== '' ? within(value, min, max) : undefined;
   }
 
   /** Parses an integer. Returns undefined if it's invalid or out of range. */
   signed(text: string, min: number, max: number): number | undefined {
-    const warning = this.#findings.isTest ? '' : 'WARNING - ';
+    const warning = this.#diagnostics.isTest ? '' : 'WARNING - ';
     const value = Number.parseInt(text, 10);
     const isWhole = /^[-+]?\d+$/.test(text);
-    if (!isWhole) this.#findings.report(`${warning}invalid number '${text}'`);
+    if (!isWhole) this.#diagnostics.report(`${warning}invalid number '${text}'`);
     else if (value < min || value > max) this.#outside(text, min, max);
     return isWhole || warning !== '' ? within(value, min, max) : undefined;
   }
@@ -49,27 +49,27 @@ export class Numbers {
    * @returns microseconds, or undefined if the value is out of range
    */
   time(text: string, min: number, max: number): number | undefined {
-    const warning = this.#findings.isTest ? '' : 'WARNING - ';
+    const warning = this.#diagnostics.isTest ? '' : 'WARNING - ';
     if (text.startsWith('-')) {
-      this.#findings.report(`${warning}negative number '${text}'`);
+      this.#diagnostics.report(`${warning}negative number '${text}'`);
       return undefined;
     }
     const [whole = '', decimals = ''] = text.split('.');
     if (decimals.length > 6) {
-      this.#findings.report(`${warning}number '${text}' has too many decimal places`);
+      this.#diagnostics.report(`${warning}number '${text}' has too many decimal places`);
     }
     const digits = whole + decimals.slice(0, 6).padEnd(6, '0');
     const value = Number.parseInt(digits, 10) || 0;
-    if (!/^\d+$/.test(digits)) this.#findings.report(`${warning}invalid number '${text}'`);
+    if (!/^\d+$/.test(digits)) this.#diagnostics.report(`${warning}invalid number '${text}'`);
     else if (value < min || value > max) {
       const range = `[${formatDecimal(min)}, ${formatDecimal(max)}]`;
-      this.#findings.report(`${warning}number '${text}' outside range ${range}`);
+      this.#diagnostics.report(`${warning}number '${text}' outside range ${range}`);
     }
     return within(value, min, max);
   }
 
   #outside(text: string, min: number, max: number): void {
-    this.#findings.report(`number '${text}' outside range [${min}, ${max}]`);
+    this.#diagnostics.report(`number '${text}' outside range [${min}, ${max}]`);
   }
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../kernel/index.ts';
 import { machineOf, resolvePath, syslog } from '../machine/index.ts';
 import type { GlobalSettings } from './configuration.ts';
-import { readPart } from './read-configuration.ts';
+import { parseForProcess } from './read-configuration.ts';
 import { NAME } from './version.ts';
 import { EXIT_CONFIG, VrrpProcess } from './vrrp-process.ts';
 
@@ -96,8 +96,8 @@ export class Parent {
   }
 
   #read(text: string) {
-    const reading = readPart(text, 'main', undefined, { isTest: false });
-    for (const line of reading.findings.lines) this.#log(line);
+    const reading = parseForProcess(text, 'main', undefined, { isTest: false });
+    for (const line of reading.diagnostics.lines) this.#log(line);
     return reading;
   }
 

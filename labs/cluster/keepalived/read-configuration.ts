@@ -8,7 +8,7 @@ import {
   type GlobalSettings,
   type Instance,
 } from './configuration.ts';
-import { Findings, MissingParameterError } from './findings.ts';
+import { Diagnostics, MissingParameterError } from './findings.ts';
 import { globalKeywords } from './global-keywords.ts';
 import { instanceKeyword } from './instance-keywords.ts';
 import { KeywordReader, type Keyword, type Keywords } from './keyword-reader.ts';
@@ -16,19 +16,19 @@ import { LineReader } from './line-reader.ts';
 import { scriptKeyword } from './script-keywords.ts';
 
 /** keepalived's processes. Each parses the whole file and skips the other processes' blocks. */
-export type Part = 'main' | 'checker' | 'vrrp' | 'bfd';
+export type ProcessKind = 'main' | 'checker' | 'vrrp' | 'bfd';
 
 /** Blocks that are recognized but not modelled, with the process that would parse them. */
-const foreignBlocks: readonly (readonly [name: string, part: Part])[] = [
+const foreignBlocks: readonly (readonly [name: string, part: ProcessKind])[] = [
   ...(['vrrp_sync_group', 'static_ipaddress', 'static_routes', 'static_rules'] as const),
   ...(['track_group', 'garp_group', 'linkbeat_interfaces', 'vrrp_track_process'] as const),
   ...(['vrrp_track_file', 'track_file', 'interface_up_down_delays'] as const),
 ].map((name) => [name, 'vrrp'] as const);
 const otherBlocks = ['virtual_server', 'virtual_server_group', 'SSL', 'bfd_instance'];
 
-export interface Reading {
+export interface ParseResult {
   readonly draft: Draft;
-  readonly findings: Findings;
+  readonly diagnostics: Diagnostics;
   /** False if parsing stopped early at a missing parameter. */
   readonly isWhole: boolean;
 }
@@ -38,22 +38,22 @@ export interface Reading {
  *
  * @param path the file name for diagnostics, or undefined for the main process
  */
-export function readPart(
+export function parseForProcess(
   text: string,
-  part: Part,
+  part: ProcessKind,
   path: string | undefined,
   { isTest, globals, isReload = false }: ReadOptions,
-): Reading {
-  const findings = new Findings(path, isTest);
+): ParseResult {
+  const diagnostics = new Diagnostics(path, isTest);
   const draft = newDraft(globals);
-  const reader = new KeywordReader(new LineReader(text, findings), findings);
+  const reader = new KeywordReader(new LineReader(text, diagnostics), diagnostics);
   try {
-    reader.read(rootKeywords(draft, findings, part, isReload));
+    reader.read(rootKeywords(draft, diagnostics, part, isReload));
   } catch (error) {
     if (!(error instanceof MissingParameterError)) throw error;
-    return { draft, findings, isWhole: false };
+    return { draft, diagnostics, isWhole: false };
   }
-  return { draft, findings, isWhole: true };
+  return { draft, diagnostics, isWhole: true };
 }
 
 export interface ReadOptions {
@@ -64,13 +64,18 @@ export interface ReadOptions {
   readonly isReload?: boolean;
 }
 
-function rootKeywords(draft: Draft, findings: Findings, part: Part, isReload: boolean): Keywords {
+function rootKeywords(
+  draft: Draft,
+  diagnostics: Diagnostics,
+  part: ProcessKind,
+  isReload: boolean,
+): Keywords {
   const isVrrp = part === 'vrrp';
   const accepted: Keyword = {};
   const passedOver: Keyword = { isForeign: true };
   const globals: Keyword = {
     isForeign: part !== 'main' && !isReload,
-    block: globalKeywords(draft.globals, findings),
+    block: globalKeywords(draft.globals, diagnostics),
   };
   return new Map<string, Keyword>([
     ...['net_namespace', 'use_pid_dir', 'instance', 'child_wait_time'].map(
@@ -79,8 +84,8 @@ function rootKeywords(draft: Draft, findings: Findings, part: Part, isReload: bo
     ...otherBlocks.map((name): [string, Keyword] => [name, passedOver]),
     ...foreignBlocks.map(([name]): [string, Keyword] => [name, passedOver]),
     ['global_defs', globals],
-    ['vrrp_script', { ...scriptKeyword(draft, findings), isForeign: !isVrrp }],
-    ['vrrp_instance', { ...instanceKeyword(draft, findings), isForeign: !isVrrp }],
+    ['vrrp_script', { ...scriptKeyword(draft, diagnostics), isForeign: !isVrrp }],
+    ['vrrp_instance', { ...instanceKeyword(draft, diagnostics), isForeign: !isVrrp }],
   ]);
 }
 
@@ -90,31 +95,34 @@ function rootKeywords(draft: Draft, findings: Findings, part: Part, isReload: bo
  * @returns undefined if the configuration can't run
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `vrrp_complete_init`
  */
-export function complete(machine: Machine, reading: Reading): Configuration | undefined {
-  const { draft, findings } = reading;
+export function completeConfiguration(
+  machine: Machine,
+  reading: ParseResult,
+): Configuration | undefined {
+  const { draft, diagnostics } = reading;
   const { globals, scripts } = draft;
   if (draft.namesMissingInterface) {
-    findings.report('Non-existent interface specified in configuration', 'fatal');
+    diagnostics.report('Non-existent interface specified in configuration', 'fatal');
     return undefined;
   }
-  checkScripts(machine, draft, findings);
+  checkScripts(machine, draft, diagnostics);
   for (const { id, interface: name, name: instance } of draft.instances) {
-    if (id === 0) findings.report(`(${instance}) the virtual router id must be set`);
-    else if (name === undefined) findings.report(`(${instance}) Unknown interface!`);
+    if (id === 0) diagnostics.report(`(${instance}) the virtual router id must be set`);
+    else if (name === undefined) diagnostics.report(`(${instance}) Unknown interface!`);
     if (id === 0 || name === undefined) return undefined;
   }
   const instances: Instance[] = [];
   for (const settings of draft.instances) {
-    const instance = completeInstance(settings, globals, machine.addresses[0]!, findings);
+    const instance = completeInstance(settings, globals, machine.addresses[0]!, diagnostics);
     if (instance === undefined) return undefined;
     instances.push(instance);
   }
-  if (hasConflict(instances, findings)) return undefined;
+  if (hasConflict(instances, diagnostics)) return undefined;
   return { globals, scripts, instances };
 }
 
 /** Two instances with the same VRID on one interface can't tell their adverts apart. */
-function hasConflict(instances: readonly Instance[], findings: Findings): boolean {
+function hasConflict(instances: readonly Instance[], diagnostics: Diagnostics): boolean {
   const conflicts = instances.flatMap((one, at) =>
     instances
       .slice(at + 1)
@@ -125,6 +133,6 @@ function hasConflict(instances: readonly Instance[], findings: Findings): boolea
           `interface ${one.interface}`,
       ),
   );
-  for (const conflict of conflicts) findings.report(conflict);
+  for (const conflict of conflicts) diagnostics.report(conflict);
   return conflicts.length > 0;
 }

@@ -1,5 +1,5 @@
 import type { Draft, InstanceSettings } from './configuration.ts';
-import type { Findings } from './findings.ts';
+import type { Diagnostics } from './findings.ts';
 import { Numbers } from './numbers.ts';
 
 /** A weight of ±254 is accepted, but clamped to ±253. */
@@ -10,13 +10,13 @@ const WEIGHT_MAX = 254;
  *
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp_track.c `alloc_track_script`
  */
-export function takeTrackedScript(
+export function parseTrackedScript(
   draft: Draft,
   { name, scripts }: InstanceSettings,
   words: readonly string[],
-  findings: Findings,
+  diagnostics: Diagnostics,
 ): void {
-  const report = (text: string): void => findings.report(`(${name}) ${text}`);
+  const report = (text: string): void => diagnostics.report(`(${name}) ${text}`);
   const [tracked, option, text, direction] = words;
   const script = draft.scripts.find((other) => other.name === tracked);
   if (script === undefined) return report(`track script ${tracked} not found, ignoring...`);
@@ -29,7 +29,7 @@ export function takeTrackedScript(
     if (text === undefined) {
       return report(`weight without value specified for track script ${tracked} - ignoring`);
     }
-    const value = new Numbers(findings).signed(text, -WEIGHT_MAX, WEIGHT_MAX);
+    const value = new Numbers(diagnostics).signed(text, -WEIGHT_MAX, WEIGHT_MAX);
     if (value === undefined) {
       report(`track script ${tracked}: weight must be between [-253..253] inclusive, ignoring...`);
     } else if (Math.abs(value) === WEIGHT_MAX) {

@@ -15,7 +15,7 @@ import {
 import { machineOf, syslog } from '../machine/index.ts';
 import type { Advert } from './advert.ts';
 import type { Configuration, GlobalSettings, Instance } from './configuration.ts';
-import { complete, readPart } from './read-configuration.ts';
+import { completeConfiguration, parseForProcess } from './read-configuration.ts';
 import { ScriptTracker, type ScriptChange } from './track-script.ts';
 import { VirtualRouter, type RouterState, type RouterContext } from './virtual-router.ts';
 
@@ -98,9 +98,13 @@ export class VrrpProcess {
     const machine = machineOf(this.#process);
     const text = machine.files.read(this.#file) ?? '';
     const globals = isReload ? {} : { globals: this.#globals };
-    const reading = readPart(text, 'vrrp', this.#file, { isTest: false, isReload, ...globals });
-    const configuration = reading.isWhole ? complete(machine, reading) : undefined;
-    for (const line of reading.findings.lines) this.#log(line);
+    const reading = parseForProcess(text, 'vrrp', this.#file, {
+      isTest: false,
+      isReload,
+      ...globals,
+    });
+    const configuration = reading.isWhole ? completeConfiguration(machine, reading) : undefined;
+    for (const line of reading.diagnostics.lines) this.#log(line);
     if (!reading.isWhole) return EXIT_CONFIG;
     if (configuration !== undefined) return this.#withoutUnused(configuration);
     for (const router of this.#routers) router.stop();

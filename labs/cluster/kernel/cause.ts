@@ -54,7 +54,7 @@ let own: Cause | undefined;
 const kept = new WeakMap<object, Cause>();
 
 /** Returns the current cause, or undefined if no user input triggered this step. */
-export function causeNow(): Cause | undefined {
+export function currentCause(): Cause | undefined {
   return current;
 }
 

@@ -1,4 +1,4 @@
-import type { Disarm, Wait } from './wait.ts';
+import type { CancelWait, Wait } from './wait.ts';
 
 /** A node in a condition's doubly linked list of waiters. */
 interface Waiter {
@@ -24,7 +24,7 @@ export class Condition implements Wait<void> {
     return this;
   }
 
-  arm(wake: (value: void) => void): Disarm {
+  arm(wake: (value: void) => void): CancelWait {
     const waiter: Waiter = { wake, before: this.#last, after: undefined, since: this.#notices };
     if (this.#last === undefined) this.#first = waiter;
     else this.#last.after = waiter;

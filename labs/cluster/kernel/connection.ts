@@ -6,7 +6,7 @@ import type { NetworkNamespace } from './network-namespace.ts';
 import type { Process } from './process.ts';
 import type { Destination, PacketRoute } from './packet-filter.ts';
 import { MILLISECOND, SECOND } from './time.ts';
-import type { Disarm, Task, Wait } from './wait.ts';
+import type { CancelWait, Task, Wait } from './wait.ts';
 
 /**
  * A complete message on a connection. `kind` labels it in the trace and the diagram. Both ends
@@ -83,7 +83,7 @@ export class Connection {
   #unsent: (() => void)[] = [];
   #retryUs = FIRST_RETRY_US;
   #retrySinceUs = 0;
-  #stopRetry: Disarm = () => undefined;
+  #stopRetry: CancelWait = () => undefined;
 
   private constructor(process: Process, local: Destination, remote: RemoteEnd, canMove: boolean) {
     this.process = process;
@@ -111,8 +111,8 @@ export class Connection {
     };
     const near = new Connection(process, client, { netns: target, ...wanted }, canMove);
     const server = { address, port: listener.port };
-    const seen = { ...client, ...(via && { address: via.addresses[0]! }) };
-    const far = new Connection(listener.process, server, { netns, ...seen }, canMove);
+    const apparentClient = { ...client, ...(via && { address: via.addresses[0]! }) };
+    const far = new Connection(listener.process, server, { netns, ...apparentClient }, canMove);
     near.#peer = far;
     far.#peer = near;
     near.#passage = { via, ports: { source: client.port, destination: server.port } };

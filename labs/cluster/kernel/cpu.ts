@@ -150,7 +150,7 @@ let payer: Payer | undefined;
 let operationWork = 0;
 
 /** For the kernel: sets the process that pays for work from now on. */
-export function enterPayer(process: Payer | undefined): void {
+export function setChargedProcess(process: Payer | undefined): void {
   payer = process;
   operationWork = 0;
 }

@@ -5,12 +5,12 @@ import type { NetworkNamespace } from './network-namespace.ts';
 import type { Destination } from './packet-filter.ts';
 import type { Process } from './process.ts';
 import { SECOND } from './time.ts';
-import type { Disarm, Wait } from './wait.ts';
+import type { CancelWait, Wait } from './wait.ts';
 
 export type DialError = 'ECONNREFUSED' | 'ETIMEDOUT' | 'EHOSTUNREACH';
 
 /** Linux sends three ARP requests (`mcast_solicit`), a second apart, before giving up. */
-export const ARP_GIVES_UP_US = 3 * SECOND;
+export const ARP_TIMEOUT_US = 3 * SECOND;
 
 export function isLoopback(address: string): boolean {
   return address.startsWith('127.');
@@ -28,7 +28,7 @@ export function handshake(
 ): Wait<Connection | DialError> {
   return {
     arm(wake, timers) {
-      let retry: Disarm = () => undefined;
+      let retry: CancelWait = () => undefined;
       let isOver = false;
       const finish = (result: Connection | DialError): void => {
         if (isOver) return;
@@ -132,7 +132,7 @@ class Syn {
     const router = network.routerTo(address)?.netns;
     if (router === undefined) return;
     network.transmit(at, router, () => {
-      network.kernel.after(ARP_GIVES_UP_US, () => {
+      network.kernel.after(ARP_TIMEOUT_US, () => {
         if (network.find(address, router) !== undefined) return;
         const via = at === this.#from ? undefined : at;
         network.transmit(router, this.#from, () => this.#outcome.failed('EHOSTUNREACH'), 0, {

@@ -10,7 +10,7 @@ export {
 export type { Calendar } from './calendar.ts';
 export {
   Cause,
-  causeNow,
+  currentCause,
   causeOf,
   keepCause,
   takeCause,
@@ -66,7 +66,7 @@ export {
   select,
   sleep,
   wait,
-  type Disarm,
+  type CancelWait,
   type Selected,
   type Task,
   type Timers,

@@ -19,10 +19,10 @@
  * Not modelled: memory, users and preemption.
  */
 import { Calendar } from './calendar.ts';
-import { causeNow, enterCause, saveCause, type Cause } from './cause.ts';
+import { currentCause, enterCause, saveCause, type Cause } from './cause.ts';
 import { notLoaded, type HostTask } from './modules.ts';
 import { limitMessage } from './limits.ts';
-import { Cpu, enterPayer, unmetered, FORMAT_1_BURST_WORK } from './cpu.ts';
+import { Cpu, setChargedProcess, unmetered, FORMAT_1_BURST_WORK } from './cpu.ts';
 import { Decisions } from './decisions.ts';
 import { EventQueue } from './queue.ts';
 import { Network } from './network.ts';
@@ -32,7 +32,7 @@ import { KeyedRandom } from './keyed-random.ts';
 import { Random } from './random.ts';
 import type { Thread } from './thread.ts';
 import { Trace } from './trace.ts';
-import type { Disarm, Timers } from './wait.ts';
+import type { CancelWait, Timers } from './wait.ts';
 
 /** An uncaught exception in a program, which means a bug in the simulator. */
 export interface Panic {
@@ -103,7 +103,7 @@ export class Kernel implements Timers {
     return this.#steps;
   }
 
-  after(delayUs: number, run: () => void): Disarm {
+  after(delayUs: number, run: () => void): CancelWait {
     // A NaN, say from `read -t x`, counts as no delay: it would corrupt the queue and the clock.
     const event = this.#queue.add(this.#nowUs + (delayUs > 0 ? Math.round(delayUs) : 0), run);
     return () => {
@@ -112,7 +112,7 @@ export class Kernel implements Timers {
   }
 
   /** Queues a thread to run at the current virtual time. */
-  resume(thread: Thread, value: unknown, cause = causeNow()): void {
+  resume(thread: Thread, value: unknown, cause = currentCause()): void {
     this.#runnable.push({ thread, value, cause });
   }
 
@@ -243,16 +243,16 @@ export class Kernel implements Timers {
   }
 
   #advance(thread: Thread, value: unknown): void {
-    enterPayer(thread.process);
+    setChargedProcess(thread.process);
     try {
       const request = thread.advance(value);
       if (request === undefined) return;
       this.#stall = { module: request.name, thread, restoreCause: saveCause(), restOfTurn: [] };
     } catch (error) {
-      enterPayer(undefined);
+      setChargedProcess(undefined);
       this.#panic(thread.process, error);
     } finally {
-      enterPayer(undefined);
+      setChargedProcess(undefined);
     }
   }
 

@@ -1,6 +1,6 @@
 import { isInRange } from './address-range.ts';
 import type { Connection } from './connection.ts';
-import { ARP_GIVES_UP_US, handshake, isLoopback, type DialError } from './handshake.ts';
+import { ARP_TIMEOUT_US, handshake, isLoopback, type DialError } from './handshake.ts';
 import type { Host, PodRange } from './host.ts';
 import type { Kernel } from './kernel.ts';
 import { BRIDGE, LAN, LOOPBACK, type Link, type Netem } from './link.ts';
@@ -224,8 +224,8 @@ export class Network {
     timeoutUs: number,
   ): Task<Connection | DialError> {
     if (!this.#isKnown(to.address)) {
-      yield* sleep(Math.min(ARP_GIVES_UP_US, timeoutUs));
-      return timeoutUs < ARP_GIVES_UP_US ? 'ETIMEDOUT' : 'EHOSTUNREACH';
+      yield* sleep(Math.min(ARP_TIMEOUT_US, timeoutUs));
+      return timeoutUs < ARP_TIMEOUT_US ? 'ETIMEDOUT' : 'EHOSTUNREACH';
     }
     const answer = handshake(this, process, wanted, to);
     const first = yield* select({ answer, timeout: after(timeoutUs) });

@@ -1,7 +1,7 @@
 import { PIPE_CAPACITY } from './pipe.ts';
 import { MIB } from './limits.ts';
 import { COST, CpuAccount, pace, type CpuPool } from './cpu.ts';
-import { causeNow, type Cause } from './cause.ts';
+import { currentCause, type Cause } from './cause.ts';
 import { Condition } from './condition.ts';
 import type { Host } from './host.ts';
 import type { Kernel } from './kernel.ts';
@@ -112,7 +112,7 @@ export class Process {
     this.streams = options.streams.map((stream) => stream.retain());
     this.startedAtUs = this.kernel.nowUs;
     this.isTyped = options.isTyped;
-    this.cause = options.isTyped ? causeNow() : undefined;
+    this.cause = options.isTyped ? currentCause() : undefined;
     this.cause?.count(1, this.startedAtUs);
     const { argv, host, pid } = options;
     const name = `${host.name}/${host.bootCount}/${pid}/${argv[0] ?? ''}`;
@@ -316,7 +316,7 @@ export class Process {
   }
 
   /** Calls `view`. If that throws, records the panic and returns undefined. */
-  look(): unknown {
+  readView(): unknown {
     try {
       return this.view?.();
     } catch (error) {

@@ -1,4 +1,4 @@
-import { causeNow } from './cause.ts';
+import { currentCause } from './cause.ts';
 import { Heap, isBefore, type Event } from './heap.ts';
 
 /** Events due sooner than this, which are mostly packets, go into their own heap. */
@@ -22,7 +22,7 @@ export class EventQueue {
   }
 
   add(atUs: number, run: () => void): Event {
-    const event: Event = { atUs, sequence: this.#sequence++, run, cause: causeNow() };
+    const event: Event = { atUs, sequence: this.#sequence++, run, cause: currentCause() };
     const heap = atUs - this.#takenAtUs < SOON_US ? this.#soon : this.#later;
     heap.add(event);
     return event;

@@ -2,7 +2,7 @@ import type { Cause } from './cause.ts';
 import { Condition } from './condition.ts';
 import { ModuleRequest } from './modules.ts';
 import type { Process } from './process.ts';
-import type { Disarm, Task, Wait } from './wait.ts';
+import type { CancelWait, Task, Wait } from './wait.ts';
 
 /**
  * One generator in a process. Only the kernel resumes it. A wake-up that arrives after the thread
@@ -15,7 +15,7 @@ export class Thread {
   readonly #task: Task<unknown>;
   readonly #onEnd: () => void;
   readonly #ended = new Condition();
-  #disarm: Disarm | undefined;
+  #disarm: CancelWait | undefined;
   #isRunning = false;
   #isWaiting = false;
   isDone = false;

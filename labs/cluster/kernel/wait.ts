@@ -12,14 +12,14 @@ import { enterCause } from './cause.ts';
 export interface Timers {
   readonly nowUs: number;
   /** Calls `run` after `delayUs`. Returns a function that cancels the timer. */
-  after(delayUs: number, run: () => void): Disarm;
+  after(delayUs: number, run: () => void): CancelWait;
 }
 
-export type Disarm = () => void;
+export type CancelWait = () => void;
 
 /** Implementations must call `wake` at most once per `arm`, and never after being disarmed. */
 export interface Wait<T> {
-  arm(wake: (value: T) => void, timers: Timers): Disarm;
+  arm(wake: (value: T) => void, timers: Timers): CancelWait;
 }
 
 /** A blocking operation: a generator that yields waits and returns a result. */
@@ -42,7 +42,7 @@ class After implements Wait<void> {
     this.#delayUs = delayUs;
   }
 
-  arm(wake: (value: void) => void, timers: Timers): Disarm {
+  arm(wake: (value: void) => void, timers: Timers): CancelWait {
     return timers.after(this.#delayUs, wake);
   }
 }
@@ -74,7 +74,7 @@ export function* select<W extends Record<string, Wait<unknown>>>(waits: W): Task
 function firstOf<W extends Record<string, Wait<unknown>>>(waits: W): Wait<Selected<W>> {
   return {
     arm(wake, timers) {
-      const armed: Disarm[] = [];
+      const armed: CancelWait[] = [];
       let done = false;
       const disarm = (): void => {
         done = true;

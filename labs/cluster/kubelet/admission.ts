@@ -3,7 +3,7 @@ import {
   isHostPortTaken,
   matchesRequiredNodeAffinity,
   requestsOf,
-  thousandthsOf,
+  milliValueOf,
   tolerates,
   type Node,
   type Pod,
@@ -27,7 +27,7 @@ export interface Rejection {
  *
  * Source: pkg/kubelet/lifecycle/predicate.go `Admit`
  */
-export function whyNotAdmitted(
+export function checkAdmission(
   pod: Pod,
   others: readonly Pod[],
   node: Node,
@@ -39,7 +39,7 @@ export function whyNotAdmitted(
     // An extended resource that the node doesn't list may be managed at cluster level.
     if (name.includes('/') && !(name in allocatable)) continue;
     const used = others.reduce((sum, other) => sum + (requestsOf(other).get(name) ?? 0), 0);
-    const all = thousandthsOf(allocatable[name] ?? '0');
+    const all = milliValueOf(allocatable[name] ?? '0');
     if (wanted === 0 || wanted + used <= all) continue;
     const unit = name === 'cpu' ? 1 : 1_000;
     return outOf(name, wanted / unit, used / unit, all / unit);

@@ -87,7 +87,7 @@ function* rotateLater(context: CredentialContext, access: ApiAccess, own: Certif
   const { process } = context;
   const leftUs = Math.max(0, rotationDeadline(own) - wallSeconds(process)) * SECOND;
   yield* select({ due: after(leftUs), jumped: process.kernel.calendar.jumped });
-  yield* (yield* loadCertificates()).keepRotating(context, access);
+  yield* (yield* loadCertificates()).runCertificateRotation(context, access);
 }
 
 function loadCertificates(): Task<OnDemandModules['kubelet-certificates']> {

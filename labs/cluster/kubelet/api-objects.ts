@@ -4,7 +4,7 @@ import type { RestClient } from '../client/rest/rest.ts';
 import { loadModule, type Process, type Task } from '../kernel/index.ts';
 import type { Machine } from '../machine/index.ts';
 import { Tokens, type TokenSource } from './volumes/tokens.ts';
-import type { Place } from './volumes/volumes.ts';
+import type { VolumeLocation } from './volumes/volumes.ts';
 import { WatchedObjects, type DataObject } from './volumes/watched-objects.ts';
 
 const STANDALONE_ERROR = 'this kubelet has no API server configured';
@@ -18,7 +18,7 @@ export class ApiObjects {
   readonly #tokens: Tokens | undefined;
   readonly #client: RestClient | undefined;
   /** Mounted claims and NFS volumes, by pod UID and volume name. */
-  readonly #places = new Map<string, Map<string, Place>>();
+  readonly #places = new Map<string, Map<string, VolumeLocation>>();
 
   /** `client` is undefined in standalone mode. */
   constructor(process: Process, client: RestClient | undefined, log: Klog) {
@@ -47,7 +47,7 @@ export class ApiObjects {
     return undefined;
   }
 
-  placeOf({ metadata: { uid = '' } }: Pod, { name }: Volume): Place | undefined {
+  placeOf({ metadata: { uid = '' } }: Pod, { name }: Volume): VolumeLocation | undefined {
     return this.#places.get(uid)?.get(name);
   }
 

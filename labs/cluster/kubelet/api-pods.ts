@@ -3,7 +3,7 @@ import { isFailure, ResourceClient } from '../client/rest/resource.ts';
 import type { RestClient } from '../client/rest/rest.ts';
 import { after, Condition, never, SECOND, select, type Task } from '../kernel/index.ts';
 import type { KubeletContext } from './kubelet-context.ts';
-import { withOthersConditions } from './pod-conditions.ts';
+import { withExternalConditions } from './pod-conditions.ts';
 import { podKey } from './probes/index.ts';
 import { HASH, isStatic, MIRROR } from './static-pods.ts';
 
@@ -135,7 +135,7 @@ export class ApiPods {
     const isOurs = there && (there.metadata.annotations?.[MIRROR] ?? there.metadata.uid) === uid;
     if (isOver && isOurs) {
       // Write the final status before deleting, so that watchers see it. Source: `canBeDeleted`
-      const final = withOthersConditions(status, there.status);
+      const final = withExternalConditions(status, there.status);
       const isKnown = isStatic(pod) || isSame(there.status, final);
       return (
         (isKnown || (yield* this.#patch(pods, pod, final))) && (yield* this.#remove(pods, there))
@@ -148,7 +148,7 @@ export class ApiPods {
       return yield* this.#mirror(pods, pod, status);
     }
     if (!there) return yield* this.#mirror(pods, pod, status);
-    return yield* this.#patch(pods, pod, withOthersConditions(status, there.status));
+    return yield* this.#patch(pods, pod, withExternalConditions(status, there.status));
   }
 
   *#patch(pods: ResourceClient<Pod>, pod: Pod, status: PodStatus): Task<boolean> {
@@ -195,5 +195,5 @@ export class ApiPods {
 
 /** Whether the status in the API matches ours, ignoring conditions that other clients own. */
 function isUpToDate(there: PodStatus | undefined, { status }: Entry): boolean {
-  return isSame(there, withOthersConditions(status, there));
+  return isSame(there, withExternalConditions(status, there));
 }

@@ -1,9 +1,9 @@
-import { thousandthsOf, type Container as ContainerSpec, type Pod } from '../api/index.ts';
+import { milliValueOf, type Container as ContainerSpec, type Pod } from '../api/index.ts';
 import { longRunningContainers } from './probes/index.ts';
 
 /** The limit in bytes, or Infinity if it's unset or 0. */
 export function memoryLimitOf({ resources }: ContainerSpec): number {
-  return Math.ceil(thousandthsOf(resources?.limits?.['memory'] ?? 0) / 1_000) || Infinity;
+  return Math.ceil(milliValueOf(resources?.limits?.['memory'] ?? 0) / 1_000) || Infinity;
 }
 
 /**

@@ -32,7 +32,7 @@ fe00::2\tip6-allrouters
  *
  * Source: pkg/kubelet/kubelet_pods.go `makeHostsMount`; network/dns/dns.go `GetPodDNS`
  */
-export function nameMounts(
+export function dnsMounts(
   { files }: Machine,
   settings: Settings,
   pod: Pod,

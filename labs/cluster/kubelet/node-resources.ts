@@ -1,4 +1,4 @@
-import { thousandthsOf } from '../api/index.ts';
+import { milliValueOf } from '../api/index.ts';
 import { MEMORY_TOTAL } from '../machine/index.ts';
 import type { KubeletConfiguration } from './config/configuration.ts';
 import { bytesOf, thresholdsOf } from './eviction/thresholds.ts';
@@ -26,8 +26,8 @@ const evictionSignals: Readonly<Record<string, string>> = {
  */
 export function reservationOf(config: KubeletConfiguration, name: string): number {
   const thousandths =
-    thousandthsOf(config.kubeReserved?.[name] ?? 0) +
-    thousandthsOf(config.systemReserved?.[name] ?? 0);
+    milliValueOf(config.kubeReserved?.[name] ?? 0) +
+    milliValueOf(config.systemReserved?.[name] ?? 0);
   if (name === 'cpu') return thousandths;
   const hard = thresholdsOf(config).find(
     ({ graceUs, signal }) => graceUs === 0 && signal === evictionSignals[name],

@@ -1,6 +1,6 @@
 import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../api/index.ts';
 import { formatRfc3339 } from '../kernel/index.ts';
-import type { PodFacts } from './pod-status.ts';
+import type { PodStatusInputs } from './pod-status.ts';
 import { isSidecar, longRunningContainers } from './probes/index.ts';
 import { isReady } from './runtime/container.ts';
 
@@ -26,7 +26,7 @@ const own: ReadonlySet<string> = new Set([
 
 /** Source: pkg/kubelet/status/generate.go */
 export function conditionsOf(
-  facts: PodFacts,
+  facts: PodStatusInputs,
   known: ContainerFacts,
   previous: readonly PodCondition[],
 ): PodCondition[] {
@@ -102,7 +102,7 @@ export function gateConditions({ spec, status }: Pod) {
  *
  * Source: status_manager.go `mergePodStatus`
  */
-export function withOthersConditions(
+export function withExternalConditions(
   status: PodStatus,
   apiStatus: PodStatus | undefined,
 ): PodStatus {
@@ -115,7 +115,7 @@ export function withOthersConditions(
 /** Adds timestamps, keeping the previous `lastTransitionTime` if the status is unchanged. */
 function withTimestamps(
   condition: PodCondition,
-  { wallUs, pod }: PodFacts,
+  { wallUs, pod }: PodStatusInputs,
   previous: readonly PodCondition[],
 ): PodCondition {
   const before = previous.find(({ type }) => type === condition.type);

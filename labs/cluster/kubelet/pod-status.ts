@@ -25,7 +25,7 @@ export interface WaitingReason {
 }
 
 /** The inputs to `makePodStatus`. */
-export interface PodFacts {
+export interface PodStatusInputs {
   readonly pod: Pod;
   readonly hostIp: string;
   readonly wallUs: number;
@@ -44,7 +44,7 @@ export interface PodFacts {
 }
 
 /** Source: pkg/kubelet/kubelet_pods.go `generateAPIPodStatus`, `getPhase`; status/generate.go */
-export function makePodStatus(facts: PodFacts, previous: PodStatus | undefined): PodStatus {
+export function makePodStatus(facts: PodStatusInputs, previous: PodStatus | undefined): PodStatus {
   const { pod, hostIp } = facts;
   const { containers, ephemeralContainers = [], initContainers = [] } = pod.spec;
   const before = previous ?? pod.status ?? {};
@@ -80,7 +80,7 @@ export function makePodStatus(facts: PodFacts, previous: PodStatus | undefined):
 }
 
 function nextPhase(
-  { isExpired, isTerminated, pod }: PodFacts,
+  { isExpired, isTerminated, pod }: PodStatusInputs,
   statuses: readonly ContainerStatus[],
   before: PodStatus,
 ): PodPhase {
@@ -94,7 +94,7 @@ function nextPhase(
 
 /** A finished pod keeps its last IP address. Source: pleg/generic.go `getPodIPs` */
 function podIpNow(
-  { hostIp, pod, sandbox }: PodFacts,
+  { hostIp, pod, sandbox }: PodStatusInputs,
   previous: PodStatus | undefined,
 ): string | undefined {
   if (pod.spec.hostNetwork) return hostIp;
@@ -104,7 +104,11 @@ function podIpNow(
 /**
  * An init container is ready once it has succeeded. A sidecar follows the usual readiness rules.
  */
-function initStatusOf(spec: ContainerSpec, facts: PodFacts, before: PodStatus): ContainerStatus {
+function initStatusOf(
+  spec: ContainerSpec,
+  facts: PodStatusInputs,
+  before: PodStatus,
+): ContainerStatus {
   const status = containerStatusOf(spec, facts, before.initContainerStatuses);
   return isSidecar(spec) ? status : { ...status, ready: status.state?.terminated?.exitCode === 0 };
 }
@@ -112,7 +116,7 @@ function initStatusOf(spec: ContainerSpec, facts: PodFacts, before: PodStatus): 
 /** An ephemeral container has no probes, so it omits `started` and is never ready. */
 function ephemeralStatusOf(
   spec: ContainerSpec,
-  facts: PodFacts,
+  facts: PodStatusInputs,
   before: PodStatus,
 ): ContainerStatus {
   const earlier = before.ephemeralContainerStatuses;
@@ -123,7 +127,7 @@ function ephemeralStatusOf(
 /** Source: kubelet_pods.go `convertToAPIContainerStatuses` */
 function containerStatusOf(
   spec: ContainerSpec,
-  facts: PodFacts,
+  facts: PodStatusInputs,
   earlier: readonly ContainerStatus[] = [],
 ): ContainerStatus {
   const { name } = spec;
@@ -174,7 +178,7 @@ function mayStartAgain(pod: Pod, spec: ContainerSpec, last: Container): boolean 
   return last.state === 'created' || shouldRestart(pod.spec, spec, last.exitCode);
 }
 
-function stateOf(container: Container, { calendar }: PodFacts): ContainerState {
+function stateOf(container: Container, { calendar }: PodStatusInputs): ContainerState {
   const { exitCode, finishedAtUs, id, message, reason, startedAtUs, state } = container;
   if (state === 'created') return { waiting: { reason: 'ContainerCreating' } };
   const startedAt = formatRfc3339(calendar.wallAt(startedAtUs));

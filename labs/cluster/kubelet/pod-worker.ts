@@ -10,7 +10,7 @@ import { gateConditions } from './pod-conditions.ts';
 import { isSameStatus, makePodStatus, type WaitingReason } from './pod-status.ts';
 import { podKey, Prober, referenceTo, type ProbeKind } from './probes/index.ts';
 import type { ContainerRuntime } from './runtime/index.ts';
-import { syncPod, type SyncFault } from './sync-pod.ts';
+import { syncPod, type SyncError } from './sync-pod.ts';
 import { podFolder } from './volumes/volumes.ts';
 
 /** The retry delay after an error, before up to 50% jitter. Source: kubelet.go `backOffPeriod` */
@@ -340,7 +340,7 @@ function isRunning(name: string) {
     one.name === name && one.state === 'running';
 }
 
-function earliest(faults: readonly SyncFault[], nowUs: number): number | undefined {
+function earliest(faults: readonly SyncError[], nowUs: number): number | undefined {
   const times = faults.flatMap(({ retryAtUs }) => retryAtUs ?? []);
   return times.length === 0 ? undefined : Math.min(...times) - nowUs;
 }

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../api/index.ts';
 import { qosClassOf } from '../api/kinds/pod-qos.ts';
 import { SECOND, sleep, type Task } from '../kernel/index.ts';
-import { checkPressure, whyNotAdmitted } from './admission.ts';
+import { checkPressure, checkAdmission } from './admission.ts';
 import { connectRuntime, type KubeletContext } from './kubelet-context.ts';
 import { isTerminalPhase } from './pod-phase.ts';
 import { PodWorker, type StatusSink } from './pod-worker.ts';
@@ -13,7 +13,7 @@ export type PodSource = 'file' | 'api';
 /**
  * Access to this kubelet's Node: the cached object, if there is one yet, and a way to refetch it.
  */
-export interface OwnNode {
+export interface NodeGetter {
   readonly node: Node | undefined;
   refresh(): Task<Node | undefined>;
 }
@@ -38,7 +38,7 @@ export class PodWorkers {
   readonly #publish: StatusSink;
   readonly #workers = new Map<string, PodWorker>();
   readonly #unsyncedSources: Set<PodSource>;
-  readonly #ownNode: OwnNode | undefined;
+  readonly #ownNode: NodeGetter | undefined;
   /** The UIDs of pods that failed admission. */
   readonly #rejected = new Set<string>();
   /** Pods, by UID, whose admission will be rechecked once the Node has been refetched. */
@@ -51,7 +51,7 @@ export class PodWorkers {
     context: KubeletContext,
     sources: readonly PodSource[],
     publish: StatusSink,
-    ownNode: OwnNode | undefined,
+    ownNode: NodeGetter | undefined,
   ) {
     this.#ownNode = ownNode;
     this.#context = context;
@@ -156,7 +156,7 @@ export class PodWorkers {
     const others = this.all.filter((one) => !one.isDone && !isOver(one) && !this.#removed.has(one));
     const rejection =
       checkPressure(pod, this.#context.pressure.conditions) ??
-      whyNotAdmitted(
+      checkAdmission(
         pod,
         others.map((worker) => worker.pod),
         node,

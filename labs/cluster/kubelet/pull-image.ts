@@ -3,9 +3,9 @@ import { formatDuration } from '../logging/zap.ts';
 import { loadModule, MILLISECOND, type Task } from '../kernel/index.ts';
 import { canBePlaceholder, placeholdersOf, type Image } from '../machine/index.ts';
 import { checkImageName } from './runtime/index.ts';
-import { startFault, type Note } from './start-container.ts';
+import { formatStartError, type RecordEvent } from './start-container.ts';
 import { isStatic } from './static-pods.ts';
-import type { PodSync, SyncFault } from './sync-pod.ts';
+import type { PodSync, SyncError } from './sync-pod.ts';
 
 /**
  * Ensures that a container's image is on the node, following its pull policy. Unlike upstream,
@@ -16,14 +16,14 @@ import type { PodSync, SyncFault } from './sync-pod.ts';
 export function* pullImage(
   { context, pod, runtime, reasons }: PodSync,
   spec: ContainerSpec,
-  note: Note,
-): Task<SyncFault | undefined> {
+  note: RecordEvent,
+): Task<SyncError | undefined> {
   const image = spec.image ?? '';
   const { pulls, process } = context;
-  const fail = (reason: string, message: string): SyncFault => {
+  const fail = (reason: string, message: string): SyncError => {
     reasons.set(spec.name, { reason, message });
     note('Warning', 'Failed', `Error: ${reason}`);
-    return { error: startFault(spec.name, reason, message) };
+    return { error: formatStartError(spec.name, reason, message) };
   };
   const wrong = checkImageName(image);
   if (wrong !== undefined) {
@@ -69,7 +69,7 @@ export function* pullImage(
 export function* maybeUsePlaceholder(
   { context, pod, runtime }: PodSync,
   spec: ContainerSpec,
-  note: Note,
+  note: RecordEvent,
 ): Task<Image | undefined> {
   const image = spec.image ?? '';
   if (!placeholdersOf(context.process.kernel).isOn || isStatic(pod)) return undefined;

@@ -1,4 +1,4 @@
-import { thousandthsOf, type Pod } from '../api/index.ts';
+import { milliValueOf, type Pod } from '../api/index.ts';
 import { nodeResourcesOf } from './node-resources.ts';
 
 export interface ResourceFieldSelector {
@@ -33,7 +33,7 @@ export function readResourceField(
   if (!container) return { error: `container ${wanted} not found` };
   const [, list, name] = RESOURCE.exec(resource) ?? [];
   if (name === undefined) return { error: `unsupported container resource : ${resource}` };
-  const given = thousandthsOf(container.resources?.[list as 'limits' | 'requests']?.[name] ?? 0);
-  const amount = given === 0 && list === 'limits' ? thousandthsOf(allocatable[name] ?? 0) : given;
-  return String(Math.ceil(amount / (thousandthsOf(divisor) || 1_000)));
+  const given = milliValueOf(container.resources?.[list as 'limits' | 'requests']?.[name] ?? 0);
+  const amount = given === 0 && list === 'limits' ? milliValueOf(allocatable[name] ?? 0) : given;
+  return String(Math.ceil(amount / (milliValueOf(divisor) || 1_000)));
 }

@@ -10,7 +10,7 @@ const RUNTIME_TIMEOUT_US = 30 * SECOND;
 const PLEG_THRESHOLD_US = 3 * MINUTE;
 
 /** Undefined if the network is ready, or if the runtime is unreachable and can't report on it. */
-export function networkFaultOf(runtime: ContainerRuntime | string): string | undefined {
+export function networkErrorOf(runtime: ContainerRuntime | string): string | undefined {
   const fault = typeof runtime === 'string' ? undefined : runtime.networkFault;
   return fault && `container runtime network not ready: ${fault}`;
 }
@@ -54,7 +54,7 @@ export class RuntimeHealth {
 
   /** Whether the pod network was ready earlier and isn't now. */
   get hasLostNetwork(): boolean {
-    return this.#hadNetwork && networkFaultOf(connectRuntime(this.#context)) !== undefined;
+    return this.#hadNetwork && networkErrorOf(connectRuntime(this.#context)) !== undefined;
   }
 
   /** Why the node is not ready. Source: pkg/kubelet/runtime.go `runtimeErrors` */
@@ -64,11 +64,11 @@ export class RuntimeHealth {
     }
     const sinceUs = this.#context.process.nowUs - this.#answeredUs;
     if (sinceUs > PLEG_THRESHOLD_US) {
-      const seen = `pleg was last seen active ${formatDuration(sinceUs)} ago`;
+      const lastActive = `pleg was last seen active ${formatDuration(sinceUs)} ago`;
       const threshold = `threshold is ${formatDuration(PLEG_THRESHOLD_US)}`;
-      return `[container runtime is down, PLEG is not healthy: ${seen}; ${threshold}]`;
+      return `[container runtime is down, PLEG is not healthy: ${lastActive}; ${threshold}]`;
     }
     if (sinceUs >= RUNTIME_TIMEOUT_US) return 'container runtime is down';
-    return networkFaultOf(connectRuntime(this.#context));
+    return networkErrorOf(connectRuntime(this.#context));
   }
 }

@@ -5,16 +5,16 @@ import { environmentOf, expandWords } from './environment.ts';
 import { killContainer } from './kill-container.ts';
 import { runHook } from './lifecycle-hook.ts';
 import { memoryLimitOf } from './memory-limit.ts';
-import { nameMounts } from './name-files.ts';
+import { dnsMounts } from './name-files.ts';
 import { referenceTo } from './probes/index.ts';
 import { maybeUsePlaceholder, pullImage } from './pull-image.ts';
 import { podIpOf, type Container, type Sandbox } from './runtime/index.ts';
 import { isStatic } from './static-pods.ts';
 import { formatPod } from './sync-container.ts';
-import type { PodSync, SyncFault } from './sync-pod.ts';
+import type { PodSync, SyncError } from './sync-pod.ts';
 import { mountsOf } from './volumes/volumes.ts';
 
-export type Note = (type: 'Normal' | 'Warning', reason: string, message: string) => void;
+export type RecordEvent = (type: 'Normal' | 'Warning', reason: string, message: string) => void;
 
 /**
  * Pulls the image, then creates and starts the container.
@@ -26,10 +26,10 @@ export function* startContainer(
   sandbox: Sandbox,
   spec: ContainerSpec,
   attempt: number,
-): Task<SyncFault | undefined> {
+): Task<SyncError | undefined> {
   const { context, pod, runtime, reasons } = sync;
   const image = spec.image ?? '';
-  const note: Note = (type, reason, message) =>
+  const note: RecordEvent = (type, reason, message) =>
     context.events?.record(referenceTo(pod, spec.name), type, reason, message);
   const placeholder = yield* maybeUsePlaceholder(sync, spec, note);
   const pulled = placeholder ? undefined : yield* pullImage(sync, spec, note);
@@ -38,10 +38,10 @@ export function* startContainer(
     if (old.name === spec.name && old.attempt < attempt - 1) runtime.store.removeContainer(old);
   }
   const volumes = mountsOf(machineOf(context.process), context.objects, pod, spec);
-  const configError = (message: string): SyncFault => {
+  const configError = (message: string): SyncError => {
     reasons.set(spec.name, { reason: 'CreateContainerConfigError', message });
     note('Warning', 'Failed', `Error: ${message}`);
-    return { error: startFault(spec.name, 'CreateContainerConfigError', message) };
+    return { error: formatStartError(spec.name, 'CreateContainerConfigError', message) };
   };
   if (typeof volumes === 'string') return configError(volumes);
   const isPlain = !isStatic(pod);
@@ -59,7 +59,7 @@ export function* startContainer(
   if (typeof target === 'string') return configError(target);
   const { settings, process } = context;
   const podIp = podIpOf(sandbox, settings.nodeIp);
-  const names = isPlain ? nameMounts(machineOf(process), settings, pod, podIp) : [];
+  const names = isPlain ? dnsMounts(machineOf(process), settings, pod, podIp) : [];
   const mounts = [...names.filter(({ at }) => !volumes.some((one) => one.at === at)), ...volumes];
   const container = yield* runtime.createContainer(sandbox, {
     name: spec.name,
@@ -83,7 +83,7 @@ export function* startContainer(
   }
   reasons.set(spec.name, { reason: 'RunContainerError', message: failed });
   note('Warning', 'Failed', `Error: ${failed}`);
-  return { error: startFault(spec.name, 'RunContainerError', failed) };
+  return { error: formatStartError(spec.name, 'RunContainerError', failed) };
 }
 
 /**
@@ -124,8 +124,8 @@ function* runPostStart(
   { context, pod, reasons, runtime }: PodSync,
   spec: ContainerSpec,
   container: Container,
-  note: Note,
-): Task<SyncFault | undefined> {
+  note: RecordEvent,
+): Task<SyncError | undefined> {
   const hook = spec.lifecycle?.postStart;
   const why = hook && (yield* runHook(context, runtime, pod, spec, container, hook));
   if (why === undefined) {
@@ -135,7 +135,7 @@ function* runPostStart(
   note('Warning', 'FailedPostStartHook', 'PostStartHook failed');
   yield* killContainer(context, runtime, pod, container, { message: 'FailedPostStartHook' });
   reasons.set(spec.name, { reason: 'PostStartHookError', message: why });
-  return { error: startFault(spec.name, 'PostStartHookError', why) };
+  return { error: formatStartError(spec.name, 'PostStartHookError', why) };
 }
 
 /** Adds the current pod and host IPs, which the status in the API may not have yet. */
@@ -151,6 +151,6 @@ export function hashOf(spec: ContainerSpec): string {
   return hash32(JSON.stringify([spec.name, spec.image])).toString(16);
 }
 
-export function startFault(container: string, reason: string, message: string): string {
+export function formatStartError(container: string, reason: string, message: string): string {
   return `failed to "StartContainer" for "${container}" with ${reason}: ${JSON.stringify(message)}`;
 }

@@ -5,8 +5,8 @@ import { killContainer } from './kill-container.ts';
 import { referenceTo } from './probes/index.ts';
 import { restartPolicyOf, shouldRestart } from './restart-policy.ts';
 import type { Container, Sandbox } from './runtime/index.ts';
-import { hashOf, startContainer, startFault } from './start-container.ts';
-import type { PodSync, SyncFault } from './sync-pod.ts';
+import { hashOf, startContainer, formatStartError } from './start-container.ts';
+import type { PodSync, SyncError } from './sync-pod.ts';
 
 /**
  * Starts a container that should be running, and kills or restarts one that has changed or failed a
@@ -18,7 +18,7 @@ export function* syncContainer(
   sync: PodSync,
   sandbox: Sandbox,
   spec: ContainerSpec,
-): Task<SyncFault | undefined> {
+): Task<SyncError | undefined> {
   const { context, runtime, prober } = sync;
   const last = latest(sync, spec);
   const ended = runsOf(sync, spec).find(({ state }) => state === 'exited');
@@ -96,7 +96,7 @@ function warnOfRestartAll({ context, pod }: PodSync, spec: ContainerSpec): void 
   context.events?.record(referenceTo(pod, spec.name), 'Warning', 'NotSimulated', message);
 }
 
-function checkBackOff(sync: PodSync, spec: ContainerSpec, ended: Container): SyncFault | undefined {
+function checkBackOff(sync: PodSync, spec: ContainerSpec, ended: Container): SyncError | undefined {
   const { context, pod, reasons } = sync;
   const { restarts, events, process } = context;
   const key = `${pod.metadata.uid!}/${spec.name}/${hashOf(spec)}`;
@@ -113,7 +113,7 @@ function checkBackOff(sync: PodSync, spec: ContainerSpec, ended: Container): Syn
   const eventMessage = `Back-off restarting failed container ${spec.name} in pod ${named}`;
   events?.record(referenceTo(pod, spec.name), 'Warning', 'BackOff', eventMessage);
   return {
-    error: startFault(spec.name, 'CrashLoopBackOff', message),
+    error: formatStartError(spec.name, 'CrashLoopBackOff', message),
     retryAtUs: finishedAtUs + waitUs,
   };
 }

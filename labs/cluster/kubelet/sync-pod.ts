@@ -8,11 +8,11 @@ import { checkPodDns } from './name-files.ts';
 import { isTerminalPhase } from './pod-phase.ts';
 import type { WaitingReason } from './pod-status.ts';
 import { isSidecar, podKey, referenceTo, type Prober } from './probes/index.ts';
-import { networkFaultOf } from './runtime-health.ts';
+import { networkErrorOf } from './runtime-health.ts';
 import type { ContainerRuntime, PortMapping, Sandbox } from './runtime/index.ts';
 import { startContainer } from './start-container.ts';
 import { latest, shouldRun, syncContainer } from './sync-container.ts';
-import { isFilled, isPersistent, setUpVolumes } from './volumes/volumes.ts';
+import { isApiBacked, isPersistent, setUpVolumes } from './volumes/volumes.ts';
 
 /** Source: util/goroutinemap/exponentialbackoff */
 const MOUNT_PAUSE_MIN_US = 500 * MILLISECOND;
@@ -33,7 +33,7 @@ export interface PodSync {
 }
 
 /** An error message for the log, and optionally when to retry. */
-export interface SyncFault {
+export interface SyncError {
   readonly error: string;
   readonly retryAtUs?: number;
 }
@@ -44,18 +44,18 @@ export interface SyncFault {
  *
  * Source: pkg/kubelet/kuberuntime/kuberuntime_manager.go `computePodActions`, `SyncPod`
  */
-export function* syncPod(sync: PodSync): Task<SyncFault[]> {
+export function* syncPod(sync: PodSync): Task<SyncError[]> {
   const { context, pod, runtime } = sync;
   if (hasFinished(sync)) {
     yield* stopPod(sync);
     return [];
   }
-  const unready = pod.spec.hostNetwork ? undefined : networkFaultOf(runtime);
+  const unready = pod.spec.hostNetwork ? undefined : networkErrorOf(runtime);
   if (unready !== undefined) return [failNetwork(sync, unready)];
   let sandbox = runtime.store.readySandboxOf(pod.metadata.uid!);
   if (
     sandbox === undefined ||
-    pod.spec.volumes?.some((one) => isFilled(one) || isPersistent(one))
+    pod.spec.volumes?.some((one) => isApiBacked(one) || isPersistent(one))
   ) {
     const why = yield* setUpVolumes(machineOf(context.process), context.objects, pod);
     if (why !== undefined && sandbox === undefined) return [failMount(sync, why)];
@@ -75,8 +75,8 @@ export function* syncPod(sync: PodSync): Task<SyncFault[]> {
 }
 
 /** Starts new ephemeral containers. They never block other containers, and aren't restarted. */
-function* startEphemeralContainers(sync: PodSync, sandbox: Sandbox): Task<SyncFault[]> {
-  const faults: SyncFault[] = [];
+function* startEphemeralContainers(sync: PodSync, sandbox: Sandbox): Task<SyncError[]> {
+  const faults: SyncError[] = [];
   for (const spec of sync.pod.spec.ephemeralContainers ?? []) {
     if (latest(sync, spec) !== undefined) continue;
     const fault = yield* startContainer(sync, sandbox, spec, 0);
@@ -91,7 +91,7 @@ function* startEphemeralContainers(sync: PodSync, sandbox: Sandbox): Task<SyncFa
  *
  * Source: kuberuntime_container.go `computeInitContainerActions`
  */
-function* initialize(sync: PodSync, sandbox: Sandbox, faults: SyncFault[]): Task<boolean> {
+function* initialize(sync: PodSync, sandbox: Sandbox, faults: SyncError[]): Task<boolean> {
   const { initContainers = [], containers } = sync.pod.spec;
   if (initContainers.length === 0) return true;
   const reached = [...initContainers, ...containers].findLastIndex(
@@ -134,7 +134,7 @@ function* stopPod({ context, pod, runtime }: PodSync): Task<void> {
 }
 
 /** Retries with exponential back-off, starting at 0.5 s. */
-function failMount({ context, pod, sinceUs }: PodSync, why: string): SyncFault {
+function failMount({ context, pod, sinceUs }: PodSync, why: string): SyncError {
   const { events, process } = context;
   events?.record(referenceTo(pod), 'Warning', 'FailedMount', why);
   const waitedUs = process.wallUs - sinceUs;
@@ -143,7 +143,7 @@ function failMount({ context, pod, sinceUs }: PodSync, why: string): SyncFault {
 }
 
 /** Source: kubelet.go `SyncPod`, pod_workers.go `completeWork` */
-function failNetwork({ context, pod }: PodSync, why: string): SyncFault {
+function failNetwork({ context, pod }: PodSync, why: string): SyncError {
   const { events, process } = context;
   const error = `network is not ready: ${why}`;
   events?.record(referenceTo(pod), 'Warning', 'NetworkNotReady', error);
@@ -151,7 +151,7 @@ function failNetwork({ context, pod }: PodSync, why: string): SyncFault {
 }
 
 /** Source: kuberuntime_manager.go `SyncPod`, kuberuntime_sandbox.go `createPodSandbox` */
-function failSandbox({ context, pod }: PodSync, why: string): SyncFault {
+function failSandbox({ context, pod }: PodSync, why: string): SyncError {
   const { events, log } = context;
   const { name, namespace, uid } = pod.metadata;
   log.error('kuberuntime_manager.go:1404', 'CreatePodSandbox for pod failed', why, {

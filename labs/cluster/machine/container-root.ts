@@ -1,7 +1,7 @@
 import { Disk, type Mount, type NetworkNamespace, type Process } from '../kernel/index.ts';
 import { FileSystem } from './files.ts';
 import { findProgram, type FoundProgram } from './find-program.ts';
-import { filesBehind } from './guarded-files.ts';
+import { filesOfMount } from './guarded-files.ts';
 import { resolveHostName } from './hosts-file.ts';
 import type { Image } from './image.ts';
 import type { Machine } from './machine.ts';
@@ -62,7 +62,7 @@ export class ContainerRoot implements ContainerEnvironment {
     this.#memoryLimit = memoryLimit ?? Infinity;
     const { files } = machine;
     const own = image ? () => (this.#own ??= this.#unpack(image)) : () => files;
-    const behind = (mount: Mount): Files => filesBehind(machine, mount);
+    const behind = (mount: Mount): Files => filesOfMount(machine, mount);
     this.files = new MountedFiles(own, behind, this.mounts, (path) => this.#resolveProcRoot(path));
   }
 
@@ -154,7 +154,7 @@ export class ContainerRoot implements ContainerEnvironment {
     for (const path of programs.keys()) put(path, '\u007fELF\n', 0o755);
     for (const [path, text] of Object.entries(files)) put(path, text, 0o644);
     for (const mount of this.mounts) {
-      if (filesBehind(this.#machine, mount).isFile(mount.from)) put(mount.at, '', 0o644);
+      if (filesOfMount(this.#machine, mount).isFile(mount.from)) put(mount.at, '', 0o644);
       else own.makeDirectory(mount.at, true);
     }
     isUnpacked = true;

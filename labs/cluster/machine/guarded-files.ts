@@ -11,7 +11,7 @@ export function canReach(client: Host, server: Host): boolean {
 }
 
 /** The files behind a mount, as a process on `machine` can use them at this moment. */
-export function filesBehind(machine: Machine, { isReadOnly, server }: Mount): Files {
+export function filesOfMount(machine: Machine, { isReadOnly, server }: Mount): Files {
   const { files } = (server as Machine | undefined) ?? machine;
   if (server && !canReach(machine, server)) return guardFiles(files, 'EIO');
   return isReadOnly ? guardFiles(files, 'EROFS') : files;

@@ -8,7 +8,7 @@ export {
   type FileStatus,
 } from './files.ts';
 export type { FoundProgram, ProgramTable } from './find-program.ts';
-export { canReach, filesBehind } from './guarded-files.ts';
+export { canReach, filesOfMount } from './guarded-files.ts';
 export type { Image } from './image.ts';
 export { findInterpreter, interpreterWords } from './interpreter.ts';
 export { Job, type JobResult } from './job.ts';
@@ -47,7 +47,7 @@ export {
   containerOf,
   pidOf,
   processEnvironmentOf,
-  takeMemory,
+  chargeMemory,
   type Pids,
   type ProcessEnvironment,
 } from './process-environment.ts';

@@ -12,7 +12,7 @@ const ROOM = MEMORY_TOTAL - SYSTEM_USED - MIN_FREE;
 const THRASHING_US = 30 * SECOND;
 
 /** A container, as the OOM killer sees it. */
-export interface MemoryUser {
+export interface OomTarget {
   killForMemory(): void;
 }
 
@@ -22,7 +22,7 @@ export interface MemoryUser {
  */
 export class Memory {
   readonly total = MEMORY_TOTAL;
-  readonly #demands = new Map<MemoryUser, number>();
+  readonly #demands = new Map<OomTarget, number>();
 
   get available(): number {
     return this.total - SYSTEM_USED - Math.min(this.#demand, ROOM);
@@ -35,13 +35,13 @@ export class Memory {
   }
 
   /** How much of its demand a container really holds. */
-  residentOf(user: MemoryUser): number {
+  residentOf(user: OomTarget): number {
     const bytes = this.#demands.get(user) ?? 0;
     return this.#demand <= ROOM ? bytes : Math.floor((bytes / this.#demand) * ROOM);
   }
 
   /** Charges a container for memory until the process that asked for it exits. */
-  take(user: MemoryUser, process: Process, bytes: number): void {
+  take(user: OomTarget, process: Process, bytes: number): void {
     // No single request can use more than the host has, and the cap keeps the sums exact.
     const capped = Math.min(bytes, this.total);
     this.#add(user, capped);
@@ -49,7 +49,7 @@ export class Memory {
     if (this.#demand > ROOM) process.go(this.#thrash());
   }
 
-  #add(user: MemoryUser, bytes: number): void {
+  #add(user: OomTarget, bytes: number): void {
     const sum = (this.#demands.get(user) ?? 0) + bytes;
     if (sum > 0) this.#demands.set(user, sum);
     else this.#demands.delete(user);

@@ -46,7 +46,7 @@ export function processEnvironmentOf(process: Process): ProcessEnvironment {
 }
 
 /** Charges memory to the process's container. Processes outside containers have no limit. */
-export function takeMemory(process: Process, bytes: number): void {
+export function chargeMemory(process: Process, bytes: number): void {
   containerOf(process)?.takeMemory(process, bytes);
 }
 

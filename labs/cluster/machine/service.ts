@@ -1,4 +1,4 @@
-import type { Disarm, Exit, Process, Signal } from '../kernel/index.ts';
+import type { CancelWait, Exit, Process, Signal } from '../kernel/index.ts';
 import { Job } from './job.ts';
 import { processName } from './process-name.ts';
 import { describeExit, resultOfExit, shouldRestart, type ServiceResult } from './service-exit.ts';
@@ -66,7 +66,7 @@ export class Service {
   /** True while the current job is running, and false while it waits for a stop to finish. */
   #hasJobBegun = false;
   #shouldForgetRestarts = false;
-  #stopTimer: Disarm = () => undefined;
+  #stopTimer: CancelWait = () => undefined;
   #startsUs: number[] = [];
 
   constructor(systemd: Systemd, file: UnitFile) {

@@ -17,7 +17,7 @@ import {
   NullStream,
   sleep,
   wait,
-  type Disarm,
+  type CancelWait,
   type Exit,
   type Process,
   type Signal,
@@ -84,7 +84,7 @@ export class Systemd {
     if (known !== undefined) return known;
     const file = this.store.read(name);
     if (file === undefined) return undefined;
-    for (const warning of file.complaints) this.log(warning, name);
+    for (const warning of file.warnings) this.log(warning, name);
     const service = new Service(this, file);
     this.#services.set(name, service);
     return service;
@@ -125,7 +125,7 @@ export class Systemd {
     this.log('Reloading.', undefined);
     for (const service of this.units) {
       const file = this.store.read(service.name);
-      for (const warning of file?.complaints ?? []) this.log(warning, service.name);
+      for (const warning of file?.warnings ?? []) this.log(warning, service.name);
       if (file !== undefined) service.file = file;
       else if (service.state === 'inactive') this.#services.delete(service.name);
     }
@@ -144,7 +144,7 @@ export class Systemd {
   }
 
   /** Runs a task as a thread of PID 1, so it ends on power-off. Returns a cancel function. */
-  go(task: Task<void>): Disarm {
+  go(task: Task<void>): CancelWait {
     const thread = this.#init?.go(task);
     return () => thread?.cancel();
   }
@@ -159,7 +159,7 @@ export class Systemd {
   }
 
   /** Calls back after a delay, unless the machine powers off first. */
-  setTimer(delayUs: number, run: () => void): Disarm {
+  setTimer(delayUs: number, run: () => void): CancelWait {
     return this.go(
       (function* () {
         yield* sleep(delayUs);

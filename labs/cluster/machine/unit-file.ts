@@ -41,7 +41,7 @@ export interface UnitFile {
   readonly startLimit: { readonly burst: number; readonly intervalUs: number };
   readonly wantedBy: readonly string[];
   /** Parse warnings to log in the journal. */
-  readonly complaints: readonly string[];
+  readonly warnings: readonly string[];
   /** True if the unit is invalid and can't be started. */
   readonly isBad: boolean;
 }
@@ -54,7 +54,7 @@ const DEFAULT_TIMEOUT_US = 90 * SECOND;
  * Source:  systemd.unit(5), systemd.service(5); defaults of systemd 252
  */
 export function parseUnitFile(name: string, sources: readonly UnitSource[]): UnitFile {
-  const { values, complaints } = parseKeys(sources);
+  const { values, warnings } = parseKeys(sources);
   const list = (key: string): string[] => (values.get(key) ?? []).flatMap(splitWords);
   const last = (key: string): string | undefined => values.get(key)?.at(-1);
   const span = (keys: readonly string[], fallback: number): number => {
@@ -66,7 +66,7 @@ export function parseUnitFile(name: string, sources: readonly UnitSource[]): Uni
   const isBad = commands !== 1;
   const type = last('Type');
   const tooMany = type === 'oneshot' ? MANY_ONESHOT_COMMANDS : MANY_COMMANDS;
-  if (isBad) complaints.push(`${name}: ${commands === 0 ? NO_COMMAND : tooMany}`);
+  if (isBad) warnings.push(`${name}: ${commands === 0 ? NO_COMMAND : tooMany}`);
   const restart = last('Restart');
   const killMode = last('KillMode');
   return {
@@ -98,7 +98,7 @@ export function parseUnitFile(name: string, sources: readonly UnitSource[]): Uni
       intervalUs: span(['StartLimitIntervalSec', 'StartLimitInterval'], 10 * SECOND),
     },
     wantedBy: list('WantedBy'),
-    complaints,
+    warnings,
     isBad,
   };
 }

@@ -41,13 +41,13 @@ const UNMODELLED_VALUE = /^(Type=(forking|dbus|idle)|Restart=on-(abort|watchdog)
 
 /**
  * Collects each key's values from a unit file and its drop-ins, in order. An empty value clears the
- * earlier ones. `complaints` are the journal's lines about what was ignored.
+ * earlier ones. `warnings` are the journal's lines about what was ignored.
  *
  * Source: systemd 252, src/shared/conf-parser.c; src/core/load-fragment.c
  */
 export function parseKeys(sources: readonly UnitSource[]) {
   const values = new Map<string, string[]>();
-  const complaints: string[] = [];
+  const warnings: string[] = [];
   for (const { path, text } of sources) {
     let section: string | undefined;
     let pending = '';
@@ -56,17 +56,17 @@ export function parseKeys(sources: readonly UnitSource[]) {
       const line = pending + raw.trim();
       pending = line.endsWith('\\') ? `${line.slice(0, -1)} ` : '';
       if (line === '' || pending !== '') continue;
-      let complaint: string | undefined;
+      let warning: string | undefined;
       if (/^\[.*\]$/.test(line)) {
         section = line.slice(1, -1);
         const isKnown = Object.hasOwn(modelledKeys, section) || section.startsWith('X-');
-        if (!isKnown) complaint = `Unknown section '${section}'. Ignoring.`;
-      } else if (section === undefined) complaint = 'Assignment outside of section. Ignoring.';
-      else if (Object.hasOwn(modelledKeys, section)) complaint = assign(values, section, line);
-      if (complaint !== undefined) complaints.push(`${path}:${index + 1}: ${complaint}`);
+        if (!isKnown) warning = `Unknown section '${section}'. Ignoring.`;
+      } else if (section === undefined) warning = 'Assignment outside of section. Ignoring.';
+      else if (Object.hasOwn(modelledKeys, section)) warning = assign(values, section, line);
+      if (warning !== undefined) warnings.push(`${path}:${index + 1}: ${warning}`);
     }
   }
-  return { values, complaints };
+  return { values, warnings };
 }
 
 function assign(values: Map<string, string[]>, section: string, line: string): string | undefined {

@@ -7,7 +7,7 @@ import {
   checkDuration,
   parseDaemonFlags,
   parseDuration,
-  refuseArguments,
+  rejectPositionalArgs,
   type Daemon,
   type EarlyExit,
 } from '../flags/index.ts';
@@ -77,7 +77,7 @@ export function parseFlags(
 ): ProxyOptions | InvalidConfig | EarlyExit {
   const flags = parseDaemonFlags(argv.slice(1), daemon, version);
   if (!('text' in flags)) return flags;
-  const problem = refuseArguments(daemon.program, flags.args);
+  const problem = rejectPositionalArgs(daemon.program, flags.args);
   if (problem !== undefined) return { problem };
   const path = flags.text('config');
   const text = path === '' ? '' : files.read(path);

@@ -7,7 +7,7 @@ import type { Backend, ServiceRule } from './rules.ts';
 const REFUSED_PORT = 0;
 
 /** Session affinity: the backend that a client last used, and when. */
-export interface Sticky {
+export interface AffinityEntry {
   readonly backend: Backend;
   readonly atUs: number;
 }
@@ -21,7 +21,7 @@ export interface NodeState {
   readonly addresses: readonly string[];
   readonly random: Random;
   /** By rule and client IP. It outlives the rules, which are replaced whenever endpoints change. */
-  readonly sticky: Map<string, Sticky>;
+  readonly sticky: Map<string, AffinityEntry>;
   nowUs(): number;
 }
 

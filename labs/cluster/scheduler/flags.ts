@@ -8,7 +8,12 @@ import {
   readDelegationFlags,
   type DelegationOptions,
 } from '../client/rest/delegated-authentication.ts';
-import { parseDaemonFlags, refuseArguments, type Daemon, type EarlyExit } from '../flags/index.ts';
+import {
+  parseDaemonFlags,
+  rejectPositionalArgs,
+  type Daemon,
+  type EarlyExit,
+} from '../flags/index.ts';
 import type { FileReader } from '../machine/index.ts';
 import { readConfig } from './config.ts';
 import { schedulerFlags } from './flag-table.ts';
@@ -55,7 +60,7 @@ export function parseFlags(
   if (typeof file === 'string') return { failure: file };
   const flags = file ? parseDaemonFlags([...file.flags, ...argv.slice(1)], daemon, version) : given;
   if (!('text' in flags)) return flags;
-  const problem = refuseArguments(daemon.program, flags.args);
+  const problem = rejectPositionalArgs(daemon.program, flags.args);
   if (problem !== undefined) return { problem };
   return {
     kubeconfig: file?.kubeconfig ?? flags.text('kubeconfig'),

@@ -2,15 +2,15 @@
 import type { NodeInfo } from './node-info.ts';
 import {
   priorityOf,
-  refuseUnresolvable,
+  unschedulableAndUnresolvable,
   type Cycle,
-  type Judgement,
+  type PodEvaluator,
   type Plugin,
-  type Refusal,
+  type FilterFailure,
 } from './plugin.ts';
 import { plugins } from './plugins/index.ts';
 
-export interface Rejection extends Refusal {
+export interface Rejection extends FilterFailure {
   readonly plugin: string;
 }
 
@@ -69,7 +69,7 @@ export function replaceNode(cycle: Cycle, node: NodeInfo): Cycle {
   return { ...cycle, nodes: cycle.nodes.map((old) => (old.name === node.name ? node : old)) };
 }
 
-type Judged = Judgement & Pick<Plugin, 'name' | 'weight'>;
+type Judged = PodEvaluator & Pick<Plugin, 'name' | 'weight'>;
 
 function judgeAll(cycle: Cycle): Judged[] {
   return plugins.map(({ name, weight, judge }) => ({ name, weight, ...judge(cycle) }));
@@ -78,7 +78,10 @@ function judgeAll(cycle: Cycle): Judged[] {
 function firstRejection(judged: readonly Judged[], node: NodeInfo): Rejection | undefined {
   const plugin = judged.find(({ isCandidate }) => isCandidate?.(node) === false)?.name;
   if (plugin)
-    return { plugin, ...refuseUnresolvable(`node(s) didn't satisfy plugin(s) [${plugin}]`) };
+    return {
+      plugin,
+      ...unschedulableAndUnresolvable(`node(s) didn't satisfy plugin(s) [${plugin}]`),
+    };
   for (const { name, filter } of judged) {
     const refusal = filter?.(node);
     if (refusal) return { plugin: name, ...refusal };

@@ -1,4 +1,4 @@
-import type { Refusal } from './plugin.ts';
+import type { FilterFailure } from './plugin.ts';
 
 /**
  * Summarizes why a pod is unschedulable, for example:
@@ -7,7 +7,10 @@ import type { Refusal } from './plugin.ts';
  *
  * Source: pkg/scheduler/framework/types.go `FitError`
  */
-export function formatFitError(nodes: number, refusals: ReadonlyMap<string, Refusal>): string {
+export function formatFitError(
+  nodes: number,
+  refusals: ReadonlyMap<string, FilterFailure>,
+): string {
   const counts = new Map<string, number>();
   for (const { reasons } of refusals.values()) {
     for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);

@@ -1,5 +1,5 @@
 import type { Node, Pod } from '../api/index.ts';
-import { requestsOf, thousandthsOf, weightOf } from './resources.ts';
+import { requestsOf, milliValueOf, scoringRequestOf } from './resources.ts';
 
 /** A node with its bound and assumed pods, and their total requests. */
 export class NodeInfo {
@@ -17,7 +17,7 @@ export class NodeInfo {
     this.name = node.metadata.name ?? '';
     this.node = node;
     for (const [name, amount] of Object.entries(node.status?.allocatable ?? {})) {
-      this.#allocatable.set(name, thousandthsOf(amount));
+      this.#allocatable.set(name, milliValueOf(amount));
     }
     for (const pod of pods) this.add(pod);
   }
@@ -90,8 +90,8 @@ export class NodeInfo {
     }
     const { cpu, memory } = this.#weights;
     this.#weights = {
-      cpu: cpu + sign * weightOf(pod, 'cpu'),
-      memory: memory + sign * weightOf(pod, 'memory'),
+      cpu: cpu + sign * scoringRequestOf(pod, 'cpu'),
+      memory: memory + sign * scoringRequestOf(pod, 'memory'),
     };
   }
 }

@@ -28,24 +28,24 @@ export interface Cycle {
 export interface Volumes {
   /** Why the pod's claims rule out every node. */
   preFilter(pod: Pod): string | undefined;
-  checkExclusive(cycle: Cycle): Refusal | undefined;
-  filter(pod: Pod, node: NodeInfo): Refusal | undefined;
+  checkExclusive(cycle: Cycle): FilterFailure | undefined;
+  filter(pod: Pod, node: NodeInfo): FilterFailure | undefined;
   /** Reserves the volumes immediately. The returned task binds the claims, or returns an error. */
   reserve(pod: Pod, node: NodeInfo, isGone: () => boolean): Task<string | undefined>;
 }
 
 /** Why a pod can't run on a node. */
-export interface Refusal {
+export interface FilterFailure {
   readonly reasons: readonly string[];
   /** `UnschedulableAndUnresolvable`: preemption wouldn't help. */
   readonly isFinal: boolean;
 }
 
 /** A plugin's filter and score for one pod. */
-export interface Judgement {
+export interface PodEvaluator {
   /** Rules out nodes before any filter runs, like a `PreFilterResult`. */
   isCandidate?(node: NodeInfo): boolean;
-  filter?(node: NodeInfo): Refusal | undefined;
+  filter?(node: NodeInfo): FilterFailure | undefined;
   /** A score from 0 to 100 for each feasible node. */
   score?(feasible: readonly NodeInfo[]): number[];
 }
@@ -57,17 +57,17 @@ export interface Plugin {
   readonly wakes: readonly ClusterEvent[];
   /** True if a change to one node can change the verdict on another. */
   readonly spansNodes?: boolean;
-  judge(cycle: Cycle): Judgement;
+  judge(cycle: Cycle): PodEvaluator;
 }
 
 export const SCORE_MAX = 100;
 
-export function refuse(...reasons: string[]): Refusal {
+export function unschedulable(...reasons: string[]): FilterFailure {
   return { reasons, isFinal: false };
 }
 
 /** A rejection that preemption can't resolve. */
-export function refuseUnresolvable(...reasons: string[]): Refusal {
+export function unschedulableAndUnresolvable(...reasons: string[]): FilterFailure {
   return { reasons, isFinal: true };
 }
 

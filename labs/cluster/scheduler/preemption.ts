@@ -4,7 +4,12 @@ import { findBudgetViolators } from './budgets.ts';
 import { createFilter, replaceNode } from './framework.ts';
 import { formatFitError } from './misfit.ts';
 import type { NodeInfo } from './node-info.ts';
-import { priorityOf, refuseUnresolvable, type Cycle, type Refusal } from './plugin.ts';
+import {
+  priorityOf,
+  unschedulableAndUnresolvable,
+  type Cycle,
+  type FilterFailure,
+} from './plugin.ts';
 
 /** The pods to delete so that a higher-priority pod fits a node. */
 export interface Preemption {
@@ -22,15 +27,15 @@ export interface NoPreemption {
 }
 
 export const PREEMPTION_REASON = 'PreemptionByScheduler';
-const NOT_HELPFUL = refuseUnresolvable('Preemption is not helpful for scheduling');
-const NO_VICTIMS = refuseUnresolvable('No preemption victims found for incoming pod');
+const NOT_HELPFUL = unschedulableAndUnresolvable('Preemption is not helpful for scheduling');
+const NO_VICTIMS = unschedulableAndUnresolvable('No preemption victims found for incoming pod');
 /** Makes every priority positive, so that another victim never lowers the sum. */
 const PRIORITY_OFFSET = 0x8000_0000;
 
 /** Finds the node where deleting lower-priority pods makes room at the lowest cost. */
 export function findVictims(
   cycle: Cycle,
-  refusals: ReadonlyMap<string, Refusal>,
+  refusals: ReadonlyMap<string, FilterFailure>,
   budgets: readonly PodDisruptionBudget[],
   nominatedNode: string,
 ): Preemption | NoPreemption {
@@ -45,7 +50,7 @@ export function findVictims(
     return { message, keepsNomination: true };
   }
   const candidates: Preemption[] = [];
-  const reasons = new Map<string, Refusal>();
+  const reasons = new Map<string, FilterFailure>();
   for (const node of nodes) {
     const isHopeless = refusals.get(node.name)?.isFinal;
     const result = isHopeless ? NOT_HELPFUL : selectVictims(cycle, node, budgets);
@@ -76,11 +81,11 @@ function selectVictims(
   cycle: Cycle,
   node: NodeInfo,
   budgets: readonly PodDisruptionBudget[],
-): Preemption | Refusal {
+): Preemption | FilterFailure {
   const lower = lowerPriorityPods(cycle.pod, node).sort(byImportance);
   if (lower.length === 0) return NO_VICTIMS;
   const trial = node.with([]);
-  const check = (): Refusal | undefined => createFilter(replaceNode(cycle, trial))(trial);
+  const check = (): FilterFailure | undefined => createFilter(replaceNode(cycle, trial))(trial);
   for (const pod of lower) trial.remove(pod);
   const refusal = check();
   if (refusal) return refusal;

@@ -1,7 +1,7 @@
 /* Decides which events give an unschedulable pod another attempt. Source: `QueueingHintFn` */
 import { isSame, type Node } from '../api/index.ts';
 import type { NodeInfo } from './node-info.ts';
-import type { ClusterEvent, Cycle, Refusal } from './plugin.ts';
+import type { ClusterEvent, Cycle, FilterFailure } from './plugin.ts';
 import { plugins } from './plugins/index.ts';
 
 export interface Change {
@@ -39,7 +39,7 @@ export function shouldRequeue(
 
 const UNRESOLVABLE = 2;
 
-function severityOf(refusal: Refusal | undefined): number {
+function severityOf(refusal: FilterFailure | undefined): number {
   if (!refusal) return 0;
   return refusal.isFinal ? UNRESOLVABLE : 1;
 }

@@ -37,7 +37,7 @@ const REPAIR_AGAIN = 'Repair it again, in a way that lasts.';
 const SSH_CLOSED = 'You’ll need to `ssh` in again.';
 const RELAPSED = 'An earlier check brought the fault back, so you may need to repair it again.';
 
-export interface CheckSetting {
+export interface CheckContext {
   readonly cluster: Cluster;
   readonly scenario: Scenario;
   /** Lines run here, so the reader's kubeconfig and shell can't affect them. */
@@ -58,13 +58,13 @@ export class Check {
    * bad fix pass, so tests require that there are none after the reference fix.
    */
   readonly brokenLines: string[] = [];
-  readonly #setting: CheckSetting;
+  readonly #setting: CheckContext;
   readonly #onVerdict: (state: CheckState) => void;
   /** Failed customer requests that aren't the reader's doing. */
   #excusedFailures: number;
   #hasRelapsed = false;
 
-  constructor(setting: CheckSetting, onVerdict: (state: CheckState) => void) {
+  constructor(setting: CheckContext, onVerdict: (state: CheckState) => void) {
     this.#setting = setting;
     this.#onVerdict = onVerdict;
     this.#excusedFailures = setting.customers.failures;

@@ -51,7 +51,7 @@ export function incidentCommand(run: IncidentRun): Program {
 
 function* showTicket(process: Process, { scenario }: IncidentRun): Task<number> {
   const { ticket, title } = scenario.incident;
-  yield* say(process, `${title}\n\n${ticket}\n\n${SHOP_SUMMARY}`);
+  yield* printWrapped(process, `${title}\n\n${ticket}\n\n${SHOP_SUMMARY}`);
   return 0;
 }
 
@@ -72,9 +72,9 @@ function* followCheck(process: Process, { check }: IncidentRun): Task<number> {
   check.start();
   for (;;) {
     const current = check.state;
-    if (current.state === 'running') yield* say(process, `${current.message}...`);
+    if (current.state === 'running') yield* printWrapped(process, `${current.message}...`);
     else if (current.state !== 'idle') {
-      yield* say(process, `${verdictLabels[current.state]} ${current.message}`);
+      yield* printWrapped(process, `${verdictLabels[current.state]} ${current.message}`);
       return current.state === 'passed' ? 0 : 1;
     }
     if (check.state === current) yield* wait(check.changed.changed);
@@ -86,16 +86,20 @@ function* showHint(process: Process, run: IncidentRun): Task<number> {
   const isLeft = run.hintsShown < hints.length;
   if (isLeft) run.hintsShown++;
   for (const [at, hint] of hints.slice(0, run.hintsShown).entries()) {
-    yield* say(process, `Hint ${at + 1} of ${hints.length}: ${hint}`);
+    yield* printWrapped(process, `Hint ${at + 1} of ${hints.length}: ${hint}`);
   }
-  if (!isLeft) yield* say(process, 'That was the last hint. For the answer: incident solution');
+  if (!isLeft)
+    yield* printWrapped(process, 'That was the last hint. For the answer: incident solution');
   return 0;
 }
 
 function* showSolution(process: Process, run: IncidentRun): Task<number> {
   const { causeTitle, explanation, fix } = run.brief;
   run.isSolutionShown = true;
-  yield* say(process, `${causeTitle}.\n\n${explanation}\n\nOne fix, run on the workstation:`);
+  yield* printWrapped(
+    process,
+    `${causeTitle}.\n\n${explanation}\n\nOne fix, run on the workstation:`,
+  );
   yield* process.print(`${fix.join('\n')}\n`);
   return 0;
 }
@@ -113,7 +117,7 @@ function* showDebrief(process: Process, run: IncidentRun): Task<number> {
 const PAGE_COLUMNS = 190;
 
 /** Prints prose without its backticks, wrapped at word boundaries to fit the terminal. */
-function say(process: Process, text: string): Task<void> {
+function printWrapped(process: Process, text: string): Task<void> {
   const width = process.streams[1]?.terminal?.size.columns ?? 100;
   const plain = text.replaceAll('`', '');
   if (width === PAGE_COLUMNS) return process.print(`${plain}\n`);

@@ -21,7 +21,7 @@ export async function supplyModule(table: ModuleTable, name: string): Promise<vo
 }
 
 /** Runs a host task to its end, importing the modules it asks for. */
-export async function runLoading<T>(table: ModuleTable, task: HostTask<T>): Promise<T> {
+export async function runWithImports<T>(table: ModuleTable, task: HostTask<T>): Promise<T> {
   for (;;) {
     const step = task.next();
     if (step.done) return step.value;

@@ -6,7 +6,7 @@ import { listIncidents } from '../incident/summaries.ts';
 import { isAttemptCode, makeAttemptCode } from '../protocol/attempt.ts';
 import type { Lab } from '../session.ts';
 
-export function listOfIncidents(): string {
+export function formatIncidentList(): string {
   const incidents = listIncidents();
   const width = Math.max(...incidents.map(({ id }) => id.length)) + 1;
   return incidents
@@ -32,7 +32,7 @@ export function chooseIncident(name: string, call: string): Lab | string {
       ? all[Math.floor(Math.random() * all.length)]
       : all.find(({ id }) => path === id || path.startsWith(`${id}/`));
   if (incident === undefined) {
-    return `There is no incident named '${path}'.\n\n${listOfIncidents().trimEnd()}`;
+    return `There is no incident named '${path}'.\n\n${formatIncidentList().trimEnd()}`;
   }
   const causeCount = incident.causes.length;
   const code = path.slice(incident.id.length + 1) || makeAttemptCode(causeCount, Math.random);

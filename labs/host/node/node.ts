@@ -16,7 +16,7 @@ import { parseArgs } from 'node:util';
 import { findLesson, labs } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { apiEndpointsOf } from '../../observers/api-endpoints.ts';
-import { chooseByShortName, chooseIncident, listOfIncidents } from './incidents.ts';
+import { chooseByShortName, chooseIncident, formatIncidentList } from './incidents.ts';
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
 import { runInTerminal } from './terminal.ts';
 
@@ -82,10 +82,10 @@ function list(): string {
     const length = minutes > 0 ? ` (${minutes} min)` : '';
     return `${name.padEnd(width)} ${title}${length}\n`;
   });
-  return `${lines.join('')}\n${listOfIncidents()}`;
+  return `${lines.join('')}\n${formatIncidentList()}`;
 }
 
-function complain(why: string, more = ''): void {
+function printError(why: string, more = ''): void {
   process.stderr.write(`${why}\n${more}`);
   process.exitCode = 2;
 }
@@ -108,7 +108,7 @@ function copyFiles(lesson: Lesson, folder: string): boolean {
     process.stdout.write(copyLabFiles(lesson, fromCaller(folder)));
     return true;
   } catch (error) {
-    complain(`Could not copy the files: ${(error as Error).message}`);
+    printError(`Could not copy the files: ${(error as Error).message}`);
     return false;
   }
 }
@@ -133,21 +133,21 @@ async function open(
 ): Promise<void> {
   const { topology, words } = lesson;
   if (apiEndpointsOf(topology).length === 0) {
-    complain(`The lab '${words.id}' has no API server to serve: it only runs etcd.`);
+    printError(`The lab '${words.id}' has no API server to serve: it only runs etcd.`);
     return;
   }
   const { ApiHost, checkKubeconfigPath } = await import('../serve/index.ts');
   const file = kubeconfig && fromCaller(kubeconfig);
   const fault = file && checkKubeconfigPath(file);
-  if (fault) return complain(fault);
+  if (fault) return printError(fault);
   if (folder !== undefined && !copyFiles(lesson, folder)) return;
   const formatHint = (written: string): string => formatRunHint(lesson, folder, written);
-  runInTerminal(words, typeAhead, (ask, say) => new ApiHost(ask, say, file, formatHint));
+  runInTerminal(words, typeAhead, (ask, print) => new ApiHost(ask, print, file, formatHint));
 }
 
 const given = readArguments();
 if (typeof given === 'string') {
-  complain(given, `\n${USAGE}`);
+  printError(given, `\n${USAGE}`);
 } else {
   const { positionals, values } = given;
   const [id, ...rest] = positionals;
@@ -155,13 +155,13 @@ if (typeof given === 'string') {
   const typeAhead = values.placeholders ? 'placeholders on\r' : '';
   if (values.help) process.stdout.write(`${USAGE}${HELP}\n${list()}`);
   else if (id === 'list') process.stdout.write(list());
-  else if (id === undefined) complain(USAGE, `\n${list()}`);
-  else if (!lesson) complain(`There is no lab named '${id}'.`, `\n${USAGE}\n${list()}`);
-  else if (typeof lesson === 'string') complain(lesson);
-  else if (rest.length > 0) complain(`Unexpected '${rest.join(' ')}'.`, `\n${USAGE}`);
-  else if (values.placeholders && !takesPlaceholders(lesson.words)) complain(NO_PLACEHOLDERS);
+  else if (id === undefined) printError(USAGE, `\n${list()}`);
+  else if (!lesson) printError(`There is no lab named '${id}'.`, `\n${USAGE}\n${list()}`);
+  else if (typeof lesson === 'string') printError(lesson);
+  else if (rest.length > 0) printError(`Unexpected '${rest.join(' ')}'.`, `\n${USAGE}`);
+  else if (values.placeholders && !takesPlaceholders(lesson.words)) printError(NO_PLACEHOLDERS);
   else if (values.serve) await open(lesson, typeAhead, values.kubeconfig, values.files);
-  else if (values.kubeconfig !== undefined) complain('--kubeconfig requires --serve.');
+  else if (values.kubeconfig !== undefined) printError('--kubeconfig requires --serve.');
   else if (values.files !== undefined) copyFiles(lesson, values.files);
   else runInTerminal(lesson.words, typeAhead);
 }

@@ -9,6 +9,6 @@
  * See docs/compatibility.md.
  */
 export { findDivergence, findMissingTarget, resultsOf } from './divergence.ts';
-export { InputLog, type PromptPlace } from './input-log.ts';
+export { InputLog, type PromptId } from './input-log.ts';
 export { startingCluster } from './starting-cluster.ts';
 export { ReferenceFinder } from './values/reference-finder.ts';

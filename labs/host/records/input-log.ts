@@ -19,7 +19,7 @@ const LINE_LENGTH_MAX = 120;
 const RESULTS_PER_INPUT_MAX = 1_000;
 
 /** Identifies the prompt that keys are typed at: see `ScreenTty`. */
-export interface PromptPlace {
+export interface PromptId {
   readonly number: number;
   /** False over ssh, where each key is sent as a separate packet. */
   readonly isLocal: boolean;
@@ -41,7 +41,7 @@ export class InputLog {
   #openPrompt: number | undefined;
 
   /** Adds an input, given its terminal's prompt. Returns false if the log is full. */
-  add(atUs: number, input: Input, prompt: PromptPlace | undefined): boolean {
+  add(atUs: number, input: Input, prompt: PromptId | undefined): boolean {
     const last = this.inputs.at(-1);
     const recorded = { atUs, input, ...(prompt !== undefined && { isAtPrompt: true as const }) };
     if (

@@ -1,17 +1,17 @@
 import type { ApiServerView } from '../../cluster/apiserver/apiserver.ts';
 import type { RepairAction } from './index.ts';
-import { command, findProcess, wantedMachines, type RepairContext } from './repair-context.ts';
+import { command, findProcess, machinesToPowerOn, type RepairContext } from './repair-context.ts';
 
 /**
  * Restoring an API server's manifest turns off encryption at rest, and the server then isn't ready
  * while an encrypted Secret remains. Without its key, such a Secret can only be deleted from etcd.
  */
-export function* findEncryptionMoves(situation: RepairContext): Generator<RepairAction> {
-  for (const machine of wantedMachines(situation)) {
+export function* findEncryptionActions(context: RepairContext): Generator<RepairAction> {
+  for (const machine of machinesToPowerOn(context)) {
     const view = findProcess(machine, 'kube-apiserver')?.view?.() as ApiServerView | undefined;
     const key = view?.unreadableKey;
     if (key?.startsWith('/registry/secrets/')) {
-      yield command(situation, machine, `etcdctl del ${key}; sleep 3`);
+      yield command(context, machine, `etcdctl del ${key}; sleep 3`);
     }
   }
 }

@@ -22,35 +22,35 @@ const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string]
 ];
 
 /** Restores each host's baseline files that have been moved, deleted or edited. */
-export function* findFileMoves(situation: RepairContext): Generator<RepairAction> {
-  const hasJumped = situation.cluster.kernel.calendar.skippedUs > 0;
-  for (const machine of managedMachines(situation)) {
+export function* findFileActions(context: RepairContext): Generator<RepairAction> {
+  const hasJumped = context.cluster.kernel.calendar.skippedUs > 0;
+  for (const machine of managedMachines(context)) {
     if (!machine.systemd.isBooted) continue;
-    for (const [path, text] of Object.entries(situation.baseline.filesOf(machine))) {
+    for (const [path, text] of Object.entries(context.baseline.filesOf(machine))) {
       if (hasJumped && CREDENTIAL.test(path) && machine.files.isFile(path)) continue;
-      const line = findRepair(situation, machine, path, text);
+      const line = findRepair(context, machine, path, text);
       if (line === undefined) continue;
       // A here-document's terminator must be on a line by itself.
       const restart = line.endsWith('\nEND')
         ? restartOf(path).replace('; ', '\n')
         : restartOf(path);
-      yield command(situation, machine, line + restart);
+      yield command(context, machine, line + restart);
     }
     // On empty hosts, the drop-ins come from packages or from the guide for external etcd.
-    if (!situation.cluster.topology.isEmpty) yield* findDropInMoves(situation, machine);
+    if (!context.cluster.topology.isEmpty) yield* findDropInActions(context, machine);
   }
 }
 
 /** A drop-in overrides the original unit, so it's moved to /root unless the step needs it. */
-function* findDropInMoves(situation: RepairContext, machine: Machine): Generator<RepairAction> {
-  for (const unit of enabledUnits(situation, machine)) {
+function* findDropInActions(context: RepairContext, machine: Machine): Generator<RepairAction> {
+  for (const unit of enabledUnits(context, machine)) {
     for (const { path } of machine.systemd.store.read(`${unit}.service`)?.sources.slice(1) ?? []) {
       if (path === KUBELET_DROP_IN_PATH) continue;
-      const isWanted = situation.starts.some(
+      const isWanted = context.starts.some(
         (start) => start.kind === 'file' && start.machine === machine.name && start.path === path,
       );
       const restart = `systemctl daemon-reload; systemctl restart --no-block ${unit}`;
-      if (!isWanted) yield command(situation, machine, `mv ${path} /root/; ${restart}`);
+      if (!isWanted) yield command(context, machine, `mv ${path} /root/; ${restart}`);
     }
   }
 }

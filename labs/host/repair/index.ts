@@ -18,20 +18,20 @@
 import type { LabView } from '../../lessons/lesson.ts';
 import type { Fault } from '../../topology/fault.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { findEncryptionMoves } from './encryption.ts';
-import { findFileMoves } from './files.ts';
-import { findMemberMoves } from './members.ts';
-import { findNetworkMoves } from './network.ts';
+import { findEncryptionActions } from './encryption.ts';
+import { findFileActions } from './files.ts';
+import { findMemberActions } from './members.ts';
+import { findNetworkActions } from './network.ts';
 import {
-  findPowerMoves,
-  findResetMoves,
-  findServiceMoves,
-  findThawMoves,
-  needsOthers,
+  findPowerActions,
+  findResetActions,
+  findServiceActions,
+  findUnfreezeActions,
+  needsEtcdQuorum,
 } from './services.ts';
 import { isSettled } from './settled.ts';
 import type { RepairContext } from './repair-context.ts';
-import { findFirstUnmet, findStartMoves } from './starts.ts';
+import { findFirstUnmet, findStartActions } from './starts.ts';
 
 /** One repair action: a button to press, or a line to type into a host's terminal. */
 export type RepairAction =
@@ -44,32 +44,33 @@ export const WAIT = 'sleep 10';
 /**
  * Yields the possible next actions, most urgent first, or none if the starting state is reached.
  */
-export function* findMoves(situation: RepairContext): Generator<RepairAction> {
-  const { starts, desk, view } = situation;
+export function* findRepairActions(context: RepairContext): Generator<RepairAction> {
+  const { starts, workstation, view } = context;
   // Set up whatever needs a working cluster before applying the conditions that break it.
-  const unmade = findFirstUnmet(situation);
+  const unmade = findFirstUnmet(context);
   const isMade = unmade === -1;
-  const kept = needsOthers(situation) ? [] : isMade ? starts : starts.slice(0, unmade);
+  const kept = needsEtcdQuorum(context) ? [] : isMade ? starts : starts.slice(0, unmade);
   const leftAlone = starts.filter(({ kind }) => kind === 'left-alone');
-  const toKeep = { ...situation, starts: [...kept, ...leftAlone] };
-  yield* findPowerMoves(toKeep);
-  yield* findThawMoves(toKeep);
-  yield* findNetworkMoves(toKeep);
-  yield* findResetMoves(toKeep);
-  yield* findMemberMoves(toKeep);
-  yield* findFileMoves(toKeep);
-  yield* findServiceMoves(toKeep);
-  yield* findEncryptionMoves(toKeep);
+  const toKeep = { ...context, starts: [...kept, ...leftAlone] };
+  yield* findPowerActions(toKeep);
+  yield* findUnfreezeActions(toKeep);
+  yield* findNetworkActions(toKeep);
+  yield* findResetActions(toKeep);
+  yield* findMemberActions(toKeep);
+  yield* findFileActions(toKeep);
+  yield* findServiceActions(toKeep);
+  yield* findEncryptionActions(toKeep);
   const isOutage = kept.some(({ kind }) => kind === 'outage') && isMade;
-  if (!isOutage && !isSettled(situation)) yield { kind: 'type', terminal: desk, line: WAIT };
-  yield* findStartMoves({ ...situation, starts: isMade ? starts : starts.slice(0, unmade + 1) });
+  if (!isOutage && !isSettled(context)) yield { kind: 'type', terminal: workstation, line: WAIT };
+  yield* findStartActions({ ...context, starts: isMade ? starts : starts.slice(0, unmade + 1) });
   // Checks see the cluster as it was when a command ended.
   const changesCluster = starts.some((start) => !('findProblem' in start));
-  if (changesCluster && !wasSeen(view)) yield { kind: 'type', terminal: desk, line: 'sleep 1' };
+  if (changesCluster && !wasObserved(view))
+    yield { kind: 'type', terminal: workstation, line: 'sleep 1' };
 }
 
 /** True if the cluster's state hasn't changed since the last command ended. */
-function wasSeen({ scene, commands }: LabView): boolean {
+function wasObserved({ scene, commands }: LabView): boolean {
   const stateKey = ({ machines, links, skippedUs }: Scene): string =>
     JSON.stringify([
       skippedUs,

@@ -17,16 +17,16 @@ export function viewMember(machine: Machine): EtcdView | undefined {
  * Replaces a member that was removed or lost its data. As in the etcd documentation, it's added
  * again and joins with an empty data directory.
  */
-export function* findMemberMoves(situation: RepairContext): Generator<RepairAction> {
-  const { cluster } = situation;
+export function* findMemberActions(context: RepairContext): Generator<RepairAction> {
+  const { cluster } = context;
   const machines = [...cluster.machines.values()];
   const leaderHost = machines.find((machine) => viewMember(machine)?.role === 'leader');
   if (leaderHost === undefined) return;
   const known = viewMember(leaderHost)!.members();
   const [scheme] = known[0]!.peerURLs[0]!.split('//');
-  for (const machine of managedMachines(situation)) {
+  for (const machine of managedMachines(context)) {
     const unit = machine.systemd.find('etcd.service');
-    const files = situation.baseline.filesOf(machine);
+    const files = context.baseline.filesOf(machine);
     const isMember = UNIT in files || manifestPath('etcd') in files;
     if (!isMember || machine === leaderHost || !machine.systemd.isBooted) continue;
     const place = `//${machine.addresses[0]}:2380`;
@@ -36,8 +36,8 @@ export function* findMemberMoves(situation: RepairContext): Generator<RepairActi
     const hasData = machine.files.isDirectory(DATA);
     const ask = (words: string): RepairAction =>
       command(
-        situation,
-        unit ? cluster.machine(situation.desk) : leaderHost,
+        context,
+        unit ? cluster.machine(context.workstation) : leaderHost,
         `${etcdctlOn(cluster.topology, leaderHost)} ${words}`,
       );
     if (isRight && (hasData || entry?.name === '')) continue;
@@ -46,7 +46,7 @@ export function* findMemberMoves(situation: RepairContext): Generator<RepairActi
       : !machine.files.isFile(manifestPath('etcd')) && !findProcess(machine, 'etcd');
     if (entry) yield ask(`member remove ${entry.ID}`);
     else if (hasData || !isIdle)
-      yield command(situation, machine, wipeMemberCommand(unit ? undefined : peersOf(known, own)));
+      yield command(context, machine, wipeMemberCommand(unit ? undefined : peersOf(known, own)));
     else yield ask(`member add ${machine.name} --peer-urls=${scheme}${place}`);
   }
 }

@@ -1,6 +1,6 @@
 import type { Host } from '../../cluster/kernel/index.ts';
 import type { RepairAction } from './index.ts';
-import { command, wantedMachines, type RepairContext } from './repair-context.ts';
+import { command, machinesToPowerOn, type RepairContext } from './repair-context.ts';
 
 const RENEW_PLUGIN = 'systemctl restart kubelet; sleep 10';
 const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';
@@ -9,18 +9,18 @@ const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';
  * Flushes iptables rules, removes netem delays and restores cut links. A missing CNI config is
  * recreated by restarting the kubelet or the network add-on.
  */
-export function* findNetworkMoves(situation: RepairContext): Generator<RepairAction> {
-  const machines = wantedMachines(situation);
+export function* findNetworkActions(context: RepairContext): Generator<RepairAction> {
+  const machines = machinesToPowerOn(context);
   for (const machine of machines) {
-    if (!machine.netns.filter.isOpen) yield command(situation, machine, flushRulesCommand(machine));
-    if (machine.netem) yield command(situation, machine, 'tc qdisc del dev eth0 root');
-    const seen = situation.view.scene.machines.find(({ name }) => name === machine.name);
-    const renew = situation.cluster.topology.isEmpty ? RESTART_ADD_ON : RENEW_PLUGIN;
-    if (seen?.hasLostPodNetwork) yield command(situation, machine, renew);
+    if (!machine.netns.filter.isOpen) yield command(context, machine, flushRulesCommand(machine));
+    if (machine.netem) yield command(context, machine, 'tc qdisc del dev eth0 root');
+    const snapshot = context.view.scene.machines.find(({ name }) => name === machine.name);
+    const renew = context.cluster.topology.isEmpty ? RESTART_ADD_ON : RENEW_PLUGIN;
+    if (snapshot?.hasLostPodNetwork) yield command(context, machine, renew);
   }
-  for (const { from, to } of situation.cluster.kernel.network.changedLinks()) {
+  for (const { from, to } of context.cluster.kernel.network.changedLinks()) {
     const hasOwnRules = [from, to].some(({ netem, netns }) => !netns.filter.isOpen || netem);
-    if (hasOwnRules || isToBeCut(situation, from, to)) continue;
+    if (hasOwnRules || isToBeCut(context, from, to)) continue;
     yield { kind: 'press', fault: { kind: 'mend', from: from.name, to: to.name } };
   }
 }

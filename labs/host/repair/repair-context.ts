@@ -14,18 +14,18 @@ export interface RepairContext {
   /** The conditions that the step starts from. */
   readonly starts: readonly Start[];
   /** The host whose terminal the reader uses. */
-  readonly desk: string;
+  readonly workstation: string;
 }
 
 /** The hosts that should be on: all but those that the step wants powered off. */
-export function wantedMachines({ cluster, starts }: RepairContext): Machine[] {
+export function machinesToPowerOn({ cluster, starts }: RepairContext): Machine[] {
   const dark = starts.flatMap((start) => (start.kind === 'off' ? [start.machine] : []));
   return [...cluster.machines.values()].filter(({ name }) => !dark.includes(name));
 }
 
 /** The hosts whose files, services and etcd member are repaired. */
-export function managedMachines(situation: RepairContext): Machine[] {
-  return wantedMachines(situation).filter(({ name }) => !isLeftAlone(situation, name));
+export function managedMachines(context: RepairContext): Machine[] {
+  return machinesToPowerOn(context).filter(({ name }) => !isLeftAlone(context, name));
 }
 
 export function isLeftAlone({ starts }: RepairContext, name: string): boolean {
@@ -48,24 +48,24 @@ export function signalLine(signal: 'STOP' | 'CONT', program: string): string {
  * host's own console.
  */
 export function command(
-  { cluster, desk }: RepairContext,
+  { cluster, workstation }: RepairContext,
   machine: Machine,
   line: string,
 ): RepairAction {
-  if (machine.name === desk) return { kind: 'type', terminal: desk, line };
-  const isReached = answersSsh(cluster.machine(desk), machine);
+  if (machine.name === workstation) return { kind: 'type', terminal: workstation, line };
+  const isReached = answersSsh(cluster.machine(workstation), machine);
   if (!isReached) return { kind: 'type', terminal: machine.name, line };
   const word = /[;|&<>'"\\$*(]/.test(line) ? quote(line) : line;
-  return { kind: 'type', terminal: desk, line: `ssh ${machine.name} ${word}` };
+  return { kind: 'type', terminal: workstation, line: `ssh ${machine.name} ${word}` };
 }
 
-function answersSsh(desk: Machine, machine: Machine): boolean {
-  const { network } = desk.kernel;
-  const ways = [network.link(desk, machine), network.link(machine, desk)];
+function answersSsh(workstation: Machine, machine: Machine): boolean {
+  const { network } = workstation.kernel;
+  const links = [network.link(workstation, machine), network.link(machine, workstation)];
   const server = machine.systemd.find('ssh.service');
   return (
     machine.isOn &&
-    ways.every(({ isCut, loss }) => !isCut && loss < 0.2) &&
+    links.every(({ isCut, loss }) => !isCut && loss < 0.2) &&
     server?.state === 'active' &&
     server.mainProcess?.state !== 'stopped'
   );

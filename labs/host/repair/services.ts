@@ -7,61 +7,61 @@ import {
   command,
   managedMachines,
   signalLine,
-  wantedMachines,
+  machinesToPowerOn,
   type RepairContext,
 } from './repair-context.ts';
 
 const WANTS = /^\/etc\/systemd\/system\/multi-user\.target\.wants\/(.+)\.service$/;
 
 /** Powers hosts on and repairs their disks. */
-export function* findPowerMoves(situation: RepairContext): Generator<RepairAction> {
-  const machines = wantedMachines(situation);
+export function* findPowerActions(context: RepairContext): Generator<RepairAction> {
+  const machines = machinesToPowerOn(context);
   for (const { isOn, name: machine } of machines) {
     if (!isOn) yield { kind: 'press', fault: { kind: 'power-on', machine } };
   }
   const names = new Set(machines.map(({ name }) => name));
-  for (const { name: machine, isOn, disk } of situation.view.scene.machines) {
+  for (const { name: machine, isOn, disk } of context.view.scene.machines) {
     if (!isOn || !disk || !names.has(machine)) continue;
     yield { kind: 'press', fault: { kind: 'repair-disk', machine } };
   }
 }
 
 /** Resumes frozen processes, except jobs that were suspended in a terminal. */
-export function* findThawMoves(situation: RepairContext): Generator<RepairAction> {
-  for (const machine of wantedMachines(situation)) {
+export function* findUnfreezeActions(context: RepairContext): Generator<RepairAction> {
+  for (const machine of machinesToPowerOn(context)) {
     const frozen = [...machine.processes.values()].filter(
       ({ state, streams }) => state === 'stopped' && !streams[0]?.terminal,
     );
     for (const program of new Set(frozen.map(({ argv }) => baseName(argv[0] ?? '')))) {
-      const isWanted = situation.starts.some(
+      const isWanted = context.starts.some(
         (start) =>
           start.kind === 'frozen' && start.machine === machine.name && start.program === program,
       );
-      if (!isWanted) yield command(situation, machine, signalLine('CONT', program));
+      if (!isWanted) yield command(context, machine, signalLine('CONT', program));
     }
   }
 }
 
 /** A host on which `kubeadm init` or `join` failed halfway is reset, so that it can run again. */
-export function* findResetMoves(situation: RepairContext): Generator<RepairAction> {
-  for (const machine of managedMachines(situation)) {
-    if (machine.systemd.isBooted && situation.baseline.isUnfinished(machine))
-      yield command(situation, machine, 'kubeadm reset -f');
+export function* findResetActions(context: RepairContext): Generator<RepairAction> {
+  for (const machine of managedMachines(context)) {
+    if (machine.systemd.isBooted && context.baseline.isUnfinished(machine))
+      yield command(context, machine, 'kubeadm reset -f');
   }
 }
 
 /** Starts enabled services that aren't running. */
-export function* findServiceMoves(situation: RepairContext): Generator<RepairAction> {
-  for (const machine of managedMachines(situation)) {
+export function* findServiceActions(context: RepairContext): Generator<RepairAction> {
+  for (const machine of managedMachines(context)) {
     if (!machine.systemd.isBooted) continue;
-    for (const unit of enabledUnits(situation, machine)) {
+    for (const unit of enabledUnits(context, machine)) {
       const service = machine.systemd.find(`${unit}.service`);
-      if (service === undefined) yield command(situation, machine, 'systemctl daemon-reload');
+      if (service === undefined) yield command(context, machine, 'systemctl daemon-reload');
       else if (service.state === 'inactive' || service.state === 'failed')
-        yield command(situation, machine, startLine(unit));
+        yield command(context, machine, startLine(unit));
     }
-    if (hasLingeringTaint(situation, machine)) {
-      yield command(situation, machine, 'systemctl restart kubelet; sleep 5');
+    if (hasLingeringTaint(context, machine)) {
+      yield command(context, machine, 'systemctl restart kubelet; sleep 5');
     }
   }
 }
@@ -84,10 +84,10 @@ function startLine(unit: string): string {
  * True if an etcd member still has to start. That needs quorum, so it may need hosts that the step
  * wants down.
  */
-export function needsOthers(situation: RepairContext): boolean {
-  return wantedMachines(situation).some(
+export function needsEtcdQuorum(context: RepairContext): boolean {
+  return machinesToPowerOn(context).some(
     (machine) =>
-      enabledUnits(situation, machine).includes('etcd') &&
+      enabledUnits(context, machine).includes('etcd') &&
       machine.systemd.find('etcd.service')?.state !== 'active',
   );
 }

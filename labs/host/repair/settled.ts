@@ -13,15 +13,15 @@ import { isLeftAlone, managedMachines, type RepairContext } from './repair-conte
  * - every API server that can reach etcd is ready, and the load balancer uses exactly those
  * - the controller manager and the scheduler each have one leader
  */
-export function isSettled(situation: RepairContext): boolean {
-  const machines = situation.view.scene.machines.map((one) =>
-    withoutBrokenPods(situation, withInstalledPods(situation, one)),
+export function isSettled(context: RepairContext): boolean {
+  const machines = context.view.scene.machines.map((one) =>
+    withoutBrokenPods(context, withInstalledPods(context, one)),
   );
-  const isUp = managedMachines(situation).every(
+  const isUp = managedMachines(context).every(
     (machine) =>
       !machine.isOn ||
       (machine.systemd.isBooted &&
-        enabledUnits(situation, machine).every(
+        enabledUnits(context, machine).every(
           (unit) => machine.systemd.find(`${unit}.service`)?.state === 'active',
         )),
   );
@@ -31,10 +31,10 @@ export function isSettled(situation: RepairContext): boolean {
 }
 
 /** Ignores static pods that kubeadm hasn't set up, and unready ones on a `left-alone` host. */
-function withInstalledPods(situation: RepairContext, machine: MachineSnapshot): MachineSnapshot {
-  const files = situation.baseline.filesOf(situation.cluster.machine(machine.name));
+function withInstalledPods(context: RepairContext, machine: MachineSnapshot): MachineSnapshot {
+  const files = context.baseline.filesOf(context.cluster.machine(machine.name));
   const pods = machine.pods.filter(({ apiserver, etcd, manager, name, scheduler, state }) =>
-    isLeftAlone(situation, machine.name)
+    isLeftAlone(context, machine.name)
       ? (apiserver?.isReady ?? manager?.isLeader ?? scheduler?.isLeader ?? etcd?.leaderId)
       : manifestPath(name) in files || state === 'running',
   );

@@ -12,22 +12,22 @@ import { command, findProcess, signalLine, type RepairContext } from './repair-c
 const NEEDS_CLUSTER: ReadonlySet<Start['kind']> = new Set(['leads', 'key', 'file', 'seen']);
 
 /** The index of the first unmet condition that needs a working cluster, or -1. */
-export function findFirstUnmet(situation: RepairContext): number {
-  return situation.starts.findIndex(
-    (start) => NEEDS_CLUSTER.has(start.kind) && !isSatisfied(situation, start),
+export function findFirstUnmet(context: RepairContext): number {
+  return context.starts.findIndex(
+    (start) => NEEDS_CLUSTER.has(start.kind) && !isSatisfied(context, start),
   );
 }
 
 /** Yields the actions that take a healthy cluster to the step's starting state. */
-export function* findStartMoves(situation: RepairContext): Generator<RepairAction> {
-  for (const start of situation.starts) {
+export function* findStartActions(context: RepairContext): Generator<RepairAction> {
+  for (const start of context.starts) {
     if (start.kind === 'left-alone' || start.kind === 'outage') continue;
-    if (!isSatisfied(situation, start)) yield moveTo(situation, start);
+    if (!isSatisfied(context, start)) yield actionToReach(context, start);
   }
 }
 
-function isSatisfied(situation: RepairContext, start: Start): boolean {
-  const { cluster, view } = situation;
+function isSatisfied(context: RepairContext, start: Start): boolean {
+  const { cluster, view } = context;
   const machine = 'machine' in start ? cluster.machine(start.machine) : undefined;
   switch (start.kind) {
     case 'off':
@@ -45,7 +45,7 @@ function isSatisfied(situation: RepairContext, start: Start): boolean {
         ({ from, to, state }) => from === start.from && to === start.to && state === 'cut',
       );
     case 'jumped':
-      return daysJumped(situation) >= start.days;
+      return daysJumped(context) >= start.days;
     case 'leads':
       return isLeading(machine!, start.program);
     case 'key':
@@ -60,20 +60,20 @@ function isSatisfied(situation: RepairContext, start: Start): boolean {
   }
 }
 
-function moveTo(
-  situation: RepairContext,
+function actionToReach(
+  context: RepairContext,
   start: Exclude<Start, { kind: 'left-alone' | 'outage' }>,
 ): RepairAction {
-  const { cluster, desk } = situation;
+  const { cluster, workstation } = context;
   const on = (name: string, line: string): RepairAction =>
-    command(situation, cluster.machine(name), line);
+    command(context, cluster.machine(name), line);
   switch (start.kind) {
     case 'off':
       return { kind: 'press', fault: { kind: 'power-off', machine: start.machine } };
     case 'cut':
       return { kind: 'press', fault: { kind: 'cut', from: start.from, to: start.to } };
     case 'jumped': {
-      const days = start.days - daysJumped(situation);
+      const days = start.days - daysJumped(context);
       return { kind: 'press', fault: { kind: 'jump-calendar', days } };
     }
     case 'stopped':
@@ -83,11 +83,11 @@ function moveTo(
     case 'frozen':
       return on(start.machine, signalLine('STOP', start.program));
     case 'leads':
-      return { kind: 'type', terminal: desk, line: leadLine(situation, start) };
+      return { kind: 'type', terminal: workstation, line: leadLine(context, start) };
     case 'key':
     case 'file':
     case 'seen':
-      return { kind: 'type', terminal: desk, line: start.line };
+      return { kind: 'type', terminal: workstation, line: start.line };
   }
 }
 
@@ -97,11 +97,11 @@ function daysJumped({ cluster }: RepairContext): number {
 
 /** Shortens a solution's jumps by the days that the reader has already jumped beyond its start. */
 export function withRemainingJumps(
-  situation: RepairContext,
+  context: RepairContext,
   solution: readonly (string | Fault)[],
 ): (string | Fault)[] {
-  const starts = situation.starts.map((start) => (start.kind === 'jumped' ? start.days : 0));
-  let surplus = Math.max(0, daysJumped(situation) - Math.max(0, ...starts));
+  const starts = context.starts.map((start) => (start.kind === 'jumped' ? start.days : 0));
+  let surplus = Math.max(0, daysJumped(context) - Math.max(0, ...starts));
   return solution.flatMap<string | Fault>((line) => {
     if (typeof line === 'string' || line.kind !== 'jump-calendar') return [line];
     const days = line.days - surplus;

@@ -20,7 +20,7 @@ export class Reporter {
   /** Additional reports that the page has asked for, such as wire-report.ts. */
   readonly extras: (() => void)[] = [];
   /** Whether to report the API endpoints for external clients. */
-  areEntrancesWatched = false;
+  areEndpointsWatched = false;
   /** Set for Kubernetes labs. */
   state: StateFeed | undefined;
   readonly #session: Session;
@@ -59,8 +59,8 @@ export class Reporter {
     // Checks and scenes must not see a half-finished turn.
     if (session.isStalled) return;
     for (const piece of session.takeHttp()) this.#reply({ type: 'http', piece });
-    if (this.areEntrancesWatched) {
-      const entrances = session.seeEntrances();
+    if (this.areEndpointsWatched) {
+      const entrances = session.observeEndpoints();
       this.#sendIfChanged('entrances', JSON.stringify(entrances), { type: 'entrances', entrances });
     }
     const nowMs = this.#now();

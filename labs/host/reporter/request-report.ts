@@ -12,8 +12,8 @@ export class RequestReport {
   readonly #tape: TrafficRecorder;
   readonly #now: () => number;
   readonly #reply: (reply: LabReply) => void;
-  #wire: TrafficDecoder | undefined;
-  #look: 'shown' | 'kept' | 'off' = 'off';
+  #decoder: TrafficDecoder | undefined;
+  #mode: 'shown' | 'kept' | 'off' = 'off';
   #sentMs = -ROWS_MS;
 
   /** @param now The host's real clock, in milliseconds. */
@@ -32,13 +32,13 @@ export class RequestReport {
   handleRequest(request: Extract<LabRequest, { type: 'wire' | 'ask-body' }>): void {
     switch (request.type) {
       case 'wire':
-        this.#look = request.look;
+        this.#mode = request.look;
         this.#maybeTap();
-        if (this.#wire) this.#wire.hasRaft = request.hasRaft;
+        if (this.#decoder) this.#decoder.hasRaft = request.hasRaft;
         break;
       case 'ask-body': {
         const { row } = request;
-        const body = this.#wire?.log.bodyOf(row);
+        const body = this.#decoder?.log.bodyOf(row);
         this.#reply({ type: 'body', row, ...(body && { body }) });
         break;
       }
@@ -47,9 +47,9 @@ export class RequestReport {
 
   report(): void {
     const nowMs = this.#now();
-    if (!this.#wire || this.#look !== 'shown' || nowMs - this.#sentMs < ROWS_MS) return;
+    if (!this.#decoder || this.#mode !== 'shown' || nowMs - this.#sentMs < ROWS_MS) return;
     this.#sentMs = nowMs;
-    const rows = this.#wire.log.take();
+    const rows = this.#decoder.log.take();
     if (rows.length === 0) return;
     const numbers = new Set(rows.flatMap(({ inputs }) => inputs));
     const inputs = [...numbers].flatMap((number): [number, Input][] => {
@@ -61,9 +61,9 @@ export class RequestReport {
 
   /** Starts or stops capturing, so that it runs only while the page needs it. */
   #maybeTap(): void {
-    const isWanted = this.#look !== 'off';
-    if (isWanted === (this.#wire !== undefined)) return;
-    this.#wire = isWanted ? new TrafficDecoder(this.#session.cluster.kernel) : undefined;
-    this.#tape.playTo(this.#wire);
+    const isWanted = this.#mode !== 'off';
+    if (isWanted === (this.#decoder !== undefined)) return;
+    this.#decoder = isWanted ? new TrafficDecoder(this.#session.cluster.kernel) : undefined;
+    this.#tape.playTo(this.#decoder);
   }
 }

@@ -53,14 +53,14 @@ export class ApiPort {
   readonly #sockets = new Map<number, Socket>();
   /** Connections that are left hanging while the endpoint is unreachable. */
   readonly #pendingSockets = new Set<Socket>();
-  #entrance: ApiEndpoint;
+  #endpoint: ApiEndpoint;
   #listener: Server | undefined;
   #port: number;
 
-  constructor(entrance: ApiEndpoint, options: PortOptions) {
+  constructor(endpoint: ApiEndpoint, options: PortOptions) {
     const { authority, exchange, identify, offset, pair, port } = options;
     this.#offset = offset ?? new ClockOffset();
-    this.#entrance = entrance;
+    this.#endpoint = endpoint;
     this.#exchange = exchange;
     this.#identify = identify ?? ((subject) => signClient(subject).certificate);
     this.#port = port ?? 0;
@@ -108,14 +108,14 @@ export class ApiPort {
   }
 
   /** Updates the port to match the endpoint's state. */
-  async follow(entrance: ApiEndpoint): Promise<void> {
-    this.#entrance = entrance;
-    if (entrance.state === 'refused') {
+  async follow(endpoint: ApiEndpoint): Promise<void> {
+    this.#endpoint = endpoint;
+    if (endpoint.state === 'refused') {
       this.close();
       return;
     }
     await this.open();
-    if (entrance.state !== 'open') return;
+    if (endpoint.state !== 'open') return;
     for (const socket of this.#pendingSockets) this.#startTls(socket);
     this.#pendingSockets.clear();
   }
@@ -134,7 +134,7 @@ export class ApiPort {
       this.#sockets.delete(remotePort);
       this.#pendingSockets.delete(socket);
     });
-    const { state } = this.#entrance;
+    const { state } = this.#endpoint;
     if (state === 'open') this.#startTls(socket);
     else if (state === 'closed') socket.once('data', () => socket.end());
     else this.#pendingSockets.add(socket);
@@ -186,7 +186,7 @@ export class ApiPort {
    * The target address, and a simulated certificate with the same subject as the client's real one.
    */
   #addressFor(request: IncomingMessage): NonNullable<HttpRequest['to']> {
-    const { address, port } = this.#entrance;
+    const { address, port } = this.#endpoint;
     const socket = socketOf(request);
     const { subject } = socket.getPeerCertificate();
     if (!subject) return { address, port };

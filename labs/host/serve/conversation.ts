@@ -35,7 +35,7 @@ websockets.on('headers', (headers, request) => {
 
 /** Sends each channel's output to the client. */
 interface Listener {
-  tell(channel: ChannelName, bytes: Buffer): void;
+  sendToClient(channel: ChannelName, bytes: Buffer): void;
   close(): void;
 }
 
@@ -180,7 +180,7 @@ function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpChunk) => 
     else input.take(channels[first], bytes.subarray(1));
   });
   return forwardOutput(call, {
-    tell: (channel, bytes) => {
+    sendToClient: (channel, bytes) => {
       const number = Buffer.from([channels.indexOf(channel)]);
       websocket.send(Buffer.concat([number, bytes]));
     },
@@ -208,7 +208,7 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
     if (isOver) finish();
   };
   return forwardOutput(call, {
-    tell: (channel, bytes) => {
+    sendToClient: (channel, bytes) => {
       const stream = open.get(channel);
       if (stream) stream.send(bytes);
       else early.set(channel, [...(early.get(channel) ?? []), bytes]);
@@ -221,16 +221,16 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
 }
 
 /** Forwards the lab's output to the client, and acknowledges it for flow control. */
-function forwardOutput(call: Call, { close, tell }: Listener): (piece: HttpChunk) => void {
+function forwardOutput(call: Call, { close, sendToClient }: Listener): (piece: HttpChunk) => void {
   const stdout = new ByteEncoder();
   let unread = 0;
   return ({ data, end }) => {
     if (data !== undefined && 'channel' in (data as object)) {
       const { channel, text } = data as ChannelMessage;
-      tell(channel, channel === 'stdout' ? stdout.write(text) : Buffer.from(text));
+      sendToClient(channel, channel === 'stdout' ? stdout.write(text) : Buffer.from(text));
       unread += text.length;
       if (unread >= CREDIT) {
-        call.say({ credit: unread });
+        call.sendData({ credit: unread });
         unread = 0;
       }
     }
@@ -250,13 +250,13 @@ class Input {
   take(channel: ChannelName | undefined, bytes: Buffer): void {
     if (channel === undefined || bytes.length === 0) return;
     const text = channel === 'stdin' ? this.#decoder.write(bytes) : bytes.toString();
-    this.#call.say({ channel, text } satisfies ChannelMessage);
+    this.#call.sendData({ channel, text } satisfies ChannelMessage);
   }
 
   end(channel: ChannelName | undefined): void {
     if (channel !== 'stdin') return;
     const text = this.#decoder.end();
-    if (text !== '') this.#call.say({ channel, text });
-    this.#call.say({ channel, text: '', isEnd: true });
+    if (text !== '') this.#call.sendData({ channel, text });
+    this.#call.sendData({ channel, text: '', isEnd: true });
   }
 }

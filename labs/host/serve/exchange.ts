@@ -3,7 +3,7 @@ import type { HttpChunk, HttpRequest, LabRequest } from '../protocol/protocol.ts
 /** A request in flight in the lab. */
 export interface Call {
   /** Sends data on an upgraded connection, in the format that the lab's own programs use. */
-  say(data: unknown, isEnd?: boolean): void;
+  sendData(data: unknown, isEnd?: boolean): void;
   cancel(): void;
 }
 
@@ -22,7 +22,7 @@ export class Exchange {
     this.#waiting.set(id, take);
     this.#ask({ type: 'http', id, ...request });
     return {
-      say: (data, isEnd = false) => {
+      sendData: (data, isEnd = false) => {
         if (this.#waiting.has(id)) this.#ask({ type: 'http-word', id, data, isEnd });
       },
       cancel: () => {

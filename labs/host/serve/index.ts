@@ -41,7 +41,7 @@ const people: readonly Subject[] = [
 
 export class ApiHost {
   readonly #exchange: Exchange;
-  readonly #say: (text: string) => void;
+  readonly #print: (text: string) => void;
   /** What else to tell the reader, given the kubeconfig's path. */
   readonly #formatHint: (file: string) => string;
   readonly #ports = new Map<string, ApiPort>();
@@ -58,13 +58,13 @@ export class ApiHost {
   /** @param file Where to write the kubeconfig. Defaults to a new temporary directory. */
   constructor(
     ask: (request: LabRequest) => void,
-    say: (text: string) => void,
+    print: (text: string) => void,
     file: string | undefined,
     formatHint: (file: string) => string = () => '',
   ) {
     this.#formatHint = formatHint;
     this.#exchange = new Exchange(ask);
-    this.#say = say;
+    this.#print = print;
     this.#wanted = file;
     process.on('exit', this.#remove);
   }
@@ -78,14 +78,14 @@ export class ApiHost {
   }
 
   /** Opens a port for each endpoint on the first call, and updates their state on later calls. */
-  follow(entrances: readonly ApiEndpoint[]): void {
+  follow(endpoints: readonly ApiEndpoint[]): void {
     this.#work = this.#work
       .then(async () => {
         if (this.#isClosed) return;
-        if (this.#ports.size === 0) await this.#begin(entrances);
-        else for (const one of entrances) await this.#ports.get(one.name)?.follow(one);
+        if (this.#ports.size === 0) await this.#begin(endpoints);
+        else for (const one of endpoints) await this.#ports.get(one.name)?.follow(one);
       })
-      .catch((error: Error) => this.#say(`Could not serve the API: ${error.message}\n`));
+      .catch((error: Error) => this.#print(`Could not serve the API: ${error.message}\n`));
   }
 
   close(): void {
@@ -95,7 +95,7 @@ export class ApiHost {
     process.off('exit', this.#remove);
   }
 
-  async #begin(entrances: readonly ApiEndpoint[]): Promise<void> {
+  async #begin(endpoints: readonly ApiEndpoint[]): Promise<void> {
     const authority = await this.#authority;
     const options = {
       authority: authority.certificate,
@@ -103,7 +103,7 @@ export class ApiHost {
       offset: this.#offset,
       pair: await authority.signServer(),
     };
-    for (const one of entrances) {
+    for (const one of endpoints) {
       const port = new ApiPort(one, options);
       this.#ports.set(one.name, port);
       await port.open();
@@ -119,7 +119,7 @@ export class ApiHost {
     const file = this.#write(text);
     const list = places.map(({ name, url }) => `  ${url}  ${name}\n`).join('');
     const hint = `In another terminal: kubectl --kubeconfig ${file} get nodes\n`;
-    this.#say(`Serving the API on localhost only:\n${list}${hint}${this.#formatHint(file)}`);
+    this.#print(`Serving the API on localhost only:\n${list}${hint}${this.#formatHint(file)}`);
   }
 
   /** Throws if the file exists, since it may be a real kubeconfig. */

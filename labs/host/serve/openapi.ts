@@ -8,8 +8,8 @@ import {
 import { mergeRuleOf } from '../../cluster/api/type-shape.ts';
 import {
   descriptionOf,
-  isNeeded,
-  wordsOf,
+  isRequiredField,
+  enumValuesOf,
 } from '../../shell/kubectl/commands/explain/descriptions.ts';
 import { protoGroupVersionOf } from './proto-fields.ts';
 
@@ -123,7 +123,7 @@ function addSchema(schemas: Record<string, object>, type: string): void {
   schemas[name] = { ...descriptionField, ...plainTypes[type.replace(/^.*\./, '')] };
   if (shape.is !== 'struct') return;
   const fields = [...shape.fields];
-  const required = fields.map(([field]) => field).filter((field) => isNeeded(type, field));
+  const required = fields.map(([field]) => field).filter((field) => isRequiredField(type, field));
   const properties = fields.map(([field, of]) => {
     const text = descriptionOf(type, field);
     const described = text === undefined ? {} : { description: text };
@@ -170,7 +170,7 @@ function refer(schemas: Record<string, object>, type: string): object {
     case 'bytes':
       return { type: 'string', format: 'byte' };
     case 'string': {
-      const words = wordsOf(type);
+      const words = enumValuesOf(type);
       return { type: 'string', ...(words.length > 0 && { enum: words }) };
     }
     default:

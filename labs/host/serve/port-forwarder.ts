@@ -66,7 +66,7 @@ export class PortForwarder {
       destroy: (_error, done) => {
         stream.send('', true);
         errors?.send('', true);
-        this.#say({ ...head, isEnd: true });
+        this.#sendData({ ...head, isEnd: true });
         done(null);
       },
     });
@@ -74,12 +74,12 @@ export class PortForwarder {
     stream.onEnd = () => void socket.push(null);
     const connection = { ...head, number, errors, socket, answers: new Map() };
     this.#connections.set(number, connection);
-    this.#say(head);
+    this.#sendData(head);
     this.#listen(connection);
   }
 
-  #say(piece: ForwardedPiece): void {
-    this.#call.say(piece);
+  #sendData(piece: ForwardedPiece): void {
+    this.#call.sendData(piece);
   }
 
   #listen({ answers, errors, number, port, socket }: Connection): void {
@@ -93,7 +93,7 @@ export class PortForwarder {
           const frame = { request: headOf(request), isEnd: true, ...(data !== '' && { data }) };
           const kind = `http/${request.method} ${request.url}`;
           const message = { kind, body: { stream: id, frame } };
-          this.#say({ connection: number, port, message });
+          this.#sendData({ connection: number, port, message });
         },
         () => answers.delete(id),
       );
@@ -109,7 +109,7 @@ export class PortForwarder {
     const parcel = body as { stream?: number; frame?: Frame; ping?: string; isReset?: true };
     if (parcel.ping === 'ping') {
       const message = { kind: 'http/PING ack', body: { ping: 'ack' } };
-      this.#say({ connection: number, port, message });
+      this.#sendData({ connection: number, port, message });
     }
     const response = answers.get(parcel.stream ?? 0);
     if (parcel.isReset) response?.destroy();

@@ -37,7 +37,7 @@ export class Controls {
   }
 
   /** The address and state of each API endpoint, for external clients. */
-  seeEntrances(): ApiEndpoint[] {
+  observeEndpoints(): ApiEndpoint[] {
     return observeApiEndpoints(this.#session.cluster);
   }
 }

@@ -1,5 +1,5 @@
 import type { HostTask } from '../../cluster/kernel/index.ts';
-import { DownloadError, runLoading, supplyModule } from '../modules/index.ts';
+import { DownloadError, runWithImports, supplyModule } from '../modules/index.ts';
 import type { HostClock } from './pacer.ts';
 import type { Parts } from '../parts.ts';
 import {
@@ -48,7 +48,7 @@ export class LabServer {
     } else {
       this.#guarded(() => {
         if (!this.#running) throw new Error(`'${request.type}' came before 'open'`);
-        this.#run(this.#running.carryOut(request));
+        this.#run(this.#running.executeRequest(request));
       });
     }
   }
@@ -88,19 +88,19 @@ export class LabServer {
       reporter.reportOutput();
       reporter.reportLoading();
     };
-    await runLoading(modules, session.boot(whileBooting));
+    await runWithImports(modules, session.boot(whileBooting));
     // A Kubernetes cluster isn't drawn until it's installed, or its add-ons would look broken.
     if (!observer) reporter.report(undefined);
     const guarded = (run: () => void): void => this.#guarded(run);
     const labContext = { session, reporter, clock: this.#clock, reply, guarded };
     const running = new RunningLab(labContext);
-    await runLoading(modules, running.complete(await toolbox));
+    await runWithImports(modules, running.complete(await toolbox));
     if (observer) {
       reporter.state = new StateFeed((await observer)(session.cluster));
       reporter.reportIncidentBrief();
       reporter.report(undefined);
     }
-    await runLoading(modules, running.prepare(request));
+    await runWithImports(modules, running.prepare(request));
     if (request.replay || request.script || request.step !== undefined) reporter.reportReplayEnd();
     this.#reply({ type: 'boot', state: 'ready' });
     running.start(request.speed ?? 1);
@@ -119,7 +119,7 @@ export class LabServer {
   async #resume(task: HostTask, module: string): Promise<void> {
     const running = this.#running;
     await supplyModule(this.#parts.modules, module);
-    await runLoading(this.#parts.modules, task);
+    await runWithImports(this.#parts.modules, task);
     // The lab may have been closed or replaced during the download.
     if (this.#running === running) this.#drainQueue();
   }

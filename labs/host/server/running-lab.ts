@@ -38,7 +38,7 @@ export class RunningLab {
   readonly #tape: TrafficRecorder;
   #pacer: Pacer | undefined;
   /** Set when the Requests pane is first opened. */
-  #wire: Promise<RequestReport> | undefined;
+  #requestReport: Promise<RequestReport> | undefined;
   #trace: tracing.TraceReport | undefined;
 
   constructor(around: LabContext) {
@@ -70,7 +70,7 @@ export class RunningLab {
     this.#pacer?.stop();
   }
 
-  *carryOut(request: Exclude<LabRequest, OpenRequest>): HostTask {
+  *executeRequest(request: Exclude<LabRequest, OpenRequest>): HostTask {
     const { reporter, session } = this.#context;
     const pacer = this.#pacer!;
     switch (request.type) {
@@ -114,15 +114,15 @@ export class RunningLab {
         break;
       case 'wire':
       case 'ask-body':
-        void this.#wireOf().then((wire) =>
-          this.#context.guarded(() => wire.handleRequest(request)),
+        void this.#loadRequestReport().then((requestReport) =>
+          this.#context.guarded(() => requestReport.handleRequest(request)),
         );
         break;
       case 'trace':
         (yield* this.#loadTrace()).reset(request.isOn);
         break;
       case 'watch-entrances':
-        reporter.areEntrancesWatched = true;
+        reporter.areEndpointsWatched = true;
         pacer.isKeptAwake = true;
         reporter.report(pacer);
         break;
@@ -207,14 +207,16 @@ export class RunningLab {
   }
 
   /** Loads the request log's code on first use, since most readers never open that pane. */
-  #wireOf(): Promise<RequestReport> {
+  #loadRequestReport(): Promise<RequestReport> {
     const { clock, reply, reporter, session } = this.#context;
-    this.#wire ??= import('../reporter/request-report.ts').then(({ RequestReport: Report }) => {
-      const wire = new Report(session, this.#tape, () => clock.now(), reply);
-      reporter.extras.push(() => wire.report());
-      return wire;
-    });
-    return this.#wire;
+    this.#requestReport ??= import('../reporter/request-report.ts').then(
+      ({ RequestReport: Report }) => {
+        const requestReport = new Report(session, this.#tape, () => clock.now(), reply);
+        reporter.extras.push(() => requestReport.report());
+        return requestReport;
+      },
+    );
+    return this.#requestReport;
   }
 
   /** Later requests wait for the download, so a command sent right after arming is traced. */

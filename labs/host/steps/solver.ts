@@ -1,7 +1,7 @@
 import { MILLISECOND } from '../../cluster/kernel/index.ts';
 import type { Fault, Solving } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
-import { findMoves, WAIT, type RepairAction } from '../repair/index.ts';
+import { findRepairActions, WAIT, type RepairAction } from '../repair/index.ts';
 import { withRemainingJumps } from '../repair/starts.ts';
 
 /** The polling interval while waiting for a prompt, in virtual time. */
@@ -88,7 +88,7 @@ export class Solver {
     this.#next = undefined;
     this.#step = step;
     this.#isStarted = false;
-    this.#lines = withRemainingJumps(this.#session.situationOf(step), words.solution);
+    this.#lines = withRemainingJumps(this.#session.repairContextOf(step), words.solution);
     this.#tries = new Map();
     this.#poll();
   }
@@ -137,18 +137,18 @@ export class Solver {
       return true;
     }
     if (!this.#isStarted) {
-      const move = this.#findMove(this.#step!);
-      if (move !== undefined) return this.#make(move);
+      const action = this.#findAction(this.#step!);
+      if (action !== undefined) return this.#perform(action);
       this.#isStarted = true;
       return true;
     }
     const line = this.#lines[0];
     if (line === undefined) return this.#end(this.#step!);
-    const move: RepairAction =
+    const action: RepairAction =
       typeof line === 'string'
         ? { kind: 'type', terminal: firstTerminal, line }
         : { kind: 'press', fault: line };
-    if (!this.#make(move)) return false;
+    if (!this.#perform(action)) return false;
     this.#lines.shift();
     return true;
   }
@@ -160,10 +160,10 @@ export class Solver {
   #end(step: string): boolean {
     const { solution } = this.#session.lesson.words.steps.find(({ id }) => id === step)!;
     const lines = solution.filter((line) => typeof line === 'string');
-    const look = lines.pop();
+    const lastLine = lines.pop();
     const isDone = this.#session.isDone(step);
-    if (look !== undefined && !isDone && this.#count(step) <= RETRIES_MAX)
-      this.#lines = [WAIT, ...lines.filter((line) => this.#hasFailed(line)), look];
+    if (lastLine !== undefined && !isDone && this.#count(step) <= RETRIES_MAX)
+      this.#lines = [WAIT, ...lines.filter((line) => this.#hasFailed(line)), lastLine];
     else {
       this.#unsolved = isDone ? undefined : step;
       this.#step = undefined;
@@ -179,27 +179,27 @@ export class Solver {
   }
 
   /** The first repair action that hasn't used up its attempts. */
-  #findMove(step: string): RepairAction | undefined {
-    for (const move of findMoves(this.#session.situationOf(step))) {
-      const key = JSON.stringify(move);
+  #findAction(step: string): RepairAction | undefined {
+    for (const action of findRepairActions(this.#session.repairContextOf(step))) {
+      const key = JSON.stringify(action);
       const tries = this.#tries.get(key) ?? 0;
-      const isWait = move.kind === 'type' && move.line === WAIT;
+      const isWait = action.kind === 'type' && action.line === WAIT;
       if (tries >= (isWait ? WAITS : TRIES)) continue;
-      return move;
+      return action;
     }
     return undefined;
   }
 
   /** Returns false if the terminal isn't at a prompt yet. */
-  #make(move: RepairAction): boolean {
-    if (move.kind === 'press') {
-      this.#count(JSON.stringify(move));
-      this.#session.input({ type: 'fault', fault: move.fault });
+  #perform(action: RepairAction): boolean {
+    if (action.kind === 'press') {
+      this.#count(JSON.stringify(action));
+      this.#session.input({ type: 'fault', fault: action.fault });
       return true;
     }
-    const { terminal, line } = move;
+    const { terminal, line } = action;
     if (!this.#freeTerminal(terminal)) return false;
-    this.#count(JSON.stringify(move));
+    this.#count(JSON.stringify(action));
     this.#type(terminal, `${line.replaceAll('\n', '\r')}\r`);
     this.#busy = terminal;
     return true;

@@ -32,7 +32,7 @@ export class StepList {
     return words.steps.map(({ id }): StepResult => {
       if (this.#passed.has(id)) return { id, state: 'passed' };
       const waitsFor = unfinished.find((earlier) => needs?.[id]?.includes(earlier) ?? true);
-      const why = waitsFor === undefined ? askCheck(this.#lesson, id, view) : undefined;
+      const why = waitsFor === undefined ? runCheck(this.#lesson, id, view) : undefined;
       if (waitsFor === undefined && why === undefined) {
         this.#passed.add(id);
         return { id, state: 'passed' };
@@ -55,7 +55,7 @@ export class StepList {
  * Returns what is still missing for a step, or undefined if it passes. A check that throws is
  * reported as the step's message, so that it doesn't crash the reader's lab.
  */
-export function askCheck(lesson: Lesson, step: string, view: LabView): string | undefined {
+export function runCheck(lesson: Lesson, step: string, view: LabView): string | undefined {
   try {
     for (const start of lesson.starts[step] ?? []) {
       const problem = start.kind === 'seen' ? start.findProblem?.(view) : undefined;

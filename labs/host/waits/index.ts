@@ -66,7 +66,7 @@ function activeWait(process: Process, rule: WaitRule | undefined): Wait | undefi
 }
 
 function findOverSsh(cluster: Cluster, ssh: Process): Wait | undefined {
-  const view = ssh.look() as SshView | undefined;
+  const view = ssh.readView() as SshView | undefined;
   if (view === undefined) return activeWait(ssh, TIMEOUT_RULE);
   const remote = [...cluster.machines.values()]
     .flatMap(({ processes }) => [...processes.values()])
@@ -82,6 +82,6 @@ function findOverSsh(cluster: Cluster, ssh: Process): Wait | undefined {
 function isRepeated(cluster: Cluster, process: Process): boolean {
   const parent = cluster.machine(process.host.name).processes.get(process.parentPid);
   if (parent?.isTyped !== true) return false;
-  const isLoop = (parent.look() as LoopView | undefined)?.kind === 'while-loop';
+  const isLoop = (parent.readView() as LoopView | undefined)?.kind === 'while-loop';
   return isLoop || programOf(parent.argv) === 'watch' || isRepeated(cluster, parent);
 }

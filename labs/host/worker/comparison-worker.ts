@@ -3,7 +3,7 @@ import { playgrounds } from '../../lessons/playground/lesson.ts';
 import { profile } from '../../topology/profiles/kubernetes-profile.ts';
 import { runTrial } from '../comparison/comparison.ts';
 import { kubernetesModules } from '../modules/kubernetes.ts';
-import { runLoading } from '../modules/index.ts';
+import { runWithImports } from '../modules/index.ts';
 import {
   layouts,
   topologyNames,
@@ -26,7 +26,10 @@ async function compare(trial: Trial): Promise<void> {
   try {
     for (const layout of layouts) {
       const lesson = playgrounds.find(({ topology }) => topology.name === topologyNames[layout])!;
-      const fate = await runLoading(kubernetesModules, runTrial(lesson, profile, layout, trial));
+      const fate = await runWithImports(
+        kubernetesModules,
+        runTrial(lesson, profile, layout, trial),
+      );
       scope.postMessage({ type: 'fate', fate });
     }
   } catch (error) {

@@ -1,13 +1,13 @@
 import { stackedTopology } from '../../topology/spec.ts';
 import type { Change, Incident } from '../incident.ts';
 import { keepsItsData, recordIdentity } from '../lines/cluster-identity.ts';
-import { API_SERVERS, drill, redundancy } from '../lines/high-availability.ts';
+import { API_SERVERS, failoverDrill, redundancy } from '../lines/high-availability.ts';
 import { editManifest } from '../lines/static-pods.ts';
 
 const BACKUP = '/var/backups/etcd/nightly.db';
 const MANIFESTS = '/etc/kubernetes/manifests';
 const PEERS = [1, 2, 3].map((n) => `cp-${n}=https://10.0.0.2${n}:2380`);
-const restart = drill('cp-1', 'etcd');
+const restart = failoverDrill('cp-1', 'etcd');
 
 const onEach = (hosts: string, line: string): string =>
   `for host in ${hosts}; do ssh $host '${line}'; done`;

@@ -1,6 +1,6 @@
 import { externalTopology } from '../../topology/spec.ts';
 import type { Incident } from '../incident.ts';
-import { drill, redundancy } from '../lines/high-availability.ts';
+import { failoverDrill, redundancy } from '../lines/high-availability.ts';
 import { installService } from '../lines/hosts.ts';
 
 const BURN_IN = `# Acceptance test for new volumes. Runs until it's stopped.
@@ -80,7 +80,7 @@ export const incident: Incident = {
         'ssh {host} rm /var/lib/burn-in.dat',
         'kubectl -n kube-system wait --for=condition=Ready pods -l tier=control-plane --timeout=6m',
       ],
-      restart: drill('{host}', 'etcd', { thenReboot: true }),
+      restart: failoverDrill('{host}', 'etcd', { thenReboot: true }),
       prevention:
         'Give etcd a disk of its own, and alert when the 99th percentile of ' +
         '`etcd_disk_wal_fsync_duration_seconds` exceeds 10 ms. If you can’t fix a slow member ' +

@@ -1,7 +1,7 @@
 import { encodeKey, encodePublicKey } from '../../cluster/api/certificate.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import type { Evidence, Incident } from '../incident.ts';
-import { API_SERVERS, drill, redundancy } from '../lines/high-availability.ts';
+import { API_SERVERS, failoverDrill, redundancy } from '../lines/high-availability.ts';
 import { editManifest } from '../lines/static-pods.ts';
 
 const KUBECONFIG = '/root/ci.kubeconfig';
@@ -10,7 +10,7 @@ const ISSUER = 'https://kubernetes.default.svc.cluster.local';
 const NEW_ISSUER = 'https://oidc.example.com';
 const NEW_KEY = { keyId: '9c41e07ab35d8f62c1a47e90d6b2f358' };
 const hosts = ['cp-2', 'cp-3'];
-const restart = drill('{host}', 'kube-apiserver');
+const restart = failoverDrill('{host}', 'kube-apiserver');
 
 const asCi = `kubectl --kubeconfig ${KUBECONFIG}`;
 const restartApiServer = `ssh {host} 'crictl stop $(crictl ps -q --name kube-apiserver)'`;

@@ -1,6 +1,6 @@
 import { stackedTopology } from '../../topology/spec.ts';
 import type { Incident } from '../incident.ts';
-import { drill, redundancy } from '../lines/high-availability.ts';
+import { failoverDrill, redundancy } from '../lines/high-availability.ts';
 import { installService } from '../lines/hosts.ts';
 
 const LIST = '/etc/blocklist';
@@ -110,7 +110,7 @@ export const incident: Incident = {
         unblock,
         'ssh cp-3 systemctl restart kubelet',
       ],
-      restart: drill('cp-3', 'etcd', { thenReboot: true }),
+      restart: failoverDrill('cp-3', 'etcd', { thenReboot: true }),
       shortcuts: [
         {
           when: `! ssh cp-3 'systemctl is-enabled blocklist && iptables -S | grep ${SCANNER}'`,

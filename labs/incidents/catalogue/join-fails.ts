@@ -1,6 +1,6 @@
 import { stackedTopology, withKubeadm } from '../../topology/spec.ts';
 import type { Change, Incident } from '../incident.ts';
-import { drill, redundancy } from '../lines/high-availability.ts';
+import { failoverDrill, redundancy } from '../lines/high-availability.ts';
 import { holds } from '../lines/objects.ts';
 
 const LOG = '/var/log/kubeadm-join.log';
@@ -136,7 +136,7 @@ export const incident: Incident = {
         'carries them is deleted after two hours.',
       highlight: ['cp-3'],
       fix: [joinWithNewToken()],
-      restart: drill('cp-2', 'etcd'),
+      restart: failoverDrill('cp-2', 'etcd'),
       prevention:
         'Have the job create its token and upload the certificates just before it runs ' +
         '`kubeadm join`, rather than storing them.',
@@ -190,7 +190,7 @@ export const incident: Incident = {
         'The job’s file was copied from staging, and still had the hash of that cluster’s CA.',
       highlight: ['cp-3'],
       fix: [joinWithNewToken()],
-      restart: drill('cp-2', 'etcd'),
+      restart: failoverDrill('cp-2', 'etcd'),
       prevention:
         'Take the hash from `kubeadm token create --print-join-command` on the cluster that the ' +
         'node joins. Don’t work around a mismatch with `unsafeSkipCAVerification`.',
@@ -251,7 +251,7 @@ export const incident: Incident = {
         'member to be healthy rather than a quorum.',
       highlight: ['cp-3/etcd'],
       fix: [removeMember, 'ssh cp-3 kubeadm reset -f', joinWithNewToken()],
-      restart: drill('cp-2', 'etcd'),
+      restart: failoverDrill('cp-2', 'etcd'),
       prevention:
         '`kubeadm reset` normally removes a node’s etcd member, but a dead host can’t run it. ' +
         'Before you replace any control-plane node, check `etcdctl member list` and remove its ' +

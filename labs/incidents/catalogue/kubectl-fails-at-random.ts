@@ -1,5 +1,5 @@
 import { stackedTopology } from '../../topology/spec.ts';
-import { drill, redundancy, showBackends } from '../lines/high-availability.ts';
+import { failoverDrill, redundancy, showBackends } from '../lines/high-availability.ts';
 import type { Incident } from '../incident.ts';
 
 const CONFIG = '/etc/haproxy/haproxy.cfg';
@@ -93,7 +93,7 @@ export const incident: Incident = {
         // After a long outage, the API server retries etcd only every two minutes.
         'sleep 10; kubectl wait --for=condition=Ready node/{host} --timeout=5m',
       ],
-      restart: drill('{host}', 'etcd'),
+      restart: failoverDrill('{host}', 'etcd'),
       prevention:
         'Have the load balancer request `/readyz` over TLS. Test failover with an API server ' +
         'that’s running but unhealthy, as well as with one that’s stopped.',
@@ -148,7 +148,7 @@ export const incident: Incident = {
         reload,
         `ssh {host} mv ${PARKED} ${MANIFEST}`,
       ],
-      restart: drill('{host}', 'kube-apiserver'),
+      restart: failoverDrill('{host}', 'kube-apiserver'),
       prevention:
         'Put `check` in `default-server`, or generate the backend list, so that no server can ' +
         'miss it. Probe each API server directly, as well as through the load balancer.',

@@ -1,5 +1,5 @@
 import { externalTopology } from '../../topology/spec.ts';
-import { drill, redundancy } from '../lines/high-availability.ts';
+import { failoverDrill, redundancy } from '../lines/high-availability.ts';
 import type { Incident } from '../incident.ts';
 
 const removeOldMember =
@@ -83,7 +83,7 @@ export const incident: Incident = {
         joinExisting,
         `ssh etcd-3 'systemctl daemon-reload && systemctl start etcd'`,
       ],
-      restart: drill('etcd-1', 'etcd'),
+      restart: failoverDrill('etcd-1', 'etcd'),
       prevention:
         'Make `etcdctl member remove` the first step of rebuilding an etcd host. Once a cluster ' +
         'is running, provision its hosts with `--initial-cluster-state existing`.',

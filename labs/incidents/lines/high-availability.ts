@@ -42,7 +42,7 @@ export function redundancy(etcdHost: string): Expectation[] {
  * Stops a component and requires the API to work without it. `thenReboot` also shows whether the
  * fault comes back at boot.
  */
-export function drill(host: string, unit: string, { thenReboot = false } = {}): Restart {
+export function failoverDrill(host: string, unit: string, { thenReboot = false } = {}): Restart {
   const probe: Expectation = {
     run: 'for n in $(seq 6); do curl -skf -m 5 https://lb:6443/readyz || exit 1; done',
     otherwise: 'API requests failed while that one component was down.',

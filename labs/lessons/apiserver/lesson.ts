@@ -9,7 +9,7 @@ import {
   countServing,
   findLostSite,
   hasRun,
-  lookedThenReached,
+  inspectedThenReached,
   podsNamed,
   visitedWorkers,
   succeeded,
@@ -158,7 +158,7 @@ function checkOpen(view: LabView): string | undefined {
   const isReady = (scene: Scene): boolean => countServing(scene, 'kube-apiserver') > 0;
   const isLook = (command: CommandRecord, at: number): boolean =>
     at >= shut && succeeded(command, /kubectl\b.*\bget\b/);
-  if (lookedThenReached(view, isLook, isReady)) return undefined;
+  if (inspectedThenReached(view, isLook, isReady)) return undefined;
   return isReady(view.scene)
     ? 'The API server is back. List the ConfigMaps.'
     : 'The API server isn’t ready yet.';

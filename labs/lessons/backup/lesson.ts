@@ -7,7 +7,7 @@ import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import {
   findLostSite,
-  lookedThenReached,
+  inspectedThenReached,
   podsNamed,
   staticPods,
   viewAt,
@@ -99,7 +99,7 @@ function checkOneAlone(view: LabView): string | undefined {
     GET.test(command.line) &&
     staticPods(command.scene, 'etcd').every(({ hasManifest }) => hasManifest);
   if (restoredAt === -1) return 'No member has been restored from the snapshot yet.';
-  if (lookedThenReached(view, isLook, hasIsolatedMember)) return undefined;
+  if (inspectedThenReached(view, isLook, hasIsolatedMember)) return undefined;
   return hasIsolatedMember(scene)
     ? 'The restored member is running. Look for `customers` with `kubectl get`.'
     : 'Restore and start one member while the other two keep running.';
@@ -110,7 +110,8 @@ function checkAll(view: LabView): string | undefined {
   // The API answers as soon as two of the members are up.
   const isLook = (command: CommandRecord): boolean =>
     succeeded(command, GET) && countRestored({ scene: command.scene, commands }) >= 2;
-  if (lookedThenReached(view, isLook, (scene) => isRestored({ scene, commands }))) return undefined;
+  if (inspectedThenReached(view, isLook, (scene) => isRestored({ scene, commands })))
+    return undefined;
   if (isRestored(view)) return 'All three are restored. Now list the ConfigMaps.';
   return 'The three members aren’t all running from the snapshot yet.';
 }

@@ -9,13 +9,13 @@ import { withoutConfigMap } from '../api-objects.ts';
 import {
   askForConfigMap,
   countInRotation,
-  countOff,
+  countPoweredOff,
   CREATE,
   EARLIEST_EVICTION_US,
   findLostSite,
   GET_NODES,
   isLostSite,
-  lookedThenReached,
+  inspectedThenReached,
   podsNamed,
   visitedWorkers,
   succeeded,
@@ -60,7 +60,7 @@ function checkOneLeft(view: LabView): string | undefined {
   if (view.commands.some((command) => succeeded(command, CREATE) && isAlone(command.scene))) {
     return undefined;
   }
-  if (countOff(view.scene) >= 2) {
+  if (countPoweredOff(view.scene) >= 2) {
     return (
       'Powering off a node also stops its etcd member. Power the nodes back on, ' +
       'and stop only the API servers.'
@@ -78,7 +78,7 @@ function checkList(view: LabView): string | undefined {
   if (lost === -1) return 'No API server has been stopped yet.';
   const isLook = (command: CommandRecord, at: number): boolean =>
     at >= lost && succeeded(command, STATS) && countRunning(command.scene) === 3;
-  if (lookedThenReached(view, isLook, (one) => countInRotation(one) === 3)) return undefined;
+  if (inspectedThenReached(view, isLook, (one) => countInRotation(one) === 3)) return undefined;
   const up = countInRotation(scene);
   return up < 3
     ? `HAProxy has ${up} of 3 API servers up.`
@@ -90,7 +90,7 @@ function checkFrozen(view: LabView): string | undefined {
   const isOut = (one: Scene): boolean => hasFrozen(one) && countInRotation(one) === 2;
   const isLook = (command: CommandRecord): boolean =>
     succeeded(command, GET_NODES) && hasFrozen(command.scene);
-  if (lookedThenReached(view, isLook, isOut)) return undefined;
+  if (inspectedThenReached(view, isLook, isOut)) return undefined;
   if (!hasFrozen(scene)) return 'No API server is frozen.';
   return isOut(scene) ? 'It’s out of rotation. List the nodes.' : 'Wait for the health checks.';
 }

@@ -4,7 +4,7 @@
  * page needs three nodes, and a lab can't change its topology.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { countOff } from '../checks.ts';
+import { countPoweredOff } from '../checks.ts';
 import {
   checklists,
   reach,
@@ -28,7 +28,7 @@ export const lesson: Lesson = {
       tasks: [
         reach(nodeIsOff),
         seeKubectlFail(nodeIsOff),
-        reach(when((scene) => countOff(scene) === 0)),
+        reach(when((scene) => countPoweredOff(scene) === 0)),
       ],
     },
   }),

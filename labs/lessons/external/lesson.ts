@@ -9,11 +9,11 @@ import { withoutConfigMap } from '../api-objects.ts';
 import {
   askForConfigMap,
   countMembersDown,
-  countOff,
+  countPoweredOff,
   CREATE,
   GET_NODES,
   hasRun,
-  lookedThenReached,
+  inspectedThenReached,
   succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
@@ -52,20 +52,20 @@ function checkLook(view: LabView): string | undefined {
 
 function checkTwoPlanes(view: LabView): string | undefined {
   const { scene, commands } = view;
-  const isSo = (one: Scene): boolean => countOff(one) === 2 && countMembersDown(one) === 0;
+  const isSo = (one: Scene): boolean => countPoweredOff(one) === 2 && countMembersDown(one) === 0;
   if (commands.some((command) => succeeded(command, CREATE) && isSo(command.scene)))
     return undefined;
   if (isSo(scene)) return `Two are off. ${askForConfigMap(view)}`;
   if (countMembersDown(scene) > 0) return 'This step needs all three etcd members running.';
-  return `Control-plane nodes powered off: ${countOff(scene)}. This step needs two.`;
+  return `Control-plane nodes powered off: ${countPoweredOff(scene)}. This step needs two.`;
 }
 
 function checkOneMember({ scene, commands }: LabView): string | undefined {
-  const isSo = (one: Scene): boolean => countOff(one) === 0 && countMembersDown(one) === 1;
+  const isSo = (one: Scene): boolean => countPoweredOff(one) === 0 && countMembersDown(one) === 1;
   if (commands.some((command) => succeeded(command, GET_NODES) && isSo(command.scene))) {
     return undefined;
   }
-  if (countOff(scene) > 0) return 'A control-plane node is still off.';
+  if (countPoweredOff(scene) > 0) return 'A control-plane node is still off.';
   return isSo(scene)
     ? 'One member is down. List the nodes.'
     : `etcd members down: ${countMembersDown(scene)}. This step needs one.`;
@@ -86,9 +86,9 @@ function checkBack(view: LabView): string | undefined {
   const { commands, scene } = view;
   const lost = commands.findIndex((command) => countMembersDown(command.scene) >= 2);
   if (lost === -1) return 'etcd hasn’t lost its quorum yet.';
-  const isWhole = (one: Scene): boolean => countMembersDown(one) + countOff(one) === 0;
+  const isWhole = (one: Scene): boolean => countMembersDown(one) + countPoweredOff(one) === 0;
   const isLook = (command: CommandRecord, at: number): boolean =>
     at >= lost && succeeded(command, GET_NODES);
-  if (lookedThenReached(view, isLook, isWhole)) return undefined;
+  if (inspectedThenReached(view, isLook, isWhole)) return undefined;
   return isWhole(scene) ? 'All hosts are back. List the nodes.' : 'Some hosts are still down.';
 }

@@ -11,7 +11,7 @@ import {
   findObject,
   GET_NODES,
   GET_PODS,
-  lookedThenReached,
+  inspectedThenReached,
   viewAt,
   visitedWorkers,
   succeeded,
@@ -123,7 +123,7 @@ function checkReturns(view: LabView): string | undefined {
     at > silent &&
     !hasSilent(command.scene) &&
     (succeeded(command, GET_PODS) || visitedWorkers(command).length > 0);
-  if (lookedThenReached(view, isLook, (at) => hasEnded(commands[silent]!.scene, at)))
+  if (inspectedThenReached(view, isLook, (at) => hasEnded(commands[silent]!.scene, at)))
     return undefined;
   const isEvicted = commands.some(
     (_, at) => silenceOf(viewAt(commands, at)) >= EARLIEST_EVICTION_US,

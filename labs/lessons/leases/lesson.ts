@@ -5,7 +5,7 @@
  */
 import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { controlPlane, IN_KUBE_SYSTEM, lookedThenReached, succeeded } from '../checks.ts';
+import { controlPlane, IN_KUBE_SYSTEM, inspectedThenReached, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { frozen, leads } from '../starts.ts';
@@ -104,7 +104,7 @@ function checkGoOn(view: LabView): string | undefined {
   if (frozenAt === -1) return 'No API server has been frozen.';
   const isLook = (command: CommandRecord, at: number): boolean =>
     at > frozenAt && succeeded(command, GET_LEASES) && !command.scene.machines.some(isFrozen);
-  if (lookedThenReached(view, isLook, isHealthy)) return undefined;
+  if (inspectedThenReached(view, isLook, isHealthy)) return undefined;
   if (scene.machines.some(isFrozen)) return 'An API server is still frozen.';
   return isHealthy(scene)
     ? 'The control plane is healthy. Check the Lease.'

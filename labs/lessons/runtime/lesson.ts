@@ -9,7 +9,7 @@ import {
   countServing,
   GET_PODS,
   hasRun,
-  lookedThenReached,
+  inspectedThenReached,
   podsNamed,
   visitedWorkers,
   succeeded,
@@ -80,7 +80,7 @@ function checkMended(view: LabView): string | undefined {
     at >= broken &&
     succeeded(command, KUBECTL) &&
     podsNamed(command.scene, 'kube-apiserver').length > 0;
-  if (lookedThenReached(view, isLook, (scene) => !isDown(scene))) return undefined;
+  if (inspectedThenReached(view, isLook, (scene) => !isDown(scene))) return undefined;
   return isDown(view.scene) ? 'The API server is still down.' : 'It’s back. Check with `kubectl`.';
 }
 

@@ -7,14 +7,14 @@ import { stackedTopology } from '../../topology/spec.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import {
   countInRotation,
-  countOff,
+  countPoweredOff,
   countServing,
   findLoss,
   GET_NODES,
   GET_PODS,
   hasRun,
   IN_KUBE_SYSTEM,
-  lookedThenReached,
+  inspectedThenReached,
   staticPods,
   withCause,
   succeeded,
@@ -59,11 +59,11 @@ function checkLook(view: LabView): string | undefined {
 
 function checkMember(view: LabView): string | undefined {
   const isOneDown = (at: Scene): boolean =>
-    countOff(at) === 0 && (countStopped(at, 'etcd') === 1 || countServing(at, 'etcd') === 2);
+    countPoweredOff(at) === 0 && (countStopped(at, 'etcd') === 1 || countServing(at, 'etcd') === 2);
   const isLook = (command: CommandRecord): boolean =>
     succeeded(command, GET_NODES) && isOneDown(command.scene);
-  if (lookedThenReached(view, isLook, hasLostOnlyMember)) return undefined;
-  if (countOff(view.scene) > 0) return 'This step needs all three control-plane nodes on.';
+  if (inspectedThenReached(view, isLook, hasLostOnlyMember)) return undefined;
+  if (countPoweredOff(view.scene) > 0) return 'This step needs all three control-plane nodes on.';
   const members = countServing(view.scene, 'etcd');
   if (members === 3) return 'All three members are running. Stop one of them.';
   if (members < 2) return 'This step needs two running members. Restart the others.';
@@ -79,7 +79,7 @@ function checkMemberBack(view: LabView): string | undefined {
   // A member that went down with its node belongs to the later steps.
   const lost = view.commands.findIndex(
     (command, at, all) =>
-      isShort(command) && !isShort(all[at - 1]) && countOff(command.scene) === 0,
+      isShort(command) && !isShort(all[at - 1]) && countPoweredOff(command.scene) === 0,
   );
   return lost === -1 ? 'No member has been stopped yet.' : checkRecovered(view, lost);
 }
@@ -89,8 +89,8 @@ function checkRecovered(view: LabView, lost: number): string | undefined {
   const isLook = (command: CommandRecord, at: number): boolean =>
     at >= lost &&
     succeeded(command, GET_NODES) &&
-    countOff(command.scene) + countStopped(command.scene, 'etcd') === 0;
-  return lookedThenReached(view, isLook, (scene) => findLoss(scene) === undefined)
+    countPoweredOff(command.scene) + countStopped(command.scene, 'etcd') === 0;
+  return inspectedThenReached(view, isLook, (scene) => findLoss(scene) === undefined)
     ? undefined
     : (findLoss(view.scene) ?? 'Everything has recovered. List the nodes.');
 }
@@ -103,7 +103,7 @@ function checkServer(view: LabView): string | undefined {
     succeeded(command, GET_NODES) && isOneStopped(command.scene);
   const isDown = (at: Scene): boolean =>
     isOneStopped(at) && countServing(at, 'kube-apiserver') <= 2;
-  if (lookedThenReached(view, isLook, isDown)) return undefined;
+  if (inspectedThenReached(view, isLook, isDown)) return undefined;
   const { scene } = view;
   if (countServing(scene, 'etcd') < 3) {
     return withCause('This step needs all three etcd members running.', scene, 'etcd');
@@ -119,13 +119,13 @@ function checkMachine(view: LabView): string | undefined {
   const hasStoppedServer = (at: Scene): boolean => countStopped(at, 'kube-apiserver') > 0;
   const isLook = (command: CommandRecord): boolean =>
     succeeded(command, GET_NODES) &&
-    countOff(command.scene) === 1 &&
+    countPoweredOff(command.scene) === 1 &&
     !hasStoppedServer(command.scene);
   if (view.commands.some(isLook)) return undefined;
   if (hasStoppedServer(view.scene)) {
     return withCause('Restart the stopped API server first.', view.scene, 'kube-apiserver');
   }
-  const now = countOff(view.scene);
+  const now = countPoweredOff(view.scene);
   if (now === 0) return 'Power off one control-plane node.';
   return now === 1 ? 'One node is off. List the nodes.' : 'Only one node should be off.';
 }
@@ -133,17 +133,17 @@ function checkMachine(view: LabView): string | undefined {
 function checkTwoMachines(view: LabView): string | undefined {
   const seen = view.commands.some(
     (command) =>
-      GET_NODES.test(command.line) && command.code !== 0 && countOff(command.scene) === 2,
+      GET_NODES.test(command.line) && command.code !== 0 && countPoweredOff(command.scene) === 2,
   );
   if (seen) return undefined;
-  const now = countOff(view.scene);
+  const now = countPoweredOff(view.scene);
   if (now === 0) return 'Power off two control-plane nodes.';
   if (now === 1) return 'One control-plane node is off. Power off a second.';
   return now === 2 ? 'Two are off. Try to list the nodes.' : 'Leave one control-plane node on.';
 }
 
 function checkBack(view: LabView): string | undefined {
-  const lost = view.commands.findIndex(({ scene }) => countOff(scene) >= 2);
+  const lost = view.commands.findIndex(({ scene }) => countPoweredOff(scene) >= 2);
   return lost === -1 ? 'Power off two control-plane nodes first.' : checkRecovered(view, lost);
 }
 
@@ -154,15 +154,19 @@ function countStopped(scene: Scene, name: string): number {
 }
 
 function hasLostOnlyMember(scene: Scene): boolean {
-  return countOff(scene) === 0 && countServing(scene, 'etcd') === 2 && countInRotation(scene) === 2;
+  return (
+    countPoweredOff(scene) === 0 &&
+    countServing(scene, 'etcd') === 2 &&
+    countInRotation(scene) === 2
+  );
 }
 
 function checkReplace(view: LabView): string | undefined {
   const added = view.commands.some(
-    (command) => succeeded(command, MEMBER_ADD) && countOff(command.scene) === 1,
+    (command) => succeeded(command, MEMBER_ADD) && countPoweredOff(command.scene) === 1,
   );
   if (added) return undefined;
-  const now = countOff(view.scene);
+  const now = countPoweredOff(view.scene);
   if (now === 0) return 'Power off one control-plane node.';
   return now === 1 ? 'etcd hasn’t accepted a new member yet.' : 'Only one node should be off.';
 }

@@ -12,7 +12,7 @@ import {
   CREATE_DEPLOYMENT,
   DELETE_PODS,
   GET_PODS,
-  lookedThenReached,
+  inspectedThenReached,
   podsNamed,
   staticPods,
   succeeded,
@@ -173,7 +173,7 @@ function checkBack(view: LabView): string | undefined {
     parts.every((name) => staticPods(at, name).some(({ hasManifest }) => hasManifest));
   const isWhole = (at: Scene): boolean =>
     countServing(at, 'kube-apiserver') > 0 && parts.every((name) => !isGone(at, name));
-  const isSeen = lookedThenReached(
+  const isSeen = inspectedThenReached(
     view,
     (command, at) => at >= away && succeeded(command, GET_PODS) && isRestored(command.scene),
     isWhole,

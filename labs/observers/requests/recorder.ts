@@ -1,4 +1,4 @@
-import { causeNow, withCause, type Cause, type Kernel } from '../../cluster/kernel/index.ts';
+import { currentCause, withCause, type Cause, type Kernel } from '../../cluster/kernel/index.ts';
 import type {
   Connection,
   ConnectionEnd,
@@ -55,7 +55,7 @@ export class TrafficRecorder implements Tap {
 
   sent(from: Connection, to: Connection, message: Message, arrivesAtUs: number | undefined): void {
     this.#wire?.sent(from, to, message, arrivesAtUs);
-    if (causeNow() === undefined || message.kind.startsWith('raft/')) return;
+    if (currentCause() === undefined || message.kind.startsWith('raft/')) return;
     this.#maybeKeep((wire) => wire.sent(from, to, message, arrivesAtUs));
   }
 
@@ -70,7 +70,7 @@ export class TrafficRecorder implements Tap {
   }
 
   #maybeKeep(tell: (wire: TrafficDecoder) => void): void {
-    const cause = causeNow();
+    const cause = currentCause();
     if (cause === undefined) return;
     this.#kept.push({ atUs: this.#kernel.nowUs, cause, tell });
     if (this.#kept.length > KEPT_MAX) this.#kept.shift();

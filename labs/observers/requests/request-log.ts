@@ -1,5 +1,5 @@
 import type { Kernel } from '../../cluster/kernel/index.ts';
-import { causeNow } from '../../cluster/kernel/index.ts';
+import { currentCause } from '../../cluster/kernel/index.ts';
 import type { RequestBody, RequestRow } from './request-shape.ts';
 
 /**
@@ -49,7 +49,7 @@ export class RequestLog {
 
   add(row: NewRow, asked?: unknown): number {
     const id = this.#next++;
-    const inputs = causeNow()?.inputs ?? [];
+    const inputs = currentCause()?.inputs ?? [];
     const entry = {
       row: { ...row, id, atUs: this.nowUs, inputs },
       asked: [],

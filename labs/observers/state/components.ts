@@ -110,7 +110,7 @@ function unitStatus({ restarts, state, sub }: Service, process: Process | undefi
 function liveContainerStatus(host: ObservedHost, name: ComponentName, process: Process): Status {
   const ageUs = process.nowUs - process.startedAtUs;
   if (ageUs > STARTUP_US + RECOVERY_US) return 'running';
-  const view = process.look() as View | undefined;
+  const view = process.readView() as View | undefined;
   if (view?.kind === 'apiserver' && view.isReady) return 'running';
   const [current, previous] = host.containers(name);
   if (previous && previous.sandbox === current?.sandbox && exitedByItself(previous)) {
@@ -134,13 +134,13 @@ function missingContainerStatus(host: ObservedHost, name: ComponentName): Status
     .containers(name)
     .some(({ sandbox, state }) => state === 'exited' && sandbox.pause.state !== 'exited');
   if (hasExited) return 'crashing';
-  const view = kubelet.look() as KubeletView | undefined;
+  const view = kubelet.readView() as KubeletView | undefined;
   return !view || view.pods.some((pod) => pod.name.includes(`${name}-`)) ? 'starting' : 'stopped';
 }
 
 /** Why the kubelet can't create a component's container, if it has tried and failed. */
 function startFailure(host: ObservedHost, name: ComponentName): string | undefined {
-  const view = host.process('kubelet')?.look() as KubeletView | undefined;
+  const view = host.process('kubelet')?.readView() as KubeletView | undefined;
   const reason = view?.pods.find((pod) => pod.name.startsWith(`${name}-`))?.waitingReason ?? '';
   if (/Image/.test(reason)) return 'no image';
   return reason.endsWith('Error') ? 'config error' : undefined;
@@ -148,7 +148,7 @@ function startFailure(host: ObservedHost, name: ComponentName): string | undefin
 
 function detailsOf(host: ObservedHost, name: ComponentName): Details {
   if (name === 'keepalived') return virtualIpRole(host);
-  const view = host.process(name)?.look() as View | undefined;
+  const view = host.process(name)?.readView() as View | undefined;
   switch (view?.kind) {
     case 'etcd':
       if (view.leaderId === '') return { problem: 'no leader' };

@@ -29,7 +29,7 @@ export function configuredServers(
   }
   if (name === 'haproxy') {
     return () => {
-      const view = host.process(name)?.look() as BalancerView | undefined;
+      const view = host.process(name)?.readView() as BalancerView | undefined;
       return view?.servers.map(({ address }) => resolve(address)) ?? [];
     };
   }

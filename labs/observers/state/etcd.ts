@@ -31,7 +31,7 @@ export class EtcdObserver {
   }
 
   get source(): EtcdView | undefined {
-    return this.#source?.look() as EtcdView | undefined;
+    return this.#source?.readView() as EtcdView | undefined;
   }
 
   update(): EtcdState {
@@ -77,7 +77,7 @@ export class EtcdObserver {
       const process = live ?? this.#processes.get(host);
       if (live) this.#processes.set(host, live);
       else this.#processes.delete(host);
-      const view = process?.look() as EtcdView | undefined;
+      const view = process?.readView() as EtcdView | undefined;
       if (!process || !view) return [];
       const member = { process, view, voters: votersOf(view) };
       this.#members.set(host, member);

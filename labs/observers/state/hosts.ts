@@ -132,7 +132,7 @@ export class ObservedHost {
       const program = programOf(process);
       if (!this.#processes.has(program)) this.#processes.set(program, process);
     }
-    this.#runtime ??= this.#processes.get('containerd')?.look() as ContainerdView | undefined;
+    this.#runtime ??= this.#processes.get('containerd')?.readView() as ContainerdView | undefined;
     const running = new Set<Sandbox>();
     for (const { process, sandbox } of this.#runtime?.containers.values() ?? []) {
       if (process && process.state !== 'exited') running.add(sandbox);

@@ -19,7 +19,7 @@ import {
   component,
   makeHop,
   pathOf,
-  pointOf,
+  tracePointOf,
   programOf,
   withEffect,
 } from './hop.ts';
@@ -95,7 +95,14 @@ function actionOf(call: Call): string {
 function successHops(call: Call, backend: readonly Call[]): TraceHop[] {
   const forward = (next: Call | undefined, text: string): TraceHop[] =>
     next
-      ? [makeHop(next.route.map(pointOf), text, [formatCall(next)], pointOf(serverOf(next)))]
+      ? [
+          makeHop(
+            next.route.map(tracePointOf),
+            text,
+            [formatCall(next)],
+            tracePointOf(serverOf(next)),
+          ),
+        ]
       : [];
   const reply = (text: string): TraceHop =>
     makeHop(pathOf(call).toReversed(), text, [formatCall(call)]);
@@ -131,7 +138,7 @@ function successHops(call: Call, backend: readonly Call[]): TraceHop[] {
 function failureHops(call: Call, backend: readonly Call[], state: ClusterState): TraceHop[] {
   const { atUs, error = '', resource, route, status } = call;
   if (!status && !isOverdue(route[0], atUs)) return [];
-  const server = pointOf(serverOf(call));
+  const server = tracePointOf(serverOf(call));
   const requests = [formatCall(call)];
   if (status && Number(status) < 500) {
     const refusal = call.stages?.entries.find(({ outcome }) => outcome === 'refused');
@@ -149,7 +156,7 @@ function failureHops(call: Call, backend: readonly Call[], state: ClusterState):
   const unanswered = backend.findLast((one) => one.isGrpc && !succeeded(one));
   if (unanswered) {
     const text = `etcd on ${serverOf(unanswered).host.name} doesn't complete the request.`;
-    return [blockedHop(unanswered.route.map(pointOf), text, [formatCall(unanswered)])];
+    return [blockedHop(unanswered.route.map(tracePointOf), text, [formatCall(unanswered)])];
   }
   const pod = state.pods.find(
     ({ name, namespace }) => name === resource?.name && namespace === resource.namespace,

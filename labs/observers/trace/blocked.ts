@@ -9,7 +9,7 @@ import {
   type Call,
 } from './call.ts';
 import { nounOf, writerOf } from './controller-hops.ts';
-import { blockedHop, component, formatCount, pathOf, pointOf, programOf } from './hop.ts';
+import { blockedHop, component, formatCount, pathOf, tracePointOf, programOf } from './hop.ts';
 import { hasStopped, type TracedPod } from './objects.ts';
 import { podFailure } from './pod-failure.ts';
 import type { Recorder } from './recorder.ts';
@@ -44,7 +44,7 @@ export function findBlock(recorder: Recorder, state: ClusterState): TraceHop | u
     const consequence = `nothing acts on the ${nounOf(custom)}`;
     return (
       programBlock(state, consequence) ??
-      blockedHop([pointOf(serverOf(custom))], `No controller responds, so ${consequence}.`)
+      blockedHop([tracePointOf(serverOf(custom))], `No controller responds, so ${consequence}.`)
     );
   }
   const unscheduled = objects.pods.filter(({ isDeleted, node }) => !isDeleted && !node);

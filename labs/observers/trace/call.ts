@@ -131,7 +131,7 @@ export function isCustom({ path }: Call): boolean {
 }
 
 /** Treats the deletion of a collection as one call for each object. */
-export function perObject(call: Call): Call[] {
+export function splitByObject(call: Call): Call[] {
   return call.items?.map((object) => ({ ...call, object })) ?? [call];
 }
 

@@ -1,4 +1,4 @@
-import { causeNow, type Process } from '../../cluster/kernel/index.ts';
+import { currentCause, type Process } from '../../cluster/kernel/index.ts';
 
 /** Decides which processes belong to the traced command line. */
 export class TracedCommand {
@@ -20,7 +20,7 @@ export class TracedCommand {
 
   /** Whether the kernel attributes its current step to the command. */
   get isCause(): boolean {
-    return this.#input !== undefined && causeNow()?.inputs.includes(this.#input) === true;
+    return this.#input !== undefined && currentCause()?.inputs.includes(this.#input) === true;
   }
 
   /** A line that sends nothing, such as `ls`, leaves the trace armed for the next one. */

@@ -1,6 +1,6 @@
 import { SECOND, type Process } from '../../cluster/kernel/index.ts';
 import { listenerAt, ownerOf } from '../requests/peers.ts';
-import { blockedHop, dialErrors, makeHop, pointOf, programOf } from './hop.ts';
+import { blockedHop, dialErrors, makeHop, tracePointOf, programOf } from './hop.ts';
 import type { Dial } from './recorder.ts';
 import type { TraceHop, TracePoint } from './trace-shape.ts';
 
@@ -20,8 +20,8 @@ export function connectionHops(dial: Dial | undefined, outage?: TraceHop): Trace
   const { process, reached, result } = dial;
   const listener = listenerAt(process, reached);
   const host = ownerOf(process, reached).machine;
-  const path: TracePoint[] = [pointOf(process)];
-  if (listener) path.push(pointOf(listener));
+  const path: TracePoint[] = [tracePointOf(process)];
+  if (listener) path.push(tracePointOf(listener));
   else if (host) path.push({ type: 'host', host });
   const [client, server] = [programOf(process), host ?? reached.address];
   const requests = [formatDial(dial)];

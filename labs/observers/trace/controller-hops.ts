@@ -1,4 +1,4 @@
-import { formatCall, kindOf, perObject, type Call } from './call.ts';
+import { formatCall, kindOf, splitByObject, type Call } from './call.ts';
 import { formatCount, formatHosts, makeHop, pathOf, programOf } from './hop.ts';
 import { boundNodeOf } from './objects.ts';
 import type { Effect, Stage } from './order.ts';
@@ -75,7 +75,7 @@ export function nounOf(call: Call): string {
 function describe(calls: readonly Call[]): string {
   const last = calls.at(-1)!;
   const names = new Map<string, Set<string>>();
-  for (const call of calls.flatMap(perObject)) {
+  for (const call of calls.flatMap(splitByObject)) {
     const noun = nounOf(call);
     names.set(
       noun,

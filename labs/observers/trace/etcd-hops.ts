@@ -1,7 +1,7 @@
 import { summarizeRaft } from '../requests/name-message.ts';
 import { formatCall, serverOf, succeeded, type Call } from './call.ts';
 import { connectionHops, isOverdue } from './connection-hops.ts';
-import { blockedHop, formatHosts, makeHop, pointOf, programOf } from './hop.ts';
+import { blockedHop, formatHosts, makeHop, tracePointOf, programOf } from './hop.ts';
 import type { Recorder } from './recorder.ts';
 import type { TraceHop } from './trace-shape.ts';
 
@@ -17,7 +17,7 @@ export function etcdHops({ dials, raft, requests }: Recorder): TraceHop[] {
   if (!call) return connectionHops(dial);
   const client = call.isGrpc ? 'etcdctl' : programOf(call.route[0]);
   const member = serverOf(call).host.name;
-  const [path, lines] = [call.route.map(pointOf), [formatCall(call)]];
+  const [path, lines] = [call.route.map(tracePointOf), [formatCall(call)]];
   const isWrite = WRITE.test(call.method);
   const hops = [
     makeHop(path, `${client} sends a ${isWrite ? 'write' : 'request'} to ${member}.`, lines),
@@ -73,5 +73,5 @@ function raftHop(sends: Recorder['raft'], text: string): TraceHop[] {
   const [first] = sends;
   if (!first) return [];
   const lines = new Set(sends.map(({ message }) => `${message.type} ${summarizeRaft(message)}`));
-  return [makeHop([pointOf(first.from), pointOf(first.to)], text, [...lines])];
+  return [makeHop([tracePointOf(first.from), tracePointOf(first.to)], text, [...lines])];
 }

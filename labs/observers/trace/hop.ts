@@ -20,7 +20,7 @@ export function component(host: string, name: ComponentName | 'kubectl'): TraceP
   return { type: 'component', host, name };
 }
 
-export function pointOf(process: Process): TracePoint {
+export function tracePointOf(process: Process): TracePoint {
   const [host, program] = [process.host.name, programOf(process)];
   if (COMPONENT.test(program)) return component(host, program as ComponentName);
   // The diagram draws the workstation as kubectl, and no client on other hosts.
@@ -29,7 +29,7 @@ export function pointOf(process: Process): TracePoint {
 
 /** From the client to the server. The reader's program has a box of its own. */
 export function pathOf({ readerProgram: name, route }: Call): TracePoint[] {
-  const path = route.map(pointOf);
+  const path = route.map(tracePointOf);
   return name ? path.with(0, { type: 'program', name }) : path;
 }
 

@@ -1,5 +1,5 @@
 import { formatCall } from './call.ts';
-import { component, formatHosts, makeHop, pointOf, withEffect } from './hop.ts';
+import { component, formatHosts, makeHop, tracePointOf, withEffect } from './hop.ts';
 import { hasStopped, type TracedPod, type WatchEvent } from './objects.ts';
 import type { Effect, Stage } from './order.ts';
 import { containerFailure } from './pod-failure.ts';
@@ -8,9 +8,9 @@ import type { TraceHop } from './trace-shape.ts';
 
 /** What kubelets, containerd and kube-proxy do. A merged hop is drawn on its first node. */
 export function nodeHops({ objects }: Recorder): Effect[] {
-  const seen = objects.pods.filter(({ event }) => event?.isReceived);
-  const added = seen.filter(({ isDeleted }) => !isDeleted);
-  const deleted = seen.filter(({ isDeleted }) => isDeleted);
+  const receivedPods = objects.pods.filter(({ event }) => event?.isReceived);
+  const added = receivedPods.filter(({ isDeleted }) => !isDeleted);
+  const deleted = receivedPods.filter(({ isDeleted }) => isDeleted);
   const events = [...objects.proxyEvents.values()];
   const proxies = formatHosts([...objects.proxyEvents.keys()]);
   const proxyHops = watchHop(
@@ -70,7 +70,7 @@ function kubeletHop(pods: readonly TracedPod[], verb: string): TraceHop[] {
 function watchHop(events: readonly WatchEvent[], text: string): TraceHop[] {
   const [first] = events;
   if (!first) return [];
-  const path = first.route.map(pointOf);
+  const path = first.route.map(tracePointOf);
   const lines = events.map(({ object, type }) => `${type} ${object.kind} ${object.metadata.name}`);
   return [makeHop(path, text, [...new Set(lines)], path.at(-1))];
 }
@@ -93,5 +93,5 @@ function reportHop(pods: readonly TracedPod[], text: string): TraceHop[] {
   const calls = pods.map(({ report }) => report!);
   const [first] = calls;
   if (!first) return [];
-  return [makeHop(first.route.map(pointOf), text, calls.map(formatCall))];
+  return [makeHop(first.route.map(tracePointOf), text, calls.map(formatCall))];
 }

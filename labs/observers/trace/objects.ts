@@ -144,7 +144,7 @@ function findContainers(pod: TracedPod): void {
   const { object, route } = pod.event;
   const processes = [...route.at(-1)!.host.processes.values()];
   const runtime = processes.find((process) => programOf(process) === 'containerd');
-  const view = runtime?.look() as ContainerdView | undefined;
+  const view = runtime?.readView() as ContainerdView | undefined;
   for (const container of view?.containers.values() ?? []) {
     const isStopping = container.state === 'running' || container.finishedAtUs >= pod.changedUs;
     const isLive = pod.isDeleted ? isStopping : container.process !== undefined;

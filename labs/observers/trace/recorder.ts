@@ -24,7 +24,7 @@ import {
   isWrite,
   openCall,
   parseJson,
-  perObject,
+  splitByObject,
   RBAC_ERROR,
   succeeded,
   type ApiObject,
@@ -184,7 +184,7 @@ export class Recorder implements Tap {
     }
     if (!succeeded(call)) return;
     if (this.writes.length + this.requests.length < KEPT_MAX)
-      for (const one of perObject(call)) this.objects.addWrite(one);
+      for (const one of splitByObject(call)) this.objects.addWrite(one);
   }
 
   #noteOutcome(call: Call): void {

@@ -14,7 +14,7 @@ export interface Invocation {
   readonly packages: readonly Package[];
   readonly has: (...options: readonly string[]) => boolean;
   /** Prints, unless `-qq` was given. */
-  readonly say: (text: string) => Task<void>;
+  readonly print: (text: string) => Task<void>;
 }
 
 export type Verb = (invocation: Invocation) => Task<number>;
@@ -38,11 +38,11 @@ const VERSION = 'apt 2.6.1 (amd64)\n';
 const UNSTABLE =
   '\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n';
 
-/** `leftOut` names the real program's other verbs, separated by spaces. */
+/** `unsupportedVerbs` names the real program's other verbs, separated by spaces. */
 export function makeFrontEnd(
   program: string,
   verbs: Readonly<Record<string, Verb>>,
-  leftOut: string,
+  unsupportedVerbs: string,
 ): Program {
   return function* (process, argv) {
     const parsed = parseOptions(argv.slice(1), options);
@@ -57,7 +57,7 @@ export function makeFrontEnd(
       return has('help', 'version') ? 0 : 1;
     }
     if (program === 'apt' && !process.streams[1]?.terminal) yield* process.warn(UNSTABLE);
-    if (leftOut.split(' ').includes(verb)) {
+    if (unsupportedVerbs.split(' ').includes(verb)) {
       return yield* fail(process, `${program} ${verb} is not simulated in this lab.`);
     }
     if (!Object.hasOwn(verbs, verb)) return yield* fail(process, `Invalid operation ${verb}`);
@@ -77,7 +77,7 @@ export function makeFrontEnd(
       packages: readPackages(machine, sources),
       // -qq implies -y.
       has: (...names) => has(...names) || (isSilent && names.includes('yes')),
-      *say(text) {
+      *print(text) {
         if (!isSilent) yield* process.print(text);
       },
     });
@@ -97,7 +97,7 @@ export function progress({ process }: Invocation, what: string): string {
 
 export function* readState(invocation: Invocation): Task<void> {
   const steps = ['Reading package lists', 'Building dependency tree', 'Reading state information'];
-  yield* invocation.say(steps.map((step) => progress(invocation, step)).join(''));
+  yield* invocation.print(steps.map((step) => progress(invocation, step)).join(''));
 }
 
 /** Matches a package name or version against a pattern with `*` and `?`. */

@@ -19,7 +19,7 @@ is only available from another source\n\n`;
 
 /** Operands are `NAME` or `NAME=VERSION`, and both parts may be patterns. */
 export function* install(invocation: Invocation): Task<number> {
-  const { machine, operands, packages, say } = invocation;
+  const { machine, operands, packages, print } = invocation;
   yield* readState(invocation);
   const wanted = new Map<Package, string>();
   const errors: string[] = [];
@@ -28,7 +28,7 @@ export function* install(invocation: Invocation): Task<number> {
     const [name = '', pattern] = operand.split('=');
     const [baseVersion, path = ''] = basePackages.get(name) ?? [];
     if (machine.files.isFile(path)) {
-      yield* say(`${name} is already the newest version (${baseVersion}).\n`);
+      yield* print(`${name} is already the newest version (${baseVersion}).\n`);
       continue;
     }
     const found = select(packages, name);
@@ -36,7 +36,7 @@ export function* install(invocation: Invocation): Task<number> {
     for (const one of found) {
       const version = versionsOf(one).find((known) => matches(pattern ?? '*', known));
       if (version === undefined) {
-        yield* say(`Package ${one.name} ${NOT_AVAILABLE}`);
+        yield* print(`Package ${one.name} ${NOT_AVAILABLE}`);
         errors.push(`Version '${pattern}' for '${one.name}' was not found`);
       } else if (!machine.programs.has(`/usr/bin/${one.name}`)) {
         errors.push(`This lab can't run ${one.name} on ${machine.name}.`);
@@ -48,16 +48,16 @@ export function* install(invocation: Invocation): Task<number> {
 }
 
 /** If the package won't change, prints the reason and returns false. */
-function* isChange({ has, say, verb }: Invocation, one: Package, version: string): Task<boolean> {
+function* isChange({ has, print, verb }: Invocation, one: Package, version: string): Task<boolean> {
   const { available, installed, name } = one;
   if (installed === undefined && has('only-upgrade')) {
-    yield* say(`Skipping ${name}, it is not installed and only upgrades are requested.\n`);
+    yield* print(`Skipping ${name}, it is not installed and only upgrades are requested.\n`);
     return false;
   }
   if (version !== installed) return true;
   const isReinstall = verb === 'reinstall' || has('reinstall');
   if (isReinstall && available.includes(version)) return true;
-  yield* say(
+  yield* print(
     isReinstall
       ? `Reinstallation of ${name} is not possible, it cannot be downloaded.\n`
       : `${name} is already the newest version (${version}).\n`,
@@ -66,10 +66,10 @@ function* isChange({ has, say, verb }: Invocation, one: Package, version: string
 }
 
 export function* upgrade(invocation: Invocation): Task<number> {
-  const { operands, packages, say } = invocation;
+  const { operands, packages, print } = invocation;
   if (operands.length > 0) return yield* install(invocation);
   yield* readState(invocation);
-  yield* say(progress(invocation, 'Calculating upgrade'));
+  yield* print(progress(invocation, 'Calculating upgrade'));
   const upgradable = packages.filter(isUpgradable);
   const kept = upgradable.filter(({ isHeld }) => isHeld);
   const free = upgradable.filter(({ isHeld }) => !isHeld);
@@ -77,14 +77,14 @@ export function* upgrade(invocation: Invocation): Task<number> {
 }
 
 export function* remove(invocation: Invocation): Task<number> {
-  const { operands, packages, say } = invocation;
+  const { operands, packages, print } = invocation;
   yield* readState(invocation);
   const unknown = operands.filter((name) => select(packages, name).length === 0);
   if (unknown.length > 0) return yield* refuse(invocation, [], unknown);
   const wanted = new Map<Package, undefined>();
   for (const one of operands.flatMap((name) => select(packages, name))) {
     if (one.installed) wanted.set(one, undefined);
-    else yield* say(`Package '${one.name}' is not installed, so not removed\n`);
+    else yield* print(`Package '${one.name}' is not installed, so not removed\n`);
   }
   return yield* commit(invocation, wanted);
 }

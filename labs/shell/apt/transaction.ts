@@ -26,11 +26,11 @@ export function* commit(
   wanted: ReadonlyMap<Package, string | undefined>,
   keptBack: readonly Package[] = [],
 ): Task<number> {
-  const { has, packages, process, say } = invocation;
+  const { has, packages, process, print } = invocation;
   const changes = packages
     .filter((one) => wanted.has(one))
     .map((one) => changeOf(one, wanted.get(one)));
-  yield* say(formatPlan(invocation, changes, keptBack));
+  yield* print(formatPlan(invocation, changes, keptBack));
   if (changes.length === 0) return 0;
   const isAssumed = has('yes', 'assume-yes');
   const refusal = isAssumed ? checkUnattended(invocation, changes) : undefined;
@@ -39,7 +39,7 @@ export function* commit(
     yield* process.print(formatSimulation(changes));
     return 0;
   }
-  yield* say(formatSizes(changes));
+  yield* print(formatSizes(changes));
   const isAsked = invocation.verb.endsWith('upgrade') || changes.some(isRisky);
   if (isAsked && !isAssumed && !(yield* confirm(invocation))) return 1;
   yield* download(invocation, changes);
@@ -144,15 +144,15 @@ function* confirm({ has, process }: Invocation): Task<boolean> {
   return false;
 }
 
-function* download({ say }: Invocation, changes: readonly Change[]): Task<void> {
+function* download({ print }: Invocation, changes: readonly Change[]): Task<void> {
   const fetched = changes.filter(({ to }) => to);
   for (const [at, { of, to = '' }] of fetched.entries()) {
     const size = formatSize(contents[of.name].downloadSize);
-    yield* say(`Get:${at + 1} ${mirrorOf(to)}  ${of.name} ${to} [${size}]\n`);
+    yield* print(`Get:${at + 1} ${mirrorOf(to)}  ${of.name} ${to} [${size}]\n`);
     yield* sleep(STEP_US);
   }
   const total = formatSize(downloadSize(changes));
-  if (fetched.length > 0) yield* say(`Fetched ${total} in 1s (${total}/s)\n`);
+  if (fetched.length > 0) yield* print(`Fetched ${total} in 1s (${total}/s)\n`);
 }
 
 /** dpkg's part. Installing over a held package releases the hold. */

@@ -23,7 +23,7 @@ const NO_KEY =
 
 /** Downloads the index of each repository, and deletes those that are no longer listed. */
 export function* update(invocation: Invocation): Task<number> {
-  const { machine, operands, process, say, sources } = invocation;
+  const { machine, operands, process, print, sources } = invocation;
   if (operands.length > 0) return yield* fail(process, 'The update command takes no arguments');
   yield* sleep(400 * MILLISECOND);
   const errors: string[] = [];
@@ -34,20 +34,20 @@ export function* update(invocation: Invocation): Task<number> {
     count += 1;
     if (release === undefined) {
       errors.push(describeUnknown(source));
-      yield* say(`Err:${count} ${nameOf(source)} InRelease\n  Not available in this lab\n`);
+      yield* print(`Err:${count} ${nameOf(source)} InRelease\n  Not available in this lab\n`);
       continue;
     }
     const mirror = mirrorOf(release);
     if (machine.files.size(keyring ?? '') === 0) {
-      yield* say(`Err:${count} ${mirror}  InRelease\n  ${NO_KEY}\n`);
+      yield* print(`Err:${count} ${mirror}  InRelease\n  ${NO_KEY}\n`);
       errors.push(`W: GPG error: ${mirror}  InRelease: ${NO_KEY}`);
       errors.push(`E: The repository '${url}  InRelease' is not signed.`);
     } else if (machine.files.isFile(indexPath(release))) {
-      yield* say(`Hit:${count} ${mirror}  InRelease\n`);
+      yield* print(`Hit:${count} ${mirror}  InRelease\n`);
     } else {
-      yield* say(`Get:${count} ${mirror}  InRelease [1227 B]\n`);
+      yield* print(`Get:${count} ${mirror}  InRelease [1227 B]\n`);
       count += 1;
-      yield* say(`Get:${count} ${mirror}  Packages [2708 B]\n`);
+      yield* print(`Get:${count} ${mirror}  Packages [2708 B]\n`);
       const error = yield* writeDurably(machine, indexPath(release), formatIndex(release));
       if (error) errors.push(`E: Error writing to file - write (${fileErrorTexts[error]})`);
       fetched += 1227 + 2708;
@@ -58,9 +58,9 @@ export function* update(invocation: Invocation): Task<number> {
     const isListed = sources.some(({ release }) => release && indexPath(release) === path);
     if (!isListed) machine.files.remove(path);
   }
-  if (fetched > 0) yield* say(`Fetched ${fetched} B in 0s (${fetched * 2} B/s)\n`);
+  if (fetched > 0) yield* print(`Fetched ${fetched} B in 0s (${fetched * 2} B/s)\n`);
   if (invocation.program === 'apt' && errors.length === 0) yield* summarize(invocation);
-  else yield* say(progress(invocation, 'Reading package lists'));
+  else yield* print(progress(invocation, 'Reading package lists'));
   if (errors.length === 0) return 0;
   yield* process.warn(`${errors.join('\n')}\n`);
   return 100;
@@ -87,7 +87,7 @@ function* summarize(invocation: Invocation): Task<void> {
   yield* readState(invocation);
   const count = readPackages(invocation.machine, invocation.sources).filter(isUpgradable).length;
   const [packages, them] = count === 1 ? ['package', 'it'] : ['packages', 'them'];
-  yield* invocation.say(
+  yield* invocation.print(
     count === 0
       ? 'All packages are up to date.\n'
       : `${count} ${packages} can be upgraded. Run 'apt list --upgradable' to see ${them}.\n`,

@@ -42,8 +42,8 @@ const awk: Program = function* (process, argv, env) {
   const options = readAwkOptions(argv.slice(1), (name) =>
     processEnvironmentOf(process).files.read(resolvePath(process.cwd, name)),
   );
-  if ('said' in options) {
-    yield* options.code === 0 ? process.print(options.said) : process.warn(options.said);
+  if ('message' in options) {
+    yield* options.code === 0 ? process.print(options.message) : process.warn(options.message);
     return options.code;
   }
   yield* loadRegexEngine();

@@ -25,7 +25,7 @@ Options:
 export function readAwkOptions(
   words: readonly string[],
   read: (name: string) => string | undefined,
-): AwkOptions | { readonly said: string; readonly code: number } {
+): AwkOptions | { readonly message: string; readonly code: number } {
   const rest = [...words];
   const separator: string[] = [];
   const variables: [string, string][] = [];
@@ -34,26 +34,27 @@ export function readAwkOptions(
     const word = rest.shift()!;
     if (word === '--') break;
     const letter = word[1]!;
-    if (!'fFv'.includes(letter)) return { said: `awk: not an option: ${word}\n`, code: 2 };
+    if (!'fFv'.includes(letter)) return { message: `awk: not an option: ${word}\n`, code: 2 };
     const value = word.length > 2 ? word.slice(2) : rest.shift();
     if (value === undefined)
-      return { said: `awk: option requires an argument -- ${letter}\n`, code: 2 };
+      return { message: `awk: option requires an argument -- ${letter}\n`, code: 2 };
     if (letter === 'F') separator.push(value);
     else if (letter === 'v') {
       const [, name, text] = /^([A-Za-z_]\w*)=([^]*)$/.exec(value) ?? [];
-      if (name === undefined) return { said: `awk: improper assignment: -v ${value}\n`, code: 2 };
+      if (name === undefined)
+        return { message: `awk: improper assignment: -v ${value}\n`, code: 2 };
       variables.push([name, text!]);
     } else {
       const text = read(value);
       if (text === undefined) {
-        return { said: `awk: cannot open ${value} (No such file or directory)\n`, code: 2 };
+        return { message: `awk: cannot open ${value} (No such file or directory)\n`, code: 2 };
       }
       sources.push(text);
     }
   }
   if (sources.length === 0) {
     const source = rest.shift();
-    if (source === undefined) return { said: USAGE, code: 0 };
+    if (source === undefined) return { message: USAGE, code: 0 };
     sources.push(source);
   }
   const common = { variables, names: rest, source: sources.join('\n') };

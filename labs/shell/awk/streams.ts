@@ -14,7 +14,7 @@ import { processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { errorText, OPEN_FILES_MAX, openFile } from '../open.ts';
 import { findPattern } from './record.ts';
 import { AwkError } from './token.ts';
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 
 /** Splits a stream into records. */
 export class RecordReader {
@@ -57,7 +57,7 @@ export class RecordReader {
       const chunk = yield* this.#stream.read();
       this.#isOver = chunk === '';
       this.#rest += chunk;
-      yield* holdInput(this.#process, this.#rest.length);
+      yield* chargeBufferedInput(this.#process, this.#rest.length);
       if (chunk.includes(wanted)) return;
     }
   }

@@ -7,7 +7,7 @@ import { assign } from './assign.ts';
 import type { Builtin } from './builtins/builtin.ts';
 import { expandAssigned, expandWords } from './expand.ts';
 import { runScript, runNode } from './execute.ts';
-import { suggestInstead } from './instead.ts';
+import { suggestAlternative } from './instead.ts';
 import { quoteWord } from './quote.ts';
 import { closeAll, openRedirects, withRedirects } from './redirect.ts';
 import type { Shell, ShellFunction } from './shell.ts';
@@ -238,7 +238,7 @@ export function* findCommand(shell: Shell, name: string): Task<Found | number> {
   const status = path === undefined ? undefined : shell.files.stat(path);
   if (path === undefined || name === '') {
     yield* shell.printError(`${name}: command not found`);
-    const hint = suggestInstead(name);
+    const hint = suggestAlternative(name);
     if (hint !== undefined) yield* shell.process.warn(hint);
     return 127;
   }

@@ -1,5 +1,5 @@
 import type { Task } from '../../cluster/kernel/index.ts';
-import type { Question } from '../completion.ts';
+import type { CompletionQuery } from '../completion.ts';
 import type { Candidate, CompletionResult } from '../editor/index.ts';
 import { keywords } from './builtins/describe.ts';
 import { substitute } from './expand.ts';
@@ -83,7 +83,10 @@ function* argumentCandidates(
 }
 
 /** Runs a completion command as `$(…)` would, but preserves `$?`. */
-function* runCompletionQuery(shell: Shell, { line, read }: Question): Task<readonly string[]> {
+function* runCompletionQuery(
+  shell: Shell,
+  { line, read }: CompletionQuery,
+): Task<readonly string[]> {
   const parsed = shell.language.parseScript(`${line} 2>/dev/null`);
   if (parsed.kind !== 'script') return [];
   const { status } = shell;

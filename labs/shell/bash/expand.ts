@@ -18,7 +18,7 @@ import { spawnSubshell } from './spawn.ts';
 import type { Shell } from './shell.ts';
 import { runStatements } from './execute.ts';
 import { addPositional, parameterValue } from './special.ts';
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 
 /** Applies brace expansion, substitutions, word splitting, globbing and quote removal. */
 export function* expandWords(
@@ -218,7 +218,7 @@ export function* substitute(shell: Shell, script: Script | undefined): Task<stri
       text += chunk;
       // Running out of memory would kill the reader's login shell.
       if (shell.terminal) limitLength(text.length);
-      yield* holdInput(shell.process, text.length);
+      yield* chargeBufferedInput(shell.process, text.length);
     }
     shell.status = exitStatus(yield* wait(child.exited));
     shell.substitutionStatus = shell.status;

@@ -21,12 +21,12 @@
 import type { Program, Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts } from '../../cluster/machine/files.ts';
 import { runInteractive } from './interactive.ts';
-import type { BashParts } from './language.ts';
+import type { BashDependencies } from './language.ts';
 import { Shell, type ShellOption } from './shell.ts';
 import { runToEnd } from './spawn.ts';
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 
-export function makeBash(parts: BashParts): Program {
+export function makeBash(parts: BashDependencies): Program {
   return function* bash(process, argv, env) {
     process.meter();
     const shell = new Shell(process, parts, argv[0] ?? 'bash');
@@ -40,7 +40,7 @@ export function makeBash(parts: BashParts): Program {
 }
 
 /** Maps the paths of `bash` and `sh` to the same program. */
-export function makeBashPrograms(parts: BashParts): ReadonlyMap<string, Program> {
+export function makeBashPrograms(parts: BashDependencies): ReadonlyMap<string, Program> {
   const bash = makeBash(parts);
   return new Map(
     ['/bin/bash', '/bin/sh', '/usr/bin/bash', '/usr/bin/sh'].map((path) => [path, bash]),
@@ -148,7 +148,7 @@ function* runInput(shell: Shell): Task<number> {
     const chunk = yield* shell.process.read();
     if (chunk === '') break;
     text += chunk;
-    yield* holdInput(shell.process, text.length);
+    yield* chargeBufferedInput(shell.process, text.length);
   }
   return yield* shell.language.runText(shell, text, '');
 }

@@ -39,7 +39,7 @@ const absent = `cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-
   sync sysctl systemd-analyze umount vmstat`.split(/\s+/);
 
 /** Returns a hint to print after "command not found", if there is one. */
-export function suggestInstead(name: string): string | undefined {
+export function suggestAlternative(name: string): string | undefined {
   const hint = instead.get(name);
   if (hint !== undefined) return `${name} is not part of this lab. ${hint}\n`;
   return absent.includes(name) ? `${name} is not part of this lab.\n` : undefined;

@@ -15,7 +15,7 @@ export interface Job {
   readonly processes: readonly Process[];
   readonly text: string;
   /** The last state reported to the user. A change is reported at the next prompt. */
-  toldState: string;
+  reportedState: string;
 }
 
 /** The job's state as `jobs` prints it. */
@@ -57,7 +57,7 @@ export class Jobs {
       if (done) this.remove(done);
     }
     const number = Math.max(0, ...this.#jobs.keys()) + 1;
-    const job: Job = { number, processes, text, toldState: 'Running' };
+    const job: Job = { number, processes, text, reportedState: 'Running' };
     this.#jobs.set(number, job);
     this.makeCurrent(job);
     return job;

@@ -35,7 +35,7 @@ export const language: Language = {
 };
 
 /** The shell's injected dependencies. `language` isn't called until there is input to parse. */
-export interface BashParts {
+export interface BashDependencies {
   readonly language: () => Language;
   /** Tab completions for arguments, by command name. */
   readonly completions: ReadonlyMap<string, CompletionSource>;

@@ -21,7 +21,7 @@ import { DEFAULT_PATH, resolvePath } from '../../cluster/machine/path.ts';
 
 import { History } from '../editor/history.ts';
 import { Jobs } from './jobs.ts';
-import type { BashParts, Language } from './language.ts';
+import type { BashDependencies, Language } from './language.ts';
 import type { CommandNode } from './syntax.ts';
 import { Variables } from './variables.ts';
 import { unwind } from './unwind.ts';
@@ -92,9 +92,9 @@ export class Shell {
   #commands = 0;
   readonly #checkMemory: () => void;
 
-  readonly #parts: BashParts;
+  readonly #parts: BashDependencies;
 
-  constructor(process: Process, parts: BashParts, name: string, pid = pidOf(process)) {
+  constructor(process: Process, parts: BashDependencies, name: string, pid = pidOf(process)) {
     this.process = process;
     this.#parts = parts;
     this.machine = machineOf(process);
@@ -120,7 +120,7 @@ export class Shell {
     return this.language.builtins;
   }
 
-  get completions(): BashParts['completions'] {
+  get completions(): BashDependencies['completions'] {
     return this.#parts.completions;
   }
 

@@ -101,7 +101,7 @@ function* suspend(shell: Shell, processes: readonly Process[], text: string): Ta
   const known = shell.jobs.findPid(pidOf(processes[0]!));
   const job = known ?? shell.jobs.add(processes, text);
   shell.jobs.makeCurrent(job);
-  job.toldState = 'Stopped';
+  job.reportedState = 'Stopped';
   yield* shell.process.warn(`\n${shell.jobs.format(job)}`);
   return unwind('interrupt', 148);
 }
@@ -126,13 +126,13 @@ function* reportSignal(shell: Shell, process: Process, text: string): Task<void>
 export function* notifyJobs(shell: Shell): Task<void> {
   for (const job of shell.jobs.all()) {
     const state = jobState(job);
-    if (state === job.toldState) continue;
-    job.toldState = state;
+    if (state === job.reportedState) continue;
+    job.reportedState = state;
     if (shell.isInteractive) yield* shell.process.warn(shell.jobs.format(job, state));
-    forgetEnded(shell, job, state);
+    removeFinishedJob(shell, job, state);
   }
 }
 
-export function forgetEnded(shell: Shell, job: Job, state: string): void {
+export function removeFinishedJob(shell: Shell, job: Job, state: string): void {
   if (state !== 'Running' && state !== 'Stopped') shell.jobs.remove(job);
 }

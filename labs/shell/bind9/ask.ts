@@ -1,5 +1,5 @@
 import {
-  askServer,
+  queryServer,
   readResolverConfig,
   type DnsResponse,
   type RecordType,
@@ -13,7 +13,7 @@ const TRIES = 3;
 
 export const recordTypes: readonly RecordType[] = ['A', 'AAAA', 'CNAME', 'PTR', 'SOA', 'SRV'];
 
-export interface Answered {
+export interface ServerResponse {
   readonly server: string;
   readonly response: DnsResponse;
   readonly tookUs: number;
@@ -31,17 +31,17 @@ export function resolverOf(process: Process): ResolverConfig {
  * @param name A fully qualified name, with its trailing dot.
  * @returns Undefined if no server responds.
  */
-export function* ask(
+export function* queryServers(
   process: Process,
   servers: readonly string[],
   name: string,
   type: RecordType,
   port = 53,
-): Task<Answered | undefined> {
+): Task<ServerResponse | undefined> {
   for (let attempt = 0; attempt < TRIES; attempt++) {
     for (const server of servers) {
       const startUs = process.nowUs;
-      const found = yield* askServer(process, server, [{ name, type }], {
+      const found = yield* queryServer(process, server, [{ name, type }], {
         port,
         timeout: TIMEOUT_S,
       });

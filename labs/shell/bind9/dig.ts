@@ -10,7 +10,14 @@ import {
   type Process,
   type Program,
 } from '../../cluster/kernel/index.ts';
-import { ask, isAddress, recordTypes, resolverOf, reverseName, type Answered } from './ask.ts';
+import {
+  queryServers,
+  isAddress,
+  recordTypes,
+  resolverOf,
+  reverseName,
+  type ServerResponse,
+} from './ask.ts';
 
 const VERSION = '9.18.33-1~deb12u2-Debian';
 
@@ -60,9 +67,9 @@ export const dig: Program = function* (process, argv) {
   }
   const usesSearch = options.switches.get('search') ?? false;
   const names = usesSearch ? candidatesFor(options.name, config) : [whole(options.name)];
-  let answered: Answered | undefined;
+  let answered: ServerResponse | undefined;
   for (const name of names) {
-    answered = yield* ask(process, servers, name, options.type, options.port);
+    answered = yield* queryServers(process, servers, name, options.type, options.port);
     if (answered === undefined) return 9;
     if (answered.response.code === 'NOERROR') break;
   }
@@ -113,7 +120,7 @@ function whole(name: string): string {
 
 function format(
   process: Process,
-  { response, server, tookUs }: Answered,
+  { response, server, tookUs }: ServerResponse,
   port: number,
   isOn: (name: string) => boolean,
 ): string {

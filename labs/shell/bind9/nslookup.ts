@@ -1,6 +1,13 @@
 import { candidatesFor, lookUpHost, type RecordType } from '../../cluster/net/dns/index.ts';
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
-import { ask, isAddress, recordTypes, resolverOf, reverseName, type Answered } from './ask.ts';
+import {
+  queryServers,
+  isAddress,
+  recordTypes,
+  resolverOf,
+  reverseName,
+  type ServerResponse,
+} from './ask.ts';
 
 /** `nslookup NAME [SERVER]`. Source: bind9 bin/dig/nslookup.c */
 export const nslookup: Program = function* (process, argv) {
@@ -41,9 +48,9 @@ function* show(
   type: RecordType | undefined,
   given: string | undefined,
 ): Task<number> {
-  let last: Answered | undefined;
+  let last: ServerResponse | undefined;
   for (const name of names) {
-    last = yield* ask(process, servers, name, type ?? 'A');
+    last = yield* queryServers(process, servers, name, type ?? 'A');
     if (last === undefined) return 1;
     if (last.response.code === 'NOERROR') break;
   }
@@ -58,7 +65,7 @@ function* show(
     return 1;
   }
   const also =
-    type === undefined ? yield* ask(process, [server], question.name, 'AAAA') : undefined;
+    type === undefined ? yield* queryServers(process, [server], question.name, 'AAAA') : undefined;
   const answers = [...response.answers, ...(also?.response.answers ?? [])];
   if (!response.isAuthoritative) yield* process.print('Non-authoritative answer:\n');
   if (answers.length === 0) {

@@ -1,7 +1,7 @@
 import type { Change } from './compare-lines.ts';
 
 /** One of the two files being compared. Its lines include their newlines. */
-export interface Side {
+export interface DiffFile {
   readonly lines: readonly string[];
   /** The file name and modification time, separated by a tab, for the unified diff header. */
   readonly label: string;
@@ -21,7 +21,7 @@ function show(mark: string, lines: readonly string[]): string {
 }
 
 /** diff's default format: a command such as `2c2`, followed by the changed lines. */
-export function formatNormal(old: Side, next: Side, changes: readonly Change[]): string {
+export function formatNormal(old: DiffFile, next: DiffFile, changes: readonly Change[]): string {
   const range = (start: number, end: number): string => {
     if (end === start) return String(start);
     return end === start + 1 ? String(end) : `${start + 1},${end}`;
@@ -42,8 +42,8 @@ export function formatNormal(old: Side, next: Side, changes: readonly Change[]):
 
 /** The `diff -u` format, with `context` unchanged lines around each change. */
 export function formatUnified(
-  old: Side,
-  next: Side,
+  old: DiffFile,
+  next: DiffFile,
   changes: readonly Change[],
   context: number,
 ): string {

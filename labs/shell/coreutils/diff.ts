@@ -1,7 +1,7 @@
 import { formatRfc3339, type Task } from '../../cluster/kernel/index.ts';
 import { baseName } from '../../cluster/machine/index.ts';
 import { compareLines } from './compare-lines.ts';
-import { formatNormal, formatUnified, splitLines, type Side } from './diff-format.ts';
+import { formatNormal, formatUnified, splitLines, type DiffFile } from './diff-format.ts';
 import { openInput, readAll } from './input.ts';
 import { makeTool, quoteName, type Tool } from './tool.ts';
 
@@ -117,7 +117,7 @@ function keyFor(tool: Tool): (line: string) => string {
 }
 
 /** With `-N`, a missing file is treated as empty and dated at the Unix epoch. */
-function* readSide(tool: Tool, name: string): Task<Side | undefined> {
+function* readSide(tool: Tool, name: string): Task<DiffFile | undefined> {
   const status = name === '-' ? undefined : tool.files.stat(tool.resolve(name));
   if (name !== '-' && status === undefined && tool.has('new-file')) {
     return { lines: [], label: `${name}\t1970-01-01 00:00:00.000000000 +0000` };

@@ -1,4 +1,4 @@
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 import {
   charge,
   COST,
@@ -155,7 +155,7 @@ function* printTail({ process }: Tool, stream: Stream, amount: Amount): Task<voi
       text = tailOf(text, amount);
       trimAt = 2 * text.length + MIB / 2;
     }
-    yield* holdInput(process, text.length);
+    yield* chargeBufferedInput(process, text.length);
   }
   yield* process.print(tailOf(text, amount));
 }

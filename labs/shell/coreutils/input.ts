@@ -11,7 +11,7 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { errorText, openFile } from '../open.ts';
 import type { Tool } from './tool.ts';
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 
 /** An open input. The name `-` means stdin. */
 export interface Input {
@@ -73,7 +73,7 @@ export function* eachLine(
     const lines = chunk.split('\n');
     lines[0] = rest + lines[0]!;
     rest = lines.pop()!;
-    yield* holdInput(reader, rest.length);
+    yield* chargeBufferedInput(reader, rest.length);
     for (const line of lines) {
       yield* pace(0.5 + line.length * COST.scan);
       if (yield* work(line, '\n')) return;
@@ -89,7 +89,7 @@ export function* readAll(stream: Stream, reader: Process): Task<string> {
     const chunk = yield* stream.read();
     if (chunk === '') return text;
     text += chunk;
-    yield* holdInput(reader, text.length);
+    yield* chargeBufferedInput(reader, text.length);
   }
 }
 

@@ -4,7 +4,7 @@ import { textWidth } from '../editor/width.ts';
 const GAP = 2;
 
 /** Lays names out as `ls` does: as many columns as fit, each as wide as its widest name. */
-export function layColumns(names: readonly string[], columns: number): string {
+export function layOutColumns(names: readonly string[], columns: number): string {
   if (names.length === 0) return '';
   const widths = names.map(textWidth);
   let rows = names.length;

@@ -1,7 +1,7 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts, type FileStatus } from '../../cluster/machine/files.ts';
 import { formatMode, formatSize, formatTime } from './ls-format.ts';
-import { layColumns } from './ls-columns.ts';
+import { layOutColumns } from './ls-columns.ts';
 import { makeTool, quoteName, type Tool } from './tool.ts';
 
 interface Entry {
@@ -120,7 +120,7 @@ function format(tool: Tool, entries: readonly Entry[]): string {
   if (tool.has('l')) return formatLong(tool, entries, labels);
   const isColumns = (terminal !== undefined && !tool.has('1')) || tool.has('C');
   if (!isColumns) return labels.map((name) => `${name}\n`).join('');
-  return layColumns(labels, terminal?.size.columns ?? 80);
+  return layOutColumns(labels, terminal?.size.columns ?? 80);
 }
 
 function label(tool: Tool, { name, status }: Entry, isTerminal: boolean): string {

@@ -1,4 +1,4 @@
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 import { sortPaced } from '../merge-sort.ts';
 import { COST, limitCount, pace, type Task } from '../../cluster/kernel/index.ts';
 import { eachInput, readAll, splitLines } from './input.ts';
@@ -93,7 +93,7 @@ function* readLines(tool: Tool): Task<string[] | undefined> {
     function* ({ stream }) {
       const text = yield* readAll(stream, tool.process);
       length += text.length;
-      yield* holdInput(tool.process, length);
+      yield* chargeBufferedInput(tool.process, length);
       for (const line of splitLines(text)) limitCount(lines.push(line), 'lines');
     },
     (name, error) => `cannot read: ${name}: ${error}`,

@@ -7,7 +7,7 @@ export interface Cell {
 }
 
 /** A screen position, relative to the start of the prompt. */
-export interface Place {
+export interface ScreenPosition {
   readonly row: number;
   readonly column: number;
 }
@@ -46,8 +46,8 @@ export function promptCells(prompt: string): Cell[] {
  * Returns the position of each cell, followed by the position after the last one. A cell that
  * doesn't fit wraps to the next row, as does an end position at the right edge.
  */
-export function layOut(cells: readonly Cell[], columns: number): Place[] {
-  const places: Place[] = [];
+export function layOut(cells: readonly Cell[], columns: number): ScreenPosition[] {
+  const places: ScreenPosition[] = [];
   let row = 0;
   let column = 0;
   for (const cell of cells) {

@@ -1,6 +1,6 @@
-import { layOut, type Cell, type Place } from './cells.ts';
+import { layOut, type Cell, type ScreenPosition } from './cells.ts';
 
-const ORIGIN: Place = { row: 0, column: 0 };
+const ORIGIN: ScreenPosition = { row: 0, column: 0 };
 
 /**
  * Tracks what's on screen and where the cursor is, so that only changes are redrawn. The drawing
@@ -9,7 +9,7 @@ const ORIGIN: Place = { row: 0, column: 0 };
 export class Display {
   columns: number;
   #cells: readonly Cell[] = [];
-  #at: Place = ORIGIN;
+  #at: ScreenPosition = ORIGIN;
   /**
    * The lowest row used so far. Moving below it takes a newline, in case the screen must scroll.
    */
@@ -58,7 +58,7 @@ export class Display {
     return `${up}\r\u001b[J${this.draw(cells, cursor)}`;
   }
 
-  #write(cells: readonly Cell[], places: readonly Place[], from: number): string {
+  #write(cells: readonly Cell[], places: readonly ScreenPosition[], from: number): string {
     let output = '';
     for (const { text } of cells.slice(from)) output += text === '\n' ? '\r\n' : text;
     const end = places[cells.length]!;
@@ -70,7 +70,7 @@ export class Display {
     return output;
   }
 
-  #moveTo(place: Place): string {
+  #moveTo(place: ScreenPosition): string {
     const { row, column } = this.#at;
     this.#at = place;
     let output = '';

@@ -3,7 +3,7 @@ import { formatCallError, LoginError, type CallOptions } from '../../cluster/cli
 import { RpcError } from '../../cluster/net/grpc/grpc.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import type { Flag } from './flags.ts';
-import type { Printed, Printer, FormattedResponse } from './printer.ts';
+import type { PrinterOutput, Printer, FormattedResponse } from './printer.ts';
 
 /** An etcdctl subcommand, modelled on a cobra command. */
 export interface Command {
@@ -24,7 +24,7 @@ export interface Command {
 export function* show(
   context: Context,
   printer: Printer,
-  printed: Printed | undefined,
+  printed: PrinterOutput | undefined,
 ): Task<number | Failure> {
   if (printed === undefined) {
     return new Failure(`${printer.format} not supported as output format`, EXIT.badFeature);

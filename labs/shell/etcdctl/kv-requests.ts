@@ -12,7 +12,7 @@ import { EXIT, Failure, type Context } from './context.ts';
 import { flag, type Flag } from './flags.ts';
 import { parseLeaseId, parseIntError } from './lease-id.ts';
 import { quote } from './print-fields.ts';
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 
 const getFlags: readonly Flag[] = [
   flag('consistency', 'string', 'l', 'Linearizable(l) or Serializable(s)'),
@@ -126,7 +126,7 @@ export function* buildPut(context: Context): Task<PutRequest | Failure> {
   if (!ignoresValue && given === undefined) {
     for (let text = yield* context.process.read(); text !== '';) {
       value += text;
-      yield* holdInput(context.process, value.length);
+      yield* chargeBufferedInput(context.process, value.length);
       text = yield* context.process.read();
     }
     if (value === '') return new Failure(needs, EXIT.badArgs);

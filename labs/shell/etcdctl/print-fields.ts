@@ -4,7 +4,7 @@ import type {
   EndpointHash,
   EndpointHealth,
   EndpointStatus,
-  Printed,
+  PrinterOutput,
   Printer,
   FormattedResponse,
 } from './printer.ts';
@@ -14,22 +14,22 @@ export class FieldsPrinter implements Printer {
   readonly format = 'fields';
   isValueOnly = false;
 
-  get(response: pb.RangeResponse): Printed {
+  get(response: pb.RangeResponse): PrinterOutput {
     const { header, kvs, more, count } = response;
     const pairs = kvs.map((kv) => pair('', kv)).join('');
     return { out: `${head(header)}${pairs}"More" : ${more}\n"Count" : ${count}\n` };
   }
 
-  put({ header, prev_kv }: pb.PutResponse): Printed {
+  put({ header, prev_kv }: pb.PutResponse): PrinterOutput {
     return { out: head(header) + (prev_kv ? pair('Prev', prev_kv) : '') };
   }
 
-  del({ header, deleted, prev_kvs }: pb.DeleteRangeResponse): Printed {
+  del({ header, deleted, prev_kvs }: pb.DeleteRangeResponse): PrinterOutput {
     const pairs = prev_kvs.map((kv) => pair('Prev', kv)).join('');
     return { out: `${head(header)}"Deleted" : ${deleted}\n${pairs}` };
   }
 
-  txn({ header, succeeded, responses }: pb.TxnResponse): Printed {
+  txn({ header, succeeded, responses }: pb.TxnResponse): PrinterOutput {
     const answers = responses.map((response) => {
       if ('put' in response) return this.put(response.put).out;
       if ('range' in response) return this.get(response.range).out;
@@ -39,14 +39,14 @@ export class FieldsPrinter implements Printer {
     return { out: `${head(header)}"Succeeded" : ${succeeded}\n${answers.join('')}` };
   }
 
-  watch({ header, events }: pb.WatchResponse): Printed {
+  watch({ header, events }: pb.WatchResponse): PrinterOutput {
     const lines = events.map(({ type, kv, prev_kv }) => {
       return `"Type" : ${type}\n${prev_kv ? pair('Prev', prev_kv) : ''}${pair('', kv)}`;
     });
     return { out: head(header) + lines.join('') };
   }
 
-  memberList({ header, members }: pb.MemberListResponse): Printed {
+  memberList({ header, members }: pb.MemberListResponse): PrinterOutput {
     const blocks = members.map((member) => {
       const peers = member.peerURLs.map((url) => `"PeerURL" : ${quote(url)}\n`).join('');
       const clients = member.clientURLs.map((url) => `"ClientURL" : ${quote(url)}\n`).join('');
@@ -56,7 +56,7 @@ export class FieldsPrinter implements Printer {
     return { out: head(header) + blocks.join('') };
   }
 
-  health(list: readonly EndpointHealth[]): Printed {
+  health(list: readonly EndpointHealth[]): PrinterOutput {
     const blocks = list.map(({ endpoint, health, took, error }) => {
       const first = `"Endpoint" : ${quote(endpoint)}\n"Health" : ${health}\n`;
       return `${first}"Took" : ${took}\n"Error" : ${error}\n\n`;
@@ -64,7 +64,7 @@ export class FieldsPrinter implements Printer {
     return { out: blocks.join('') };
   }
 
-  status(list: readonly EndpointStatus[]): Printed {
+  status(list: readonly EndpointStatus[]): PrinterOutput {
     const blocks = list.map(({ endpoint, status }) => {
       const fields: [string, string | number][] = [
         ['Version', quote(status.version)],
@@ -82,14 +82,14 @@ export class FieldsPrinter implements Printer {
     return { out: blocks.join('') };
   }
 
-  hashKV(list: readonly EndpointHash[]): Printed {
+  hashKV(list: readonly EndpointHash[]): PrinterOutput {
     const blocks = list.map(({ endpoint, hash }) => {
       return `${head(hash.header)}"Endpoint" : ${quote(endpoint)}\n"Hash" : ${hash.hash}\n\n`;
     });
     return { out: blocks.join('') };
   }
 
-  other({ fields }: FormattedResponse): Printed | undefined {
+  other({ fields }: FormattedResponse): PrinterOutput | undefined {
     if (fields === undefined) return undefined;
     const lines = fields.rest.map(([name, value]) => `"${name}" : ${value}\n`);
     return { out: head(fields.header) + lines.join('') };

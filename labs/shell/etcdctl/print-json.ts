@@ -6,13 +6,13 @@ import type {
   EndpointHash,
   EndpointHealth,
   EndpointStatus,
-  Printed,
+  PrinterOutput,
   Printer,
   FormattedResponse,
 } from './printer.ts';
 
 /** Text written to the JSON verbatim. Used for IDs, which are too large for a JavaScript number. */
-export class Raw {
+export class RawJson {
   readonly text: string;
   constructor(text: string) {
     this.text = text;
@@ -34,23 +34,23 @@ export class JsonPrinter implements Printer {
     this.#isHex = isHex;
   }
 
-  get(response: pb.RangeResponse): Printed {
+  get(response: pb.RangeResponse): PrinterOutput {
     return print(range(response, jsonHeader(response.header)));
   }
 
-  put(response: pb.PutResponse): Printed {
+  put(response: pb.PutResponse): PrinterOutput {
     return print(put(response, jsonHeader(response.header)));
   }
 
-  del(response: pb.DeleteRangeResponse): Printed {
+  del(response: pb.DeleteRangeResponse): PrinterOutput {
     return print(deleted(response, jsonHeader(response.header)));
   }
 
-  txn(response: pb.TxnResponse): Printed {
+  txn(response: pb.TxnResponse): PrinterOutput {
     return print(txn(response, jsonHeader(response.header)));
   }
 
-  watch({ header, events, canceled, compact_revision }: pb.WatchResponse): Printed {
+  watch({ header, events, canceled, compact_revision }: pb.WatchResponse): PrinterOutput {
     const list = events.map(({ type, kv, prev_kv }) =>
       omitEmpty({
         type: type === 'DELETE' ? 1 : 0,
@@ -67,8 +67,8 @@ export class JsonPrinter implements Printer {
     });
   }
 
-  memberList({ header, members }: pb.MemberListResponse): Printed {
-    const id = (text: string): unknown => (this.#isHex ? text : new Raw(decimal(text)));
+  memberList({ header, members }: pb.MemberListResponse): PrinterOutput {
+    const id = (text: string): unknown => (this.#isHex ? text : new RawJson(decimal(text)));
     return print({
       header: omitEmpty({
         cluster_id: id(header.cluster_id),
@@ -83,7 +83,7 @@ export class JsonPrinter implements Printer {
     });
   }
 
-  health(list: readonly EndpointHealth[]): Printed {
+  health(list: readonly EndpointHealth[]): PrinterOutput {
     return print(
       list.map(({ endpoint, health, took, error }) => ({
         endpoint,
@@ -94,20 +94,20 @@ export class JsonPrinter implements Printer {
     );
   }
 
-  status(list: readonly EndpointStatus[]): Printed {
+  status(list: readonly EndpointStatus[]): PrinterOutput {
     return print(
       list.map(({ endpoint, status }) => ({
         Endpoint: endpoint,
         Status: omitEmpty({
           ...status,
           header: jsonHeader(status.header),
-          leader: status.leader === '' ? 0 : new Raw(decimal(status.leader)),
+          leader: status.leader === '' ? 0 : new RawJson(decimal(status.leader)),
         }),
       })),
     );
   }
 
-  hashKV(list: readonly EndpointHash[]): Printed {
+  hashKV(list: readonly EndpointHash[]): PrinterOutput {
     return print(
       list.map(({ endpoint, hash }) => ({
         Endpoint: endpoint,
@@ -116,7 +116,7 @@ export class JsonPrinter implements Printer {
     );
   }
 
-  other({ json }: FormattedResponse): Printed {
+  other({ json }: FormattedResponse): PrinterOutput {
     return print(json);
   }
 }
@@ -125,7 +125,7 @@ type Json = Readonly<Record<string, unknown>>;
 
 /** Converts a response header to its JSON form. */
 export function jsonHeader(header: pb.ResponseHeader): Json {
-  const id = (text: string): unknown => (text === '0' ? 0 : new Raw(decimal(text)));
+  const id = (text: string): unknown => (text === '0' ? 0 : new RawJson(decimal(text)));
   return omitEmpty({
     cluster_id: id(header.cluster_id),
     member_id: id(header.member_id),
@@ -142,7 +142,7 @@ function pair(kv: pb.KeyValue): Json {
     mod_revision: kv.mod_revision,
     version: kv.version,
     value: base64(kv.value),
-    lease: kv.lease === undefined ? 0 : new Raw(decimal(kv.lease)),
+    lease: kv.lease === undefined ? 0 : new RawJson(decimal(kv.lease)),
   });
 }
 
@@ -177,8 +177,8 @@ function txn({ succeeded, responses }: pb.TxnResponse, header: Json): Json {
 }
 
 /** Converts a hex ID to an unquoted decimal without losing precision. */
-export function jsonId(id: string): Raw {
-  return new Raw(decimal(id));
+export function jsonId(id: string): RawJson {
+  return new RawJson(decimal(id));
 }
 
 /** Drops zero and empty values, like Go's `omitempty`. */
@@ -190,12 +190,12 @@ export function omitEmpty(fields: Json): Json {
   return Object.fromEntries(kept);
 }
 
-function print(value: unknown): Printed {
+function print(value: unknown): PrinterOutput {
   return { out: `${encode(value)}\n` };
 }
 
 function encode(value: unknown): string {
-  if (value instanceof Raw) return value.text;
+  if (value instanceof RawJson) return value.text;
   if (Array.isArray(value)) return `[${value.map(encode).join(',')}]`;
   if (typeof value === 'object' && value !== null) {
     const fields = Object.entries(value).map(([key, of]) => `${JSON.stringify(key)}:${encode(of)}`);

@@ -5,7 +5,7 @@ import type {
   EndpointHash,
   EndpointHealth,
   EndpointStatus,
-  Printed,
+  PrinterOutput,
   Printer,
   FormattedResponse,
 } from './printer.ts';
@@ -21,24 +21,24 @@ export class SimplePrinter implements Printer {
     this.#isHex = isHex;
   }
 
-  get({ kvs }: pb.RangeResponse): Printed {
+  get({ kvs }: pb.RangeResponse): PrinterOutput {
     return { out: this.#pairs(kvs) };
   }
 
-  put({ prev_kv }: pb.PutResponse): Printed {
+  put({ prev_kv }: pb.PutResponse): PrinterOutput {
     return { out: `OK\n${prev_kv ? this.#pair(prev_kv) : ''}` };
   }
 
-  del({ deleted, prev_kvs }: pb.DeleteRangeResponse): Printed {
+  del({ deleted, prev_kvs }: pb.DeleteRangeResponse): PrinterOutput {
     return { out: `${deleted}\n${this.#pairs(prev_kvs)}` };
   }
 
-  txn({ succeeded, responses }: pb.TxnResponse): Printed {
+  txn({ succeeded, responses }: pb.TxnResponse): PrinterOutput {
     const answers = responses.map((response) => `\n${this.#answer(response)}`);
     return { out: `${succeeded ? 'SUCCESS' : 'FAILURE'}\n${answers.join('')}` };
   }
 
-  watch({ events }: pb.WatchResponse): Printed {
+  watch({ events }: pb.WatchResponse): PrinterOutput {
     const lines = events.map(({ type, kv, prev_kv }) => {
       const before = prev_kv ? this.#pair(prev_kv) : '';
       return `${type}\n${before}${this.#pair(kv)}`;
@@ -46,11 +46,11 @@ export class SimplePrinter implements Printer {
     return { out: lines.join('') };
   }
 
-  memberList(response: pb.MemberListResponse): Printed {
+  memberList(response: pb.MemberListResponse): PrinterOutput {
     return { out: joinRows(memberRows(response)) };
   }
 
-  health(list: readonly EndpointHealth[]): Printed {
+  health(list: readonly EndpointHealth[]): PrinterOutput {
     const healthyEndpoints = list.filter(({ error }) => error === '');
     const unhealthyEndpoints = list.filter(({ error }) => error !== '');
     const took = 'is healthy: successfully committed proposal: took =';
@@ -61,15 +61,15 @@ export class SimplePrinter implements Printer {
     };
   }
 
-  status(list: readonly EndpointStatus[]): Printed {
+  status(list: readonly EndpointStatus[]): PrinterOutput {
     return { out: joinRows(statusRows(list)) };
   }
 
-  hashKV(list: readonly EndpointHash[]): Printed {
+  hashKV(list: readonly EndpointHash[]): PrinterOutput {
     return { out: joinRows(hashRows(list)) };
   }
 
-  other({ simple }: FormattedResponse): Printed {
+  other({ simple }: FormattedResponse): PrinterOutput {
     return { out: simple };
   }
 

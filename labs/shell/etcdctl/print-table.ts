@@ -1,5 +1,11 @@
 import type { MemberListResponse } from '../../cluster/client/etcd/index.ts';
-import type { EndpointHash, EndpointHealth, EndpointStatus, Printed, Printer } from './printer.ts';
+import type {
+  EndpointHash,
+  EndpointHealth,
+  EndpointStatus,
+  PrinterOutput,
+  Printer,
+} from './printer.ts';
 import { hashRows, healthRows, memberRows, statusRows, type Rows } from './rows.ts';
 
 /**
@@ -9,19 +15,19 @@ export class TablePrinter implements Printer {
   readonly format = 'table';
   isValueOnly = false;
 
-  memberList(response: MemberListResponse): Printed {
+  memberList(response: MemberListResponse): PrinterOutput {
     return drawTable(memberRows(response));
   }
 
-  health(list: readonly EndpointHealth[]): Printed {
+  health(list: readonly EndpointHealth[]): PrinterOutput {
     return drawTable(healthRows(list));
   }
 
-  status(list: readonly EndpointStatus[]): Printed {
+  status(list: readonly EndpointStatus[]): PrinterOutput {
     return drawTable(statusRows(list));
   }
 
-  hashKV(list: readonly EndpointHash[]): Printed {
+  hashKV(list: readonly EndpointHash[]): PrinterOutput {
     return drawTable(hashRows(list));
   }
 
@@ -38,7 +44,7 @@ function unsupported(): undefined {
 }
 
 /** Draws a table with centred headers and right-aligned cells. */
-export function drawTable({ header, rows: untrimmed }: Rows): Printed {
+export function drawTable({ header, rows: untrimmed }: Rows): PrinterOutput {
   const rows = untrimmed.map((row) => row.map((cell) => cell.trim()));
   const widths = header.map((name, column) =>
     Math.max(name.length, ...rows.map((row) => row[column]!.length)),

@@ -22,7 +22,7 @@ export interface EndpointHash {
 }
 
 /** Text for stdout and, optionally, stderr. */
-export interface Printed {
+export interface PrinterOutput {
   readonly out: string;
   readonly err?: string;
 }
@@ -52,16 +52,16 @@ export interface Printer {
   readonly format: 'simple' | 'fields' | 'json' | 'table';
   /** `--print-value-only`. Only the simple format supports it. */
   isValueOnly: boolean;
-  get(response: pb.RangeResponse): Printed | undefined;
-  put(response: pb.PutResponse): Printed | undefined;
-  del(response: pb.DeleteRangeResponse): Printed | undefined;
-  txn(response: pb.TxnResponse): Printed | undefined;
-  watch(response: pb.WatchResponse): Printed | undefined;
-  memberList(response: pb.MemberListResponse): Printed | undefined;
-  health(list: readonly EndpointHealth[]): Printed | undefined;
-  status(list: readonly EndpointStatus[]): Printed | undefined;
-  hashKV(list: readonly EndpointHash[]): Printed | undefined;
-  other(shown: FormattedResponse): Printed | undefined;
+  get(response: pb.RangeResponse): PrinterOutput | undefined;
+  put(response: pb.PutResponse): PrinterOutput | undefined;
+  del(response: pb.DeleteRangeResponse): PrinterOutput | undefined;
+  txn(response: pb.TxnResponse): PrinterOutput | undefined;
+  watch(response: pb.WatchResponse): PrinterOutput | undefined;
+  memberList(response: pb.MemberListResponse): PrinterOutput | undefined;
+  health(list: readonly EndpointHealth[]): PrinterOutput | undefined;
+  status(list: readonly EndpointStatus[]): PrinterOutput | undefined;
+  hashKV(list: readonly EndpointHash[]): PrinterOutput | undefined;
+  other(shown: FormattedResponse): PrinterOutput | undefined;
 }
 
 /** Returns undefined for an unknown format, and for protobuf, which isn't modelled. */

@@ -63,7 +63,7 @@ export const tc: Program = function* (process, argv) {
     yield* process.warn(`Command "${command}" is unknown, try "tc qdisc help".\n`);
     return WRONG_COMMAND;
   }
-  return yield* carryOut(process, change, words);
+  return yield* applyChange(process, change, words);
 };
 
 function* show(process: Process, words: readonly string[]): Task<number> {
@@ -106,7 +106,7 @@ function readRequest(words: readonly string[]): Request {
   return { device, isRoot, kind: undefined, options: [] };
 }
 
-function* carryOut(process: Process, change: Change, words: readonly string[]): Task<number> {
+function* applyChange(process: Process, change: Change, words: readonly string[]): Task<number> {
   const request = readRequest(words);
   const { device, kind, options, isRoot } = request;
   // Errors in the netem arguments are reported before any others.

@@ -20,12 +20,12 @@ const wordings: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** The rules that programs have added to a table, in `iptables-save` format. */
-export function writtenLines({ translations }: PacketFilter, table: 'nat' | 'filter'): string[] {
+export function addedRules({ translations }: PacketFilter, table: 'nat' | 'filter'): string[] {
   return [...translations].flatMap((one) => one.list?.(table) ?? []);
 }
 
 export function natLines(filter: PacketFilter): string[] {
-  return [...builtIn.map((name) => `:${name} ACCEPT [0:0]`), ...writtenLines(filter, 'nat')];
+  return [...builtIn.map((name) => `:${name} ACCEPT [0:0]`), ...addedRules(filter, 'nat')];
 }
 
 /**

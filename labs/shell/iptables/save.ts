@@ -1,7 +1,7 @@
 import { calendarTime, type PacketFilter, type Program } from '../../cluster/kernel/index.ts';
 import { lastOption, parseOptions } from '../getopt.ts';
 import { chains, formatCommands } from './format.ts';
-import { natLines, writtenLines } from './nat.ts';
+import { natLines, addedRules } from './nat.ts';
 
 const VERSION = 'v1.8.9 (nf_tables)';
 const table = { table: 't:', counters: 'c', help: 'h', version: 'V' };
@@ -37,7 +37,7 @@ function filterRules(filter: PacketFilter): string {
     return `:${chain} ${chain === 'FORWARD' ? 'ACCEPT' : filter.policies[chain]} [0:0]\n`;
   });
   const rules = formatCommands(filter, undefined).replace(/^-P.*\n/gm, '');
-  const written = writtenLines(filter, 'filter').map((line) => `${line}\n`);
+  const written = addedRules(filter, 'filter').map((line) => `${line}\n`);
   const starting = (sign: string): string[] => written.filter((line) => line.startsWith(sign));
   return [...policies, ...starting(':'), rules, ...starting('-')].join('');
 }

@@ -13,7 +13,7 @@ import {
 import { readerOf } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, parseOptions } from '../getopt.ts';
 import { sendEcho, type EchoReply } from './echo.ts';
-import { formatSummary, formatTime, type Tally } from './summary.ts';
+import { formatSummary, formatTime, type PingStats } from './summary.ts';
 
 const options = {
   ...{ count: 'c:', interval: 'i:', timeout: 'W:', deadline: 'w:', size: 's:', quiet: 'q' },
@@ -86,7 +86,7 @@ class PingRun {
   readonly #plan: Plan;
   readonly #replyArrived = new Condition();
   readonly #replies: ReceivedReply[] = [];
-  readonly #tally: Tally = { sent: 0, errors: 0, timesUs: [] };
+  readonly #tally: PingStats = { sent: 0, errors: 0, timesUs: [] };
   #isStopped = false;
 
   constructor(process: Process, name: string, address: string, plan: Plan) {

@@ -1,5 +1,5 @@
 /** Packet counts and round-trip times. */
-export interface Tally {
+export interface PingStats {
   sent: number;
   errors: number;
   readonly timesUs: number[];
@@ -12,7 +12,7 @@ export function formatTime(us: number): string {
 }
 
 /** The closing statistics. Source: ping_common.c `finish` */
-export function formatSummary(name: string, { errors, sent, timesUs }: Tally, tookUs: number) {
+export function formatSummary(name: string, { errors, sent, timesUs }: PingStats, tookUs: number) {
   const lost = Math.floor(((sent - timesUs.length) * 100) / Math.max(1, sent));
   const parts = [
     `${sent} packets transmitted`,

@@ -45,7 +45,7 @@ function formatJson(entry: JournalEntry, machine: Machine): string {
 }
 
 /** Real output formats that aren't modelled. */
-export const absentFormats: ReadonlySet<string> = new Set([
+export const unsupportedFormats: ReadonlySet<string> = new Set([
   ...['short-iso-precise', 'short-monotonic', 'short-delta', 'verbose', 'export', 'json-pretty'],
   ...['json-sse', 'json-seq', 'with-unit'],
 ]);

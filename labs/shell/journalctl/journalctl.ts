@@ -23,9 +23,9 @@ import {
   type ParsedOptions,
 } from '../getopt.ts';
 import { compileRegex, loadRegexEngine } from '../regex/index.ts';
-import { absentFormats, entryFormats, type EntryFormat } from './format.ts';
+import { unsupportedFormats, entryFormats, type EntryFormat } from './format.ts';
 import { parsePriorities } from './priority.ts';
-import { parseMoment } from './time.ts';
+import { parseTimeArgument } from './time.ts';
 
 const options = {
   unit: 'u:',
@@ -127,7 +127,8 @@ function makeQuery(machine: Machine, parsed: ParsedOptions): Query | string {
   const { bootCount, kernel } = machine;
   const output = lastOption(parsed, 'output') ?? 'short';
   const format = entryFormats[output];
-  if (absentFormats.has(output)) return `journalctl: "-o ${output}" is not modelled in this lab`;
+  if (unsupportedFormats.has(output))
+    return `journalctl: "-o ${output}" is not modelled in this lab`;
   if (format === undefined) return `Unknown output format '${output}'.`;
   const boot = bootOf(lastOption(parsed, 'boot'), bootCount);
   if (boot === 'invalid') return `Failed to parse boot offset '${lastOption(parsed, 'boot')}'`;
@@ -139,7 +140,7 @@ function makeQuery(machine: Machine, parsed: ParsedOptions): Query | string {
   for (const end of ['since', 'until'] as const) {
     const text = lastOption(parsed, end);
     if (text === undefined) continue;
-    const atUs = parseMoment(text, kernel.wallUs);
+    const atUs = parseTimeArgument(text, kernel.wallUs);
     if (atUs === undefined) return `Failed to parse timestamp: ${text}`;
     range[end] = atUs;
   }

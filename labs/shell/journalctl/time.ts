@@ -13,7 +13,7 @@ const DATE = new RegExp(
  *
  * @returns Virtual microseconds, possibly before the lab's start, or undefined if it's invalid.
  */
-export function parseMoment(text: string, wallUs: number): number | undefined {
+export function parseTimeArgument(text: string, wallUs: number): number | undefined {
   const startOfDayUs = wallUs - ((EPOCH_SECONDS * SECOND + wallUs) % DAY);
   const words = text.trim();
   if (words === 'now') return wallUs;

@@ -222,7 +222,7 @@ function runString(
       if (typeof piece === 'string') return add(text, piece);
       return each(evaluate(piece, input, scope), (value) => {
         const shown = name === 'text' ? one(asText(value)) : applyFormat(name, value);
-        return each(shown, (said) => add(text, said));
+        return each(shown, (message) => add(text, message));
       });
     });
   }

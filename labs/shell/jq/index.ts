@@ -30,7 +30,7 @@ import { JsonReader } from './reader.ts';
 import { parseFilter, CompileError, type Filter } from './syntax.ts';
 import { mayUseRegex } from './text-functions.ts';
 import { describe, format, isTrue, type Json } from './value.ts';
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 import { loadRegexEngine } from '../regex/index.ts';
 
 const HELP =
@@ -126,7 +126,7 @@ class Run {
     for (const [at, stream] of streams.entries()) {
       for (let chunk = yield* stream.read(); ; chunk = yield* stream.read()) {
         length += chunk.length;
-        yield* holdInput(this.#process, keepsAll ? length : reader.buffered);
+        yield* chargeBufferedInput(this.#process, keepsAll ? length : reader.buffered);
         const isEnd = chunk === '' && at === streams.length - 1;
         if (flags.has('raw-input')) raw += chunk;
         else {

@@ -18,7 +18,7 @@ export function one(value: Json): Outcome {
 }
 
 /** Like `one`, but also charges for allocating the value. */
-export function built(value: Json): Outcome {
+export function allocated(value: Json): Outcome {
   chargeValue(value);
   return one(value);
 }

@@ -15,7 +15,7 @@ import { takeWord, unknownCommand } from '../cobra.ts';
 import { KubeadmError } from './cli/command.ts';
 import { rootCommand } from './cli/commands.ts';
 import { checkSimulatedFlags, isFlagSet, notSimulated } from './cli/flags.ts';
-import { formatHelp, ownFlags, type PlacedCommand } from './cli/help.ts';
+import { formatHelp, ownFlags, type CommandWithPath } from './cli/help.ts';
 
 const UNSIMULATED_COMMANDS = ['alpha', 'completion'];
 
@@ -53,7 +53,7 @@ function* dispatch(process: Process, line: readonly string[]): Task<KubeadmError
   return new KubeadmError('\nerror: subcommand is required');
 }
 
-interface Found extends PlacedCommand {
+interface Found extends CommandWithPath {
   readonly words: readonly string[];
 }
 

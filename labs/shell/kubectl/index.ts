@@ -21,11 +21,11 @@ import {
 import { formatKlogLine } from '../../cluster/logging/klog.ts';
 import { parseFlags, type ParsedFlags } from '../../cluster/flags/index.ts';
 import { takesValue } from '../cobra.ts';
-import { absentFlagsOf, absentGlobalFlags } from './cli/absent-flags.ts';
+import { unsupportedFlagsOf, unsupportedGlobalFlags } from './cli/absent-flags.ts';
 import { bootCommands } from './cli/boot-commands.ts';
 import { usageFailure } from './objects/change.ts';
 import type { Command } from './cli/command.ts';
-import { findParent, isAbsent, isKnown, rootHelp } from './cli/command-names.ts';
+import { findParent, isUnsupported, isKnown, rootHelp } from './cli/command-names.ts';
 import type { Failure } from './cli/failure.ts';
 import { globalFlags } from './cli/flags.ts';
 import { formatHelp, formatOptions } from './cli/help.ts';
@@ -41,7 +41,7 @@ export const kubectl: Program = function* (process, argv, env) {
   const found = findCommand(bootCommands, line);
   const { command, words } = found.command ? found : findCommand(yield* loadCommands(), line);
   if (command === undefined) return yield* explain(process, words, line);
-  const absent = [...absentFlagsOf(command), ...absentGlobalFlags].filter(
+  const absent = [...unsupportedFlagsOf(command), ...unsupportedGlobalFlags].filter(
     ({ name }) => !command.flags.some((own) => own.name === name),
   );
   const flags = parseFlags(words, [...command.flags, ...globalFlags, ...absent]);
@@ -63,7 +63,7 @@ export const kubectl: Program = function* (process, argv, env) {
   const session = new Session(process, env, withImpliedOutput(flags), command);
   const result = yield* command.run(session);
   if (typeof result === 'number') return result;
-  yield* complain(process, session, result);
+  yield* printFailure(process, session, result);
   return result.code;
 };
 
@@ -71,7 +71,7 @@ function* loadCommands(): Task<readonly Command[]> {
   return (yield* loadModule('kubectl-commands')).commands;
 }
 
-function* complain(process: Process, session: Session, failed: Failure): Task<void> {
+function* printFailure(process: Process, session: Session, failed: Failure): Task<void> {
   if (session.verbosity >= 4 && failed.status) {
     const text = `server response object: %s[${JSON.stringify(failed.status, undefined, 2)}]`;
     yield* process.warn(formatKlogLine(process, 'I', 'helpers.go:246', text));
@@ -94,12 +94,12 @@ function findCommand(
     const path = at.map((one) => argv[one]).join(' ');
     const own = commands.find(({ name }) => name === path)?.flags ?? [];
     if (!word.startsWith('-')) at.push(index);
-    else if (takesValue(word, [...own, ...globalFlags, ...absentGlobalFlags])) index++;
+    else if (takesValue(word, [...own, ...globalFlags, ...unsupportedGlobalFlags])) index++;
   }
   for (const count of [3, 2, 1]) {
     const chosen = at.slice(0, count);
     const name = chosen.map((index) => argv[index]).join(' ');
-    if (isAbsent(name)) break;
+    if (isUnsupported(name)) break;
     const command =
       chosen.length === count
         ? commands.find((one) => one.name === name || one.aliases?.includes(name))
@@ -138,7 +138,7 @@ function* explain(
   }
   const starts = [3, 2, 1].map((count) => words.slice(0, count).join(' '));
   const commands = yield* loadCommands();
-  const absent = starts.find(isAbsent);
+  const absent = starts.find(isUnsupported);
   const parent = starts.map((start) => findParent(commands, start)).find(Boolean);
   if (absent !== undefined || parent === undefined) {
     yield* process.warn(`error: kubectl ${absent ?? name} is not part of this lab\n`);

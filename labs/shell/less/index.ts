@@ -10,7 +10,7 @@ import { Condition, wait, type Stream, type Task } from '../../cluster/kernel/in
 import { eachInput, openInput } from '../coreutils/input.ts';
 import { makeTool, type Tool } from '../coreutils/tool.ts';
 import { FullScreen } from '../full-screen.ts';
-import { holdInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../hold-input.ts';
 import { KeySource } from '../nano/key-source.ts';
 import { loadRegexEngine } from '../regex/index.ts';
 import { Pager } from './pager.ts';
@@ -71,7 +71,7 @@ function* page(tool: Tool, inputs: readonly Stream[]): Task<void> {
     let size = 0;
     for (const input of inputs) {
       for (let text = yield* input.read(); text !== ''; text = yield* input.read()) {
-        yield* holdInput(process, (size += text.length));
+        yield* chargeBufferedInput(process, (size += text.length));
         pager.append(text);
         yield* screen.paint(pager.render());
         while (!pager.needsMore) yield* wait(moved.changed);

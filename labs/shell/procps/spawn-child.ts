@@ -28,7 +28,7 @@ export function spawnChild(
 }
 
 /** A process and all its descendants. */
-export function familyOf(process: Process): Process[] {
+export function processTreeOf(process: Process): Process[] {
   const pids = new Set([process.pid]);
   return [...process.host.processes.values()].filter(({ parentPid, pid }) => {
     if (pids.has(parentPid)) pids.add(pid);

@@ -12,7 +12,7 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { hasOption, lastOption, parseOptions, type ParsedOptions } from '../getopt.ts';
 import { parseDuration } from './duration.ts';
-import { familyOf, spawnChild } from './spawn-child.ts';
+import { processTreeOf, spawnChild } from './spawn-child.ts';
 
 const options = {
   'kill-after': 'k:',
@@ -116,7 +116,7 @@ function* end(process: Process, child: Process, signal: Signal, limits: Limits):
     const command = child.argv[0];
     yield* process.warn(`timeout: sending signal ${signal.slice(3)} to command ‘${command}’\n`);
   }
-  for (const member of familyOf(child)) {
+  for (const member of processTreeOf(child)) {
     member.signal(signal);
     member.signal('SIGCONT');
   }

@@ -1,5 +1,5 @@
 import { limitSavedStates, type StepBudget } from './limits.ts';
-import type { Look, Reference, RegexProgram } from './program.ts';
+import type { Lookaround, Reference, RegexProgram } from './program.ts';
 
 /** A failed match, or a slot that has no position. */
 const NONE = -1;
@@ -51,7 +51,7 @@ export class Backtracker {
   }
 
   /** Runs the pattern, or the body of a look-around, and returns where the match ends. */
-  #run(start: number, from: number, look?: Look): number {
+  #run(start: number, from: number, look?: Lookaround): number {
     const stack = this.#stack;
     const base = stack.length;
     const isBackward = look?.isBehind ?? false;
@@ -87,7 +87,7 @@ export class Backtracker {
           at = this.#reference(step, at, isBackward);
           break;
         case 'look':
-          if (this.#look(step, at) === step.isNegated) at = NONE;
+          if (this.#matchLookaround(step, at) === step.isNegated) at = NONE;
       }
       while (at === NONE) {
         if (stack.length === base) return NONE;
@@ -109,7 +109,7 @@ export class Backtracker {
     return start >= 0 && this.#test(atom, start) === at ? start : NONE;
   }
 
-  #look(look: Look, at: number): boolean {
+  #matchLookaround(look: Lookaround, at: number): boolean {
     const stack = this.#stack;
     const base = stack.length;
     if (this.#run(look.body, at, look) === NONE) return false;

@@ -18,7 +18,7 @@ export interface Reference {
   readonly next: number;
 }
 
-export interface Look {
+export interface Lookaround {
   readonly op: 'look';
   readonly body: number;
   readonly isBehind: boolean;
@@ -29,7 +29,7 @@ export interface Look {
 export type Instruction =
   | Split
   | Reference
-  | Look
+  | Lookaround
   | { readonly op: 'character' | 'anchor'; readonly test: RegExp; readonly next: number }
   /** `advanced` fails if the position is still the one saved in the slot. */
   | { readonly op: 'save' | 'clear' | 'advanced'; readonly slot: number; readonly next: number }

@@ -9,16 +9,21 @@ type Ending = 'exited' | 'escaped' | 'closed' | 'lost';
 /** The client side of a session, after authentication. */
 export class ClientSession {
   readonly #process: Process;
-  readonly #wire: SshChannel;
+  readonly #channel: SshChannel;
   readonly #destination: Destination;
   readonly #hasTerminal: boolean;
   readonly #changed = new Condition();
   #ending: Ending | undefined;
   #exitCode = 255;
 
-  constructor(process: Process, wire: SshChannel, destination: Destination, hasTerminal: boolean) {
+  constructor(
+    process: Process,
+    channel: SshChannel,
+    destination: Destination,
+    hasTerminal: boolean,
+  ) {
     this.#process = process;
-    this.#wire = wire;
+    this.#channel = channel;
     this.#destination = destination;
     this.#hasTerminal = hasTerminal;
   }
@@ -26,8 +31,8 @@ export class ClientSession {
   /** Returns ssh's exit code. */
   *run(): Task<number> {
     const process = this.#process;
-    const output = new ReceiveBuffer(this.#wire);
-    const errors = new ReceiveBuffer(this.#wire);
+    const output = new ReceiveBuffer(this.#channel);
+    const errors = new ReceiveBuffer(this.#channel);
     const restore = this.#makeRaw();
     const writers = [
       process.go(output.run((text) => process.print(text))),
@@ -39,7 +44,7 @@ export class ClientSession {
     output.close();
     errors.close();
     for (const writer of writers) yield* wait(writer.done);
-    yield* this.#sayGoodbye(this.#ending);
+    yield* this.#printCloseMessage(this.#ending);
     restore();
     return this.#ending === 'exited' ? this.#exitCode : 255;
   }
@@ -55,7 +60,7 @@ export class ClientSession {
     };
     this.#process.hold({ release: restore });
     this.#process.onSignal('SIGWINCH', () => {
-      this.#wire.send({ type: 'window-change', ...terminal.size });
+      this.#channel.send({ type: 'window-change', ...terminal.size });
     });
     return restore;
   }
@@ -63,7 +68,7 @@ export class ClientSession {
   *#receive(output: ReceiveBuffer, errors: ReceiveBuffer): Task<void> {
     let hasExited = false;
     for (;;) {
-      const packet = yield* this.#wire.receive();
+      const packet = yield* this.#channel.receive();
       if (packet === 'lost' || packet === 'EOF') {
         if (hasExited) this.#end('exited');
         else this.#end(packet === 'EOF' ? 'closed' : 'lost');
@@ -86,13 +91,13 @@ export class ClientSession {
       const { send, isOver } = this.#hasTerminal
         ? escapes.filter(text)
         : { send: text, isOver: false };
-      if (!(yield* this.#wire.sendData('data', send))) return;
+      if (!(yield* this.#channel.sendData('data', send))) return;
       if (isOver) {
         this.#end('escaped');
         return;
       }
     }
-    this.#wire.send({ type: 'eof' });
+    this.#channel.send({ type: 'eof' });
   }
 
   #end(ending: Ending): void {
@@ -101,7 +106,7 @@ export class ClientSession {
   }
 
   /** Source: OpenSSH 9.2, clientloop.c: the end of `client_loop` */
-  *#sayGoodbye(ending: Ending): Task<void> {
+  *#printCloseMessage(ending: Ending): Task<void> {
     const { host, isQuiet } = this.#destination;
     if (ending === 'lost') {
       yield* this.#process.warn('client_loop: send disconnect: Broken pipe\r\n');

@@ -24,11 +24,11 @@ export function* serveSession(
   connection: Connection,
   title: string[],
 ): Task<number> {
-  const wire = new SshChannel(connection);
-  const first = yield* wire.receive();
+  const channel = new SshChannel(connection);
+  const first = yield* channel.receive();
   if (typeof first === 'string') return 255;
-  wire.send({ type: 'version', text: SSH_VERSION });
-  const second = yield* wire.receive();
+  channel.send({ type: 'version', text: SSH_VERSION });
+  const second = yield* channel.receive();
   if (typeof second === 'string' || second.type !== 'session') return 255;
   const { request } = second;
   const log = logger(process);
@@ -36,20 +36,20 @@ export function* serveSession(
   const from = `${address} port ${port}`;
   if (request.user !== 'root') {
     log(`Invalid user ${request.user} from ${from}`);
-    wire.send({ type: 'denied' });
-    yield* wire.receive();
+    channel.send({ type: 'denied' });
+    yield* channel.receive();
     return 255;
   }
   log(`Accepted publickey for root from ${from} ssh2: ED25519 SHA256:${keyOf(connection)}`);
   log('pam_unix(sshd:session): session opened for user root(uid=0) by (uid=0)');
   process.hold({ release: () => log('pam_unix(sshd:session): session closed for user root') });
   machineOf(process).systemd.sessions.open(process);
-  wire.send({ type: 'success' });
+  channel.send({ type: 'success' });
   const code =
     request.pty === undefined
-      ? yield* runOnPipes(process, wire, request, title)
-      : yield* runOnTerminal(process, wire, request, title);
-  wire.send({ type: 'exit-status', code });
+      ? yield* runOnPipes(process, channel, request, title)
+      : yield* runOnTerminal(process, channel, request, title);
+  channel.send({ type: 'exit-status', code });
   connection.close();
   return 0;
 }
@@ -93,7 +93,7 @@ function connectionEnvironment({ localAddress, remote }: Connection): Environmen
 
 function* runOnTerminal(
   process: Process,
-  wire: SshChannel,
+  channel: SshChannel,
   request: SessionRequest,
   title: string[],
 ): Task<number> {
@@ -101,18 +101,18 @@ function* runOnTerminal(
   const name = freeTerminalName(process);
   const tty = new Tty(machine, request.pty!, name);
   title[0] = `sshd: root@${name}`;
-  const env = { ...connectionEnvironment(wire.connection), SSH_TTY: `/dev/${name}` };
+  const env = { ...connectionEnvironment(channel.connection), SSH_TTY: `/dev/${name}` };
   const shell = startShell(process, request, [tty, tty, tty], env);
   if (shell === undefined) return 255;
   tty.sessionGroup = shell.group;
   tty.foregroundGroup = shell.group;
   process.hold({ release: () => tty.hangUp() });
-  const input = process.go(feedTerminal(process, wire, tty));
-  const output = process.go(showTerminal(wire, tty));
+  const input = process.go(feedTerminal(process, channel, tty));
+  const output = process.go(showTerminal(channel, tty));
   const exit = yield* wait(shell.exited);
   input.cancel();
   output.cancel();
-  yield* wire.sendData('data', tty.takeOutput());
+  yield* channel.sendData('data', tty.takeOutput());
   return statusOf(exit);
 }
 
@@ -122,9 +122,9 @@ function statusOf({ code, signal }: Exit): number {
 }
 
 /** Passes client input to the terminal. The login ends when the connection does. */
-function* feedTerminal(process: Process, wire: SshChannel, tty: Tty): Task<void> {
+function* feedTerminal(process: Process, channel: SshChannel, tty: Tty): Task<void> {
   for (;;) {
-    const packet = yield* wire.receive();
+    const packet = yield* channel.receive();
     if (typeof packet === 'string') {
       process.end({ code: 255 });
       return;
@@ -132,14 +132,14 @@ function* feedTerminal(process: Process, wire: SshChannel, tty: Tty): Task<void>
     if (packet.type === 'window-change') tty.resize(packet);
     if (packet.type !== 'data') continue;
     tty.input(packet.text);
-    wire.consumed(packet.text);
+    channel.consumed(packet.text);
   }
 }
 
-function* showTerminal(wire: SshChannel, tty: Tty): Task<void> {
+function* showTerminal(channel: SshChannel, tty: Tty): Task<void> {
   for (;;) {
     yield* wait(tty.outputChanged);
-    if (!(yield* wire.sendData('data', tty.takeOutput()))) return;
+    if (!(yield* channel.sendData('data', tty.takeOutput()))) return;
   }
 }
 
@@ -156,7 +156,7 @@ function freeTerminalName(process: Process): string {
 
 function* runOnPipes(
   process: Process,
-  wire: SshChannel,
+  channel: SshChannel,
   request: SessionRequest,
   title: string[],
 ): Task<number> {
@@ -165,12 +165,12 @@ function* runOnPipes(
   const ends = [stdin.reader, stdout.writer, stderr.writer];
   const held = [stdin.writer, stdout.reader, stderr.reader].map((end) => end.retain());
   process.hold({ release: () => held.forEach((end) => end.release()) });
-  const shell = startShell(process, request, ends, connectionEnvironment(wire.connection));
+  const shell = startShell(process, request, ends, connectionEnvironment(channel.connection));
   if (shell === undefined) return 255;
-  const input = process.go(feedPipe(process, wire, stdin.writer));
+  const input = process.go(feedPipe(process, channel, stdin.writer));
   const outputs = [
-    process.go(drainPipe(wire, 'data', stdout.reader)),
-    process.go(drainPipe(wire, 'stderr', stderr.reader)),
+    process.go(drainPipe(channel, 'data', stdout.reader)),
+    process.go(drainPipe(channel, 'stderr', stderr.reader)),
   ];
   const exit = yield* wait(shell.exited);
   for (const output of outputs) yield* wait(output.done);
@@ -178,11 +178,11 @@ function* runOnPipes(
   return statusOf(exit);
 }
 
-function* feedPipe(process: Process, wire: SshChannel, writer: Stream): Task<void> {
-  const outlet = new ReceiveBuffer(wire);
+function* feedPipe(process: Process, channel: SshChannel, writer: Stream): Task<void> {
+  const outlet = new ReceiveBuffer(channel);
   process.go(fillPipe(outlet, writer));
   for (;;) {
-    const packet = yield* wire.receive();
+    const packet = yield* channel.receive();
     if (typeof packet === 'string') {
       process.end({ code: 255 });
       return;
@@ -197,8 +197,8 @@ function* fillPipe(outlet: ReceiveBuffer, writer: Stream): Task<void> {
   writer.release();
 }
 
-function* drainPipe(wire: SshChannel, type: 'data' | 'stderr', reader: Stream): Task<void> {
+function* drainPipe(channel: SshChannel, type: 'data' | 'stderr', reader: Stream): Task<void> {
   for (let text = yield* reader.read(); text !== ''; text = yield* reader.read()) {
-    if (!(yield* wire.sendData(type, text))) return;
+    if (!(yield* channel.sendData(type, text))) return;
   }
 }

@@ -52,14 +52,14 @@ export const ssh: Program = function* (process, argv, env) {
   if (connection === undefined) return FAILED;
   const client = `${connection.localAddress} ${connection.localPort}`;
   process.view = (): SshView => ({ kind: 'ssh', client });
-  const wire = new SshChannel(connection);
-  if (!(yield* exchangeVersions(process, wire, destination))) return FAILED;
+  const channel = new SshChannel(connection);
+  if (!(yield* exchangeVersions(process, channel, destination))) return FAILED;
   const pty = yield* askForTerminal(process, destination, env['TERM'] ?? 'dumb');
   const { command, host, user } = destination;
-  wire.send({ type: 'session', request: { user, command, pty } });
-  const answer = yield* wire.receive();
+  channel.send({ type: 'session', request: { user, command, pty } });
+  const answer = yield* channel.receive();
   if (typeof answer !== 'string' && answer.type === 'success') {
-    return yield* new ClientSession(process, wire, destination, pty !== undefined).run();
+    return yield* new ClientSession(process, channel, destination, pty !== undefined).run();
   }
   const isDenied = typeof answer !== 'string';
   const where = `${connection.remote.address} port ${destination.port}`;
@@ -97,12 +97,12 @@ function* connect(process: Process, destination: Destination): Task<Connection |
 /** On failure, prints the error and returns false. */
 function* exchangeVersions(
   process: Process,
-  wire: SshChannel,
+  channel: SshChannel,
   destination: Destination,
 ): Task<boolean> {
   const { connectTimeoutSeconds: seconds, port } = destination;
-  const { connection } = wire;
-  wire.send({ type: 'version', text: SSH_VERSION });
+  const { connection } = channel;
+  channel.send({ type: 'version', text: SSH_VERSION });
   const timeout = seconds === undefined ? never : after(seconds * SECOND);
   const first = yield* select({ answer: connection.readable, timeout });
   const address = connection.remote.address;
@@ -111,7 +111,7 @@ function* exchangeVersions(
     yield* process.warn(`Connection to ${address} port ${port} timed out\r\n`);
     return false;
   }
-  const answer = yield* wire.receive();
+  const answer = yield* channel.receive();
   if (typeof answer !== 'string') return true;
   const [why, how] =
     answer === 'EOF'

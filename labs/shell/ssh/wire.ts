@@ -98,11 +98,11 @@ export class SshChannel {
  * window bounds its size.
  */
 export class ReceiveBuffer {
-  readonly #wire: SshChannel;
+  readonly #channel: SshChannel;
   readonly #texts = new Channel<string>(WINDOW);
 
-  constructor(wire: SshChannel) {
-    this.#wire = wire;
+  constructor(channel: SshChannel) {
+    this.#channel = channel;
   }
 
   give(text: string): void {
@@ -120,7 +120,7 @@ export class ReceiveBuffer {
       const text = yield* this.#texts.take();
       if (text === undefined) return;
       yield* write(text);
-      this.#wire.consumed(text);
+      this.#channel.consumed(text);
     }
   }
 }

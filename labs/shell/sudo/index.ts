@@ -16,7 +16,7 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { suggestInstead } from '../bash/instead.ts';
+import { suggestAlternative } from '../bash/instead.ts';
 import { parseOptions } from '../getopt.ts';
 import { spawnChild } from '../procps/spawn-child.ts';
 
@@ -64,7 +64,9 @@ const sudo: Program = function* (process, argv, environment) {
 function* run(process: Process, words: readonly string[], env: Environment): Task<number> {
   const child = spawnChild(process, words, env);
   if ('why' in child) {
-    yield* process.warn(`sudo: ${words[0]}: command not found\n${suggestInstead(words[0]!) ?? ''}`);
+    yield* process.warn(
+      `sudo: ${words[0]}: command not found\n${suggestAlternative(words[0]!) ?? ''}`,
+    );
     return 1;
   }
   process.hold({ release: () => child.signal('SIGTERM') });

@@ -22,7 +22,9 @@ const DEFAULT_LINES = 10;
 const NOT_RUNNING = 3;
 const UNKNOWN = 4;
 
-const looks: Readonly<Record<ActiveState, { readonly dot: string; readonly colour?: string }>> = {
+const stateStyles: Readonly<
+  Record<ActiveState, { readonly dot: string; readonly colour?: string }>
+> = {
   active: { dot: '●', colour: '1;32' },
   activating: { dot: '●', colour: '1;33' },
   deactivating: { dot: '●', colour: '1;33' },
@@ -71,7 +73,7 @@ function cut(text: string, columns: number | undefined): string {
 /** Source: systemd 252, src/systemctl/systemctl-show.c: `print_status_info` */
 function unitLines(request: Request, service: Service): Line[] {
   const { file, lastRun, state, mainProcess } = service;
-  const { dot, colour } = looks[state];
+  const { dot, colour } = stateStyles[state];
   const fileState = request.systemd.store.stateOf(file);
   const preset = fileState === 'static' ? '' : '; preset: enabled';
   const load = file.isBad ? request.paint('bad-setting', '1;31') : 'loaded';

@@ -13,7 +13,7 @@ import type { Program } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
 import { parseOptions } from '../getopt.ts';
 import { Request } from './request.ts';
-import { absentVerbs, verbs } from './verbs.ts';
+import { unsupportedVerbs, verbs } from './verbs.ts';
 
 const options = {
   all: 'a',
@@ -52,7 +52,7 @@ export const systemctl: Program = function* (process, argv, env) {
   const name = parsed.operands[0] ?? 'list-units';
   const verb = Object.hasOwn(verbs, name) ? verbs[name] : undefined;
   if (verb === undefined) {
-    const why = absentVerbs.has(name)
+    const why = unsupportedVerbs.has(name)
       ? `systemctl: "${name}" is not modelled in this lab`
       : `Unknown command verb ${name}.`;
     yield* process.warn(`${why}\n`);

@@ -23,7 +23,7 @@ function* daemonReload(request: Request): Task<number> {
 }
 
 /** Real verbs that aren't modelled. */
-export const absentVerbs: ReadonlySet<string> = new Set([
+export const unsupportedVerbs: ReadonlySet<string> = new Set([
   ...['add-requires', 'add-wants', 'cancel', 'clean', 'condrestart', 'default'],
   ...['emergency', 'freeze', 'get-default', 'halt', 'isolate', 'kexec', 'link'],
   ...['list-automounts', 'list-dependencies', 'list-jobs', 'list-machines', 'list-paths'],

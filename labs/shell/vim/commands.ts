@@ -12,7 +12,7 @@ export interface EditorContext {
   ask(mark: string): Task<string | undefined>;
   /** Runs insert mode until Esc. */
   insert(): Task<void>;
-  say(message: string): void;
+  showMessage(message: string): void;
   /** Replays the last change, for `.`. */
   repeat(): void;
 }
@@ -110,10 +110,14 @@ function stay({ column, line }: VimText): Motion {
   return { line, column };
 }
 
-function seek({ say, text }: EditorContext, { pattern }: LastSearch, isBack: boolean): Motion {
+function seek(
+  { showMessage, text }: EditorContext,
+  { pattern }: LastSearch,
+  isBack: boolean,
+): Motion {
   const found = pattern === '' ? undefined : search(pattern, text, isBack);
   if (found) return found;
-  say(
+  showMessage(
     pattern === '' ? 'E35: No previous regular expression' : `E486: Pattern not found: ${pattern}`,
   );
   return stay(text);
@@ -199,7 +203,7 @@ function* operateOnLines(
     text.moveTo(first, indentOf(text.lines[first]!));
   }
   if (count > 2 && 'dy'.includes(operator)) {
-    editor.say(operator === 'y' ? `${count} lines yanked` : `${count} fewer lines`);
+    editor.showMessage(operator === 'y' ? `${count} lines yanked` : `${count} fewer lines`);
   }
 }
 
@@ -216,7 +220,7 @@ function* change(editor: EditorContext, key: string, count: number): Task<boolea
     case 'u':
     case '\u0012':
       if (!text.undoOrRedo(key === 'u'))
-        editor.say(`Already at ${key === 'u' ? 'oldest' : 'newest'} change`);
+        editor.showMessage(`Already at ${key === 'u' ? 'oldest' : 'newest'} change`);
       return false;
     case '.':
       editor.repeat();
@@ -251,7 +255,7 @@ function* change(editor: EditorContext, key: string, count: number): Task<boolea
     case 'q':
     case 'm':
     case '"':
-      editor.say(`${key} is not part of this lab's vi`);
+      editor.showMessage(`${key} is not part of this lab's vi`);
       return false;
     default:
       return false;

@@ -78,7 +78,7 @@ export class VimEditor {
       next: () => this.#nextKey(),
       ask: (mark) => this.#ask(mark),
       insert: () => this.#insert(),
-      say: (message) => {
+      showMessage: (message) => {
         this.#message = message;
       },
       repeat: () => this.#keys.repeat(this.#lastChange),

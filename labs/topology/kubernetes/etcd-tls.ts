@@ -18,12 +18,12 @@ export function etcdMemberFiles(machine: MachineSpec): MachineFiles {
   const config = etcdHostConfiguration(machine);
   return {
     ...certificateFiles(config, 'etcd-ca', 'etcd-server', 'etcd-peer'),
-    ...etcdctlLogin(machine),
+    ...etcdctlCredentialFiles(machine),
   };
 }
 
 /** A client certificate for administering etcd, and an etcdctl that uses it by default. */
-export function etcdctlLogin(machine: MachineSpec): MachineFiles {
+export function etcdctlCredentialFiles(machine: MachineSpec): MachineFiles {
   const config = etcdHostConfiguration(machine);
   return {
     ...authorityFile,

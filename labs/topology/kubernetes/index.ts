@@ -17,7 +17,7 @@ export { balancerFiles } from './balancer.ts';
 export { emptyHostFiles } from './empty-hosts.ts';
 export { DNS_PATH, KUBEADM_PATH, PROXY_PATH } from './addons.ts';
 export { clusterConfiguration, nodeConfiguration } from './configuration.ts';
-export { etcdctlLogin, etcdMemberFiles } from './etcd-tls.ts';
+export { etcdctlCredentialFiles, etcdMemberFiles } from './etcd-tls.ts';
 export { namedKubeconfig } from './kubeconfigs.ts';
 export { addUpstreamDns } from './name-server.ts';
 export { controlPlaneFiles, modeOf, SUPER_ADMIN, workerFiles } from './node.ts';

@@ -14,7 +14,7 @@ import {
   issueServiceAccountKey,
   type AuthorityName,
   type CertificateContent,
-  type Issuance,
+  type SigningInputs,
   type KeyPair,
 } from '../../shell/kubeadm/generate/certificates.ts';
 import type { MachineFiles } from '../profiles/machine-files.ts';
@@ -24,7 +24,7 @@ const BUILT_SECONDS = EPOCH_SECONDS - 600;
 
 const defaults = defaultClusterConfiguration(LATEST_VERSION);
 
-function issuance(file: string): Issuance {
+function issuance(file: string): SigningInputs {
   const half = (label: string, basis: number): string =>
     hash32(`${file}/${label}`, basis).toString(16).padStart(8, '0');
   return { nowSeconds: BUILT_SECONDS, newId: (label) => half(label, 1) + half(label, 2) };

@@ -60,7 +60,7 @@ function findRunning({ processes }: Machine, name: string): Process | undefined 
 
 function findGap(machines: readonly Machine[], from: number, to: number): Gap | undefined {
   const gaps = machines.flatMap((machine): Gap[] => {
-    const view = findRunning(machine, 'kube-apiserver')?.look() as ApiServerView | undefined;
+    const view = findRunning(machine, 'kube-apiserver')?.readView() as ApiServerView | undefined;
     if (view?.isReady !== true || view.certificateExpiry <= from) return [];
     return [{ from, until: Math.min(to, view.certificateExpiry), controlPlane: machine.files }];
   });

@@ -25,7 +25,7 @@ import {
   controlPlaneFiles,
   DNS_PATH,
   emptyHostFiles,
-  etcdctlLogin,
+  etcdctlCredentialFiles,
   etcdMemberFiles,
   KUBEADM_PATH,
   modeOf,
@@ -181,7 +181,7 @@ function filesOf(machine: MachineSpec, topology: TopologySpec, isFormat1 = false
         ...(!topology.isForManifests && { [APPLICATION_PATH]: applicationManifest(topology) }),
         ...(!isStacked(topology) && {
           ...etcdctlFiles(topology, 'https'),
-          ...etcdctlLogin(machine),
+          ...etcdctlCredentialFiles(machine),
         }),
       };
     case 'etcd':

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import {
-  diffThreeWays,
-  diffTwoWays,
+  createThreeWayPatch,
+  createTwoWayPatch,
   MergeError,
-  mergeStrategically,
+  applyStrategicMergePatch,
   type JsonFields,
 } from '../../../labs/cluster/api/index.ts';
 
@@ -19,9 +19,11 @@ test.each([[[udp, tcp]], [[udp, tcp, metrics]], [[udp, metrics, tcp]]])(
   (ports) => {
     const before = service(ports);
     const after = { spec: { ports, type: 'NodePort' } };
-    expect(diffTwoWays('Service', before, after)).toEqual({ spec: { type: 'NodePort' } });
-    expect(diffThreeWays('Service', before, after, before)).toEqual({ spec: { type: 'NodePort' } });
-    expect(diffThreeWays('Service', {}, before, before)).toEqual({});
+    expect(createTwoWayPatch('Service', before, after)).toEqual({ spec: { type: 'NodePort' } });
+    expect(createThreeWayPatch('Service', before, after, before)).toEqual({
+      spec: { type: 'NodePort' },
+    });
+    expect(createThreeWayPatch('Service', {}, before, before)).toEqual({});
   },
 );
 
@@ -44,34 +46,34 @@ test.each<[string, JsonFields[], JsonFields[], JsonFields[]]>([
   ['adding a second protocol has no effect, as upstream', [udp], [udp, tcp], [udp]],
   ['deletions are applied before changes', [udp, tcp, metrics], [udp, metrics], [udp, metrics]],
 ])('kubectl edit: %s', (_rule, before, wanted, result) => {
-  const patch = diffTwoWays('Service', service(before), service(wanted));
-  expect(mergeStrategically('Service', service(before), patch)).toEqual(service(result));
+  const patch = createTwoWayPatch('Service', service(before), service(wanted));
+  expect(applyStrategicMergePatch('Service', service(before), patch)).toEqual(service(result));
 });
 
 test('kubectl apply: removing one protocol removes both, as upstream', () => {
   const before = service([udp, tcp, metrics]);
-  const patch = diffThreeWays('Service', before, service([udp, metrics]), before);
-  expect(mergeStrategically('Service', before, patch)).toEqual(service([metrics]));
+  const patch = createThreeWayPatch('Service', before, service([udp, metrics]), before);
+  expect(applyStrategicMergePatch('Service', before, patch)).toEqual(service([metrics]));
 });
 
 test('kubectl apply: changes and deletions are sent in the order of the file', () => {
   const before = service([{ ...web, appProtocol: 'http' }, metrics, udp]);
   const wanted = service([web, { ...metrics, targetPort: 1 }]);
-  const patch = diffThreeWays('Service', before, wanted, before);
-  expect(mergeStrategically('Service', before, patch)).toEqual(wanted);
+  const patch = createThreeWayPatch('Service', before, wanted, before);
+  expect(applyStrategicMergePatch('Service', before, patch)).toEqual(wanted);
 });
 
 test.each<[string, JsonFields, JsonFields]>([
   ['$patch: replace', service([web]), service([{ $patch: 'replace' }, udp, tcp])],
   ['a new list', { spec: {} }, service([udp, tcp])],
 ])('%s keeps both protocols', (_rule, before, patch) => {
-  expect(mergeStrategically('Service', before, patch)).toEqual(service([udp, tcp]));
+  expect(applyStrategicMergePatch('Service', before, patch)).toEqual(service([udp, tcp]));
 });
 
 test('a patch whose items contradict its $setElementOrder is rejected', () => {
   const order = [{ port: 53 }, { port: 80 }];
   const patch = { spec: { '$setElementOrder/ports': order, ports: [{ port: 80 }, { port: 53 }] } };
-  expect(mergeStrategically('Service', service([udp, web]), patch)).toEqual(
+  expect(applyStrategicMergePatch('Service', service([udp, web]), patch)).toEqual(
     new MergeError(
       'The order in patch list:\n[map[port:80] map[port:53]]\n' +
         " doesn't match $setElementOrder list:\n[map[port:53] map[port:80]]\n",

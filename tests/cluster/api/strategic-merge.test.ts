@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import {
   MergeError,
-  mergeStrategically,
+  applyStrategicMergePatch,
   type JsonFields,
 } from '../../../labs/cluster/api/index.ts';
 
@@ -19,7 +19,7 @@ const pod = {
 
 const patched = (patch: JsonFields): typeof pod => {
   const before = structuredClone(pod);
-  const merged = mergeStrategically('Pod', pod, patch);
+  const merged = applyStrategicMergePatch('Pod', pod, patch);
   expect(pod).toEqual(before);
   if (merged instanceof MergeError) throw merged;
   return merged as typeof pod;
@@ -76,7 +76,7 @@ test.each([
   [{ spec: { $patch: 'merge' } }, 'unknown patch type: merge in map: map[$patch:merge]'],
   [{ spec: { $retainKeys: ['a'], nodeName: 'n' } }, 'invalid patch format of retainKeys'],
 ] as const)('refuses %j', (patch, why) => {
-  const merged = mergeStrategically('Pod', pod, patch as unknown as JsonFields);
+  const merged = applyStrategicMergePatch('Pod', pod, patch as unknown as JsonFields);
   expect(merged).toBeInstanceOf(MergeError);
   expect((merged as MergeError).message).toBe(why);
 });

@@ -117,9 +117,16 @@ test.each([
   { kind: eventKind, max: 20_000 },
 ])('a lab holds $max $kind.plural', ({ kind, max }) => {
   const admit = (operation: string, count: number): unknown => {
-    const surroundings = { usageOf: () => ({ count, bytes: 0 }) };
+    const admissionContext = { usageOf: () => ({ count, bytes: 0 }) };
     const object = { metadata: { name: 'one' } };
-    const admission = { kind, operation, object, name: 'one', user: { groups: [] }, surroundings };
+    const admission = {
+      kind,
+      operation,
+      object,
+      name: 'one',
+      user: { groups: [] },
+      admissionContext,
+    };
     return storageLimit.admit(admission as unknown as Admission).next().value;
   };
   expect(admit('create', max - 1)).toBeUndefined();

@@ -9,7 +9,7 @@ import { escalation } from '../../../labs/cluster/apiserver/admission/escalation
 import type { Admission } from '../../../labs/cluster/apiserver/admission/index.ts';
 import { findMissing } from '../../../labs/cluster/apiserver/authorization/rules.ts';
 import type { User } from '../../../labs/cluster/apiserver/pipeline/request.ts';
-import { gather } from '../../../labs/cluster/controllers/clusterrole-aggregation/index.ts';
+import { aggregateRules } from '../../../labs/cluster/controllers/clusterrole-aggregation/index.ts';
 import { authorizerFor, parseRequest, type TestObject } from './authorizers.ts';
 
 const alice: User = { name: 'alice', groups: ['developers'] };
@@ -198,14 +198,14 @@ describe('RBAC escalation', () => {
   });
 
   function isAdmitted(held: TestObject[], object: TestObject, old?: TestObject): boolean {
-    const surroundings = {
+    const admissionContext = {
       authorizer: authorizerFor(['RBAC'], held),
       *find() {
         return reader;
       },
     };
     const kind = kinds.find((one) => one.kind === object.kind);
-    const request = { ...object.metadata, kind, object, old, surroundings, user: alice };
+    const request = { ...object.metadata, kind, object, old, admissionContext, user: alice };
     const admission = { ...request, operation: old ? 'update' : 'create' } as unknown as Admission;
     return escalation.admit(admission).next().value === undefined;
   }
@@ -291,6 +291,8 @@ describe('RBAC aggregation', () => {
       [pods, nodes],
     ],
   ])('%s', (_rule, clusterRoleSelectors, rules) => {
-    expect(gather({ ...self, aggregationRule: { clusterRoleSelectors } }, roles)).toEqual(rules);
+    expect(aggregateRules({ ...self, aggregationRule: { clusterRoleSelectors } }, roles)).toEqual(
+      rules,
+    );
   });
 });

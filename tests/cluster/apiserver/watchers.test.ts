@@ -25,7 +25,7 @@ function notifiedWatchers(object: KubeObject, previous?: KubeObject, gone?: stri
     waiting: add('waiting', ''),
   };
   if (gone !== undefined) watchers.delete(all[gone as keyof typeof all]);
-  watchers.tell({ type: 'MODIFIED', key: '/web', revision: 2, object, previous });
+  watchers.notify({ type: 'MODIFIED', key: '/web', revision: 2, object, previous });
   return notifiedNames;
 }
 

@@ -14,8 +14,8 @@ import {
 import type { ReconcileContext } from '../../../labs/cluster/client/controller/index.ts';
 import { Expectations } from '../../../labs/cluster/client/controller/expectations.ts';
 import { WorkQueue } from '../../../labs/cluster/client/controller/workqueue.ts';
-import { createSlowly } from '../../../labs/cluster/client/pod-control/index.ts';
-import { findDue } from '../../../labs/cluster/controllers/cronjob/due.ts';
+import { slowStartBatch } from '../../../labs/cluster/client/pod-control/index.ts';
+import { findScheduleTimes } from '../../../labs/cluster/controllers/cronjob/due.ts';
 import {
   placementOn,
   podTemplateOf,
@@ -28,7 +28,7 @@ import { countFailures } from '../../../labs/cluster/controllers/job/back-off.ts
 import { finishingCondition } from '../../../labs/cluster/controllers/job/conditions.ts';
 import {
   formatIndexes,
-  needlessPods,
+  surplusIndexedPods,
   parseIndexes,
 } from '../../../labs/cluster/controllers/job/indexes.ts';
 import { RangeSet } from '../../../labs/cluster/controllers/node-ipam/range-set.ts';
@@ -78,7 +78,7 @@ it.each([
       yield* sleep(SECOND);
       return at === failing ? 'refused' : undefined;
     });
-    const { made } = yield* createSlowly(
+    const { made } = yield* slowStartBatch(
       { expectations, key: 'a', process } as ReconcileContext,
       tasks,
     );
@@ -207,7 +207,10 @@ describe('Job', () => {
       indexed('c', '1'),
       indexed('d', '2'),
     ];
-    expect(names(needlessPods({ spec: { completions: 2 } } as Job, pods, NOW))).toEqual(['b', 'd']);
+    expect(names(surplusIndexedPods({ spec: { completions: 2 } } as Job, pods, NOW))).toEqual([
+      'b',
+      'd',
+    ]);
   });
 
   it.each<[string, PodFacts, number]>([
@@ -249,7 +252,7 @@ it.each([
     spec: {},
   } as CronJob;
   const at = created + missed * 60;
-  expect(findDue(cronJob, parseSchedule('* * * * *') as CronSchedule, at + 1)).toEqual({
+  expect(findScheduleTimes(cronJob, parseSchedule('* * * * *') as CronSchedule, at + 1)).toEqual({
     at,
     nextAt: at + 60,
     hasMissedMany,

@@ -5,8 +5,11 @@ import {
   type Job,
   type Pod,
 } from '../../../labs/cluster/api/index.ts';
-import { findDue } from '../../../labs/cluster/controllers/cronjob/due.ts';
-import { countFailures, pauseUs } from '../../../labs/cluster/controllers/job/back-off.ts';
+import { findScheduleTimes } from '../../../labs/cluster/controllers/cronjob/due.ts';
+import {
+  countFailures,
+  remainingBackoffUs,
+} from '../../../labs/cluster/controllers/job/back-off.ts';
 import { finishingCondition } from '../../../labs/cluster/controllers/job/conditions.ts';
 import { hasFailed } from '../../../labs/cluster/controllers/job/tally.ts';
 import { EPOCH_SECONDS, SECOND } from '../../../labs/cluster/kernel/index.ts';
@@ -34,7 +37,7 @@ it.each([
   [1, 9, 1],
   [1, 11, 0],
 ])('Job back-off after %i failures, the last %i s ago, is %i s', (count, ago, seconds) => {
-  expect(pauseUs({ count, lastAt: NOW - ago }, NOW_US)).toBe(seconds * SECOND);
+  expect(remainingBackoffUs({ count, lastAt: NOW - ago }, NOW_US)).toBe(seconds * SECOND);
 });
 
 it.each([
@@ -99,6 +102,8 @@ it.each([
     } as CronJob;
     const schedule = parseSchedule('* * * * *');
     if (typeof schedule === 'string') throw new Error(schedule);
-    expect(findDue(cronJob, schedule, last + since)?.at).toBe(expected && last + expected);
+    expect(findScheduleTimes(cronJob, schedule, last + since)?.at).toBe(
+      expected && last + expected,
+    );
   },
 );

@@ -4,7 +4,7 @@ import { Expectations } from '../../../labs/cluster/client/controller/expectatio
 import {
   isActive,
   isAvailable,
-  victimsOf,
+  choosePodsToDelete,
 } from '../../../labs/cluster/client/pod-control/index.ts';
 import {
   rolloutLimitsOf,
@@ -67,8 +67,8 @@ describe('ReplicaSet', () => {
   ])('scaling down deletes %s', (_rule, victim, survivor) => {
     const pods = [pod('a', survivor), pod('z', victim)];
     const related = ['x', 'y'].map((name) => pod(name, { node: 'crowded' }));
-    expect(names(victimsOf(pods, related, 1, NOW))).toEqual(['z']);
-    expect(names(victimsOf(pods.toReversed(), related, 1, NOW))).toEqual(['z']);
+    expect(names(choosePodsToDelete(pods, related, 1, NOW))).toEqual(['z']);
+    expect(names(choosePodsToDelete(pods.toReversed(), related, 1, NOW))).toEqual(['z']);
   });
 
   it.each<[PodFacts, boolean]>([

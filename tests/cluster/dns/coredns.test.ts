@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ACCOUNT_FOLDER } from '../../../labs/cluster/client/rest/in-cluster.ts';
+import { SERVICE_ACCOUNT_DIR } from '../../../labs/cluster/client/rest/in-cluster.ts';
 import { corednsImages, upstreamDnsServer } from '../../../labs/cluster/dns/index.ts';
 import {
   Kernel,
@@ -10,7 +10,7 @@ import {
   type Task,
 } from '../../../labs/cluster/kernel/index.ts';
 import { Machine } from '../../../labs/cluster/machine/index.ts';
-import { askServer, type RecordType } from '../../../labs/cluster/net/dns/index.ts';
+import { queryServer, type RecordType } from '../../../labs/cluster/net/dns/index.ts';
 
 const program = [...corednsImages.values()][0]!.programs.get('/coredns')!;
 const FORWARD = 'forward . 10.0.0.2';
@@ -37,7 +37,7 @@ class Server {
       streams: [],
     });
     this.configure(...lines);
-    this.#machine.install(`${ACCOUNT_FOLDER}/token`, 'token');
+    this.#machine.install(`${SERVICE_ACCOUNT_DIR}/token`, 'token');
     const env = { KUBERNETES_SERVICE_HOST: '10.0.0.2', KUBERNETES_SERVICE_PORT: '443' };
     const streams = [new NullStream(), this.log, this.log];
     this.process = this.#machine.spawn({ program, argv: ['coredns', '-conf=/C'], env, streams });
@@ -58,7 +58,7 @@ class Server {
     const [name = '', type = 'A'] = query.split(' ');
     let result = '';
     function* client(process: Process): Task<number> {
-      const found = yield* askServer(process, '10.0.0.5', [{ name, type: type as RecordType }], {
+      const found = yield* queryServer(process, '10.0.0.5', [{ name, type: type as RecordType }], {
         timeout: 1,
       });
       result =

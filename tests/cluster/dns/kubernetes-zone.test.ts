@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import type { KubeObject } from '../../../labs/cluster/api/index.ts';
 import { Lister } from '../../../labs/cluster/client/informer/lister.ts';
 import { parseCorefile, type ServerBlock } from '../../../labs/cluster/dns/corefile.ts';
-import { kubernetesPlugin, type ClusterNames } from '../../../labs/cluster/dns/kubernetes-zone.ts';
+import {
+  kubernetesPlugin,
+  type ClusterListers,
+} from '../../../labs/cluster/dns/kubernetes-zone.ts';
 import { REFUSED, type Answer, type Plugin } from '../../../labs/cluster/dns/plugin.ts';
 import { Random } from '../../../labs/cluster/kernel/index.ts';
 import type { RecordType } from '../../../labs/cluster/net/dns/index.ts';
@@ -30,7 +33,7 @@ const slice = (
 const http = [{ name: 'http', port: 80, protocol: 'TCP' }];
 const headless = { clusterIP: 'None' };
 
-const names: ClusterNames = {
+const names: ClusterListers = {
   services: listerOf([
     service('web', { clusterIP: '10.96.0.7', ports: http }),
     service('web', { clusterIP: '10.96.0.8', ports: http }, 'other'),

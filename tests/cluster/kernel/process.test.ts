@@ -212,7 +212,7 @@ test('exceptions in cleanup, signal handlers, views and timers are contained', (
   kernel.after(SECOND, fail);
   untidy.signal('SIGKILL');
   touchy.signal('SIGHUP');
-  expect(opaque.look()).toBeUndefined();
+  expect(opaque.readView()).toBeUndefined();
   kernel.run(2 * SECOND);
   expect([untidy, touchy, opaque].map(({ state }) => state)).toEqual([
     'exited',

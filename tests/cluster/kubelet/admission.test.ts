@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Node } from '../../../labs/cluster/api/index.ts';
-import { whyNotAdmitted } from '../../../labs/cluster/kubelet/admission.ts';
+import { checkAdmission } from '../../../labs/cluster/kubelet/admission.ts';
 import { podMemoryLimitOf } from '../../../labs/cluster/kubelet/memory-limit.ts';
 import { webPod } from './stand-ins.ts';
 
@@ -28,7 +28,7 @@ it.each([
   [{ 'example.com/gpu': '2' }, [], 'example.com/gpu, requested: 2, used: 0, capacity: 1'],
   [{ 'example.com/unlisted': '2' }, [], undefined],
 ])('a pod that requests %j beside %j is short of %s', (requests, others, short) => {
-  expect(whyNotAdmitted(asking(requests), others.map(asking), nodeWith())).toEqual(
+  expect(checkAdmission(asking(requests), others.map(asking), nodeWith())).toEqual(
     short && {
       reason: `OutOf${short.split(',')[0]}`,
       message: `Node didn't have enough resource: ${short}`,
@@ -47,7 +47,7 @@ it.each([
   [{ tolerations }, ['a:NoExecute', 'b:NoExecute'], 'TaintToleration'],
 ])('a pod with %j on a node with the taints %j is rejected for %s', (spec, taints, reason) => {
   const node = nodeWith(taints.map((one) => ({ key: one[0], effect: one.slice(2) })));
-  expect(whyNotAdmitted(webPod(spec), [], node)?.reason).toBe(reason);
+  expect(checkAdmission(webPod(spec), [], node)?.reason).toBe(reason);
 });
 
 it.each([

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { PodStatus } from '../../../labs/cluster/api/index.ts';
 import { Kernel, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { deadlineUsOf } from '../../../labs/cluster/kubelet/active-deadline.ts';
-import { makePodStatus, type PodFacts } from '../../../labs/cluster/kubelet/pod-status.ts';
+import { makePodStatus, type PodStatusInputs } from '../../../labs/cluster/kubelet/pod-status.ts';
 import { webPod } from './stand-ins.ts';
 
 const run = (attempt: number, exitCode?: number) => {
@@ -23,7 +23,7 @@ function statusOf(own: object, previous?: PodStatus): PodStatus {
     containers: [],
   };
   return makePodStatus(
-    { ...usual, ...probes, reasons: new Map(), ...own } as unknown as PodFacts,
+    { ...usual, ...probes, reasons: new Map(), ...own } as unknown as PodStatusInputs,
     previous,
   );
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Node, Pod, PodSpec } from '../../../labs/cluster/api/index.ts';
 import { MIB, SECOND } from '../../../labs/cluster/kernel/index.ts';
-import { checkPressure, whyNotAdmitted } from '../../../labs/cluster/kubelet/admission.ts';
+import { checkPressure, checkAdmission } from '../../../labs/cluster/kubelet/admission.ts';
 import type { KubeletConfiguration } from '../../../labs/cluster/kubelet/config/configuration.ts';
 import { formatEvictionMessage, rankPods } from '../../../labs/cluster/kubelet/eviction/ranking.ts';
 import {
@@ -179,6 +179,6 @@ describe('admission', () => {
     ['a NoExecute taint', pod(), [], node('NoExecute'), 'TaintToleration'],
     ['a tolerated one', pod({}, { tolerations }), [], node('NoExecute'), undefined],
   ])('%s', (_name, one, others, on, reason) => {
-    expect(whyNotAdmitted(one, others, on)?.reason).toBe(reason);
+    expect(checkAdmission(one, others, on)?.reason).toBe(reason);
   });
 });

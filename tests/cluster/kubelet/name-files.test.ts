@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Kernel } from '../../../labs/cluster/kernel/index.ts';
-import { checkPodDns, nameMounts } from '../../../labs/cluster/kubelet/name-files.ts';
+import { checkPodDns, dnsMounts } from '../../../labs/cluster/kubelet/name-files.ts';
 import type { Settings } from '../../../labs/cluster/kubelet/settings.ts';
 import { bareMachine, runPart, webPod } from './stand-ins.ts';
 
@@ -23,7 +23,7 @@ function podFile(path: string, spec: object, own: object = {}): string | undefin
       'options ndots:1\noptions edns0\n',
   });
   const settings = { ...defaults, ...own } as unknown as Settings;
-  const mounts = nameMounts(machine, settings, webPod(spec), '10.244.1.2');
+  const mounts = dnsMounts(machine, settings, webPod(spec), '10.244.1.2');
   return machine.files.read(mounts.find(({ at }) => at === path)!.from);
 }
 

@@ -11,7 +11,7 @@ import { formatRfc3339, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { withContainersEnded } from '../../../labs/cluster/kubelet/final-status.ts';
 import { conditionsOf } from '../../../labs/cluster/kubelet/pod-conditions.ts';
 import { phaseOf } from '../../../labs/cluster/kubelet/pod-phase.ts';
-import type { PodFacts } from '../../../labs/cluster/kubelet/pod-status.ts';
+import type { PodStatusInputs } from '../../../labs/cluster/kubelet/pod-status.ts';
 import { shouldRestart } from '../../../labs/cluster/kubelet/restart-policy.ts';
 import { podWith, type Containers } from './statuses.ts';
 
@@ -113,7 +113,7 @@ describe('pod conditions', () => {
   function condition(pod: Pod, type: string, phase = 'Running', previous: PodCondition[] = []) {
     const { containerStatuses = [], initContainerStatuses: initStatuses = [] } = pod.status!;
     const known = { containerStatuses, initStatuses, phase, isInitialized: phase !== 'Pending' };
-    const facts = { pod, wallUs: 60 * SECOND } as PodFacts;
+    const facts = { pod, wallUs: 60 * SECOND } as PodStatusInputs;
     return conditionsOf(facts, known, previous).find((one) => one.type === type)!;
   }
 

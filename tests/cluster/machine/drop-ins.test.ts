@@ -31,10 +31,10 @@ it.each([
   ['[Service]\nRestart=yes', { restart: 'always' }, /Failed to parse service restart specifier/],
   ['[Service]\nEnvironment=A=--a --b', {}, /Invalid environment assignment, ignoring: --b/],
   ['[Service]\nMemoryMax=1G', {}, /a.conf:2: This lab does not model MemoryMax=: ignored/],
-])('the drop-in %j', (text, expected, complaint) => {
+])('the drop-in %j', (text, expected, warning) => {
   const file = read({ [`${ETC}/a.conf`]: text });
   expect(file).toMatchObject(expected);
-  expect(file.complaints.join('\n')).toMatch(complaint);
+  expect(file.warnings.join('\n')).toMatch(warning);
 });
 
 it('a drop-in under /run is gone after a boot', () => {

@@ -265,7 +265,7 @@ describe('kube-scheduler', () => {
 
   it('fails over quickly on SIGTERM, but only after lease expiry on SIGKILL', () => {
     const viewOf = (process: ReturnType<SchedulerLab['startScheduler']>): SchedulerView =>
-      process.look() as SchedulerView;
+      process.readView() as SchedulerView;
     const first = lab.startScheduler();
     lab.run(3);
     const second = lab.startScheduler('--secure-port=10260');

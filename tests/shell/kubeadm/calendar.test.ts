@@ -4,7 +4,7 @@ import { EPOCH_SECONDS } from '../../../labs/cluster/kernel/index.ts';
 import { decodeJwt } from '../../../labs/cluster/net/tls/jwt.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { parts } from '../../../labs/host/parts.ts';
-import { findFileMoves } from '../../../labs/host/repair/files.ts';
+import { findFileActions } from '../../../labs/host/repair/files.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { stackedTopology, withKubeadm } from '../../../labs/topology/spec.ts';
@@ -153,7 +153,7 @@ describe('after 366 days', () => {
 
   it('Solve doesn’t replace a new certificate with the expired original', () => {
     sh(`ssh cp-1 'cd /etc/kubernetes/pki; cp ca.crt front-proxy-client.crt'`);
-    expect([...findFileMoves(session.situationOf(''))]).toEqual([]);
+    expect([...findFileActions(session.repairContextOf(''))]).toEqual([]);
   });
 
   it('kube-proxy and CoreDNS aren’t refused with the tokens they started with', () => {

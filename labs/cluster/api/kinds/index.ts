@@ -46,7 +46,7 @@ import { statefulSetKind } from './stateful-set.ts';
 import { replicationControllerKind } from './replication-controller.ts';
 import { resourceQuotaKind } from './resource-quota.ts';
 import { limitRangeKind } from './limit-range.ts';
-import { usedKindKind } from './used-kind.ts';
+import { usageMarkerKind } from './used-kind.ts';
 
 export type * from './affinity.ts';
 export * from './certificate-signing-request.ts';
@@ -209,7 +209,7 @@ export const kinds: readonly Kind[] = [
 export const listedKinds: readonly Kind[] = [...kinds, ...derivedKinds].sort(compareKinds);
 
 /** Everything that has a URL, including what discovery doesn't list. */
-export const servedKinds: readonly Kind[] = [...listedKinds, usedKindKind];
+export const servedKinds: readonly Kind[] = [...listedKinds, usageMarkerKind];
 
 export function findResource(group: string, version: string, plural: string): Kind | undefined {
   return servedKinds.find(

@@ -8,7 +8,7 @@ import { ageColumn, nameColumn } from './column-table.ts';
  *
  * Real Kubernetes has no such kind and watches every collection from the start.
  */
-export const usedKindKind: Kind = defineKind({
+export const usageMarkerKind: Kind = defineKind({
   group: 'lab.quorate',
   kind: 'UsedKind',
   isNamespaced: false,

@@ -3,7 +3,7 @@ import { typeNameOf } from '../kinds/index.ts';
 import { isSame, type KubeObject, type ManagedFieldsEntry } from '../object.ts';
 import { failure, type Status } from '../status.ts';
 import { compareObjects, fieldsOf } from './compare.ts';
-import { common, isEmpty, pathsOf, union, without, type FieldSet } from './field-set.ts';
+import { intersection, isEmpty, pathsOf, union, without, type FieldSet } from './field-set.ts';
 import { isEntryOf, makeEntry, setEntries, type Writer } from './track-write.ts';
 import { mergeApplied, pruneFields } from './merge-applied.ts';
 
@@ -43,7 +43,7 @@ export function applyFields(
   const { changed } = compareObjects(kind, current && asFields(current), pruned as JsonFields);
   const allowed = by.name === 'kubectl' ? lastAppliedFields(current) : {};
   const conflicts = others.flatMap((entry) => {
-    const disputed = without(common(entry.fieldsV1, changed), allowed);
+    const disputed = without(intersection(entry.fieldsV1, changed), allowed);
     return pathsOf(disputed).map((path) => ({ path, with: describeManager(entry) }));
   });
   if (conflicts.length > 0 && !isForced) return conflictOf(conflicts);

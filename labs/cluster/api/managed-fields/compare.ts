@@ -1,6 +1,6 @@
 import { isFields, type Json, type JsonFields } from '../json.ts';
 import { isSame } from '../object.ts';
-import { isEmpty, joinBelow, type FieldSet } from './field-set.ts';
+import { isEmpty, fromChildren, type FieldSet } from './field-set.ts';
 import { granularityOf, itemsByName } from './field-items.ts';
 
 /** `changed` includes both added and modified fields. */
@@ -78,7 +78,7 @@ function valueAt(fields: JsonFields, name: string): Json | undefined {
 
 function joinSorted(below: [string, FieldSet | undefined][], isIn = false): FieldSet | undefined {
   below.sort(([a], [b]) => (a < b ? -1 : 1));
-  return joinBelow(below, isIn);
+  return fromChildren(below, isIn);
 }
 
 /** An undefined `old` or `next` means that the field is absent. */

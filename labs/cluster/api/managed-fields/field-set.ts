@@ -21,7 +21,7 @@ export function isMember(set: FieldSet | undefined): boolean {
  * Builds a node from its children, with `isIn` marking the node itself as a member. Returns
  * undefined if the result has no members.
  */
-export function joinBelow(
+export function fromChildren(
   below: readonly (readonly [name: string, set: FieldSet | undefined])[],
   isIn: boolean,
 ): FieldSet | undefined {
@@ -47,7 +47,7 @@ function combine(
   const below = [...names]
     .sort()
     .map((name) => [name, combine(first?.[name], second?.[name], keeps)] as const);
-  return joinBelow(below, keeps(isMember(first), isMember(second)));
+  return fromChildren(below, keeps(isMember(first), isMember(second)));
 }
 
 /** Like `combine`, but for the root, where `{}` is the empty set rather than a leaf. */
@@ -58,7 +58,7 @@ function combineRoots(
 ): FieldSet {
   const names = [...new Set([...Object.keys(first), ...Object.keys(second)])].sort();
   const below = names.map((name) => [name, combine(first[name], second[name], keeps)] as const);
-  return joinBelow(below, false) ?? {};
+  return fromChildren(below, false) ?? {};
 }
 
 export function union(first: FieldSet, second: FieldSet): FieldSet {
@@ -71,7 +71,7 @@ export function without(first: FieldSet, second: FieldSet): FieldSet {
   return combineRoots(first, second, (one, other) => one && !other);
 }
 
-export function common(first: FieldSet, second: FieldSet): FieldSet {
+export function intersection(first: FieldSet, second: FieldSet): FieldSet {
   return combineRoots(first, second, (one, other) => one && other);
 }
 

@@ -9,7 +9,7 @@ import {
   type Status,
 } from '../../api/index.ts';
 import { makeAttributes } from '../authorization/attributes.ts';
-import { refuse, type Admission, type Plugin } from './plugin.ts';
+import { deny, type Admission, type Plugin } from './plugin.ts';
 
 const kinds = [csrKind.kind];
 
@@ -54,18 +54,18 @@ export const certificateSubjectRestriction: Plugin = {
     const request = decodeCertificateRequest(decodeBase64(spec.request ?? '') ?? '');
     if (!request?.subject.organizations.includes('system:masters')) return undefined;
     const why = `use of ${CLIENT_SIGNER} signer with system:masters group is not allowed`;
-    return refuse(admission, why);
+    return deny(admission, why);
   },
 };
 
 /** The user needs the verb on this signer, or on all signers of its domain. */
 function checkSigner(admission: Admission, verb: 'approve' | 'sign'): Status | undefined {
-  const { object, surroundings, user } = admission;
+  const { object, admissionContext, user } = admission;
   const signer = (object as CertificateSigningRequest).spec?.signerName ?? '';
   const isAllowed = [signer, `${signer.split('/')[0]}/*`].some((name) => {
     const asked = makeAttributes(user, { verb, group: csrKind.group, resource: 'signers', name });
-    return surroundings.authorizer.authorize(asked).isAllowed;
+    return admissionContext.authorizer.authorize(asked).isAllowed;
   });
   const why = `user not permitted to ${verb} requests with signerName "${signer}"`;
-  return isAllowed ? undefined : refuse(admission, why);
+  return isAllowed ? undefined : deny(admission, why);
 }

@@ -15,7 +15,7 @@ import {
 import type { Task } from '../../kernel/index.ts';
 import { makeAttributes } from '../authorization/attributes.ts';
 import { findMissing, formatRule } from '../authorization/rules.ts';
-import { refuse, type Admission, type Plugin } from './plugin.ts';
+import { deny, type Admission, type Plugin } from './plugin.ts';
 
 /**
  * Prevents privilege escalation. To write or bind a role, a user must already hold all its
@@ -57,16 +57,21 @@ function checkRole(admission: Admission): Status | undefined {
   // An aggregation rule can collect any other role's permissions.
   const aggregates = [object, old].some((role) => (role as ClusterRole)?.aggregationRule);
   if (refusal || !aggregates || !checkHeld(admission, fullAuthority)) return refusal;
-  return refuse(admission, 'must have cluster-admin privileges to use the aggregationRule');
+  return deny(admission, 'must have cluster-admin privileges to use the aggregationRule');
 }
 
 function* checkBinding(admission: Admission): Task<Status | undefined> {
-  const { deadlineUs, namespace, object, surroundings } = admission;
+  const { deadlineUs, namespace, object, admissionContext } = admission;
   const { roleRef } = object as RoleBinding;
   const kind = roleRef.kind === 'Role' ? roleKind : clusterRoleKind;
   if (mayAll(admission, 'bind', kind.plural, roleRef.name, namespace)) return undefined;
   const home = roleRef.kind === 'Role' ? namespace : '';
-  const role = yield* surroundings.find(kind as typeof roleKind, home, roleRef.name, deadlineUs);
+  const role = yield* admissionContext.find(
+    kind as typeof roleKind,
+    home,
+    roleRef.name,
+    deadlineUs,
+  );
   if (role === undefined) {
     return notFound({ group: RBAC_GROUP, resource: kind.plural }, roleRef.name);
   }
@@ -74,20 +79,20 @@ function* checkBinding(admission: Admission): Task<Status | undefined> {
 }
 
 function mayAll(
-  { surroundings, user }: Admission,
+  { admissionContext, user }: Admission,
   verb: string,
   resource: string,
   name: string,
   namespace: string,
 ): boolean {
   const asked = makeAttributes(user, { verb, group: RBAC_GROUP, resource, name, namespace });
-  return surroundings.authorizer.authorize(asked).isAllowed;
+  return admissionContext.authorizer.authorize(asked).isAllowed;
 }
 
 /** Source: pkg/registry/rbac/validation/rule.go `ConfirmNoEscalation` */
 function checkHeld(admission: Admission, rules: readonly PolicyRule[]): Status | undefined {
-  const { namespace, surroundings, user } = admission;
-  const held = surroundings.authorizer.rbac.rulesFor(user, namespace);
+  const { namespace, admissionContext, user } = admission;
+  const held = admissionContext.authorizer.rbac.rulesFor(user, namespace);
   const missing = findMissing(held.rules, rules);
   if (missing.length === 0) return undefined;
   const groups = user.groups.map((group) => JSON.stringify(group)).join(' ');
@@ -95,5 +100,5 @@ function checkHeld(admission: Admission, rules: readonly PolicyRule[]): Status |
   const what = 'is attempting to grant RBAC permissions not currently held';
   const list = missing.map(formatRule).sort().join('\n');
   const errors = held.errors.length === 0 ? '' : `; resolution errors: [${held.errors.join(', ')}]`;
-  return refuse(admission, `${who} ${what}:\n${list}${errors}`);
+  return deny(admission, `${who} ${what}:\n${list}${errors}`);
 }

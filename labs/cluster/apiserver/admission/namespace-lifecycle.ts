@@ -6,7 +6,7 @@ import {
   type GroupResource,
   type Status,
 } from '../../api/index.ts';
-import { refuse, type Plugin } from './plugin.ts';
+import { deny, type Plugin } from './plugin.ts';
 
 const permanentNamespaces = new Set(['default', 'kube-system', 'kube-public']);
 
@@ -19,13 +19,13 @@ const permanentNamespaces = new Set(['default', 'kube-system', 'kube-public']);
 export const namespaceLifecycle: Plugin = {
   name: 'NamespaceLifecycle',
   *admit(admission) {
-    const { deadlineUs, kind, name, namespace, operation, surroundings } = admission;
+    const { deadlineUs, kind, name, namespace, operation, admissionContext } = admission;
     if (operation === 'delete') {
       if (kind.plural !== 'namespaces' || !permanentNamespaces.has(name)) return undefined;
-      return refuse(admission, 'this namespace may not be deleted');
+      return deny(admission, 'this namespace may not be deleted');
     }
     if (!kind.isNamespaced) return undefined;
-    const home = yield* surroundings.find(namespaceKind, '', namespace, deadlineUs);
+    const home = yield* admissionContext.find(namespaceKind, '', namespace, deadlineUs);
     if (!home) return notFound({ group: '', resource: 'namespaces' }, namespace);
     if (isStatus(home)) return home;
     if (operation !== 'create' || home.metadata.deletionTimestamp === undefined) return undefined;

@@ -1,7 +1,7 @@
 import { isSame, isStatus, nodeKind, type Node, type Pod, type Status } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import { nodeOf } from '../authorization/node-authorizer.ts';
-import { refuse, type Admission, type Plugin } from './plugin.ts';
+import { deny, type Admission, type Plugin } from './plugin.ts';
 import { MIRROR } from './service-account.ts';
 
 /**
@@ -26,31 +26,31 @@ export const nodeRestriction: Plugin = {
 function checkLease(admission: Admission, node: string): Status | undefined {
   if (admission.namespace !== 'kube-node-lease') {
     const why = 'can only access leases in the "kube-node-lease" system namespace';
-    return refuse(admission, why);
+    return deny(admission, why);
   }
   if (admission.name === node) return undefined;
   const why = 'can only access node lease with the same name as the requesting node';
-  return refuse(admission, why);
+  return deny(admission, why);
 }
 
 function checkNode(admission: Admission, node: string): Status | undefined {
   const { name, object, old, operation } = admission;
   const who = `node "${node}" is not allowed to`;
-  if (name !== node) return refuse(admission, `${who} modify node "${name}"`);
+  if (name !== node) return deny(admission, `${who} modify node "${name}"`);
   if (operation === 'delete') return undefined;
   const labels = findForbiddenLabels(object.metadata.labels, old?.metadata.labels).join(', ');
   if (operation === 'create') {
-    return (labels && refuse(admission, `${who} set the following labels: ${labels}`)) || undefined;
+    return (labels && deny(admission, `${who} set the following labels: ${labels}`)) || undefined;
   }
   const [draft, before] = [object as Node, old as Node];
   if (!isSame(draft.spec?.taints ?? [], before.spec?.taints ?? [])) {
-    return refuse(admission, `${who} modify taints`);
+    return deny(admission, `${who} modify taints`);
   }
   if (!isSame(draft.metadata.ownerReferences, before.metadata.ownerReferences)) {
-    return refuse(admission, `${who} modify ownerReferences`);
+    return deny(admission, `${who} modify ownerReferences`);
   }
   if (labels === '') return undefined;
-  return refuse(admission, `is not allowed to modify labels: ${labels}`);
+  return deny(admission, `is not allowed to modify labels: ${labels}`);
 }
 
 type Labels = Readonly<Record<string, string>>;
@@ -82,14 +82,14 @@ function findForbiddenLabels(labels: Labels = {}, before: Labels = {}): string[]
 
 function* checkPod(admission: Admission, node: string): Task<Status | undefined> {
   const { object, old, operation, subresource } = admission;
-  const only = (what: string): Status => refuse(admission, `node "${node}" can only ${what}`);
+  const only = (what: string): Status => deny(admission, `node "${node}" can only ${what}`);
   if (subresource === 'status') {
     const pod = old as Pod;
     if (pod.spec.nodeName !== node) {
       return only('update pod status for pods with spec.nodeName set to itself');
     }
     if (isSame(pod.metadata.labels, object.metadata.labels)) return undefined;
-    return refuse(admission, `node "${node}" cannot update labels through pod status`);
+    return deny(admission, `node "${node}" cannot update labels through pod status`);
   }
   const { spec } = object as Pod;
   if (operation === 'create') return yield* checkMirror(admission, node);
@@ -98,19 +98,19 @@ function* checkPod(admission: Admission, node: string): Task<Status | undefined>
     return only('delete pods with spec.nodeName set to itself');
   }
   const why = `node "${node}" can only create and delete mirror pods`;
-  return refuse(admission, `unexpected operation "UPDATE", ${why}`);
+  return deny(admission, `unexpected operation "UPDATE", ${why}`);
 }
 
 /** A kubelet may create only mirror pods, bound to and owned by its own node. */
 function* checkMirror(admission: Admission, node: string): Task<Status | undefined> {
-  const { deadlineUs, object, surroundings } = admission;
+  const { deadlineUs, object, admissionContext } = admission;
   const { metadata, spec } = object as Pod;
   const only = (what: string): Status => {
-    return refuse(admission, `node "${node}" can only create pods with ${what}`);
+    return deny(admission, `node "${node}" can only create pods with ${what}`);
   };
   if (metadata.annotations?.[MIRROR] === undefined) {
     const why = `pod does not have "${MIRROR}" annotation`;
-    return refuse(admission, `${why}, node "${node}" can only create mirror pods`);
+    return deny(admission, `${why}, node "${node}" can only create mirror pods`);
   }
   if (spec.nodeName !== node) return only('spec.nodeName set to itself');
   const [owner, ...others] = metadata.ownerReferences ?? [];
@@ -119,9 +119,9 @@ function* checkMirror(admission: Admission, node: string): Task<Status | undefin
     return only('an owner reference set to itself');
   }
   if (!owner.controller) return only('a controller owner reference set to itself');
-  const found = yield* surroundings.find(nodeKind, '', node, deadlineUs);
+  const found = yield* admissionContext.find(nodeKind, '', node, deadlineUs);
   if (isStatus(found)) return found;
   const uid = found?.metadata.uid ?? '';
   if (uid === owner.uid) return undefined;
-  return refuse(admission, `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`);
+  return deny(admission, `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`);
 }

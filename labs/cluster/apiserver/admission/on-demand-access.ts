@@ -1,7 +1,7 @@
 import {
   isStatus,
   qualifiedResourceOf,
-  usedKindKind,
+  usageMarkerKind,
   type Kind,
   type KubeObject,
 } from '../../api/index.ts';
@@ -16,8 +16,8 @@ export function onDemandAccess(
 ): Pick<AdmissionContext, 'listUsed' | 'writeStatus'> {
   return {
     *listUsed<T extends KubeObject>(kind: Kind<T>, namespace: string, deadlineUs: number) {
-      const mark = storageKey(usedKindKind, '', qualifiedResourceOf(kind));
-      if (!cacheOf(usedKindKind).get(mark)) return [];
+      const mark = storageKey(usageMarkerKind, '', qualifiedResourceOf(kind));
+      if (!cacheOf(usageMarkerKind).get(mark)) return [];
       const list = yield* storage.list(storageKey(kind, namespace, ''), {}, deadlineUs);
       return isStatus(list) ? list : list.items.map(({ object }) => object as T);
     },

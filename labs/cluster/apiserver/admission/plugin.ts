@@ -53,7 +53,7 @@ export interface Admission {
   readonly old: KubeObject | undefined;
   /** The request's deadline, in virtual time. */
   readonly deadlineUs: number;
-  readonly surroundings: AdmissionContext;
+  readonly admissionContext: AdmissionContext;
   /** Plugins append the warnings that the client should see. */
   readonly warnings: string[];
   /** For generating names, such as that of the token volume. */
@@ -74,7 +74,7 @@ export interface Plugin {
  * Builds a 403. For a generated name it shows only the prefix, because upstream hasn't generated
  * the name at this stage.
  */
-export function refuse({ kind, name, object, operation }: Admission, why: string): Status {
+export function deny({ kind, name, object, operation }: Admission, why: string): Status {
   const { generateName } = object.metadata;
   const isGenerated = operation === 'create' && generateName && name.startsWith(generateName);
   const resource = { group: kind.group, resource: kind.plural };

@@ -12,7 +12,7 @@ import {
   type ReplicaSet,
 } from '../../api/index.ts';
 import { controllerOf } from '../../client/controller/ownership.ts';
-import { refuse, type Admission, type Plugin } from './plugin.ts';
+import { deny, type Admission, type Plugin } from './plugin.ts';
 import { formatCount, PODS_MAX } from './storage-limit.ts';
 
 /**
@@ -47,7 +47,7 @@ export const podLimit: Plugin = {
     if (others > 0) parts.push(`${formatCount(others)} in other workloads`);
     const limit = `lab limit: ${formatCount(PODS_MAX)} pods`;
     // The newlines keep the details visible in the terminal after kubectl's long error prefix.
-    return refuse(admission, `too many pods:\n${parts.join(', ')}\n(${limit})`);
+    return deny(admission, `too many pods:\n${parts.join(', ')}\n(${limit})`);
   },
 };
 
@@ -90,13 +90,13 @@ function isCountedElsewhere(kind: string, object: KubeObject): boolean {
   return kind === 'HorizontalPodAutoscaler';
 }
 
-function requestedByOthers({ kind: own, name, namespace, surroundings }: Admission): number {
+function requestedByOthers({ kind: own, name, namespace, admissionContext }: Admission): number {
   const workloads = {
-    Deployment: surroundings.listKnown(deploymentKind),
-    ReplicaSet: surroundings.listKnown(replicaSetKind),
-    StatefulSet: surroundings.listKnown(statefulSetKind),
-    ReplicationController: surroundings.listKnown(replicationControllerKind),
-    Job: surroundings.listKnown(jobKind),
+    Deployment: admissionContext.listKnown(deploymentKind),
+    ReplicaSet: admissionContext.listKnown(replicaSetKind),
+    StatefulSet: admissionContext.listKnown(statefulSetKind),
+    ReplicationController: admissionContext.listKnown(replicationControllerKind),
+    Job: admissionContext.listKnown(jobKind),
   };
   let total = 0;
   for (const [kind, objects] of Object.entries(workloads)) {

@@ -6,7 +6,7 @@ import {
   type Status,
 } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import { refuse, type Admission, type Plugin } from './plugin.ts';
+import { deny, type Admission, type Plugin } from './plugin.ts';
 
 /**
  * Copies the PriorityClass's value and preemption policy into each new pod. The scheduler reads
@@ -34,11 +34,11 @@ function* admitPod(admission: Admission): Task<Status | undefined> {
   const given = 'must not be provided in pod spec; priority admission controller computed';
   if (spec.priority !== undefined && spec.priority !== value) {
     const what = `the integer value of priority (${spec.priority}) ${given} ${value}`;
-    return refuse(admission, `${what} from the given PriorityClass name`);
+    return deny(admission, `${what} from the given PriorityClass name`);
   }
   if (spec.preemptionPolicy !== undefined && spec.preemptionPolicy !== policy) {
     const what = `the string value of PreemptionPolicy (${spec.preemptionPolicy})`;
-    return refuse(admission, `${what} ${given} ${policy} from the given PriorityClass name`);
+    return deny(admission, `${what} ${given} ${policy} from the given PriorityClass name`);
   }
   spec.priority = value;
   spec.preemptionPolicy = policy;
@@ -50,15 +50,15 @@ function* findClass(
   admission: Admission,
   name: string | undefined,
 ): Task<PriorityClass | Status | undefined> {
-  const { deadlineUs, surroundings } = admission;
+  const { deadlineUs, admissionContext } = admission;
   if (!name) return defaultsOf(admission)[0];
-  const found = yield* surroundings.find(priorityClassKind, '', name, deadlineUs);
-  return found ?? refuse(admission, `no PriorityClass with name ${name} was found`);
+  const found = yield* admissionContext.find(priorityClassKind, '', name, deadlineUs);
+  return found ?? deny(admission, `no PriorityClass with name ${name} was found`);
 }
 
 /** Returns the classes with `globalDefault`, lowest value first. Normally there is at most one. */
-function defaultsOf({ surroundings }: Admission): PriorityClass[] {
-  return surroundings
+function defaultsOf({ admissionContext }: Admission): PriorityClass[] {
+  return admissionContext
     .listKnown(priorityClassKind)
     .filter(({ globalDefault }) => globalDefault === true)
     .sort((a, b) => (a.value ?? 0) - (b.value ?? 0));
@@ -70,7 +70,7 @@ function checkDefault(admission: Admission): Status | undefined {
   const [known] = defaultsOf(admission);
   if (!known || (operation === 'update' && known.metadata.name === name)) return undefined;
   const what = `PriorityClass ${known.metadata.name} is already marked as default`;
-  return refuse(admission, `${what}. Only one default can exist`);
+  return deny(admission, `${what}. Only one default can exist`);
 }
 
 /** An update that omits the priority fields keeps their old values. */

@@ -7,7 +7,7 @@ import {
   type Status,
 } from '../../api/index.ts';
 import { MILLISECOND, sleep, type Task } from '../../kernel/index.ts';
-import { refuse, type Admission, type Plugin } from './plugin.ts';
+import { deny, type Admission, type Plugin } from './plugin.ts';
 import { mountToken, wantsToken } from './token-volume.ts';
 
 export const MIRROR = 'kubernetes.io/config.mirror';
@@ -31,7 +31,7 @@ export const serviceAccount: Plugin = {
     if (admission.operation !== 'create' || !spec) return undefined;
     if (metadata.annotations?.[MIRROR] !== undefined) {
       if (!spec.serviceAccountName) return undefined;
-      return refuse(admission, 'a mirror pod may not reference service accounts');
+      return deny(admission, 'a mirror pod may not reference service accounts');
     }
     const name = spec.serviceAccountName || 'default';
     spec.serviceAccountName = name;
@@ -49,12 +49,12 @@ export const serviceAccount: Plugin = {
 };
 
 function* waitForAccount(admission: Admission, name: string): Task<ServiceAccount | Status> {
-  const { deadlineUs, namespace, surroundings } = admission;
+  const { deadlineUs, namespace, admissionContext } = admission;
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     if (tries > 0) yield* sleep(RETRY_US);
-    const account = yield* surroundings.find(serviceAccountKind, namespace, name, deadlineUs);
+    const account = yield* admissionContext.find(serviceAccountKind, namespace, name, deadlineUs);
     if (account) return account;
   }
   const why = `serviceaccount "${name}" not found`;
-  return refuse(admission, `error looking up service account ${namespace}/${name}: ${why}`);
+  return deny(admission, `error looking up service account ${namespace}/${name}: ${why}`);
 }

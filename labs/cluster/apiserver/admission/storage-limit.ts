@@ -1,5 +1,5 @@
 import { kinds, type Kind } from '../../api/index.ts';
-import { refuse, type Admission, type Plugin } from './plugin.ts';
+import { deny, type Admission, type Plugin } from './plugin.ts';
 
 export const PODS_MAX = 3_000;
 
@@ -38,7 +38,7 @@ export const storageLimit: Plugin = {
     // A kubelet must still be able to register its node, its lease and its static pods.
     if (kind.kind !== 'Event' && user.groups.includes('system:nodes')) return undefined;
     const problem = checkCount(admission) ?? checkBytes(admission);
-    return problem === undefined ? undefined : refuse(admission, problem);
+    return problem === undefined ? undefined : deny(admission, problem);
   },
 };
 
@@ -46,18 +46,18 @@ export function formatCount(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-function checkCount({ kind, operation, surroundings }: Admission): string | undefined {
+function checkCount({ kind, operation, admissionContext }: Admission): string | undefined {
   const max = OBJECTS_MAX_BY_KIND[kind.kind] ?? OBJECTS_MAX;
-  if (operation !== 'create' || surroundings.usageOf(kind).count < max) return undefined;
+  if (operation !== 'create' || admissionContext.usageOf(kind).count < max) return undefined;
   const limit = `lab limit: ${formatCount(max)} ${kind.plural}`;
   return `too many ${kind.plural}; delete some first\n(${limit})`;
 }
 
 const objectKinds: readonly Kind[] = kinds.filter((one) => one.isStored && one.kind !== 'Event');
 
-function checkBytes({ kind, object, old, surroundings }: Admission): string | undefined {
+function checkBytes({ kind, object, old, admissionContext }: Admission): string | undefined {
   const counted = kind.kind === 'Event' ? [kind] : objectKinds;
-  const bytes = counted.reduce((sum, one) => sum + surroundings.usageOf(one).bytes, 0);
+  const bytes = counted.reduce((sum, one) => sum + admissionContext.usageOf(one).bytes, 0);
   if (bytes < STORED_MIB_MAX * 1_048_576) return undefined;
   const growth = old ? JSON.stringify(object).length - JSON.stringify(old).length : Infinity;
   if (growth <= SMALL_GROWTH) return undefined;

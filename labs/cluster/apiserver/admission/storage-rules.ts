@@ -14,15 +14,15 @@ import {
   wantsDefaultClass,
 } from '../../api/volume-binding.ts';
 import type { Task } from '../../kernel/index.ts';
-import { refuse, type Admission } from './plugin.ts';
+import { deny, type Admission } from './plugin.ts';
 
 type Verdict = Task<Status | undefined>;
 
 export const plugins = {
-  *DefaultStorageClass({ deadlineUs, object, operation, surroundings }: Admission): Verdict {
+  *DefaultStorageClass({ deadlineUs, object, operation, admissionContext }: Admission): Verdict {
     const claim = object as PersistentVolumeClaim;
     if (operation !== 'create' || !wantsDefaultClass(claim)) return undefined;
-    const classes = yield* surroundings.listUsed(storageClassKind, '', deadlineUs);
+    const classes = yield* admissionContext.listUsed(storageClassKind, '', deadlineUs);
     if (isStatus(classes)) return classes;
     const name = findDefaultClass(classes)?.metadata.name;
     if (name) claim.spec.storageClassName = name;
@@ -38,7 +38,7 @@ export const plugins = {
   },
 
   *PersistentVolumeClaimResize(admission: Admission): Verdict {
-    const { deadlineUs, operation, surroundings } = admission;
+    const { deadlineUs, operation, admissionContext } = admission;
     const claim = admission.object as PersistentVolumeClaim;
     const old = admission.old as PersistentVolumeClaim | undefined;
     if (operation !== 'update' || !old) return undefined;
@@ -46,14 +46,14 @@ export const plugins = {
     if (growth <= 0n) return undefined;
     const name = classNameOf(claim);
     const found = name
-      ? yield* surroundings.find(storageClassKind, '', name, deadlineUs)
+      ? yield* admissionContext.find(storageClassKind, '', name, deadlineUs)
       : undefined;
     if (isStatus(found)) return found;
     if (found?.allowVolumeExpansion) {
       admission.warnings.push('volume expansion is not modelled in this lab');
       return undefined;
     }
-    return refuse(
+    return deny(
       admission,
       'only dynamically provisioned pvc can be resized and the storageclass that provisions the ' +
         'pvc must support resize',

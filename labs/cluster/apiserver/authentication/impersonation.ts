@@ -1,7 +1,7 @@
-import { answerStatus, type Gate } from '../pipeline/pipeline.ts';
+import { statusReply, type Gate } from '../pipeline/pipeline.ts';
 import type { User } from '../pipeline/request.ts';
 import { makeAttributes, type Attributes } from '../authorization/attributes.ts';
-import { describeDenial, refusal, type Authorizer } from '../authorization/index.ts';
+import { describeDenial, forbiddenStatus, type Authorizer } from '../authorization/index.ts';
 import { anonymous } from './index.ts';
 import { serviceAccountGroups } from './tokens.ts';
 
@@ -24,7 +24,7 @@ export function impersonation(authorizer: Authorizer): Gate {
         const { isAllowed, reason } = authorizer.authorize(attributes);
         if (isAllowed) continue;
         request.stages?.note('authorization', 'refused', describeDenial(attributes));
-        return answerStatus(refusal(attributes, reason));
+        return statusReply(forbiddenStatus(attributes, reason));
       }
       request.stages?.note('authentication', 'passed', `You are acting as ${name}`);
       request.user = { name, groups: groupsOf(name, groups) };

@@ -15,13 +15,13 @@
  * Source: apiserver authentication/request/{x509,bearertoken,anonymous}; pkg/serviceaccount
  */
 import { allowsClientAuth, unauthorized, type Certificate } from '../../api/index.ts';
-import { describeRejection, faultOf, INCOMPATIBLE_USAGE } from '../../net/tls/tls.ts';
+import { describeRejection, certificateErrorOf, INCOMPATIBLE_USAGE } from '../../net/tls/tls.ts';
 import type { Klog } from '../../logging/klog.ts';
 import { hash32, type Process } from '../../kernel/index.ts';
-import { answerStatus, type Gate } from '../pipeline/pipeline.ts';
+import { statusReply, type Gate } from '../pipeline/pipeline.ts';
 import type { User } from '../pipeline/request.ts';
 import { formatAggregate } from '../aggregate.ts';
-import { isRefused, type TokenAuthenticator } from './tokens.ts';
+import { isAuthenticationFailure, type TokenAuthenticator } from './tokens.ts';
 
 export const anonymous: User = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 
@@ -67,7 +67,7 @@ export function authentication(
         const what = 'Unable to authenticate the request';
         log.error('authentication.go:75', what, formatAggregate(errors));
       }
-      return answerStatus(unauthorized());
+      return statusReply(unauthorized());
     },
   };
 }
@@ -83,7 +83,7 @@ function readCertificate(
   errors: string[],
 ): User | undefined {
   const check = (authorities: readonly Certificate[]): string | undefined =>
-    faultOf(peer, authorities, process) ??
+    certificateErrorOf(peer, authorities, process) ??
     (allowsClientAuth(peer) ? undefined : INCOMPATIBLE_USAGE);
   const clientCas = trust.clientCas();
   const fault = check(clientCas);
@@ -106,7 +106,7 @@ function readToken(
   const token = /^Bearer +(\S+)$/i.exec(header ?? '')?.[1];
   if (token === undefined) return undefined;
   const found = tokens.authenticate(token);
-  if (!isRefused(found)) return found;
+  if (!isAuthenticationFailure(found)) return found;
   errors.push(...found.refused);
   return undefined;
 }

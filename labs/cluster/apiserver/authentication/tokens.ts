@@ -61,19 +61,19 @@ export interface TokenSettings {
   readonly allowsBootstrapTokens: boolean;
 }
 
-export interface Refused {
+export interface AuthenticationFailure {
   /** One error from each authenticator that tried the token. */
   readonly refused: readonly string[];
 }
 
-export function isRefused(found: object): found is Refused {
+export function isAuthenticationFailure(found: object): found is AuthenticationFailure {
   return 'refused' in found;
 }
 
 /** The maximum number of cached tokens. */
 const KNOWN_MAX = 256;
 
-function refuse(...reasons: string[]): Refused {
+function refuse(...reasons: string[]): AuthenticationFailure {
   return { refused: ['invalid bearer token', ...reasons] };
 }
 
@@ -128,11 +128,11 @@ export class TokenAuthenticator {
   }
 
   /** Returns the token's user, or the reasons it was rejected. */
-  authenticate(token: string, audiences?: readonly string[]): User | Refused {
+  authenticate(token: string, audiences?: readonly string[]): User | AuthenticationFailure {
     const known = this.#static.get(token) ?? this.#findBootstrapUser(token);
     if (known) return known;
     const claims = this.#known.get(token) ?? this.#read(token);
-    if (isRefused(claims)) return claims;
+    if (isAuthenticationFailure(claims)) return claims;
     if (!('exp' in claims)) return this.#authenticateLegacy(token, claims, audiences);
     if (this.#known.size >= KNOWN_MAX) this.#known.clear();
     this.#known.set(token, claims);
@@ -152,7 +152,7 @@ export class TokenAuthenticator {
   }
 
   /** A token from another issuer isn't a service account token, so no reason is given for it. */
-  #read(token: string): Claims | LegacyClaims | Refused {
+  #read(token: string): Claims | LegacyClaims | AuthenticationFailure {
     const claims = decodeJwt(token) as Claims | LegacyClaims | null | undefined;
     if (![...this.#settings.issuers, LEGACY_ISSUER].includes(claims?.iss ?? '')) return refuse();
     const fault = checkSignature(token, this.#settings.verifyingKeys);
@@ -164,7 +164,7 @@ export class TokenAuthenticator {
     token: string,
     claims: LegacyClaims,
     audiences?: readonly string[],
-  ): User | Refused {
+  ): User | AuthenticationFailure {
     if (audiences && !audiences.some((one) => this.audiences.includes(one))) return refuse();
     const namespace = claims['kubernetes.io/serviceaccount/namespace'];
     const uid = claims['kubernetes.io/serviceaccount/service-account.uid'];

@@ -31,7 +31,7 @@ export interface Decision {
 }
 
 export const ALLOWED: Decision = { isAllowed: true, reason: '' };
-export const undecided: Decision = { isAllowed: false, reason: '' };
+export const noOpinion: Decision = { isAllowed: false, reason: '' };
 
 /** Fills in omitted attributes with empty values. */
 export function makeAttributes(

@@ -17,7 +17,7 @@
  * Source: apiserver authorization/union; plugin/pkg/auth/authorizer/{node,rbac}
  */
 import { forbidden } from '../../api/index.ts';
-import { answerStatus, type Gate } from '../pipeline/pipeline.ts';
+import { statusReply, type Gate } from '../pipeline/pipeline.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import { ALLOWED, attributesOf, type Attributes, type Decision } from './attributes.ts';
 import { NodeAuthorizer } from './node-authorizer.ts';
@@ -72,7 +72,7 @@ export function authorization(authorizer: Authorizer): Gate {
       const { allowedBy, isAllowed, reason } = authorizer.authorize(attributes);
       if (!isAllowed) {
         request.stages?.note('authorization', 'refused', describeDenial(attributes));
-        return answerStatus(refusal(attributes, reason));
+        return statusReply(forbiddenStatus(attributes, reason));
       }
       const detail = allowedBy === undefined ? 'Allowed' : `Allowed by ${allowedBy}`;
       request.stages?.note('authorization', 'passed', detail);
@@ -87,7 +87,7 @@ export function describeDenial({ path, resource, subresource, verb }: Attributes
 }
 
 /** Builds the 403 Status for a denied request. */
-export function refusal(attributes: Attributes, reason: string) {
+export function forbiddenStatus(attributes: Attributes, reason: string) {
   const { group, isResourceRequest, name, path, resource, user, verb } = attributes;
   const why = reason === '' ? '' : `: ${reason}`;
   const who = `User "${user.name}" cannot ${verb}`;

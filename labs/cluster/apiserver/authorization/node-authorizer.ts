@@ -7,10 +7,10 @@ import {
 } from '../../api/index.ts';
 import type { User } from '../pipeline/request.ts';
 import { storageKey } from '../storage/storage.ts';
-import { ALLOWED, undecided, valueOf, type Attributes, type Decision } from './attributes.ts';
+import { ALLOWED, noOpinion, valueOf, type Attributes, type Decision } from './attributes.ts';
 import type { CacheOf } from './caches.ts';
 import { defaultRulesOf } from './default-policy.ts';
-import { uses } from './pod-uses.ts';
+import { podReferences } from './pod-uses.ts';
 import { allows } from './rules.ts';
 
 const PREFIX = 'system:node:';
@@ -47,12 +47,12 @@ export class NodeAuthorizer {
 
   authorize(attributes: Attributes): Decision {
     const node = nodeOf(attributes.user);
-    if (node === undefined) return undecided;
+    if (node === undefined) return noOpinion;
     const { group, isResourceRequest, resource } = attributes;
     const judge = isResourceRequest ? this.#judges[`${resource}.${group}`] : undefined;
     if (judge) return judge(node, attributes);
     this.#rules ??= defaultRulesOf('system:node');
-    return this.#rules.some((rule) => allows(rule, attributes)) ? ALLOWED : undecided;
+    return this.#rules.some((rule) => allows(rule, attributes)) ? ALLOWED : noOpinion;
   }
 
   readonly #judges: Readonly<Record<string, Judge>> = {
@@ -101,12 +101,12 @@ export class NodeAuthorizer {
 
   #judgePod(node: string, asked: Attributes): Decision {
     const { fields, name, subresource, verb } = asked;
-    if (subresource === 'status') return writes.has(verb) ? ALLOWED : undecided;
-    if (subresource === 'eviction') return verb === 'create' ? ALLOWED : undecided;
-    if (subresource !== '') return undecided;
+    if (subresource === 'status') return writes.has(verb) ? ALLOWED : noOpinion;
+    if (subresource === 'eviction') return verb === 'create' ? ALLOWED : noOpinion;
+    if (subresource !== '') return noOpinion;
     if (verb === 'create' || verb === 'delete') return ALLOWED;
     if (verb === 'get') return this.#judgeRelated(node, asked);
-    if (verb !== 'list' && verb !== 'watch') return undecided;
+    if (verb !== 'list' && verb !== 'watch') return noOpinion;
     if (valueOf(fields, 'spec.nodeName') === node) return ALLOWED;
     if (name !== '') return this.#judgeRelated(node, asked);
     return no('can only list/watch pods with spec.nodeName field selector');
@@ -125,7 +125,7 @@ export class NodeAuthorizer {
     }
     for (const object of pods.under(storageKey(podKind, namespace, ''))) {
       const pod = object as Pod;
-      if (pod.spec.nodeName === node && uses(pod, resource, name)) return true;
+      if (pod.spec.nodeName === node && podReferences(pod, resource, name)) return true;
     }
     return false;
   }
@@ -155,10 +155,10 @@ const writes = new Set(['patch', 'update']);
 
 /** Compares only names, so that a kubelet can get its Node before it has registered. */
 const judgeNode: Judge = (node, { name, subresource, verb }) => {
-  if (subresource === 'status') return writes.has(verb) ? ALLOWED : undecided;
-  if (subresource !== '') return undecided;
+  if (subresource === 'status') return writes.has(verb) ? ALLOWED : noOpinion;
+  if (subresource !== '') return noOpinion;
   if (verb === 'create' || writes.has(verb)) return ALLOWED;
-  if (!['get', 'list', 'watch'].includes(verb)) return undecided;
+  if (!['get', 'list', 'watch'].includes(verb)) return noOpinion;
   if (name === node) return ALLOWED;
   const what = name === '' ? 'all nodes' : `'${name}'`;
   return no(`node '${node}' cannot read ${what}, only its own Node object`);

@@ -14,7 +14,7 @@ interface Reference {
  *
  * Source: plugin/pkg/auth/authorizer/node/graph.go `AddPod`; pkg/api/pod/util.go
  */
-export function uses(pod: Pod, resource: string, name: string): boolean {
+export function podReferences(pod: Pod, resource: string, name: string): boolean {
   const { metadata, spec } = pod;
   if (metadata.annotations?.[MIRROR] !== undefined) return false;
   if (resource === 'serviceaccounts') return spec.serviceAccountName === name;

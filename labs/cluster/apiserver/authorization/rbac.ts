@@ -11,7 +11,7 @@ import {
 } from '../../api/index.ts';
 import type { User } from '../pipeline/request.ts';
 import { storageKey } from '../storage/storage.ts';
-import { ALLOWED, undecided, type Attributes, type Decision } from './attributes.ts';
+import { ALLOWED, noOpinion, type Attributes, type Decision } from './attributes.ts';
 import type { CacheOf } from './caches.ts';
 import { allows } from './rules.ts';
 
@@ -47,7 +47,7 @@ export class RbacAuthorizer {
       else if (rules.some((rule) => allows(rule, attributes)))
         return { ...ALLOWED, allowedBy: `role ${grant.roleRef.name}` };
     }
-    if (errors.length === 0) return undecided;
+    if (errors.length === 0) return noOpinion;
     const all = errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]`;
     return { isAllowed: false, reason: `RBAC: ${all}` };
   }

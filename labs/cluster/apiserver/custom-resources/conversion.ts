@@ -11,7 +11,11 @@ import type { Transformer } from '../storage/transformer.ts';
  * Stores objects under the storage version, and reads them as `kind`. Reading also prunes and
  * defaults, so a changed schema applies to objects that were written before the change.
  */
-export function converting(inner: Transformer, kind: Kind, storageVersion: string): Transformer {
+export function conversionTransformer(
+  inner: Transformer,
+  kind: Kind,
+  storageVersion: string,
+): Transformer {
   const stored = groupVersionOf({ group: kind.group, version: storageVersion });
   return {
     toStorage(key, text) {

@@ -3,7 +3,7 @@ import {
   crdKind,
   findResource,
   qualifiedResourceOf,
-  usedKindKind,
+  usageMarkerKind,
   type Kind,
 } from '../../api/index.ts';
 import type { EtcdClient } from '../../client/etcd/index.ts';
@@ -18,7 +18,7 @@ import type { WatchCache } from '../watch/cache.ts';
 import type * as extension from './index.ts';
 
 /** What custom resources need from their API server. */
-export interface ServerParts {
+export interface ServerDependencies {
   readonly process: Process;
   readonly client: EtcdClient;
   readonly transformer: Transformer;
@@ -30,9 +30,9 @@ export interface ServerParts {
 /** Loads the code for custom resources once the cluster has had a definition. */
 export class CustomResourceGate {
   loaded: extension.CustomResources | undefined;
-  readonly #parts: ServerParts;
+  readonly #parts: ServerDependencies;
 
-  constructor(parts: ServerParts) {
+  constructor(parts: ServerDependencies) {
     this.#parts = parts;
     parts.process.go(this.#awaitUse());
   }
@@ -50,12 +50,12 @@ export class CustomResourceGate {
   }
 
   #isUsed(): boolean {
-    const marks = this.#parts.builtIn.get(usedKindKind)!;
+    const marks = this.#parts.builtIn.get(usageMarkerKind)!;
     return marks.cache.get(marks.key('', qualifiedResourceOf(crdKind))) !== undefined;
   }
 
   *#awaitUse(): Task<void> {
-    const { cache } = this.#parts.builtIn.get(usedKindKind)!;
+    const { cache } = this.#parts.builtIn.get(usageMarkerKind)!;
     while (!this.#isUsed()) yield* wait(cache.changed);
     yield* this.#load();
   }

@@ -24,11 +24,11 @@ import type { ApiRequest } from '../pipeline/request.ts';
 import type { Registry } from '../registry/registry.ts';
 import { Storage } from '../storage/storage.ts';
 import { WatchCache } from '../watch/cache.ts';
-import { converting } from './conversion.ts';
+import { conversionTransformer } from './conversion.ts';
 import { defineCustomKind } from './custom-kind.ts';
 import { CLEANUP_FINALIZER, definitionRules } from './definition-kind.ts';
 import { definitionOutline } from './definition-schema.ts';
-import type { ServerParts } from './gate.ts';
+import type { ServerDependencies } from './gate.ts';
 import { describeCustomApi, type Published } from './openapi.ts';
 import { finalize, syncStatus } from './reconcile.ts';
 
@@ -48,13 +48,13 @@ interface Installed {
 }
 
 export class CustomResources {
-  readonly #parts: ServerParts;
+  readonly #parts: ServerDependencies;
   readonly #definitions: Registry;
   /** Keyed by CRD name. */
   readonly #installed = new Map<string, Installed>();
   #seenChanges = -1;
 
-  constructor(parts: ServerParts) {
+  constructor(parts: ServerDependencies) {
     this.#parts = parts;
     this.#definitions = parts.builtIn.get(crdKind)!;
     parts.process.go(this.#run());
@@ -142,7 +142,10 @@ export class CustomResources {
     const stored = crd.spec.versions.find(({ storage }) => storage);
     return crd.spec.versions.map((version) => {
       const kind = defineCustomKind(crd, version);
-      const storage = new Storage(client, converting(transformer, kind, (stored ?? version).name));
+      const storage = new Storage(
+        client,
+        conversionTransformer(transformer, kind, (stored ?? version).name),
+      );
       const registry = makeRegistry(storage, new WatchCache(process, storage, kind, log));
       const schema = version.schema?.openAPIV3Schema ?? {};
       return { kind, schema, registry, isServed: version.served };

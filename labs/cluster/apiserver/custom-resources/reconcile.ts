@@ -5,7 +5,7 @@ import {
   type KubeObject,
 } from '../../api/index.ts';
 import { formatRfc3339, type Process, type Task } from '../../kernel/index.ts';
-import { contextAt } from '../housekeeping/housekeeping.ts';
+import { internalContext } from '../housekeeping/housekeeping.ts';
 import type { Registry } from '../registry/registry.ts';
 import { CLEANUP_FINALIZER } from './definition-kind.ts';
 import { statusOf } from './status.ts';
@@ -23,7 +23,13 @@ export function* syncStatus(
   };
   if (isSame(withStatus(crd).status, crd.status)) return true;
   const name = crd.metadata.name!;
-  const result = yield* definitions.update('', name, 'status', withStatus, contextAt(process));
+  const result = yield* definitions.update(
+    '',
+    name,
+    'status',
+    withStatus,
+    internalContext(process),
+  );
   if (isStatus(result)) return result.code === 404;
   // The next definition's names are checked against the cache, which must have these by then.
   yield* definitions.cache.waitFresh(Number(result.metadata.resourceVersion));
@@ -47,17 +53,18 @@ export function* finalize(
     );
     return { ...current, metadata: { ...current.metadata, finalizers } };
   };
-  const result = yield* definitions.rewrite('', name, release, contextAt(process));
+  const result = yield* definitions.rewrite('', name, release, internalContext(process));
   return !isStatus(result) || result.code === 404;
 }
 
 function* deleteAll(process: Process, objects: Registry): Task<boolean> {
-  const list = () => objects.storage.list(objects.key('', ''), {}, contextAt(process).deadlineUs);
+  const list = () =>
+    objects.storage.list(objects.key('', ''), {}, internalContext(process).deadlineUs);
   const before = yield* list();
   if (isStatus(before)) return false;
   for (const { object } of before.items) {
     const { namespace = '', name = '', deletionTimestamp } = object.metadata;
-    if (!deletionTimestamp) yield* objects.delete(namespace, name, {}, contextAt(process));
+    if (!deletionTimestamp) yield* objects.delete(namespace, name, {}, internalContext(process));
   }
   const after = yield* list();
   return !isStatus(after) && after.items.length === 0;

@@ -10,8 +10,8 @@ import { nameColumn } from '../../api/kinds/column-table.ts';
 import { RestClient, RestError } from '../../client/rest/rest.ts';
 import { SECOND, type Process, type Task } from '../../kernel/index.ts';
 import { readView, viewList, viewObject } from '../handlers/table.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import type { DerivedContext } from './index.ts';
 
 interface ComponentStatus extends KubeObject {
@@ -44,7 +44,7 @@ const columns: readonly Column[] = [
 export function* handleComponentStatus(
   request: ApiRequest,
   { registries }: DerivedContext,
-): Task<Answer> {
+): Task<ApiReply> {
   const { info, stream, warnings } = request;
   const { process } = stream.link.connection;
   warnings.push('v1 ComponentStatus is deprecated in v1.19+');
@@ -61,9 +61,9 @@ export function* handleComponentStatus(
   }
   const view = readView(request) ?? 'object';
   const kind = { ...componentStatusKind, columns };
-  if (info.name === '') return answerWith(viewList(view, kind, items, {}, 0));
+  if (info.name === '') return objectReply(viewList(view, kind, items, {}, 0));
   const missing = notFound({ group: '', resource: 'componentstatus' }, info.name);
-  return answerWith(items[0] ? viewObject(view, kind, items[0], 0) : missing);
+  return objectReply(items[0] ? viewObject(view, kind, items[0], 0) : missing);
 
   function* probeEtcd(): Task<string | undefined> {
     const { storage } = registries.get(namespaceKind)!;

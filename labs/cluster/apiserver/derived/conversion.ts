@@ -10,10 +10,10 @@ import {
 import type { Task } from '../../kernel/index.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { readPatch } from '../handlers/patch.ts';
-import { contextOf, handleResource, shown } from '../handlers/resource-handler.ts';
-import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import { contextOf, handleResource, objectResponse } from '../handlers/resource-handler.ts';
+import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import type { Registry } from '../registry/registry.ts';
 
 /** How a served version differs from the stored one. */
@@ -38,7 +38,7 @@ export function* handleConverted(
   conversion: Conversion,
   request: ApiRequest,
   registries: ReadonlyMap<Kind, Registry>,
-): Task<Answer> {
+): Task<ApiReply> {
   const { stored, toStoredSelector } = conversion;
   const query = new Map(request.query);
   const selector = query.get('fieldSelector');
@@ -58,34 +58,34 @@ function* write(
   conversion: Conversion,
   request: ApiRequest,
   registries: ReadonlyMap<Kind, Registry>,
-): Task<Answer> {
+): Task<ApiReply> {
   const { head, info } = request;
   const { name, namespace, subresource } = info;
   const registry = registries.get(conversion.stored)!;
   const options = readWriteOptions(request);
-  if (isStatus(options)) return answerWith(options);
+  if (isStatus(options)) return objectReply(options);
   const toStored = (object: KubeObject, old?: KubeObject): KubeObject => ({
     ...conversion.toStored(object, old),
     apiVersion: groupVersionOf(conversion.stored),
   });
   const type = (head.headers['content-type'] ?? 'application/json').split(';')[0]!.trim();
-  const complain = fieldFaultHandler(request, type === APPLY ? 'Strict' : options.validation);
+  const onFieldErrors = fieldErrorHandler(request, type === APPLY ? 'Strict' : options.validation);
   if (info.verb === 'patch' && type !== APPLY) {
-    const patch = readPatch(type, request.body, kind, complain);
-    if (typeof patch !== 'function') return answerWith(patch);
+    const patch = readPatch(type, request.body, kind, onFieldErrors);
+    if (typeof patch !== 'function') return objectReply(patch);
     const change = (current: KubeObject): KubeObject | Status => {
       const patched = patch(convertAnswer(kind, conversion, current) as KubeObject);
       return isStatus(patched) ? patched : toStored(patched, current);
     };
     const context = contextOf(request, options);
     const result = yield* registry.update(namespace, name, subresource, change, context);
-    return shown(request, registry.kind, result);
+    return objectResponse(request, registry.kind, result);
   }
   const headers = { ...head.headers, 'content-type': type === APPLY ? 'application/yaml' : type };
-  const object = decodeBody({ ...request, head: { ...head, headers } }, kind, complain);
-  if (isStatus(object)) return answerWith(object);
+  const object = decodeBody({ ...request, head: { ...head, headers } }, kind, onFieldErrors);
+  if (isStatus(object)) return objectReply(object);
   const errors = info.verb === 'create' ? (conversion.checkNew?.(object) ?? []) : [];
-  if (errors.length > 0) return answerWith(invalid(kind, object.metadata.name ?? '', errors));
+  if (errors.length > 0) return objectReply(invalid(kind, object.metadata.name ?? '', errors));
   const old = info.verb === 'update' && registry.cache.get(registry.key(namespace, name));
   const body = JSON.stringify(toStored(object, old ? old.object : undefined));
   return yield* handleResource(registries, { ...request, body });

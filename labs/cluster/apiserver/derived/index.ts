@@ -22,8 +22,8 @@ import { loadKind } from '../../client/on-demand-kinds/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { handleResource } from '../handlers/resource-handler.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import type { Registry } from '../registry/registry.ts';
 import { handleBinding } from '../subresource/binding.ts';
 import { handleComponentStatus } from './component-status.ts';
@@ -42,23 +42,23 @@ export function* handleDerived(
   kind: Kind,
   request: ApiRequest,
   context: DerivedContext,
-): Task<Answer> {
+): Task<ApiReply> {
   const { registries } = context;
   const verbs: readonly string[] = kind.verbs;
-  if (!verbs.includes(request.info.verb)) return answerWith(methodNotAllowed());
+  if (!verbs.includes(request.info.verb)) return objectReply(methodNotAllowed());
   yield* loadKind(kind);
   const conversion = conversions.get(kind);
   if (conversion) return yield* handleConverted(kind, conversion, request, registries);
   if (kind === componentStatusKind) return yield* handleComponentStatus(request, context);
   if (kind.kind === bindingKind.kind) return yield* bind(request, registries.get(podKind)!);
   const failed = yield* syncManagedObjects(kind, request, context);
-  return failed ? answerWith(failed) : yield* handleResource(registries, request);
+  return failed ? objectReply(failed) : yield* handleResource(registries, request);
 }
 
 /** The Binding's name identifies the pod. */
-function* bind(request: ApiRequest, pods: Registry): Task<Answer> {
+function* bind(request: ApiRequest, pods: Registry): Task<ApiReply> {
   const binding = decodeBody(request, bindingKind, () => undefined);
-  if (isStatus(binding)) return answerWith(binding);
+  if (isStatus(binding)) return objectReply(binding);
   const info = { ...request.info, name: binding.metadata.name ?? '' };
   return yield* handleBinding(pods, { ...request, info });
 }

@@ -9,7 +9,7 @@
  *
  * Source: apiserver storage/value/transformer.go, server/options/encryptionconfig
  */
-import { kinds, usedKindKind, type Kind } from '../../api/index.ts';
+import { kinds, usageMarkerKind, type Kind } from '../../api/index.ts';
 import { MINUTE, type Process } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
 import { readerOf } from '../../machine/index.ts';
@@ -60,7 +60,7 @@ export function loadEncryption(
 /** Custom resources are stored under their group, which always contains a dot. */
 function customAt(key: string): Pick<Kind, 'group' | 'plural'> | undefined {
   const [group = '', plural = ''] = key.split('/').slice(2);
-  return group.includes('.') && group !== usedKindKind.group ? { group, plural } : undefined;
+  return group.includes('.') && group !== usageMarkerKind.group ? { group, plural } : undefined;
 }
 
 function covers(

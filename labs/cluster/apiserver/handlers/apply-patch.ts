@@ -14,7 +14,7 @@ import { parseOneYaml } from '../../encoding/yaml/yaml.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
 import { checkNameAndNamespace, checkSize } from './decode.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import type { WriteOptions } from './write-options.ts';
 
 interface AppliedPatch {
@@ -38,7 +38,7 @@ export function* applyPatch(
   request: ApiRequest,
   options: WriteOptions,
   context: CallContext,
-): Task<AppliedPatch | { readonly refusal: Answer }> {
+): Task<AppliedPatch | { readonly refusal: ApiReply }> {
   const { body, info, stream } = request;
   const { name, namespace, subresource } = info;
   const object = readApplied(body, registry.kind, request);

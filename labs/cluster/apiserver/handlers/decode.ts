@@ -4,7 +4,7 @@ import {
   decodeObject,
   failure,
   groupVersionOf,
-  type FieldFaultHandler,
+  type FieldErrorHandler,
   type Kind,
   type KubeObject,
   type Status,
@@ -28,7 +28,7 @@ const BODY_MAX = 3_145_728;
 export function decodeBody(
   request: ApiRequest,
   kind: Kind,
-  onFieldFaults: FieldFaultHandler,
+  onFieldFaults: FieldErrorHandler,
 ): KubeObject | Status {
   const { body, head, info } = request;
   const type = (head.headers['content-type'] ?? 'application/json').split(';')[0]!.trim();

@@ -1,4 +1,4 @@
-import { findJsonFault } from '../../api/index.ts';
+import { findJsonSyntaxError } from '../../api/index.ts';
 
 /**
  * The maximum nesting depth, low enough to avoid a stack overflow. sigs.k8s.io/json allows 10,000.
@@ -22,7 +22,7 @@ export function parseStored(
   try {
     return { value: parse(text) };
   } catch {
-    return { error: findJsonFault(text)!.text };
+    return { error: findJsonSyntaxError(text)!.text };
   }
 }
 
@@ -43,7 +43,7 @@ export function parseJson(text: string): ParsedJson | { readonly error: string }
     const value = JSON.parse(text) as unknown;
     return { value, duplicates: countNames(value) === names ? [] : findDuplicates(text) };
   } catch {
-    return { error: findJsonFault(text)!.text };
+    return { error: findJsonSyntaxError(text)!.text };
   }
 }
 

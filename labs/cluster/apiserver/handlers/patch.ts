@@ -2,22 +2,22 @@ import {
   applyMergePatch,
   applyOperations,
   badRequest,
-  complete,
+  normalizeObject,
   copyOf,
   decodeAs,
-  describeGo,
-  describeUnknown,
+  formatGoValue,
+  describeUnknownFields,
   describeUnstructured,
   failure,
-  findUnknown,
+  findUnknownFields,
   invalid,
   invalidValue,
   isFields,
   isStatus,
   MergeError,
-  mergeStrategically,
+  applyStrategicMergePatch,
   readOperations,
-  type FieldFaultHandler,
+  type FieldErrorHandler,
   type Json,
   type JsonFields,
   type Kind,
@@ -43,7 +43,7 @@ export function readPatch(
   type: string,
   body: string,
   kind: Kind,
-  onFieldFaults: FieldFaultHandler,
+  onFieldFaults: FieldErrorHandler,
 ): Patch | Status {
   const tooLarge = checkSize(body);
   if (tooLarge) return tooLarge;
@@ -64,7 +64,7 @@ export function readPatch(
   if (type === 'application/json-patch+json') {
     const operations = readOperations(patch);
     if (isStatus(operations)) return operations;
-    const faults = [...duplicates, ...findUnknown(operations)].map(
+    const faults = [...duplicates, ...findUnknownFields(operations)].map(
       (fault) => `json patch ${fault}`,
     );
     return (current) => {
@@ -79,7 +79,7 @@ export function readPatch(
     const before = current as unknown as JsonFields;
     if (!isStrategic)
       return decode(applyMergePatch(before, patch), kind, onFieldFaults, duplicates);
-    const merged = mergeStrategically(kind.kind, before, patch);
+    const merged = applyStrategicMergePatch(kind.kind, before, patch);
     // Upstream also omits the reason here, but returns status 500.
     if (merged instanceof MergeError) return failure(422, '', merged.message);
     return decode(merged, kind, onFieldFaults, duplicates, patch);
@@ -90,7 +90,7 @@ export function readPatch(
 function decode(
   json: Json,
   kind: Kind,
-  onFieldFaults: FieldFaultHandler,
+  onFieldFaults: FieldErrorHandler,
   faults: readonly string[],
   strategic?: Json,
 ): KubeObject | Status {
@@ -101,9 +101,9 @@ function decode(
   const why =
     typeof decoded === 'string'
       ? decoded
-      : onFieldFaults([...faults, ...decoded.unknown.map(describeUnknown)]);
-  if (why === undefined && typeof decoded !== 'string') return complete(decoded.value, kind);
-  const shown = strategic === undefined ? JSON.stringify(json) : describeGo(strategic);
+      : onFieldFaults([...faults, ...decoded.unknown.map(describeUnknownFields)]);
+  if (why === undefined && typeof decoded !== 'string') return normalizeObject(decoded.value, kind);
+  const shown = strategic === undefined ? JSON.stringify(json) : formatGoValue(strategic);
   return invalid({ group: '', kind: '' }, '', [invalidValue('patch', shown, why!)]);
 }
 

@@ -3,7 +3,7 @@ import {
   inertKinds,
   isStatus,
   qualifiedResourceOf,
-  usedKindKind,
+  usageMarkerKind,
   type Kind,
   type Status,
 } from '../../api/index.ts';
@@ -27,7 +27,7 @@ export function* prepareKind(
     warnings.push(`the lab stores ${kind.kind} objects, but nothing in it acts on them`);
   }
   if (query.has('dryRun')) return undefined;
-  return yield* markUsed(registries.get(usedKindKind)!, kind, deadlineUs);
+  return yield* markUsed(registries.get(usageMarkerKind)!, kind, deadlineUs);
 }
 
 /**
@@ -41,8 +41,8 @@ function* markUsed(marks: Registry, kind: Kind, deadlineUs: number): Task<Status
   if (typeof revision !== 'number') return revision;
   if (revision > 0) return undefined;
   const mark = {
-    apiVersion: groupVersionOf(usedKindKind),
-    kind: usedKindKind.kind,
+    apiVersion: groupVersionOf(usageMarkerKind),
+    kind: usageMarkerKind.kind,
     metadata: { name },
   };
   const stored = yield* marks.storage.create(key, mark, deadlineUs);

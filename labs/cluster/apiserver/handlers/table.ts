@@ -1,5 +1,5 @@
 import {
-  inGoOrder,
+  withGoFieldOrder,
   type Column,
   type Kind,
   type KubeObject,
@@ -88,7 +88,11 @@ const rowObjects: Readonly<Record<TableView, (object: KubeObject) => object | nu
 };
 
 function partial({ metadata }: KubeObject): object {
-  return inGoOrder({ kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata });
+  return withGoFieldOrder({
+    kind: 'PartialObjectMetadata',
+    apiVersion: 'meta.k8s.io/v1',
+    metadata,
+  });
 }
 
 /** Source: apiserver registry/rest/table.go; printers */

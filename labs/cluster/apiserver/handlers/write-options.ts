@@ -5,7 +5,7 @@ import {
   required,
   tooLong,
   unsupported,
-  type FieldFaultHandler,
+  type FieldErrorHandler,
   type FieldError,
   type Status,
 } from '../../api/index.ts';
@@ -74,10 +74,10 @@ export function readWriteOptions({ head, info, query }: ApiRequest): WriteOption
  * Returns a callback that rejects, warns about or ignores unknown and duplicate fields, according
  * to `validation`.
  */
-export function fieldFaultHandler(
+export function fieldErrorHandler(
   request: ApiRequest,
   validation: FieldValidation,
-): FieldFaultHandler {
+): FieldErrorHandler {
   return (faults) => {
     if (validation === 'Strict' && faults.length > 0) {
       request.stages?.note(

@@ -26,7 +26,7 @@ const self = { name: 'system:apiserver', groups: ['system:masters'] };
 const TIMEOUT_US = 34 * SECOND;
 
 /** Returns the context for an internal request that starts now. */
-export function contextAt(process: Process): CallContext {
+export function internalContext(process: Process): CallContext {
   return { user: self, deadlineUs: process.nowUs + TIMEOUT_US, isDryRun: false };
 }
 
@@ -37,12 +37,12 @@ const systemNamespaces = ['kube-system', 'kube-public', 'kube-node-lease', 'defa
  *
  * Source: pkg/controlplane/controller/systemnamespaces
  */
-export function* keepSystemNamespaces(process: Process, namespaces: Registry): Task<void> {
+export function* ensureSystemNamespaces(process: Process, namespaces: Registry): Task<void> {
   for (;;) {
     for (const name of systemNamespaces) {
       if (namespaces.cache.get(namespaces.key('', name))) continue;
       const namespace: KubeObject = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
-      yield* namespaces.create(namespace, contextAt(process));
+      yield* namespaces.create(namespace, internalContext(process));
     }
     yield* sleep(MINUTE);
   }
@@ -58,7 +58,7 @@ export function* makePriorityClasses(process: Process, classes: Registry): Task<
   for (const object of systemPriorityClasses) {
     for (;;) {
       if (classes.cache.get(classes.key('', object.metadata.name ?? ''))) break;
-      const made = yield* classes.create(copyOf(object), contextAt(process));
+      const made = yield* classes.create(copyOf(object), internalContext(process));
       if (!isStatus(made) || made.reason === 'AlreadyExists') break;
       yield* sleep(SECOND);
     }
@@ -76,7 +76,7 @@ const NAMESPACE = 'kube-system';
  *
  * Source: component-helpers apimachinery/lease/controller.go
  */
-export function* keepIdentityLease(process: Process, leases: Registry): Task<void> {
+export function* renewIdentityLease(process: Process, leases: Registry): Task<void> {
   const { host, kernel } = process;
   const random = kernel.random.fork(`apiserver identity/${host.name}`);
   const letters = 'abcdefghijklmnopqrstuvwxyz234567';
@@ -88,7 +88,7 @@ export function* keepIdentityLease(process: Process, leases: Registry): Task<voi
     const renewTime = formatRfc3339(process.wallUs, 6);
     const spec = { holderIdentity, leaseDurationSeconds: LEASE_SECONDS, renewTime };
     const change = (current: KubeObject): KubeObject => ({ ...current, spec });
-    const result = yield* leases.update(NAMESPACE, name, '', change, contextAt(process));
+    const result = yield* leases.update(NAMESPACE, name, '', change, internalContext(process));
     if (isStatus(result) && result.code === 404) {
       const labels = {
         'apiserver.kubernetes.io/identity': 'kube-apiserver',
@@ -100,7 +100,7 @@ export function* keepIdentityLease(process: Process, leases: Registry): Task<voi
         metadata: { name, namespace: NAMESPACE, labels },
         spec,
       };
-      yield* leases.create(lease, contextAt(process));
+      yield* leases.create(lease, internalContext(process));
     }
     yield* sleep(RENEW_US);
   }

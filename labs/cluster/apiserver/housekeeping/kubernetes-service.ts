@@ -10,7 +10,7 @@ import {
 } from '../../api/index.ts';
 import { RpcError } from '../../net/grpc/grpc.ts';
 import { SECOND, sleep, type Process, type Task } from '../../kernel/index.ts';
-import { contextAt } from './housekeeping.ts';
+import { internalContext } from './housekeeping.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { ServerLeases } from './server-leases.ts';
 
@@ -52,9 +52,9 @@ export class KubernetesService {
     const { services } = this.#registries;
     while (!this.#isLeaving) {
       if (!services.cache.get(services.key(NAMESPACE, NAME))) {
-        yield* services.create(serviceTo(this.#port), contextAt(this.#process));
+        yield* services.create(serviceTo(this.#port), internalContext(this.#process));
       }
-      const fault = yield* this.#leases.renew(contextAt(this.#process).deadlineUs);
+      const fault = yield* this.#leases.renew(internalContext(this.#process).deadlineUs);
       if (fault === undefined) yield* this.#writeList();
       yield* sleep(RECONCILE_US);
     }
@@ -63,12 +63,12 @@ export class KubernetesService {
   /** Removes this server from the Service's endpoints. */
   *leave(): Task<void> {
     this.#isLeaving = true;
-    const removed = yield* this.#leases.remove(contextAt(this.#process).deadlineUs);
+    const removed = yield* this.#leases.remove(internalContext(this.#process).deadlineUs);
     if (removed === true) yield* this.#writeList();
   }
 
   *#writeList(): Task<void> {
-    const found = yield* this.#leases.list(contextAt(this.#process).deadlineUs);
+    const found = yield* this.#leases.list(internalContext(this.#process).deadlineUs);
     // This server has just renewed its own lease, so an empty list can't be right.
     if (found instanceof RpcError || (found.length === 0 && !this.#isLeaving)) return;
     const { endpoints, slices } = this.#registries;
@@ -81,12 +81,12 @@ export class KubernetesService {
     const known = registry.cache.get(registry.key(NAMESPACE, NAME))?.object;
     if (known && isSame({ ...known, ...content }, known)) return;
     if (!known) {
-      const made = yield* registry.create(wanted, contextAt(this.#process));
+      const made = yield* registry.create(wanted, internalContext(this.#process));
       // If another server created it first, its list may be incomplete, so go on to update it.
       if (!isStatus(made) || made.reason !== 'AlreadyExists') return;
     }
     const change = (current: KubeObject): KubeObject => ({ ...current, ...content });
-    yield* registry.update(NAMESPACE, NAME, '', change, contextAt(this.#process));
+    yield* registry.update(NAMESPACE, NAME, '', change, internalContext(this.#process));
   }
 }
 

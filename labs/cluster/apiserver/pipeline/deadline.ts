@@ -1,7 +1,7 @@
 import { badRequest } from '../../api/index.ts';
 import { checkDuration, parseDuration } from '../../flags/index.ts';
 import { SECOND } from '../../kernel/index.ts';
-import { answerWith, type Gate } from './pipeline.ts';
+import { objectReply, type Gate } from './pipeline.ts';
 import type { RequestInfo } from './request.ts';
 
 /** Source: apiserver endpoints/handlers `requestTimeoutUpperBound` */
@@ -40,6 +40,6 @@ export const checkTimeout: Gate = {
     const timeout = query.get('timeout') ?? '';
     const why = timeout === '' ? undefined : checkDuration(timeout);
     if (why === undefined || isLongRunning(info)) return undefined;
-    return answerWith(badRequest(`invalid timeout specified in the request URL - ${why}`));
+    return objectReply(badRequest(`invalid timeout specified in the request URL - ${why}`));
   },
 };

@@ -1,18 +1,18 @@
 import { isStatus, type Status } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import type { Answer, ApiRequest, Handler } from './request.ts';
+import type { ApiReply, ApiRequest, Handler } from './request.ts';
 
 /** A synchronous pipeline stage that either passes a request on or responds to it. */
 export interface Gate {
   readonly name: string;
   /** Returns a response to reject the request, or undefined to let it through. */
-  judge(request: ApiRequest): Answer | undefined;
+  judge(request: ApiRequest): ApiReply | undefined;
 }
 
 /** A pipeline stage that wraps the later stages, so it also sees their response. */
 export interface Filter {
   readonly name: string;
-  run(request: ApiRequest, next: Handler): Task<Answer>;
+  run(request: ApiRequest, next: Handler): Task<ApiReply>;
 }
 
 /** Chains the stages in front of a handler, outermost first. */
@@ -26,16 +26,16 @@ export function compose(stages: readonly (Gate | Filter)[], handler: Handler): H
   }, handler);
 }
 
-function* answered(answer: Answer): Task<Answer> {
+function* answered(answer: ApiReply): Task<ApiReply> {
   return answer;
 }
 
 /** Responds with an object. A Status uses its own `code` instead of `status`. */
-export function answerWith(body: object, status = 200): Answer {
-  return isStatus(body) ? answerStatus(body) : { status, body };
+export function objectReply(body: object, status = 200): ApiReply {
+  return isStatus(body) ? statusReply(body) : { status, body };
 }
 
-export function answerStatus(body: Status): Answer {
+export function statusReply(body: Status): ApiReply {
   const seconds = body.details?.retryAfterSeconds;
   return {
     status: body.code,
@@ -44,6 +44,6 @@ export function answerStatus(body: Status): Answer {
   };
 }
 
-export function answerText(status: number, body: string): Answer {
+export function textReply(status: number, body: string): ApiReply {
   return { status, body };
 }

@@ -43,7 +43,7 @@ export interface ApiRequest {
   readonly stages?: StageLog | undefined;
   user: User;
   /** Authorizes the same request with a different verb. Returns the 403 response if it's denied. */
-  mayAlso: (verb: Verb) => Answer | undefined;
+  mayAlso: (verb: Verb) => ApiReply | undefined;
 }
 
 /**
@@ -51,14 +51,14 @@ export interface ApiRequest {
  *
  * 'abort' resets the stream, as Go's net/http does when a handler aborts without responding.
  */
-export type Answer =
+export type ApiReply =
   | { readonly status: number; readonly body: string | object; readonly headers?: Headers }
   | { readonly serve: () => Task<void> }
   | 'abort';
 
 type Headers = Readonly<Record<string, string>>;
 
-export type Handler = (request: ApiRequest) => Task<Answer>;
+export type Handler = (request: ApiRequest) => Task<ApiReply>;
 
 const verbs: Readonly<Record<string, Verb>> = {
   POST: 'create',

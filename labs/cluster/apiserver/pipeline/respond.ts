@@ -1,7 +1,7 @@
-import { encodeJson, inGoOrder } from '../../api/index.ts';
+import { encodeJson, withGoFieldOrder } from '../../api/index.ts';
 import { httpDate } from '../../net/http/date.ts';
 import type { Headers } from '../../net/http/http.ts';
-import type { Answer, ApiRequest } from './request.ts';
+import type { ApiReply, ApiRequest } from './request.ts';
 import { flowHeaders } from './fairness.ts';
 import { makeUuid } from '../housekeeping/identity.ts';
 import { formatWarnings } from './warning.ts';
@@ -18,7 +18,7 @@ const BUFFERED_MAX = 4_096;
  *
  * Source: apiserver endpoints/handlers/responsewriters/writers.go
  */
-export function send(request: ApiRequest, answer: Exclude<Answer, 'abort' | { serve: unknown }>) {
+export function send(request: ApiRequest, answer: Exclude<ApiReply, 'abort' | { serve: unknown }>) {
   const { stream, head } = request;
   const { process } = stream.link.connection;
   const isText = typeof answer.body === 'string';
@@ -61,7 +61,7 @@ function encode({ head, query }: ApiRequest, body: object): string {
     pretty === undefined
       ? /^(curl|Wget|Mozilla)/.test(agent)
       : pretty === 'true' || pretty === '1' || pretty === '';
-  return encodeJson(inGoOrder(body), isPretty) + (isPretty ? '' : '\n');
+  return encodeJson(withGoFieldOrder(body), isPretty) + (isPretty ? '' : '\n');
 }
 
 function auditId({ stream }: ApiRequest): string {

@@ -105,7 +105,7 @@ export function preconditionFailed(
 }
 
 /** Returns the grace period in seconds. A repeated delete can only shorten it. */
-export function graceOf(
+export function gracePeriodOf(
   kind: Kind,
   object: KubeObject,
   { gracePeriodSeconds }: DeleteOptions,

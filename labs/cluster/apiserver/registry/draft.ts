@@ -14,7 +14,7 @@ export function keepSystemFields(draft: KubeObject, { metadata }: KubeObject): v
 }
 
 /** Deep-copies an object, but shares `managedFields`, which are replaced rather than mutated. */
-export function copyForChange(object: KubeObject): KubeObject {
+export function mutableCopyOf(object: KubeObject): KubeObject {
   const { managedFields, ...metadata } = object.metadata;
   const copy = copyOf({ ...object, metadata }) as KubeObject;
   if (managedFields !== undefined) copy.metadata.managedFields = managedFields;

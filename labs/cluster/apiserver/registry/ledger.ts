@@ -3,15 +3,15 @@ import type { Task } from '../../kernel/index.ts';
 import { storageKey, type Storage } from '../storage/storage.ts';
 
 /** A key that every allocating write updates, and its revision when it was read. */
-export interface Guard {
+export interface AllocationGuard {
   readonly key: string;
   readonly revision: number;
 }
 
 /** The existing allocations, which are valid as long as the guard key hasn't changed. */
-export interface Ledger {
+export interface Allocations {
   readonly others: readonly KubeObject[];
-  readonly guard: Guard;
+  readonly guard: AllocationGuard;
 }
 
 /**
@@ -25,11 +25,11 @@ export interface Ledger {
  *
  * Source: pkg/registry/core/rangeallocation, pkg/registry/core/service/portallocator
  */
-export function* readLedger(
+export function* readAllocations(
   storage: Storage,
   kind: Kind,
   deadlineUs: number,
-): Task<Ledger | Status> {
+): Task<Allocations | Status> {
   const key = `/registry/ranges/${kind.singular}nodeports`;
   const revision = yield* storage.revisionOf(key, deadlineUs);
   if (isStatus(revision)) return revision;

@@ -14,7 +14,7 @@ import type { Task } from '../../kernel/index.ts';
 import type { Registry } from './registry.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import { isSelected, readNumber, type Selection } from './selection.ts';
-import { noteStorage } from './stage-notes.ts';
+import { recordStorage } from './stage-notes.ts';
 import { isCompacted, storageKey, type Stored } from '../storage/storage.ts';
 
 export interface ListResult {
@@ -62,7 +62,7 @@ export function* list(
   let wanted: number | Status = Number(version);
   if (version === '') wanted = yield* registry.storage.currentRevision(prefix, deadlineUs);
   if (isStatus(wanted)) {
-    noteStorage(request, prefix, wanted, 'Read');
+    recordStorage(request, prefix, wanted, 'Read');
     return wanted;
   }
   const late = yield* cache.waitFresh(wanted);
@@ -88,7 +88,7 @@ function* listStored(
   const startKey = prefix + from.start.replace(/^\//, '');
   const options = { startKey, limit, revision: from.rv };
   const result = yield* registry.storage.list(prefix, options, request.deadlineUs);
-  noteStorage(request, prefix, result, 'Read');
+  recordStorage(request, prefix, result, 'Read');
   if (isStatus(result))
     return isCompacted(result) ? tooOld(token) : describeFuture(result, from.rv);
   const items = result.items.map(({ object }) => object);

@@ -20,16 +20,16 @@ import { formatRfc3339, type Process, type Random, type Task } from '../../kerne
 import { admit, type Admission, type Phase, type AdmissionContext } from '../admission/index.ts';
 import {
   checkPreconditions,
-  graceOf,
+  gracePeriodOf,
   hasFinalizers,
   markDeleted,
   preconditionFailed,
   withPropagation,
   type DeleteOptions,
 } from './deletion.ts';
-import { copyForChange, keepSystemFields } from './draft.ts';
-import { noteStorage, noteValidation } from './stage-notes.ts';
-import { readLedger, type Guard, type Ledger } from './ledger.ts';
+import { mutableCopyOf, keepSystemFields } from './draft.ts';
+import { recordStorage, recordValidation } from './stage-notes.ts';
+import { readAllocations, type AllocationGuard, type Allocations } from './ledger.ts';
 import type { User } from '../pipeline/request.ts';
 import { addressPicker, GeneratedMetadata } from './generated-metadata.ts';
 import { storageKey, TIMED_OUT, type Storage, type Stored } from '../storage/storage.ts';
@@ -75,14 +75,14 @@ export class Registry {
     storage: Storage,
     cache: WatchCache,
     plugins: ReadonlySet<string>,
-    surroundings: AdmissionContext,
+    admissionContext: AdmissionContext,
   ) {
     this.kind = cache.kind;
     this.cache = cache;
     this.storage = storage;
     this.#process = process;
     this.#plugins = plugins;
-    this.#admissionContext = surroundings;
+    this.#admissionContext = admissionContext;
   }
 
   get resource(): GroupResource {
@@ -99,7 +99,7 @@ export class Registry {
     if (isStatus(result)) generated.release(result.code);
     else if (context.isDryRun) generated.release();
     const { namespace = '', name = '' } = draft.metadata;
-    noteStorage(context, this.key(namespace, name), result, 'Saved');
+    recordStorage(context, this.key(namespace, name), result, 'Saved');
     return result;
   }
 
@@ -133,26 +133,26 @@ export class Registry {
   }
 
   /**
-   * Returns undefined if a concurrent allocation changed the ledger and the caller should retry.
+   * Returns undefined if a concurrent allocation changed the allocations and the caller should retry.
    */
   *#tryCreate(draft: KubeObject, context: CallContext): Task<KubeObject | Status | undefined> {
     const { kind } = this;
     const { name = '', namespace = '' } = draft.metadata;
     const { deadlineUs } = context;
-    const ledger = yield* this.#readLedger(deadlineUs);
-    if (isStatus(ledger)) return ledger;
-    const errors = [...this.#allocate(draft, ledger), ...kind.validate(draft)];
-    noteValidation(context.stages, errors);
+    const allocations = yield* this.#readAllocations(deadlineUs);
+    if (isStatus(allocations)) return allocations;
+    const errors = [...this.#allocate(draft, allocations), ...kind.validate(draft)];
+    recordValidation(context.stages, errors);
     if (errors.length > 0) return invalid(kind, name, errors);
     const refusal = yield* this.#admit('create', '', draft, undefined, context, 'afterValidation');
     if (refusal) return refusal;
     const key = this.key(namespace, name);
     if (!context.isDryRun) {
-      const options = { ttlSeconds: kind.ttlSeconds, guard: ledger?.guard };
+      const options = { ttlSeconds: kind.ttlSeconds, guard: allocations?.guard };
       const stored = yield* this.storage.create(key, draft, deadlineUs, options);
       if (stored !== undefined) return isStatus(stored) ? stored : stored.object;
       // Upstream reads the existing object from etcd. The cache saves that request.
-      if (!ledger) return alreadyExists(this.resource, name, this.cache.get(key)?.object);
+      if (!allocations) return alreadyExists(this.resource, name, this.cache.get(key)?.object);
     }
     const taken = yield* this.storage.get(key, deadlineUs);
     if (isStatus(taken)) return taken;
@@ -161,8 +161,10 @@ export class Registry {
   }
 
   /** Returns undefined for kinds that allocate nothing. */
-  *#readLedger(deadlineUs: number): Task<Ledger | Status | undefined> {
-    return this.kind.allocate ? yield* readLedger(this.storage, this.kind, deadlineUs) : undefined;
+  *#readAllocations(deadlineUs: number): Task<Allocations | Status | undefined> {
+    return this.kind.allocate
+      ? yield* readAllocations(this.storage, this.kind, deadlineUs)
+      : undefined;
   }
 
   *update(
@@ -174,23 +176,23 @@ export class Registry {
   ): Task<KubeObject | Status> {
     const prepare = this.#prepareUpdate.bind(this);
     const track = this.#track.bind(this);
-    const read = this.#readLedger.bind(this);
-    let ledger: Ledger | undefined;
+    const read = this.#readAllocations.bind(this);
+    let allocations: Allocations | undefined;
     const next = function* (current: KubeObject): Task<KubeObject | Status> {
       const changed = change(current);
       if (isStatus(changed)) return changed;
-      const draft = copyForChange(changed);
+      const draft = mutableCopyOf(changed);
       const known = subresource === '' ? yield* read(context.deadlineUs) : undefined;
       if (isStatus(known)) return known;
-      ledger = known;
-      const refusal = yield* prepare(draft, current, subresource, context, ledger);
+      allocations = known;
+      const refusal = yield* prepare(draft, current, subresource, context, allocations);
       if (refusal) return refusal;
       track(current, draft, subresource, context);
       return draft;
     };
-    const guardOf = (): Guard | undefined => ledger?.guard;
+    const guardOf = (): AllocationGuard | undefined => allocations?.guard;
     const result = yield* this.#guaranteedUpdate(namespace, name, context, next, guardOf);
-    noteStorage(context, this.key(namespace, name), result, 'Updated');
+    recordStorage(context, this.key(namespace, name), result, 'Updated');
     return result;
   }
 
@@ -255,7 +257,7 @@ export class Registry {
     options: DeleteOptions,
     context: CallContext,
   ): Task<KubeObject | Status | undefined> {
-    const graceSeconds = graceOf(this.kind, object, options);
+    const graceSeconds = gracePeriodOf(this.kind, object, options);
     const withFinalizers = withPropagation(object, options);
     const marked =
       graceSeconds > 0 || hasFinalizers(this.kind, withFinalizers)
@@ -271,10 +273,10 @@ export class Registry {
     return stored === undefined || isStatus(stored) ? stored : stored.object;
   }
 
-  #allocate(draft: KubeObject, ledger: Ledger | undefined): FieldError[] {
+  #allocate(draft: KubeObject, allocations: Allocations | undefined): FieldError[] {
     const { kind } = this;
-    if (!kind.allocate || !ledger) return [];
-    const others = ledger.others.filter(({ metadata }) => metadata.uid !== draft.metadata.uid);
+    if (!kind.allocate || !allocations) return [];
+    const others = allocations.others.filter(({ metadata }) => metadata.uid !== draft.metadata.uid);
     return kind.allocate(draft, others, addressPicker(this.#process, draft));
   }
 
@@ -288,7 +290,7 @@ export class Registry {
     name: string,
     context: CallContext,
     change: (current: KubeObject) => Task<KubeObject | Status>,
-    guardOf?: () => Guard | undefined,
+    guardOf?: () => AllocationGuard | undefined,
   ): Task<KubeObject | Status> {
     const key = this.key(namespace, name);
     let known = this.cache.get(key);
@@ -330,7 +332,7 @@ export class Registry {
     current: KubeObject,
     subresource: string,
     context: CallContext,
-    ledger: Ledger | undefined,
+    allocations: Allocations | undefined,
   ): Task<Status | undefined> {
     const { kind } = this;
     const name = current.metadata.name ?? '';
@@ -364,8 +366,8 @@ export class Registry {
     const refusal = yield* this.#admit('update', subresource, draft, current, context);
     if (refusal) return refusal;
     const found = (rule ?? kind).validate(draft, current);
-    const errors = [...this.#allocate(draft, ledger), ...found];
-    noteValidation(context.stages, errors);
+    const errors = [...this.#allocate(draft, allocations), ...found];
+    recordValidation(context.stages, errors);
     if (errors.length > 0) return invalid(kind, name, errors);
     return yield* this.#admit('update', subresource, draft, current, context, 'afterValidation');
   }
@@ -381,8 +383,8 @@ export class Registry {
     const { namespace = '', name = '' } = object.metadata;
     const about = { kind: this.kind, operation, subresource, user, namespace, name, object, old };
     const random = (): Random => this.#randomFor(`admission/${namespace}/${name}`);
-    const surroundings = this.#admissionContext;
-    const call = { deadlineUs, isDryRun, random, surroundings, warnings };
+    const admissionContext = this.#admissionContext;
+    const call = { deadlineUs, isDryRun, random, admissionContext, warnings };
     return admit(phase, { ...about, ...call }, this.#plugins, stages);
   }
 }

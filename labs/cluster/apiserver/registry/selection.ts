@@ -49,7 +49,7 @@ export function readNumber({ query }: ApiRequest, name: string): number | Status
 }
 
 /** Returns the node name if the field selector requires a specific `spec.nodeName`. */
-export function nodeIn({ fields }: Selection): string | undefined {
+export function selectedNodeName({ fields }: Selection): string | undefined {
   return fields.find(({ path, isEqual }) => path === 'spec.nodeName' && isEqual)?.value;
 }
 

@@ -11,7 +11,10 @@ interface Noted {
   readonly isDryRun?: boolean;
 }
 
-export function noteValidation(stages: StageLog | undefined, errors: readonly FieldError[]): void {
+export function recordValidation(
+  stages: StageLog | undefined,
+  errors: readonly FieldError[],
+): void {
   if (!stages) return;
   const [first] = errors;
   if (first) stages.note('validation', 'refused', `Invalid ${first.field}`);
@@ -23,7 +26,7 @@ export function noteValidation(stages: StageLog | undefined, errors: readonly Fi
  *
  * @param done What a success did to the key: `Saved`.
  */
-export function noteStorage(
+export function recordStorage(
   { stages, isDryRun }: Noted,
   key: string,
   result: object,
@@ -40,9 +43,9 @@ export function noteStorage(
 }
 
 /** An object with a grace period or finalizers is only marked, and stays in etcd for now. */
-export function noteDeletion(call: Noted, key: string, result: KubeObject | Status): void {
+export function recordDeletion(call: Noted, key: string, result: KubeObject | Status): void {
   const isMarked = !isStatus(result) && result.metadata.deletionTimestamp !== undefined;
-  noteStorage(call, key, result, isMarked ? 'Marked for deletion:' : 'Deleted');
+  recordStorage(call, key, result, isMarked ? 'Marked for deletion:' : 'Deleted');
 }
 
 /** Returns undefined for failures that aren't about storage, such as a malformed patch. */

@@ -1,5 +1,5 @@
 import { invalid, required, type TokenReview, type UserInfo } from '../../api/index.ts';
-import { isRefused } from '../authentication/tokens.ts';
+import { isAuthenticationFailure } from '../authentication/tokens.ts';
 import { formatAggregate } from '../aggregate.ts';
 import type { User } from '../pipeline/request.ts';
 import type { Review } from './index.ts';
@@ -20,7 +20,7 @@ export const reviewToken: Review = function* (draft, _request, { tokens }) {
   }
   const wanted = audiences?.length ? audiences : tokens.audiences;
   const found = tokens.authenticate(token, wanted);
-  if (isRefused(found))
+  if (isAuthenticationFailure(found))
     return { ...draft, status: { user: {}, error: formatAggregate(found.refused) } };
   const groups = [...found.groups, 'system:authenticated'];
   const user = infoOf({ ...found, groups });

@@ -24,9 +24,9 @@ import type { Task } from '../../kernel/index.ts';
 import type { AdmissionContext } from '../admission/index.ts';
 import type { TokenAuthenticator } from '../authentication/tokens.ts';
 import { decodeBody } from '../handlers/decode.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
-import type { Answer, ApiRequest, RequestInfo } from '../pipeline/request.ts';
-import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
+import type { ApiReply, ApiRequest, RequestInfo } from '../pipeline/request.ts';
+import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';
 import { reviewAccess, reviewLocalAccess, reviewOwnAccess, reviewRules } from './access.ts';
 import { reviewSelf, reviewToken } from './identity.ts';
 import { requestToken } from './token-request.ts';
@@ -63,11 +63,11 @@ export function* handleReview(
   kind: Kind,
   request: ApiRequest,
   context: ReviewContext,
-): Task<Answer> {
-  if (request.info.verb !== 'create') return answerWith(methodNotAllowed());
+): Task<ApiReply> {
+  if (request.info.verb !== 'create') return objectReply(methodNotAllowed());
   const options = readWriteOptions(request);
-  if (isStatus(options)) return answerWith(options);
-  const draft = decodeBody(request, kind, fieldFaultHandler(request, options.validation));
-  if (isStatus(draft)) return answerWith(draft);
-  return answerWith(yield* reviews[kind.kind]!(draft, request, context), 201);
+  if (isStatus(options)) return objectReply(options);
+  const draft = decodeBody(request, kind, fieldErrorHandler(request, options.validation));
+  if (isStatus(draft)) return objectReply(draft);
+  return objectReply(yield* reviews[kind.kind]!(draft, request, context), 201);
 }

@@ -19,7 +19,7 @@ import { RpcError } from '../../net/grpc/grpc.ts';
 import type { Task } from '../../kernel/index.ts';
 import { LeaseManager } from './lease-manager.ts';
 import type { Transformer } from './transformer.ts';
-import type { Guard } from '../registry/ledger.ts';
+import type { AllocationGuard } from '../registry/ledger.ts';
 import { parseStored } from '../handlers/parse-json.ts';
 
 /** An object read from etcd. Its `resourceVersion` is the key's mod revision. */
@@ -44,7 +44,7 @@ export interface WriteOptions {
   /** If omitted, the object never expires. */
   readonly ttlSeconds?: number | undefined;
   /** A second key that must be unchanged for the write to succeed. */
-  readonly guard?: Guard | undefined;
+  readonly guard?: AllocationGuard | undefined;
 }
 
 const GUARD = JSON.stringify({ kind: 'RangeAllocation', apiVersion: 'v1', metadata: {} });
@@ -207,7 +207,7 @@ export class Storage {
     revision: number,
     success: Parameters<EtcdClient['txn']>[0]['success'],
     deadlineUs: number,
-    guard?: Guard,
+    guard?: AllocationGuard,
   ): Task<TxnResponse | Status | undefined> {
     const compare = [{ key, revision }, ...(guard ? [guard] : [])].map(
       (one) => ({ key: one.key, target: 'MOD', result: 'EQUAL', operand: one.revision }) as const,

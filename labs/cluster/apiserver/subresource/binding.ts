@@ -14,40 +14,40 @@ import {
 } from '../../api/index.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
 import { decodeBody } from '../handlers/decode.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
-import { noteStorage, noteValidation } from '../registry/stage-notes.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
-import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
+import { recordStorage, recordValidation } from '../registry/stage-notes.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
+import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';
 
 /**
  * Assigns a pod to a node. Binding a pod that already has a node fails with a 409.
  *
  * Source: pkg/registry/core/pod/storage/storage.go `BindingREST`, `setPodNodeAndMetadata`
  */
-export function* handleBinding(registry: Registry, request: ApiRequest): Task<Answer> {
+export function* handleBinding(registry: Registry, request: ApiRequest): Task<ApiReply> {
   const { deadlineUs, info, stages, user } = request;
   const { name, namespace } = info;
   const options = readWriteOptions(request);
-  if (isStatus(options)) return answerWith(options);
-  const sent = decodeBody(request, bindingKind, fieldFaultHandler(request, options.validation));
-  if (isStatus(sent)) return answerWith(sent);
+  if (isStatus(options)) return objectReply(options);
+  const sent = decodeBody(request, bindingKind, fieldErrorHandler(request, options.validation));
+  if (isStatus(sent)) return objectReply(sent);
   const { target = {} } = sent as Binding;
   const errors: FieldError[] = [];
   if (target.kind && target.kind !== 'Node') {
     errors.push(unsupported('target.kind', target.kind, ['Node', '<empty>']));
   }
   if (!target.name) errors.push(required('target.name'));
-  noteValidation(stages, errors);
-  if (errors.length > 0) return answerWith(invalid(bindingKind, name, errors));
+  recordValidation(stages, errors);
+  if (errors.length > 0) return objectReply(invalid(bindingKind, name, errors));
   const { wallUs } = request.stream.link.connection.process;
   const context = { user, deadlineUs, isDryRun: options.isDryRun, stages };
   const change = (pod: KubeObject): KubeObject | Status => {
     return bind(pod as Pod, target.name!, sent.metadata, formatRfc3339(wallUs));
   };
   const result = yield* registry.rewrite(namespace, name, change, context);
-  noteStorage(context, registry.key(namespace, name), result, 'Updated');
-  return isStatus(result) ? answerWith(result) : answerWith(succeeded(), 201);
+  recordStorage(context, registry.key(namespace, name), result, 'Updated');
+  return isStatus(result) ? objectReply(result) : objectReply(succeeded(), 201);
 }
 
 function bind(

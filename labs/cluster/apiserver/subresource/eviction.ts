@@ -21,12 +21,12 @@ import { formatRfc3339, MILLISECOND, sleep, type Process, type Task } from '../.
 import { namespaceTerminating } from '../admission/namespace-lifecycle.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { checkPreconditions, type DeleteOptions } from '../registry/deletion.ts';
-import { contextAt } from '../housekeeping/housekeeping.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
-import { noteDeletion } from '../registry/stage-notes.ts';
+import { internalContext } from '../housekeeping/housekeeping.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
+import { recordDeletion } from '../registry/stage-notes.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
-import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
+import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';
 
 /** Source: `EvictionsRetry` */
 const TRIES_MAX = 20;
@@ -52,18 +52,18 @@ export function* handleEviction(
   pods: Registry,
   request: ApiRequest,
   registries: ReadonlyMap<Kind, Registry>,
-): Task<Answer> {
+): Task<ApiReply> {
   const { deadlineUs, info, user } = request;
   const given = readWriteOptions(request);
-  if (isStatus(given)) return answerWith(given);
-  const sent = decodeBody(request, evictionKind, fieldFaultHandler(request, given.validation));
-  if (isStatus(sent)) return answerWith(sent);
+  if (isStatus(given)) return objectReply(given);
+  const sent = decodeBody(request, evictionKind, fieldErrorHandler(request, given.validation));
+  if (isStatus(sent)) return objectReply(sent);
   const { name, namespace } = info;
   const registryOf = (kind: unknown): Registry => registries.get(kind as Kind)!;
   const home = registryOf(namespaceKind);
   const { deletionTimestamp } = home.cache.get(home.key('', namespace))?.object.metadata ?? {};
   if (deletionTimestamp !== undefined) {
-    return answerWith(namespaceTerminating(pods.resource, name, namespace));
+    return objectReply(namespaceTerminating(pods.resource, name, namespace));
   }
   const { deleteOptions: options = {} } = sent as Eviction;
   const isDryRun = given.isDryRun || (options.dryRun?.length ?? 0) > 0;
@@ -72,7 +72,7 @@ export function* handleEviction(
   const context = { user, deadlineUs, isDryRun, stages: request.stages };
   const evicting: EvictionContext = { process, pods, budgets, context, options };
   const refusal = yield* evict(evicting, namespace, name);
-  return refusal ? answerWith(refusal) : answerWith(succeeded(), 201);
+  return refusal ? objectReply(refusal) : objectReply(succeeded(), 201);
 }
 
 function* evict(
@@ -142,8 +142,8 @@ function* decrementBudget(
   const take = (current: KubeObject): KubeObject | Status => {
     const budget = current as PodDisruptionBudget;
     const { status } = budget;
-    const seen = status?.observedGeneration ?? 0;
-    if (!status || seen < (budget.metadata.generation ?? 0)) return notProcessed(budget);
+    const observed = status?.observedGeneration ?? 0;
+    if (!status || observed < (budget.metadata.generation ?? 0)) return notProcessed(budget);
     if (status.disruptionsAllowed <= 0) return exhausted(budget);
     const disruptionsAllowed = status.disruptionsAllowed - 1;
     const disruptedPods = { ...status.disruptedPods, [pod]: now };
@@ -151,7 +151,7 @@ function* decrementBudget(
     const conditions = disruptionsAllowed > 0 ? status.conditions : budgetConditions(left, now);
     return { ...budget, status: { ...left, ...(conditions && { conditions }) } };
   };
-  const own = { ...contextAt(process), isDryRun: context.isDryRun };
+  const own = { ...internalContext(process), isDryRun: context.isDryRun };
   const taken = yield* budgets.update(namespace, name, 'status', take, own);
   return isStatus(taken) ? taken : undefined;
 }
@@ -177,7 +177,7 @@ function* markAndDeletePod(
     const mark = (current: KubeObject): KubeObject | Status => {
       return checkPreconditions(pods.kind, current, options) ?? withReason(current as Pod, now);
     };
-    const marked = yield* pods.update(namespace, name, 'status', mark, contextAt(process));
+    const marked = yield* pods.update(namespace, name, 'status', mark, internalContext(process));
     if (isStatus(marked)) return marked;
     if (preconditions.resourceVersion !== undefined) {
       const version = marked.metadata.resourceVersion!;
@@ -185,7 +185,7 @@ function* markAndDeletePod(
     }
   }
   const deleted = yield* pods.delete(namespace, name, options, context);
-  noteDeletion(context, pods.key(namespace, name), deleted);
+  recordDeletion(context, pods.key(namespace, name), deleted);
   return isStatus(deleted) ? deleted : undefined;
 }
 

@@ -12,19 +12,19 @@
 import type { Kind } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import type { Registry } from '../registry/registry.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { handleBinding } from './binding.ts';
 import { handleEviction } from './eviction.ts';
 import { handleScale } from './scale.ts';
 
 /** `registry` belongs to the parent kind, and `registries` gives access to the other kinds. */
-export type Handle = (
+export type SubresourceHandler = (
   registry: Registry,
   request: ApiRequest,
   registries: ReadonlyMap<Kind, Registry>,
-) => Task<Answer>;
+) => Task<ApiReply>;
 
-export const subresourceHandlers: Readonly<Record<string, Handle | undefined>> = {
+export const subresourceHandlers: Readonly<Record<string, SubresourceHandler | undefined>> = {
   binding: handleBinding,
   eviction: handleEviction,
   scale: handleScale,

@@ -13,12 +13,12 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 import type { Task } from '../../kernel/index.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { readPatch, type Patch } from '../handlers/patch.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
-import { noteStorage, noteValidation } from '../registry/stage-notes.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import { recordStorage, recordValidation } from '../registry/stage-notes.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { readView, viewObject } from '../handlers/table.ts';
-import { fieldFaultHandler, readWriteOptions } from '../handlers/write-options.ts';
+import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';
 
 type Scalable = Parameters<typeof scaleOf>[0];
 
@@ -28,33 +28,33 @@ const inSpec: NonNullable<Kind['scale']> = {
 };
 
 /** Reads or updates an object's replica count. */
-export function* handleScale(registry: Registry, request: ApiRequest): Task<Answer> {
+export function* handleScale(registry: Registry, request: ApiRequest): Task<ApiReply> {
   const { info, deadlineUs, stages, user } = request;
   const { name, namespace } = info;
   const { read, write } = registry.kind.scale ?? inSpec;
-  const shown = (result: KubeObject | Status): Answer => {
-    if (isStatus(result)) return answerWith(result);
+  const shown = (result: KubeObject | Status): ApiReply => {
+    if (isStatus(result)) return objectReply(result);
     const now = wallSeconds(request.stream.link.connection.process);
-    return answerWith(viewObject(readView(request)!, scaleKind, read(result), now));
+    return objectReply(viewObject(readView(request)!, scaleKind, read(result), now));
   };
   if (info.verb === 'get') {
     const key = registry.key(namespace, name);
     const stored =
       (yield* registry.storage.get(key, deadlineUs)) ?? notFound(registry.resource, name);
-    noteStorage(request, key, stored, 'Read');
+    recordStorage(request, key, stored, 'Read');
     return shown(isStatus(stored) ? stored : stored.object);
   }
   const options = readWriteOptions(request);
-  if (isStatus(options)) return answerWith(options);
-  const patch = readChange(request, fieldFaultHandler(request, options.validation));
-  if (isStatus(patch)) return answerWith(patch);
+  if (isStatus(options)) return objectReply(options);
+  const patch = readChange(request, fieldErrorHandler(request, options.validation));
+  if (isStatus(patch)) return objectReply(patch);
   const change = (current: KubeObject): KubeObject | Status => {
     const scale = patch(read(current));
     if (isStatus(scale)) return scale;
     const { metadata, spec } = scale as Scale;
     const errors = scaleKind.validate(scale as Scale);
     if (errors.length > 0) {
-      noteValidation(stages, errors);
+      recordValidation(stages, errors);
       return invalid(scaleKind, name, errors);
     }
     const { resourceVersion = current.metadata.resourceVersion } = metadata;

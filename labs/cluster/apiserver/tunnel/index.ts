@@ -21,7 +21,7 @@ import type { Certificate } from '../../api/index.ts';
 import { loadModule, type Task } from '../../kernel/index.ts';
 import type { AdmissionContext } from '../admission/index.ts';
 import type { CacheOf } from '../authorization/index.ts';
-import type { Answer, ApiRequest, RequestInfo } from '../pipeline/request.ts';
+import type { ApiReply, ApiRequest, RequestInfo } from '../pipeline/request.ts';
 import type * as handlers from './handlers.ts';
 
 /** The API server's settings for connecting to kubelets. */
@@ -38,7 +38,7 @@ export interface TunnelContext extends KubeletAccess, Pick<AdmissionContext, 'fi
   readonly cacheOf: CacheOf;
 }
 
-type Handle = (request: ApiRequest, context: TunnelContext) => Task<Answer>;
+type Handle = (request: ApiRequest, context: TunnelContext) => Task<ApiReply>;
 
 const HANDLER_NAMES: Readonly<Record<string, keyof typeof handlers>> = {
   'pods/attach': 'serveUpgrade',

@@ -3,7 +3,7 @@ import { RestClient } from '../../client/rest/rest.ts';
 import type { Task } from '../../kernel/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import type { TunnelContext } from './index.ts';
-import { findNamed } from './pod-location.ts';
+import { getRequestedObject } from './pod-location.ts';
 
 const DEFAULT_PORT = 10_250;
 
@@ -18,7 +18,7 @@ export function* kubeletAddress(
   context: TunnelContext,
   name: string,
 ): Task<string | Status> {
-  const node = yield* findNamed(request, context, nodeKind, name);
+  const node = yield* getRequestedObject(request, context, nodeKind, name);
   if (isStatus(node)) return node;
   const { addresses = [], daemonEndpoints } = node.status ?? {};
   for (const wanted of context.addressTypes) {

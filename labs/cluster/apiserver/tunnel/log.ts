@@ -10,13 +10,13 @@ import {
 import { isStreamEnd } from '../../net/http/http.ts';
 import { RestError } from '../../client/rest/rest.ts';
 import type { Task } from '../../kernel/index.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { sendHead } from '../pipeline/respond.ts';
 import type { TunnelContext } from './index.ts';
 import { kubeletAddress, kubeletClient } from './kubelet-address.ts';
-import { passOn } from './pass-on.ts';
-import { chooseContainer, findNamed } from './pod-location.ts';
+import { copyStream } from './pass-on.ts';
+import { chooseContainer, getRequestedObject } from './pod-location.ts';
 
 /**
  * The query parameters forwarded to the kubelet. Source: pkg/registry/core/pod/strategy.go
@@ -31,27 +31,27 @@ const passed = [
  *
  * Source: pkg/registry/core/pod/rest/log.go; apiserver registry/generic/rest/streamer.go
  */
-export function* serveLog(request: ApiRequest, context: TunnelContext): Task<Answer> {
+export function* serveLog(request: ApiRequest, context: TunnelContext): Task<ApiReply> {
   const { info, query, stream } = request;
-  if (info.verb !== 'get') return answerWith(methodNotAllowed());
-  const pod = yield* findNamed(request, context, podKind);
-  if (isStatus(pod)) return answerWith(pod);
+  if (info.verb !== 'get') return objectReply(methodNotAllowed());
+  const pod = yield* getRequestedObject(request, context, podKind);
+  if (isStatus(pod)) return objectReply(pod);
   const container = chooseContainer(pod, query.get('container') ?? '');
-  if (isStatus(container)) return answerWith(container);
+  if (isStatus(container)) return objectReply(container);
   // An unscheduled pod has no logs yet.
   if (!pod.spec.nodeName) return { status: 200, body: '' };
   const server = yield* kubeletAddress(request, context, pod.spec.nodeName);
-  if (isStatus(server)) return answerWith(server);
+  if (isStatus(server)) return objectReply(server);
   const client = kubeletClient(request, context, server);
   const path = `/containerLogs/${info.namespace}/${info.name}/${container}`;
   const wanted = passed.filter((name) => query.has(name)).map((name) => [name, query.get(name)!]);
   const upstream = yield* client.open('GET', path, { query: Object.fromEntries(wanted) });
-  if (upstream instanceof RestError) return answerWith(unknownError(upstream.message));
+  if (upstream instanceof RestError) return objectReply(unknownError(upstream.message));
   const first = yield* upstream.receive();
   const status = isStreamEnd(first) ? 502 : (first.response?.status ?? 0);
   if (isStreamEnd(first) || status !== 200) {
     client.close();
-    return answerWith(readRefusal(info.name, status, isStreamEnd(first) ? 'EOF' : first.data));
+    return objectReply(readRefusal(info.name, status, isStreamEnd(first) ? 'EOF' : first.data));
   }
   const { data, isEnd = false } = first;
   return {
@@ -59,7 +59,7 @@ export function* serveLog(request: ApiRequest, context: TunnelContext): Task<Ans
       try {
         sendHead(request, 'text/plain');
         stream.send('http/DATA', { data, isEnd });
-        if (!isEnd) yield* passOn(upstream, stream);
+        if (!isEnd) yield* copyStream(upstream, stream);
       } finally {
         client.close();
       }

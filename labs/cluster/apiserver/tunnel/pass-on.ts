@@ -2,7 +2,7 @@ import { isStreamEnd, type HttpStream } from '../../net/http/http.ts';
 import type { Process, Task } from '../../kernel/index.ts';
 
 /** Copies frames from one stream to the other until either side closes. */
-export function* passOn(from: HttpStream, to: HttpStream): Task<void> {
+export function* copyStream(from: HttpStream, to: HttpStream): Task<void> {
   for (;;) {
     const frame = yield* from.receive();
     if (isStreamEnd(frame)) return to.cancel();
@@ -13,14 +13,14 @@ export function* passOn(from: HttpStream, to: HttpStream): Task<void> {
 }
 
 /** Copies in both directions until the server's stream ends. */
-export function* passBothWays(
+export function* copyBidirectional(
   process: Process,
   client: HttpStream,
   server: HttpStream,
 ): Task<void> {
-  const up = process.go(passOn(client, server));
+  const up = process.go(copyStream(client, server));
   try {
-    yield* passOn(server, client);
+    yield* copyStream(server, client);
   } finally {
     up.cancel();
     server.cancel();

@@ -11,7 +11,7 @@ import type { ApiRequest } from '../pipeline/request.ts';
 import type { TunnelContext } from './index.ts';
 
 /** Gets the object named in the request, or returns a 404. */
-export function* findNamed<T extends KubeObject>(
+export function* getRequestedObject<T extends KubeObject>(
   { info, stream }: ApiRequest,
   { find }: TunnelContext,
   kind: Kind<T>,

@@ -13,13 +13,13 @@ import { dialHttp, isStreamEnd, type HttpStream } from '../../net/http/http.ts';
 import { RestError, splitServer, type RestClient } from '../../client/rest/rest.ts';
 import { describeDialError } from '../../net/tls/tls.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { storageKey } from '../storage/storage.ts';
 import type { TunnelContext } from './index.ts';
 import { kubeletAddress, kubeletClient } from './kubelet-address.ts';
-import { passOn } from './pass-on.ts';
-import { findNamed } from './pod-location.ts';
+import { copyStream } from './pass-on.ts';
+import { getRequestedObject } from './pod-location.ts';
 
 /** Source: Go net/http `DefaultTransport` */
 const DIAL_TIMEOUT_US = 30 * SECOND;
@@ -34,15 +34,15 @@ const unforwardedHeaders =
  *
  * Source: pkg/registry/core/{node,pod,service}; apimachinery util/proxy
  */
-export function* serveProxy(request: ApiRequest, context: TunnelContext): Task<Answer> {
+export function* serveProxy(request: ApiRequest, context: TunnelContext): Task<ApiReply> {
   const { body, head, info, stream } = request;
   const [, name, port] = /^(?:https?:)?([^:]+)(?::([^:]*))?$/.exec(info.name) ?? [];
   const what = info.resource.slice(0, -1);
   if (name === undefined) {
-    return answerWith(badRequest(`invalid ${what} request "${info.name}"`));
+    return objectReply(badRequest(`invalid ${what} request "${info.name}"`));
   }
   const server = yield* locate(request, context, name, port ?? '');
-  if (isStatus(server)) return answerWith(server);
+  if (isStatus(server)) return objectReply(server);
   const path = head.path.replace(/^.*?\/proxy(?=[/?]|$)/, '').replace(/^(?!\/)/, '/');
   const headers = Object.fromEntries(
     Object.entries(head.headers).filter(([key]) => !unforwardedHeaders.test(key)),
@@ -51,7 +51,7 @@ export function* serveProxy(request: ApiRequest, context: TunnelContext): Task<A
     ? yield* askKubelet(kubeletClient(request, context, server), head.method, path, headers, body)
     : yield* ask(request, server, { method: head.method, path, headers }, body);
   if ('why' in opened) {
-    return answerWith(unavailable(`error trying to reach service: ${opened.why}`));
+    return objectReply(unavailable(`error trying to reach service: ${opened.why}`));
   }
   const { close, upstream } = opened;
   return {
@@ -60,7 +60,7 @@ export function* serveProxy(request: ApiRequest, context: TunnelContext): Task<A
         const first = yield* upstream.receive();
         if (isStreamEnd(first)) return stream.cancel();
         stream.send(`http/${first.response?.status}`, first);
-        if (!first.isEnd) yield* passOn(upstream, stream);
+        if (!first.isEnd) yield* copyStream(upstream, stream);
       } finally {
         close();
       }
@@ -112,7 +112,7 @@ function* locate(
   const { resource } = request.info;
   if (resource === 'nodes') return yield* kubeletAddress(request, context, name);
   if (resource === 'services') return yield* locateService(request, context, name, port);
-  const pod = yield* findNamed(request, context, podKind, name);
+  const pod = yield* getRequestedObject(request, context, podKind, name);
   if (isStatus(pod)) return pod;
   const ports = pod.spec.containers.flatMap((container) => container.ports ?? []);
   const address = pod.status?.podIP;
@@ -128,7 +128,7 @@ function* locateService(
   wanted: string,
 ): Task<string | Status> {
   const { namespace } = request.info;
-  const service = yield* findNamed(request, context, serviceKind, name);
+  const service = yield* getRequestedObject(request, context, serviceKind, name);
   if (isStatus(service)) return service;
   let portName = wanted;
   if (/^\d+$/.test(wanted)) {

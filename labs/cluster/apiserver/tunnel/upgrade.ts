@@ -4,12 +4,12 @@ import { parseTarget } from '../../net/http/query.ts';
 import { RestError } from '../../client/rest/rest.ts';
 import { NO_TLS } from '../../net/tls/tls.ts';
 import type { Task } from '../../kernel/index.ts';
-import { answerText, answerWith } from '../pipeline/pipeline.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import { textReply, objectReply } from '../pipeline/pipeline.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import type { TunnelContext } from './index.ts';
 import { kubeletAddress, kubeletClient } from './kubelet-address.ts';
-import { passBothWays } from './pass-on.ts';
-import { chooseContainer, findNamed } from './pod-location.ts';
+import { copyBidirectional } from './pass-on.ts';
+import { chooseContainer, getRequestedObject } from './pod-location.ts';
 
 /**
  * Maps the API's query parameters to the kubelet's names for them.
@@ -24,21 +24,21 @@ const flags = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' } 
  *
  * Source: pkg/registry/core/pod/rest/subresources.go; apimachinery util/proxy/upgradeaware.go
  */
-export function* serveUpgrade(request: ApiRequest, context: TunnelContext): Task<Answer> {
+export function* serveUpgrade(request: ApiRequest, context: TunnelContext): Task<ApiReply> {
   const { head, info, stream } = request;
-  if (!('upgrade' in head.headers)) return answerWith(badRequest('Upgrade request required'));
-  const pod = yield* findNamed(request, context, podKind);
-  if (isStatus(pod)) return answerWith(pod);
+  if (!('upgrade' in head.headers)) return objectReply(badRequest('Upgrade request required'));
+  const pod = yield* getRequestedObject(request, context, podKind);
+  if (isStatus(pod)) return objectReply(pod);
   const [, query] = parseTarget(head.path);
   const { nodeName } = pod.spec;
   const hasContainer = info.subresource !== 'portforward';
   const container = hasContainer ? chooseContainer(pod, query.get('container')?.[0] ?? '') : '';
-  if (isStatus(container)) return answerWith(container);
+  if (isStatus(container)) return objectReply(container);
   if (!nodeName) {
-    return answerWith(badRequest(`pod ${info.name} does not have a host assigned`));
+    return objectReply(badRequest(`pod ${info.name} does not have a host assigned`));
   }
   const server = yield* kubeletAddress(request, context, nodeName);
-  if (isStatus(server)) return answerWith(server);
+  if (isStatus(server)) return objectReply(server);
   const words = [
     ...Object.entries(flags).flatMap(([name, flag]) => {
       return query.get(name)?.[0] === 'true' ? [`${flag}=1`] : [];
@@ -51,19 +51,19 @@ export function* serveUpgrade(request: ApiRequest, context: TunnelContext): Task
   const upstream = yield* client.open(head.method, path, { isUpgrade: true });
   if (upstream instanceof RestError) {
     const why = upstream.cause === 'not TLS' ? NO_TLS : upstream.reason;
-    return answerText(500, `error dialing backend: ${why}`);
+    return textReply(500, `error dialing backend: ${why}`);
   }
   const first = yield* upstream.receive();
   const status = isStreamEnd(first) ? 502 : (first.response?.status ?? 0);
   if (isStreamEnd(first) || status !== 101) {
     client.close();
-    return answerText(status, isStreamEnd(first) ? 'EOF' : String(first.data ?? ''));
+    return textReply(status, isStreamEnd(first) ? 'EOF' : String(first.data ?? ''));
   }
   return {
     *serve() {
       stream.send('http/101', { response: { status: 101, headers: {} } });
       try {
-        yield* passBothWays(stream.link.connection.process, stream, upstream);
+        yield* copyBidirectional(stream.link.connection.process, stream, upstream);
       } finally {
         client.close();
       }

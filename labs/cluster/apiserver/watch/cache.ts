@@ -4,7 +4,7 @@ import {
   isStatus,
   tooLargeResourceVersion,
   tooManyRequests,
-  usedKindKind,
+  usageMarkerKind,
   type Kind,
   type KubeObject,
   type Status,
@@ -271,7 +271,7 @@ export class WatchCache {
 
   #warn(err: string): void {
     // UsedKind exists only in the lab, so keep it out of the log.
-    if (this.kind === usedKindKind) return;
+    if (this.kind === usageMarkerKind) return;
     const reflector = `storage/cacher.go:/${this.kind.storageName}`;
     const what = `watch of ${this.kind.kind} ended`;
     this.#log.warn('reflector.go:484', what, { reflector, err });
@@ -329,7 +329,7 @@ export class WatchCache {
     this.#revision = revision;
     this.#bytes += (type === 'DELETE' ? 0 : stored.bytes) - (before?.bytes ?? 0);
     this.#history.add(change, Math.max(stored.bytes, before?.bytes ?? 0), this.#process.nowUs);
-    this.watchers.tell(change);
+    this.watchers.notify(change);
     return true;
   }
 

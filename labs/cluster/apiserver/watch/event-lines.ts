@@ -1,6 +1,6 @@
 import {
   encodeJson,
-  inGoOrder,
+  withGoFieldOrder,
   shareParsed,
   type KubeObject,
   type WatchEvent,
@@ -22,7 +22,7 @@ export class EventLines {
   of(type: WatchEvent['type'], object: KubeObject): string {
     const known = this.#lines.get(object);
     if (known?.type === type) return known.line;
-    const event = { type, object: inGoOrder(object) };
+    const event = { type, object: withGoFieldOrder(object) };
     const json = encodeJson(event);
     shareParsed(json, event);
     const line = `${json}\n`;

@@ -1,8 +1,8 @@
 import { badRequest, isStatus, type KubeObject, type Status } from '../../api/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import { answerWith } from '../pipeline/pipeline.ts';
+import { objectReply } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
-import type { Answer, ApiRequest } from '../pipeline/request.ts';
+import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { isSelected, readNumber, readSelection, type Selection } from '../registry/selection.ts';
 import { storageKey } from '../storage/storage.ts';
 import { readView } from '../handlers/table.ts';
@@ -15,23 +15,23 @@ import { WatchStream } from './stream.ts';
  *
  * Source: storage/cacher/cacher.go `Watch`
  */
-export function* startWatch(registry: Registry, request: ApiRequest): Task<Answer> {
+export function* startWatch(registry: Registry, request: ApiRequest): Task<ApiReply> {
   const { cache, kind } = registry;
   const { query, deadlineUs } = request;
   const selection = readSelection(request, kind);
-  if (isStatus(selection)) return answerWith(selection);
+  if (isStatus(selection)) return objectReply(selection);
   const version = query.get('resourceVersion') ?? '';
   if (!/^\d*$/.test(version)) {
     const why = `strconv.ParseUint: parsing "${version}": invalid syntax`;
-    return answerWith(badRequest(`Invalid value: "${version}": ${why}`));
+    return objectReply(badRequest(`Invalid value: "${version}": ${why}`));
   }
   const seconds = readNumber(request, 'timeoutSeconds');
-  if (isStatus(seconds)) return answerWith(seconds);
+  if (isStatus(seconds)) return objectReply(seconds);
   const wantsInitial = query.get('sendInitialEvents') === 'true';
-  if (!cache.isReady && wantsInitial) return answerWith(cache.notReady());
-  if (!(yield* cache.waitReady(deadlineUs))) return answerWith(cache.notReady());
+  if (!cache.isReady && wantsInitial) return objectReply(cache.notReady());
+  if (!(yield* cache.waitReady(deadlineUs))) return objectReply(cache.notReady());
   const late = yield* catchUp(registry, request, selection, version, wantsInitial);
-  if (late) return answerWith(late);
+  if (late) return objectReply(late);
   const begins = beginAt(registry, selection, version, wantsInitial);
   const view = readView(request)!;
   const after = wantsInitial ? 0 : Number(version);

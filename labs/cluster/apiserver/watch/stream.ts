@@ -1,5 +1,5 @@
 import {
-  inGoOrder,
+  withGoFieldOrder,
   isStatus,
   type KubeObject,
   type Status,
@@ -10,7 +10,7 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 import { formatEvent } from './event-lines.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import { sendHead } from '../pipeline/respond.ts';
-import { isSelected, nodeIn, type Selection } from '../registry/selection.ts';
+import { isSelected, selectedNodeName, type Selection } from '../registry/selection.ts';
 import { viewEvent, type readView } from '../handlers/table.ts';
 import type { Change, WatchCache } from './cache.ts';
 import type { Watcher } from './watchers.ts';
@@ -56,7 +56,7 @@ export class WatchStream implements Watcher {
     this.#request = request;
     this.#cache = cache;
     this.#options = options;
-    this.node = nodeIn(options.selection);
+    this.node = selectedNodeName(options.selection);
     this.#revision = cache.revision;
     if (isStatus(options.start)) return;
     for (const change of options.start) this.take(change);
@@ -154,7 +154,7 @@ export class WatchStream implements Watcher {
     const { process } = this.#request.stream.link.connection;
     const shown = viewEvent(view, this.#cache.kind, object, wallSeconds(process), this.#isFirst);
     this.#isFirst = false;
-    this.#write({ type, object: inGoOrder(shown) });
+    this.#write({ type, object: withGoFieldOrder(shown) });
   }
 
   #write(event: { readonly type: WatchEvent['type']; readonly object: object }): void {

@@ -39,7 +39,7 @@ export class Watchers {
   }
 
   /** Delivers a change to every watcher that it could match. */
-  tell(change: Change): void {
+  notify(change: Change): void {
     for (const watcher of this.#concernedBy(change)) watcher.take(change);
   }
 

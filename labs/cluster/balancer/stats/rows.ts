@@ -3,7 +3,7 @@ import type { Backend } from '../backend.ts';
 import type { Proxy } from '../configuration.ts';
 import type { Frontend } from '../frontend.ts';
 import type { Server } from '../server.ts';
-import type { Tally } from '../tally.ts';
+import type { ConnectionCounters } from '../tally.ts';
 import { emptyRow } from './columns-table.ts';
 import { proxyId, type Overview } from './overview.ts';
 
@@ -168,7 +168,7 @@ function identityColumns(
   return { ...none, pxname: name, svname, mode, type: kinds[kind], ...id, '-': '-' };
 }
 
-function countColumns(tally: Tally, nowUs: number): Row {
+function countColumns(tally: ConnectionCounters, nowUs: number): Row {
   return {
     scur: tally.current,
     smax: tally.max,
@@ -181,7 +181,7 @@ function countColumns(tally: Tally, nowUs: number): Row {
 }
 
 /** The columns on connection attempts and aborts, which only servers and backends have. */
-function triesColumns(tally: Tally, nowUs: number): Row {
+function triesColumns(tally: ConnectionCounters, nowUs: number): Row {
   return {
     econ: tally.failures,
     wretr: tally.retries,

@@ -27,8 +27,8 @@ export class Expectations {
   isMet(key: string): boolean {
     const expected = this.#expected.get(key);
     if (!expected) return true;
-    const isSeen = expected.creations <= 0 && expected.deletions.size === 0;
-    return isSeen || this.#process.nowUs - expected.sinceUs > TIMEOUT_US;
+    const isSatisfied = expected.creations <= 0 && expected.deletions.size === 0;
+    return isSatisfied || this.#process.nowUs - expected.sinceUs > TIMEOUT_US;
   }
 
   expectCreations(key: string, creations: number): void {

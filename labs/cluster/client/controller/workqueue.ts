@@ -4,7 +4,7 @@ import {
   SECOND,
   takeCause,
   wait,
-  type Disarm,
+  type CancelWait,
   type Process,
   type Task,
 } from '../../kernel/index.ts';
@@ -37,7 +37,7 @@ export class WorkQueue {
   readonly #dirty = new Map<string, Waiting>();
   readonly #processing = new Set<string>();
   readonly #failures = new Map<string, number>();
-  readonly #delayed = new Map<string, { readonly atUs: number; readonly stop: Disarm }>();
+  readonly #delayed = new Map<string, { readonly atUs: number; readonly stop: CancelWait }>();
   readonly #changed = new Condition();
 
   /** The back-off for a failing key starts at `retryMinUs` and is capped at `retryMaxUs`. */

@@ -1,5 +1,5 @@
 import { sleep, type Process, type Task } from '../../kernel/index.ts';
-import { Channel, RpcError, type Picked } from '../../net/grpc/grpc.ts';
+import { Channel, RpcError, type PickedConnection } from '../../net/grpc/grpc.ts';
 import { formatZap } from '../../logging/zap.ts';
 import type { Headers } from '../../net/http/http.ts';
 import type { Credentials } from '../../net/tls/files.ts';
@@ -225,7 +225,7 @@ export class EtcdClient {
       if (headers instanceof RpcError) return headers;
       const waitUs = this.#backoff(attempt);
       if (waitUs > 0) yield* sleep(waitUs);
-      const picked: Picked = { remote: undefined, local: undefined };
+      const picked: PickedConnection = { remote: undefined, local: undefined };
       const reply = yield* channel.unary(method, request, {
         ...options,
         picked,
@@ -249,7 +249,7 @@ export class EtcdClient {
       const { name, password, timeoutUs } = login;
       const method = 'etcdserverpb.Auth/Authenticate';
       const deadlineUs = this.process.nowUs + timeoutUs;
-      const picked: Picked = { remote: undefined, local: undefined };
+      const picked: PickedConnection = { remote: undefined, local: undefined };
       const options = { deadlineUs, picked };
       const reply = yield* this.channel.unary(method, { name, password }, options);
       if (reply instanceof RpcError) {
@@ -287,7 +287,7 @@ export class EtcdClient {
     return BACKOFF_BETWEEN_US + random.int(-BACKOFF_JITTER_US, BACKOFF_JITTER_US + 1);
   }
 
-  #warn(error: RpcError, picked: Picked, attempt: number): void {
+  #warn(error: RpcError, picked: PickedConnection, attempt: number): void {
     const { log, loggerName } = this.#options;
     if (!log) return;
     const { remote, local } = picked;

@@ -1,5 +1,5 @@
 import { resourcePath } from '../rest/resource.ts';
-import { usedKindKind, type Kind, type KubeObject } from '../../api/index.ts';
+import { usageMarkerKind, type Kind, type KubeObject } from '../../api/index.ts';
 import { Condition, wait, type Process, type Task, type Thread } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
 import { Lister, objectKey } from './lister.ts';
@@ -61,7 +61,7 @@ export class Informer<T extends KubeObject> implements ReflectorStore<T> {
       store: this,
       typeName: `*${kind.version}.${kind.kind}`,
       // A real component's log would never name the lab's own kind.
-      ...(log && kind.group !== usedKindKind.group && { log }),
+      ...(log && kind.group !== usageMarkerKind.group && { log }),
       ...(name !== undefined && { name }),
     });
     this.#thread = process.go(this.#reflector.run());

@@ -9,7 +9,7 @@ import { ResourceClient } from '../rest/resource.ts';
 import { RestClient, type RestConfig } from '../rest/rest.ts';
 
 /** The leader election settings of one component. */
-export interface Candidacy {
+export interface CandidateOptions {
   /** The component's name, such as `kube-controller-manager`. */
   readonly program: string;
   /** The Lease used as the lock. */
@@ -25,12 +25,12 @@ export interface Candidacy {
  * Lease on shutdown.
  */
 export class Candidate {
-  readonly #candidacy: Candidacy;
+  readonly #candidacy: CandidateOptions;
   readonly #client: RestClient;
   readonly #log: Klog;
   readonly #elector: LeaderElector;
 
-  constructor(process: Process, config: RestConfig, log: Klog, candidacy: Candidacy) {
+  constructor(process: Process, config: RestConfig, log: Klog, candidacy: CandidateOptions) {
     const { lock, times, bugs } = candidacy;
     const userAgent = `${config.userAgent}/leader-election`;
     this.#candidacy = candidacy;

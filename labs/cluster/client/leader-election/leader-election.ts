@@ -196,10 +196,10 @@ export class LeaderElector {
     return true;
   }
 
-  /** Writes our identity to the Lease. Fails with a conflict if it has changed since `seen`. */
-  *#write(seen: Lease): Task<Result<Lease>> {
+  /** Writes our identity to the Lease. Fails with a conflict if it has changed since `observed`. */
+  *#write(observed: Lease): Task<Result<Lease>> {
     const { leases, name } = this.#options;
-    const current = this.#has('ignore-conflicts') ? yield* leases.get(name) : seen;
+    const current = this.#has('ignore-conflicts') ? yield* leases.get(name) : observed;
     if (isFailure(current)) return current;
     return yield* leases.update({ ...current, spec: this.#nextSpec() });
   }

@@ -11,7 +11,7 @@ import {
   addTypes,
   completeKind,
   qualifiedResourceOf,
-  usedKindKind,
+  usageMarkerKind,
   type Kind,
   type KindRules,
 } from '../../api/index.ts';
@@ -33,7 +33,7 @@ export function onKindUsed(
   onUsed: (kind: Kind) => void,
 ): void {
   const waiting = new Map(kinds.map((kind) => [qualifiedResourceOf(kind), kind]));
-  informers.of(usedKindKind).onEvent({
+  informers.of(usageMarkerKind).onEvent({
     onAdd: ({ metadata: { name = '' } }) => {
       const kind = waiting.get(name);
       waiting.delete(name);

@@ -3,7 +3,7 @@ import type { Task } from '../../kernel/index.ts';
 import { runConcurrently } from './together.ts';
 
 /** The number of pods created, and the first error. */
-export interface Creation {
+export interface BatchResult {
   readonly made: number;
   readonly fault: string | undefined;
 }
@@ -15,10 +15,10 @@ export interface Creation {
  *
  * Source: pkg/controller/replicaset/replica_set.go `slowStartBatch`
  */
-export function* createSlowly(
+export function* slowStartBatch(
   { expectations, key, process }: ReconcileContext,
   tasks: readonly Task<string | undefined>[],
-): Task<Creation> {
+): Task<BatchResult> {
   expectations.expectCreations(key, tasks.length);
   let made = 0;
   for (let [at, size] = [0, 1]; at < tasks.length; at += size, size *= 2) {

@@ -10,7 +10,7 @@ const COST = 'controller.kubernetes.io/pod-deletion-cost';
  *
  * Source: controller_utils.go `ActivePodsWithRanks`
  */
-export function victimsOf(
+export function choosePodsToDelete(
   pods: readonly Pod[],
   related: readonly Pod[],
   count: number,

@@ -4,7 +4,7 @@ import { readerOf } from '../../machine/index.ts';
 import type { RestConfig } from './rest.ts';
 
 /** Where the service account token and CA certificate are mounted in a pod. */
-export const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
+export const SERVICE_ACCOUNT_DIR = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /**
  * Builds the client config for a program in a pod, from the `kubernetes` Service's environment
@@ -24,16 +24,16 @@ export function inClusterConfig(process: Process, userAgent: string): RestConfig
     );
   }
   const { files } = readerOf(process);
-  const token = files.read(`${ACCOUNT_FOLDER}/token`);
+  const token = files.read(`${SERVICE_ACCOUNT_DIR}/token`);
   if (token === undefined) {
-    return `open ${ACCOUNT_FOLDER}/token: no such file or directory`;
+    return `open ${SERVICE_ACCOUNT_DIR}/token: no such file or directory`;
   }
   return {
     server: `https://${host}:${port}`,
     userAgent,
-    authorities: decodeCertificates(files.read(`${ACCOUNT_FOLDER}/ca.crt`) ?? ''),
+    authorities: decodeCertificates(files.read(`${SERVICE_ACCOUNT_DIR}/ca.crt`) ?? ''),
     isInsecure: false,
     token: token.trim(),
-    readToken: () => files.read(`${ACCOUNT_FOLDER}/token`),
+    readToken: () => files.read(`${SERVICE_ACCOUNT_DIR}/token`),
   };
 }

@@ -28,7 +28,7 @@ export const clusterRoleAggregationController = defineController({
     const writer = new ResourceClient(client, clusterRoleKind);
     const results: Result<ClusterRole>[] = [];
     for (const role of roles.filter(({ aggregationRule }) => aggregationRule)) {
-      const rules = gather(role, roles);
+      const rules = aggregateRules(role, roles);
       if (isSame(role.rules ?? [], rules)) continue;
       results.push(yield* writer.patch(role.metadata.name!, { rules }));
     }
@@ -39,7 +39,7 @@ export const clusterRoleAggregationController = defineController({
 });
 
 /** The deduplicated rules of every other role that the selectors match, in order of role name. */
-export function gather(
+export function aggregateRules(
   { aggregationRule, metadata }: ClusterRole,
   roles: readonly ClusterRole[],
 ): PolicyRule[] {

@@ -4,7 +4,7 @@ import { parseTimestamp, type CronJob, type CronSchedule } from '../../api/index
 const MISSED_MAX = 100;
 
 /** Times are in Unix seconds. */
-export interface Due {
+export interface ScheduleTimes {
   /** The latest scheduled time that has passed without a Job being started, if any. */
   readonly at: number | undefined;
   /** The next scheduled time in the future. */
@@ -19,11 +19,11 @@ export interface Due {
  *
  * @returns undefined for a schedule that never fires, such as February 31
  */
-export function findDue(
+export function findScheduleTimes(
   { metadata, spec, status }: CronJob,
   schedule: CronSchedule,
   now: number,
-): Due | undefined {
+): ScheduleTimes | undefined {
   const last = parseTimestamp(status?.lastScheduleTime ?? metadata.creationTimestamp) ?? now;
   const { startingDeadlineSeconds: deadline = Infinity } = spec;
   const first = schedule.next(Math.max(last, now - deadline));

@@ -35,8 +35,8 @@ import { inKeyOrder } from '../../client/informer/lister.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { MILLISECOND, SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
-import { findDue } from './due.ts';
-import { deleteJob, startJob, type CronWork } from './jobs.ts';
+import { findScheduleTimes } from './due.ts';
+import { deleteJob, startJob, type CronJobSync } from './jobs.ts';
 
 /** Added to each requeue delay to allow for clock skew. Source: `nextScheduleDelta` */
 const LATE_US = 100 * MILLISECOND;
@@ -55,7 +55,7 @@ function* reconcile(cached: CronJob, base: ReconcileContext): Task<ReconcileResu
   const cronJob = yield* refresh(base, cached, jobs);
   const context = { ...base, object: cronJob };
   const { namespace } = cronJob.metadata;
-  const work: CronWork = { context, cronJob, status: { ...cronJob.status } };
+  const work: CronJobSync = { context, cronJob, status: { ...cronJob.status } };
   yield* removeOld(work, jobs);
   yield* updateActiveJobs(work, jobs);
   const requeueAfterUs = yield* startDue(work);
@@ -67,16 +67,20 @@ function* reconcile(cached: CronJob, base: ReconcileContext): Task<ReconcileResu
 }
 
 /** Refetches the CronJob if a new Job reached the cache before the `status.active` update did. */
-function* refresh(context: ReconcileContext, seen: CronJob, jobs: readonly Job[]): Task<CronJob> {
-  const isMissing = jobs.some((job) => !isJobFinished(job) && !isListed(seen.status, job));
-  if (!isMissing) return seen;
-  const { name = '', namespace } = seen.metadata;
+function* refresh(
+  context: ReconcileContext,
+  observed: CronJob,
+  jobs: readonly Job[],
+): Task<CronJob> {
+  const isMissing = jobs.some((job) => !isJobFinished(job) && !isListed(observed.status, job));
+  if (!isMissing) return observed;
+  const { name = '', namespace } = observed.metadata;
   const cronJobs = new ResourceClient(context.client, cronJobKind, namespace);
   return unwrap(yield* cronJobs.get(name));
 }
 
 /** Starts the Job that is due, if any, and returns the delay until the next scheduled time. */
-function* startDue(work: CronWork): Task<number | undefined> {
+function* startDue(work: CronJobSync): Task<number | undefined> {
   const { cronJob, context } = work;
   const { metadata, spec } = cronJob;
   if (metadata.deletionTimestamp !== undefined || spec.suspend) return undefined;
@@ -84,7 +88,7 @@ function* startDue(work: CronWork): Task<number | undefined> {
   if (typeof schedule === 'string') return undefined;
   const { process } = context;
   const now = wallSeconds(process);
-  const due = findDue({ ...cronJob, status: work.status }, schedule, now);
+  const due = findScheduleTimes({ ...cronJob, status: work.status }, schedule, now);
   if (due === undefined) {
     const why = 'time difference between two schedules is less than 1 second';
     const message = `invalid schedule: ${spec.schedule} : ${why}`;
@@ -105,7 +109,7 @@ function isListed(status: CronJobStatus | undefined, { metadata }: Job): boolean
 }
 
 /** Deletes the oldest finished Jobs above the history limits. Source: `cleanupFinishedJobs` */
-function* removeOld(work: CronWork, jobs: readonly Job[]): Task<void> {
+function* removeOld(work: CronJobSync, jobs: readonly Job[]): Task<void> {
   const { failedJobsHistoryLimit, successfulJobsHistoryLimit } = work.cronJob.spec;
   for (const [type, limit = Infinity] of [
     ['Complete', successfulJobsHistoryLimit],
@@ -132,7 +136,7 @@ function finishedConditionOf({ status }: Job): string | undefined {
 
 /** Removes finished and missing Jobs from `status.active`. Source: `syncCronJob` */
 function* updateActiveJobs(
-  { cronJob, context, status }: CronWork,
+  { cronJob, context, status }: CronJobSync,
   jobs: readonly Job[],
 ): Task<void> {
   const forget = (uid = ''): void => {

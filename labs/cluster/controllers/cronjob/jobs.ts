@@ -21,7 +21,7 @@ import { httpDate } from '../../net/http/date.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 
 /** One reconcile of a CronJob. `status` is the new status, which each step updates in place. */
-export interface CronWork {
+export interface CronJobSync {
   readonly context: ReconcileContext;
   readonly cronJob: CronJob;
   readonly status: CronJobStatus;
@@ -35,7 +35,7 @@ export interface CronWork {
  *
  * @param at the scheduled time, in Unix seconds
  */
-export function* startJob(work: CronWork, at: number): Task<void> {
+export function* startJob(work: CronJobSync, at: number): Task<void> {
   const { cronJob, context, status } = work;
   const { concurrencyPolicy, startingDeadlineSeconds: deadline = Infinity } = cronJob.spec;
   const running = status.active ?? [];
@@ -73,7 +73,7 @@ function nameOf({ metadata }: CronJob, at: number): string {
 }
 
 /** Returns undefined if a Job with that name exists and doesn't belong to this CronJob. */
-function* createJob({ cronJob, context }: CronWork, at: number): Task<Job | undefined> {
+function* createJob({ cronJob, context }: CronJobSync, at: number): Task<Job | undefined> {
   const { metadata, spec } = cronJob.spec.jobTemplate;
   const { namespace } = cronJob.metadata;
   const name = nameOf(cronJob, at);
@@ -106,7 +106,7 @@ function* createJob({ cronJob, context }: CronWork, at: number): Task<Job | unde
 
 /** Deletes a Job and its pods, and removes it from `status.active`. */
 export function* deleteJob(
-  { cronJob, context, status }: CronWork,
+  { cronJob, context, status }: CronJobSync,
   { name = '', uid }: Pick<ObjectMeta, 'name' | 'uid'>,
 ): Task<void> {
   const jobs = new ResourceClient(context.client, jobKind, cronJob.metadata.namespace);

@@ -51,7 +51,7 @@ import { EPOCH_SECONDS, SECOND, type Task } from '../../kernel/index.ts';
 import { FailureBackoff } from './failure-backoff.ts';
 import { planPods, type Plan } from './plan.ts';
 import { outdatedPods } from './rolling.ts';
-import { boundTo, nodeOf, podTemplateOf, revisionOf } from './template.ts';
+import { pinToNode, nodeOf, podTemplateOf, revisionOf } from './template.ts';
 
 export const daemonSetController = defineController<DaemonSet, FailureBackoff>({
   name: 'daemonset-controller',
@@ -145,19 +145,19 @@ function* writeStatus(
   set: DaemonSet,
   current: string,
   { misscheduled, onNode }: Plan,
-  isSeen: boolean,
+  isObserved: boolean,
 ): Task<void> {
   const { minReadySeconds = 0 } = set.spec;
   const own = [...onNode.values()].flatMap((pods) => pods.slice(0, 1));
   const ready = own.filter(isReady);
   const available = ready.filter((pod) => isAvailable(pod, minReadySeconds, nowSeconds(context)));
-  const seen = isSeen ? set.metadata.generation : set.status?.observedGeneration;
+  const observed = isObserved ? set.metadata.generation : set.status?.observedGeneration;
   const status: DaemonSetStatus = {
     currentNumberScheduled: own.length,
     numberMisscheduled: misscheduled,
     desiredNumberScheduled: onNode.size,
     numberReady: ready.length,
-    observedGeneration: seen ?? 0,
+    observedGeneration: observed ?? 0,
     updatedNumberScheduled: own.filter((pod) => revisionOf(pod) === current).length,
     numberAvailable: available.length,
     numberUnavailable: onNode.size - available.length,
@@ -184,7 +184,7 @@ function* change(
   expectations.expect(key, missing.length, victims.map(uidOf));
   const made = yield* runConcurrently(
     process,
-    missing.map((name) => createPod(context, boundTo(name, template))),
+    missing.map((name) => createPod(context, pinToNode(name, template))),
   );
   for (const fault of made) if (fault !== undefined) expectations.sawCreation(key);
   const ended = yield* runConcurrently(

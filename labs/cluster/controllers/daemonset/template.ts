@@ -51,7 +51,7 @@ export function placementOn({ spec }: PodTemplate, node: Node): 'run' | 'keep' |
 }
 
 /** Pins the template to one node with node affinity. The scheduler still does the binding. */
-export function boundTo(name: string, template: PodTemplate): PodTemplate {
+export function pinToNode(name: string, template: PodTemplate): PodTemplate {
   const field = { key: 'metadata.name', operator: 'In' as const, values: [name] };
   const nodeSelectorTerms = [{ matchFields: [field] }];
   const required = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };

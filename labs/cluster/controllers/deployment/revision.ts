@@ -35,7 +35,10 @@ export function maxReplicasAnnotation({ metadata }: ReplicaSet): number | undefi
   return Number(metadata.annotations?.[MAX] ?? 0) || undefined;
 }
 
-export function withSizes(annotations: Annotations = {}, deployment: Deployment): Annotations {
+export function withReplicaAnnotations(
+  annotations: Annotations = {},
+  deployment: Deployment,
+): Annotations {
   const replicas = deployment.spec.replicas ?? 0;
   const max = replicas + rolloutLimitsOf(deployment).surge;
   return { ...annotations, [DESIRED]: String(replicas), [MAX]: String(max) };

@@ -30,7 +30,7 @@ import {
   REVISION,
   revisionOf,
   withRevision,
-  withSizes,
+  withReplicaAnnotations,
 } from './revision.ts';
 import { scaleDownOld, scaleProportionally } from './scaling.ts';
 import {
@@ -138,7 +138,7 @@ export class Rollout {
   /** Scales a ReplicaSet and records an event. Returns whether its size changed. */
   *#resize(set: ReplicaSet, replicas: number): Task<boolean> {
     const before = set.spec.replicas ?? 0;
-    const annotations = withSizes(set.metadata.annotations, this.#deployment);
+    const annotations = withReplicaAnnotations(set.metadata.annotations, this.#deployment);
     const needsUpdate = !isSame(annotations, set.metadata.annotations ?? {});
     if (before === replicas && !needsUpdate) return false;
     const metadata = { ...set.metadata, annotations: { ...annotations } };
@@ -219,7 +219,7 @@ export class Rollout {
     const name = `${metadata.name}-${hash}`;
     const labels = { ...spec.template.metadata?.labels, [HASH_LABEL]: hash };
     const revision = Math.max(0, ...this.#old.map(revisionOf)) + 1;
-    const setAnnotations = withSizes(
+    const setAnnotations = withReplicaAnnotations(
       withRevision({}, this.#deployment, revision),
       this.#deployment,
     );
@@ -272,8 +272,8 @@ export class Rollout {
     const oldest = kept.toSorted((a, b) => revisionOf(a) - revisionOf(b));
     for (const set of oldest.slice(0, Math.max(0, kept.length - revisionHistoryLimit))) {
       const { metadata, status } = set;
-      const isSeen = (metadata.generation ?? 0) <= (status?.observedGeneration ?? 0);
-      if (isInUse(set) || (status?.replicas ?? 0) > 0 || !isSeen) continue;
+      const isObserved = (metadata.generation ?? 0) <= (status?.observedGeneration ?? 0);
+      if (isInUse(set) || (status?.replicas ?? 0) > 0 || !isObserved) continue;
       unwrap(yield* this.#sets.delete(metadata.name ?? ''));
     }
   }

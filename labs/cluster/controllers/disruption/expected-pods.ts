@@ -17,7 +17,7 @@ import type { Informer } from '../../client/informer/informer.ts';
 import type { SharedInformers } from '../../client/informer/shared-informers.ts';
 
 /** A budget's expected number of pods, and how many of them must be healthy. */
-export interface Expected {
+export interface ExpectedCount {
   readonly count: number;
   readonly needed: number;
   /** Whether any of the pods has no controller to replace it. */
@@ -48,7 +48,7 @@ export class ExpectedPods {
   }
 
   /** Returns an error message if an owner's replica count can't be determined. */
-  of({ spec = {} }: PodDisruptionBudget, pods: readonly Pod[]): Expected | string {
+  of({ spec = {} }: PodDisruptionBudget, pods: readonly Pod[]): ExpectedCount | string {
     const { maxUnavailable, minAvailable } = spec;
     if (maxUnavailable === undefined && typeof minAvailable !== 'string') {
       const count = minAvailable === undefined ? 0 : pods.length;

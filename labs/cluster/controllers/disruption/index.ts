@@ -35,7 +35,7 @@ import { isReady } from '../../client/pod-control/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
-import { ExpectedPods, onDemandOwnerKind, type Expected } from './expected-pods.ts';
+import { ExpectedPods, onDemandOwnerKind, type ExpectedCount } from './expected-pods.ts';
 import { startStaleConditionCleanup } from './stale-conditions.ts';
 
 /** An evicted pod that isn't deleted within this time counts again. Source: `DeletionTimeout` */
@@ -130,7 +130,7 @@ function statusOf({ status }: PodDisruptionBudget): BudgetStatus {
 export function budgetStatus(
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
-  { count, needed }: Expected,
+  { count, needed }: ExpectedCount,
   disrupted: Readonly<Record<string, string>>,
 ): BudgetStatus {
   const healthy = pods.filter((pod) => {

@@ -45,7 +45,7 @@ function endOf({ metadata, status }: Pod): number {
 }
 
 /** The remaining back-off before the next pod. It starts at 10 s and doubles with each failure. */
-export function pauseUs(failures: Failures | undefined, wallUs: number): number {
+export function remainingBackoffUs(failures: Failures | undefined, wallUs: number): number {
   if (failures === undefined) return 0;
   let seconds = PAUSE_MIN;
   for (let more = failures.count - 1; more > 0 && seconds < PAUSE_MAX; more--) seconds *= 2;

@@ -1,6 +1,6 @@
 import { COMPLETION_INDEX, type Container, type Job, type Pod } from '../../api/index.ts';
 import type { PodTemplate } from '../../api/index.ts';
-import { victimsOf } from '../../client/pod-control/index.ts';
+import { choosePodsToDelete } from '../../client/pod-control/index.ts';
 
 /*
  * Indexed Jobs, which need one successful pod for each completion index.
@@ -59,7 +59,7 @@ export function pendingIndexes(
 }
 
 /** The pods to delete: duplicates of an index (the best one is kept), and any without an index. */
-export function needlessPods(job: Job, pods: readonly Pod[], nowSeconds: number): Pod[] {
+export function surplusIndexedPods(job: Job, pods: readonly Pod[], nowSeconds: number): Pod[] {
   const groups = new Map<number | undefined, Pod[]>();
   for (const pod of pods) {
     const index = indexOf(pod, job);
@@ -67,7 +67,7 @@ export function needlessPods(job: Job, pods: readonly Pod[], nowSeconds: number)
   }
   return [...groups].flatMap(([index, group]) => {
     const count = index === undefined ? group.length : group.length - 1;
-    return victimsOf(group, [], count, nowSeconds);
+    return choosePodsToDelete(group, [], count, nowSeconds);
   });
 }
 

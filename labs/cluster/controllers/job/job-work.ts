@@ -16,7 +16,7 @@ export interface JobState {
 }
 
 /** One reconcile of one job. */
-export interface JobWork extends JobState {
+export interface JobSync extends JobState {
   readonly key: string;
   readonly context: ReconcileContext;
   /** Requeues the Job after a delay. */

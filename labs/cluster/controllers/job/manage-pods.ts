@@ -1,29 +1,35 @@
 import { JOB_TRACKING_FINALIZER, type Job, type Pod, type PodTemplate } from '../../api/index.ts';
 import {
   createPod,
-  createSlowly,
+  slowStartBatch,
   deletePod,
   deletePods,
   runConcurrently,
-  victimsOf,
+  choosePodsToDelete,
 } from '../../client/pod-control/index.ts';
 import type { Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
-import { indexOf, isIndexed, needlessPods, indexedTemplate, pendingIndexes } from './indexes.ts';
-import { isTracked, untrack, type JobWork } from './job-work.ts';
-import type { Tally } from './tally.ts';
+import {
+  indexOf,
+  isIndexed,
+  surplusIndexedPods,
+  indexedTemplate,
+  pendingIndexes,
+} from './indexes.ts';
+import { isTracked, untrack, type JobSync } from './job-work.ts';
+import type { PodsByState } from './tally.ts';
 
 /** Source: job_controller.go `MaxPodCreateDeletePerSync` */
 const BURST = 500;
 
 /** How many pods were created, which were deleted, and the first error. */
-export interface Managed {
+export interface ManageResult {
   readonly made: number;
   readonly ended: readonly Pod[];
   readonly fault: string | undefined;
 }
 
-const nothing: Managed = { made: 0, ended: [], fault: undefined };
+const nothing: ManageResult = { made: 0, ended: [], fault: undefined };
 
 /**
  * Creates missing pods or deletes surplus ones. While `pauseUs` of failure back-off remains, it
@@ -31,14 +37,19 @@ const nothing: Managed = { made: 0, ended: [], fault: undefined };
  *
  * Source: job_controller.go `manageJob`
  */
-export function* managePods(work: JobWork, job: Job, tally: Tally, pauseUs: number): Task<Managed> {
+export function* managePods(
+  work: JobSync,
+  job: Job,
+  tally: PodsByState,
+  pauseUs: number,
+): Task<ManageResult> {
   const { active } = tally;
   const nowSeconds = wallSeconds(work.context.process);
   const wanted = wantedPods(job, tally);
-  const needless = isIndexed(job) ? needlessPods(job, active, nowSeconds) : [];
+  const needless = isIndexed(job) ? surplusIndexedPods(job, active, nowSeconds) : [];
   const others = active.filter((pod) => !needless.includes(pod));
   const surplus = Math.max(0, others.length - wanted);
-  const victims = [...needless, ...victimsOf(others, [], surplus, nowSeconds)];
+  const victims = [...needless, ...choosePodsToDelete(others, [], surplus, nowSeconds)];
   if (victims.length > 0) return yield* endPods(work, victims.slice(0, BURST));
   const missing = Math.min(wanted - active.length - awaited(job, tally).length, BURST);
   if (missing <= 0) return nothing;
@@ -48,19 +59,19 @@ export function* managePods(work: JobWork, job: Job, tally: Tally, pauseUs: numb
 }
 
 /** Terminating pods that must finish before they're replaced. */
-function awaited({ spec }: Job, { terminating }: Tally): readonly Pod[] {
+function awaited({ spec }: Job, { terminating }: PodsByState): readonly Pod[] {
   return spec.podReplacementPolicy === 'Failed' ? terminating : [];
 }
 
 /** Capped at the remaining completions. Without `completions`, no pod starts after a success. */
-function wantedPods({ spec }: Job, { active, succeeded }: Tally): number {
+function wantedPods({ spec }: Job, { active, succeeded }: PodsByState): number {
   const { completions, parallelism = 1, suspend } = spec;
   if (suspend) return 0;
   if (completions === undefined) return succeeded > 0 ? active.length : parallelism;
   return Math.max(0, Math.min(completions - succeeded, parallelism));
 }
 
-function* makePods(work: JobWork, job: Job, tally: Tally, count: number): Task<Managed> {
+function* makePods(work: JobSync, job: Job, tally: PodsByState, count: number): Task<ManageResult> {
   const { context } = work;
   const { metadata, spec } = job.spec.template;
   const finalizers = [...(metadata?.finalizers ?? []), JOB_TRACKING_FINALIZER];
@@ -73,12 +84,12 @@ function* makePods(work: JobWork, job: Job, tally: Tally, count: number): Task<M
         return createPod(context, indexedTemplate(job, template, index), name);
       })
     : Array.from({ length: count }, () => createPod(context, template));
-  const created = yield* createSlowly(context, tasks);
+  const created = yield* slowStartBatch(context, tasks);
   return { ...created, ended: [] };
 }
 
 /** Removes each pod's finalizer before deleting it, so that it isn't counted as failed. */
-function* endPods({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
+function* endPods({ context }: JobSync, pods: readonly Pod[]): Task<ManageResult> {
   const faults = yield* deletePods(context, pods, function* (_context, pod) {
     const fault = isTracked(pod) ? yield* untrack(context.client, pod) : undefined;
     return fault ?? (yield* deletePod(context, pod));
@@ -88,7 +99,7 @@ function* endPods({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
 }
 
 /** Deletes a finishing Job's active pods. They keep their finalizers until they're counted. */
-export function* endAll({ context }: JobWork, pods: readonly Pod[]): Task<Managed> {
+export function* deleteActivePods({ context }: JobSync, pods: readonly Pod[]): Task<ManageResult> {
   const tasks = pods.map((pod) => deletePod(context, pod));
   const faults = yield* runConcurrently(context.process, tasks);
   const ended = pods.filter((_, at) => faults[at] === undefined);

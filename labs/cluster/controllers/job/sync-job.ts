@@ -2,11 +2,11 @@ import { isJobFinished, type Job, type JobCondition, type Pod } from '../../api/
 import { ReconcileError, recordEvent } from '../../client/controller/index.ts';
 import { isReady } from '../../client/pod-control/index.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
-import { countFailures, pauseUs } from './back-off.ts';
+import { countFailures, remainingBackoffUs } from './back-off.ts';
 import { conditionOf, deadlineUs, finishingCondition, withCondition } from './conditions.ts';
-import type { JobWork } from './job-work.ts';
-import { endAll, managePods, type Managed } from './manage-pods.ts';
-import { tally, type Tally } from './tally.ts';
+import type { JobSync } from './job-work.ts';
+import { deleteActivePods, managePods, type ManageResult } from './manage-pods.ts';
+import { groupPodsByState, type PodsByState } from './tally.ts';
 import { trackPods } from './track.ts';
 
 interface SyncInput {
@@ -16,33 +16,38 @@ interface SyncInput {
   readonly isCountTrusted: boolean;
 }
 
-const nothing: Managed = { made: 0, ended: [], fault: undefined };
+const nothing: ManageResult = { made: 0, ended: [], fault: undefined };
 
 /**
  * Reconciles a Job: creates or deletes pods, counts the finished ones and updates the status.
  *
  * Source: job_controller.go `syncJob`
  */
-export function* syncJob(work: JobWork, { isCountTrusted, job, pods }: SyncInput): Task<void> {
+export function* syncJob(work: JobSync, { isCountTrusted, job, pods }: SyncInput): Task<void> {
   const { wallUs } = work.context.process;
   const draft = started(job, wallUs);
-  const seen = tally(work, draft, pods);
-  const failures = countFailures(work.failures.get(work.key), seen.newSucceeded, seen.newFailed);
-  let over = finishingCondition(draft, pods, seen.failed, wallUs);
+  const podsByState = groupPodsByState(work, draft, pods);
+  const failures = countFailures(
+    work.failures.get(work.key),
+    podsByState.newSucceeded,
+    podsByState.newFailed,
+  );
+  let over = finishingCondition(draft, pods, podsByState.failed, wallUs);
   const leftUs = deadlineUs(draft, wallUs);
   if (over === undefined && leftUs !== undefined) work.wake(leftUs);
   let done = nothing;
   let isManaged = false;
   if (over) {
-    done = yield* endAll(work, seen.active);
+    done = yield* deleteActivePods(work, podsByState.active);
     // The Job can't finish while pods may remain, whether undeleted or not yet in the cache.
     if (done.fault !== undefined || !isCountTrusted) over = undefined;
   } else {
     isManaged = isCountTrusted && job.metadata.deletionTimestamp === undefined;
-    if (isManaged) done = yield* managePods(work, draft, seen, pauseUs(failures, wallUs));
-    over = successCondition(draft, seen, done, wallUs);
+    if (isManaged)
+      done = yield* managePods(work, draft, podsByState, remainingBackoffUs(failures, wallUs));
+    over = successCondition(draft, podsByState, done, wallUs);
   }
-  const status = { ...draft.status, ...countsAfter(seen, done) };
+  const status = { ...draft.status, ...countsAfter(podsByState, done) };
   if (isManaged && !over) Object.assign(status, suspension(work, draft, wallUs));
   const onNoted = (): void => {
     if (failures) work.failures.set(work.key, failures);
@@ -60,7 +65,7 @@ function started(job: Job, wallUs: number): Job {
   return { ...job, status: { ...status, startTime: formatRfc3339(wallUs) } };
 }
 
-function countsAfter({ active, ready, terminating }: Tally, { ended, made }: Managed) {
+function countsAfter({ active, ready, terminating }: PodsByState, { ended, made }: ManageResult) {
   return {
     active: active.length + made - ended.length,
     ready: ready - ended.filter(isReady).length,
@@ -71,12 +76,13 @@ function countsAfter({ active, ready, terminating }: Tally, { ended, made }: Man
 /** Returns SuccessCriteriaMet once enough pods have succeeded and none is active. */
 function successCondition(
   { spec }: Job,
-  seen: Tally,
-  done: Managed,
+  podsByState: PodsByState,
+  done: ManageResult,
   wallUs: number,
 ): JobCondition | undefined {
   const { completions = 1 } = spec;
-  if (seen.succeeded < completions || countsAfter(seen, done).active > 0) return undefined;
+  if (podsByState.succeeded < completions || countsAfter(podsByState, done).active > 0)
+    return undefined;
   const message = 'Reached expected number of succeeded pods';
   return conditionOf('SuccessCriteriaMet', 'CompletionsReached', message, wallUs);
 }
@@ -85,7 +91,7 @@ function successCondition(
  * The status changes for a Job that was just suspended or resumed. `startTime` is reset, so
  * `activeDeadlineSeconds` doesn't run during a suspension.
  */
-function suspension({ context }: JobWork, { spec, status }: Job, wallUs: number): object {
+function suspension({ context }: JobSync, { spec, status }: Job, wallUs: number): object {
   const before = status?.conditions ?? [];
   const [reason, message] = spec.suspend
     ? (['Suspended', 'Job suspended'] as const)
@@ -99,7 +105,7 @@ function suspension({ context }: JobWork, { spec, status }: Job, wallUs: number)
 }
 
 /** Source: job_controller.go `recordJobFinished` */
-function recordJobFinished({ context }: JobWork, { spec, status }: Job): void {
+function recordJobFinished({ context }: JobSync, { spec, status }: Job): void {
   const failed = status?.conditions?.find(({ type }) => type === 'Failed');
   if (failed) {
     recordEvent(context, 'Warning', failed.reason ?? '', failed.message ?? '');

@@ -1,10 +1,10 @@
 import type { Job, Pod } from '../../api/index.ts';
 import { isActive, isReady, isTerminal } from '../../client/pod-control/index.ts';
 import { indexOf, isIndexed, parseIndexes } from './indexes.ts';
-import { isTracked, type JobWork } from './job-work.ts';
+import { isTracked, type JobSync } from './job-work.ts';
 
 /** A Job's pods, by state. */
-export interface Tally {
+export interface PodsByState {
   readonly active: readonly Pod[];
   readonly ready: number;
   readonly terminating: readonly Pod[];
@@ -18,7 +18,7 @@ export interface Tally {
 }
 
 /** Source: job_controller.go `syncJob`, `getNewFinishedPods` */
-export function tally(work: JobWork, job: Job, pods: readonly Pod[]): Tally {
+export function groupPodsByState(work: JobSync, job: Job, pods: readonly Pod[]): PodsByState {
   const { completions = 0 } = job.spec;
   const { completedIndexes = '', failed = 0, succeeded = 0, uncountedTerminatedPods } = job.status!;
   const uncounted = uncountedTerminatedPods ?? {};

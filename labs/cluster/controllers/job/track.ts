@@ -13,14 +13,14 @@ import type { RestClient } from '../../client/rest/rest.ts';
 import type { Task } from '../../kernel/index.ts';
 import { terminalCondition, withCondition } from './conditions.ts';
 import { formatIndexes, indexOf, isIndexed, parseIndexes } from './indexes.ts';
-import { isTracked, untrack, type JobWork } from './job-work.ts';
+import { isTracked, untrack, type JobSync } from './job-work.ts';
 import { hasFailed } from './tally.ts';
 
 /** The most UIDs that `uncountedTerminatedPods` may hold. Source: `MaxUncountedPods` */
 const UNCOUNTED_MAX = 500;
 
 /** The results of a reconcile that have yet to be written to the Job's status. */
-export interface Findings {
+export interface PendingStatus {
   /** The Job as stored, without this reconcile's changes. */
   readonly job: Job;
   readonly pods: readonly Pod[];
@@ -44,7 +44,7 @@ export interface Findings {
  *
  * @returns the updated Job
  */
-export function* trackPods(work: JobWork, findings: Findings): Task<Job> {
+export function* trackPods(work: JobSync, findings: PendingStatus): Task<Job> {
   const { onNoted, over, pods } = findings;
   const { key, lifted, context } = work;
   const { client, process } = context;
@@ -110,7 +110,7 @@ function withEnd(status: JobStatus, last: JobCondition): JobStatus {
 const uidOf = ({ metadata }: Pod): string => metadata.uid ?? '';
 
 /** Source: job_controller.go `canRemoveFinalizer` */
-function canRemoveFinalizer({ job, over }: Findings, pod: Pod): boolean {
+function canRemoveFinalizer({ job, over }: PendingStatus, pod: Pod): boolean {
   const isJobEnding = over !== undefined || job.metadata.deletionTimestamp !== undefined;
   return isJobEnding || pod.status?.phase === 'Succeeded' || hasFailed(pod, job);
 }
@@ -136,7 +136,7 @@ function countUntracked(status: JobStatus, held: ReadonlySet<string>): JobStatus
 
 /** Records finished pods by UID. An Indexed Job records its successes by index instead. */
 function recordFinished(
-  { job, over }: Findings,
+  { job, over }: PendingStatus,
   status: JobStatus,
   leaving: readonly Pod[],
 ): JobStatus {

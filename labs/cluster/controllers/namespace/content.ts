@@ -5,7 +5,7 @@ import {
   podKind,
   qualifiedResourceOf,
   servedKindOf,
-  usedKindKind,
+  usageMarkerKind,
   type Kind,
   type KubeObject,
   type Pod,
@@ -45,7 +45,7 @@ export function* deleteContent(client: RestClient, namespace: string, age: numbe
   const content: Content = { seconds: 0, objects: new Map(), finalizers: new Map(), errors: [] };
   yield* deleteAll(client, podKind, namespace, age, content);
   if (content.objects.size > 0 || content.errors.length > 0) return content;
-  const marks = yield* new ResourceClient(client, usedKindKind).list();
+  const marks = yield* new ResourceClient(client, usageMarkerKind).list();
   if (isFailure(marks)) return { ...content, errors: [failureText(marks)] };
   const used = new Set(marks.items.map(({ metadata }) => metadata.name));
   const custom: Kind[] = [];

@@ -31,7 +31,7 @@ export function conditionTaints({ spec, status }: Node): TaintName[] {
  *
  * Source: `doNoScheduleTaintingPass`
  */
-export function keepConditionTaints(context: ControllerContext): Task<void> {
+export function syncConditionTaints(context: ControllerContext): Task<void> {
   return startReconciler(context, { name: 'node-lifecycle-controller', for: nodeKind, reconcile });
 }
 

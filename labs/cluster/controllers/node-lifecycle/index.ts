@@ -30,7 +30,7 @@ import { inKeyOrder } from '../../client/informer/lister.ts';
 import { allSynced } from '../../client/informer/shared-informers.ts';
 import { nodeKey } from '../../client/pod-control/index.ts';
 import { sleep } from '../../kernel/index.ts';
-import { keepConditionTaints } from './condition-taints.ts';
+import { syncConditionTaints } from './condition-taints.ts';
 import { NodeMonitor } from './monitor.ts';
 
 const LEASE_NAMESPACE = 'kube-node-lease';
@@ -54,9 +54,9 @@ export const nodeLifecycleController: Controller = {
       leases: leases.lister,
       pods: (node) => pods.byIndex(nodeKey, node).sort(inKeyOrder),
     });
-    process.go(keepConditionTaints(context));
+    process.go(syncConditionTaints(context));
     for (;;) {
-      yield* monitor.look();
+      yield* monitor.checkNodes();
       yield* sleep(settings.nodeMonitorPeriodUs);
     }
   },

@@ -37,7 +37,7 @@ export class NodeMonitor {
     this.#zones = new Zones(context, listers.nodes);
   }
 
-  *look(): Task<void> {
+  *checkNodes(): Task<void> {
     const nodes = this.#listers.nodes.list();
     yield* this.#syncKnownNodes(nodes);
     const conditions = new Map<string, (NodeCondition | undefined)[]>();

@@ -29,11 +29,11 @@ import {
 import { awaitKindUsed } from '../../client/on-demand-kinds/index.ts';
 import {
   createPod,
-  createSlowly,
+  slowStartBatch,
   deletePods,
   isActive,
   readySince,
-  victimsOf,
+  choosePodsToDelete,
 } from '../../client/pod-control/index.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
@@ -85,10 +85,10 @@ function* scale(
   if (missing === 0) return undefined;
   if (missing > 0) {
     const tasks = Array.from({ length: count }, () => createPod(context, set.spec.template));
-    return (yield* createSlowly(context, tasks)).fault;
+    return (yield* slowStartBatch(context, tasks)).fault;
   }
   const related = relatedPods(context, set);
-  const ranked = victimsOf(pods, related, count, wallSeconds(context.process));
+  const ranked = choosePodsToDelete(pods, related, count, wallSeconds(context.process));
   const victims = decideVictims(context, pods, ranked);
   return (yield* deletePods(context, victims)).find((error) => error !== undefined);
 }

@@ -36,7 +36,7 @@ import {
 } from '../../client/controller/index.ts';
 import { objectKey } from '../../client/informer/lister.ts';
 import {
-  createSlowly,
+  slowStartBatch,
   deleteOldestRevisions,
   deletePods,
   syncHistory,
@@ -140,7 +140,7 @@ function* managePods(
     .filter((pod) => !hasStaleClaim(context, set, pod))
     .map((pod) => createMember(context, set, pod));
   // Expectations hold one change at a time. The new pods trigger the reconcile that deletes.
-  if (creations.length > 0) return (yield* createSlowly(context, creations)).fault;
+  if (creations.length > 0) return (yield* slowStartBatch(context, creations)).fault;
   if (victims.length === 0) return undefined;
   return (yield* deletePods(context, victims, deleteMember)).find((error) => error !== undefined);
 }

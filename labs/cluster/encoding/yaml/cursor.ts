@@ -21,23 +21,23 @@ export class Cursor {
   }
 
   /** Peeks at a character. Returns '' past the end of the input. */
-  look(ahead = 0): string {
+  peek(ahead = 0): string {
     return this.#text[this.#at + ahead] ?? '';
   }
 
   isBlank(ahead = 0): boolean {
-    const char = this.look(ahead);
+    const char = this.peek(ahead);
     return char === ' ' || char === '\t';
   }
 
   isBreak(ahead = 0): boolean {
-    const char = this.look(ahead);
+    const char = this.peek(ahead);
     return char !== '' && '\n\r\u0085\u2028\u2029'.includes(char);
   }
 
   /** True at a space, at the end of a line and at the end of the text. */
   isGap(ahead = 0): boolean {
-    return this.look(ahead) === '' || this.isBlank(ahead) || this.isBreak(ahead);
+    return this.peek(ahead) === '' || this.isBlank(ahead) || this.isBreak(ahead);
   }
 
   /** True at a document marker, `---` or `...`, which closes all open blocks. */
@@ -48,7 +48,7 @@ export class Cursor {
   }
 
   take(): string {
-    const char = this.look();
+    const char = this.peek();
     this.#at++;
     this.column++;
     return char;
@@ -60,8 +60,8 @@ export class Cursor {
 
   /** Consumes a line break and returns it normalized to `\n`, except for U+2028 and U+2029. */
   takeBreak(): string {
-    const char = this.look();
-    this.#at += char === '\r' && this.look(1) === '\n' ? 2 : 1;
+    const char = this.peek();
+    this.#at += char === '\r' && this.peek(1) === '\n' ? 2 : 1;
     this.line++;
     this.column = 0;
     return char === '\u2028' || char === '\u2029' ? char : '\n';
@@ -72,8 +72,8 @@ export class Cursor {
   }
 
   skipComment(): void {
-    if (this.look() !== '#') return;
-    while (this.look() !== '' && !this.isBreak()) this.take();
+    if (this.peek() !== '#') return;
+    while (this.peek() !== '' && !this.isBreak()) this.take();
   }
 
   fault(problem: string): YamlError {

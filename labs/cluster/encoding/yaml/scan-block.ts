@@ -17,13 +17,13 @@ export function scanBlock(cursor: Cursor, parent: number): string {
   let lineEnd = '';
   let empty = scanEmpty(cursor, indent, parent);
   let wasBlank = false;
-  while (cursor.column === indent.column && cursor.look() !== '') {
+  while (cursor.column === indent.column && cursor.peek() !== '') {
     const isBlank = cursor.isBlank();
     const folds = !isLiteral && !wasBlank && !isBlank && lineEnd === '\n';
     text += folds ? (empty === '' ? ' ' : '') : lineEnd;
     text += empty;
     wasBlank = isBlank;
-    while (cursor.look() !== '' && !cursor.isBreak()) text += cursor.take();
+    while (cursor.peek() !== '' && !cursor.isBreak()) text += cursor.take();
     lineEnd = cursor.isBreak() ? cursor.takeBreak() : '';
     empty = scanEmpty(cursor, indent, parent);
   }
@@ -35,7 +35,7 @@ function scanHeader(cursor: Cursor): Header {
   let chomping = '';
   let increment = 0;
   for (let part = 0; part < 2; part++) {
-    const char = cursor.look();
+    const char = cursor.peek();
     if (chomping === '' && (char === '+' || char === '-')) chomping = cursor.take();
     else if (increment === 0 && /^\d$/.test(char)) {
       if (char === '0') throw cursor.fault('found an indentation indicator equal to 0');
@@ -45,7 +45,7 @@ function scanHeader(cursor: Cursor): Header {
   cursor.skipBlanks();
   cursor.skipComment();
   if (cursor.isBreak()) cursor.takeBreak();
-  else if (cursor.look() !== '') throw cursor.fault('did not find expected comment or line break');
+  else if (cursor.peek() !== '') throw cursor.fault('did not find expected comment or line break');
   return { chomping, increment };
 }
 
@@ -55,9 +55,9 @@ function scanEmpty(cursor: Cursor, indent: { column: number }, parent: number): 
   let text = '';
   let widest = 0;
   for (;;) {
-    while (isBefore() && cursor.look() === ' ') cursor.take();
+    while (isBefore() && cursor.peek() === ' ') cursor.take();
     widest = Math.max(widest, cursor.column);
-    if (isBefore() && cursor.look() === '\t') {
+    if (isBefore() && cursor.peek() === '\t') {
       throw cursor.fault('found a tab character where an indentation space is expected');
     }
     if (!cursor.isBreak()) break;

@@ -42,16 +42,16 @@ export function scanPlain(
 ): { readonly text: string; readonly endsLine: boolean } {
   const gap = new Gap();
   const checkTab = (): void => {
-    if (!gap.isBroken || cursor.column >= indent || cursor.look() !== '\t') return;
+    if (!gap.isBroken || cursor.column >= indent || cursor.peek() !== '\t') return;
     throw cursor.fault('found a tab character that violates indentation');
   };
   const isAtEnd = (): boolean => {
-    const char = cursor.look();
+    const char = cursor.peek();
     if (char === ':') return cursor.isGap(1);
     return cursor.isGap() || (isInFlow && ',?[]{}'.includes(char));
   };
   let text = '';
-  while (!cursor.isAtMark() && cursor.look() !== '#') {
+  while (!cursor.isAtMark() && cursor.peek() !== '#') {
     if (!isAtEnd()) text += gap.fold();
     while (!isAtEnd()) text += cursor.take();
     if (!cursor.isBlank() && !cursor.isBreak()) break;
@@ -76,13 +76,13 @@ export function scanQuoted(cursor: Cursor): string {
   let text = '';
   for (;;) {
     if (cursor.isAtMark()) throw cursor.fault('found unexpected document indicator');
-    if (cursor.look() === '') throw cursor.fault('found unexpected end of stream');
+    if (cursor.peek() === '') throw cursor.fault('found unexpected end of stream');
     while (!cursor.isGap()) {
-      if (cursor.look() === quote) {
-        if (quote === '"' || cursor.look(1) !== quote) break;
+      if (cursor.peek() === quote) {
+        if (quote === '"' || cursor.peek(1) !== quote) break;
         cursor.take();
         text += cursor.take();
-      } else if (quote === '"' && cursor.look() === '\\') {
+      } else if (quote === '"' && cursor.peek() === '\\') {
         if (cursor.isBreak(1)) {
           cursor.take();
           cursor.takeBreak();
@@ -92,7 +92,7 @@ export function scanQuoted(cursor: Cursor): string {
         text += scanEscape(cursor);
       } else text += cursor.take();
     }
-    if (cursor.look() === quote) break;
+    if (cursor.peek() === quote) break;
     gap.pass(cursor);
     text += gap.fold();
   }
@@ -101,7 +101,7 @@ export function scanQuoted(cursor: Cursor): string {
 }
 
 function scanEscape(cursor: Cursor): string {
-  const kind = cursor.look(1);
+  const kind = cursor.peek(1);
   const length = numbers[kind];
   const plain = escapes[kind];
   if (length === undefined && plain === undefined) {
@@ -110,7 +110,7 @@ function scanEscape(cursor: Cursor): string {
   cursor.skip(2);
   if (length === undefined) return plain!;
   let digits = '';
-  for (let at = 0; at < length; at++) digits += cursor.look(at);
+  for (let at = 0; at < length; at++) digits += cursor.peek(at);
   if (!/^[0-9a-f]+$/i.test(digits) || digits.length < length) {
     throw cursor.fault('did not find expected hexdecimal number');
   }

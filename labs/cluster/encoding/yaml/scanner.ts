@@ -86,7 +86,7 @@ export class Scanner {
     const cursor = this.#cursor;
     this.#skipToToken();
     this.#closeBlocks(cursor.column);
-    const char = cursor.look();
+    const char = cursor.peek();
     const isAlone = cursor.isGap(1);
     if (char === '') this.#endStream();
     else if (char === '%' && cursor.column === 0) this.#scanDirective();
@@ -137,7 +137,7 @@ export class Scanner {
     for (;;) {
       // Where a block may begin, a tab would be taken for indentation.
       if (this.#isInFlow || !this.#mayBeKey) cursor.skipBlanks();
-      else while (cursor.look() === ' ') cursor.take();
+      else while (cursor.peek() === ' ') cursor.take();
       cursor.skipComment();
       if (!cursor.isBreak()) return;
       cursor.takeBreak();
@@ -175,7 +175,7 @@ export class Scanner {
     this.#mayBeKey = false;
     const { line } = cursor;
     let text = '';
-    while (cursor.look() !== '' && !cursor.isBreak()) text += cursor.take();
+    while (cursor.peek() !== '' && !cursor.isBreak()) text += cursor.take();
     if (/^%(YAML|TAG)\s/.test(text)) this.#put('directive', line, text);
     else {
       const isNamed = /^%[\w-]/.test(text);
@@ -297,18 +297,18 @@ export class Scanner {
     const cursor = this.#cursor;
     cursor.take();
     let name = '';
-    while (NAME.test(cursor.look())) name += cursor.take();
-    if (name !== '' && (cursor.isGap() || '?:,]}%@`'.includes(cursor.look()))) return name;
+    while (NAME.test(cursor.peek())) name += cursor.take();
+    if (name !== '' && (cursor.isGap() || '?:,]}%@`'.includes(cursor.peek()))) return name;
     throw cursor.fault('did not find expected alphabetic or numeric character');
   }
 
   /** Returns the tag with its handle expanded: `!!str` becomes `tag:yaml.org,2002:str`. */
   #scanTag(): string {
     const cursor = this.#cursor;
-    const isWhole = cursor.look(1) === '<';
+    const isWhole = cursor.peek(1) === '<';
     if (isWhole) cursor.skip(2);
     let tag = '';
-    while (TAG.test(cursor.look())) tag += cursor.take();
+    while (TAG.test(cursor.peek())) tag += cursor.take();
     if (isWhole && cursor.take() !== '>') throw cursor.fault("did not find the expected '>'");
     if (!cursor.isGap()) throw cursor.fault('did not find expected whitespace or line break');
     if (/^![\w-]+!/.test(tag)) throw new YamlError('found undefined tag handle', cursor.line);

@@ -72,7 +72,7 @@ function* revoke(server: EtcdServer, { id }: Lease): Task<void> {
  * After a long pause, ticks are ignored until leadership is confirmed. In real etcd the next tick
  * is enough, so a leader that was frozen can revoke a lease that its successor has renewed.
  */
-export function noteTick(server: EtcdServer): void {
+export function recordTick(server: EtcdServer): void {
   if (isTicking(server)) server.lastTickAtUs = server.process.nowUs;
 }
 

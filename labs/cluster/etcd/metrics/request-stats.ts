@@ -33,7 +33,7 @@ function sizeOf(key: string, second = ''): number {
  * @param answer - Undefined if the client went away.
  * @see etcd server/etcdserver/api/v3rpc/interceptor.go `newLogUnaryInterceptor`
  */
-export function noteStats(
+export function logRequestStats(
   { log, process: { nowUs, kernel } }: { readonly log: EtcdLog; readonly process: Process },
   name: string,
   request: object,

@@ -14,11 +14,11 @@ import type { Store } from './store.ts';
 export function hashStore(store: Store, revision: number): number {
   const versions: { readonly key: string; readonly version: Version }[] = [];
   for (const key of store.index.allKeys()) {
-    const seen = store.index.versions(key).filter(({ main }) => main <= revision);
-    for (const version of seen) {
+    const visibleVersions = store.index.versions(key).filter(({ main }) => main <= revision);
+    for (const version of visibleVersions) {
       // Skip versions that compaction drops, since another member may still be compacting.
       const isOld = version.main <= store.compactRevision;
-      const isKept = version === seen.at(-1) && version.kv !== undefined;
+      const isKept = version === visibleVersions.at(-1) && version.kv !== undefined;
       if (!isOld || isKept) versions.push({ key, version });
     }
   }

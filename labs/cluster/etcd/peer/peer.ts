@@ -70,7 +70,7 @@ export class Peer {
   /** Which of its two writer streams real etcd would consider open. */
   readonly #open = new Set<string>();
   #readerSinceUs: number | undefined;
-  #lastHeardUs = 0;
+  #lastReceivedUs = 0;
   #lastSentUs = 0;
   #isReading = false;
   #isTimedOut = false;
@@ -153,7 +153,7 @@ export class Peer {
       if (this.#writer.send('raft/linkHeartbeat', {})) this.#lastSentUs = nowUs;
       else if (silentUs >= READ_TIMEOUT_US) this.#loseWriter(194, ...STREAM_TYPES);
     }
-    if (this.#readerSinceUs === undefined || nowUs - this.#lastHeardUs < READ_TIMEOUT_US) return;
+    if (this.#readerSinceUs === undefined || nowUs - this.#lastReceivedUs < READ_TIMEOUT_US) return;
     this.#isTimedOut = true;
     this.#link?.close();
   }
@@ -182,7 +182,7 @@ export class Peer {
     const path = `/raft/stream/message/${localId}`;
     const request = { method: 'GET', path, headers };
     const stream = link.open(`http/GET ${path}`, { request, isEnd: true });
-    this.#lastHeardUs = process.nowUs;
+    this.#lastReceivedUs = process.nowUs;
     this.#readerSinceUs = process.nowUs;
     const first = yield* stream.receive();
     if (!isStreamEnd(first) && first.response?.status === 200) return stream;
@@ -222,7 +222,7 @@ export class Peer {
       this.#stream('info', 412, 'established TCP streaming connection', half);
     }
     const take = ({ data }: Frame): void => {
-      this.#lastHeardUs = process.nowUs;
+      this.#lastReceivedUs = process.nowUs;
       if (data !== undefined) receive(data as Message);
     };
     for (let frame = stream.poll(); frame; frame = stream.poll()) take(frame);

@@ -14,7 +14,7 @@ export function majority(voters: number): number {
  * @param matchOf - Returns the highest index known to be on a voter's disk.
  * @see etcd raft/quorum/majority.go `CommittedIndex`
  */
-export function indexHeldBy(
+export function highestIndexStoredBy(
   needed: number,
   voters: readonly Id[],
   matchOf: (id: Id) => number,

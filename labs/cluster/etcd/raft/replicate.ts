@@ -3,7 +3,7 @@ import type { Core } from './core.ts';
 import type { ProposedEntry } from './entry.ts';
 import type { Id } from './id.ts';
 import type { Progress } from './progress.ts';
-import { indexHeldBy, majority } from './quorum.ts';
+import { highestIndexStoredBy, majority } from './quorum.ts';
 
 /*
  * Log replication and commitment on the leader (paper, §5.3 and §5.4; etcd raft/raft.go
@@ -98,7 +98,7 @@ export function maybeCommit(core: Core): boolean {
   const { raftLog, configuration } = core;
   let needed = majority(configuration.voters.length);
   if (core.bugs.has('commit-minority')) needed = Math.max(1, needed - 1);
-  const index = indexHeldBy(
+  const index = highestIndexStoredBy(
     needed,
     configuration.voters,
     (id) => core.progress.get(id)?.match ?? 0,

@@ -35,7 +35,7 @@ import {
   leaseTimeToLive,
 } from './lease-server.ts';
 import { alarm, defragment, hashKV, moveLeader, snapshot, status } from './maintenance-server.ts';
-import { noteStats } from '../metrics/request-stats.ts';
+import { logRequestStats } from '../metrics/request-stats.ts';
 import type { EtcdServer } from '../server.ts';
 import { serveWatch } from './watch-server.ts';
 
@@ -99,7 +99,7 @@ export function makeService(server: EtcdServer): GrpcService {
             if (who instanceof RpcError) return (reply = who);
             return (reply = yield* handle(server, request as never, who));
           } finally {
-            noteStats(server, name, request, call, startUs, reply);
+            logRequestStats(server, name, request, call, startUs, reply);
             calls.observe(name, process.nowUs - startUs);
           }
         }

@@ -2,7 +2,7 @@ import { formatRfc3339, MILLISECOND, never, wait, type Program } from '../../ker
 import type { Image } from '../../machine/index.ts';
 import { respond, serveHttp } from '../../net/http/http.ts';
 import { listenTcp } from '../../net/http/listen.ts';
-import { commonNames, machinePrograms } from '../machine-programs.ts';
+import { commonProgramNames, machinePrograms } from '../machine-programs.ts';
 import { wget } from '../wget.ts';
 
 const PORT = 8080;
@@ -40,7 +40,7 @@ export function makeBootcamp(version: number): Image {
     programs: new Map([
       ['/usr/local/bin/node', node],
       ['/usr/bin/wget', wget],
-      ...machinePrograms('/usr/bin', [...commonNames, 'bash', 'curl', 'getent', 'ps']),
+      ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'curl', 'getent', 'ps']),
     ]),
     files: {
       '/server.js':

@@ -5,7 +5,7 @@
  */
 import type { Image } from '../../machine/index.ts';
 import { makeBusybox } from '../busybox.ts';
-import { released, tagged, type Tags } from '../catalogue.ts';
+import { versionedImages, taggedImages, type Tags } from '../catalogue.ts';
 import { makeNginx } from '../nginx.ts';
 import { makeRedis } from '../redis/index.ts';
 import { agnhostImage } from '../agnhost.ts';
@@ -70,25 +70,25 @@ const echoTags = ['0.2.1', '0.2.3', '1.0', '1.0.0', 'latest'];
 
 /** Keyed by fully qualified name, as containerd stores it. */
 export const extraImages: ReadonlyMap<string, Image> = new Map([
-  ...released('docker.io/library/httpd', httpdTags, makeHttpd),
-  ...released('docker.io/library/mysql', mysqlTags, makeMysql),
-  ...released('docker.io/library/busybox', busyboxTags, makeBusybox),
-  ...released('docker.io/library/ubuntu', ubuntuTags, makeUbuntu),
-  ...released('docker.io/library/debian', debianTags, makeDebian),
-  ...tagged('docker.io/library/alpine', alpineTags, makeAlpine('3.24.4')),
-  ...tagged('registry.k8s.io/busybox', ['1.27.2', 'latest'], makeBusybox('1.27.2')),
-  ...tagged(
+  ...versionedImages('docker.io/library/httpd', httpdTags, makeHttpd),
+  ...versionedImages('docker.io/library/mysql', mysqlTags, makeMysql),
+  ...versionedImages('docker.io/library/busybox', busyboxTags, makeBusybox),
+  ...versionedImages('docker.io/library/ubuntu', ubuntuTags, makeUbuntu),
+  ...versionedImages('docker.io/library/debian', debianTags, makeDebian),
+  ...taggedImages('docker.io/library/alpine', alpineTags, makeAlpine('3.24.4')),
+  ...taggedImages('registry.k8s.io/busybox', ['1.27.2', 'latest'], makeBusybox('1.27.2')),
+  ...taggedImages(
     'registry.k8s.io/e2e-test-images/busybox',
     ['1.29-4', '1.36.1-1'],
     makeBusybox('1.36.1'),
   ),
-  ...tagged('registry.k8s.io/e2e-test-images/agnhost', agnhostTags, agnhostImage),
+  ...taggedImages('registry.k8s.io/e2e-test-images/agnhost', agnhostTags, agnhostImage),
   ['registry.k8s.io/serve_hostname:latest', { ...agnhostImage, command: ['serve-hostname'] }],
-  ...tagged('docker.io/polinux/stress', ['latest', '1.0.4'], stressImage),
+  ...taggedImages('docker.io/polinux/stress', ['latest', '1.0.4'], stressImage),
   ['registry.example.com/storefront:1.4', storefrontImage],
-  ...released('docker.io/library/redis', redisTags, makeRedis),
-  ...tagged('docker.io/hashicorp/http-echo', echoTags, httpEchoImage),
-  ...tagged('registry.k8s.io/nginx-slim', slimTags, makeNginx('1.27.5')),
+  ...versionedImages('docker.io/library/redis', redisTags, makeRedis),
+  ...taggedImages('docker.io/hashicorp/http-echo', echoTags, httpEchoImage),
+  ...taggedImages('registry.k8s.io/nginx-slim', slimTags, makeNginx('1.27.5')),
   ['gcr.io/google-samples/kubernetes-bootcamp:v1', makeBootcamp(1)],
   ['docker.io/jocatalin/kubernetes-bootcamp:v1', makeBootcamp(1)],
   ['docker.io/jocatalin/kubernetes-bootcamp:v2', makeBootcamp(2)],

@@ -11,7 +11,7 @@
  */
 import type { Program } from '../../kernel/index.ts';
 import { processEnvironmentOf, type Image } from '../../machine/index.ts';
-import { commonNames, machinePrograms } from '../machine-programs.ts';
+import { commonProgramNames, machinePrograms } from '../machine-programs.ts';
 import { redisCli } from './cli.ts';
 import { makeServer } from './server.ts';
 
@@ -32,7 +32,7 @@ export function makeRedis(version: string): Image {
       [`${BIN}/docker-entrypoint.sh`, entrypoint],
       [`${BIN}/redis-server`, makeServer(version)],
       [`${BIN}/redis-cli`, redisCli],
-      ...machinePrograms('/usr/bin', [...commonNames, 'bash', 'getent']),
+      ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'getent']),
     ]),
     files: {},
     size: 52_400_000,

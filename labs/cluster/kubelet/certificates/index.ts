@@ -18,10 +18,10 @@ import { machineOf, parentPath } from '../../machine/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 import { ApiAccess, currentPemPath, type CredentialContext } from '../api-access.ts';
 import { requestCertificate } from './request.ts';
-import { keepRotating } from './rotation.ts';
+import { runCertificateRotation } from './rotation.ts';
 import { readStored, store } from './store.ts';
 
-export { keepRotating };
+export { runCertificateRotation };
 
 /** Starts a kubelet whose kubeconfig (`own`) doesn't use a valid certificate from the store. */
 export function* bootstrap(
@@ -91,7 +91,7 @@ function* manage(context: CredentialContext, config: RestConfig): Task<ApiAccess
   }
   const certificate = isValid ? stored : given;
   const access = new ApiAccess(process, { ...anonymous, ...(certificate && { certificate }) });
-  process.go(keepRotating(context, access, isValid ? undefined : config));
+  process.go(runCertificateRotation(context, access, isValid ? undefined : config));
   return access;
 }
 

@@ -18,7 +18,7 @@ const EXIT_AFTER_US = 300 * SECOND;
  * Renews the certificate whenever it is due. With `first`, it begins by requesting one with those
  * credentials.
  */
-export function* keepRotating(
+export function* runCertificateRotation(
   context: CredentialContext,
   access: ApiAccess,
   first?: RestConfig,

@@ -1,4 +1,4 @@
-import { requestsOf, thousandthsOf, type Pod } from '../../api/index.ts';
+import { requestsOf, milliValueOf, type Pod } from '../../api/index.ts';
 import { formatBytes } from '../node-resources.ts';
 import { bytesOf, type Observations, type Resource, type Threshold } from './thresholds.ts';
 
@@ -40,7 +40,7 @@ export function formatEvictionMessage(
   const offenders = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].map((spec) => {
     const request = spec.resources?.requests?.[resource] ?? '0';
     const used = containers.get(spec.name) ?? 0;
-    if (used * 1_000 <= thousandthsOf(request)) return '';
+    if (used * 1_000 <= milliValueOf(request)) return '';
     const amounts = `was using ${formatBytes(used)}, request is ${request}`;
     return `Container ${spec.name} ${amounts}, has larger consumption of ${resource}. `;
   });

@@ -1,4 +1,4 @@
-import { thousandthsOf } from '../../api/index.ts';
+import { milliValueOf } from '../../api/index.ts';
 import { parseDuration } from '../../flags/index.ts';
 import type { KubeletConfiguration } from '../config/configuration.ts';
 
@@ -59,7 +59,7 @@ export function thresholdsOf(config: KubeletConfiguration): Threshold[] {
 
 /** Upstream holds percentages as 32-bit floats, which shows in the byte counts it prints. */
 export function bytesOf(value: string, capacity: number): number {
-  if (!value.endsWith('%')) return Math.ceil(thousandthsOf(value) / 1_000);
+  if (!value.endsWith('%')) return Math.ceil(milliValueOf(value) / 1_000);
   return Math.floor(capacity * Math.fround(Number(value.slice(0, -1)) / 100));
 }
 

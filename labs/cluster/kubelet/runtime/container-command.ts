@@ -78,7 +78,7 @@ export function notExecutable(command: string): string {
 }
 
 /** runc's error when an exec's command isn't found. */
-export function notExecuted(command: string, id: string): string {
+export function execNotFoundError(command: string, id: string): string {
   return (
     `rpc error: code = Unknown desc = failed to exec in container: failed to start exec "${id}": ` +
     'OCI runtime exec failed: exec failed: unable to start container process: ' +

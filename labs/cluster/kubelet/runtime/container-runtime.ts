@@ -34,7 +34,7 @@ import {
   commandOf,
   findInContainer,
   notExecutable,
-  notExecuted,
+  execNotFoundError,
 } from './container-command.ts';
 import { ContainerIo } from './container-io.ts';
 import type { ContainerStore } from './container-store.ts';
@@ -203,7 +203,7 @@ export class ContainerRuntime {
   ): Process | string {
     const process =
       container.state === 'running' ? this.#spawn(container, command, streams) : undefined;
-    return process ?? notExecuted(command[0] ?? '', this.store.newId('exec'));
+    return process ?? execNotFoundError(command[0] ?? '', this.store.newId('exec'));
   }
 
   /**

@@ -3,7 +3,7 @@ import type { AccessReview, KubeObject, TokenReview } from '../../api/index.ts';
 import type { HttpStream } from '../../net/http/http.ts';
 import { isFailure, decodeResponse } from '../../client/rest/resource.ts';
 import { RestError, type RestClient } from '../../client/rest/rest.ts';
-import { describeRejection, faultOf } from '../../net/tls/tls.ts';
+import { describeRejection, certificateErrorOf } from '../../net/tls/tls.ts';
 import { MINUTE, SECOND, type Task } from '../../kernel/index.ts';
 import { machineOf } from '../../machine/index.ts';
 import type { KubeletContext } from '../kubelet-context.ts';
@@ -93,7 +93,7 @@ export class Access {
     const { clientCaFile, isAnonymousAllowed, isTokenReviewed } = settings;
     if (link.peer && clientCaFile !== '') {
       const authorities = decodeCertificates(machineOf(process).files.read(clientCaFile) ?? '');
-      const fault = faultOf(link.peer, authorities, process);
+      const fault = certificateErrorOf(link.peer, authorities, process);
       if (fault !== undefined) {
         const what = 'Unable to authenticate the request due to an error';
         this.#context.log.error('server.go:322', what, describeRejection(link.peer, fault));

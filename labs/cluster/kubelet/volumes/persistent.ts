@@ -19,7 +19,7 @@ import { failureText, isFailure, ResourceClient } from '../../client/rest/resour
 import type { RestClient } from '../../client/rest/rest.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
 import { canReach, isBelow, Machine, resolvePath } from '../../machine/index.ts';
-import { podFolder, setUp, type Place } from './volumes.ts';
+import { podFolder, setUp, type VolumeLocation } from './volumes.ts';
 
 const TIMEOUT_US = 10 * SECOND;
 
@@ -29,7 +29,7 @@ export function* mountPersistent(
   client: RestClient | undefined,
   pod: Pod,
   volume: Volume,
-): Task<Place | string> {
+): Task<VolumeLocation | string> {
   if (volume.nfs) return mountNfs(machine, pod, volume.name, volume.nfs);
   const { claimName, readOnly } = volume.persistentVolumeClaim!;
   const found = client ? yield* findVolume(client, pod, claimName) : 'no API server is configured';
@@ -74,7 +74,11 @@ function* checkAffinity(
   return isNear ? undefined : `${failed} : no matching NodeSelectorTerms`;
 }
 
-function mountVolume(machine: Machine, pod: Pod, volume: PersistentVolume): Place | string {
+function mountVolume(
+  machine: Machine,
+  pod: Pod,
+  volume: PersistentVolume,
+): VolumeLocation | string {
   const { name = '' } = volume.metadata;
   const { hostPath, local, nfs, volumeMode } = volume.spec;
   if (volumeMode === 'Block') return failSetUp(name, 'block volumes are not part of this lab');
@@ -98,7 +102,7 @@ function mountNfs(
   pod: Pod,
   name: string,
   source: NonNullable<Volume['nfs']>,
-): Place | string {
+): VolumeLocation | string {
   const server = findExport(machine, source);
   if (typeof server !== 'string') {
     return { from: resolvePath('/', source.path), server, isReadOnly: source.readOnly ?? false };

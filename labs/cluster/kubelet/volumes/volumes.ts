@@ -17,12 +17,12 @@
  */
 import type { Container as ContainerSpec, Pod, Volume } from '../../api/index.ts';
 import type { Mount, Task } from '../../kernel/index.ts';
-import { filesBehind, parentPath, resolvePath, type Machine } from '../../machine/index.ts';
+import { filesOfMount, parentPath, resolvePath, type Machine } from '../../machine/index.ts';
 import type { ApiObjects } from '../api-objects.ts';
 import { payloadOf, type Source } from './payload.ts';
 
 /** Where a volume's data is. */
-export type Place = Omit<Mount, 'at'>;
+export type VolumeLocation = Omit<Mount, 'at'>;
 
 /**
  * Sets up a pod's volumes on the node. Calling it again refreshes the files that come from the API.
@@ -44,7 +44,7 @@ export function* setUpVolumes(
       if (failure !== undefined) return failure;
       continue;
     }
-    const why = isFilled(volume)
+    const why = isApiBacked(volume)
       ? yield* fill(machine, objects, pod, volume)
       : setUp(machine, pod, volume);
     if (why !== undefined) return `MountVolume.SetUp failed for volume "${volume.name}" : ${why}`;
@@ -57,7 +57,7 @@ export function isPersistent({ nfs, persistentVolumeClaim }: Volume): boolean {
 }
 
 /** True for a volume whose files come from the API. */
-export function isFilled(volume: Volume): boolean {
+export function isApiBacked(volume: Volume): boolean {
   return Object.keys(folders).some((kind) => kind !== 'emptyDir' && kind in volume);
 }
 
@@ -157,9 +157,9 @@ export function mountsOf(
     }
     const from = subPath ? resolvePath(place.from, subPath) : place.from;
     const mount = { ...place, at: mountPath, from };
-    if (subPath && !isFilled(volume)) {
+    if (subPath && !isApiBacked(volume)) {
       // It fails harmlessly if a file is already there.
-      filesBehind(machine, { ...mount, isReadOnly: false }).makeDirectory(from, true);
+      filesOfMount(machine, { ...mount, isReadOnly: false }).makeDirectory(from, true);
     }
     mounts.push(readOnly ? { ...mount, isReadOnly: true } : mount);
   }

@@ -15,7 +15,7 @@ import {
   type DnsResponse,
 } from './dns-message.ts';
 
-export type AskError = 'ECONNREFUSED' | 'ETIMEDOUT';
+export type QueryError = 'ECONNREFUSED' | 'ETIMEDOUT';
 
 export interface AskOptions {
   readonly port?: number;
@@ -29,12 +29,12 @@ export interface AskOptions {
  * Sends several queries to one server in parallel, without retries. Returns the responses in the
  * order of the questions.
  */
-export function* askServer(
+export function* queryServer(
   process: Process,
   address: string,
   questions: readonly DnsQuestion[],
   { port = DNS_PORT, timeout, random = process.random }: AskOptions,
-): Task<readonly DnsResponse[] | AskError> {
+): Task<readonly DnsResponse[] | QueryError> {
   const socket = DatagramSocket.open(process);
   if (typeof socket === 'string') return 'ECONNREFUSED';
   const first = random.int(0, 65_536 - questions.length);
@@ -44,7 +44,7 @@ export function* askServer(
     socket.send({ address, port }, { kind: DNS_QUERY, body: query });
   }
   const late = process.nowUs + timeout * SECOND;
-  let error: AskError | undefined;
+  let error: QueryError | undefined;
   while (answers.size < questions.length && error === undefined) {
     const datagram = socket.poll();
     if (datagram === undefined) {

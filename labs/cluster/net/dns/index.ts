@@ -9,7 +9,7 @@
  *
  * Not modelled: TCP, truncated responses, caching and IPv6.
  */
-export { askServer, type AskError } from './ask-server.ts';
+export { queryServer, type QueryError } from './ask-server.ts';
 export {
   DNS_PORT,
   DNS_QUERY,

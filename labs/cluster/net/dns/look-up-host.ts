@@ -1,6 +1,6 @@
 import type { Process, Task } from '../../kernel/index.ts';
 import { readerOf } from '../../machine/index.ts';
-import { askServer } from './ask-server.ts';
+import { queryServer } from './ask-server.ts';
 import type { DnsQuestion, DnsResponse } from './dns-message.ts';
 import { candidatesFor, readResolverConfig, type ResolverConfig } from './resolver-file.ts';
 
@@ -57,7 +57,7 @@ function* askAll(
   ];
   for (let attempt = 0; attempt < attempts; attempt++) {
     for (const server of servers) {
-      const answers = yield* askServer(process, server, questions, { timeout });
+      const answers = yield* queryServer(process, server, questions, { timeout });
       if (typeof answers !== 'string') return answers;
     }
   }

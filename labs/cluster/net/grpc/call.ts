@@ -9,7 +9,7 @@ export const NO_PREFACE = 'error reading server preface';
 /**
  * grpc-go's errors when the server replies in HTTP/1.1, or expects TLS and closes the connection.
  */
-export const otherProtocol = {
+export const protocolMismatchErrors = {
   'HTTP/1.1':
     `${NO_PREFACE}: http2: failed reading the frame payload: http2: frame too large, ` +
     'note that the frame header looked like an HTTP/1.1 header',
@@ -102,7 +102,10 @@ function streamError({ end }: StreamEnd, { link }: HttpStream): RpcError {
       return new RpcError('Canceled', 'grpc: the client connection is closing');
     case 'HTTP/1.1':
     case 'TLS':
-      return new RpcError('Unavailable', `connection error: desc = "${otherProtocol[end]}"`);
+      return new RpcError(
+        'Unavailable',
+        `connection error: desc = "${protocolMismatchErrors[end]}"`,
+      );
     default: {
       const { local, remote } = link.connection.ends;
       const why = end === 'ETIMEDOUT' ? 'timed out' : 'reset by peer';

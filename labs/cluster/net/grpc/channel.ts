@@ -10,7 +10,7 @@ import {
   type Task,
 } from '../../kernel/index.ts';
 import { machineOf } from '../../machine/machine.ts';
-import { ClientStream, finishUnary, NO_PREFACE, otherProtocol } from './call.ts';
+import { ClientStream, finishUnary, NO_PREFACE, protocolMismatchErrors } from './call.ts';
 import { traceNames } from './trace-names.ts';
 import { RpcError } from './status.ts';
 import { HttpLink, type LinkOptions } from '../http/link.ts';
@@ -20,7 +20,7 @@ import type { Credentials } from '../tls/files.ts';
 import { clientHandshake, type TlsError } from '../tls/tls.ts';
 
 /** The connection that a call went out on, for `Peer{Addr: …}` in log lines. */
-export interface Picked {
+export interface PickedConnection {
   remote: string | undefined;
   local: string | undefined;
 }
@@ -76,7 +76,11 @@ export class Channel {
   *unary(
     method: string,
     request: unknown,
-    options: { readonly deadlineUs?: number; readonly headers?: Headers; readonly picked?: Picked },
+    options: {
+      readonly deadlineUs?: number;
+      readonly headers?: Headers;
+      readonly picked?: PickedConnection;
+    },
   ): Task<unknown> {
     const { deadlineUs, headers, picked } = options;
     for (;;) {
@@ -215,7 +219,7 @@ export class Channel {
 /** Returns the error message if the connection ended because of a protocol mismatch. */
 function refusalOf({ end }: HttpLink): string | undefined {
   const what = end?.end;
-  return what === 'HTTP/1.1' || what === 'TLS' ? otherProtocol[what] : undefined;
+  return what === 'HTTP/1.1' || what === 'TLS' ? protocolMismatchErrors[what] : undefined;
 }
 
 function openCall(

@@ -14,7 +14,7 @@
  * Source: grpc-go v1.79, which etcd 3.5.30 is built with
  */
 export { ClientStream } from './call.ts';
-export { Channel, type ChannelOptions, type Picked } from './channel.ts';
+export { Channel, type ChannelOptions, type PickedConnection } from './channel.ts';
 export {
   isGrpc,
   serveGrpc,

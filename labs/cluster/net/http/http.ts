@@ -20,7 +20,7 @@ import type { DialError, Process, Task } from '../../kernel/index.ts';
 import { HttpLink, type LinkOptions } from './link.ts';
 import { isStreamEnd, type HttpStream } from './stream.ts';
 
-export { HttpLink, SPEAKS_TLS, type LinkOptions } from './link.ts';
+export { HttpLink, TLS_REQUIRED_ALERT, type LinkOptions } from './link.ts';
 export { serveHttp, type Handshake, type HttpHandler, type HttpServer } from './server.ts';
 export { HttpStream, isStreamEnd, type Frame, type StreamEnd } from './stream.ts';
 

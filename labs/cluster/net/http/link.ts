@@ -35,7 +35,7 @@ type WireMessage =
   | { readonly speaks: 'HTTP/1.1' | 'TLS' };
 
 /** Sent by a TLS-only server before it closes a plaintext client's connection. */
-export const SPEAKS_TLS: Message = {
+export const TLS_REQUIRED_ALERT: Message = {
   kind: 'tls/alert',
   body: { speaks: 'TLS' } satisfies WireMessage,
 };
@@ -114,8 +114,8 @@ export class HttpLink {
    */
   *exchangePreface(timeoutUs: number): Task<boolean> {
     this.#send('http/SETTINGS', { ping: 'ping' });
-    const first = yield* select({ heard: this.#received.changed, late: after(timeoutUs) });
-    return first.which === 'heard' && this.#end === undefined;
+    const first = yield* select({ received: this.#received.changed, late: after(timeoutUs) });
+    return first.which === 'received' && this.#end === undefined;
   }
 
   /** Sends GOAWAY. The connection closes once the open streams finish. */

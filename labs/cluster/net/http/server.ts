@@ -1,6 +1,6 @@
 import {
   after,
-  causeNow,
+  currentCause,
   Condition,
   select,
   type Connection,
@@ -96,7 +96,7 @@ function* acceptAll(
 /** Runs a handler in its own thread, and cancels it if the stream is aborted. */
 function answer(process: Process, stream: HttpStream, handler: HttpHandler): void {
   const thread = process.go(handler(stream));
-  const cause = causeNow();
+  const cause = currentCause();
   if (cause !== undefined) {
     thread.cause ??= cause;
     // Data after the response headers, such as watch events, isn't caused by this request.

@@ -1,6 +1,6 @@
 import {
   allowsClientAuth,
-  describeFault,
+  describeCertificateError,
   describeWrongHost,
   isValidFor,
   verify,
@@ -61,7 +61,7 @@ interface ServerHello {
 }
 
 /** A failed handshake, as seen by the server. */
-export interface TlsRefusal {
+export interface HandshakeFailure {
   readonly refused: string;
   /** The message that arrived instead of a ClientHello. */
   readonly instead?: Message;
@@ -149,11 +149,11 @@ function checkPeer(
   process: Process,
 ): string | undefined {
   if (!isValidFor(peer, serverName)) return describeWrongHost(peer, serverName);
-  return faultOf(peer, authorities, process);
+  return certificateErrorOf(peer, authorities, process);
 }
 
 /** Verifies a certificate at the current time. Returns Go's error message if it is invalid. */
-export function faultOf(
+export function certificateErrorOf(
   certificate: Certificate,
   authorities: readonly Certificate[],
   process: Process,
@@ -162,7 +162,7 @@ export function faultOf(
   if (fault === undefined) return undefined;
   const limit = fault === 'expired' ? certificate.notAfter : certificate.notBefore;
   const limitUs = (limit - EPOCH_SECONDS) * SECOND;
-  return describeFault(fault, formatRfc3339(process.wallUs), formatRfc3339(limitUs));
+  return describeCertificateError(fault, formatRfc3339(process.wallUs), formatRfc3339(limitUs));
 }
 
 /**
@@ -187,7 +187,7 @@ export function* acceptTls(
   connection: Connection,
   certificate: Certificate,
   clients?: readonly Certificate[],
-): Task<{ readonly peer: Certificate | undefined } | TlsRefusal> {
+): Task<{ readonly peer: Certificate | undefined } | HandshakeFailure> {
   const first = yield* receiveWithin(connection, HANDSHAKE_TIMEOUT_US);
   if (first === 'timeout') return { refused: 'i/o timeout' };
   if (first === undefined) return { refused: 'EOF' };
@@ -204,11 +204,11 @@ function checkClient(
   peer: Certificate | undefined,
   authorities: readonly Certificate[],
   process: Process,
-): (TlsRefusal & { readonly alert: string }) | undefined {
+): (HandshakeFailure & { readonly alert: string }) | undefined {
   if (peer === undefined) {
     return { refused: "tls: client didn't provide a certificate", alert: 'certificate required' };
   }
-  const fault = faultOf(peer, authorities, process);
+  const fault = certificateErrorOf(peer, authorities, process);
   if (fault === undefined && allowsClientAuth(peer)) return undefined;
   const why = fault ?? INCOMPATIBLE_USAGE;
   return { refused: `tls: failed to verify certificate: ${why}`, alert: alertOf(why) };

@@ -1,5 +1,5 @@
 import { matchesRequiredNodeAffinity, matchesTerm } from '../../api/index.ts';
-import { normalize, refuseUnresolvable, type Plugin } from '../plugin.ts';
+import { normalize, unschedulableAndUnresolvable, type Plugin } from '../plugin.ts';
 
 /** Applies `nodeSelector` and node affinity. Source: plugins/nodeaffinity */
 export const nodeAffinity: Plugin = {
@@ -20,7 +20,7 @@ export const nodeAffinity: Plugin = {
       filter: (node) =>
         matchesRequiredNodeAffinity(pod, node)
           ? undefined
-          : refuseUnresolvable("node(s) didn't match Pod's node affinity/selector"),
+          : unschedulableAndUnresolvable("node(s) didn't match Pod's node affinity/selector"),
       ...(preferred.length > 0 && {
         score: (nodes) =>
           normalize(

@@ -1,5 +1,5 @@
 import { hostPortsOf, isHostPortTaken } from '../../api/index.ts';
-import { refuse, type Plugin } from '../plugin.ts';
+import { unschedulable, type Plugin } from '../plugin.ts';
 
 /** Two pods on a node can't use the same host port. Source: plugins/nodeports */
 export const nodePorts: Plugin = {
@@ -12,7 +12,7 @@ export const nodePorts: Plugin = {
     return {
       filter: ({ pods }) => {
         if (!wanted.some((port) => isHostPortTaken(port, [...pods]))) return undefined;
-        return refuse("node(s) didn't have free ports for the requested pod ports");
+        return unschedulable("node(s) didn't have free ports for the requested pod ports");
       },
     };
   },

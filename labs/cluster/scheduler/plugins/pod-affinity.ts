@@ -1,6 +1,12 @@
 import { asSelector, matchesLabels, type Pod, type PodAffinityTerm } from '../../api/index.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { refuse, refuseUnresolvable, SCORE_MAX, type Cycle, type Plugin } from '../plugin.ts';
+import {
+  unschedulable,
+  unschedulableAndUnresolvable,
+  SCORE_MAX,
+  type Cycle,
+  type Plugin,
+} from '../plugin.ts';
 
 /** The nodes that share a value of a topology key, with the weight of a term that applies there. */
 interface Domain {
@@ -43,10 +49,11 @@ export const podAffinity: Plugin = {
         const isNear = wanted.every(({ podAffinityTerm: { topologyKey } }, at) => {
           return isFirst ? topologyKey in node.labels : isIn(node, near[at]!);
         });
-        if (!isNear) return refuseUnresolvable("node(s) didn't match pod affinity rules");
-        if (isIn(node, avoided)) return refuse("node(s) didn't match pod anti-affinity rules");
+        if (!isNear) return unschedulableAndUnresolvable("node(s) didn't match pod affinity rules");
+        if (isIn(node, avoided))
+          return unschedulable("node(s) didn't match pod anti-affinity rules");
         if (!isIn(node, repelling)) return undefined;
-        return refuse("node(s) didn't satisfy existing pods anti-affinity rules");
+        return unschedulable("node(s) didn't satisfy existing pods anti-affinity rules");
       },
       score: (feasible) => scoreNodes(cycle, feasible),
     };

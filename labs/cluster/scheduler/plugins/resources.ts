@@ -1,6 +1,6 @@
 import type { NodeInfo } from '../node-info.ts';
-import { refuse, refuseUnresolvable, SCORE_MAX, type Plugin } from '../plugin.ts';
-import { requestsOf, weightOf, type Resources } from '../resources.ts';
+import { unschedulable, unschedulableAndUnresolvable, SCORE_MAX, type Plugin } from '../plugin.ts';
+import { requestsOf, scoringRequestOf, type Resources } from '../resources.ts';
 
 const compared = ['cpu', 'memory'] as const;
 
@@ -26,13 +26,13 @@ export const nodeResourcesFit: Plugin = {
         const reasons = short.map(([name]) => `Insufficient ${name}`);
         const isHopeless = short.some(([name, amount]) => amount > node.allocatable(name));
         const all = isFull ? ['Too many pods', ...reasons] : reasons;
-        return isHopeless ? refuseUnresolvable(...all) : refuse(...all);
+        return isHopeless ? unschedulableAndUnresolvable(...all) : unschedulable(...all);
       },
       score: (nodes) =>
         nodes.map((node) => {
           const free = compared.map((name) => {
             const all = node.allocatable(name);
-            const used = node.weight(name) + weightOf(pod, name);
+            const used = node.weight(name) + scoringRequestOf(pod, name);
             return all === 0 || used > all ? 0 : Math.floor(((all - used) * SCORE_MAX) / all);
           });
           return Math.floor((free[0]! + free[1]!) / 2);

@@ -1,6 +1,6 @@
 import { tolerates, type Pod, type Taint, type Toleration } from '../../api/index.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { normalize, refuseUnresolvable, SCORE_MAX, type Plugin } from '../plugin.ts';
+import { normalize, unschedulableAndUnresolvable, SCORE_MAX, type Plugin } from '../plugin.ts';
 
 const isTolerated = (taint: Taint, tolerations: readonly Toleration[]): boolean =>
   tolerations.some((toleration) => tolerates(toleration, taint));
@@ -24,7 +24,7 @@ export const nodeUnschedulable: Plugin = {
       if (!node.spec?.unschedulable || isTolerated(CORDON, pod.spec.tolerations ?? [])) {
         return undefined;
       }
-      return refuseUnresolvable('node(s) were unschedulable');
+      return unschedulableAndUnresolvable('node(s) were unschedulable');
     },
   }),
 };
@@ -40,7 +40,7 @@ export const taintToleration: Plugin = {
       filter: (node) =>
         toleratesNode(pod, node)
           ? undefined
-          : refuseUnresolvable('node(s) had untolerated taint(s)'),
+          : unschedulableAndUnresolvable('node(s) had untolerated taint(s)'),
       score: (nodes) => {
         const counts = nodes.map(({ node }) => {
           const soft = node.spec?.taints?.filter(({ effect }) => effect === 'PreferNoSchedule');

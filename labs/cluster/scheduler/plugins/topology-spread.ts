@@ -7,7 +7,13 @@ import {
   type SpreadConstraint,
 } from '../../api/index.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { refuse, refuseUnresolvable, SCORE_MAX, type Cycle, type Plugin } from '../plugin.ts';
+import {
+  unschedulable,
+  unschedulableAndUnresolvable,
+  SCORE_MAX,
+  type Cycle,
+  type Plugin,
+} from '../plugin.ts';
 import { toleratesNode } from './taints.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
@@ -90,8 +96,9 @@ function filterOf(pod: Pod, nodes: readonly NodeInfo[], rule: Rule) {
   const own = selector && matchesLabels(selector, pod.metadata.labels) ? 1 : 0;
   return ({ labels }: NodeInfo) => {
     const value = labels[topologyKey];
-    if (value === undefined) return refuseUnresolvable(`${TEXT} (missing required label)`);
-    return (counts.get(value) ?? 0) + own - least > maxSkew ? refuse(TEXT) : undefined;
+    if (value === undefined)
+      return unschedulableAndUnresolvable(`${TEXT} (missing required label)`);
+    return (counts.get(value) ?? 0) + own - least > maxSkew ? unschedulable(TEXT) : undefined;
   };
 }
 

@@ -40,7 +40,13 @@ import type { RestClient } from '../../client/rest/rest.ts';
 import { MINUTE, SECOND, sleep, type Process, type Task } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { refuse, refuseUnresolvable, type Cycle, type Refusal, type Volumes } from '../plugin.ts';
+import {
+  unschedulable,
+  unschedulableAndUnresolvable,
+  type Cycle,
+  type FilterFailure,
+  type Volumes,
+} from '../plugin.ts';
 
 const BIND_TIMEOUT_US = 10 * MINUTE;
 const BIND_CHECK_US = SECOND;
@@ -110,7 +116,7 @@ class VolumeBinder implements Volumes {
     return isWaiting ? 'pod has unbound immediate PersistentVolumeClaims' : undefined;
   }
 
-  checkExclusive({ nodes, pod }: Cycle): Refusal | undefined {
+  checkExclusive({ nodes, pod }: Cycle): FilterFailure | undefined {
     const exclusive = this.#claimsOf(pod)
       .filter(({ spec }) => spec.accessModes?.includes('ReadWriteOncePod'))
       .map(({ metadata }) => metadata.name);
@@ -118,10 +124,10 @@ class VolumeBinder implements Volumes {
     const isRival = (other: Pod): boolean =>
       other.metadata.namespace === pod.metadata.namespace &&
       claimNamesOf(other).some((name) => exclusive.includes(name));
-    return nodes.some(({ pods }) => [...pods].some(isRival)) ? refuse(IN_USE) : undefined;
+    return nodes.some(({ pods }) => [...pods].some(isRival)) ? unschedulable(IN_USE) : undefined;
   }
 
-  filter(pod: Pod, node: NodeInfo): Refusal | undefined {
+  filter(pod: Pod, node: NodeInfo): FilterFailure | undefined {
     const reasons = new Set<string>();
     for (const { spec } of this.#claimsOf(pod).filter(isBound)) {
       const volume = this.#volumes.get(spec.volumeName!);
@@ -129,7 +135,7 @@ class VolumeBinder implements Volumes {
       else if (!isReachableFrom(volume, node)) reasons.add(WRONG_NODE);
     }
     if (!this.#choose(pod, node)) reasons.add(NO_VOLUME);
-    return reasons.size > 0 ? refuseUnresolvable(...reasons) : undefined;
+    return reasons.size > 0 ? unschedulableAndUnresolvable(...reasons) : undefined;
   }
 
   reserve(pod: Pod, node: NodeInfo, isGone: () => boolean): Task<string | undefined> {

@@ -1,6 +1,6 @@
 import type { Input, ValueReference } from '../../protocol/protocol.ts';
 import { OutputHistory } from './output-history.ts';
-import { describePlace } from './shown-values.ts';
+import { describeLocation } from './shown-values.ts';
 import { findTypedValues, type TypedValue } from './value-kinds.ts';
 
 /** How many values of one input are looked up. Bounds the work and the size of a large paste. */
@@ -48,7 +48,7 @@ export class ReferenceFinder {
       }
     }
     return [...values.values()].slice(0, VALUES_PER_INPUT_MAX).flatMap((value) => {
-      const place = describePlace(replacedFile, value);
+      const place = describeLocation(replacedFile, value);
       return place ? { text: value.text, ...place } : (this.#findInOutput(value) ?? []);
     });
   }
@@ -60,7 +60,7 @@ export class ReferenceFinder {
     for (const { input, terminal, text: output } of kind.isReused
       ? outputs.toReversed()
       : outputs) {
-      const place = describePlace(output, value);
+      const place = describeLocation(output, value);
       if (place === undefined) continue;
       if (!kind.isReused) this.#known.add(text);
       return { text, output: { terminal, input }, ...place };

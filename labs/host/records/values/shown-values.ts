@@ -2,7 +2,7 @@
 import type { ValueReference } from '../../protocol/protocol.ts';
 import type { TypedValue } from './value-kinds.ts';
 
-export type Place = Pick<ValueReference, 'context' | 'nth'>;
+export type ValueLocation = Pick<ValueReference, 'context' | 'nth'>;
 
 /** How many of a line's words identify it. */
 const CONTEXT_WORDS_MAX = 6;
@@ -16,7 +16,7 @@ interface Shown {
 }
 
 /** Returns undefined if the text doesn't show the value. */
-export function describePlace(text: string, typed: TypedValue): Place | undefined {
+export function describeLocation(text: string, typed: TypedValue): ValueLocation | undefined {
   if (!text.includes(typed.text)) return undefined;
   const all = listShown(text, typed);
   const shown = all.find(({ value }) => isSame(value, typed));
@@ -33,7 +33,7 @@ export function describePlace(text: string, typed: TypedValue): Place | undefine
 export function valueAt(
   text: string,
   typed: TypedValue,
-  { context, nth }: Place,
+  { context, nth }: ValueLocation,
 ): string | undefined {
   const all = listShown(text, typed);
   const matches = bestMatches(all, context);

@@ -8,7 +8,7 @@ import {
 } from '../../../cluster/kernel/index.ts';
 import { pidOf, processEnvironmentOf } from '../../../cluster/machine/process-environment.ts';
 import { jobState, type Job } from '../jobs.ts';
-import { forgetEnded, waitForeground } from '../spawn.ts';
+import { removeFinishedJob, waitForeground } from '../spawn.ts';
 import type { Shell } from '../shell.ts';
 import { rejectOption, type Builtin } from './builtin.ts';
 
@@ -20,13 +20,13 @@ export const jobs: Builtin = function* (shell, argv) {
   }
   for (const job of shell.jobs.all()) {
     const state = jobState(job);
-    job.toldState = state;
+    job.reportedState = state;
     const pid = String(pidOf(job.processes[0]!));
     const line = shell.jobs.format(job, state);
     const long = line.replace(/^(\[\d+\].) /, (_, head: string) => `${head}${pid.padStart(6)} `);
     const text = option === '-p' ? `${pid}\n` : option === '-l' ? long : line;
     yield* shell.process.print(text);
-    forgetEnded(shell, job, state);
+    removeFinishedJob(shell, job, state);
   }
   return 0;
 };
@@ -52,9 +52,9 @@ export const fg: Builtin = function* (shell, argv) {
   shell.terminal.foregroundGroup = job.processes[0]!.group;
   signalJob(job, 'SIGCONT');
   shell.jobs.makeCurrent(job);
-  job.toldState = 'Running';
+  job.reportedState = 'Running';
   const status = yield* waitForeground(shell, job.processes, job.text);
-  forgetEnded(shell, job, jobState(job));
+  removeFinishedJob(shell, job, jobState(job));
   return status;
 };
 
@@ -66,7 +66,7 @@ export const bg: Builtin = function* (shell, argv) {
   const job = yield* findJob(shell, 'bg', argv[1] ?? '');
   if (job === undefined) return 1;
   signalJob(job, 'SIGCONT');
-  job.toldState = 'Running';
+  job.reportedState = 'Running';
   yield* shell.process.print(`[${job.number}]+ ${job.text} &\n`);
   return 0;
 };

@@ -12,11 +12,11 @@ import type { Builtin } from './builtin.ts';
 export const echo: Builtin = function* (shell, argv) {
   const isWritten = yield* shell.process.writeTo(1, formatEcho(argv.slice(1)));
   if (isWritten) return 0;
-  yield* complainOfWrite(shell, 'echo');
+  yield* warnWriteError(shell, 'echo');
   return 1;
 };
 
-function complainOfWrite(shell: Shell, name: string): Task<void> {
+function warnWriteError(shell: Shell, name: string): Task<void> {
   const why = errorText(shell.process.writeError ?? 'EBADF');
   return shell.printError(`${name}: write error: ${why}`);
 }
@@ -45,7 +45,7 @@ export const printf: Builtin = function* (shell, argv) {
   }
   if (target !== undefined && isName(target)) yield* assign(shell, target, text);
   else if (!(yield* shell.process.writeTo(1, text))) {
-    yield* complainOfWrite(shell, 'printf');
+    yield* warnWriteError(shell, 'printf');
     return 1;
   }
   return problems.length > 0 ? 1 : 0;

@@ -13,7 +13,7 @@ import { Fields } from '../fields.ts';
 import type { Shell } from '../shell.ts';
 import { isName } from '../variables.ts';
 import { rejectOption, type Builtin } from './builtin.ts';
-import { holdInput } from '../../hold-input.ts';
+import { chargeBufferedInput } from '../../hold-input.ts';
 
 const usage =
   'read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] ' +
@@ -77,7 +77,7 @@ export const mapfile: Builtin = function* (shell, argv) {
   for (let chunk = yield* shell.process.read(); chunk !== ''; chunk = yield* shell.process.read()) {
     text += chunk;
     if (shell.terminal) limitLength(text.length);
-    yield* holdInput(shell.process, text.length);
+    yield* chargeBufferedInput(shell.process, text.length);
   }
   charge(text.length * COST.scan);
   const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
@@ -129,7 +129,7 @@ function* readRecord(
     const chunk = yield* input.read();
     if (chunk === '') return { text, isEnded: false };
     if (shell.terminal) limitLength(text.length);
-    yield* holdInput(shell.process, text.length);
+    yield* chargeBufferedInput(shell.process, text.length);
     // Append whole chunks when possible: building a string by character uses far more memory.
     if (limit === undefined && !isEscaped && !chunk.includes(delimiter) && !chunk.includes('\\')) {
       text += chunk;

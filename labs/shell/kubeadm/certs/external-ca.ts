@@ -1,4 +1,4 @@
-import { faultOf } from '../../../cluster/net/tls/tls.ts';
+import { certificateErrorOf } from '../../../cluster/net/tls/tls.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
 import { baseNameOf, type AuthorityName } from '../generate/certificates.ts';
@@ -47,7 +47,7 @@ export function isExternallyManaged(
     if (leaf instanceof KubeadmError) {
       return leaf.wrap(`${checking}: failure loading certificate for ${leafTitle}`);
     }
-    const fault = faultOf(leaf, [authority], process);
+    const fault = certificateErrorOf(leaf, [authority], process);
     if (fault === undefined) continue;
     const why = `certificate ${leafTitle} is not signed by corresponding CA: ${fault}`;
     return new KubeadmError(why).wrap(checking);

@@ -71,14 +71,14 @@ export function readCertificate(
 }
 
 /** A kubeconfig, with the entries that its current context selects. */
-export interface Embedding {
+export interface ResolvedKubeconfig {
   readonly config: Kubeconfig;
   readonly cluster: ClusterInfo;
   readonly user: AuthInfo;
   readonly certificate: Certificate;
 }
 
-export function readKubeconfig(machine: Machine, path: string): Embedding | KubeadmError {
+export function readKubeconfig(machine: Machine, path: string): ResolvedKubeconfig | KubeadmError {
   const config = loadKubeconfig(machine, path);
   if (typeof config === 'string') {
     return new KubeadmError(`failed to load kubeConfig file ${path}: ${config}`);

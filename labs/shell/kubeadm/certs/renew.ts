@@ -9,7 +9,7 @@ import {
   issueCertificate,
   type KeyPair,
 } from '../generate/certificates.ts';
-import { issuanceOf, loadAuthority } from '../phases/certs.ts';
+import { signingInputsOf, loadAuthority } from '../phases/certs.ts';
 import { isExternallyManaged } from './external-ca.ts';
 import {
   baseOf,
@@ -41,7 +41,7 @@ export function renewCertificate(
   if (authority instanceof KubeadmError) {
     return authority.wrap(`failure loading ${baseNameOf(managed.authority)} certificate authority`);
   }
-  const pair = issueCertificate(old, authority, cluster, issuanceOf(context));
+  const pair = issueCertificate(old, authority, cluster, signingInputsOf(context));
   const path = pathOf(cluster, name);
   const error = isEmbedded(name)
     ? embed(context, path, pair, authority)

@@ -3,7 +3,7 @@ import { formatUsage, helpFlag } from '../../cobra.ts';
 import type { Command } from './command.ts';
 
 /** A command and its position in the command tree. */
-export interface PlacedCommand {
+export interface CommandWithPath {
   readonly command: Command;
   /** For example, `kubeadm config print`. */
   readonly path: string;
@@ -14,7 +14,7 @@ export function ownFlags({ name, flags = [], persistentFlags = [] }: Command): F
   return [...flags, ...persistentFlags, helpFlag(name)];
 }
 
-export function formatHelp({ command, path, inherited }: PlacedCommand): string {
+export function formatHelp({ command, path, inherited }: CommandWithPath): string {
   const { name, short, long = short, usage = name } = command;
   const commands = (command.commands ?? []).toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const line = `${path.slice(0, -name.length)}${usage} [flags]`;

@@ -11,7 +11,7 @@ import { loadDocuments } from '../config/load.ts';
 import type { NodeConfiguration } from '../config/types.ts';
 import { issueCertificate, subjectOf } from '../generate/certificates.ts';
 import { formatKubeconfig, kubeconfigSpec } from '../generate/kubeconfigs.ts';
-import { issuanceOf, loadAuthority } from '../phases/certs.ts';
+import { signingInputsOf, loadAuthority } from '../phases/certs.ts';
 
 const userFlags = [
   flag(
@@ -77,7 +77,7 @@ function* printUser(context: Context): Task<KubeadmError | undefined> {
         spec,
         authority,
         { ...cluster, certificateValidityPeriod },
-        issuanceOf(context),
+        signingInputsOf(context),
       );
   const { clusterName } = cluster;
   const pem = encodeCertificate(authority);

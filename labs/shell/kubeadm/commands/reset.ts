@@ -125,14 +125,14 @@ function* leaveEtcd(context: Context, client: RestClient, config: NodeConfigurat
 
 function* cleanUpNode({ context, member }: ResetData): Result {
   const { machine, process } = context;
-  const say = (text: string): Task<void> => process.print(`[reset] ${text}\n`);
-  yield* say('Stopping the kubelet service');
+  const report = (text: string): Task<void> => process.print(`[reset] ${text}\n`);
+  yield* report('Stopping the kubelet service');
   const { error } = yield* runProgram(process, 'systemctl', 'stop', 'kubelet');
   if (error !== undefined) {
     const text = `The kubelet service could not be stopped by kubeadm: [${error}]`;
     yield* warn(context, 'cleanupnode.go:72', text);
   }
-  yield* say(`Unmounting mounted directories in "${KUBELET_DIR}"`);
+  yield* report(`Unmounting mounted directories in "${KUBELET_DIR}"`);
   yield* removeContainers(context);
   const certificates = givenFlag(context, 'cert-dir') ?? member?.config.cluster.certificatesDir;
   const directories = [
@@ -141,9 +141,9 @@ function* cleanUpNode({ context, member }: ResetData): Result {
     resolvePath(process.cwd, certificates ?? PKI_DIR),
     ...(isFlagSet(context, 'cleanup-tmp-dir') ? [`${KUBERNETES_DIR}/tmp`] : []),
   ];
-  yield* say(`Deleting contents of directories: [${directories.join(' ')}]`);
+  yield* report(`Deleting contents of directories: [${directories.join(' ')}]`);
   for (const directory of directories) emptyDirectory(context, directory);
-  yield* say(`Deleting files: [${KUBECONFIGS.join(' ')}]`);
+  yield* report(`Deleting files: [${KUBECONFIGS.join(' ')}]`);
   for (const path of KUBECONFIGS) machine.files.removeAll(path);
   return undefined;
 }

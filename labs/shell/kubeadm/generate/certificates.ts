@@ -12,7 +12,7 @@ import { ADMINS_GROUP, serviceAddress } from '../config/defaults.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../config/types.ts';
 
 /** The inputs to signing that callers supply, so that this module has no side effects. */
-export interface Issuance {
+export interface SigningInputs {
   readonly nowSeconds: number;
   /** Returns 16 hex digits for a new key or serial number. `label` says what they are for. */
   readonly newId: (label: string) => string;
@@ -132,7 +132,7 @@ export function issueCertificate(
   { subject, sans, usages }: CertificateContent,
   authority: Certificate | undefined,
   cluster: ClusterConfiguration,
-  { nowSeconds, newId }: Issuance,
+  { nowSeconds, newId }: SigningInputs,
 ): KeyPair {
   const keyId = newId([subject.commonName, ...sans].join('/'));
   const period = authority
@@ -154,7 +154,7 @@ export function issueCertificate(
 }
 
 /** The key pair that signs and verifies service account tokens: `sa.key` and `sa.pub`. */
-export function issueServiceAccountKey({ newId }: Issuance): { key: string; pub: string } {
+export function issueServiceAccountKey({ newId }: SigningInputs): { key: string; pub: string } {
   const key = { keyId: newId('service accounts') };
   return { key: encodeKey(key), pub: encodePublicKey(key) };
 }

@@ -24,21 +24,21 @@ export function* configureBootstrapTokens(
   config: NodeConfiguration,
   tokens: readonly BootstrapToken[],
 ): Task<KubeadmError | undefined> {
-  const say = (text: string): Task<void> => process.print(`[bootstrap-token] ${text}\n`);
+  const report = (text: string): Task<void> => process.print(`[bootstrap-token] ${text}\n`);
   const names = tokens.map(({ token }) => token);
   if (flags.values.get('skip-token-print') !== 'true' && names.length > 0) {
-    yield* say(
+    yield* report(
       names.length > 1 ? `Using tokens: [${names.join(' ')}]` : `Using token: ${names[0]}`,
     );
   }
-  yield* say('Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles');
+  yield* report('Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles');
   for (const token of tokens) {
     const stored = yield* createOrUpdate(client, tokenSecret(process, token));
     if (stored instanceof KubeadmError) return stored.wrap('error updating or creating token');
   }
   const error = yield* applyBootstrapRules(client);
   if (error) return error;
-  yield* say('Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
+  yield* report('Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
   const authority = machine.files.read(`${config.cluster.certificatesDir}/ca.crt`) ?? '';
   const manifest = clusterInfoManifest(controlPlaneEndpoint(config), authority);
   return (yield* applyManifest(client, manifest))?.wrap('error creating bootstrap ConfigMap');

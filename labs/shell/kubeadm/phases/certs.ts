@@ -1,7 +1,7 @@
 /* Source: cmd/kubeadm/app/cmd/phases/init/certs.go, app/phases/certs/certs.go */
 import { decodeCertificates, decodeKey, type Certificate } from '../../../cluster/api/index.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
-import { faultOf, wallSeconds } from '../../../cluster/net/tls/tls.ts';
+import { certificateErrorOf, wallSeconds } from '../../../cluster/net/tls/tls.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
 import type { NodeConfiguration } from '../config/types.ts';
 import { describeFileError, writeFile } from '../files.ts';
@@ -13,7 +13,7 @@ import {
   issueCertificate,
   issueServiceAccountKey,
   type CertificateSpec,
-  type Issuance,
+  type SigningInputs,
 } from '../generate/certificates.ts';
 
 /**
@@ -22,7 +22,7 @@ import {
  */
 const SIGNING_KEY = /^(?:kubernetes\/|front-proxy-ca\/|etcd-ca\/|service accounts$)/;
 
-export function issuanceOf({ process }: Context): Issuance {
+export function signingInputsOf({ process }: Context): SigningInputs {
   const { host, kernel, random } = process;
   const newId = (label: string): string => {
     const id = random.hex(16);
@@ -69,11 +69,11 @@ export function* ensureCertificate(
   config: NodeConfiguration,
   name: string,
 ): Task<KubeadmError | undefined> {
-  const say = (text: string): Task<void> => context.process.print(`[certs] ${text}\n`);
+  const report = (text: string): Task<void> => context.process.print(`[certs] ${text}\n`);
   const spec = certificateSpecs(config).find((one) => one.name === name);
   if (spec === undefined) {
     const what = name === 'etcd-ca' ? 'certificate authority' : 'certificate';
-    yield* say(`External etcd mode: Skipping ${baseNameOf(name)} ${what} generation`);
+    yield* report(`External etcd mode: Skipping ${baseNameOf(name)} ${what} generation`);
     return undefined;
   }
   const { baseName } = spec;
@@ -82,7 +82,7 @@ export function* ensureCertificate(
   if (existing instanceof KubeadmError) return yield* createCertificate(context, config, spec);
   if (spec.authority === undefined) {
     const hasKey = context.machine.files.isFile(`${folder}/${baseName}.key`);
-    yield* say(`Using existing ${baseName} ${hasKey ? '' : 'keyless '}certificate authority`);
+    yield* report(`Using existing ${baseName} ${hasKey ? '' : 'keyless '}certificate authority`);
     return undefined;
   }
   const authorityName = baseNameOf(spec.authority);
@@ -90,12 +90,12 @@ export function* ensureCertificate(
   if (authority instanceof KubeadmError) {
     return authority.wrap(`couldn't load CA certificate ${spec.authority}`);
   }
-  const fault = faultOf(existing, [authority], context.process);
+  const fault = certificateErrorOf(existing, [authority], context.process);
   if (fault !== undefined) {
     const what = `[certs] certificate ${baseName} not signed by CA certificate ${authorityName}`;
     return new KubeadmError(`${what}: ${fault}`);
   }
-  yield* say(`Using existing ${baseName} certificate and key on disk`);
+  yield* report(`Using existing ${baseName} certificate and key on disk`);
   return undefined;
 }
 
@@ -114,7 +114,7 @@ function* createCertificate(
     return authority.wrap(failed).wrap(`couldn't load CA certificate ${spec.authority}`);
   }
   yield* process.print(`[certs] Generating "${baseName}" certificate and key\n`);
-  const { certificate, key } = issueCertificate(spec, authority, cluster, issuanceOf(context));
+  const { certificate, key } = issueCertificate(spec, authority, cluster, signingInputsOf(context));
   const error = writePair(context, `${folder}/${baseName}`, { key, crt: certificate });
   if (error) return error.wrap(`failure while saving ${baseName} certificate and key`);
   if (!spec.usages.includes('server auth')) return undefined;
@@ -134,7 +134,7 @@ export function* ensureServiceAccountKey(
     return undefined;
   }
   yield* context.process.print('[certs] Generating "sa" key and public key\n');
-  return writePair(context, base, issueServiceAccountKey(issuanceOf(context)));
+  return writePair(context, base, issueServiceAccountKey(signingInputsOf(context)));
 }
 
 function writePair(

@@ -9,7 +9,7 @@ import type { NodeConfiguration } from '../config/types.ts';
 import { writeFile } from '../files.ts';
 import { issueCertificate } from '../generate/certificates.ts';
 import { formatKubeconfig, kubeconfigSpecs, type KubeconfigSpec } from '../generate/kubeconfigs.ts';
-import { issuanceOf, loadAuthority, loadCertificate } from './certs.ts';
+import { signingInputsOf, loadAuthority, loadCertificate } from './certs.ts';
 
 /** Writes a kubeconfig such as `admin.conf`, or keeps one that trusts the same CA. */
 export function* ensureKubeconfig(
@@ -32,7 +32,7 @@ export function* ensureKubeconfig(
     server: spec.server,
     authority: machine.files.read(`${base}.crt`)!,
     user: spec.subject.commonName,
-    credentials: issueCertificate(spec, authority, cluster, issuanceOf(context)),
+    credentials: issueCertificate(spec, authority, cluster, signingInputsOf(context)),
   });
   return writeFile(context, path, text)?.wrap(`failed to save kubeconfig file "${path}" on disk`);
 }

@@ -74,7 +74,7 @@ export function* waitForControlPlane(
   const { process } = context;
   const client = openClient(context, `${KUBERNETES_DIR}/admin.conf`, localEndpoint(node));
   if (client instanceof KubeadmError) return client;
-  const say = (text: string): Task<void> => process.print(`[control-plane-check] ${text}\n`);
+  const report = (text: string): Task<void> => process.print(`[control-plane-check] ${text}\n`);
   const { userAgent } = client.config;
   const local = (port: number): RestClient => {
     const server = `https://127.0.0.1:${port}`;
@@ -86,9 +86,9 @@ export function* waitForControlPlane(
     'kube-scheduler': [local(10_259), '/livez'],
   });
   const limit = `This can take up to ${formatDuration(timeoutUs)}`;
-  yield* say(`Waiting for healthy control plane components. ${limit}`);
+  yield* report(`Waiting for healthy control plane components. ${limit}`);
   for (const [name, [{ config }, path]] of components) {
-    yield* say(`Checking ${name} at ${config.server}${path}`);
+    yield* report(`Checking ${name} at ${config.server}${path}`);
   }
   const startUs = process.nowUs;
   const errors: string[] = [];
@@ -99,7 +99,7 @@ export function* waitForControlPlane(
       return response instanceof RestError ? response.message : checkStatus(response.status);
     });
     if (error !== undefined) errors.push(`${name} check failed at ${server}${path}: ${error}`);
-    yield* say(`${name} ${verdict(process, startUs, error)}`);
+    yield* report(`${name} ${verdict(process, startUs, error)}`);
   }
   const threads = components.map(([name, target]) => process.go(check(name, ...target)));
   for (const thread of threads) yield* wait(thread.done);

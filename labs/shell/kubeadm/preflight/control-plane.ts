@@ -8,7 +8,7 @@ import { checkDirectoryAvailable, checkFileAvailable, checkNode, checkPort } fro
 import type { Finding } from './checks.ts';
 import { checkEtcdFiles, checkEtcdVersion } from './external-etcd.ts';
 
-export interface Joining {
+export interface JoinPreflightOptions {
   /**
    * True if the external etcd client files will be downloaded later from the `kubeadm-certs`
    * Secret.
@@ -20,7 +20,7 @@ export interface Joining {
 export function* checkControlPlane(
   context: Context,
   { cluster, localAPIEndpoint, nodeRegistration }: NodeConfiguration,
-  joining?: Joining,
+  joining?: JoinPreflightOptions,
 ): Task<Finding[]> {
   const { local, external } = cluster.etcd;
   const ports = (...list: number[]): Finding[] => list.flatMap((port) => checkPort(context, port));

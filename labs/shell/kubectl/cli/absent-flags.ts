@@ -1,13 +1,13 @@
 import type { Command } from './command.ts';
 import { make, type Flag } from './flags.ts';
 
-const { choice, count, list, span, text } = make;
+const { bool, count, list, span, text } = make;
 
 /** Real global kubectl flags that the lab doesn't model. */
-export const absentGlobalFlags: readonly Flag[] = [
+export const unsupportedGlobalFlags: readonly Flag[] = [
   text('as-uid'),
   list('as-user-extra'),
-  choice('disable-compression'),
+  bool('disable-compression'),
   text('kuberc'),
   span('log-flush-frequency', '5s'),
   text('password'),
@@ -15,7 +15,7 @@ export const absentGlobalFlags: readonly Flag[] = [
   text('profile-output', 'profile.pprof'),
   text('username'),
   text('vmodule'),
-  choice('warnings-as-errors'),
+  bool('warnings-as-errors'),
 ];
 
 /** Each row lists unmodelled flags and the commands that have them in real kubectl. */
@@ -30,25 +30,25 @@ const rows: readonly (readonly [flags: readonly Flag[], commands: readonly strin
       ...['set serviceaccount', 'certificate approve', 'certificate deny'],
     ],
   ],
-  [[choice('local')], ['annotate', 'label', 'set env', 'set image', 'set resources']],
-  [[choice('local')], ['set selector', 'set serviceaccount']],
+  [[bool('local')], ['annotate', 'label', 'set env', 'set image', 'set resources']],
+  [[bool('local')], ['set selector', 'set serviceaccount']],
   [[text('resource-version')], ['set selector']],
-  [[choice('show-managed-fields')], ['api-resources']],
+  [[bool('show-managed-fields')], ['api-resources']],
   [
     [
       ...['auth-provider', 'exec-api-version', 'exec-command', 'exec-interactive-mode'].map(
         (name) => text(name),
       ),
       ...['auth-provider-arg', 'exec-arg', 'exec-env'].map((name) => list(name)),
-      choice('exec-provide-cluster-info'),
+      bool('exec-provide-cluster-info'),
     ],
     ['config set-credentials'],
   ],
   [[text('proxy-url')], ['config set-cluster']],
-  [[choice('all')], ['apply']],
+  [[bool('all')], ['apply']],
   [[text('selector', '', 'l')], ['apply', 'create']],
   [
-    [choice('prune'), list('prune-allowlist')],
+    [bool('prune'), list('prune-allowlist')],
     ['apply', 'diff'],
   ],
   [
@@ -56,25 +56,25 @@ const rows: readonly (readonly [flags: readonly Flag[], commands: readonly strin
       { ...text('cascade', 'background'), implied: 'background' },
       count('grace-period', '-1'),
       span('timeout', '0s'),
-      choice('wait'),
+      bool('wait'),
     ],
     ['apply', 'run'],
   ],
   [[text('detach-keys', 'ctrl-p,ctrl-q')], ['attach', 'run']],
-  [[choice('save-config')], ['autoscale']],
-  [[{ ...choice('merge'), initial: 'true' }], ['config view']],
-  [[choice('edit')], ['create']],
-  [[choice('windows-line-endings')], ['create', 'edit']],
-  [[choice('append-hash')], ['create configmap', 'create secret generic', 'create secret tls']],
+  [[bool('save-config')], ['autoscale']],
+  [[{ ...bool('merge'), initial: 'true' }], ['config view']],
+  [[bool('edit')], ['create']],
+  [[bool('windows-line-endings')], ['create', 'edit']],
+  [[bool('append-hash')], ['create configmap', 'create secret generic', 'create secret tls']],
   [[text('custom')], ['debug']],
   [[list('filename', 'f')], ['debug', 'exec', 'run']],
-  [[choice('interactive', 'i'), text('raw')], ['delete']],
-  [[{ ...choice('server-print'), initial: 'true' }], ['get']],
+  [[bool('interactive', 'i'), text('raw')], ['delete']],
+  [[{ ...bool('server-print'), initial: 'true' }], ['get']],
   [
     [
       text('accept-hosts'),
       text('accept-paths'),
-      choice('append-server-path'),
+      bool('append-server-path'),
       text('reject-methods'),
       text('reject-paths'),
       text('unix-socket', '', 'u'),
@@ -83,11 +83,11 @@ const rows: readonly (readonly [flags: readonly Flag[], commands: readonly strin
     ],
     ['proxy'],
   ],
-  [[choice('force'), span('pod-running-timeout', '1m0s'), choice('recursive', 'R')], ['run']],
-  [[choice('resolve')], ['set env']],
+  [[bool('force'), span('pod-running-timeout', '1m0s'), bool('recursive', 'R')], ['run']],
+  [[bool('resolve')], ['set env']],
 ];
 
 /** The real command's flags that the lab doesn't model. Source: `--help` of kubectl 1.36 */
-export function absentFlagsOf({ name }: Command): readonly Flag[] {
+export function unsupportedFlagsOf({ name }: Command): readonly Flag[] {
   return rows.flatMap(([flags, commands]) => (commands.includes(name) ? flags : []));
 }

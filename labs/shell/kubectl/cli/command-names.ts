@@ -1,9 +1,9 @@
 import type { Command } from './command.ts';
-import { absentCommands, commandGroups } from './root-help-table.ts';
+import { unsupportedCommands, commandGroups } from './root-help-table.ts';
 
 /** True for a real kubectl subcommand that the lab doesn't implement. */
-export function isAbsent(name: string): boolean {
-  return absentCommands.some((names) => names.includes(name));
+export function isUnsupported(name: string): boolean {
+  return unsupportedCommands.some((names) => names.includes(name));
 }
 
 /**

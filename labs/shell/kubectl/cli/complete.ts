@@ -1,6 +1,6 @@
 import { addTypes, kinds } from '../../../cluster/api/index.ts';
 import { moreTypeTable } from '../../../cluster/api/more-type-table.ts';
-import type { Completion, Question } from '../../completion.ts';
+import type { Completion, CompletionQuery } from '../../completion.ts';
 import { commands } from './commands.ts';
 import { completeFields } from '../commands/explain/index.ts';
 import { globalFlags } from './flags.ts';
@@ -83,7 +83,7 @@ function namesOf(
   flags: readonly string[],
   last: string,
   given: readonly string[] = [],
-): Question | readonly string[] {
+): CompletionQuery | readonly string[] {
   if (!/^[\w.,-]+$/.test(type)) return [];
   const before = last.slice(0, last.indexOf('/') + 1);
   return {

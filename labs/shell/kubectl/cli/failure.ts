@@ -2,21 +2,21 @@ import type { Status } from '../../../cluster/api/index.ts';
 import type { RestError } from '../../../cluster/client/rest/rest.ts';
 
 /**
- * A command error. `text` is the raw message. `told`, if set, is kubectl's user-facing wording for
+ * A command error. `text` is the raw message. `customMessage`, if set, is kubectl's user-facing wording for
  * an API or connection error.
  *
  * Source: kubectl pkg/cmd/util/helpers.go `checkErr`, `StandardErrorMessage`
  */
 export class Failure {
   readonly text: string;
-  readonly told: string | undefined;
+  readonly customMessage: string | undefined;
   /** Set if the error came from the API server. */
   readonly status: Status | undefined;
   readonly code: number;
 
-  constructor(text: string, told?: string, status?: Status, code = 1) {
+  constructor(text: string, customMessage?: string, status?: Status, code = 1) {
     this.text = text;
-    this.told = told;
+    this.customMessage = customMessage;
     this.status = status;
     this.code = code;
   }
@@ -27,7 +27,7 @@ export class Failure {
 
   /** The text printed to stderr when this is the only error. */
   get message(): string {
-    if (this.told !== undefined) return this.told;
+    if (this.customMessage !== undefined) return this.customMessage;
     return this.text === '' || this.text.startsWith('error: ') ? this.text : `error: ${this.text}`;
   }
 
@@ -37,7 +37,7 @@ export class Failure {
    */
   get listed(): string {
     if (this.status?.reason === 'Invalid') return `Error from server (Invalid): ${this.text}`;
-    return this.told ?? this.text;
+    return this.customMessage ?? this.text;
   }
 }
 
@@ -74,10 +74,10 @@ export function connectionFailure(error: RestError, server: string): Failure {
   if (cause !== 'ECONNREFUSED')
     return new Failure(message, `Unable to connect to the server: ${reason}`);
   const host = server.replace(/^https?:\/\//, '').replace(/\/.*/, '');
-  const told =
+  const customMessage =
     `The connection to the server ${host} was refused - ` +
     'did you specify the right host or port?';
-  return new Failure(message, told);
+  return new Failure(message, customMessage);
 }
 
 /** @param context - a prefix for the server's message, such as `error when creating "x.yaml"` */
@@ -87,8 +87,8 @@ export function statusFailure(status: Status, context?: string): Failure {
   const { reason = '' } = status;
   if (reason === 'Invalid') return new Failure(text, describeInvalid(status), status);
   if (reason === 'Unauthorized') {
-    const told = `error: You must be logged in to the server (${text})`;
-    return new Failure(text, told, status);
+    const customMessage = `error: You must be logged in to the server (${text})`;
+    return new Failure(text, customMessage, status);
   }
   const why = reason === '' ? '' : ` (${reason})`;
   return new Failure(text, `Error from server${why}: ${text}`, status);

@@ -4,7 +4,7 @@ export { flag, parseBool, parseDuration, type Flag } from '../../../cluster/flag
 
 const text = (name: string, initial = '', short?: string): Flag =>
   flag(name, 'string', initial, '', short);
-const choice = (name: string, short?: string): Flag => flag(name, 'bool', 'false', '', short);
+const bool = (name: string, short?: string): Flag => flag(name, 'bool', 'false', '', short);
 const list = (name: string, short?: string): Flag => flag(name, 'strings', '', '', short);
 const count = (name: string, initial: string, short?: string): Flag =>
   flag(name, 'int64', initial, '', short);
@@ -14,7 +14,7 @@ const span = (name: string, initial: string): Flag => flag(name, 'duration', ini
  * Flag constructors by type. They take no help text, because kubectl's flag descriptions aren't
  * modelled.
  */
-export const make = { text, choice, list, count, span };
+export const make = { text, bool, list, count, span };
 
 /** Source: cli-runtime genericclioptions/config_flags.go; component-base logs */
 export const globalFlags: readonly Flag[] = [
@@ -26,9 +26,9 @@ export const globalFlags: readonly Flag[] = [
   text('client-key'),
   text('cluster'),
   text('context'),
-  choice('insecure-skip-tls-verify'),
+  bool('insecure-skip-tls-verify'),
   text('kubeconfig'),
-  choice('match-server-version'),
+  bool('match-server-version'),
   text('namespace', '', 'n'),
   text('request-timeout', '0'),
   text('server', '', 's'),
@@ -36,23 +36,23 @@ export const globalFlags: readonly Flag[] = [
   text('token'),
   text('user'),
   text('v', '0', 'v'),
-  choice('help', 'h'),
+  bool('help', 'h'),
 ];
 
 /** Source: cli-runtime genericclioptions/print_flags.go */
 export const printFlags: readonly Flag[] = [
   text('output', '', 'o'),
-  choice('show-managed-fields'),
-  { ...choice('allow-missing-template-keys'), initial: 'true' },
+  bool('show-managed-fields'),
+  { ...bool('allow-missing-template-keys'), initial: 'true' },
   text('template'),
 ];
 
-export const fileFlags: readonly Flag[] = [list('filename', 'f'), choice('recursive', 'R')];
+export const fileFlags: readonly Flag[] = [list('filename', 'f'), bool('recursive', 'R')];
 
 export const selectorFlags: readonly Flag[] = [
   text('selector', '', 'l'),
   text('field-selector'),
-  choice('all-namespaces', 'A'),
+  bool('all-namespaces', 'A'),
 ];
 
 /**

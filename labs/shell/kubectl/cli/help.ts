@@ -1,7 +1,7 @@
-import { absentFlagsOf, absentGlobalFlags } from './absent-flags.ts';
+import { unsupportedFlagsOf, unsupportedGlobalFlags } from './absent-flags.ts';
 import type { Command } from './command.ts';
 import { globalFlags, type Flag } from './flags.ts';
-import { absentCommands, commandGroups } from './root-help-table.ts';
+import { unsupportedCommands, commandGroups } from './root-help-table.ts';
 
 const REFERENCE = 'Descriptions and examples: https://kubernetes.io/docs/reference/kubectl/\n';
 
@@ -18,9 +18,9 @@ export function formatHelp(name: string, commands: readonly Command[]): string {
   );
   const absentInner = wordsBelow(
     name,
-    absentCommands.map(([first]) => first),
+    unsupportedCommands.map(([first]) => first),
   );
-  const absent = command ? absentFlagsOf(command) : [];
+  const absent = command ? unsupportedFlagsOf(command) : [];
   const flags = (command?.flags ?? []).filter((own) =>
     absent.every((one) => one.name !== own.name),
   );
@@ -39,7 +39,7 @@ export function formatHelp(name: string, commands: readonly Command[]): string {
 
 /** The output of `kubectl options`. */
 export function formatOptions(): string {
-  const absent = formatList('Not part of this lab', formatNames(absentGlobalFlags));
+  const absent = formatList('Not part of this lab', formatNames(unsupportedGlobalFlags));
   return formatList('Global options', formatFlags(globalFlags)) + absent + REFERENCE;
 }
 

@@ -96,7 +96,7 @@ export const commandGroups: readonly (readonly [
 ];
 
 /** Real kubectl subcommands that the lab doesn't implement. */
-export const absentCommands: readonly (readonly [name: string, alias?: string])[] = [
+export const unsupportedCommands: readonly (readonly [name: string, alias?: string])[] = [
   ['apply edit-last-applied'],
   ['apply set-last-applied'],
   ['auth reconcile'],

@@ -2,7 +2,7 @@ import type { Headers } from '../../../cluster/net/http/http.ts';
 import { statusTexts } from '../../../cluster/net/http/status.ts';
 
 /** A request and its response. `status` is 0 if there was no response. */
-export interface Logged {
+export interface LoggedRequest {
   readonly method: string;
   readonly url: string;
   readonly sent: Headers;
@@ -24,7 +24,7 @@ const BODY_MAX = 1_024;
  *
  * Source: client-go transport/round_trippers.go, rest/request.go `logBody`
  */
-export function formatRequestLog(verbosity: number, logged: Logged): Line[] {
+export function formatRequestLog(verbosity: number, logged: LoggedRequest): Line[] {
   const { method, url, status, received = {}, receivedBody, milliseconds } = logged;
   const target = `verb="${method}" url="${url}"`;
   const answer = `status="${status === 0 ? '' : `${status} ${statusTexts[status] ?? ''}`}"`;

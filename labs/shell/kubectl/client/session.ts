@@ -176,8 +176,8 @@ export class Session {
     const config = restConfigOf(machine, path, userAgentOf(this.process), overrides);
     if (typeof config === 'string') {
       const isContextMissing = config.startsWith('context was not found');
-      const told = isContextMissing ? `Error in configuration: ${config}` : undefined;
-      return new Failure(config.replaceAll(path, shown), told);
+      const customMessage = isContextMissing ? `Error in configuration: ${config}` : undefined;
+      return new Failure(config.replaceAll(path, shown), customMessage);
     }
     return this.#impersonating(config);
   }

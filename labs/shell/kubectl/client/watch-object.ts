@@ -20,13 +20,13 @@ export function* watchObject(
   client: Client,
   target: Target,
   limitUs: number,
-  look: WatchCallback,
+  onObject: WatchCallback,
 ): Task<Failure | undefined> {
   let failed: Failure | undefined;
   const done = (result: Failure | undefined): void => {
     failed = result;
   };
-  const watching = session.process.go(follow(client, target, look, done));
+  const watching = session.process.go(follow(client, target, onObject, done));
   const first = yield* select({ done: watching.done, late: after(limitUs) });
   if (first.which === 'done') return failed;
   watching.cancel();
@@ -42,7 +42,7 @@ interface List {
 function* follow(
   client: Client,
   target: Target,
-  look: WatchCallback,
+  onObject: WatchCallback,
   done: (failed: Failure | undefined) => void,
 ): Task<void> {
   const path = targetPath({ ...target, name: undefined });
@@ -50,14 +50,15 @@ function* follow(
   for (;;) {
     const list = yield* client.get<List>(path, only);
     if (list instanceof Failure) return done(list);
-    const seen = look(list.items[0]);
-    if (seen !== false) return done(seen instanceof Failure ? seen : undefined);
+    const firstResult = onObject(list.items[0]);
+    if (firstResult !== false)
+      return done(firstResult instanceof Failure ? firstResult : undefined);
     const resourceVersion = list.metadata.resourceVersion ?? '0';
     const next = yield* client.watch(path, { ...only, resourceVersion });
     if (next instanceof Failure) return done(next);
     for (let event = yield* next(); event !== undefined; event = yield* next()) {
       if (isStatus(event.object) || event.type === 'BOOKMARK') continue;
-      const isEnough = look(event.type === 'DELETED' ? undefined : event.object);
+      const isEnough = onObject(event.type === 'DELETED' ? undefined : event.object);
       if (isEnough !== false) return done(isEnough instanceof Failure ? isEnough : undefined);
     }
   }

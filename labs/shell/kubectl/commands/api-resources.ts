@@ -7,13 +7,13 @@ import { alignTabs, tableStyle } from '../../tab-writer.ts';
 
 export const apiResourcesFlags: readonly Flag[] = [
   make.text('api-group'),
-  { ...make.choice('namespaced'), initial: 'true' },
+  { ...make.bool('namespaced'), initial: 'true' },
   make.text('verbs'),
   make.text('categories'),
   make.text('sort-by'),
   make.text('output', '', 'o'),
-  make.choice('no-headers'),
-  make.choice('cached'),
+  make.bool('no-headers'),
+  make.bool('cached'),
 ];
 
 /** Source: kubectl pkg/cmd/apiresources/apiresources.go */

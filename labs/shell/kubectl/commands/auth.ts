@@ -9,11 +9,11 @@ import { formatRules } from '../printers/policy-rules.ts';
 import type { Session } from '../client/session.ts';
 
 export const canIFlags: readonly Flag[] = [
-  make.choice('all-namespaces', 'A'),
-  make.choice('quiet', 'q'),
+  make.bool('all-namespaces', 'A'),
+  make.bool('quiet', 'q'),
   make.text('subresource'),
-  make.choice('list'),
-  make.choice('no-headers'),
+  make.bool('list'),
+  make.bool('no-headers'),
 ];
 
 const verbsOfResources = [

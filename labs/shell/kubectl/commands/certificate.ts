@@ -14,7 +14,7 @@ import { fetchObjects } from './get/get.ts';
 
 type Decision = 'Approved' | 'Denied';
 
-const flags = [...printFlags, ...fileFlags, make.choice('force')];
+const flags = [...printFlags, ...fileFlags, make.bool('force')];
 
 export const certificateCommands: readonly Command[] = [
   { name: 'certificate approve', flags, run: (session) => decideAll(session, 'Approved') },

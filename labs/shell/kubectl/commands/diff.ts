@@ -12,7 +12,7 @@ import { resourcePath } from '../client/discovery.ts';
 import { Failure, joinFailures } from '../cli/failure.ts';
 import { fileFlags, make, managerFlag, type Flag } from '../cli/flags.ts';
 import { readEachManifest } from '../objects/manifest.ts';
-import { withoutManagers } from '../printers/output.ts';
+import { withoutManagedFields } from '../printers/output.ts';
 import type { Session } from '../client/session.ts';
 import { targetPath, type Target } from '../objects/target.ts';
 import { formatYaml } from '../printers/yaml.ts';
@@ -21,10 +21,10 @@ export const diffFlags: readonly Flag[] = [
   ...fileFlags,
   managerFlag('kubectl-client-side-apply'),
   make.text('selector', '', 'l'),
-  make.choice('server-side'),
-  make.choice('force-conflicts'),
-  make.choice('show-managed-fields'),
-  make.choice('show-secrets'),
+  make.bool('server-side'),
+  make.bool('force-conflicts'),
+  make.bool('show-managed-fields'),
+  make.bool('show-secrets'),
   make.count('concurrency', '1'),
 ];
 
@@ -54,7 +54,7 @@ export function* diff(session: Session): Task<number | Failure> {
     files.remove(folder);
   }
   return result instanceof Failure
-    ? new Failure(result.text, result.told, result.status, ERROR_EXIT_CODE)
+    ? new Failure(result.text, result.customMessage, result.status, ERROR_EXIT_CODE)
     : result;
 }
 
@@ -131,7 +131,7 @@ function shownOf(
 ): readonly [KubeObject | undefined, KubeObject] {
   const isWhole = session.isOn('show-managed-fields');
   const bare = (object: KubeObject): KubeObject => {
-    return isWhole ? object : (withoutManagers(object) as KubeObject);
+    return isWhole ? object : (withoutManagedFields(object) as KubeObject);
   };
   const [old, next] = [before && bare(before), bare(after)];
   if (after.kind !== 'Secret' || session.isOn('show-secrets')) return [old, next];

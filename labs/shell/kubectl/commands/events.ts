@@ -12,11 +12,11 @@ import type { Session } from '../client/session.ts';
 
 export const eventsFlags: readonly Flag[] = [
   ...printFlags,
-  make.choice('watch', 'w'),
-  make.choice('all-namespaces', 'A'),
+  make.bool('watch', 'w'),
+  make.bool('all-namespaces', 'A'),
   make.text('for'),
   make.list('types'),
-  make.choice('no-headers'),
+  make.bool('no-headers'),
   make.count('chunk-size', '500'),
 ];
 

@@ -24,9 +24,9 @@ const markFlags = (manager: string): readonly Flag[] => [
   ...selectorFlags,
   dryRunFlag,
   managerFlag(manager),
-  make.choice('overwrite'),
-  make.choice('list'),
-  make.choice('all'),
+  make.bool('overwrite'),
+  make.bool('list'),
+  make.bool('all'),
   make.text('resource-version'),
   recordFlag,
 ];

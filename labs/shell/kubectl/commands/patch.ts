@@ -4,7 +4,7 @@ import type { Task } from '../../../cluster/kernel/index.ts';
 import { machineOf, resolvePath } from '../../../cluster/machine/index.ts';
 import { printChange, readDryRun, writeQuery, type DryRun } from '../objects/change.ts';
 import { Failure, joinFailures } from '../cli/failure.ts';
-import { findObjects, type Found } from '../objects/find-objects.ts';
+import { findObjects, type FoundObject } from '../objects/find-objects.ts';
 import { dryRunFlag, fileFlags, make, managerFlag, printFlags, type Flag } from '../cli/flags.ts';
 import { patchLocally, patchTypes, type PatchType } from '../objects/local-patch.ts';
 import { readManifests } from '../objects/manifest.ts';
@@ -21,7 +21,7 @@ export const patchFlags: readonly Flag[] = [
   make.text('patch-file'),
   make.text('type', 'strategic'),
   make.text('subresource'),
-  make.choice('local'),
+  make.bool('local'),
   recordFlag,
 ];
 
@@ -99,7 +99,7 @@ function readPatch(session: Session): string | Failure {
 
 function* choose(
   session: Session,
-): Task<{ readonly found: readonly Found[]; readonly failures: Failure[] } | Failure> {
+): Task<{ readonly found: readonly FoundObject[]; readonly failures: Failure[] } | Failure> {
   if (!session.isOn('local')) {
     const client = yield* session.client();
     if (client instanceof Failure) return client;
@@ -116,7 +116,7 @@ function* choose(
 
 function* patchThere(
   session: Session,
-  { target }: Found,
+  { target }: FoundObject,
   body: string,
   dryRun: DryRun,
 ): Task<KubeObject | Failure> {

@@ -16,7 +16,7 @@ export const proxyFlags: readonly Flag[] = [
   make.count('port', '8001', 'p'),
   make.text('address', '127.0.0.1'),
   make.text('api-prefix', '/'),
-  make.choice('disable-filter'),
+  make.bool('disable-filter'),
   make.span('keepalive', '0s'),
 ];
 

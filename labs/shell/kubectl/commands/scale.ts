@@ -17,7 +17,7 @@ export const scaleFlags: readonly Flag[] = [
   make.count('replicas', '0'),
   make.count('current-replicas', '-1'),
   make.text('resource-version'),
-  make.choice('all'),
+  make.bool('all'),
   make.span('timeout', '0s'),
   recordFlag,
 ];

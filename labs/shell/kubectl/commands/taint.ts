@@ -14,7 +14,7 @@ import {
 } from '../objects/change.ts';
 import type { Client } from '../client/client.ts';
 import { Failure, joinFailures } from '../cli/failure.ts';
-import { findObjects, type Found } from '../objects/find-objects.ts';
+import { findObjects, type FoundObject } from '../objects/find-objects.ts';
 import {
   dryRunFlag,
   make,
@@ -32,8 +32,8 @@ export const taintFlags: readonly Flag[] = [
   validateFlag,
   managerFlag('kubectl-taint'),
   make.text('selector', '', 'l'),
-  make.choice('overwrite'),
-  make.choice('all'),
+  make.bool('overwrite'),
+  make.bool('all'),
 ];
 
 /** A taint from the command line. The effect is optional when removing a taint. */
@@ -146,7 +146,7 @@ function parseTaint(spec: string): TaintSpec | string {
 function* taintNode(
   session: Session,
   client: Client,
-  { object, target }: Found,
+  { object, target }: FoundObject,
   { added, removed }: Options,
   dryRun: DryRun,
 ): Task<number | Failure> {

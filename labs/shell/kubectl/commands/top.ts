@@ -23,23 +23,23 @@ function* top(session: Session): Task<number | Failure> {
 }
 
 const flags = [
-  make.choice('no-headers'),
+  make.bool('no-headers'),
   make.text('sort-by'),
-  make.choice('show-swap'),
-  { ...make.choice('use-protocol-buffers'), initial: 'true' },
+  make.bool('show-swap'),
+  { ...make.bool('use-protocol-buffers'), initial: 'true' },
 ];
 
 export const topCommands: readonly Command[] = [
   {
     name: 'top node',
     aliases: ['top nodes', 'top no'],
-    flags: [...flags, make.text('selector', '', 'l'), make.choice('show-capacity')],
+    flags: [...flags, make.text('selector', '', 'l'), make.bool('show-capacity')],
     run: top,
   },
   {
     name: 'top pod',
     aliases: ['top pods', 'top po'],
-    flags: [...flags, ...selectorFlags, make.choice('containers'), make.choice('sum')],
+    flags: [...flags, ...selectorFlags, make.bool('containers'), make.bool('sum')],
     run: top,
   },
 ];

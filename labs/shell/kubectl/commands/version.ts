@@ -6,7 +6,7 @@ import { clientVersionOf, kustomizeVersionOf, type ClientVersion } from '../cli/
 import type { Session } from '../client/session.ts';
 import { formatYaml } from '../printers/yaml.ts';
 
-export const versionFlags: readonly Flag[] = [make.choice('client'), make.text('output', '', 'o')];
+export const versionFlags: readonly Flag[] = [make.bool('client'), make.text('output', '', 'o')];
 
 const SKEW_MAX = 1;
 

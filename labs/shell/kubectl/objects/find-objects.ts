@@ -8,7 +8,7 @@ import type { Session } from '../client/session.ts';
 import { readTargets, type Target } from './target.ts';
 
 /** A live object and the target that identifies it. */
-export interface Found {
+export interface FoundObject {
   readonly target: Target & { readonly name: string };
   readonly object: KubeObject;
 }
@@ -23,7 +23,7 @@ export function* findObjects(
   session: Session,
   client: Client,
   words: readonly string[],
-): Task<{ readonly found: readonly Found[]; readonly failures: Failure[] } | Failure> {
+): Task<{ readonly found: readonly FoundObject[]; readonly failures: Failure[] } | Failure> {
   const read = yield* words.length > 0
     ? readTargets(session, words)
     : readEachManifest(session, 'get');
@@ -33,7 +33,7 @@ export function* findObjects(
   if (!isSelecting && targets.some(({ name }) => name === undefined)) {
     return new Failure('resource(s) were provided, but no name was specified');
   }
-  const found: Found[] = [];
+  const found: FoundObject[] = [];
   const failures: Failure[] = 'failures' in read ? [...read.failures] : [];
   for (const target of targets) {
     const objects = yield* fetchObjects(session, client, target);
@@ -43,7 +43,7 @@ export function* findObjects(
   return { found, failures };
 }
 
-function place(target: Target, { metadata }: KubeObject): Found['target'] {
+function place(target: Target, { metadata }: KubeObject): FoundObject['target'] {
   const { name = '', namespace = '' } = metadata;
   return { ...target, name, namespace: target.resource.isNamespaced ? namespace : '' };
 }

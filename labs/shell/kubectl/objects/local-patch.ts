@@ -2,10 +2,10 @@ import {
   applyMergePatch,
   applyOperations,
   copyOf,
-  findJsonFault,
+  findJsonSyntaxError,
   isFields,
   isStatus,
-  mergeStrategically,
+  applyStrategicMergePatch,
   readOperations,
   type Json,
   type JsonFields,
@@ -29,7 +29,7 @@ export function withOverrides(session: Session, object: KubeObject): KubeObject 
   if (text === '') return object;
   const type = patchTypes.find((one) => one === word);
   if (type === undefined) return new Failure(`invalid override type: ${word}`);
-  if (type === 'merge' && findJsonFault(text)) return new Failure('Invalid JSON Patch');
+  if (type === 'merge' && findJsonSyntaxError(text)) return new Failure('Invalid JSON Patch');
   const patched = patchLocally(object, type, text);
   if (patched instanceof Failure) return patched;
   // The patch may have removed required fields, so restore them.
@@ -43,7 +43,7 @@ export function patchLocally(
   type: PatchType,
   text: string,
 ): KubeObject | Failure {
-  const fault = findJsonFault(text);
+  const fault = findJsonSyntaxError(text);
   if (fault) return new Failure(fault.text);
   const body = JSON.parse(text) as Json;
   const before = object as unknown as JsonFields;
@@ -57,7 +57,7 @@ export function patchLocally(
   } else if (!isFields(body)) return new Failure('Invalid JSON Patch');
   else if (type === 'merge') patched = applyMergePatch(before, body);
   else {
-    const merged = mergeStrategically(object.kind, before, body);
+    const merged = applyStrategicMergePatch(object.kind, before, body);
     if (merged instanceof Error) return new Failure(merged.message);
     patched = merged;
   }

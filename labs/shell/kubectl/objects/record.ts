@@ -10,7 +10,7 @@ export const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 export const RECORD_WARNING =
   'Flag --record has been deprecated, --record will be removed in the future\n';
 
-export const recordFlag: Flag = make.choice('record');
+export const recordFlag: Flag = make.bool('record');
 
 /**
  * With `--record`, stores the command line in the change-cause annotation.

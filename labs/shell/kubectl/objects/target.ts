@@ -118,7 +118,7 @@ function place(session: Session, resource: Resource, name: string | undefined): 
  *
  * Source: cli-runtime resource/selector.go `EnhanceListError`
  */
-export function explainList(failed: Failure, session: Session, { resource }: Target): Failure {
+export function enhanceListError(failed: Failure, session: Session, { resource }: Target): Failure {
   const { status } = failed;
   if (status?.reason !== 'BadRequest' && status?.reason !== 'NotFound') return failed;
   const subject = `"${resource.group}/${resource.version}, Resource=${resource.name}"`;

@@ -61,7 +61,7 @@ export function formatOutput(
   const at = output.indexOf('=');
   const form = at < 0 ? output : output.slice(0, at);
   const rest = at < 0 ? session.text('template') : output.slice(at + 1);
-  const shown = session.isOn('show-managed-fields') ? value : withoutManagers(value);
+  const shown = session.isOn('show-managed-fields') ? value : withoutManagedFields(value);
   if (['jsonpath', 'go-template', 'template'].includes(form)) {
     if (rest === '') return new Failure('template format specified but no template given');
     if (session.text('allow-missing-template-keys') === 'false') {
@@ -114,9 +114,9 @@ export function objectName({ apiVersion, kind, metadata }: KubeObject): string {
   return `${kind.toLowerCase()}${group}/${metadata.name}`;
 }
 
-export function withoutManagers(value: KubeObject | ObjectList): KubeObject | ObjectList {
+export function withoutManagedFields(value: KubeObject | ObjectList): KubeObject | ObjectList {
   if ('items' in value) {
-    return { ...value, items: value.items.map((item) => withoutManagers(item) as KubeObject) };
+    return { ...value, items: value.items.map((item) => withoutManagedFields(item) as KubeObject) };
   }
   const metadata: Record<string, unknown> = { ...value.metadata };
   delete metadata['managedFields'];

@@ -8,9 +8,9 @@ import {
   joinSetters,
   plural,
   quoteAll,
-  settersWhere,
+  describeMatchingContexts,
   sortedSet,
-  uses,
+  useOrUses,
   violation,
   type Control,
   type SecurityContext,
@@ -96,7 +96,7 @@ export const hostPorts: Control = ({ containers }) => {
     ports.flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : []));
   const names = containers.filter((one) => portsOf(one).length > 0).map(({ name }) => name);
   const ports = sortedSet(containers.flatMap(portsOf));
-  const what = `${uses(names)} ${plural('hostPort', ports)} ${ports.join(', ')}`;
+  const what = `${useOrUses(names)} ${plural('hostPort', ports)} ${ports.join(', ')}`;
   return violation('hostPort', formatList('container', names), what);
 };
 
@@ -115,7 +115,7 @@ export const hostProbes: Control = ({ containers, minor }) => {
   const names = sortedSet(offenders.map(({ name }) => name));
   const reason = 'probe or lifecycle host';
   const hosts = formatList(reason, sortedSet(offenders.flatMap(hostsOf)));
-  return violation(reason, formatList('container', names), `${uses(names)} ${hosts}`);
+  return violation(reason, formatList('container', names), `${useOrUses(names)} ${hosts}`);
 };
 
 export const privileged: Control = (subject) => {
@@ -138,7 +138,10 @@ export const seLinux: Control = (subject) => {
     allowed.includes(type) ? [] : [type];
   const fieldsOf = ({ seLinuxOptions }: SecurityContext): string[] =>
     (['user', 'role'] as const).filter((field) => seLinuxOptions?.[field]);
-  const who = settersWhere(subject, (one) => typesOf(one).length + fieldsOf(one).length > 0);
+  const who = describeMatchingContexts(
+    subject,
+    (one) => typesOf(one).length + fieldsOf(one).length > 0,
+  );
   const fields = findForbidden(subject, fieldsOf).values.toReversed();
   const problems = [
     formatList('type', findForbidden(subject, typesOf).values),
@@ -177,7 +180,10 @@ export const sysctls: Control = ({ minor, spec }) => {
 };
 
 export const hostProcess: Control = (subject) => {
-  const who = settersWhere(subject, ({ windowsOptions }) => windowsOptions?.hostProcess === true);
+  const who = describeMatchingContexts(
+    subject,
+    ({ windowsOptions }) => windowsOptions?.hostProcess === true,
+  );
   const what = 'must not set securityContext.windowsOptions.hostProcess=true';
   return violation('hostProcess', who, what);
 };

@@ -55,7 +55,7 @@ export function containersWhere(
 }
 
 /** Like `containersWhere`, but includes the pod's own context: `pod and container "a"`. */
-export function settersWhere(
+export function describeMatchingContexts(
   subject: Subject,
   matches: (context: SecurityContext) => boolean,
 ): string {
@@ -75,7 +75,7 @@ export function findForbidden(
   find: FindValues,
 ): { who: string; values: string[] } {
   const contexts = [subject.spec, ...subject.containers].map(contextOf);
-  const who = settersWhere(subject, (context) => find(context).length > 0);
+  const who = describeMatchingContexts(subject, (context) => find(context).length > 0);
   return { who, values: sortedSet(contexts.flatMap(find)) };
 }
 
@@ -96,7 +96,7 @@ export function formatList(noun: string, items: readonly string[]): string {
   return items.length === 0 ? '' : `${plural(noun, items)} ${quoteAll(items)}`;
 }
 
-export function uses(subjects: readonly unknown[]): string {
+export function useOrUses(subjects: readonly unknown[]): string {
   return subjects.length === 1 ? 'uses' : 'use';
 }
 

@@ -26,10 +26,10 @@ export const podSecurity: Plugin = {
     'CronJob',
   ],
   *admit(admission) {
-    const { deadlineUs, kind, object, subresource, surroundings } = admission;
+    const { deadlineUs, kind, object, subresource, admissionContext } = admission;
     if (subresource !== '' && subresource !== 'ephemeralcontainers') return undefined;
     const namespace = kind.isNamespaced
-      ? yield* surroundings.find(namespaceKind, '', admission.namespace, deadlineUs)
+      ? yield* admissionContext.find(namespaceKind, '', admission.namespace, deadlineUs)
       : object;
     if (isStatus(namespace)) return namespace;
     const labels = namespace?.metadata.labels ?? {};

@@ -6,9 +6,9 @@ import {
   contextOf,
   formatList,
   hasUserNamespace,
-  settersWhere,
+  describeMatchingContexts,
   sortedSet,
-  uses,
+  useOrUses,
   violation,
   type Control,
   type Subject,
@@ -48,14 +48,14 @@ export const volumeTypes: Control = ({ spec }) => {
   const volumes = (spec.volumes ?? []).filter((one) => !allowedVolumeTypes.includes(typeOf(one)));
   const names = volumes.map(({ name }) => name);
   const types = formatList('restricted volume type', sortedSet(volumes.map(typeOf)));
-  const what = `${uses(names)} ${types}`;
+  const what = `${useOrUses(names)} ${types}`;
   return violation('restricted volume types', formatList('volume', names), what);
 };
 
 export const runAsNonRoot: Control = (subject) => {
   if (hasUserNamespace(subject)) return undefined;
   const reason = 'runAsNonRoot != true';
-  const who = settersWhere(subject, (context) => context.runAsNonRoot === false);
+  const who = describeMatchingContexts(subject, (context) => context.runAsNonRoot === false);
   if (who !== '') return violation(reason, who, 'must not set securityContext.runAsNonRoot=false');
   if (contextOf(subject.spec).runAsNonRoot) return undefined;
   const unset = containersWhere(subject, (context) => context.runAsNonRoot === undefined);
@@ -65,7 +65,7 @@ export const runAsNonRoot: Control = (subject) => {
 
 export const runAsUser: Control = (subject) => {
   if (subject.minor < 23 || hasUserNamespace(subject)) return undefined;
-  const who = settersWhere(subject, (context) => context.runAsUser === 0);
+  const who = describeMatchingContexts(subject, (context) => context.runAsUser === 0);
   return violation('runAsUser=0', who, 'must not set runAsUser=0');
 };
 

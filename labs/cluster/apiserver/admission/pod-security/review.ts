@@ -52,11 +52,11 @@ function describeViolations(standard: Standard, pod: PodTemplate): string | unde
 }
 
 function reviewNamespace(admission: Admission, { enforce, errors }: Policy): Status | undefined {
-  const { kind, name, old, surroundings, warnings } = admission;
+  const { kind, name, old, admissionContext, warnings } = admission;
   const before = parsePolicy(old?.metadata.labels);
   if (errors.length > 0 && !isSame(errors, before.errors)) return invalid(kind, name, errors);
   if (!old || !mayBeStricter(enforce, before.enforce)) return undefined;
-  const pods = surroundings.listKnown(podKind).filter((pod) => pod.metadata.namespace === name);
+  const pods = admissionContext.listKnown(podKind).filter((pod) => pod.metadata.namespace === name);
   const summaries = summarizePods(enforce, pods);
   if (summaries.length > 0) {
     const level = `the new PodSecurity enforce level ${formatStandard(enforce)}`;

@@ -26,9 +26,9 @@ const busyNamespaces = new WeakMap<AdmissionContext, Map<string, Condition>>();
 
 /** One request at a time per namespace, or a burst of pods would keep conflicting with itself. */
 export function* chargeQuotas(admission: Admission): Task<Status | undefined> {
-  const { namespace, surroundings } = admission;
-  const busy = busyNamespaces.get(surroundings) ?? new Map<string, Condition>();
-  busyNamespaces.set(surroundings, busy);
+  const { namespace, admissionContext } = admission;
+  const busy = busyNamespaces.get(admissionContext) ?? new Map<string, Condition>();
+  busyNamespaces.set(admissionContext, busy);
   while (busy.has(namespace)) yield* wait(busy.get(namespace)!.changed);
   const done = new Condition();
   busy.set(namespace, done);
@@ -42,10 +42,10 @@ export function* chargeQuotas(admission: Admission): Task<Status | undefined> {
 
 /** Retries after a conflict with another API server or the controller, until the deadline. */
 function* chargeAll(admission: Admission): Task<Status | undefined> {
-  const { deadlineUs, isDryRun, kind, name, namespace, surroundings } = admission;
+  const { deadlineUs, isDryRun, kind, name, namespace, admissionContext } = admission;
   const charged = new Set<string | undefined>();
   for (;;) {
-    const quotas = yield* surroundings.listUsed(resourceQuotaKind, namespace, deadlineUs);
+    const quotas = yield* admissionContext.listUsed(resourceQuotaKind, namespace, deadlineUs);
     if (isStatus(quotas)) return quotas;
     const next = withUsage(
       admission,
@@ -55,7 +55,7 @@ function* chargeAll(admission: Admission): Task<Status | undefined> {
       return forbidden({ group: kind.group, resource: kind.plural }, name, next);
     if (isDryRun) return undefined;
     for (const quota of next) {
-      const written = yield* surroundings.writeStatus(resourceQuotaKind, quota, deadlineUs);
+      const written = yield* admissionContext.writeStatus(resourceQuotaKind, quota, deadlineUs);
       if (isStatus(written)) return written;
       if (written) charged.add(quota.metadata.uid);
     }

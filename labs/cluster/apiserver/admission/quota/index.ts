@@ -22,7 +22,11 @@ function limitRangerPhase(phase: 'setDefaults' | 'checkBounds', kinds: string[])
       // A pod's resources can't change, and a claim that is being deleted must lose its finalizer.
       const isExempt = kind.kind === 'Pod' || object.metadata.deletionTimestamp !== undefined;
       if (operation === 'update' && isExempt) return undefined;
-      const ranges = yield* admission.surroundings.listUsed(limitRangeKind, namespace, deadlineUs);
+      const ranges = yield* admission.admissionContext.listUsed(
+        limitRangeKind,
+        namespace,
+        deadlineUs,
+      );
       if (isStatus(ranges)) return ranges;
       if (ranges.length === 0) return undefined;
       return (yield* loadModule('limit-ranger'))[phase](admission, ranges);
@@ -36,11 +40,11 @@ export const limitRangerBounds = limitRangerPhase('checkBounds', ['Pod', 'Persis
 export const resourceQuota: Plugin = {
   name: 'ResourceQuota',
   *admit(admission) {
-    const { deadlineUs, kind, namespace, operation, subresource, surroundings } = admission;
+    const { deadlineUs, kind, namespace, operation, subresource, admissionContext } = admission;
     if (!kind.isNamespaced || kind.kind === 'Event' || subresource !== '') return undefined;
     const canGrow = kind.kind === 'Service' || kind.kind === 'PersistentVolumeClaim';
     if (operation !== 'create' && !(operation === 'update' && canGrow)) return undefined;
-    const quotas = yield* surroundings.listUsed(resourceQuotaKind, namespace, deadlineUs);
+    const quotas = yield* admissionContext.listUsed(resourceQuotaKind, namespace, deadlineUs);
     if (isStatus(quotas)) return quotas;
     if (quotas.length === 0) return undefined;
     return yield* (yield* loadModule('quota-admission')).chargeQuotas(admission);

@@ -55,7 +55,7 @@ export const hostPhases: readonly Phase<InitData>[] = [
       ...['apiserver-cert-extra-sans', 'service-cidr', 'service-dns-domain'],
     ],
     run: (data) =>
-      say(data, `[certs] Using certificateDir folder "${data.config.cluster.certificatesDir}"`),
+      report(data, `[certs] Using certificateDir folder "${data.config.cluster.certificatesDir}"`),
     phases: [
       ...Object.entries(CERTIFICATES).map(([name, what]): Phase<InitData> => ({
         name,
@@ -77,7 +77,7 @@ export const hostPhases: readonly Phase<InitData>[] = [
       'kubeconfig file',
     all: 'Generate all kubeconfig files',
     flags: [...FILE_FLAGS, ...ENDPOINT_FLAGS, 'apiserver-bind-port', 'node-name'],
-    run: (data) => say(data, `[kubeconfig] Using kubeconfig folder "${KUBERNETES_DIR}"`),
+    run: (data) => report(data, `[kubeconfig] Using kubeconfig folder "${KUBERNETES_DIR}"`),
     phases: Object.entries(KUBECONFIGS).map(([name, user]) => ({
       name,
       short: `Generate a kubeconfig file for ${user}`,
@@ -106,7 +106,7 @@ export const hostPhases: readonly Phase<InitData>[] = [
       ...['apiserver-bind-port', 'feature-gates', 'image-repository', 'patches'],
       ...['pod-network-cidr', 'service-cidr'],
     ],
-    run: (data) => say(data, `[control-plane] Using manifest folder "${MANIFESTS_DIR}"`),
+    run: (data) => report(data, `[control-plane] Using manifest folder "${MANIFESTS_DIR}"`),
     phases: controlPlaneComponents.map((name) => ({
       name: name.replace('kube-', ''),
       short: `Generates the ${name} static Pod manifest`,
@@ -127,14 +127,14 @@ export const hostPhases: readonly Phase<InitData>[] = [
   },
 ];
 
-function* say({ context }: InitData, line: string): Result {
+function* report({ context }: InitData, line: string): Result {
   yield* context.process.print(`${line}\n`);
   return undefined;
 }
 
 function* preflight(data: InitData): Result {
   const { context, config } = data;
-  yield* say(data, '[preflight] Running pre-flight checks');
+  yield* report(data, '[preflight] Running pre-flight checks');
   const findings = yield* checkControlPlane(context, config);
   const error = yield* reportFindings(context, findings, config.nodeRegistration);
   return error ?? (yield* pullImages(context, config));
@@ -142,7 +142,7 @@ function* preflight(data: InitData): Result {
 
 function* writeLocalEtcd(data: InitData): Result {
   if (data.config.cluster.etcd.external) return undefined;
-  yield* say(data, `[etcd] Creating static Pod manifest for local etcd in "${MANIFESTS_DIR}"`);
+  yield* report(data, `[etcd] Creating static Pod manifest for local etcd in "${MANIFESTS_DIR}"`);
   return writeEtcdManifest(data.context, data.config);
 }
 
@@ -159,7 +159,7 @@ function* startKubelet({ context, config }: InitData): Result {
 
 function* waitForStaticPods(data: InitData): Result {
   const { context, config } = data;
-  yield* say(
+  yield* report(
     data,
     '[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods ' +
       `from directory "${MANIFESTS_DIR}"`,

@@ -14,17 +14,17 @@ import { ensureKubeconfig } from '../../phases/kubeconfig.ts';
 import { markControlPlane } from '../../phases/mark-control-plane.ts';
 import { downloadCerts } from '../../phases/upload-certs.ts';
 import { ADMIN_KUBECONFIG } from './configuration.ts';
-import type { Joining } from './data.ts';
+import type { JoinState } from './data.ts';
 
 type Result = Task<KubeadmError | undefined>;
 
-export function* fetchSharedCerts({ context, client, config, join }: Joining): Result {
+export function* fetchSharedCerts({ context, client, config, join }: JoinState): Result {
   if (join.certificateKey === undefined) return undefined;
   const error = yield* downloadCerts(context, client, config.cluster, join.certificateKey);
   return error?.wrap('error downloading certs');
 }
 
-export function* createCertificates({ context, config }: Joining): Result {
+export function* createCertificates({ context, config }: JoinState): Result {
   const folder = `"${config.cluster.certificatesDir}"`;
   yield* context.process.print(`[certs] Using certificateDir folder ${folder}\n`);
   for (const { name, authority } of certificateSpecs(config)) {
@@ -35,7 +35,7 @@ export function* createCertificates({ context, config }: Joining): Result {
   return yield* ensureServiceAccountKey(context, config);
 }
 
-export function* createKubeconfigs({ context, config }: Joining): Result {
+export function* createKubeconfigs({ context, config }: JoinState): Result {
   yield* context.process.print(
     '[kubeconfig] Generating kubeconfig files\n' +
       `[kubeconfig] Using kubeconfig folder "${KUBERNETES_DIR}"\n`,
@@ -47,7 +47,7 @@ export function* createKubeconfigs({ context, config }: Joining): Result {
   return undefined;
 }
 
-export function* createManifests({ context, config }: Joining): Result {
+export function* createManifests({ context, config }: JoinState): Result {
   yield* context.process.print(`[control-plane] Using manifest folder "${MANIFESTS_DIR}"\n`);
   for (const name of controlPlaneComponents) {
     const error = yield* writeControlPlaneManifest(context, config, name);
@@ -56,7 +56,7 @@ export function* createManifests({ context, config }: Joining): Result {
   return undefined;
 }
 
-export function* checkEtcd(joining: Joining): Result {
+export function* checkEtcd(joining: JoinState): Result {
   const { process } = joining.context;
   if (joining.config.cluster.etcd.external) {
     yield* process.print('[check-etcd] Skipping etcd check in external mode\n');
@@ -68,7 +68,7 @@ export function* checkEtcd(joining: Joining): Result {
   return (yield* etcd.checkHealth())?.wrap('etcd cluster is not healthy');
 }
 
-export function* joinEtcd(joining: Joining): Result {
+export function* joinEtcd(joining: JoinState): Result {
   if (joining.config.cluster.etcd.local) {
     return (yield* addMember(joining))?.wrap('error creating local etcd static pod manifest file');
   }
@@ -79,15 +79,15 @@ export function* joinEtcd(joining: Joining): Result {
 }
 
 /** A learner doesn't count towards quorum, so a node that fails here can't stop the cluster. */
-function* addMember(joining: Joining): Result {
+function* addMember(joining: JoinState): Result {
   const { context, config } = joining;
-  const say = (text: string): Task<void> => context.process.print(`[etcd] ${text}\n`);
+  const report = (text: string): Task<void> => context.process.print(`[etcd] ${text}\n`);
   const etcd = yield* openEtcd(joining);
   if (etcd instanceof KubeadmError) return etcd;
   const members = yield* etcd.addLearner(etcdPeerUrl(config));
   if (members instanceof KubeadmError) return members;
-  yield* say('Announced new etcd member joining to the existing etcd cluster');
-  yield* say('Creating static Pod manifest for "etcd"');
+  yield* report('Announced new etcd member joining to the existing etcd cluster');
+  yield* report('Creating static Pod manifest for "etcd"');
   const own = findMember(members, etcdPeerUrl(config))!;
   const initialCluster = members.map((member) => ({
     name: member === own ? config.nodeRegistration.name : member.name || member.ID,
@@ -95,19 +95,19 @@ function* addMember(joining: Joining): Result {
   }));
   const error = writeEtcdManifest(context, config, initialCluster) ?? (yield* etcd.promote(own.ID));
   if (error) return error;
-  yield* say('Waiting for the new etcd member to join the cluster. This can take up to 40s');
+  yield* report('Waiting for the new etcd member to join the cluster. This can take up to 40s');
   const isUnhealthy = yield* etcd.checkHealth();
   return isUnhealthy && new KubeadmError('timeout waiting for etcd cluster to be available');
 }
 
-function* openEtcd({ context, config, join }: Joining): Task<EtcdCluster | KubeadmError> {
+function* openEtcd({ context, config, join }: JoinState): Task<EtcdCluster | KubeadmError> {
   const client = openClient(context, ADMIN_KUBECONFIG);
   if (client instanceof KubeadmError) return client;
   const timeoutUs = parseDuration(join.timeouts.etcdAPICall);
   return yield* connectToEtcd(context, client, config.cluster.certificatesDir, timeoutUs);
 }
 
-export function* markNode({ context, config }: Joining): Result {
+export function* markNode({ context, config }: JoinState): Result {
   const client = openClient(context, ADMIN_KUBECONFIG);
   if (client instanceof KubeadmError) return client;
   const error = yield* markControlPlane(client, config.nodeRegistration);

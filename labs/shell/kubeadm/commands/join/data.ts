@@ -10,7 +10,7 @@ import type { NodeConfiguration } from '../../config/types.ts';
 import { ADMIN_KUBECONFIG, type JoinConfiguration } from './configuration.ts';
 
 /** The state of a join once discovery has finished. */
-export interface Joining {
+export interface JoinState {
   readonly context: Context;
   readonly join: JoinConfiguration;
   /** Authenticates with the bootstrap token, or with admin.conf if discovery was skipped. */
@@ -26,7 +26,7 @@ export interface Joining {
 export class JoinData {
   readonly context: Context;
   readonly join: JoinConfiguration;
-  #joining: Joining | undefined;
+  #joining: JoinState | undefined;
 
   constructor(context: Context, join: JoinConfiguration) {
     this.context = context;
@@ -37,7 +37,7 @@ export class JoinData {
     return this.#joining?.config.cluster.etcd.local !== undefined;
   }
 
-  *connect(): Task<Joining | KubeadmError> {
+  *connect(): Task<JoinState | KubeadmError> {
     if (this.#joining) return this.#joining;
     const { context, join } = this;
     const access = yield* this.#gainAccess();
@@ -55,7 +55,7 @@ export class JoinData {
     return this.#joining;
   }
 
-  *#gainAccess(): Task<Pick<Joining, 'client' | 'authority'> | KubeadmError> {
+  *#gainAccess(): Task<Pick<JoinState, 'client' | 'authority'> | KubeadmError> {
     const { context, join } = this;
     if (join.discovery === undefined) {
       const client = openClient(context, ADMIN_KUBECONFIG);

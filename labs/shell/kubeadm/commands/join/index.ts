@@ -6,14 +6,14 @@ import { workflowCommand, type Phase } from '../../cli/phases.ts';
 import { loadJoinConfiguration } from './configuration.ts';
 import { checkEtcd, createCertificates, createKubeconfigs } from './control-plane.ts';
 import { createManifests, fetchSharedCerts, joinEtcd, markNode } from './control-plane.ts';
-import { JoinData, type Joining } from './data.ts';
+import { JoinData, type JoinState } from './data.ts';
 import { joinFlags } from './flag-table.ts';
 import { JOIN_HELP } from './help-table.ts';
 import { startJoiningKubelet, waitForBootstrap } from './kubelet.ts';
 import { runPreflight } from './preflight.ts';
 import { waitForControlPlane } from '../../phases/wait.ts';
 
-type Step = (joining: Joining) => Task<KubeadmError | undefined>;
+type Step = (joining: JoinState) => Task<KubeadmError | undefined>;
 type Run = NonNullable<Phase<JoinData>['run']>;
 
 function onAnyNode(step: Step): Run {

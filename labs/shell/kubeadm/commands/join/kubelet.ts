@@ -14,13 +14,13 @@ import { writeKubeletConfig, writeKubeletFlags } from '../../phases/kubelet-star
 import { formatTaint } from '../../phases/mark-control-plane.ts';
 import { KUBELET_HELP, waitForKubelet } from '../../phases/wait.ts';
 import { ADMIN_KUBECONFIG } from './configuration.ts';
-import type { Joining } from './data.ts';
+import type { JoinState } from './data.ts';
 
 type Result = Task<KubeadmError | undefined>;
 
 const BOOTSTRAP_KUBECONFIG = `${KUBERNETES_DIR}/bootstrap-kubelet.conf`;
 
-export function* startJoiningKubelet(joining: Joining): Result {
+export function* startJoiningKubelet(joining: JoinState): Result {
   const { context, join, authority, kubelet } = joining;
   const node = join.nodeRegistration;
   const hasAuthority = context.machine.files.isFile(join.caCertPath);
@@ -39,7 +39,13 @@ export function* startJoiningKubelet(joining: Joining): Result {
 }
 
 /** The kubelet of a control-plane node talks only to the API server on the same node. */
-function formatBootstrapKubeconfig({ context, join, client, authority, config }: Joining): string {
+function formatBootstrapKubeconfig({
+  context,
+  join,
+  client,
+  authority,
+  config,
+}: JoinState): string {
   const server = join.isControlPlane ? localEndpoint(config) : client.config.server;
   if (join.discovery === undefined) {
     return context.machine.files.read(ADMIN_KUBECONFIG)!.replace(client.config.server, server);
@@ -53,7 +59,7 @@ function formatBootstrapKubeconfig({ context, join, client, authority, config }:
   });
 }
 
-function* checkNameIsFree({ client, join: { nodeRegistration } }: Joining): Result {
+function* checkNameIsFree({ client, join: { nodeRegistration } }: JoinState): Result {
   const { name } = nodeRegistration;
   const node = yield* resource(client, nodeKind).get(name);
   if (hasReason(node, 'NotFound')) return undefined;
@@ -73,7 +79,7 @@ function withTaintsFlag(node: NodeRegistration): NodeRegistration {
 }
 
 /** Removes the bootstrap token from disk whether or not the TLS bootstrap succeeds. */
-export function* waitForBootstrap(joining: Joining): Result {
+export function* waitForBootstrap(joining: JoinState): Result {
   const { context, join } = joining;
   const error =
     (yield* waitForKubelet(context, parseDuration(join.timeouts.kubeletHealthCheck))) ??
@@ -82,7 +88,7 @@ export function* waitForBootstrap(joining: Joining): Result {
   return error;
 }
 
-function* waitForCredentials({ context, join }: Joining): Result {
+function* waitForCredentials({ context, join }: JoinState): Result {
   const { process } = context;
   yield* process.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');
   const deadlineUs = process.nowUs + parseDuration(join.timeouts.tlsBootstrap)!;

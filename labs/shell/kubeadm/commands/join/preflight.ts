@@ -7,7 +7,7 @@ import { describeFileError } from '../../files.ts';
 import { loadCertificate } from '../../phases/certs.ts';
 import { checkControlPlane, checkFileAvailable, checkNode } from '../../preflight/index.ts';
 import { pullImages, reportFindings } from '../../preflight/index.ts';
-import type { JoinData, Joining } from './data.ts';
+import type { JoinData, JoinState } from './data.ts';
 
 export function* runPreflight(data: JoinData): Task<KubeadmError | undefined> {
   const { context, join } = data;
@@ -47,7 +47,7 @@ Please ensure that:
 }
 
 /** Without a certificate key, the shared CAs and keys must have been copied to the node. */
-function findObstacle({ context, join, config: { cluster } }: Joining): string | undefined {
+function findObstacle({ context, join, config: { cluster } }: JoinState): string | undefined {
   if (!cluster.controlPlaneEndpoint) {
     return (
       'unable to add a new control plane instance to a cluster that ' +

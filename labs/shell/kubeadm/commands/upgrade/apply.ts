@@ -17,7 +17,7 @@ import {
   kubeconfigPhase,
   kubeletConfigPhase,
   postUpgradePhase,
-  say,
+  printPhase,
   upgradeControlPlane,
 } from './phases.ts';
 import { checkSkew } from './policy.ts';
@@ -71,7 +71,7 @@ export const applyCommand: Command = workflowCommand<Upgrade>({
       short: 'Configures bootstrap token and cluster-info RBAC rules',
       *run(upgrade) {
         const text = 'Configuring bootstrap token and cluster-info RBAC rules';
-        yield* say(upgrade, 'bootstrap-token', text);
+        yield* printPhase(upgrade, 'bootstrap-token', text);
         return yield* applyBootstrapRules(upgrade.client);
       },
     },
@@ -97,7 +97,7 @@ function* prepare(context: Context, isWhole: boolean): Task<Upgrade | KubeadmErr
 
 function* preflight(upgrade: Upgrade): Result {
   const { context, client, config } = upgrade;
-  yield* say(upgrade, 'preflight', 'Running preflight checks');
+  yield* printPhase(upgrade, 'preflight', 'Running preflight checks');
   const isConfirmed = isFlagSet(context, 'yes') || isFlagSet(context, 'force');
   return (
     (yield* checkClusterHealth(context, client, config.cluster)) ??
@@ -116,14 +116,18 @@ function* enforceSkewPolicy(upgrade: Upgrade): Result {
       `the version argument is invalid due to these fatal errors:\n\n${list(errors)}\n` +
         'Please fix the misalignments highlighted above and try upgrading again',
     );
-  yield* say(upgrade, 'preflight', `You have chosen to upgrade the cluster version to "${target}"`);
+  yield* printPhase(
+    upgrade,
+    'preflight',
+    `You have chosen to upgrade the cluster version to "${target}"`,
+  );
   const cluster = yield* fetchServerVersion(client);
   if (cluster instanceof KubeadmError) {
     return refuse([`Unable to fetch cluster version: ${cluster.message}`]);
   }
   const kubeadm = installedVersion(context.machine, 'kubeadm');
-  yield* say(upgrade, 'versions', `Cluster version: ${cluster}`);
-  yield* say(upgrade, 'versions', `kubeadm version: ${kubeadm}`);
+  yield* printPhase(upgrade, 'versions', `Cluster version: ${cluster}`);
+  yield* printPhase(upgrade, 'versions', `kubeadm version: ${kubeadm}`);
   const nodes = yield* fetchKubeletVersions(client);
   if (nodes instanceof KubeadmError) return nodes.wrap('Unable to fetch kubelet version');
   const kubelets = nodes.map(({ version }) => version);
@@ -146,6 +150,6 @@ function* enforceSkewPolicy(upgrade: Upgrade): Result {
 function* controlPlane(upgrade: Upgrade): Result {
   const version = `"${upgrade.config.cluster.kubernetesVersion}" (timeout: ${TIMEOUT})`;
   const text = `Upgrading your static Pod-hosted control plane to version ${version}...`;
-  yield* say(upgrade, 'control-plane', text);
+  yield* printPhase(upgrade, 'control-plane', text);
   return yield* upgradeControlPlane(upgrade);
 }

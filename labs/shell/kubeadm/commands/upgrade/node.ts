@@ -13,7 +13,7 @@ import {
   kubeletConfigPhase,
   NOT_CONTROL_PLANE,
   postUpgradePhase,
-  say,
+  printPhase,
   upgradeControlPlane,
 } from './phases.ts';
 
@@ -59,18 +59,18 @@ function* prepare(context: Context): Task<Upgrade | KubeadmError> {
 }
 
 function* preflight(upgrade: Upgrade): Task<KubeadmError | undefined> {
-  yield* say(upgrade, 'preflight', 'Running pre-flight checks');
+  yield* printPhase(upgrade, 'preflight', 'Running pre-flight checks');
   return yield* isControlPlaneNode(upgrade.context)
     ? pullImages(upgrade.context, upgrade.config, 'upgrade/preflight')
-    : say(upgrade, 'preflight', `Skipping prepull. ${NOT_CONTROL_PLANE}`);
+    : printPhase(upgrade, 'preflight', `Skipping prepull. ${NOT_CONTROL_PLANE}`);
 }
 
 function* controlPlane(upgrade: Upgrade): Task<KubeadmError | undefined> {
   if (!isControlPlaneNode(upgrade.context)) {
-    return yield* say(upgrade, 'control-plane', `Skipping phase. ${NOT_CONTROL_PLANE}`);
+    return yield* printPhase(upgrade, 'control-plane', `Skipping phase. ${NOT_CONTROL_PLANE}`);
   }
   const version = upgrade.config.cluster.kubernetesVersion;
   const text = `Upgrading your Static Pod-hosted control plane instance to version "${version}"...`;
-  yield* say(upgrade, 'control-plane', text);
+  yield* printPhase(upgrade, 'control-plane', text);
   return yield* upgradeControlPlane(upgrade);
 }

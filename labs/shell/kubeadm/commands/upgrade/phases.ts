@@ -17,7 +17,7 @@ type Result = Task<KubeadmError | undefined>;
 
 export const NOT_CONTROL_PLANE = 'Not a control plane node.';
 
-export function* say({ context }: Upgrade, phase: string, text: string): Task<undefined> {
+export function* printPhase({ context }: Upgrade, phase: string, text: string): Task<undefined> {
   yield* context.process.print(`[upgrade/${phase}] ${text}\n`);
   return undefined;
 }
@@ -26,7 +26,7 @@ export function* upgradeControlPlane(upgrade: Upgrade): Result {
   const error = yield* new StaticPodUpgrade(upgrade.context, upgrade.client, upgrade.config).run();
   if (error) return error.wrap("couldn't complete the static pod upgrade");
   const done = 'The control plane instance for this node was successfully upgraded!';
-  return yield* say(upgrade, 'control-plane', done);
+  return yield* printPhase(upgrade, 'control-plane', done);
 }
 
 /** Upstream migrates kubeconfig files here. The lab's two Kubernetes versions need no migration. */
@@ -35,7 +35,7 @@ export const kubeconfigPhase: Phase<Upgrade> = {
   short: 'Upgrade kubeconfig files for this node',
   isHidden: true,
   run: (upgrade) =>
-    say(
+    printPhase(
       upgrade,
       'kubeconfig',
       isControlPlaneNode(upgrade.context)
@@ -71,7 +71,7 @@ export const kubeletConfigPhase: Phase<Upgrade> = {
     if (unsaved) return unsaved.wrap('error backing up the kubelet config file');
     const error = yield* writeKubeletConfig(context, shared, config.nodeRegistration.criSocket);
     const done = 'The kubelet configuration for this node was successfully upgraded!';
-    return error ?? (yield* say(upgrade, 'kubelet-config', done));
+    return error ?? (yield* printPhase(upgrade, 'kubelet-config', done));
   },
 };
 
@@ -89,7 +89,11 @@ export const addonPhase: Phase<Upgrade> = {
 function addon(name: string, title: string, apply: (upgrade: Upgrade) => Result): Phase<Upgrade> {
   function* run(upgrade: Upgrade): Result {
     if (!isControlPlaneNode(upgrade.context)) {
-      return yield* say(upgrade, 'addon', `Skipping the addon/${name} phase. ${NOT_CONTROL_PLANE}`);
+      return yield* printPhase(
+        upgrade,
+        'addon',
+        `Skipping the addon/${name} phase. ${NOT_CONTROL_PLANE}`,
+      );
     }
     const servers = yield* fetchComponentVersions(upgrade.client, 'kube-apiserver');
     if (servers instanceof KubeadmError) {
@@ -103,7 +107,7 @@ function addon(name: string, title: string, apply: (upgrade: Upgrade) => Result)
       .map(({ node }) => node);
     if (behind.length === 0) return yield* apply(upgrade);
     const why = `control plane instances [${behind.join(' ')}] have not been upgraded`;
-    return yield* say(upgrade, 'addon', `Skipping upgrade of addons because ${why}`);
+    return yield* printPhase(upgrade, 'addon', `Skipping upgrade of addons because ${why}`);
   }
   return { name, short: `Upgrade the ${title} addon`, run };
 }

@@ -5,7 +5,7 @@ import type { NodeVersion } from './versions.ts';
 /** What the cluster runs now, by component. Add-ons have one entry, without a node. */
 export type Inventory = ReadonlyMap<string, readonly NodeVersion[]>;
 
-export interface Offer {
+export interface AvailableUpgrade {
   /** The text printed after “Upgrade to the latest”. */
   readonly description: string;
   readonly version: string;
@@ -29,12 +29,12 @@ kubeproxy.config.k8s.io   v1alpha1          v1alpha1            no
 kubelet.config.k8s.io     v1beta1           v1beta1             no
 ${RULE}`;
 
-export function formatPlan(inventory: Inventory, upgrades: readonly Offer[]): string {
+export function formatPlan(inventory: Inventory, upgrades: readonly AvailableUpgrade[]): string {
   if (upgrades.length === 0) return '';
   return upgrades.map((upgrade) => formatUpgrade(inventory, upgrade)).join('') + COMPONENT_CONFIGS;
 }
 
-function formatUpgrade(inventory: Inventory, upgrade: Offer): string {
+function formatUpgrade(inventory: Inventory, upgrade: AvailableUpgrade): string {
   const automatic = [...inventory.keys()].filter((name) => name !== 'kubelet');
   const note = upgrade.needsNewKubeadm
     ? 'Note: Before you can perform this upgrade, you have to update kubeadm to ' +
@@ -53,7 +53,11 @@ You can now apply the upgrade by executing the following command:
 ${note}${RULE}`;
 }
 
-function formatTable(inventory: Inventory, names: readonly string[], upgrade: Offer): string {
+function formatTable(
+  inventory: Inventory,
+  names: readonly string[],
+  upgrade: AvailableUpgrade,
+): string {
   const rows = names.flatMap((name) => {
     const target = upgrade.fixed[name] ?? upgrade.version;
     return inventory.get(name)!.map(({ node, version }) => [name, node, version, target]);

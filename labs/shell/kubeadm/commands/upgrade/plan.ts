@@ -62,15 +62,15 @@ function* printPlan(
   chosen: string | undefined,
 ): Task<KubeadmError | undefined> {
   const { process } = context;
-  const say = (text: string): Task<void> => process.print(`[upgrade/versions] ${text}\n`);
+  const report = (text: string): Task<void> => process.print(`[upgrade/versions] ${text}\n`);
   yield* process.print('[upgrade] Fetching available versions to upgrade to\n');
   const inventory = yield* takeInventory(client);
   if (inventory instanceof KubeadmError) return inventory;
   yield* warnOfMixedVersions(context, inventory.get('kube-apiserver')!);
   const current = newestOf(inventory.get('kube-apiserver')!);
   const own = installedVersion(context.machine, 'kubeadm');
-  yield* say(`Cluster version: ${current.slice(1)}`);
-  yield* say(`kubeadm version: ${own}`);
+  yield* report(`Cluster version: ${current.slice(1)}`);
+  yield* report(`kubeadm version: ${own}`);
   if (chosen === undefined && minorOf(own) < minorOf(LATEST_VERSION)) {
     const text =
       `remote version is much newer: ${LATEST_VERSION}; ` +
@@ -78,10 +78,10 @@ function* printPlan(
     yield* process.warn(formatKlogLine(process, 'I', 'version.go:260', text));
   }
   const stable = chosen ?? latestPatchOf(own);
-  yield* say(`Target version: ${stable}`);
+  yield* report(`Target version: ${stable}`);
   const series = `version in the v1.${minorOf(current)} series`;
   const patch = chosen ?? latestPatchOf(current);
-  if (!isOlder(stable, current)) yield* say(`Latest ${series}: ${patch}`);
+  if (!isOlder(stable, current)) yield* report(`Latest ${series}: ${patch}`);
   const offers = [
     ...(isOlder(current, patch) ? [{ description: series, version: patch }] : []),
     ...(isOlder(patch, stable) ? [{ description: 'stable version', version: stable }] : []),

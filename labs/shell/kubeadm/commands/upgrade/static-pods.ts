@@ -70,7 +70,7 @@ export class StaticPodUpgrade {
     const etcd =
       cluster.etcd.local && (yield* connectToEtcd(context, this.#client, cluster.certificatesDir));
     if (etcd instanceof KubeadmError) return etcd.wrap('failed to create etcd client');
-    yield* this.#say(`Writing new Static Pod manifests to "${this.#staged}"`);
+    yield* this.#report(`Writing new Static Pod manifests to "${this.#staged}"`);
     for (const component of [...controlPlaneComponents, ...(etcd ? ['etcd' as const] : [])]) {
       const text = newManifest(component, this.#config);
       const error = writeFile(context, manifestPath(component, this.#staged), text);
@@ -95,7 +95,7 @@ export class StaticPodUpgrade {
 
   *#upgradeEtcd(etcd: EtcdCluster): Result {
     const { process } = this.#context;
-    const say = (text: string): Task<void> => process.print(`[upgrade/etcd] ${text}\n`);
+    const report = (text: string): Task<void> => process.print(`[upgrade/etcd] ${text}\n`);
     const unhealthy = yield* etcd.checkHealth();
     if (unhealthy) return unhealthy.wrap('etcd cluster is not healthy');
     const { dataDir } = this.#config.cluster.etcd.local!;
@@ -103,19 +103,19 @@ export class StaticPodUpgrade {
     if (copy.error) return new KubeadmError(`failed to back up etcd data: ${copy.error}`);
     let error = yield* this.#upgrade('etcd');
     if (error === undefined) {
-      yield* say('Waiting for etcd to become available');
+      yield* report('Waiting for etcd to become available');
       error = yield* etcd.checkHealth();
       if (error === undefined) return undefined;
     }
     error = this.#rollBack(error);
-    yield* say(`Failed to upgrade etcd: ${error.message}`);
-    yield* say('Waiting for previous etcd to become available');
+    yield* report(`Failed to upgrade etcd: ${error.message}`);
+    yield* report('Waiting for previous etcd to become available');
     const stillDown = yield* etcd.checkHealth();
     if (stillDown) {
       const backup = `the backup of etcd database is stored here:(${this.#etcdBackup})`;
       return stillDown.wrap(`fatal error rolling back local etcd cluster manifest, ${backup}`);
     }
-    yield* say('Etcd was rolled back and is now available');
+    yield* report('Etcd was rolled back and is now available');
     return error.wrap(
       'fatal error when trying to upgrade the etcd cluster, rolled the state back to ' +
         'pre-upgrade state',
@@ -124,11 +124,11 @@ export class StaticPodUpgrade {
 
   *#upgrade(component: Component): Result {
     const context = this.#context;
-    yield* this.#say(`Preparing for "${component}" upgrade`);
+    yield* this.#report(`Preparing for "${component}" upgrade`);
     const isSame = isUpToDate(context, component, this.#config);
     // etcd's certificates are renewed along with the API server's, even if its manifest stays.
     if (isSame && (component !== 'etcd' || isUpToDate(context, 'kube-apiserver', this.#config))) {
-      yield* this.#say(`Current and new manifests of ${component} are equal, skipping upgrade`);
+      yield* this.#report(`Current and new manifests of ${component} are equal, skipping upgrade`);
       return undefined;
     }
     const oldHash = yield* withRetry(this.#client, () => this.#fetchHash(component), TIMEOUT_US);
@@ -138,7 +138,7 @@ export class StaticPodUpgrade {
       if (error) return error.wrap(`failed to renew certificates for component "${component}"`);
     }
     const [path, backup] = [manifestPath(component), manifestPath(component, this.#manifestBackup)];
-    yield* this.#say(
+    yield* this.#report(
       isSame
         ? `Restarting the ${component} static pod and backing up its manifest to "${backup}"`
         : `Moving new manifest to "${path}" and backing up old manifest to "${backup}"`,
@@ -147,13 +147,13 @@ export class StaticPodUpgrade {
     const unmoved =
       this.#move(path, backup) ?? this.#move(manifestPath(component, this.#staged), path);
     if (unmoved) return new KubeadmError(unmoved);
-    yield* this.#say('Waiting for the kubelet to restart the component');
-    yield* this.#say(`This can take up to ${TIMEOUT}`);
+    yield* this.#report('Waiting for the kubelet to restart the component');
+    yield* this.#report(`This can take up to ${TIMEOUT}`);
     const error =
       (isSame ? undefined : yield* this.#waitForNewHash(component, oldHash)) ??
       (yield* this.#waitForPods(component));
     if (error !== undefined) return new KubeadmError(error);
-    yield* this.#say(`Component "${component}" upgraded successfully!`);
+    yield* this.#report(`Component "${component}" upgraded successfully!`);
     return undefined;
   }
 
@@ -161,9 +161,9 @@ export class StaticPodUpgrade {
     if (!isFlagSet(this.#context, 'certificate-renewal')) return undefined;
     const result = renewCertificate(this.#context, this.#config.cluster, name);
     if (result instanceof KubeadmError) return result;
-    if (result !== 'missing' && isAnnounced) yield* this.#say(`Renewing ${name} certificate`);
+    if (result !== 'missing' && isAnnounced) yield* this.#report(`Renewing ${name} certificate`);
     if (result === 'external') {
-      yield* this.#say(`External CA detected, ${name} certificate can't be renewed`);
+      yield* this.#report(`External CA detected, ${name} certificate can't be renewed`);
     }
     return undefined;
   }
@@ -230,7 +230,7 @@ export class StaticPodUpgrade {
     return error && describeFileError('rename', `${from} ${to}`, error);
   }
 
-  #say(text: string): Task<void> {
+  #report(text: string): Task<void> {
     return this.#context.process.print(`[upgrade/staticpods] ${text}\n`);
   }
 }

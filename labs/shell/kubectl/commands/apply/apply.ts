@@ -16,11 +16,11 @@ import type { Target } from '../../objects/target.ts';
 export const applyFlags: readonly Flag[] = [
   ...createFlags.filter(({ name }) => !['field-manager', 'raw', 'save-config'].includes(name)),
   managerFlag('kubectl-client-side-apply'),
-  make.choice('server-side'),
-  make.choice('force-conflicts'),
-  make.choice('force'),
-  { ...make.choice('overwrite'), initial: 'true' },
-  { ...make.choice('openapi-patch'), initial: 'true' },
+  make.bool('server-side'),
+  make.bool('force-conflicts'),
+  make.bool('force'),
+  { ...make.bool('overwrite'), initial: 'true' },
+  { ...make.bool('openapi-patch'), initial: 'true' },
   make.text('kustomize', '', 'k'),
   make.text('subresource'),
 ];

@@ -1,6 +1,6 @@
 import {
-  diffThreeWays,
-  mergeStrategically,
+  createThreeWayPatch,
+  applyStrategicMergePatch,
   type Json,
   type JsonFields,
   type KubeObject,
@@ -73,7 +73,7 @@ function* change(
     const patch = patchFor(type, wanted, current);
     if (Object.keys(patch).length === 0) return { object: current, operation: 'unchanged' };
     if (dryRun === 'client') {
-      const object = mergeStrategically(type, current as unknown as JsonFields, patch);
+      const object = applyStrategicMergePatch(type, current as unknown as JsonFields, patch);
       if (object instanceof Error) return new Failure(object.message);
       return { object: object as unknown as KubeObject, operation: 'configured' };
     }
@@ -96,7 +96,7 @@ function* change(
 export function patchFor(kind: string, wanted: KubeObject, current: KubeObject): JsonFields {
   const original = JSON.parse(lastApplied(current) ?? '{}') as JsonFields;
   const [after, before] = [wanted, current] as unknown[] as JsonFields[];
-  return diffThreeWays(kind, original, after!, before!);
+  return createThreeWayPatch(kind, original, after!, before!);
 }
 
 /** `--force`: deletes and recreates an object that can't be patched. */

@@ -11,7 +11,7 @@ import { formatYaml } from '../../printers/yaml.ts';
 export const viewLastAppliedFlags: readonly Flag[] = [
   ...fileFlags,
   make.text('selector', '', 'l'),
-  make.choice('all'),
+  make.bool('all'),
   make.text('output', 'yaml', 'o'),
 ];
 

@@ -24,7 +24,7 @@ export const generatorFlags: readonly Flag[] = [
   dryRunFlag,
   validateFlag,
   managerFlag('kubectl-create'),
-  make.choice('save-config'),
+  make.bool('save-config'),
 ];
 
 export const createFlags: readonly Flag[] = [

@@ -8,7 +8,7 @@ import type { Session } from '../../client/session.ts';
 
 export const priorityClassFlags: readonly Flag[] = [
   ...generatorFlags,
-  make.choice('global-default'),
+  make.bool('global-default'),
   make.count('value', '0'),
   make.text('description'),
   make.text('preemption-policy', 'PreemptLowerPriority'),

@@ -1,4 +1,8 @@
-import { NO_QUANTITY, parseQuantity, type ResourceQuota } from '../../../../cluster/api/index.ts';
+import {
+  INVALID_QUANTITY,
+  parseQuantity,
+  type ResourceQuota,
+} from '../../../../cluster/api/index.ts';
 import { canonical } from '../../../../cluster/api/quota/amounts.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
@@ -24,7 +28,7 @@ export function* createQuota(session: Session): Task<number | Failure> {
     if (quantity === undefined || extra !== undefined) {
       return new Failure(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
     }
-    if (parseQuantity(quantity) === undefined) return new Failure(NO_QUANTITY);
+    if (parseQuantity(quantity) === undefined) return new Failure(INVALID_QUANTITY);
     spec.hard = { ...spec.hard, [resource]: canonical(quantity) };
   }
   if (scopes !== '') spec.scopes = scopes.split(',');

@@ -27,7 +27,7 @@ export function* attachDebugger(
   const targets = yield* readTargets(session, ['pods', name]);
   if (targets instanceof Failure) return targets;
   let pod = made;
-  const look: WatchCallback = (object) => {
+  const onObject: WatchCallback = (object) => {
     if (object === undefined) return new Failure('pods "" not found');
     pod = object as Pod;
     const { running, terminated, waiting } = statusOf(pod, container)?.state ?? {};
@@ -37,7 +37,7 @@ export function* attachDebugger(
     }
     return false;
   };
-  const failed = yield* watchObject(session, client, targets[0]!, FOREVER_US, look);
+  const failed = yield* watchObject(session, client, targets[0]!, FOREVER_US, onObject);
   if (failed) return failed;
   const isOver = statusOf(pod, container)?.state?.terminated !== undefined;
   const attached = isOver ? 'over' : yield* attachTo(session, pod, container);

@@ -29,23 +29,23 @@ import { readOptions, type Options } from './options.ts';
 const keeps = ['labels', 'annotations', 'liveness', 'readiness', 'startup'];
 
 export const debugFlags: readonly Flag[] = [
-  make.choice('arguments-only'),
-  make.choice('attach'),
+  make.bool('arguments-only'),
+  make.bool('attach'),
   make.text('container', '', 'c'),
   make.text('copy-to'),
-  make.choice('replace'),
+  make.bool('replace'),
   make.list('env'),
   make.text('image'),
-  ...keeps.map((name) => make.choice(`keep-${name}`)),
-  { ...make.choice('keep-init-containers'), initial: 'true' },
+  ...keeps.map((name) => make.bool(`keep-${name}`)),
+  { ...make.bool('keep-init-containers'), initial: 'true' },
   make.list('set-image'),
   make.text('image-pull-policy'),
-  make.choice('stdin', 'i'),
-  make.choice('quiet', 'q'),
-  make.choice('same-node'),
-  { ...make.choice('share-processes'), initial: 'true' },
+  make.bool('stdin', 'i'),
+  make.bool('quiet', 'q'),
+  make.bool('same-node'),
+  { ...make.bool('share-processes'), initial: 'true' },
   make.text('target'),
-  make.choice('tty', 't'),
+  make.bool('tty', 't'),
   make.text('profile', 'general'),
 ];
 

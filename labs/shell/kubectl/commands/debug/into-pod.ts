@@ -1,5 +1,5 @@
 import {
-  diffTwoWays,
+  createTwoWayPatch,
   nameAlphabet,
   type EphemeralContainer,
   type JsonFields,
@@ -32,7 +32,7 @@ export function* debugPod(session: Session, pod: Pod, options: Options): Task<De
   const { name: podName, namespace } = pod.metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${podName}/ephemeralcontainers`;
   const contentType = 'application/strategic-merge-patch+json';
-  const call = { body: diffTwoWays('Pod', before!, after!), contentType };
+  const call = { body: createTwoWayPatch('Pod', before!, after!), contentType };
   const changed = yield* client.call<Pod>('PATCH', path, call);
   return changed instanceof Failure ? changed : { pod: changed, container: name };
 }

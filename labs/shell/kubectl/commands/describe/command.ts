@@ -6,7 +6,7 @@ import type { Session } from '../../client/session.ts';
 export const describeFlags: readonly Flag[] = [
   ...selectorFlags,
   ...fileFlags,
-  { ...make.choice('show-events'), initial: 'true' },
+  { ...make.bool('show-events'), initial: 'true' },
   make.count('chunk-size', '500'),
 ];
 

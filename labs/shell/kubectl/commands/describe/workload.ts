@@ -12,7 +12,7 @@ import {
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
-import { findSets, revisionOf } from '../rollout/versions.ts';
+import { findReplicaSets, revisionOf } from '../rollout/versions.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { Page } from './page.ts';
 import { describeTemplate } from './template.ts';
@@ -23,7 +23,7 @@ export function* describeDeployment(view: DescribeContext, deployment: Deploymen
   const { client, wallUs } = view;
   const { metadata, spec, status = {} } = deployment;
   const { name = '', namespace = '', uid = '' } = metadata;
-  const versions = yield* findSets(client, deployment);
+  const versions = yield* findReplicaSets(client, deployment);
   const events = yield* fetchEvents(view, { kind: 'Deployment', name, namespace, uid });
   const page = new Page(wallUs);
   page.line(0, 'Name:', name);

@@ -21,10 +21,10 @@ import { deleteOrEvictPods } from './end-pods.ts';
 
 export const drainFlags: readonly Flag[] = [
   ...cordonFlags,
-  make.choice('delete-emptydir-data'),
-  make.choice('disable-eviction'),
-  make.choice('force'),
-  make.choice('ignore-daemonsets'),
+  make.bool('delete-emptydir-data'),
+  make.bool('disable-eviction'),
+  make.bool('force'),
+  make.bool('ignore-daemonsets'),
   make.count('chunk-size', '500'),
   make.count('grace-period', '-1'),
   make.count('skip-wait-for-delete-timeout', '0'),

@@ -1,5 +1,5 @@
 import {
-  diffTwoWays,
+  createTwoWayPatch,
   isSame,
   type JsonFields,
   type KubeObject,
@@ -18,7 +18,7 @@ import {
   stripHeader,
 } from './results.ts';
 import { Failure, joinFailures } from '../../cli/failure.ts';
-import { findObjects, type Found } from '../../objects/find-objects.ts';
+import { findObjects, type FoundObject } from '../../objects/find-objects.ts';
 import {
   fileFlags,
   make,
@@ -29,7 +29,7 @@ import {
 } from '../../cli/flags.ts';
 import { isMap } from '../../objects/json-map.ts';
 import { launchEditor } from './launch-editor.ts';
-import { listOf, withoutManagers } from '../../printers/output.ts';
+import { listOf, withoutManagedFields } from '../../printers/output.ts';
 import { recordFlag, withCause } from '../../objects/record.ts';
 import { patchTypeOf } from '../../objects/patch-type.ts';
 import type { Session } from '../../client/session.ts';
@@ -42,8 +42,8 @@ export const editFlags: readonly Flag[] = [
   validateFlag,
   managerFlag('kubectl-edit'),
   make.text('subresource'),
-  make.choice('save-config'),
-  make.choice('output-patch'),
+  make.bool('save-config'),
+  make.bool('output-patch'),
   recordFlag,
 ];
 
@@ -64,7 +64,7 @@ export function* edit(session: Session): Task<number | Failure> {
   if (failed) return failed;
   const found = chosen.found.map((one) => ({
     ...one,
-    object: withoutManagers(one.object) as KubeObject,
+    object: withoutManagedFields(one.object) as KubeObject,
   }));
   if (found.length === 0) return new Failure('edit cancelled, no objects found');
   const { files } = machineOf(process);
@@ -126,7 +126,7 @@ function itemsOf(values: readonly unknown[]): readonly KubeObject[] {
 function* patchAll(
   session: Session,
   client: Client,
-  found: readonly Found[],
+  found: readonly FoundObject[],
   edited: readonly KubeObject[],
   results: EditResults,
 ): Task<Failure | undefined> {
@@ -142,7 +142,7 @@ function* patchAll(
 function* patchOne(
   session: Session,
   client: Client,
-  { object: before, target }: Found,
+  { object: before, target }: FoundObject,
   edited: KubeObject,
   results: EditResults,
 ): Task<Failure | undefined> {
@@ -159,7 +159,7 @@ function* patchOne(
   const { group, name } = target.resource;
   const { type, contentType } = patchTypeOf(target.resource);
   const [old, next] = [before, after] as unknown[] as JsonFields[];
-  const patch = diffTwoWays(type, old!, next!);
+  const patch = createTwoWayPatch(type, old!, next!);
   if (session.isOn('output-patch')) {
     yield* session.process.print(`Patch: ${JSON.stringify(patch)}\n`);
   }

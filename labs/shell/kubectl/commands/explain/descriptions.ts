@@ -39,12 +39,12 @@ export function descriptionOf(type: string, field = ''): string | undefined {
   return text?.replace(/ ?¶ ?/g, '\n');
 }
 
-export function isNeeded(type: string, field: string): boolean {
+export function isRequiredField(type: string, field: string): boolean {
   return notesOf(type)?.needed.has(field) ?? false;
 }
 
 /** The type's enum values, if any. */
-export function wordsOf(type: string): readonly string[] {
+export function enumValuesOf(type: string): readonly string[] {
   notes ??= readTable();
   return enumValues.get(type) ?? [];
 }

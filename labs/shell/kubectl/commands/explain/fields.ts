@@ -1,10 +1,10 @@
 import { shapeOf } from '../../../../cluster/api/index.ts';
 
 /** Unwraps lists and maps to find the underlying struct type. Undefined for scalars. */
-export function structWithin(type: string): string | undefined {
+export function underlyingStruct(type: string): string | undefined {
   const shape = shapeOf(type);
   if (shape.is === 'struct') return type;
-  return shape.is === 'list' || shape.is === 'map' ? structWithin(shape.of) : undefined;
+  return shape.is === 'list' || shape.is === 'map' ? underlyingStruct(shape.of) : undefined;
 }
 
 /** The struct's fields and their types, in alphabetical order. */

@@ -1,6 +1,6 @@
 import { shapeOf } from '../../../../cluster/api/index.ts';
-import { descriptionOf, isNeeded, wordsOf } from './descriptions.ts';
-import { fieldsOf, structWithin } from './fields.ts';
+import { descriptionOf, isRequiredField, enumValuesOf } from './descriptions.ts';
+import { fieldsOf, underlyingStruct } from './fields.ts';
 
 export { typesOfSchema } from './schema-types.ts';
 
@@ -25,10 +25,10 @@ function nameOfType(type: string): string {
 export const builtInTypes = {
   nameOfType,
   descriptionOf,
-  isNeeded,
-  wordsOf,
+  isNeeded: isRequiredField,
+  wordsOf: enumValuesOf,
   fieldsOf,
-  structWithin,
+  underlyingStruct,
 };
 
 /** Type lookups by name, for either built-in types or a custom resource's schema. */
@@ -87,7 +87,7 @@ function formatTree(
 ): string {
   const lines = types.fieldsOf(struct).map(([name, type]) => {
     const line = formatLine(types, struct, name, type, level);
-    const inner = types.structWithin(type);
+    const inner = types.underlyingStruct(type);
     const isOpen = inner !== undefined && inner !== struct && !above.includes(inner);
     if (!isOpen || (depthMax > 0 && level >= depthMax)) return line;
     return line + formatTree(types, inner, depthMax, level + 1, [...above, struct]);
@@ -109,11 +109,11 @@ export function formatPage(
 ): string | undefined {
   let [type, descriptionText, head] = [kind, [types.descriptionOf(kind)], ''];
   for (const name of path) {
-    const struct = types.structWithin(type) ?? '';
+    const struct = types.underlyingStruct(type) ?? '';
     const field = types.fieldsOf(struct).find(([other]) => other === name);
     if (field === undefined) return undefined;
     type = field[1];
-    const inner = types.structWithin(type);
+    const inner = types.underlyingStruct(type);
     descriptionText = [
       types.descriptionOf(struct, name),
       inner === undefined ? undefined : types.descriptionOf(inner),
@@ -124,7 +124,7 @@ export function formatPage(
   }
   const texts = descriptionText.filter((text) => text !== undefined).map((text) => `${text}\n`);
   const description = indent(wrap(texts.join('') || '<empty>', 76), 4);
-  const struct = types.structWithin(type);
+  const struct = types.underlyingStruct(type);
   const fields =
     struct === undefined
       ? ''

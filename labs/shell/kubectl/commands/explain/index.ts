@@ -17,10 +17,10 @@ import { patchTypeOf } from '../../objects/patch-type.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
-import { fieldsOf, structWithin } from './fields.ts';
+import { fieldsOf, underlyingStruct } from './fields.ts';
 
 export const explainFlags: readonly Flag[] = [
-  make.choice('recursive', 'R'),
+  make.bool('recursive', 'R'),
   make.text('api-version'),
   make.text('output', 'plaintext', 'o'),
   make.count('max-depth', '0'),
@@ -89,7 +89,7 @@ export function completeFields(word: string, kindOf: (resource: string) => strin
   let struct = kindOf(resource);
   for (const name of path.slice(0, -1)) {
     const type = fieldsOf(struct ?? '').find(([other]) => other === name)?.[1];
-    struct = type === undefined ? undefined : structWithin(type);
+    struct = type === undefined ? undefined : underlyingStruct(type);
   }
   const before = word.slice(0, word.lastIndexOf('.') + 1);
   return fieldsOf(struct ?? '').map(([name]) => before + name);

@@ -23,10 +23,10 @@ export function typesOfSchema(root: string, rootSchema: Schema, builtIn: Types):
       if (item) return (own === 'array' ? '[]' : 'map[string]') + types.nameOfType(item);
       return own === undefined || own === 'object' ? 'Object' : own;
     },
-    structWithin(type) {
-      if (!schemas.has(type)) return builtIn.structWithin(type);
+    underlyingStruct(type) {
+      if (!schemas.has(type)) return builtIn.underlyingStruct(type);
       const item = itemOf(type);
-      return item ? types.structWithin(item) : schemas.get(type)!.properties && type;
+      return item ? types.underlyingStruct(item) : schemas.get(type)!.properties && type;
     },
     fieldsOf(type) {
       if (!schemas.has(type)) return builtIn.fieldsOf(type);

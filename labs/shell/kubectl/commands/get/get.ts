@@ -12,7 +12,7 @@ import { formatTable, TABLE_ACCEPT, type Table, type TableRow } from '../../prin
 import { tableOptions } from '../../printers/table-options.ts';
 import { tableStyle } from '../../../tab-writer.ts';
 import {
-  explainList,
+  enhanceListError,
   readTargets,
   selectorQuery,
   targetPath,
@@ -24,13 +24,13 @@ export const getFlags: readonly Flag[] = [
   ...printFlags,
   ...selectorFlags,
   ...fileFlags,
-  make.choice('watch', 'w'),
-  make.choice('watch-only'),
-  make.choice('output-watch-events'),
-  make.choice('no-headers'),
-  make.choice('show-labels'),
-  make.choice('show-kind'),
-  make.choice('ignore-not-found'),
+  make.bool('watch', 'w'),
+  make.bool('watch-only'),
+  make.bool('output-watch-events'),
+  make.bool('no-headers'),
+  make.bool('show-labels'),
+  make.bool('show-kind'),
+  make.bool('ignore-not-found'),
   make.list('label-columns', 'L'),
   make.text('sort-by'),
   make.text('subresource'),
@@ -97,7 +97,7 @@ function* fetchTable(session: Session, client: Client, target: Target): Task<Tab
   for (;;) {
     const table = yield* client.get<Table>(targetPath(target), query, TABLE_ACCEPT);
     if (table instanceof Failure) {
-      return target.name === undefined ? explainList(table, session, target) : table;
+      return target.name === undefined ? enhanceListError(table, session, target) : table;
     }
     rows.push(...(table.rows ?? []));
     const next = table.metadata?.continue;
@@ -201,7 +201,7 @@ export function* fetchObjects(
   }
   const { resource } = target;
   const items = yield* fetchAll(client, path, selectorQuery(session));
-  if (items instanceof Failure) return explainList(items, session, target);
+  if (items instanceof Failure) return enhanceListError(items, session, target);
   const named = { apiVersion: groupVersion(resource), kind: resource.kind };
   return items.map((item) => ({ ...item, ...named }));
 }

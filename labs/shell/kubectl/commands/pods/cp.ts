@@ -21,7 +21,7 @@ import type { Session } from '../../client/session.ts';
 
 export const copyFlags: readonly Flag[] = [
   make.text('container', '', 'c'),
-  make.choice('no-preserve'),
+  make.bool('no-preserve'),
   make.count('retries', '0'),
 ];
 

@@ -11,9 +11,9 @@ import { findTerminal, streamSession } from './talk.ts';
 export const execFlags: readonly Flag[] = [
   make.text('container', '', 'c'),
   make.span('pod-running-timeout', '1m0s'),
-  make.choice('quiet', 'q'),
-  make.choice('stdin', 'i'),
-  make.choice('tty', 't'),
+  make.bool('quiet', 'q'),
+  make.bool('stdin', 'i'),
+  make.bool('tty', 't'),
 ];
 
 const USAGE =

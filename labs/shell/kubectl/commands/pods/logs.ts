@@ -8,22 +8,22 @@ import type { Session } from '../../client/session.ts';
 import { chooseContainer, fetchNamed, findSelectedPods } from './choose-pod.ts';
 
 export const logsFlags: readonly Flag[] = [
-  make.choice('all-containers'),
-  make.choice('all-pods'),
+  make.bool('all-containers'),
+  make.bool('all-pods'),
   make.text('container', '', 'c'),
-  make.choice('follow', 'f'),
-  make.choice('ignore-errors'),
-  make.choice('insecure-skip-tls-verify-backend'),
+  make.bool('follow', 'f'),
+  make.bool('ignore-errors'),
+  make.bool('insecure-skip-tls-verify-backend'),
   make.count('limit-bytes', '0'),
   make.count('max-log-requests', '5'),
   make.span('pod-running-timeout', '20s'),
-  make.choice('prefix'),
-  make.choice('previous', 'p'),
+  make.bool('prefix'),
+  make.bool('previous', 'p'),
   make.text('selector', '', 'l'),
   make.span('since', '0s'),
   make.text('since-time'),
   make.count('tail', '-1'),
-  make.choice('timestamps'),
+  make.bool('timestamps'),
 ];
 
 const USAGE =

@@ -17,7 +17,7 @@ import { readTargets, targetPath } from '../../objects/target.ts';
 export type Rollout = Deployment | DaemonSet | StatefulSet;
 
 /** A workload named on the command line, with its API path. */
-export interface Named {
+export interface RolloutTarget {
   readonly object: Rollout;
   readonly path: string;
 }
@@ -29,7 +29,7 @@ export function* findRollouts(
   session: Session,
   client: Client,
   verb: string,
-): Task<readonly Named[] | Failure> {
+): Task<readonly RolloutTarget[] | Failure> {
   const { args } = session;
   if (args.length === 0 && session.list('filename').length === 0) {
     return usageFailure(`rollout ${verb}`, 'required resource not specified');
@@ -37,7 +37,7 @@ export function* findRollouts(
   const targets =
     args.length > 0 ? yield* readTargets(session, args) : yield* readManifests(session, 'get');
   if (targets instanceof Failure) return targets;
-  const named: Named[] = [];
+  const named: RolloutTarget[] = [];
   for (const target of targets) {
     const found = yield* fetchObjects(session, client, target);
     if (found instanceof Failure) return found;

@@ -35,7 +35,7 @@ export const rolloutCommands: readonly Command[] = [
       ...common,
       make.count('revision', '0'),
       make.span('timeout', '0s'),
-      { ...make.choice('watch', 'w'), initial: 'true' },
+      { ...make.bool('watch', 'w'), initial: 'true' },
     ],
     run: status,
   },

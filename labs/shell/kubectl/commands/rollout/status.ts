@@ -5,7 +5,7 @@ import { Failure } from '../../cli/failure.ts';
 import { parseDuration } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { watchWithRelist } from '../../client/watch-object.ts';
-import { findRollouts, isDeployment, type Named, type Rollout } from './find-rollouts.ts';
+import { findRollouts, isDeployment, type RolloutTarget, type Rollout } from './find-rollouts.ts';
 import { revisionOf } from './versions.ts';
 
 /** Prints a rollout's progress until it completes. Source: rollout_status.go */
@@ -24,7 +24,7 @@ export function* status(session: Session): Task<number | Failure> {
 function* follow(
   session: Session,
   client: Client,
-  { object, path }: Named,
+  { object, path }: RolloutTarget,
 ): Task<Failure | undefined> {
   const { process } = session;
   const wanted = Number(session.text('revision'));
@@ -48,13 +48,13 @@ function* follow(
           result = new Failure('object has been deleted');
           return;
         }
-        const said = checkProgress(event.object as Rollout, wanted);
-        if (said instanceof Failure) {
-          result = said;
+        const outcome = checkProgress(event.object as Rollout, wanted);
+        if (outcome instanceof Failure) {
+          result = outcome;
           return;
         }
-        yield* process.print(`${said.text}\n`);
-        if (said.isDone) return;
+        yield* process.print(`${outcome.text}\n`);
+        if (outcome.isDone) return;
       }
     })(),
   );

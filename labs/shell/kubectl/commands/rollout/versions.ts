@@ -25,7 +25,7 @@ export function* findVersions(
   rollout: Rollout,
 ): Task<ReadonlyMap<number, Version> | Failure> {
   if (isDeployment(rollout)) {
-    const sets = yield* findSets(client, rollout);
+    const sets = yield* findReplicaSets(client, rollout);
     if (sets instanceof Failure) return sets;
     return new Map(
       [...sets].map(([number, { metadata, spec }]) => [
@@ -45,7 +45,7 @@ export function* findVersions(
 }
 
 /** A Deployment's ReplicaSets, by revision number. */
-export function* findSets(
+export function* findReplicaSets(
   client: Client,
   deployment: Deployment,
 ): Task<ReadonlyMap<number, ReplicaSet> | Failure> {

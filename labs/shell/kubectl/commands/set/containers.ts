@@ -1,6 +1,6 @@
 import {
   copyOf,
-  diffTwoWays,
+  createTwoWayPatch,
   isSame,
   type Container,
   type JsonFields,
@@ -11,7 +11,7 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { printChange, readDryRun, writeQuery } from '../../objects/change.ts';
 import { Failure, joinFailures } from '../../cli/failure.ts';
-import { findObjects, type Found } from '../../objects/find-objects.ts';
+import { findObjects, type FoundObject } from '../../objects/find-objects.ts';
 import {
   dryRunFlag,
   fileFlags,
@@ -31,13 +31,13 @@ export const commonFlags: readonly Flag[] = [
   make.text('selector', '', 'l'),
   dryRunFlag,
   managerFlag('kubectl-set'),
-  make.choice('all'),
+  make.bool('all'),
 ];
 
 export const containersFlag: Flag = make.text('containers', '*', 'c');
 
 /** An object and a mutable copy of it. Commands edit `containers`, which belong to the copy. */
-export interface Draft extends Found {
+export interface Draft extends FoundObject {
   readonly copy: KubeObject;
   readonly containers: readonly Container[];
 }
@@ -73,7 +73,7 @@ export function* findDrafts(
   return joinFailures(failures) ?? drafts;
 }
 
-export function objectFailure({ target }: Found, why: string): Failure {
+export function objectFailure({ target }: FoundObject, why: string): Failure {
   return new Failure(`error: ${target.resource.name}/${target.name} ${why}`);
 }
 
@@ -94,7 +94,7 @@ export function* sendDrafts(
     if (!sendsUnchanged && isSame(object, wanted)) continue;
     const [before, after] = [object, wanted] as unknown[] as JsonFields[];
     const call = {
-      body: diffTwoWays(object.kind, before!, after!),
+      body: createTwoWayPatch(object.kind, before!, after!),
       contentType: 'application/strategic-merge-patch+json',
       query: writeQuery(session, dryRun),
     };

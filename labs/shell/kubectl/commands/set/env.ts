@@ -20,8 +20,8 @@ export const envFlags: readonly Flag[] = [
   make.text('from'),
   make.list('keys'),
   make.text('prefix'),
-  make.choice('list'),
-  { ...make.choice('overwrite'), initial: 'true' },
+  make.bool('list'),
+  { ...make.bool('overwrite'), initial: 'true' },
 ];
 
 /** `kubectl set env deployment/web COLOUR=red OLD-`. Source: set_env.go */

@@ -37,8 +37,8 @@ function hasCondition({ metadata, status = {} }: KubeObject, name: string, value
   };
   const found = conditions.find(({ type }) => type?.toLowerCase() === name);
   if (found === undefined) return false;
-  const seen = found.observedGeneration ?? observedGeneration;
-  if (seen !== undefined && seen < (metadata.generation ?? 0)) return false;
+  const observed = found.observedGeneration ?? observedGeneration;
+  if (observed !== undefined && observed < (metadata.generation ?? 0)) return false;
   return found.status?.toLowerCase() === value;
 }
 

@@ -11,7 +11,7 @@ import { watchObject } from '../../client/watch-object.ts';
  * The timeout used for `kubectl delete --timeout=0s`, and for `kubectl wait` with a negative
  * timeout.
  */
-export const LONGEST_US = 168 * HOUR;
+export const MAX_TIMEOUT_US = 168 * HOUR;
 
 /**
  * Waits until an object is deleted, or replaced by one with a different UID.
@@ -23,7 +23,7 @@ export function* waitDeleted(
   client: Client,
   target: Target,
   uid: string | undefined,
-  limitUs = parseDuration(session.text('timeout')) || LONGEST_US,
+  limitUs = parseDuration(session.text('timeout')) || MAX_TIMEOUT_US,
 ): Task<Failure | undefined> {
   const found = yield* client.get<KubeObject>(targetPath(target));
   if (found instanceof Failure) return found.isNotFound ? undefined : found;

@@ -4,7 +4,7 @@ import { printChange } from '../../objects/change.ts';
 import type { Client } from '../../client/client.ts';
 import { kindPrefix } from '../../client/discovery.ts';
 import { Failure, joinFailures, statusFailure } from '../../cli/failure.ts';
-import { findObjects, type Found } from '../../objects/find-objects.ts';
+import { findObjects, type FoundObject } from '../../objects/find-objects.ts';
 import {
   fileFlags,
   make,
@@ -15,7 +15,7 @@ import {
 } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { readWaitCondition, type WaitCondition } from './condition.ts';
-import { LONGEST_US, waitDeleted } from './deleted.ts';
+import { MAX_TIMEOUT_US, waitDeleted } from './deleted.ts';
 import { watchObject } from '../../client/watch-object.ts';
 
 export const waitFlags: readonly Flag[] = [
@@ -24,8 +24,8 @@ export const waitFlags: readonly Flag[] = [
   ...selectorFlags,
   make.list('for'),
   make.span('timeout', '30s'),
-  make.choice('all'),
-  make.choice('local'),
+  make.bool('all'),
+  make.bool('local'),
 ];
 
 /** The polling interval for `--for=create`. Source: `RunWaitContext` */
@@ -39,7 +39,7 @@ export function* waitCommand(session: Session): Task<number | Failure> {
   if (client instanceof Failure) return client;
   const { process } = session;
   const given = parseDuration(session.text('timeout')) ?? 0;
-  const endUs = process.nowUs + (given < 0 ? LONGEST_US : given);
+  const endUs = process.nowUs + (given < 0 ? MAX_TIMEOUT_US : given);
   const isForDeletion = conditions.includes('delete');
   const chosen = conditions.includes('create')
     ? yield* awaitCreation(session, client, endUs)
@@ -80,7 +80,7 @@ function* awaitCreation(
   session: Session,
   client: Client,
   endUs: number,
-): Task<{ readonly found: readonly Found[]; readonly failures: Failure[] } | Failure> {
+): Task<{ readonly found: readonly FoundObject[]; readonly failures: Failure[] } | Failure> {
   for (;;) {
     const chosen = yield* findObjects(session, client, session.args);
     if (chosen instanceof Failure) return chosen;
@@ -97,7 +97,7 @@ function* awaitCreation(
 function* awaitWaitCondition(
   session: Session,
   client: Client,
-  { object, target }: Found,
+  { object, target }: FoundObject,
   condition: WaitCondition,
   leftUs: number,
 ): Task<KubeObject | Failure> {

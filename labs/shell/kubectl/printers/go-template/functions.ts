@@ -1,7 +1,7 @@
 import { charge, COST, limitLength } from '../../../../cluster/kernel/index.ts';
 import { decodeBase64 } from '../../../../cluster/api/index.ts';
 import { formatNumber } from '../../../number-format.ts';
-import { TemplateFault } from './syntax.ts';
+import { TemplateError } from './syntax.ts';
 
 /** Formats a value like Go's `%v`. All numbers are treated as floats, as in decoded JSON. */
 export function formatValue(value: unknown): string {
@@ -36,7 +36,7 @@ const compare =
   (accepts: (order: number) => boolean): TemplateFunction =>
   (a, b) => {
     if (typeof a !== typeof b || (typeof a !== 'number' && typeof a !== 'string')) {
-      throw new TemplateFault('incompatible types for comparison');
+      throw new TemplateError('incompatible types for comparison');
     }
     return accepts(a === b ? 0 : a < (b as typeof a) ? -1 : 1);
   };
@@ -51,7 +51,7 @@ export const functions: Readonly<Record<string, TemplateFunction>> = {
   len: (value) => {
     if (typeof value === 'string' || Array.isArray(value)) return value.length;
     if (typeof value === 'object' && value !== null) return Object.keys(value).length;
-    throw new TemplateFault(`error calling len: len of ${formatValue(value)}`);
+    throw new TemplateError(`error calling len: len of ${formatValue(value)}`);
   },
   index: (value, ...keys) => keys.reduce(pick, value),
   eq: (first, ...others) => others.includes(first),
@@ -69,10 +69,10 @@ export const functions: Readonly<Record<string, TemplateFunction>> = {
 
 function pick(value: unknown, key: unknown): unknown {
   if (typeof key === 'object' && key !== null) {
-    throw new TemplateFault('error calling index: the key must be a string or a number');
+    throw new TemplateError('error calling index: the key must be a string or a number');
   }
   if (Array.isArray(value) && (Number(key) < 0 || Number(key) >= value.length)) {
-    throw new TemplateFault(`error calling index: reflect: slice index out of range`);
+    throw new TemplateError(`error calling index: reflect: slice index out of range`);
   }
   return maybePick(value, key);
 }

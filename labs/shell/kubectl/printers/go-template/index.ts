@@ -12,7 +12,7 @@ import { charge, COST, joinLimited, limitLength } from '../../../../cluster/kern
 import { formatValue, functions, isTrue, type Fields } from './functions.ts';
 import {
   parseTemplate,
-  TemplateFault,
+  TemplateError,
   type Call,
   type Part,
   type Pipeline,
@@ -25,13 +25,13 @@ export function fillTemplate(source: string, value: unknown): string | { readonl
   try {
     parts = parseTemplate(source);
   } catch (error) {
-    if (!(error instanceof TemplateFault)) throw error;
+    if (!(error instanceof TemplateError)) throw error;
     return { error: `error parsing template ${source}, template: output:1: ${error.message}` };
   }
   try {
     return new TemplateRenderer(value).fill(parts, value);
   } catch (error) {
-    if (!(error instanceof TemplateFault)) throw error;
+    if (!(error instanceof TemplateError)) throw error;
     return { error: `error executing template "${source}": template: output:1: ${error.message}` };
   }
 }
@@ -100,7 +100,7 @@ class TemplateRenderer {
     const [first, ...rest] = terms as [Term, ...Term[]];
     const given = [...rest.map((term) => this.#value(term, dot)), ...piped];
     if (first.kind === 'function') return call(first.name, given);
-    if (given.length > 0) throw new TemplateFault("can't give argument to non-function");
+    if (given.length > 0) throw new TemplateError("can't give argument to non-function");
     return this.#value(first, dot);
   }
 
@@ -117,14 +117,14 @@ class TemplateRenderer {
         if (this.#variables.has(term.root)) {
           return follow(this.#variables.get(term.root), term.fields);
         }
-        throw new TemplateFault(`undefined variable "${term.root}"`);
+        throw new TemplateError(`undefined variable "${term.root}"`);
       }
     }
   }
 }
 
 function call(name: string, given: readonly unknown[]): unknown {
-  if (!Object.hasOwn(functions, name)) throw new TemplateFault(`function "${name}" not defined`);
+  if (!Object.hasOwn(functions, name)) throw new TemplateError(`function "${name}" not defined`);
   const result = functions[name]!(...given);
   if (typeof result === 'string') {
     limitLength(result.length);
@@ -138,7 +138,7 @@ function entriesOf(value: unknown): [key: unknown, value: unknown][] {
   if (value === undefined || value === null) return [];
   if (Array.isArray(value)) return [...value.entries()];
   if (typeof value !== 'object')
-    throw new TemplateFault(`range can't iterate over ${String(value)}`);
+    throw new TemplateError(`range can't iterate over ${String(value)}`);
   return Object.keys(value)
     .sort()
     .map((key) => [key, (value as Fields)[key]]);
@@ -148,7 +148,7 @@ function follow(value: unknown, fields: readonly string[]): unknown {
   return fields.reduce((at, field) => {
     if (at === undefined || at === null) return undefined;
     if (typeof at !== 'object' || Array.isArray(at)) {
-      throw new TemplateFault(`can't evaluate field ${field} in type interface {}`);
+      throw new TemplateError(`can't evaluate field ${field} in type interface {}`);
     }
     return Object.hasOwn(at, field) ? (at as Fields)[field] : undefined;
   }, value);

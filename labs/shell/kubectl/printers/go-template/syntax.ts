@@ -26,17 +26,17 @@ export type Part =
     };
 
 /** A template parse or execution error. */
-export class TemplateFault extends Error {}
+export class TemplateError extends Error {}
 
 const ACTION = /\{\{(-\s)?\s*((?:"(?:[^"\\]|\\.)*"|`[^`]*`|[^"`])*?)\s*(\s-)?\}\}/;
 const TERM =
   /^\s*(?:("(?:[^"\\]|\\.)*"|`[^`]*`)|(-?\d+(?:\.\d+)?)|([A-Za-z]\w*)|(\$\w*)?((?:\.[\w-]+)+|\.)?)/;
 
-/** @throws TemplateFault on a syntax error */
+/** @throws TemplateError on a syntax error */
 export function parseTemplate(source: string): readonly Part[] {
   const actions = cut(source);
   const parts = readParts(actions, []);
-  if (actions.length > 0) throw new TemplateFault(`unexpected {{${actions[0]!.text}}}`);
+  if (actions.length > 0) throw new TemplateError(`unexpected {{${actions[0]!.text}}}`);
   return parts;
 }
 
@@ -54,7 +54,7 @@ function cut(source: string): Piece[] {
     let text = found ? rest.slice(0, found.index) : rest;
     if (isTrimmed) text = text.trimStart();
     if (found?.[1]) text = text.trimEnd();
-    if (text.includes('{{')) throw new TemplateFault('unclosed action');
+    if (text.includes('{{')) throw new TemplateError('unclosed action');
     if (text !== '') pieces.push({ isAction: false, text });
     if (found === null) return pieces;
     if (!found[2]!.startsWith('/*')) pieces.push({ isAction: true, text: found[2]! });
@@ -69,7 +69,7 @@ function readParts(pieces: Piece[], ends: readonly string[]): Part[] {
   for (;;) {
     const piece = pieces[0];
     if (piece === undefined) {
-      if (ends.length > 0) throw new TemplateFault('unexpected EOF');
+      if (ends.length > 0) throw new TemplateError('unexpected EOF');
       return parts;
     }
     const [, word = '', rest = ''] = /^(\w*)([^]*)$/.exec(piece.text)!;
@@ -101,7 +101,7 @@ function parsePipeline(source: string): Pipeline {
   const state = { rest: source };
   const pipeline = readPipeline(state);
   if (state.rest.trim() !== '') {
-    throw new TemplateFault(`unexpected ${JSON.stringify(state.rest.trim()[0])} in operand`);
+    throw new TemplateError(`unexpected ${JSON.stringify(state.rest.trim()[0])} in operand`);
   }
   return pipeline;
 }
@@ -114,7 +114,7 @@ function readPipeline(state: { rest: string }): Pipeline {
   do {
     const terms: Term[] = [];
     for (let term = readTerm(state); term; term = readTerm(state)) terms.push(term);
-    if (terms.length === 0) throw new TemplateFault('missing value for command');
+    if (terms.length === 0) throw new TemplateError('missing value for command');
     calls.push({ terms });
   } while (takeMark(state, '|'));
   return { names, calls };
@@ -130,7 +130,7 @@ function takeMark(state: { rest: string }, mark: string): boolean {
 function readTerm(state: { rest: string }): Term | undefined {
   if (takeMark(state, '(')) {
     const pipeline = readPipeline(state);
-    if (!takeMark(state, ')')) throw new TemplateFault('unclosed left paren');
+    if (!takeMark(state, ')')) throw new TemplateError('unclosed left paren');
     const fields = /^(?:\.[\w-]+)+/.exec(state.rest)?.[0] ?? '';
     state.rest = state.rest.slice(fields.length);
     return { kind: 'inner', pipeline, fields: fields.split('.').slice(1) };
@@ -153,6 +153,6 @@ function unquote(text: string): string {
   try {
     return JSON.parse(text) as string;
   } catch {
-    throw new TemplateFault(`invalid or unsupported string ${text}`);
+    throw new TemplateError(`invalid or unsupported string ${text}`);
   }
 }
