@@ -1,5 +1,5 @@
 import type { Process, Task } from '../cluster/kernel/index.ts';
-import { chargeBufferedInput } from './hold-input.ts';
+import { chargeBufferedInput } from './buffered-input.ts';
 
 /** Reads stdin line by line. A final line without a newline is discarded. */
 export class LineReader {

@@ -38,7 +38,7 @@ export {
   readOperations,
   type Operation,
 } from './json-patch.ts';
-export { findJsonSyntaxError } from './json-fault.ts';
+export { findJsonSyntaxError } from './json-syntax.ts';
 export {
   decodeJson,
   encodeJson,

@@ -2,7 +2,7 @@ import { hash32 } from '../kernel/index.ts';
 import type { Proxy } from './configuration.ts';
 import type { Logger } from './logger.ts';
 import { Server, type AdminState } from './server.ts';
-import { ConnectionCounters } from './tally.ts';
+import { ConnectionCounters } from './counters.ts';
 import { Uptime } from './uptime.ts';
 
 /** A pool of servers and the load-balancing algorithm that assigns connections to them. */

@@ -1,5 +1,5 @@
 import type { Proxy } from './configuration.ts';
-import { Rate, ConnectionCounters } from './tally.ts';
+import { Rate, ConnectionCounters } from './counters.ts';
 
 /** The connection and request counters of a frontend. */
 export class Frontend {

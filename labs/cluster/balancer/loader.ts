@@ -1,6 +1,6 @@
 import type { Process, Task } from '../kernel/index.ts';
 import { machineOf, resolvePath } from '../machine/index.ts';
-import { formatDiagnostic, type Level } from './findings.ts';
+import { formatDiagnostic, type Level } from './diagnostics.ts';
 import { parseConfiguration, type Parsed } from './parse-configuration.ts';
 import { VERSION } from './version.ts';
 

@@ -1,7 +1,7 @@
 import { calendarTime, Channel, type Process, type Task } from '../kernel/index.ts';
 import { syslog } from '../machine/index.ts';
 import type { LogTarget } from './configuration.ts';
-import { formatDiagnostic, type Level } from './findings.ts';
+import { formatDiagnostic, type Level } from './diagnostics.ts';
 import { logLevels } from './keywords.ts';
 
 /** Lines are dropped once this many are queued. */

@@ -6,13 +6,13 @@ import {
   type Proxy,
   type StatsSocket,
 } from './configuration.ts';
-import { Diagnostics, type Diagnostic } from './findings.ts';
+import { Diagnostics, type Diagnostic } from './diagnostics.ts';
 import { globalKeywords, proxyKeywords, sectionNames } from './keywords.ts';
 import { parseLog } from './parse-log.ts';
 import { isIPv6, parseServer, parseServerKeywords } from './parse-server.ts';
 import { keywords } from './proxy-keywords.ts';
 import { parseStats } from './stats-keywords.ts';
-import { validateConfiguration } from './whole-file.ts';
+import { validateConfiguration } from './validate.ts';
 import { didYouMean } from './word-match.ts';
 
 export interface Parsed extends Configuration {

@@ -1,6 +1,6 @@
 import { parseCheckRule, parseHttpchk } from './check-keywords.ts';
 import { timeoutNames, type LogTarget, type Proxy, type Timeout } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 import { optionNames, plainOptionNames } from './keywords.ts';
 import { parseLog } from './parse-log.ts';
 import { parseTime } from './parse-time.ts';

@@ -8,7 +8,7 @@ import {
   type Process,
   type Task,
 } from '../kernel/index.ts';
-import type { ConnectionCounters } from './tally.ts';
+import type { ConnectionCounters } from './counters.ts';
 
 /** The idle timeouts: `timeout client` and `timeout server`. */
 export interface IdleTimeouts {

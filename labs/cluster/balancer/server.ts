@@ -1,6 +1,6 @@
 import type { ServerConfig } from './configuration.ts';
 import { formatResult, type CheckResult } from './health-check.ts';
-import { ConnectionCounters } from './tally.ts';
+import { ConnectionCounters } from './counters.ts';
 import { Uptime } from './uptime.ts';
 
 /** Set by `set server … state`. */

@@ -16,7 +16,7 @@ import { Frontend } from './frontend.ts';
 import { LineWriter, Logger } from './logger.ts';
 import { Session } from './session.ts';
 import { Commands, serveStats, type Overview } from './stats/index.ts';
-import type { ConnectionCounters } from './tally.ts';
+import type { ConnectionCounters } from './counters.ts';
 
 /** The server state that the diagram shows. */
 export interface ServerView {

@@ -1,7 +1,7 @@
 import { after, Channel, Condition, select, type Task } from '../kernel/index.ts';
 import { etcdError } from '../client/etcd/index.ts';
 import { RpcError } from '../net/grpc/grpc.ts';
-import { Deferred } from './answer.ts';
+import { Deferred } from './deferred.ts';
 import { rawId, type LogFields } from './log.ts';
 import type { ReadState } from './raft/index.ts';
 

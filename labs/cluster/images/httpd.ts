@@ -12,7 +12,7 @@ import {
 import { DEFAULT_PATH, type Image } from '../machine/index.ts';
 import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { clock, findPage, logTime, monthName, padTwoDigits } from './static-site.ts';
-import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
+import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './ignored-configuration.ts';
 
 const PORT = 80;
 const ROOT = '/usr/local/apache2/htdocs';

@@ -16,7 +16,7 @@ import { LINUX_RELEASE, pidOf, processEnvironmentOf, type Image } from '../machi
 import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { parseOptions, signals } from './nginx-options.ts';
 import { clock, fileOf, findPage, logTime, padTwoDigits } from './static-site.ts';
-import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './unread-configuration.ts';
+import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './ignored-configuration.ts';
 import { WELCOME } from './welcome-page.ts';
 
 const PORT = 80;

@@ -1,6 +1,6 @@
 import type { Machine } from '../machine/index.ts';
 import type { Draft, Script } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 
 /**
  * Removes the scripts whose command is missing or not executable. Root owns every file in the

@@ -6,7 +6,7 @@ import {
   type Instance,
   type InstanceSettings,
 } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 import { formatDecimal } from './numbers.ts';
 
 /** VRRPv3 measures intervals in centiseconds. */

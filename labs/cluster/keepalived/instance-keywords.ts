@@ -7,7 +7,7 @@ import {
   type Draft,
   type InstanceSettings,
 } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 import type { Keyword, KeywordReader, Keywords } from './keyword-reader.ts';
 import { Numbers } from './numbers.ts';
 import { repeatKeywords } from './repeat-keywords.ts';

@@ -1,4 +1,4 @@
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 import type { LineReader } from './line-reader.ts';
 
 /** The handlers for one keyword. An empty object accepts the keyword and ignores it. */

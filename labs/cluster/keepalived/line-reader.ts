@@ -1,4 +1,4 @@
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 
 /**
  * Tokenizes a configuration. It strips comments and treats each brace as a line of its own.

@@ -1,5 +1,5 @@
 import { SECOND } from '../kernel/index.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 
 const UNSIGNED_MAX = 4_294_967_295;
 

@@ -8,7 +8,7 @@ import {
   type GlobalSettings,
   type Instance,
 } from './configuration.ts';
-import { Diagnostics, MissingParameterError } from './findings.ts';
+import { Diagnostics, MissingParameterError } from './diagnostics.ts';
 import { globalKeywords } from './global-keywords.ts';
 import { instanceKeyword } from './instance-keywords.ts';
 import { KeywordReader, type Keyword, type Keywords } from './keyword-reader.ts';

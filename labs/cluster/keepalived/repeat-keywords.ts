@@ -1,6 +1,6 @@
 import { SECOND } from '../kernel/index.ts';
 import type { InstanceSettings } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 import type { Keyword } from './keyword-reader.ts';
 import { Numbers } from './numbers.ts';
 

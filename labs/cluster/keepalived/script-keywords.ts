@@ -1,7 +1,7 @@
 import { SECOND } from '../kernel/index.ts';
 import { splitWords } from '../machine/index.ts';
 import { newScript, type Draft, type Script } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 import { users } from './global-keywords.ts';
 import type { Keyword } from './keyword-reader.ts';
 import { Numbers } from './numbers.ts';

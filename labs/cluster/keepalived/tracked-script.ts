@@ -1,5 +1,5 @@
 import type { Draft, InstanceSettings } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 import { Numbers } from './numbers.ts';
 
 /** A weight of ±254 is accepted, but clamped to ±253. */

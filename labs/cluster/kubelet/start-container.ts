@@ -5,7 +5,7 @@ import { environmentOf, expandWords } from './environment.ts';
 import { killContainer } from './kill-container.ts';
 import { runHook } from './lifecycle-hook.ts';
 import { memoryLimitOf } from './memory-limit.ts';
-import { dnsMounts } from './name-files.ts';
+import { dnsMounts } from './dns-files.ts';
 import { referenceTo } from './probes/index.ts';
 import { maybeUsePlaceholder, pullImage } from './pull-image.ts';
 import { podIpOf, type Container, type Sandbox } from './runtime/index.ts';

@@ -4,7 +4,7 @@ import { machineOf } from '../machine/index.ts';
 import { killContainers } from './kill-container.ts';
 import type { KubeletContext } from './kubelet-context.ts';
 import { podMemoryLimitOf } from './memory-limit.ts';
-import { checkPodDns } from './name-files.ts';
+import { checkPodDns } from './dns-files.ts';
 import { isTerminalPhase } from './pod-phase.ts';
 import type { WaitingReason } from './pod-status.ts';
 import { isSidecar, podKey, referenceTo, type Prober } from './probes/index.ts';

@@ -2,7 +2,7 @@
 import { parseTimestamp, type Pod, type PodDisruptionBudget } from '../api/index.ts';
 import { findBudgetViolators } from './budgets.ts';
 import { createFilter, replaceNode } from './framework.ts';
-import { formatFitError } from './misfit.ts';
+import { formatFitError } from './fit-error.ts';
 import type { NodeInfo } from './node-info.ts';
 import {
   priorityOf,

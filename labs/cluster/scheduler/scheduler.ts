@@ -26,7 +26,7 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { decide, type Rejection } from './framework.ts';
-import { formatFitError } from './misfit.ts';
+import { formatFitError } from './fit-error.ts';
 import { Nominations } from './nominations.ts';
 import { priorityOf, type Cycle, type Volumes } from './plugin.ts';
 import { plugins } from './plugins/index.ts';

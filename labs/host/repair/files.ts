@@ -2,7 +2,7 @@ import { baseName, type FileSystem, type Machine } from '../../cluster/machine/i
 import { KUBELET_DROP_IN_PATH } from '../../shell/kubeadm/generate/kubelet.ts';
 import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
 import type { RepairAction } from './index.ts';
-import { restoreFileCommand } from './edit-back.ts';
+import { restoreFileCommand } from './restore-file.ts';
 import { enabledUnits } from './services.ts';
 import { command, managedMachines, type RepairContext } from './repair-context.ts';
 

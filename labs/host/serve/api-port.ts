@@ -8,7 +8,7 @@ import { signClient } from '../../topology/kubernetes/pki.ts';
 import type { ApiEndpoint, HttpChunk, HttpRequest } from '../protocol/protocol.ts';
 import type { KeyPair } from './certificates.ts';
 import { ClockOffset } from './clock-offset.ts';
-import { handleStreamUpgrade } from './conversation.ts';
+import { handleStreamUpgrade } from './stream-upgrade.ts';
 import type { Exchange } from './exchange.ts';
 import { describeApi } from './openapi.ts';
 import { describeApiV2 } from './openapi-v2.ts';

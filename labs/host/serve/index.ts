@@ -9,7 +9,7 @@
  *
  * `certificates.ts` issues certificates for one run, `kubeconfig.ts` puts them in a kubeconfig, and
  * `api-port.ts` serves one port. Each request becomes a lab input, sent from the workstation with
- * the identity in the client's certificate. `conversation.ts` handles `exec`, `attach` and
+ * the identity in the client's certificate. `stream-upgrade.ts` handles `exec`, `attach` and
  * `port-forward` over WebSockets or SPDY (`spdy.ts`), and `port-forwarder.ts` turns a forwarded
  * connection's bytes into lab requests.
  *

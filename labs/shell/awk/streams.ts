@@ -14,7 +14,7 @@ import { processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { errorText, OPEN_FILES_MAX, openFile } from '../open.ts';
 import { findPattern } from './record.ts';
 import { AwkError } from './token.ts';
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 
 /** Splits a stream into records. */
 export class RecordReader {

@@ -7,7 +7,7 @@ import { assign } from './assign.ts';
 import type { Builtin } from './builtins/builtin.ts';
 import { expandAssigned, expandWords } from './expand.ts';
 import { runScript, runNode } from './execute.ts';
-import { suggestAlternative } from './instead.ts';
+import { suggestAlternative } from './alternatives.ts';
 import { quoteWord } from './quote.ts';
 import { closeAll, openRedirects, withRedirects } from './redirect.ts';
 import type { Shell, ShellFunction } from './shell.ts';

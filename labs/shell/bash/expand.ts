@@ -18,7 +18,7 @@ import { spawnSubshell } from './spawn.ts';
 import type { Shell } from './shell.ts';
 import { runStatements } from './execute.ts';
 import { addPositional, parameterValue } from './special.ts';
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 
 /** Applies brace expansion, substitutions, word splitting, globbing and quote removal. */
 export function* expandWords(

@@ -24,7 +24,7 @@ import { runInteractive } from './interactive.ts';
 import type { BashDependencies } from './language.ts';
 import { Shell, type ShellOption } from './shell.ts';
 import { runToEnd } from './spawn.ts';
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 
 export function makeBash(parts: BashDependencies): Program {
   return function* bash(process, argv, env) {

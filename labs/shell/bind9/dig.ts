@@ -17,7 +17,7 @@ import {
   resolverOf,
   reverseName,
   type ServerResponse,
-} from './ask.ts';
+} from './query.ts';
 
 const VERSION = '9.18.33-1~deb12u2-Debian';
 

@@ -7,7 +7,7 @@ import {
   resolverOf,
   reverseName,
   type ServerResponse,
-} from './ask.ts';
+} from './query.ts';
 
 /** `nslookup NAME [SERVER]`. Source: bind9 bin/dig/nslookup.c */
 export const nslookup: Program = function* (process, argv) {

@@ -1,4 +1,4 @@
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 import {
   charge,
   COST,

@@ -32,7 +32,7 @@ import { readlink } from './readlink.ts';
 import { sed } from './sed.ts';
 import { hexdump } from './hexdump.ts';
 import { sha256sum } from './sha256sum.ts';
-import * as small from './small.ts';
+import * as small from './simple-commands.ts';
 import { sort } from './sort.ts';
 import { test } from './test.ts';
 import { tr } from './tr.ts';

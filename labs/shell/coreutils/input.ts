@@ -11,7 +11,7 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { errorText, openFile } from '../open.ts';
 import type { Tool } from './tool.ts';
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 
 /** An open input. The name `-` means stdin. */
 export interface Input {

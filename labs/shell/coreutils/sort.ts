@@ -1,4 +1,4 @@
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 import { sortPaced } from '../merge-sort.ts';
 import { COST, limitCount, pace, type Task } from '../../cluster/kernel/index.ts';
 import { eachInput, readAll, splitLines } from './input.ts';

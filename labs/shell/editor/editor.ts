@@ -7,7 +7,12 @@ import { Display } from './display.ts';
 import type { History } from './history.ts';
 import { bindings, type Outcome } from './bindings.ts';
 import { KeyReader, type Key } from './keys.ts';
-import { commonPrefix, formatColumns, type Completer, type CompletionResult } from './proposal.ts';
+import {
+  commonPrefix,
+  formatColumns,
+  type Completer,
+  type CompletionResult,
+} from './completion.ts';
 import { Search } from './search.ts';
 
 /** With at least this many completions, the editor asks before listing them. */

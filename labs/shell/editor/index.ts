@@ -17,4 +17,4 @@ export {
   type Candidate,
   type Completer,
   type CompletionResult,
-} from './proposal.ts';
+} from './completion.ts';

@@ -6,7 +6,7 @@ import { electCommand } from './elect.ts';
 import { endpointFlags, hashFlags, hashKV, health, status } from './endpoint.ts';
 import { flag } from './flags.ts';
 import { compaction, del, get, put } from './kv.ts';
-import { unmodelledCommands } from './absent.ts';
+import { unmodelledCommands } from './unmodelled.ts';
 import { kvCommands } from './kv-requests.ts';
 import { leaseCommands } from './lease.ts';
 import { lockCommand } from './lock.ts';

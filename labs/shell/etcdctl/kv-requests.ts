@@ -12,7 +12,7 @@ import { EXIT, Failure, type Context } from './context.ts';
 import { flag, type Flag } from './flags.ts';
 import { parseLeaseId, parseIntError } from './lease-id.ts';
 import { quote } from './print-fields.ts';
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 
 const getFlags: readonly Flag[] = [
   flag('consistency', 'string', 'l', 'Linearizable(l) or Serializable(s)'),

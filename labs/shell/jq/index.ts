@@ -30,7 +30,7 @@ import { JsonReader } from './reader.ts';
 import { parseFilter, CompileError, type Filter } from './syntax.ts';
 import { mayUseRegex } from './text-functions.ts';
 import { describe, format, isTrue, type Json } from './value.ts';
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 import { loadRegexEngine } from '../regex/index.ts';
 
 const HELP =

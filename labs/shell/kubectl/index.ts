@@ -5,7 +5,7 @@
  * arguments and `-f` files become objects (objects/), the command sends its REST requests
  * (commands/), and the result is formatted (printers/). Errors are values: see cli/failure.ts.
  *
- * Commands missing from cli/commands.ts and the flags in cli/absent-flags.ts report that they
+ * Commands missing from cli/commands.ts and the flags in cli/unsupported-flags.ts report that they
  * aren't simulated. Also not modelled: descriptions in help texts, plugins, and the extra detail of
  * log levels above 8.
  *
@@ -21,7 +21,7 @@ import {
 import { formatKlogLine } from '../../cluster/logging/klog.ts';
 import { parseFlags, type ParsedFlags } from '../../cluster/flags/index.ts';
 import { takesValue } from '../cobra.ts';
-import { unsupportedFlagsOf, unsupportedGlobalFlags } from './cli/absent-flags.ts';
+import { unsupportedFlagsOf, unsupportedGlobalFlags } from './cli/unsupported-flags.ts';
 import { bootCommands } from './cli/boot-commands.ts';
 import { usageFailure } from './objects/change.ts';
 import type { Command } from './cli/command.ts';

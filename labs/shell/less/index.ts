@@ -10,7 +10,7 @@ import { Condition, wait, type Stream, type Task } from '../../cluster/kernel/in
 import { eachInput, openInput } from '../coreutils/input.ts';
 import { makeTool, type Tool } from '../coreutils/tool.ts';
 import { FullScreen } from '../full-screen.ts';
-import { chargeBufferedInput } from '../hold-input.ts';
+import { chargeBufferedInput } from '../buffered-input.ts';
 import { KeySource } from '../nano/key-source.ts';
 import { loadRegexEngine } from '../regex/index.ts';
 import { Pager } from './pager.ts';

@@ -1,7 +1,7 @@
 import { Condition, wait, type Process, type Task } from '../../cluster/kernel/index.ts';
 import type { Destination } from './destination.ts';
 import { EscapeFilter } from './escape.ts';
-import { ReceiveBuffer, type SshChannel } from './wire.ts';
+import { ReceiveBuffer, type SshChannel } from './protocol.ts';
 
 /** How a session ended: the remote program exited, the user typed `~.`, or the connection ended. */
 type Ending = 'exited' | 'escaped' | 'closed' | 'lost';

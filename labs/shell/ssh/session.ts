@@ -16,7 +16,13 @@ import {
   Tty,
 } from '../../cluster/machine/index.ts';
 import { logger } from './sshd.ts';
-import { ReceiveBuffer, SSH_PORT, SSH_VERSION, SshChannel, type SessionRequest } from './wire.ts';
+import {
+  ReceiveBuffer,
+  SSH_PORT,
+  SSH_VERSION,
+  SshChannel,
+  type SessionRequest,
+} from './protocol.ts';
 
 /** The process that sshd forks for one connection. */
 export function* serveSession(

@@ -23,7 +23,7 @@ import {
 import { machineOf } from '../../cluster/machine/index.ts';
 import { ClientSession } from './client-session.ts';
 import { parseDestination, USAGE, type Destination } from './destination.ts';
-import { SSH_VERSION, SshChannel } from './wire.ts';
+import { SSH_VERSION, SshChannel } from './protocol.ts';
 
 /** A connected client. `client` is its address and port, as in the remote `SSH_CLIENT`. */
 export interface SshView {

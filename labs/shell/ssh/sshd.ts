@@ -20,7 +20,7 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
 import { serveSession } from './session.ts';
-import { SSH_PORT } from './wire.ts';
+import { SSH_PORT } from './protocol.ts';
 
 /** The unit whose journal sshd and its children write to. */
 const UNIT = 'ssh.service';

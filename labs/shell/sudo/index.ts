@@ -16,7 +16,7 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { suggestAlternative } from '../bash/instead.ts';
+import { suggestAlternative } from '../bash/alternatives.ts';
 import { parseOptions } from '../getopt.ts';
 import { spawnChild } from '../procps/spawn-child.ts';
 

@@ -5,7 +5,7 @@ import type { MachineSpec, TopologySpec } from '../spec.ts';
 import { APPLICATION_PATH, applicationManifest, pageFiles } from './application.ts';
 import { stockBalancerFiles } from './balancer.ts';
 import { CNI_PATH, cniManifest } from './cni.ts';
-import { resolverFiles } from './name-server.ts';
+import { resolverFiles } from './upstream-dns.ts';
 import { etcdctlWrapper } from './etcdctl-wrapper.ts';
 import { repositoryFiles } from './packages.ts';
 

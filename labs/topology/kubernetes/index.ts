@@ -19,5 +19,5 @@ export { DNS_PATH, KUBEADM_PATH, PROXY_PATH } from './addons.ts';
 export { clusterConfiguration, nodeConfiguration } from './configuration.ts';
 export { etcdctlCredentialFiles, etcdMemberFiles } from './etcd-tls.ts';
 export { namedKubeconfig } from './kubeconfigs.ts';
-export { addUpstreamDns } from './name-server.ts';
+export { addUpstreamDns } from './upstream-dns.ts';
 export { controlPlaneFiles, modeOf, SUPER_ADMIN, workerFiles } from './node.ts';

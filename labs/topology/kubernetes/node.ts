@@ -9,7 +9,7 @@ import { isStacked, machinesOf, type MachineSpec, type TopologySpec } from '../s
 import { addonFiles } from './addons.ts';
 import { pageFiles } from './application.ts';
 import { nodeConfiguration } from './configuration.ts';
-import { resolverFiles } from './name-server.ts';
+import { resolverFiles } from './upstream-dns.ts';
 import { etcdClientFiles } from './etcd-tls.ts';
 import { etcdctlWrapper } from './etcdctl-wrapper.ts';
 import { toFormat1Manifests, withFormat1Names } from './format-1.ts';

@@ -15,12 +15,12 @@ import type { ReconcileContext } from '../../../labs/cluster/client/controller/i
 import { Expectations } from '../../../labs/cluster/client/controller/expectations.ts';
 import { WorkQueue } from '../../../labs/cluster/client/controller/workqueue.ts';
 import { slowStartBatch } from '../../../labs/cluster/client/pod-control/index.ts';
-import { findScheduleTimes } from '../../../labs/cluster/controllers/cronjob/due.ts';
+import { findScheduleTimes } from '../../../labs/cluster/controllers/cronjob/schedule-times.ts';
 import {
   placementOn,
   podTemplateOf,
 } from '../../../labs/cluster/controllers/daemonset/template.ts';
-import { byAge } from '../../../labs/cluster/controllers/deployment/numbers.ts';
+import { byAge } from '../../../labs/cluster/controllers/deployment/replica-counts.ts';
 import { withRevision } from '../../../labs/cluster/controllers/deployment/revision.ts';
 import { withCondition } from '../../../labs/cluster/controllers/deployment/status.ts';
 import { parseFlags } from '../../../labs/cluster/controllers/flags.ts';

@@ -5,13 +5,13 @@ import {
   type Job,
   type Pod,
 } from '../../../labs/cluster/api/index.ts';
-import { findScheduleTimes } from '../../../labs/cluster/controllers/cronjob/due.ts';
+import { findScheduleTimes } from '../../../labs/cluster/controllers/cronjob/schedule-times.ts';
 import {
   countFailures,
   remainingBackoffUs,
 } from '../../../labs/cluster/controllers/job/back-off.ts';
 import { finishingCondition } from '../../../labs/cluster/controllers/job/conditions.ts';
-import { hasFailed } from '../../../labs/cluster/controllers/job/tally.ts';
+import { hasFailed } from '../../../labs/cluster/controllers/job/pods-by-state.ts';
 import { EPOCH_SECONDS, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { NOW, pod, secondsAgo, type PodFacts } from './objects.ts';
 

@@ -9,7 +9,7 @@ import {
 import {
   rolloutLimitsOf,
   nextSizeOf,
-} from '../../../labs/cluster/controllers/deployment/numbers.ts';
+} from '../../../labs/cluster/controllers/deployment/replica-counts.ts';
 import {
   scaleDownOld,
   scaleProportionally,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../labs/cluster/api/index.ts';
 import { createFilter, decide } from '../../../labs/cluster/scheduler/framework.ts';
-import { formatFitError } from '../../../labs/cluster/scheduler/misfit.ts';
+import { formatFitError } from '../../../labs/cluster/scheduler/fit-error.ts';
 import type { NodeInfo } from '../../../labs/cluster/scheduler/node-info.ts';
 import {
   cpuPod,

@@ -10,7 +10,7 @@ import { storageKey } from '../storage/storage.ts';
 import { ALLOWED, noOpinion, valueOf, type Attributes, type Decision } from './attributes.ts';
 import type { CacheOf } from './caches.ts';
 import { defaultRulesOf } from './default-policy.ts';
-import { podReferences } from './pod-uses.ts';
+import { podReferences } from './pod-references.ts';
 import { allows } from './rules.ts';
 
 const PREFIX = 'system:node:';

@@ -23,7 +23,7 @@ import { readDeleteOptions, type DeleteOptions } from '../registry/deletion.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
 import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { readSelection } from '../registry/selection.ts';
-import { recordDeletion, recordStorage } from '../registry/stage-notes.ts';
+import { recordDeletion, recordStorage } from '../registry/record-stages.ts';
 import { subresourceHandlers, type SubresourceHandler } from '../subresource/index.ts';
 import { readView, viewList, viewObject } from './table.ts';
 import { startWatch } from '../watch/start.ts';

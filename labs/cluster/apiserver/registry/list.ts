@@ -14,7 +14,7 @@ import type { Task } from '../../kernel/index.ts';
 import type { Registry } from './registry.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import { isSelected, readNumber, type Selection } from './selection.ts';
-import { recordStorage } from './stage-notes.ts';
+import { recordStorage } from './record-stages.ts';
 import { isCompacted, storageKey, type Stored } from '../storage/storage.ts';
 
 export interface ListResult {

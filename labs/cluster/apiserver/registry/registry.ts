@@ -28,8 +28,8 @@ import {
   type DeleteOptions,
 } from './deletion.ts';
 import { mutableCopyOf, keepSystemFields } from './draft.ts';
-import { recordStorage, recordValidation } from './stage-notes.ts';
-import { readAllocations, type AllocationGuard, type Allocations } from './ledger.ts';
+import { recordStorage, recordValidation } from './record-stages.ts';
+import { readAllocations, type AllocationGuard, type Allocations } from './allocations.ts';
 import type { User } from '../pipeline/request.ts';
 import { addressPicker, GeneratedMetadata } from './generated-metadata.ts';
 import { storageKey, TIMED_OUT, type Storage, type Stored } from '../storage/storage.ts';

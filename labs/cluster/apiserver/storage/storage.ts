@@ -19,7 +19,7 @@ import { RpcError } from '../../net/grpc/grpc.ts';
 import type { Task } from '../../kernel/index.ts';
 import { LeaseManager } from './lease-manager.ts';
 import type { Transformer } from './transformer.ts';
-import type { AllocationGuard } from '../registry/ledger.ts';
+import type { AllocationGuard } from '../registry/allocations.ts';
 import { parseStored } from '../handlers/parse-json.ts';
 
 /** An object read from etcd. Its `resourceVersion` is the key's mod revision. */

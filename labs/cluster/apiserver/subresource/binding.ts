@@ -16,7 +16,7 @@ import { formatRfc3339, type Task } from '../../kernel/index.ts';
 import { decodeBody } from '../handlers/decode.ts';
 import { objectReply } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
-import { recordStorage, recordValidation } from '../registry/stage-notes.ts';
+import { recordStorage, recordValidation } from '../registry/record-stages.ts';
 import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';
 

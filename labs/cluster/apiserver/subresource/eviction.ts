@@ -23,7 +23,7 @@ import { decodeBody } from '../handlers/decode.ts';
 import { checkPreconditions, type DeleteOptions } from '../registry/deletion.ts';
 import { internalContext } from '../housekeeping/housekeeping.ts';
 import { objectReply } from '../pipeline/pipeline.ts';
-import { recordDeletion } from '../registry/stage-notes.ts';
+import { recordDeletion } from '../registry/record-stages.ts';
 import type { CallContext, Registry } from '../registry/registry.ts';
 import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';

@@ -15,7 +15,7 @@ import { decodeBody } from '../handlers/decode.ts';
 import { readPatch, type Patch } from '../handlers/patch.ts';
 import { objectReply } from '../pipeline/pipeline.ts';
 import type { Registry } from '../registry/registry.ts';
-import { recordStorage, recordValidation } from '../registry/stage-notes.ts';
+import { recordStorage, recordValidation } from '../registry/record-stages.ts';
 import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { readView, viewObject } from '../handlers/table.ts';
 import { fieldErrorHandler, readWriteOptions } from '../handlers/write-options.ts';

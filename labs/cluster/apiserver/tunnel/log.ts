@@ -15,7 +15,7 @@ import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { sendHead } from '../pipeline/respond.ts';
 import type { TunnelContext } from './index.ts';
 import { kubeletAddress, kubeletClient } from './kubelet-address.ts';
-import { copyStream } from './pass-on.ts';
+import { copyStream } from './copy-stream.ts';
 import { chooseContainer, getRequestedObject } from './pod-location.ts';
 
 /**

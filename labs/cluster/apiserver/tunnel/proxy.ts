@@ -18,7 +18,7 @@ import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import { storageKey } from '../storage/storage.ts';
 import type { TunnelContext } from './index.ts';
 import { kubeletAddress, kubeletClient } from './kubelet-address.ts';
-import { copyStream } from './pass-on.ts';
+import { copyStream } from './copy-stream.ts';
 import { getRequestedObject } from './pod-location.ts';
 
 /** Source: Go net/http `DefaultTransport` */

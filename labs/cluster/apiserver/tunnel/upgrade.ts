@@ -8,7 +8,7 @@ import { textReply, objectReply } from '../pipeline/pipeline.ts';
 import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
 import type { TunnelContext } from './index.ts';
 import { kubeletAddress, kubeletClient } from './kubelet-address.ts';
-import { copyBidirectional } from './pass-on.ts';
+import { copyBidirectional } from './copy-stream.ts';
 import { chooseContainer, getRequestedObject } from './pod-location.ts';
 
 /**

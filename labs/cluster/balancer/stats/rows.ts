@@ -3,7 +3,7 @@ import type { Backend } from '../backend.ts';
 import type { Proxy } from '../configuration.ts';
 import type { Frontend } from '../frontend.ts';
 import type { Server } from '../server.ts';
-import type { ConnectionCounters } from '../tally.ts';
+import type { ConnectionCounters } from '../counters.ts';
 import { emptyRow } from './columns-table.ts';
 import { proxyId, type Overview } from './overview.ts';
 

@@ -11,5 +11,5 @@ export { createPod, deletePod, deletePods } from './pods.ts';
 export { isActive, isAvailable, isReady, isTerminal, nodeKey, readySince } from './pod-state.ts';
 export { slowStartBatch, type BatchResult } from './slow-start.ts';
 export { HASH_LABEL, isSameTemplate, templateHash } from './template-hash.ts';
-export { runConcurrently } from './together.ts';
-export { choosePodsToDelete } from './victims.ts';
+export { runConcurrently } from './run-concurrently.ts';
+export { choosePodsToDelete } from './scale-down.ts';

@@ -2,7 +2,7 @@ import { isStatus, podKind, type Pod, type PodTemplate } from '../../api/index.t
 import { controllerRef, recordEvent, type ReconcileContext } from '../controller/index.ts';
 import { failureText, isFailure, ResourceClient } from '../rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
-import { runConcurrently } from './together.ts';
+import { runConcurrently } from './run-concurrently.ts';
 
 /** Creates a pod from a template and records an Event. Returns the error message on failure. */
 export function* createPod(

@@ -1,6 +1,6 @@
 import type { ReconcileContext } from '../controller/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import { runConcurrently } from './together.ts';
+import { runConcurrently } from './run-concurrently.ts';
 
 /** The number of pods created, and the first error. */
 export interface BatchResult {

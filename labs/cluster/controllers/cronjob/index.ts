@@ -5,7 +5,7 @@
  * controller starts a Job only for the most recent missed time. Finished Jobs are kept up to the
  * history limits.
  *
- *     due.ts     finds the scheduled time that is due
+ *     schedule-times.ts     finds the scheduled time that is due
  *     jobs.ts    creates and deletes Jobs
  *
  * Not simulated: time zones. Schedules are always in UTC.
@@ -35,7 +35,7 @@ import { inKeyOrder } from '../../client/informer/lister.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { MILLISECOND, SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
-import { findScheduleTimes } from './due.ts';
+import { findScheduleTimes } from './schedule-times.ts';
 import { deleteJob, startJob, type CronJobSync } from './jobs.ts';
 
 /** Added to each requeue delay to allow for clock skew. Source: `nextScheduleDelta` */

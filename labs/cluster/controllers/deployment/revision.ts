@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from '../../api/index.ts';
-import { rolloutLimitsOf } from './numbers.ts';
+import { rolloutLimitsOf } from './replica-counts.ts';
 
 /*
  * The annotations that record a ReplicaSet's revision, and the Deployment's replica count at the

@@ -24,7 +24,7 @@ import {
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, SECOND, type Task } from '../../kernel/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
-import { byAge, isInUse, nextSizeOf } from './numbers.ts';
+import { byAge, isInUse, nextSizeOf } from './replica-counts.ts';
 import {
   desiredReplicasAnnotation,
   REVISION,

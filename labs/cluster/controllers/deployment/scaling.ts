@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from '../../api/index.ts';
-import { availableOf, isInUse, rolloutLimitsOf, totalReplicasOf } from './numbers.ts';
+import { availableOf, isInUse, rolloutLimitsOf, totalReplicasOf } from './replica-counts.ts';
 import { maxReplicasAnnotation } from './revision.ts';
 
 /** A ReplicaSet and its target replica count. */

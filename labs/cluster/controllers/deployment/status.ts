@@ -5,7 +5,7 @@ import {
   type ReplicaSet,
   type WorkloadCondition,
 } from '../../api/index.ts';
-import { availableOf, rolloutLimitsOf, totalReplicasOf } from './numbers.ts';
+import { availableOf, rolloutLimitsOf, totalReplicasOf } from './replica-counts.ts';
 
 /*
  * Source: pkg/controller/deployment/sync.go `calculateStatus`, progress.go, util/deployment_util.go

@@ -7,7 +7,7 @@
  * read.
  *
  *     sync-job.ts     reconciles one Job
- *     tally.ts        counts a Job's pods by state
+ *     pods-by-state.ts        counts a Job's pods by state
  *     conditions.ts   decides whether a Job has finished
  *     manage-pods.ts  creates missing pods and deletes surplus ones
  *     track.ts        counts each finished pod exactly once, even across crashes
@@ -34,8 +34,8 @@ import {
   type ReconcileContext,
 } from '../../client/controller/index.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
-import { isTracked, RETRY, type JobState } from './job-work.ts';
-import { FinalizerExpectations } from './lifted-finalizers.ts';
+import { isTracked, RETRY, type JobState } from './sync-state.ts';
+import { FinalizerExpectations } from './finalizer-expectations.ts';
 import { startOrphanCleanup } from './orphan-pods.ts';
 import { syncJob } from './sync-job.ts';
 

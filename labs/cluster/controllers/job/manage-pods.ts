@@ -16,8 +16,8 @@ import {
   indexedTemplate,
   pendingIndexes,
 } from './indexes.ts';
-import { isTracked, untrack, type JobSync } from './job-work.ts';
-import type { PodsByState } from './tally.ts';
+import { isTracked, untrack, type JobSync } from './sync-state.ts';
+import type { PodsByState } from './pods-by-state.ts';
 
 /** Source: job_controller.go `MaxPodCreateDeletePerSync` */
 const BURST = 500;

@@ -9,7 +9,7 @@ import {
 } from '../../client/controller/index.ts';
 import { objectKey } from '../../client/informer/lister.ts';
 import type { Task } from '../../kernel/index.ts';
-import { isTracked, RETRY, untrack } from './job-work.ts';
+import { isTracked, RETRY, untrack } from './sync-state.ts';
 
 /**
  * Removes the tracking finalizer from pods that no running Job will count, so they can be deleted.

@@ -4,9 +4,9 @@ import { isReady } from '../../client/pod-control/index.ts';
 import { formatRfc3339, type Task } from '../../kernel/index.ts';
 import { countFailures, remainingBackoffUs } from './back-off.ts';
 import { conditionOf, deadlineUs, finishingCondition, withCondition } from './conditions.ts';
-import type { JobSync } from './job-work.ts';
+import type { JobSync } from './sync-state.ts';
 import { deleteActivePods, managePods, type ManageResult } from './manage-pods.ts';
-import { groupPodsByState, type PodsByState } from './tally.ts';
+import { groupPodsByState, type PodsByState } from './pods-by-state.ts';
 import { trackPods } from './track.ts';
 
 interface SyncInput {

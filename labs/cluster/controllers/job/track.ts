@@ -13,8 +13,8 @@ import type { RestClient } from '../../client/rest/rest.ts';
 import type { Task } from '../../kernel/index.ts';
 import { terminalCondition, withCondition } from './conditions.ts';
 import { formatIndexes, indexOf, isIndexed, parseIndexes } from './indexes.ts';
-import { isTracked, untrack, type JobSync } from './job-work.ts';
-import { hasFailed } from './tally.ts';
+import { isTracked, untrack, type JobSync } from './sync-state.ts';
+import { hasFailed } from './pods-by-state.ts';
 
 /** The most UIDs that `uncountedTerminatedPods` may hold. Source: `MaxUncountedPods` */
 const UNCOUNTED_MAX = 500;

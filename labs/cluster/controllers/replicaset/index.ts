@@ -2,7 +2,7 @@
  * The ReplicaSet controller keeps the desired number of pods running.
  *
  * It creates missing pods without a node, which the scheduler assigns later, and deletes surplus
- * pods in the order of `pod-control/victims.ts`. A failed pod is replaced, never repaired.
+ * pods in the order of `pod-control/scale-down.ts`. A failed pod is replaced, never repaired.
  * As upstream, the same code runs ReplicationControllers.
  *
  * Source: pkg/controller/replicaset/replica_set.go, replica_set_utils.go

@@ -14,7 +14,7 @@
  * Source: sigs.k8s.io/yaml, go.yaml.in/yaml/v2, apimachinery pkg/util/yaml/decoder.go
  */
 import { charge } from '../../kernel/index.ts';
-import { END, scanJson, skipSpace } from '../../api/json-fault.ts';
+import { END, scanJson, skipSpace } from '../../api/json-syntax.ts';
 import type { Json } from '../../api/json.ts';
 import { YamlError } from './cursor.ts';
 import { parseDocument } from './parser.ts';

@@ -1,6 +1,6 @@
 import type { Process, Task } from '../../kernel/index.ts';
 import { readerOf } from '../../machine/index.ts';
-import { queryServer } from './ask-server.ts';
+import { queryServer } from './query-server.ts';
 import type { DnsQuestion, DnsResponse } from './dns-message.ts';
 import { candidatesFor, readResolverConfig, type ResolverConfig } from './resolver-file.ts';
 

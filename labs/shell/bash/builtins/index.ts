@@ -10,7 +10,7 @@ import { type } from './describe.ts';
 import { cd, pwd } from './directory.ts';
 import * as flow from './flow.ts';
 import { bg, fg, jobs, kill, waitBuiltin } from './job-control.ts';
-import { alias, help, history, umask, unalias } from './memory.ts';
+import { alias, help, history, umask, unalias } from './shell-state.ts';
 import { echo, falseBuiltin, letBuiltin, printf, trueBuiltin } from './output.ts';
 import { mapfile, read } from './read.ts';
 import { test } from './test.ts';

@@ -13,7 +13,7 @@ import { Fields } from '../fields.ts';
 import type { Shell } from '../shell.ts';
 import { isName } from '../variables.ts';
 import { rejectOption, type Builtin } from './builtin.ts';
-import { chargeBufferedInput } from '../../hold-input.ts';
+import { chargeBufferedInput } from '../../buffered-input.ts';
 
 const usage =
   'read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] ' +

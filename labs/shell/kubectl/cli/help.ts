@@ -1,4 +1,4 @@
-import { unsupportedFlagsOf, unsupportedGlobalFlags } from './absent-flags.ts';
+import { unsupportedFlagsOf, unsupportedGlobalFlags } from './unsupported-flags.ts';
 import type { Command } from './command.ts';
 import { globalFlags, type Flag } from './flags.ts';
 import { unsupportedCommands, commandGroups } from './root-help-table.ts';

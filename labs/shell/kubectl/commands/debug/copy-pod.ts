@@ -3,7 +3,7 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import type { Debugger } from './index.ts';
-import { chooseName } from './into-pod.ts';
+import { chooseName } from './ephemeral-container.ts';
 import { withProfile } from './profile.ts';
 import { newContainer, type Options } from './options.ts';
 

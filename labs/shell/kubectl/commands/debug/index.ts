@@ -4,9 +4,9 @@
  * Many images have no shell, and not everyone can log in to a node. So kubectl starts a container
  * from an image of your choice and attaches to it (`attach-debugger.ts`). There are three modes:
  *
- *     into-pod.ts     an ephemeral container in the running pod
+ *     ephemeral-container.ts     an ephemeral container in the running pod
  *     copy-pod.ts     a copy of the pod, whose own containers can also be changed
- *     onto-node.ts    a pod on a node, with the node's filesystem at /host
+ *     node.ts    a pod on a node, with the node's filesystem at /host
  *
  * `options.ts` parses the flags, and `profile.ts` defines the container's privileges.
  *
@@ -22,8 +22,8 @@ import { fetchNamed } from '../pods/choose-pod.ts';
 import type { Session } from '../../client/session.ts';
 import { attachDebugger } from './attach-debugger.ts';
 import { debugCopy } from './copy-pod.ts';
-import { debugPod } from './into-pod.ts';
-import { debugNode } from './onto-node.ts';
+import { debugPod } from './ephemeral-container.ts';
+import { debugNode } from './node.ts';
 import { readOptions, type Options } from './options.ts';
 
 const keeps = ['labels', 'annotations', 'liveness', 'readiness', 'startup'];

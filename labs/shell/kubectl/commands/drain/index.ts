@@ -3,7 +3,7 @@
  *
  * It first cordons the node (`cordon.ts`) so that no new pods are scheduled there. It then checks
  * each pod (`choose-pods.ts`). If any would be lost permanently or recreated on the node at once,
- * nothing is deleted unless a flag allows it. Finally it evicts the pods (`end-pods.ts`) and waits
+ * nothing is deleted unless a flag allows it. Finally it evicts the pods (`evict-pods.ts`) and waits
  * until they are gone, since only then is it safe to shut down the node.
  *
  * Source: kubectl pkg/cmd/drain/drain.go, pkg/drain
@@ -17,7 +17,7 @@ import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { choosePods } from './choose-pods.ts';
 import { checkNodeArgs, cordonFlags, findNodes, setSchedulable } from './cordon.ts';
-import { deleteOrEvictPods } from './end-pods.ts';
+import { deleteOrEvictPods } from './evict-pods.ts';
 
 export const drainFlags: readonly Flag[] = [
   ...cordonFlags,

@@ -6,7 +6,7 @@ import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { chooseContainer } from './choose-pod.ts';
 import { findPod } from './exec.ts';
-import { findTerminal, streamSession } from './talk.ts';
+import { findTerminal, streamSession } from './stream-session.ts';
 
 export const attachFlags: readonly Flag[] = [
   make.text('container', '', 'c'),

@@ -6,7 +6,7 @@ import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { chooseContainer, fetchNamed, findSelectedPods } from './choose-pod.ts';
-import { findTerminal, streamSession } from './talk.ts';
+import { findTerminal, streamSession } from './stream-session.ts';
 
 export const execFlags: readonly Flag[] = [
   make.text('container', '', 'c'),

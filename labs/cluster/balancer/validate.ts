@@ -1,5 +1,5 @@
 import type { Proxy } from './configuration.ts';
-import type { Diagnostics } from './findings.ts';
+import type { Diagnostics } from './diagnostics.ts';
 
 /**
  * Runs the checks that need the whole configuration, such as unknown backend names, servers without

@@ -1,7 +1,7 @@
 import type { Job, Pod } from '../../api/index.ts';
 import { isActive, isReady, isTerminal } from '../../client/pod-control/index.ts';
 import { indexOf, isIndexed, parseIndexes } from './indexes.ts';
-import { isTracked, type JobSync } from './job-work.ts';
+import { isTracked, type JobSync } from './sync-state.ts';
 
 /** A Job's pods, by state. */
 export interface PodsByState {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Kernel } from '../../../labs/cluster/kernel/index.ts';
-import { checkPodDns, dnsMounts } from '../../../labs/cluster/kubelet/name-files.ts';
+import { checkPodDns, dnsMounts } from '../../../labs/cluster/kubelet/dns-files.ts';
 import type { Settings } from '../../../labs/cluster/kubelet/settings.ts';
 import { bareMachine, runPart, webPod } from './stand-ins.ts';
 

@@ -4,7 +4,7 @@ import { failureText, isFailure, ResourceClient } from '../../client/rest/resour
 import type { RestClient } from '../../client/rest/rest.ts';
 import { MINUTE, SECOND, type Task } from '../../kernel/index.ts';
 import type { Failures } from './back-off.ts';
-import type { FinalizerExpectations } from './lifted-finalizers.ts';
+import type { FinalizerExpectations } from './finalizer-expectations.ts';
 
 /** Source: `DefaultJobApiBackOff`, `MaxJobApiBackOff` */
 export const RETRY = { minUs: SECOND, maxUs: MINUTE };
