@@ -1,5 +1,5 @@
 // The lab's cluster topology and the checks that decide when each step is complete.
-import { stackedTopology, stopped, worked } from '#course/lab';
+import { stackedTopology, stopped, succeeded } from '#course/lab';
 import type { CommandRecord, LabView, Lesson, Scene } from '#course/lab';
 import { words } from './steps.ts';
 
@@ -22,7 +22,7 @@ const NOTICED_US = 50_000_000;
 /** A check returns undefined when its step is complete, or a message saying what's left to do. */
 function checkSilent({ scene, commands }: LabView): string | undefined {
   const isSeen = (command: CommandRecord): boolean =>
-    worked(command, GET_NODES) && silenceOf(command.scene) >= NOTICED_US;
+    succeeded(command, GET_NODES) && silenceOf(command.scene) >= NOTICED_US;
   if (commands.some(isSeen)) return undefined;
   return silenceOf(scene) > 0
     ? 'The kubelet is stopped. Wait a minute, then list the nodes.'
@@ -33,7 +33,7 @@ function checkBack({ scene, commands }: LabView): string | undefined {
   if (silenceOf(scene) > 0) return 'The kubelet on `worker-1` is stopped. Start it.';
   const since = commands.findLastIndex((command) => silenceOf(command.scene) > 0);
   if (since === -1) return 'No kubelet has been stopped yet.';
-  const isSeen = commands.slice(since + 1).some((command) => worked(command, GET_NODES));
+  const isSeen = commands.slice(since + 1).some((command) => succeeded(command, GET_NODES));
   return isSeen ? undefined : 'The kubelet is running. List the nodes.';
 }
 
