@@ -23,9 +23,9 @@ export function hasRun(view: LabView, line: RegExp): boolean {
 }
 
 /**
- * True if the reader ran a command that `isInspection` accepts, and the cluster reached a state then or
- * later. Use it when a step ends by inspecting the cluster, which a quick reader may do a few
- * seconds early. `isInspection` must only accept commands that follow the step's action.
+ * True if the reader ran a command that `isInspection` accepts, and the cluster reached a state
+ * then or later. Use it when a step ends by inspecting the cluster, which a quick reader may do a
+ * few seconds early. `isInspection` must only accept commands that follow the step's action.
  */
 export function inspectedThenReached(
   { commands, scene }: LabView,

@@ -89,8 +89,8 @@ export class Server {
   }
 
   /**
-   * Records a check result. `shouldLog` means that the health counter changed, and `isTransition` that the
-   * server went up or down.
+   * Records a check result. `shouldLog` means that the health counter changed, and `isTransition`
+   * that the server went up or down.
    */
   take(
     result: CheckResult,

@@ -17,7 +17,7 @@ const CHECK_MS = 250;
 export class Reporter {
   /** Whether the diagram is visible. */
   isWatched = true;
-  /** Additional reports that the page has asked for, such as wire-report.ts. */
+  /** Additional reports that the page has asked for, such as request-report.ts. */
   readonly extras: (() => void)[] = [];
   /** Whether to report the API endpoints for external clients. */
   areEndpointsWatched = false;

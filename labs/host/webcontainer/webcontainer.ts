@@ -8,7 +8,7 @@
  * (file-mirror.ts). `run.ts` is a separate program that runs those files.
  *
  *     page ══ frames ══ LabServer ── Session ── Gateway ══ kubectl proxy ══ API server
- *                           └────── HttpDoor ══ node run.mjs scheduler.ts
+ *                           └────── HttpProxy ══ node run.mjs scheduler.ts
  */
 import process from 'node:process';
 import { encodeFrame, FrameDecoder } from '../protocol/frames.ts';

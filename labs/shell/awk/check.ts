@@ -7,7 +7,7 @@ const arities = new Map(
   Object.entries({ split: 2, sub: 2, gsub: 2, match: 2, system: 1, close: 1 }),
 );
 
-/** @throws AwkFault if the program calls an undefined function or passes too few arguments. */
+/** @throws AwkError if the program calls an undefined function or passes too few arguments. */
 export function checkCalls({ functions, rules }: AwkProgram): void {
   const bodies = [...functions.values()].map(({ body }) => body);
   const visit = (part: unknown): void => {

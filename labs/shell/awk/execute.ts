@@ -27,7 +27,7 @@ export interface Exit {
   code: number;
 }
 
-/** @throws AwkJump for `next`, `nextfile` and `exit`, or AwkFault for a runtime error. */
+/** @throws AwkJump for `next`, `nextfile` and `exit`, or AwkError for a runtime error. */
 export function* execute(run: AwkRun, of: Statement, exit: Exit): Task<Flow> {
   const { variables } = run;
   switch (of.kind) {

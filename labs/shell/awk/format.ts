@@ -5,7 +5,7 @@ import { toNumber, type Value } from './value.ts';
 
 /**
  * Implements `printf` and `sprintf`.
- * @throws AwkFault for a missing argument or an unknown conversion.
+ * @throws AwkError for a missing argument or an unknown conversion.
  */
 export function formatAwk(
   format: string,

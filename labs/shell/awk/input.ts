@@ -23,7 +23,7 @@ export class AwkInput {
 
   /**
    * @returns The next record, or undefined at the end of all input.
-   * @throws AwkFault if a file can't be opened.
+   * @throws AwkError if a file can't be opened.
    */
   *next(): Task<string | undefined> {
     const variables = this.#variables;

@@ -5,7 +5,7 @@ import { parseInputValue, type Value } from './value.ts';
 
 /**
  * Compiles an awk regex. Braces are literal, as in mawk 1.3.4.
- * @throws AwkFault if the regex is invalid.
+ * @throws AwkError if the regex is invalid.
  */
 export function patternOf(source: string): Regex {
   const compiled = compileRegex(source.replace(/(\\.)|([{}])/g, literal), 'extended');

@@ -5,7 +5,7 @@ import type { AwkFunction, AwkProgram, Redirection, Rule, Statement } from './tr
 
 const JUMPS = ['next', 'nextfile', 'break', 'continue'] as const;
 
-/** @throws AwkFault on a syntax error. */
+/** @throws AwkError on a syntax error. */
 export function parseAwk(source: string): AwkProgram {
   return new AwkParser(source).parse();
 }

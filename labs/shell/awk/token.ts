@@ -16,7 +16,7 @@ const OPERATORS = /^(?:\*\*=|\*\*|\+\+|--|&&|\|\||>>|[-+*/%^<>=!]=|!~|[-+*/%^<>=
 /** After these token kinds, `/` is division rather than the start of a regex. */
 const VALUES = new Set(['number', 'string', 'regex', 'name']);
 
-/** @throws AwkFault for an unterminated string or regex, or an unexpected character. */
+/** @throws AwkError for an unterminated string or regex, or an unexpected character. */
 export function readTokens(source: string): Token[] {
   const tokens: Token[] = [];
   let rest = source;

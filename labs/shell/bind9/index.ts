@@ -1,8 +1,8 @@
 /**
  * `nslookup` and `dig`, from Debian's bind9-dnsutils package.
  *
- * Both query DNS servers directly, so they ignore /etc/hosts. They share `query.ts`, which tries each
- * server in turn, up to three times.
+ * Both query DNS servers directly, so they ignore /etc/hosts. They share `query.ts`, which tries
+ * each server in turn, up to three times.
  *
  * Not modelled: `host`, nslookup's interactive mode, TCP and zone transfers. dig has only the
  * options commonly used against a cluster, such as `+short`, `+search`, `+noall`, `+answer`, `-x`,

@@ -65,7 +65,7 @@ const levels: readonly (readonly string[])[] = [
   ['*', '/', '%'],
 ];
 
-/** Returns a SyntaxFault with jq's error message if the filter is invalid. */
+/** Returns a CompileError with jq's error message if the filter is invalid. */
 export function parseFilter(source: string): Filter | CompileError {
   charge(source.length);
   const tokens = tokenize(source);

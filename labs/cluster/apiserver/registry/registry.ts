@@ -133,7 +133,7 @@ export class Registry {
   }
 
   /**
-   * Returns undefined if a concurrent allocation changed the allocations and the caller should retry.
+   * Returns undefined if another write changed the allocations and the caller should retry.
    */
   *#tryCreate(draft: KubeObject, context: CallContext): Task<KubeObject | Status | undefined> {
     const { kind } = this;

@@ -9,8 +9,8 @@
  *     pods/attach, exec, portforward ── upgrade.ts ──┘
  *     nodes/proxy, pods/proxy, services/proxy ── proxy.ts ── the target's HTTP port
  *
- * `pod-location.ts` finds the pod, `kubelet-address.ts` finds its kubelet, and `copy-stream.ts` copies
- * the streams.
+ * `pod-location.ts` finds the pod, `kubelet-address.ts` finds its kubelet, and `copy-stream.ts`
+ * copies the streams.
  *
  * Connection reuse isn't modelled. A real server keeps idle connections for 90 seconds, and the
  * next request hangs if packets are dropped in the meantime.

@@ -5,8 +5,8 @@
  * controller starts a Job only for the most recent missed time. Finished Jobs are kept up to the
  * history limits.
  *
- *     schedule-times.ts     finds the scheduled time that is due
- *     jobs.ts    creates and deletes Jobs
+ *     schedule-times.ts  finds the scheduled time that is due
+ *     jobs.ts            creates and deletes Jobs
  *
  * Not simulated: time zones. Schedules are always in UTC.
  *

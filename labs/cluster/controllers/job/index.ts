@@ -6,14 +6,14 @@
  * failures, and fails the Job after too many. Finished pods are kept so that their logs can be
  * read.
  *
- *     sync-job.ts     reconciles one Job
- *     pods-by-state.ts        counts a Job's pods by state
- *     conditions.ts   decides whether a Job has finished
- *     manage-pods.ts  creates missing pods and deletes surplus ones
- *     track.ts        counts each finished pod exactly once, even across crashes
- *     indexes.ts      Indexed Jobs
- *     orphan-pods.ts  removes the finalizer from pods whose Job is finished or gone
- *     back-off.ts     the delay after a failure
+ *     sync-job.ts       reconciles one Job
+ *     pods-by-state.ts  counts a Job's pods by state
+ *     conditions.ts     decides whether a Job has finished
+ *     manage-pods.ts    creates missing pods and deletes surplus ones
+ *     track.ts          counts each finished pod exactly once, even across crashes
+ *     indexes.ts        Indexed Jobs
+ *     orphan-pods.ts    removes the finalizer from pods whose Job is finished or gone
+ *     back-off.ts       the delay after a failure
  *
  * Not simulated: `podFailurePolicy`, `successPolicy`, `backoffLimitPerIndex`.
  *

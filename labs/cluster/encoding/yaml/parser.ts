@@ -19,7 +19,7 @@ export interface YamlNode {
  *
  * Source: go.yaml.in/yaml/v2 parserc.go, decode.go
  *
- * @throws YamlFault on a syntax error.
+ * @throws YamlError on a syntax error.
  */
 export function parseDocument(text: string): YamlNode | undefined {
   return new Parser(text).parse();

@@ -2,7 +2,8 @@
  * A member's observability: Prometheus metrics and warnings in its log.
  *
  * Most metrics are read from the member's state at scrape time. Counters and latency histograms are
- * updated as events happen (counters.ts). latency-monitor.ts and request-stats.ts log slow operations.
+ * updated as events happen (counters.ts). latency-monitor.ts and request-stats.ts log slow
+ * operations.
  *
  * @see etcd v3.5.30 server/etcdserver/metrics.go, server/etcdserver/util.go, among others
  */

@@ -4,8 +4,8 @@
  * A lookup checks `/etc/hosts` first, then queries the name servers in `/etc/resolv.conf`. In a
  * pod, the kubelet writes that file and points it at the CoreDNS Service IP.
  *
- * look-up-host.ts implements the lookup, resolver-file.ts parses resolv.conf, query-server.ts queries
- * one server, and dns-message.ts has the message types.
+ * look-up-host.ts implements the lookup, resolver-file.ts parses resolv.conf, query-server.ts
+ * queries one server, and dns-message.ts has the message types.
  *
  * Not modelled: TCP, truncated responses, caching and IPv6.
  */

@@ -177,8 +177,8 @@ export function describeRejection({ serial, authorityKeyId }: Certificate, fault
 }
 
 /**
- * Performs the server side of the handshake. Unlike in real TLS, a client is told of its rejection
- * in the ServerHello rather than after it.
+ * Performs the server side of the handshake. Unlike in real TLS, a rejection is reported to
+ * the client in the ServerHello rather than after it.
  *
  * @param clients If given, the CAs for a client certificate, which is then required.
  * @returns The client's certificate, or a refusal with the error for the server's log.

@@ -2,8 +2,8 @@ import type { Status } from '../../../cluster/api/index.ts';
 import type { RestError } from '../../../cluster/client/rest/rest.ts';
 
 /**
- * A command error. `text` is the raw message. `customMessage`, if set, is kubectl's user-facing wording for
- * an API or connection error.
+ * A command error. `text` is the raw message. `customMessage`, if set, is kubectl's user-facing
+ * wording for an API or connection error.
  *
  * Source: kubectl pkg/cmd/util/helpers.go `checkErr`, `StandardErrorMessage`
  */

@@ -4,9 +4,9 @@
  * Many images have no shell, and not everyone can log in to a node. So kubectl starts a container
  * from an image of your choice and attaches to it (`attach-debugger.ts`). There are three modes:
  *
- *     ephemeral-container.ts     an ephemeral container in the running pod
- *     copy-pod.ts     a copy of the pod, whose own containers can also be changed
- *     node.ts    a pod on a node, with the node's filesystem at /host
+ *     ephemeral-container.ts  an ephemeral container in the running pod
+ *     copy-pod.ts             a copy of the pod, whose own containers can also be changed
+ *     node.ts                 a pod on a node, with the node's filesystem at /host
  *
  * `options.ts` parses the flags, and `profile.ts` defines the container's privileges.
  *

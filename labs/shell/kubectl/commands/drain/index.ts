@@ -3,8 +3,8 @@
  *
  * It first cordons the node (`cordon.ts`) so that no new pods are scheduled there. It then checks
  * each pod (`choose-pods.ts`). If any would be lost permanently or recreated on the node at once,
- * nothing is deleted unless a flag allows it. Finally it evicts the pods (`evict-pods.ts`) and waits
- * until they are gone, since only then is it safe to shut down the node.
+ * nothing is deleted unless a flag allows it. Finally it evicts the pods (`evict-pods.ts`) and
+ * waits until they are gone, since only then is it safe to shut down the node.
  *
  * Source: kubectl pkg/cmd/drain/drain.go, pkg/drain
  */

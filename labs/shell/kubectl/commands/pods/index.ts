@@ -3,8 +3,8 @@
  *
  * None of them connects to the pod or its node directly. Each calls the API server, which proxies
  * the stream to the kubelet. Given a Deployment or a Service, `choose-pod.ts` picks one pod, which
- * is used for the rest of the command. `stream-session.ts` is the client side of a container's terminal
- * session, and `run-attached.ts` implements `kubectl run -it`.
+ * is used for the rest of the command. `stream-session.ts` is the client side of a container's
+ * terminal session, and `run-attached.ts` implements `kubectl run -it`.
  *
  * Source: kubectl pkg/cmd/{logs,exec,portforward}; client-go tools/{remotecommand,portforward}
  */
