@@ -28,7 +28,9 @@ test('a prediction is answered after its experiment, run or typed', async ({ pag
   await expect(results.nth(1).getByRole('button', { name: 'Show it now' })).toBeVisible();
   await scrollTo(results.first(), 0.8);
   await expect(textAfter).toHaveCSS('filter', /blur/);
+  await expect(results.first()).toContainText('Make a prediction, then run the experiment.');
   await questions.first().getByRole('radio', { name: 'Yes.' }).check();
+  await expect(results.first()).toContainText('Run the experiment to see the answer.');
   await runButton(page, 'ssh etcd-2 systemctl stop etcd').click();
   await lab.expectLastLine(/stop etcd\s+root@workstation:~#$/);
   await expect(explanation).toHaveCount(0);

@@ -88,6 +88,8 @@ class Prediction {
 
   #showGuess(): void {
     noteGuess(this.#result);
+    this.#result.querySelector('.pending span')!.textContent =
+      'Run the experiment to see the answer.';
     this.#choice.querySelector('.verdict')!.textContent =
       'Locked in. Now run the experiment to find out.';
   }
