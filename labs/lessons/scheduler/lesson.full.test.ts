@@ -120,7 +120,16 @@ testNearMisses(lesson, [
 test('after a cordon, the advice is to create pods before uncordoning', async () => {
   const { run } = await openLab(lesson);
   expect(run('stays', 'kubectl cordon worker-1')).toContain('Create some pods');
-  expect(run('stays', DEPLOY_SHOP)).toContain('Now run `kubectl uncordon`');
+  expect(run('stays', DEPLOY_SHOP)).toContain('Now run `kubectl uncordon worker-1`');
+});
+
+test('pods stay put only once both workers are schedulable again', async () => {
+  const { run } = await openLab(lesson);
+  expect(run('stays', 'kubectl cordon worker-1 worker-2')).toContain('Both workers are cordoned');
+  run('stays', DEPLOY_SHOP);
+  const reopen = (node: string) => run('stays', `kubectl uncordon ${node}; kubectl get pods`);
+  expect(reopen('worker-1')).toContain('still cordoned. Now run `kubectl uncordon worker-2`');
+  expect(reopen('worker-2')).toBe('passed');
 });
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';

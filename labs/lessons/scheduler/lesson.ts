@@ -38,11 +38,15 @@ export const lesson: Lesson = {
     'by-hand': [asSpecified(placedSpec), lonely, manifestMoved('cp-1', 'kube-scheduler')],
     picky: [asSpecified(pickySpec), lonely, manifestMoved('cp-1', 'kube-scheduler')],
     full: [asSpecified(deploymentSpec('big', 'nginx', 5))],
-    stays: [asSpecified(deploymentSpec('small', 'nginx', 4))],
+    stays: [
+      asSpecified(deploymentSpec('small', 'nginx', 4)),
+      ensure((view) => !isCordoned(view, 'worker-2'), 'kubectl uncordon worker-2'),
+    ],
     'your-turn': yourTurnStarts,
   },
 };
 
+const WORKERS = ['worker-1', 'worker-2'];
 const CREATE = /kubectl\b.*\b(run\b|apply\b|create\s+(deploy|-f|--filename))/;
 const GROW = /kubectl\b.*\b(run|apply|create|scale|rollout)\b/;
 const FROM_FILE = /kubectl\b.*\s(-f|--filename)\b/;
@@ -149,20 +153,35 @@ function checkFull(view: LabView): string | undefined {
   return isSeen ? undefined : 'The CPU requests are set. List the pods.';
 }
 
-function checkStays({ commands }: LabView): string | undefined {
+function isCordoned(view: LabView, node: string): boolean {
+  return findObject(view, `/registry/minions/${node}`)?.spec?.['unschedulable'] === true;
+}
+
+function checkStays(view: LabView): string | undefined {
+  const { commands } = view;
   const isGrowing = (command: CommandRecord): boolean => succeeded(command, GROW);
   const closed = commands.findIndex((command) => succeeded(command, /kubectl\b.*\bcordon\b/));
   if (closed === -1) return 'No node has been cordoned yet. Use `kubectl cordon`.';
   const opened = commands.findLastIndex((command) => succeeded(command, /kubectl\b.*\buncordon\b/));
   const cordoned = commands.findLastIndex((command) => succeeded(command, /kubectl\b.*\bcordon\b/));
+  const nodes = WORKERS.filter((name) => isCordoned(view, name));
+  const advice = `Now run \`kubectl uncordon ${nodes.join(' ')}\`.`;
   if (opened < cordoned && !commands.slice(closed, opened + 1).some(isGrowing)) {
+    if (nodes.length === WORKERS.length) {
+      return 'Both workers are cordoned, so new pods can’t run. Run `kubectl uncordon worker-2`.';
+    }
+    if (nodes.length === 0) return 'No worker is cordoned. Run `kubectl cordon worker-1`.';
     return commands.slice(cordoned).some(isGrowing)
-      ? 'The node is cordoned. Now run `kubectl uncordon`.'
+      ? `The node is cordoned. ${advice}`
       : 'The node is cordoned. Create some pods before you uncordon it.';
   }
   if (!commands.slice(closed, opened + 1).some(isGrowing)) {
-    return 'No pod was created while the node was cordoned. Cordon it again and create some.';
+    return nodes.length > 0
+      ? 'The node is cordoned. Create some pods before you uncordon it.'
+      : 'No pod was created while the node was cordoned. Cordon it again and create some.';
   }
+  // Until every worker is schedulable, the pods have nowhere to move to.
+  if (nodes.length > 0) return `A worker is still cordoned. ${advice}`;
   const isSeen = commands.slice(opened).some((command) => succeeded(command, GET_PODS));
   return isSeen ? undefined : 'The node is uncordoned. Check where the pods are.';
 }

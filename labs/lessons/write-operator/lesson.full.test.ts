@@ -114,6 +114,14 @@ testAttempts(lesson, [
     refusal: 'listen on 5678. It’s older than your last edit',
   },
   {
+    what: 'editing operator.ts while a solution is running',
+    lines: [
+      'pkill node; node solutions/operator.ts &',
+      'cp solutions/operator-service.ts operator.ts',
+    ],
+    refusal: 'A solution is running, not your file',
+  },
+  {
     what: 'exposing it by hand',
     lines: [runEdited(''), 'kubectl expose deployment hello --port=80 --target-port=5678'],
     refusal: 'made with kubectl',

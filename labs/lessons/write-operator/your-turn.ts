@@ -10,6 +10,7 @@ const VERSIONS_READ = 20;
 /** As in the drill. A slower Service probably came back because a save restarted Node. */
 const PROMPT_SECONDS = 15;
 const DELETE = /kubectl\b.*\sdelete\b.*\b(svc|services?)\b/;
+const RESTART = '`pkill node; node --watch operator.ts &`';
 export const START = /\bnode\s+(--watch\s+)?\S+\.ts\b/;
 
 export function checkYourTurn(view: LabView): string | undefined {
@@ -18,9 +19,13 @@ export function checkYourTurn(view: LabView): string | undefined {
   const made = versionsOf(view, SERVICE, VERSIONS_READ).filter(isFromProgram);
   const service = readObject<Service>(view, SERVICE);
   if (!service) {
-    return made.length === 0
-      ? 'There is no Service `hello` yet.'
-      : 'The Service is gone and hasn’t come back. What would tell your operator?';
+    if (made.length > 0) {
+      return 'The Service is gone and hasn’t come back. What would tell your operator?';
+    }
+    const started = view.commands.findLast(({ line }) => START.test(line));
+    return started?.line.includes('node solutions/')
+      ? `There is no Service \`hello\` yet. A solution is running, not your file: run ${RESTART}.`
+      : 'There is no Service `hello` yet.';
   }
   if (!isFromProgram(service)) {
     return 'The Service was made with kubectl. Delete it, and let the operator create it.';

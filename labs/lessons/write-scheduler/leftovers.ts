@@ -20,11 +20,21 @@ export function explain(view: LabView, finding: Finding, retry: string): string 
     : `${problem} That’s left over from before ${change}. To test your code, run \`${retry}\`.`;
 }
 
+/** Whether the reader has saved the program, which restarts it, since the first pod was bound. */
+export function wasEditedSince(view: LabView, pods: readonly Pod[]): boolean {
+  const savedAt = view.modifiedAt?.('workstation', '/root/scheduler.ts') ?? 0;
+  return Math.floor(savedAt) > firstBindingOf(pods);
+}
+
+function firstBindingOf(pods: readonly Pod[]): number {
+  return Math.min(...pods.filter(({ spec }) => spec.nodeName).map(bindingTimeOf));
+}
+
 function findChange(view: LabView, { ownCommands, pods }: Finding): string | undefined {
-  const boundAt = Math.min(...pods.filter(({ spec }) => spec.nodeName).map(bindingTimeOf));
+  if (wasEditedSince(view, pods)) return 'your last edit';
+  const boundAt = firstBindingOf(pods);
   // Timestamps are rounded down to a second.
   const isLater = (seconds = 0): boolean => Math.floor(seconds) > boundAt;
-  if (isLater(view.modifiedAt?.('workstation', '/root/scheduler.ts'))) return 'your last edit';
   const since = view.commands.filter(({ scene }) => isLater(wallSecondsOf(scene)));
   const hasReadinessChanged = listNodes(view).some(({ status }) => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready');

@@ -94,6 +94,16 @@ testAttempts(lesson, [
     refusal: '6 of 12 pods have completed. Pods that didn’t fit at first need another try',
   },
   {
+    what: 'restarting the scheduler instead of retrying',
+    lines: [
+      ...start('scheduler', ['!isGone && ', '']),
+      RUN_JOB,
+      ...start('scheduler', ['!isGone && ', '']),
+      'sleep 20',
+    ],
+    refusal: 'a save restarted your scheduler partway',
+  },
+  {
     what: 'handing the Job to kube-scheduler',
     lines: ['grep -v schedulerName scheduler-tests/batch.yaml | kubectl apply -f -; sleep 20'],
     refusal: 'must ask for `my-scheduler`',

@@ -52,7 +52,7 @@ export function findUnscheduled(view: LabView, pods: readonly Pod[]): string | u
   const waiting = pods.find(({ spec }) => !spec.nodeName);
   return (
     waiting &&
-    `\`${waiting.metadata.name}\` has no node. Is your scheduler running? Look for an error in ` +
+    `\`${waiting.metadata.name}\` has no node. Does your code bind it? Look for an error in ` +
       'the terminal. If `pgrep node` finds nothing, run `node --watch scheduler.ts &`.'
   );
 }

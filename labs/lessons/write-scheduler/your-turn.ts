@@ -5,7 +5,7 @@
 import type { Job, Pod } from '../../cluster/api/index.ts';
 import { livePods, readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { explain } from './leftovers.ts';
+import { explain, wasEditedSince } from './leftovers.ts';
 import { findMisplaced, findUnscheduled, type Finding } from './placement.ts';
 
 const PODS = 12;
@@ -31,7 +31,10 @@ export function checkYourTurn(view: LabView): string | undefined {
   if (succeeded > 0 && pods.some(({ spec }) => !spec.nodeName)) {
     return `${progress} Pods that didn’t fit at first need another try when there’s room.`;
   }
-  return findUnscheduled(view, pods) ?? (succeeded < PODS ? progress : undefined);
+  const unfinished = findUnscheduled(view, pods) ?? (succeeded < PODS ? progress : undefined);
+  if (unfinished !== undefined || !wasEditedSince(view, pods)) return unfinished;
+  // A restart lists the waiting pods again, so it would hide a missing retry.
+  return `The Job finished, but a save restarted your scheduler partway. Run \`${RETRY}\`.`;
 }
 
 function findRejected(pods: readonly Pod[]): Finding | undefined {
