@@ -45,7 +45,9 @@ function engineChunk(id, graph) {
   const isImported = graph
     .getModuleInfo(id)
     ?.importers.some((by) => /(?:host\/worker\/[\w-]+|\/etcd)-worker\.ts$/.test(by));
-  return isImported || /lessons\/(?:checks|specs|starts)\.ts$/.test(id) ? 'engine' : null;
+  return isImported || /lessons\/(?:checks|file-reader|specs|starts)\.ts$/.test(id)
+    ? 'engine'
+    : null;
 }
 
 export default defineConfig({

@@ -2,7 +2,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { root, writeText } from '../released/files.ts';
 
-const LAB_FILES = ['steps.ts', 'lesson.ts', 'essential-actions.ts', 'lesson.test.ts'];
+const LAB_FILES = [
+  'steps.ts',
+  'lesson.ts',
+  'essential-actions.ts',
+  'lesson.test.ts',
+  'files/hello.yaml',
+];
 
 /** The files of a new chapter, by their path from the project root. */
 export function courseFilesOf(name: string): Map<string, string> {

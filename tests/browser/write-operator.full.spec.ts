@@ -28,7 +28,8 @@ test('an operator saved in the editor passes, and survives a reload and a rewind
 
   await page.getByRole('button', { name: 'Open operator.ts' }).first().click();
   await editor.press('ControlOrMeta+a');
-  await page.keyboard.insertText(readFileSync('exercises/solutions/operator.ts', 'utf8'));
+  const solution = 'labs/lessons/write-operator/files/solutions/operator.ts';
+  await page.keyboard.insertText(readFileSync(solution, 'utf8'));
   await editor.press('ControlOrMeta+s');
   await lab.expectDone(2, 60_000);
   await run('sed s/hello/temp/');

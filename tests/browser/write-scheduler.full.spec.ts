@@ -31,7 +31,8 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   await expect(lab.screen.getByText('SyntaxError')).toBeInViewport();
   await expect(editor).toBeInViewport();
   await editor.press('ControlOrMeta+a');
-  await page.keyboard.insertText(readFileSync('exercises/solutions/scheduler.ts', 'utf8'));
+  const solution = 'labs/lessons/write-scheduler/files/solutions/scheduler.ts';
+  await page.keyboard.insertText(readFileSync(solution, 'utf8'));
   await editor.press('ControlOrMeta+s');
   await lab.expectDone(2, 60_000);
 

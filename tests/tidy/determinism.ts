@@ -5,7 +5,7 @@
  * names the replacement.
  */
 import ts from 'typescript';
-import { at, isTest, visit } from './source.ts';
+import { at, isLessonFile, isTest, visit } from './source.ts';
 import type { Rule } from './source.ts';
 
 const timer = 'yield* sleep(…) in a process';
@@ -41,7 +41,8 @@ const byUnits = 'compare by code units with < and >';
 /** Reports anything that could make two runs with the same seed differ. */
 export const checkDeterminism: Rule = (source) => {
   const { path } = source;
-  if (!/^labs\/.*\.tsx?$/.test(path) || path.startsWith('labs/host/') || isTest(path)) return [];
+  if (!/^labs\/.*\.tsx?$/.test(path) || path.startsWith('labs/host/')) return [];
+  if (isTest(path) || isLessonFile(path)) return [];
   const findings: string[] = [];
   visit(source, (node) => {
     const found = banned(node);

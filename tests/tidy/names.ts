@@ -1,17 +1,16 @@
 /*
  * File names are kebab-case, one noun or verb, and components are PascalCase. Catch-all names such
- * as `utils` are rejected, because they don't report what is inside.
+ * as `utils` are rejected, because they don't say what is inside.
  */
-import type { Rule } from './source.ts';
+import { isLessonFile, type Rule } from './source.ts';
 
 const kebab = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const pascal = /^([A-Z][a-z0-9]*)+$/;
 const catchAll = /^(utils?|helpers?|managers?|common|misc|shared|lib)$/;
-/** Files that are copied to a lab's hosts keep their usual Unix names. */
-const labHostFiles = /^labs\/lessons\/[^/]+\/files\//;
 
 export const checkNames: Rule = ({ path }) => {
-  if (!/^(labs|src|tests|scripts|content)\//.test(path) || labHostFiles.test(path)) return [];
+  // Files that are copied to a lab's hosts keep their usual Unix names.
+  if (!/^(labs|src|tests|scripts|content)\//.test(path) || isLessonFile(path)) return [];
   const parts = path.split('/');
   const file = parts.pop() ?? '';
   if (file === 'README.md') return [];

@@ -4,7 +4,7 @@
  * through the tree. A folder that only groups files has a README.md instead.
  */
 import { posix } from 'node:path';
-import type { Source } from './source.ts';
+import { isLessonFile, type Source } from './source.ts';
 
 /** Folders whose main file isn't index.ts or named after the folder. */
 const mainFiles: [folder: RegExp, file: string][] = [
@@ -17,7 +17,7 @@ const minOverviewLines = 3;
 
 /** Reports folders in labs/ that have code but no overview. */
 export function checkOverviews(sources: Source[]): string[] {
-  const code = sources.filter(({ path }) => /^labs\/.*\.tsx?$/.test(path));
+  const code = sources.filter(({ path }) => /^labs\/.*\.tsx?$/.test(path) && !isLessonFile(path));
   const texts = new Map(code.map(({ path, text }) => [path, text]));
   const folders = new Set(code.map(({ path }) => posix.dirname(path)));
   const readmes = sources.filter(({ path }) => posix.basename(path) === 'README.md');

@@ -20,7 +20,6 @@ const folders = [
   'command',
   'content',
   'deploy',
-  'exercises',
   'labs',
   'public',
   'scripts',
@@ -50,6 +49,11 @@ export function isCode({ path }: Source): boolean {
 /** A lesson's tests are in labs/, but follow the rules of tests/. */
 export function isTest(path: string): boolean {
   return path.startsWith('tests/') || path.endsWith('.test.ts');
+}
+
+/** A lesson's files/ are copied to a lab's hosts. They aren't part of the simulator. */
+export function isLessonFile(path: string): boolean {
+  return /^labs\/lessons\/[^/]+\/files\//.test(path);
 }
 
 const trees = new WeakMap<Source, ts.SourceFile>();

@@ -43,6 +43,7 @@ const examples: Example[] = [
     about: 'time, randomness, locale and rounding come from the kernel',
     good: [
       ['labs/host/worker/worker.ts', 'setTimeout(() => Date.now());'],
+      ['labs/lessons/a/files/operator.ts', 'await kube.list(Pod);'],
       ['src/clock.ts', 'const now = Date.now();'],
       [lessonTest, 'async function open() {}'],
       [lab, "const headers = { Date: format(now) }; headers.Date = '';"],
@@ -53,6 +54,7 @@ const examples: Example[] = [
     ],
     bad: [
       [lab, 'const now = Date.now();'],
+      ['labs/lessons/a/files.ts', 'await read();'],
       [lab, 'let due: Date;'],
       [lab, 'const random = Math.random();'],
       [lab, 'setTimeout(run, 5);'],

@@ -1,47 +1,15 @@
 /** The files that the reader starts with. They follow kubeadm's guides to external etcd. */
+import { fileReader } from '../file-reader.ts';
+
+const readFiles = fileReader(import.meta.url, () =>
+  import.meta.glob('./files/**', { query: '?raw', eager: true }),
+);
 
 export const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
 
 export function addressOf(member: string): string {
   return `10.0.0.${41 + MEMBERS.indexOf(member)}`;
 }
-
-const DROP_IN = `[Service]
-ExecStart=
-ExecStart=/usr/bin/kubelet --config=/etc/systemd/system/kubelet.service.d/kubelet.conf
-Restart=always
-`;
-
-const KUBELET_CONFIGURATION = `apiVersion: kubelet.config.k8s.io/v1beta1
-kind: KubeletConfiguration
-authentication:
-  anonymous:
-    enabled: false
-  webhook:
-    enabled: false
-authorization:
-  mode: AlwaysAllow
-cgroupDriver: systemd
-address: 127.0.0.1
-containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock
-staticPodPath: /etc/kubernetes/manifests
-`;
-
-const ISSUE_CERTS = `#!/bin/bash
-# Issues one member's certificates and copies them to its host. Usage: bash issue-certs.sh etcd-2
-set -e
-work=/tmp/\${1:?name a member}
-rm -rf $work
-mkdir -p $work/pki/etcd
-cp /etc/kubernetes/pki/etcd/ca.* $work/pki/etcd/
-cp $1.yaml $work/config.yaml
-echo "certificatesDir: $work/pki" >> $work/config.yaml
-for cert in etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client; do
-  kubeadm init phase certs $cert --config $work/config.yaml
-done
-rm $work/pki/etcd/ca.key
-scp -q -r $work/pki $1:/etc/kubernetes/
-`;
 
 const CLUSTER_CONFIGURATION = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
@@ -79,9 +47,11 @@ etcd:
 }
 
 export const files: Readonly<Record<string, string>> = {
-  'kubelet.service.d/20-etcd-service-manager.conf': DROP_IN,
-  'kubelet.service.d/kubelet.conf': KUBELET_CONFIGURATION,
-  '/tmp/setup/issue-certs.sh': ISSUE_CERTS,
+  ...readFiles(
+    'kubelet.service.d/20-etcd-service-manager.conf',
+    'kubelet.service.d/kubelet.conf',
+    '/tmp/setup/issue-certs.sh',
+  ),
   '/tmp/setup/kubeadm-config.yaml': CLUSTER_CONFIGURATION,
   ...Object.fromEntries(
     MEMBERS.map((name) => [`/tmp/setup/${name}.yaml`, memberConfiguration(name)]),

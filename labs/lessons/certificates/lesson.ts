@@ -12,12 +12,16 @@ import { stackedTopology, withFiles, withKubeadm } from '../../topology/spec.ts'
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
 import { controlPlane, findLoss, hasRun, visitedWorkers, withCause, succeeded } from '../checks.ts';
+import { fileReader } from '../file-reader.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { answering, doneBy, jumped, outage, type Start } from '../starts.ts';
-import { files } from './files.ts';
 import { findExpired, PKI, readCertificates } from './pki.ts';
 import { words } from './steps.ts';
+
+const readFiles = fileReader(import.meta.url, () =>
+  import.meta.glob('./files/**', { query: '?raw', eager: true }),
+);
 
 const YEAR_DAYS = 366;
 const BALANCER_IP = '10.0.0.10';
@@ -43,7 +47,10 @@ const wronglySigned: Start = {
 export const lesson: Lesson = {
   words,
   seed: 'certificates-1',
-  topology: withFiles(withKubeadm(stackedTopology(3, 1)), files),
+  topology: withFiles(
+    withKubeadm(stackedTopology(3, 1)),
+    readFiles('csr.yaml', 'renew-by-hand.sh'),
+  ),
   checks: {
     authorities: checkAuthorities,
     user: checkUser,

@@ -2,54 +2,17 @@
 import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { withFiles, withKubeadm, withSetup, type TopologySpec } from '../../topology/spec.ts';
 import { findObject } from '../checks.ts';
+import { fileReader } from '../file-reader.ts';
 import type { LabView } from '../lesson.ts';
 import { ensure, type Start } from '../starts.ts';
 
-const manifest = `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: shop
-spec:
-  replicas: 2
-  selector:
-    matchLabels:
-      app: shop
-  template:
-    metadata:
-      labels:
-        app: shop
-    spec:
-      containers:
-        - name: shop
-          image: hashicorp/http-echo:1.0
-          args: ['-text=Hello from $(POD) on $(NODE)']
-          env:
-            - name: POD
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: NODE
-              valueFrom:
-                fieldRef:
-                  fieldPath: spec.nodeName
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: shop
-spec:
-  type: NodePort
-  selector:
-    app: shop
-  ports:
-    - port: 80
-      targetPort: 5678
-      nodePort: 30080
-`;
+const readFiles = fileReader(import.meta.url, () =>
+  import.meta.glob('./files/**', { query: '?raw', eager: true }),
+);
 
 export function withShop(topology: TopologySpec): TopologySpec {
   return withSetup(
-    withFiles(withKubeadm(topology), { 'shop.yaml': manifest }),
+    withFiles(withKubeadm(topology), readFiles('shop.yaml')),
     'kubectl delete -f web.yaml',
     'kubectl apply -f shop.yaml',
   );

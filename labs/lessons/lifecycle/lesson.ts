@@ -8,20 +8,27 @@ import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology, withFiles, withCoreDns } from '../../topology/spec.ts';
 import { findPod, isReady, listObjects, withoutDeployment } from '../api-objects.ts';
 import { findObject, hasRun, succeeded } from '../checks.ts';
+import { fileReader } from '../file-reader.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { keyExists, ensure, type Start } from '../starts.ts';
-import { manifests } from './manifests.ts';
 import { eventsOf, hasEvent, uptimeOf } from './pod-history.ts';
 import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
+
+const readFiles = fileReader(import.meta.url, () =>
+  import.meta.glob('./files/**', { query: '?raw', eager: true }),
+);
 
 const REPORT = '/registry/deployments/default/report';
 
 export const lesson: Lesson = {
   words,
   seed: 'lifecycle-1',
-  topology: withFiles(withCoreDns(stackedTopology(1, 2)), manifests),
+  topology: withFiles(
+    withCoreDns(stackedTopology(1, 2)),
+    readFiles('shop.yaml', 'catalog.yaml', 'db.yaml', 'db-startup.yaml', 'report.yaml'),
+  ),
   checks: {
     init: checkInit,
     readiness: checkReadiness,

@@ -14,18 +14,25 @@ import {
 } from '../../topology/spec.ts';
 import { findPod, isReady, listObjects, livePods } from '../api-objects.ts';
 import { findObject, hasRun, succeeded } from '../checks.ts';
+import { fileReader } from '../file-reader.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { manifests } from './manifests.ts';
 import { DB, findNode, isOutOfService, isProvisionerUp, starts } from './starts.ts';
 import { findClaim, findVolumeOf, hasOrders, oldVolumes, oldVolumesWithOrders } from './volumes.ts';
 import { words } from './steps.ts';
+
+const readFiles = fileReader(import.meta.url, () =>
+  import.meta.glob('./files/**', { query: '?raw', eager: true }),
+);
 
 export const lesson: Lesson = {
   words,
   seed: 'storage-1',
   topology: withSetup(
-    withFiles(withStorage(withCoreDns(stackedTopology(1, 2))), manifests),
+    withFiles(
+      withStorage(withCoreDns(stackedTopology(1, 2))),
+      readFiles('claim.yaml', 'cache.yaml', 'db.yaml'),
+    ),
     'kubectl delete -f web.yaml',
     'kubectl cordon worker-2',
   ),

@@ -1,7 +1,7 @@
 /**
  * The lab in which the reader writes an operator for a Website resource. The checks read only API
  * objects and their history in etcd, so the operator may run in the lab or under real Node.js.
- * exercises/drill.sh injects the failures, and leaves its verdict in a ConfigMap.
+ * files/drill.sh injects the failures, and leaves its verdict in a ConfigMap.
  */
 import type { ConfigMap, Deployment } from '../../cluster/api/index.ts';
 import { stackedTopology, withFiles, withSetup } from '../../topology/spec.ts';
@@ -9,7 +9,7 @@ import { readObject } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { exerciseFiles } from './exercise-table.ts';
+import { exerciseFiles } from './exercise.ts';
 import {
   checkDeployment,
   checkOwner,

@@ -7,7 +7,7 @@ import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { SIZES } from '../../../tests/site/diagram/sizes.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
-import { exerciseFiles } from './exercise-table.ts';
+import { exerciseFiles } from './exercise.ts';
 import { lesson } from './lesson.ts';
 
 type Edit = readonly [from: string, to: string];

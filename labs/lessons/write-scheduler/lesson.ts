@@ -1,6 +1,6 @@
 /**
  * The lab in which the reader writes a scheduler. Each step has a workload in
- * exercises/scheduler-tests/, and its check looks only at where those pods ended up. The program
+ * files/scheduler-tests/, and its check looks only at where those pods ended up. The program
  * may therefore run in the lab, in a WebContainer or on the reader's computer.
  */
 import type { Node, Pod } from '../../cluster/api/index.ts';
@@ -10,7 +10,7 @@ import { hasRun } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { ensure, type Start } from '../starts.ts';
-import { exerciseFiles } from './exercise-table.ts';
+import { exerciseFiles } from './exercise.ts';
 import { explain } from './leftovers.ts';
 import {
   findMisplaced,

@@ -4,17 +4,22 @@
  * there. Replace this overview with what your lab teaches and what it leaves out.
  */
 import { findObject } from '../../../labs/lessons/checks.ts';
+import { fileReader } from '../../../labs/lessons/file-reader.ts';
 import type { LabView, Lesson } from '../../../labs/lessons/lesson.ts';
 import { anyOrder } from '../../../labs/lessons/needs.ts';
 import { stopped } from '../../../labs/lessons/starts.ts';
 import type { Scene } from '../../../labs/observers/scene-shape.ts';
-import { stackedTopology } from '../../../labs/topology/spec.ts';
+import { stackedTopology, withFiles } from '../../../labs/topology/spec.ts';
 import { words } from './steps.ts';
+
+const readFiles = fileReader(import.meta.url, () =>
+  import.meta.glob('./files/**', { query: '?raw', eager: true }),
+);
 
 export const lesson: Lesson = {
   words,
   seed: '%NAME%',
-  topology: stackedTopology(1, 2),
+  topology: withFiles(stackedTopology(1, 2), readFiles('hello.yaml')),
   checks: { stop: checkStopped, 'your-turn': checkRecovered },
   needs: anyOrder(words, { 'your-turn': ['stop'] }),
   starts: { 'your-turn': [stopped('worker-1', 'kubelet')] },

@@ -1,0 +1,33 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+  labels: {app: shop}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: shop}
+  template:
+    metadata:
+      labels: {app: shop}
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.28
+        readinessProbe:
+          httpGet: {path: /, port: 80}
+          initialDelaySeconds: 10
+        lifecycle:
+          preStop:
+            sleep: {seconds: 3}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+  labels: {app: shop}
+spec:
+  type: NodePort
+  selector: {app: shop}
+  ports:
+  - {port: 80, nodePort: 30080}
